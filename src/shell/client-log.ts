@@ -1,4 +1,7 @@
-/** The exam's record of what a client outside the cluster saw of each guest. It is rendered from state and read-only. */
+/**
+ * The exam's client log: a read-only file that records when each guest was reachable from outside the cluster. Its
+ * content is generated from the simulation state.
+ */
 import { answeredSpans } from '../simulator/guests/client-reach.ts';
 import { localFileSystem } from '../simulator/os/files/filesystem.ts';
 import { placeFile } from '../simulator/os/files/local-space.ts';

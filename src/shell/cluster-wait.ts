@@ -1,4 +1,4 @@
-/** A write to /etc/pve hangs while corosync's token is lost: commands wait here before they write. */
+/** Makes commands wait before they write to /etc/pve, because such a write hangs while corosync's token is lost. */
 import { isBelowMountPoint } from '../simulator/pmxcfs/paths.ts';
 import { beginWrite, isWriteHanging } from '../simulator/pmxcfs/token.ts';
 import { type PathContext, realPath } from './files.ts';

@@ -24,7 +24,10 @@ export function exitMessageOf({ container }: Pick<ExecTarget, 'container'>): str
   return container ? 'exit\n' : 'logout\n';
 }
 
-/** Programs that do not expose host state which a container would lack. */
+/**
+ * The programs that are available in simulated containers. None of them exposes host state that a container could not
+ * see.
+ */
 const CONTAINER_PROGRAMS = new Set(
   `awk basename bash cat chmod clear cmp cp cut date df diff dirname du egrep env find free grep head hostname id ip less ln ls md5sum mkdir
   more mv nproc ping printenv readlink realpath rm rmdir sed seq sh sha1sum sha256sum sleep sort stat sync tail tee timeout touch tr truncate uname

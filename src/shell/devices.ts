@@ -18,7 +18,7 @@ type Content = (ctx: ShellContext, host: string) => string;
 
 const SEED_MAX = 0x7fffffff;
 
-/** Produces a different sequence each time it is opened. */
+/** The content of /dev/random and /dev/urandom, which differs each time the device is opened. */
 const randomBytes: Content = (ctx, host) =>
   randomContent(ctx.randomInt(`device.urandom.${host}`, 0, SEED_MAX), 0, ENDLESS_BYTES);
 
@@ -43,13 +43,17 @@ function uptimeText(ctx: ShellContext, host: string): string {
 
 let reports: ProcReports | undefined;
 
+/** Registers the lazily loaded generators of /proc/meminfo and similar files. */
 export function provideProcReports(loaded: ProcReports): void {
   reports = loaded;
 }
 
 const loadReports = async () => provideProcReports((await import('./proc-reports.ts')).procReports);
 
-/** Few sessions read these files, so their code is downloaded on first use. */
+/**
+ * Returns the content generator for a report in /proc. Few sessions read these files, so their code is downloaded on
+ * first use.
+ */
 const report =
   (name: keyof ProcReports): Content =>
   (ctx, host) =>
@@ -74,7 +78,7 @@ const PROC_FILES: Readonly<Record<string, Content>> = {
 
 const FILES: Readonly<Record<string, Content>> = { ...DEVICES, ...PROC_FILES };
 
-/** Does reading this file never come to an end? */
+/** Checks whether the path is a device that never reaches end of file, such as /dev/zero. */
 export function isEndless(path: string): boolean {
   return ['/dev/zero', '/dev/full', '/dev/random', '/dev/urandom'].includes(path);
 }
@@ -86,7 +90,7 @@ function linkTarget(link: string, path: string): string {
 
 /** An entry in /dev or /proc. */
 interface Entry {
-  /** Set for a symlink. */
+  /** The link target, if the entry is a symlink. */
   readonly target?: string;
   readonly device?: DeviceNumber;
 }
@@ -117,7 +121,7 @@ function allEntries(ctx: ShellContext, host: string): ReadonlyMap<string, Entry>
   return entries;
 }
 
-/** Entries cannot be created, changed or removed by the user. */
+/** Fails with EPERM, because users cannot create, change or remove entries. */
 function refuse(): FileResult<void> {
   return { ok: false, errno: 'EPERM' };
 }

@@ -1,4 +1,4 @@
-/** Variables of a shell, and the copy a subshell gets. */
+/** Creates and copies shell environments, and reads and sets their variables. */
 import { checkTextLength } from './limits.ts';
 import type { ShellEnvironment } from './types.ts';
 

@@ -1,4 +1,7 @@
-/** Applies the shell's limits to changes of files. */
+/**
+ * Resource limits for file operations, which keep a command from freezing the page. Each check throws `LimitExceeded`
+ * on failure.
+ */
 import { isBulk, piecesOf } from '../simulator/os/files/content.ts';
 import { fileCount } from '../simulator/os/files/directory-index.ts';
 import { localFileSystem } from '../simulator/os/files/filesystem.ts';
@@ -22,13 +25,16 @@ interface Host {
 
 type Files = FileSystem<ShellContext>;
 
-/** Call before any operation on a file. */
+/** Charges the cost of accessing a disk image to the work budget. Call it before any file operation. */
 export function checkAccess({ ctx, host }: Host, files: Files): void {
   const size = files.imageSize?.(ctx, host);
   if (size) chargeWork(size.files * COST.imageFile, IMAGE_CAUSE);
 }
 
-/** Call before creating, changing or removing `path`. */
+/**
+ * Enforces the limits on directory depth and file count, and charges the cost of the change. Call it before creating,
+ * changing or removing `path`.
+ */
 export function checkChange({ ctx, host }: Host, files: Files, path: string): void {
   if (path.split('/').length - 1 > DEPTH_MAX)
     throw new LimitExceeded(`more than ${DEPTH_MAX} nested directories`);
@@ -47,7 +53,10 @@ export function checkChange({ ctx, host }: Host, files: Files, path: string): vo
   }
 }
 
-/** Call before writing `text`. `keepsContent`: the text is added to what the file already holds. */
+/**
+ * Enforces the limits on file size and stored text before `text` is written. `keepsContent` is true if the text is
+ * added to the file's existing content.
+ */
 export function checkWrite(
   { ctx, host }: Host,
   files: Files,

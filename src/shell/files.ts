@@ -162,7 +162,7 @@ const modifyPath: typeof accessPath = (context, path, followLast, act) =>
     return act(files, real);
   });
 
-/** Like stat(2). The result's `path` is absolute. */
+/** Returns a file's metadata, like stat(2). The result's `path` is absolute. */
 export function statFile(context: PathContext, path: string, followLink = true): FileResult<FileStat> {
   const real = realPath(context, path, followLink || path.endsWith('/'));
   if (!real.ok) return markUnsimulated(context, path, real);
@@ -268,13 +268,13 @@ export function linkFile(context: PathContext, target: string, path: string): Fi
   );
 }
 
-/** Is this an existing directory? */
+/** Checks whether the path is an existing directory. */
 export function isDirectory(context: PathContext, path: string): boolean {
   const found = statFile(context, path);
   return found.ok && found.value.kind === 'directory';
 }
 
-/** The directory part and the last name of a path as typed. */
+/** Splits a path into its directory and last component, without resolving it. */
 export function splitPath(path: string): { readonly directory: string; readonly name: string } {
   const at = path.lastIndexOf('/');
   return { directory: at < 0 ? '' : path.slice(0, at + 1), name: path.slice(at + 1) };

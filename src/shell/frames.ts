@@ -6,7 +6,10 @@
 
 /** Frame data by kind. Modules add their own kinds by declaration merging. */
 export interface FrameMap {
-  /** Marks an outcome that no frame records, so anything waiting for it cannot be resumed. */
+  /**
+   * Marks a pipeline in which a stage ended with an exception instead of an exit code. Exceptions are not saved in
+   * frames, so the waiting pipeline cannot be resumed.
+   */
   fault: Record<never, never>;
 }
 
@@ -52,7 +55,10 @@ export function enterFrame<K extends FrameKind>(
   return restoredFrame(caller, kind) ?? begin<K>(caller, make());
 }
 
-/** A slot outside the saved chain, for callers with unsaved state. Calls below it cannot be resumed. */
+/**
+ * Creates a frame slot that is not part of the saved call stack, for callers with unsaved state. Calls below it
+ * cannot be resumed.
+ */
 export function detached(): FrameSlot {
   return {};
 }
@@ -68,7 +74,7 @@ export function* framesOf(root: Frame | null): Generator<Frame> {
   for (let frame = root ?? undefined; frame; frame = frame.inner) yield frame;
 }
 
-/** The last frame of a chain: the one that a wait must come from to be resumed. */
+/** Returns the innermost frame of a call stack. A wait can be resumed only if it was yielded from this frame. */
 export function lastFrame(root: FrameSlot): FrameSlot {
   let last = root;
   while (last.inner) last = last.inner;

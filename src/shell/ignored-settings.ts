@@ -7,7 +7,10 @@ export function printIgnored(process: Process, settings: readonly string[]): voi
   for (const setting of settings) process.err(`${setting}: not simulated yet\n`);
 }
 
-/** Starts or reloads a service, and prints the settings that it ignored on this host. */
+/**
+ * Runs `act`, which starts or reloads a service, and then prints the settings that the simulated service ignored on
+ * this host.
+ */
 export function withIgnoredSettings<T>(process: Process, act: () => T): T {
   const { events } = process.ctx.world;
   const from = events.length;

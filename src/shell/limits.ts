@@ -1,20 +1,30 @@
 /** Limits that keep any command line from freezing the page. See docs/simulator/limits.md. */
 
-/** Stops the whole command line, so that no later stage prints a result computed from partial data. */
+/**
+ * Thrown when a limit is reached. It stops the whole command line, so that no later stage prints a result computed
+ * from partial data.
+ */
 export class LimitExceeded extends Error {}
 
 const MIB = 2 ** 20;
 const TEXT_MAX = 8 * MIB;
 const WORDS_MAX = 50_000;
 const STORED_TEXT_MAX = 96 * MIB;
-/** Smaller writes do not count towards `STORED_TEXT_MAX`, so ordinary commands always work. */
+/**
+ * The minimum length of a write that counts towards `STORED_TEXT_MAX`. Smaller writes are free, so ordinary commands
+ * always work.
+ */
 const LARGE_WRITE = 8192;
 
-/** Work is counted, never timed, so a run replays identically everywhere. One unit is roughly a nanosecond. */
+/**
+ * The work budget for one input or timer; one unit is roughly a nanosecond. Work is counted rather than timed, so a
+ * run replays identically everywhere.
+ */
 const WORK_MAX = 800_000_000;
 /** After this much work, the shell lets time pass before it starts the next command. */
 const WORK_PER_SLICE = WORK_MAX / 2;
 
+/** The cost of each kind of operation, in work units. */
 export const COST = {
   pipedCharacter: 6,
   writtenCharacter: 25,
@@ -24,13 +34,13 @@ export const COST = {
   word: 1500,
   step: 200,
   fileAccess: 1500,
-  /** Per file of the dataset: its table of files is copied on every change. */
+  /** Cost per file in a ZFS dataset, whose file table is copied on every change. */
   datasetFile: 1400,
-  /** Per file in /etc/pve: every change adds up their sizes. */
+  /** Cost per file in /etc/pve, where every change adds up all file sizes. */
   clusterFile: 600,
-  /** Per file of a guest's disk image: its table of files is copied on every access. */
+  /** Cost per file in a guest's disk image, whose file table is copied on every access. */
   imageFile: 600,
-  /** Per character of a guest's disk image, whenever it is serialized. */
+  /** Cost per character of a guest's disk image, each time it is serialised. */
   imageCharacter: 12,
 } as const;
 
@@ -45,7 +55,10 @@ export function countStep(): void {
   total.steps++;
 }
 
-/** Identifies the running budget. A cache that saves counted work must not outlive it. */
+/**
+ * Returns an object that identifies the current work budget. A cache whose hits avoid charged work must be discarded
+ * when this object changes.
+ */
 export function currentBudget(): object {
   return budget ?? {};
 }
@@ -83,6 +96,7 @@ export function checkTextLength(length: number): void {
   if (length > TEXT_MAX) throw new LimitExceeded(`more than ${TEXT_MAX / MIB} MiB of text`);
 }
 
+/** Returns `text` unchanged, or throws `LimitExceeded` if it is too long. */
 export function limitedText(text: string): string {
   checkTextLength(text.length);
   return text;

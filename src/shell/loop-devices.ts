@@ -28,7 +28,10 @@ function containerDevices(world: World, host: string): readonly string[] {
   });
 }
 
-/** The file system in the image at this path, or on this device of Ceph; undefined where there is none. */
+/**
+ * Returns the device name and space usage of the file system in an image file or on a Ceph block device. Returns
+ * undefined if `path` holds no file system.
+ */
 export function mountedImage(world: World, host: string, path: string): MountedImage | undefined {
   const { files = {}, binds = [] } = world.os[host] ?? {};
   const onCeph = mappedContent(world, path);

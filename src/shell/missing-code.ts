@@ -1,4 +1,7 @@
-/** Carries NotLoaded out of the shell, past the many places that catch a program's errors. */
+/**
+ * Propagates `NotLoaded`, the error for code that has not been downloaded yet, out of the shell. It is recorded here
+ * because many places catch a program's errors.
+ */
 import { NotLoaded } from '../simulator/kernel/not-loaded.ts';
 
 let missing: NotLoaded | undefined;

@@ -15,7 +15,10 @@ export function expandNames(list: string): string[] {
 
 const expandedLists = new Map<string, readonly string[]>();
 
-/** Whether a list has a name. A final `*` matches any ending. Lists are expanded on first use. */
+/**
+ * Checks whether a list in the format of `expandNames` contains a name. A final `*` matches any suffix. Lists are
+ * expanded on first use.
+ */
 export function isListed(list: string, name: string): boolean {
   const entries = expandedLists.get(list) ?? expandNames(list);
   expandedLists.set(list, entries);
@@ -25,8 +28,9 @@ export function isListed(list: string, name: string): boolean {
 }
 
 /**
- * Call this just before reporting a name as unknown.
- * @throws NotSimulated when the list says that the real program knows the name
+ * Rejects an option or name that the real program knows but the simulator lacks. Call it just before reporting the
+ * name as unknown.
+ * @throws NotSimulated if `list` contains the name
  */
 export function rejectIfListed(list: string, word: string): void {
   const name = word.replace(/^(--[^=]+)=.*/s, '$1');

@@ -42,6 +42,7 @@ function specNamed(name: string): ClusterSpec | undefined {
   return spec && release !== '9.1' ? atRelease(spec, release) : undefined;
 }
 
+/** Resolves a scenario name to its cluster specification. Throws a RangeError for an unknown name. */
 export function specOf(scenario: string | ClusterSpec): ClusterSpec {
   if (typeof scenario !== 'string') return scenario;
   const { lab, bench } = splitName(scenario);

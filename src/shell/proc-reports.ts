@@ -1,3 +1,7 @@
+/**
+ * Generates the contents of /proc/meminfo, /proc/partitions and similar files. `devices.ts` loads this module on
+ * first use.
+ */
 import { blockNodes, withChildren } from './block-devices/nodes.ts';
 import { swapsText } from './block-devices/swap.ts';
 import { arcStatisticsText } from './programs/arc/statistics.ts';
@@ -9,7 +13,7 @@ import type { ShellContext } from './types.ts';
 type Report = 'partitions' | 'swaps' | 'meminfo' | 'cpuinfo' | 'arcstats';
 export type ProcReports = Readonly<Record<Report, (ctx: ShellContext, host: string) => string>>;
 
-/** `/proc/partitions`: sizes in KiB. */
+/** Formats `/proc/partitions`, with sizes in KiB. */
 function partitionsText(ctx: ShellContext, host: string): string {
   const rows = withChildren(blockNodes(ctx.world, host)).map(({ major, minor, sizeBytes, path }) => {
     const numbers = `${String(major).padStart(4)}  ${String(minor).padStart(7)}`;

@@ -2,7 +2,7 @@
 
 /** State by kind. Programs add their own kinds by declaration merging. */
 export interface ProgramStateMap {
-  /** For programs that need only their arguments to resume. */
+  /** An empty state, for programs that need only their arguments to resume. */
   begun: Record<never, never>;
 }
 

@@ -1,4 +1,7 @@
-/** Reads the state and output of the web interface's requests. */
+/**
+ * Reads the state and output of requests: actions in the simulated web interface, each of which runs as a shell
+ * command.
+ */
 import type { Request, RequestState, ShellWorld } from './types.ts';
 
 /** The session in which a request runs. It exists only until the request ends. */

@@ -16,7 +16,7 @@ const PAGE_BYTES = 4096;
 
 /** A file of sysfs. */
 interface Control {
-  /** Absent for a write-only file. Returns undefined if there is currently no value. */
+  /** Reads the file, and returns undefined if it currently has no value. Absent for a write-only file. */
   readonly read?: () => string | undefined;
   /** Receives the trimmed text and returns false if it is invalid. Absent for a read-only file. */
   readonly write?: (text: string) => boolean;
@@ -71,7 +71,10 @@ function diskScan(ctx: ShellContext, host: string): Control {
   };
 }
 
-/** The kernel refuses to read the link of an interface that has been taken down. */
+/**
+ * Returns the files in `/sys/class/net/NAME`. As in Linux, `carrier` and `speed` cannot be read while the interface
+ * is down.
+ */
 function interfaceControls(
   { world }: ShellContext,
   host: string,

@@ -44,32 +44,32 @@ export interface ShellEnvironment {
   variables: Record<string, string>;
   aliases: Record<string, string>;
   functions: Record<string, Command>;
-  /** `$0` */
+  /** The name of the shell or script (`$0`). */
   programName: string;
-  /** `$1`, `$2`, … */
+  /** The positional parameters (`$1`, `$2`, …). */
   parameters: string[];
-  /** Letters of `set -e`, `-u`, `-x` and long names such as `pipefail`. */
+  /** The enabled shell options: the letters of `set -e`, `-u` and `-x`, and long names such as `pipefail`. */
   options: string[];
   lastExit: number;
-  /** `$$` */
+  /** The shell's process id (`$$`). */
   pid: number;
-  /** `$!`, 0 before the first background command. */
+  /** The process id of the latest background command (`$!`); 0 if there has been none. */
   lastBackgroundPid: number;
 }
 
 /** One login: a tab of the terminal. */
 export interface SessionState extends ShellEnvironment {
   readonly id: string;
-  /** The host it was opened on. */
+  /** The host on which the session was opened. */
   readonly home: string;
   /** The virtual time of the login. */
   readonly openedAtMs: number;
   /**
-   * Set if the session was opened with a language, as web pages do. Such a console reconnects when its host has
-   * booted.
+   * Whether the session is a console on a web page, which reconnects when its host has booted. It is set if the
+   * session was opened with a language.
    */
   isOnPage?: boolean;
-  /** It has reconnected, and nothing has been entered since. */
+  /** The console has reconnected, and nothing has been entered since. */
   isUnused?: boolean;
   history: string[];
   /**
@@ -81,7 +81,7 @@ export interface SessionState extends ShellEnvironment {
   promptText: string;
   /** Lines of a command that is not complete yet (an open quote, a `for` without its `done`). */
   pendingInput: string;
-  /** Lines typed while a program ran; the next reader gets them. */
+  /** Lines typed while a program was running, queued for the next read from the keyboard. */
   typedAhead: string[];
   columns: number;
   rows: number;
@@ -108,32 +108,35 @@ export interface Request {
   readonly line: string;
   /** Answers to the command's prompts, in order. Unused answers are dropped. */
   readonly answers?: readonly string[] | undefined;
-  /** Runs the line as this task, where Proxmox VE starts one and the command does not. */
+  /**
+   * The task to wrap the command in, for actions that start a task in Proxmox VE although the command itself does
+   * not.
+   */
   readonly task?: { readonly type: string; readonly id: string } | undefined;
 }
 
 export interface RequestState extends Request {
   /** The sequence number within the simulation, from 1. */
   readonly number: number;
-  /** The lengths of `world.events` and `world.output` when it was made. */
+  /** The length of `world.events` when the request was made; `outputFrom` is that of `world.output`. */
   readonly eventsFrom: number;
   readonly outputFrom: number;
   /** The output position up to which the request's own task log has been written. */
   readonly loggedTo: number;
-  /** The first task that it started. */
+  /** The id of the first task that the request started. */
   readonly upid?: string | undefined;
-  /** Absent while it runs. */
+  /** The command's exit code; absent while it runs. */
   readonly exitCode?: number;
 }
 
 export interface ShellState {
   /** The latest requests, oldest first. */
   requests?: readonly RequestState[];
-  /** Oldest first. */
+  /** The login history, oldest first. */
   logins?: readonly LoginRecord[];
   sessions: Record<string, SessionState>;
   nextChunkSeq: number;
-  /** `explain` is unavailable. */
+  /** Set during an exam, when the `explain` command is unavailable. */
   isExam?: true;
   /** Settings that have been reported as not simulated. */
   notedSettings?: readonly string[];
@@ -149,14 +152,15 @@ export interface ShellState {
 
 /**
  * The saved state of a coroutine, which runs one command or pipeline stage. It suffices to resume it in a copy of the
- * World.
+ * World. To throttle busy loops, `steps` counts the steps taken at virtual time `stepsAtMs`, and `exhaustions` how
+ * often the step budget has run out.
  */
 export interface CoroutineState {
   readonly id: number;
   readonly session: string;
   /** The ids of its ancestor coroutines, parent first. Some may have ended. */
   readonly ancestors: readonly number[];
-  /** The event emitted for its command line, or null. */
+  /** The sequence number of the event emitted for the coroutine's command line, or null. */
   readonly cause: number | null;
   readonly isForeground: boolean;
   readonly isStopped: boolean;
@@ -166,7 +170,7 @@ export interface CoroutineState {
   /** The id of its `shell.wake` timer during a timed wait. */
   readonly timer: number | null;
   readonly isWaiting: boolean;
-  /** Its frame, for inspection only, when it cannot be resumed from there. */
+  /** The frame of a coroutine that cannot be resumed, stored for inspection only. */
   readonly unkept?: Frame;
   /** A line it was given but has not read yet; `line` is null for the end of the input. */
   readonly resume: { readonly line: string | null } | null;
@@ -182,7 +186,7 @@ export interface JobState {
   readonly pid: number;
   readonly source: string;
   readonly coroutine: number;
-  /** Null while it runs. */
+  /** The job's exit code; null while it runs. */
   readonly exitCode: number | null;
   readonly isReported: boolean;
 }
@@ -197,7 +201,7 @@ export interface ShellWorld extends World {
 export type Wait = {
   /** The frame of the waiting function; absent if the function holds state outside any frame (see `frames.ts`). */
   readonly from?: FrameSlot;
-} /** Until this much virtual time has passed. */ & (
+} /** Waits until this much virtual time has passed. */ & (
   | { readonly for: 'time'; readonly ms: number }
   /**
    * Until standard input has a line or ends.
@@ -216,9 +220,9 @@ export type Wait = {
       readonly isRaw?: boolean;
       readonly ms?: number;
     }
-  /** Until any event is emitted, or `ms` have passed. */
+  /** Waits until any event is emitted, or `ms` have passed. */
   | { readonly for: 'event'; readonly ms?: number }
-  /** Until another coroutine makes `isMet` true, for example by filling a pipe or ending. */
+  /** Waits until another coroutine makes `isMet` true, for example by filling a pipe or ending. */
   | {
       readonly for: 'condition';
       readonly isMet: () => boolean;
@@ -270,7 +274,7 @@ export interface BackgroundJob {
 /** The API available to a running program: arguments, environment, I/O and child processes. */
 export interface Process {
   readonly ctx: ShellContext;
-  /** Host it runs on. */
+  /** The host on which the program runs. */
   readonly host: string;
   /** The container on that host in which it runs. */
   readonly container: ContainerView | null;
@@ -347,13 +351,13 @@ export interface Completion {
 
 export interface Program {
   readonly name: string;
-  /** Directory it is installed in; `/usr/bin` when absent. */
+  /** The directory in which the program is installed; `/usr/bin` by default. */
   readonly directory?: string;
-  /** Which hosts have it: all, PVE nodes, or those with a package. */
+  /** Restricts the program to hosts with a role or package. By default, all hosts have it. */
   readonly availability?: {
     readonly role?: 'pve' | 'witness';
     readonly packageName?: string;
-    /** For a program that only some versions of its package have. */
+    /** Checks whether the host's version of the package includes the program. */
     readonly isPresent?: (world: World, host: string) => boolean;
   };
   readonly run: (process: Process) => ProgramRun;

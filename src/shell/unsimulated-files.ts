@@ -47,11 +47,11 @@ const NODE_FILES = `
 
 const RSYSLOG_FILES = '/var/log/{auth.log,daemon.log,kern.log,messages,syslog}';
 
-/** Below `/sys/block/DISK/`. */
+/** Files below `/sys/block/DISK/` that are not simulated. */
 const DISK_ATTRIBUTES = `
   dev device device/{model,rescan,serial,state,timeout,vendor} holders queue/* removable ro slaves stat wwid`;
 
-/** From zfs(4). */
+/** ZFS module parameters from zfs(4) that are not simulated. */
 const ZFS_PARAMETERS = `
   {brt,dbuf,ddt,dmu,l2arc,metaslab,raidz,spa,vdev,zap,zfetch,zil,zio,zstd,zvol}_* ignore_hole_birth
   zfs_arc_{average_blocksize,dnode_*,evict*,grow_retry,lotsfree_percent,meta_*,min_pre*,pc_percent}

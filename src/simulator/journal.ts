@@ -20,7 +20,7 @@ export interface JournalLine {
   readonly atMs: number;
   /** The boot during which the line was written, counted from 1. */
   readonly boot: number;
-  /** Without `.service`. */
+  /** The systemd unit's name, without `.service`. */
   readonly unit: string | undefined;
   readonly identifier: string;
   readonly pid: number | undefined;

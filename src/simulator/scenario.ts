@@ -53,7 +53,10 @@ export interface HostSpec {
   readonly memoryBytes?: number;
   /** Disks for data; none when absent. */
   readonly disks?: readonly Disk[];
-  /** Root on ZFS: two of `disks`, by device name. When absent, the system has a disk of its own. */
+  /**
+   * For root on ZFS, the device names of the two `disks` that form the boot mirror. If absent, the host has a
+   * separate system disk.
+   */
   readonly bootMirror?: readonly [string, string];
   /** The OpenZFS version of a `pve` host. Defaults to that of its Proxmox VE release. */
   readonly zfs?: { readonly version: OpenZfsVersion; readonly hostId?: string };
@@ -76,7 +79,10 @@ export interface ClusterSpec {
   readonly hosts: readonly HostSpec[];
   /** The corosync configuration. Hosts outside its node list are standalone. */
   readonly cluster?: CorosyncConfig;
-  /** Hosts with a QDevice package have matching certificates; by default, if a configuration names a device. */
+  /**
+   * Whether hosts with a QDevice package start with matching certificates. Defaults to true if a corosync
+   * configuration names a QDevice.
+   */
   readonly hasDeviceCertificates?: boolean;
   /** Per-host overrides of corosync.conf and the authkey. An explicit undefined means that the file is missing. */
   readonly clusterFiles?: Readonly<Record<string, { readonly config?: string; readonly authkey?: string }>>;

@@ -24,7 +24,7 @@ export function realmsOf(world: World, host: string): readonly Section[] {
   return [...missing, ...written];
 }
 
-/** `/access/domains` */
+/** Returns the response of `/access/domains`: the realms, sorted by name. */
 export function realmRows(world: World, host: string): readonly ApiObject[] {
   return realmsOf(world, host)
     .map(({ id, type, properties: { comment, tfa } }) => ({

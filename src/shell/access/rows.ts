@@ -47,13 +47,13 @@ function userRow(
 }
 
 interface UserFilter {
-  /** `1` for enabled users, `0` for disabled ones. */
+  /** Selects only enabled (`1`) or only disabled (`0`) users. */
   readonly enabled?: string;
-  /** `1`: with groups and tokens. */
+  /** If `1`, each user's groups and tokens are included. */
   readonly full?: string;
 }
 
-/** `/access/users` */
+/** Lists the users (`/access/users`). */
 export function userRows(world: World, host: string, { enabled, full }: UserFilter): readonly ApiObject[] {
   const config = userConfigOf(world, host);
   const realms = realmsOf(world, host);
@@ -62,7 +62,7 @@ export function userRows(world: World, host: string, { enabled, full }: UserFilt
     .map(([userid, user]) => userRow({ config, realms }, userid, user, full === '1'));
 }
 
-/** `/access/groups` */
+/** Lists the groups (`/access/groups`). */
 export function groupRows(world: World, host: string): readonly ApiObject[] {
   return Object.entries(userConfigOf(world, host).groups).map(([groupid, { users, comment }]) => ({
     groupid,
@@ -71,7 +71,7 @@ export function groupRows(world: World, host: string): readonly ApiObject[] {
   }));
 }
 
-/** `/access/roles` */
+/** Lists the roles (`/access/roles`). */
 export function roleRows(world: World, host: string): readonly ApiObject[] {
   const special = specialRoles(world.os[host]);
   return Object.entries(rolesOf(world, host)).map(([roleid, privs]) => ({
@@ -81,7 +81,7 @@ export function roleRows(world: World, host: string): readonly ApiObject[] {
   }));
 }
 
-/** `/access/acl` */
+/** Lists the ACL entries (`/access/acl`). */
 export function permissionRows(world: World, host: string): readonly ApiObject[] {
   return userConfigOf(world, host).permissions.map(({ path, type, id, role, isInherited }) => ({
     path,
@@ -92,7 +92,7 @@ export function permissionRows(world: World, host: string): readonly ApiObject[]
   }));
 }
 
-/** `/access/users/{userid}` */
+/** Returns one user's details (`/access/users/{userid}`). */
 export function userOf(world: World, host: string, userid: string): ApiObject {
   const config = userConfigOf(world, host);
   const user = config.users[userid];
@@ -113,7 +113,7 @@ export function userOf(world: World, host: string, userid: string): ApiObject {
   };
 }
 
-/** `/access/groups/{groupid}` */
+/** Returns one group's comment and members (`/access/groups/{groupid}`). */
 export function groupOf(world: World, host: string, groupid: string): ApiObject {
   const group = userConfigOf(world, host).groups[groupid];
   if (!group) return fail(`group '${groupid}' does not exist`);
@@ -123,7 +123,7 @@ export function groupOf(world: World, host: string, groupid: string): ApiObject 
   };
 }
 
-/** `/access/roles/{roleid}`: each of its privileges. */
+/** Returns one role's privileges (`/access/roles/{roleid}`). */
 export function roleOf(world: World, host: string, roleid: string): ApiObject {
   const privileges = rolesOf(world, host)[roleid];
   if (!privileges) return fail(`role '${roleid}' does not exist`);

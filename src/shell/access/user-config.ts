@@ -7,7 +7,7 @@ export const USER_CFG = 'user.cfg';
 
 export interface User {
   readonly isEnabled: boolean;
-  /** Seconds since 1970; 0: never. */
+  /** The account's expiry as a Unix timestamp in seconds; 0 means never. */
   readonly expire: number;
   readonly firstname: string;
   readonly lastname: string;
@@ -38,7 +38,7 @@ export interface Pool {
 export interface Permission {
   readonly path: string;
   readonly type: 'user' | 'group' | 'token';
-  /** `eva@pve`, `admins`, `eva@pve!backup`. */
+  /** The user, group or token id, e.g. `eva@pve`, `admins` or `eva@pve!backup`. */
   readonly id: string;
   readonly role: string;
   /** Whether the role propagates to paths below. */
@@ -49,7 +49,7 @@ type Named<T> = Readonly<Record<string, T>>;
 
 export interface UserConfig {
   readonly users: Named<User>;
-  /** By `USER!TOKEN`. */
+  /** API tokens keyed by `USER!TOKEN`. */
   readonly tokens: Named<Token>;
   readonly groups: Named<Group>;
   readonly pools: Named<Pool>;
@@ -167,7 +167,7 @@ function pathLines(path: string, own: readonly Permission[]): string {
     .join('');
 }
 
-/** Writes the file as the tools do. */
+/** Serialises the configuration in the same format as the Proxmox VE tools. */
 export function formatUserConfig({ users, tokens, groups, pools, roles, permissions }: UserConfig): string {
   const tokensOf = (user: string) => Object.entries(tokens).filter(([id]) => id.startsWith(`${user}!`));
   const tokenLine = (id: string, { expire, isSeparate, comment }: Token) =>

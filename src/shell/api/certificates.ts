@@ -48,7 +48,7 @@ function namesOf(world: World, host: string): readonly string[] {
   ];
 }
 
-/** The authority's certificate and the node's own one; none while `/etc/pve` is not mounted. */
+/** Lists the cluster's CA certificate and the node's certificate. The list is empty while `/etc/pve` is not mounted. */
 export function certificateRows(world: World, host: string): readonly ApiObject[] {
   const database = runningPmxcfs(world, host)?.pmxcfs.database;
   const authority = entryAt(database, 'pve-root-ca.pem');

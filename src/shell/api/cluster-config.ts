@@ -4,7 +4,7 @@ import { readText } from '../../simulator/ha/live/files.ts';
 import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
 import type { ConfiguredNode, CorosyncConfig } from '../../simulator/quorum/config-types.ts';
 
-/** Undefined on a standalone host. */
+/** Parses the host's /etc/pve/corosync.conf. Returns undefined on a standalone host or if the file is invalid. */
 export function corosyncConfig(world: World, host: string): CorosyncConfig | undefined {
   const read = parseCorosyncConfig(readText(world, host, 'corosync.conf') ?? '');
   return read.ok && read.config.nodes.length > 0 ? read.config : undefined;

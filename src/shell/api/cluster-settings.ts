@@ -44,7 +44,7 @@ export function clusterOptions(world: World, host: string): ApiObject {
   };
 }
 
-/** `/cluster/log`: the newest line first. */
+/** Returns up to `max` cluster log entries, newest first (`/cluster/log`). */
 export function clusterLogRows(world: World, host: string, max: number): readonly ApiValue[] {
   const running = runningPmxcfs(world, host);
   if (!running) return [];
@@ -52,14 +52,14 @@ export function clusterLogRows(world: World, host: string, max: number): readonl
   return (JSON.parse(text) as { readonly data: readonly ApiValue[] }).data.slice(0, max);
 }
 
-/** `/cluster/backup`: jobs of `vzdump`. */
+/** Lists the `vzdump` backup jobs (`/cluster/backup`). */
 export function backupJobRows(world: World, host: string): readonly ApiObject[] {
   return readSections(readText(world, host, 'jobs.cfg') ?? '')
     .filter(({ type }) => type === 'vzdump')
     .map(({ type, id, properties }) => ({ type, id, ...properties }));
 }
 
-/** `/cluster/config/nodes` */
+/** Lists the nodes in corosync.conf (`/cluster/config/nodes`). */
 export function configuredNodeRows(world: World, host: string): readonly ApiObject[] {
   return configuredNodes(world, host).map(({ name, nodeId, votes, addresses }) => {
     const links = Object.entries(addresses).map(([link, address]) => [`ring${link}_addr`, address]);
@@ -73,7 +73,7 @@ export function configuredNodeRows(world: World, host: string): readonly ApiObje
   });
 }
 
-/** `/cluster/config/totem`; empty on a standalone node. */
+/** Returns the totem section of corosync.conf (`/cluster/config/totem`); empty on a standalone node. */
 export function totemOf(world: World, host: string): ApiObject {
   const read = parseCorosyncConfig(readText(world, host, 'corosync.conf') ?? '');
   if (!read.ok) return {};

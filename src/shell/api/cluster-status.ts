@@ -3,7 +3,10 @@ import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status
 import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
 import { nodesSeenBy } from './membership.ts';
 
-/** `/cluster/status`: the cluster itself, where there is one, and its nodes. Flags are 0 or 1. */
+/**
+ * A row of `/cluster/status`, which describes either the cluster or one node. A standalone host has no cluster row.
+ * Flags are 0 or 1.
+ */
 export type ClusterStatusRow =
   | {
       readonly type: 'cluster';

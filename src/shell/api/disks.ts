@@ -7,7 +7,7 @@ import { smartDisk } from '../programs/block/smart-text.ts';
 
 /** `/nodes/NODE/disks/list`: a disk of this node. Sizes in bytes, flags 0 or 1. */
 export type DiskRow = {
-  /** `/dev/sda`. */
+  /** The device path, e.g. `/dev/sda`. */
   readonly devpath: string;
   readonly by_id_link: string;
   readonly type: 'hdd' | 'nvme' | 'ssd';

@@ -1,4 +1,7 @@
-/** `/nodes/{node}/qemu/{vmid}/snapshot` and its `lxc` counterpart. */
+/**
+ * Implements the API endpoint that lists a guest's snapshots: `/nodes/{node}/qemu/{vmid}/snapshot` and its `lxc`
+ * counterpart.
+ */
 import type { World } from '../../simulator/cluster.ts';
 import { guestConfigFile, guestDigest } from '../../simulator/guests/config.ts';
 import type { GuestConfig } from '../../simulator/guests/config-text.ts';

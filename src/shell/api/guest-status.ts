@@ -1,11 +1,11 @@
-/** `/nodes/NODE/qemu/VMID/status/current` and its `lxc` counterpart. */
+/** Implements the API endpoint `/nodes/NODE/qemu/VMID/status/current` and its `lxc` counterpart. */
 import type { World } from '../../simulator/cluster.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 import { guestRow } from './guests.ts';
 import { haStateOf } from './resources.ts';
 import type { ApiObject } from './schema.ts';
 
-/** The guest's list row plus its HA state. */
+/** Returns a guest's status: the same fields as in the node's guest list, plus its HA state. */
 export function currentStatus(world: World, host: string, type: GuestFile['type'], vmid: string): ApiObject {
   const state = haStateOf(world, host, type, vmid);
   const ha = state === undefined ? { managed: 0 } : { managed: 1, state };

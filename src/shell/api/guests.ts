@@ -11,7 +11,7 @@ import { guestUsage } from '../../simulator/guests/usage.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 
-/** `/nodes/NODE/qemu` and `/nodes/NODE/lxc`: a guest of this node. Sizes in bytes, times in seconds. */
+/** A guest as listed by `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Sizes are in bytes, times in seconds. */
 export type GuestRow = {
   readonly vmid: number;
   readonly name: string;

@@ -15,7 +15,10 @@ export function areGroupsMigrated(world: World, host: string): boolean {
   return isPveAtLeast(world.os[host], '9') && groupSections(world, host).length === 0;
 }
 
-/** @throws PveError if groups have been migrated to rules */
+/**
+ * Checks that the cluster still supports HA groups.
+ * @throws PveError if groups have been migrated to rules
+ */
 export function requireGroups(
   world: World,
   host: string,
@@ -28,14 +31,14 @@ export function requireGroups(
 /** A rule or group with its properties as written. */
 export type HaRuleRow = { readonly type: string } & { readonly [property: string]: string };
 
-/** `/cluster/ha/rules`. */
+/** Lists the HA rules (`/cluster/ha/rules`). */
 export function haRuleRows(world: World, host: string): HaRuleRow[] {
   const sections = readSections(readText(world, host, RULES) ?? '');
   return sections.map(({ type, id, properties }) => ({ ...properties, rule: id, type }));
 }
 
 /**
- * `/cluster/ha/groups`.
+ * Lists the HA groups (`/cluster/ha/groups`).
  * @throws PveError if groups have been migrated to rules
  */
 export function haGroupRows(world: World, host: string): HaRuleRow[] {

@@ -8,14 +8,14 @@ import { isWritable } from '../../simulator/pmxcfs/cluster-status.ts';
 
 /** A row of `/cluster/ha/status/current`, equivalent to one line of `ha-manager status`. Flags are 0 or 1. */
 export type HaStatusRow = {
-  /** `quorum`, `master`, `fencing`, `lrm:PMX1`, `service:vm:100`. */
+  /** The row's id, e.g. `quorum`, `master`, `fencing`, `lrm:PMX1` or `service:vm:100`. */
   readonly id: string;
   readonly type: StatusEntry['type'];
   readonly node?: string;
-  /** The line without its type. */
+  /** The status text, as `ha-manager status` prints it after the type. */
   readonly status: string;
   readonly quorate?: number;
-  /** When it was written, in seconds since 1970. */
+  /** When the master or LRM last wrote its status, in seconds since 1970. */
   readonly timestamp?: number;
   readonly 'armed-state'?: string;
   readonly sid?: string;
@@ -75,12 +75,12 @@ export function haStatusRows(world: World, host: string): HaStatusRow[] {
   return haStatus(world, host, world.kernel.nowMs, scheduler).map((entry) => rowOf(world, host, entry));
 }
 
-/** `/cluster/ha/resources`: the properties that were set, and those with a default. */
+/** A row of `/cluster/ha/resources`: an HA resource with its configured properties and requested state. */
 export type HaResourceRow = { readonly sid: string; readonly type: string; readonly state: string } & {
   readonly [property: string]: string | number;
 };
 
-/** The resources of HA by their ids. */
+/** Lists the HA resources, sorted by id. */
 export function haResourceRows(world: World, host: string): HaResourceRow[] {
   return resourcesOf(world, host)
     .map(({ sid, properties }) => {

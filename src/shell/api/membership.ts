@@ -11,7 +11,7 @@ export interface ClusterNode {
   readonly address?: string;
 }
 
-/** The nodes this host's cluster is configured to have, by name; the host alone when it is in none. */
+/** Lists the configured nodes of this host's cluster, sorted by name. A standalone host lists only itself. */
 export function nodesSeenBy(world: World, host: string): ClusterNode[] {
   const process = runningPmxcfs(world, host)?.process;
   const nodes = process?.cluster?.nodes;

@@ -15,7 +15,7 @@ function fileText(world: World, host: string, path: string): string {
 interface Stanza {
   readonly name: string;
   readonly method: string;
-  /** `bridge-ports` is `bridge_ports` here. */
+  /** The stanza's options, with underscores for hyphens: `bridge-ports` becomes `bridge_ports`. */
   readonly options: Readonly<Record<string, string>>;
 }
 
@@ -75,7 +75,7 @@ export function networkRows(world: World, host: string, wanted?: string): readon
       iface: name,
       method,
       method6: 'manual',
-      // 1 is kept for the loopback interface.
+      // Priority 1 is reserved for the loopback interface.
       priority: at + 2,
       type: typeOf(stanza, view),
     };
@@ -85,7 +85,7 @@ export function networkRows(world: World, host: string, wanted?: string): readon
   return rows.filter(isWanted);
 }
 
-/** `/nodes/{node}/dns` */
+/** Returns the name servers and search domain (`/nodes/{node}/dns`). */
 export function dnsOf(world: World, host: string): ApiObject {
   const text = fileText(world, host, '/etc/resolv.conf');
   const search = /^\s*search\s+(\S+)/m.exec(text)?.[1];
@@ -96,7 +96,10 @@ export function dnsOf(world: World, host: string): ApiObject {
   };
 }
 
-/** `/nodes/{node}/time`. `localtime` is the epoch time plus the time zone offset. */
+/**
+ * Returns the node's time and time zone (`/nodes/{node}/time`). `localtime` is the epoch time plus the time zone
+ * offset.
+ */
 export function timeOf(world: World, host: string): ApiObject {
   const { nowMs } = world.kernel;
   const time = epochSecondsOf(world, nowMs);
@@ -108,7 +111,7 @@ export function timeOf(world: World, host: string): ApiObject {
 const SERVICES =
   /^(?:pve(?:proxy|daemon|statd|scheduler|-cluster|-firewall|-ha-crm|-ha-lrm)|spiceproxy|corosync|ssh|cron|chrony|systemd-journald)$/;
 
-/** `/nodes/{node}/services` */
+/** Lists the node's services (`/nodes/{node}/services`). */
 export function serviceRows(world: World, host: string): readonly ApiObject[] {
   return allUnits(world, host)
     .filter(({ unit }) => SERVICES.test(unit))
@@ -125,13 +128,13 @@ export function serviceRows(world: World, host: string): readonly ApiObject[] {
     });
 }
 
-/** `/nodes/{node}/services/{service}/state` */
+/** Returns one service's state (`/nodes/{node}/services/{service}/state`). */
 export function serviceState(world: World, host: string, service: string): ApiObject {
   const row = serviceRows(world, host).find(({ name }) => name === service);
   return row ?? failParameter('service', `value '${service}' does not have a value in the enumeration`);
 }
 
-/** `/nodes/{node}/subscription`. Simulated nodes have none. */
+/** Returns the subscription status (`/nodes/{node}/subscription`). Simulated nodes have no subscription. */
 export function subscriptionOf(world: World, host: string): ApiObject {
   return {
     message: 'There is no subscription key',
@@ -141,7 +144,7 @@ export function subscriptionOf(world: World, host: string): ApiObject {
   };
 }
 
-/** `/nodes/{node}/hosts` */
+/** Returns /etc/hosts and its digest (`/nodes/{node}/hosts`). */
 export function hostsFile(world: World, host: string): ApiObject {
   const data = fileText(world, host, '/etc/hosts');
   return { data, digest: contentSha1(data) };

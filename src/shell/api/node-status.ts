@@ -22,9 +22,9 @@ export type NodeStatus = {
   readonly memory: Space & { readonly available: number };
   readonly swap: Space;
   readonly rootfs: Space & { readonly avail: number };
-  /** Seconds. */
+  /** The time since boot, in seconds. */
   readonly uptime: number;
-  /** `pve-manager/9.1.1/42db4a6cf33dac83`. */
+  /** The manager's version, e.g. `pve-manager/9.1.1/42db4a6cf33dac83`. */
   readonly pveversion: string;
   readonly 'current-kernel': {
     readonly sysname: 'Linux';

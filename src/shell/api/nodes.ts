@@ -65,7 +65,7 @@ function nodeRow(world: World, node: ClusterNode): NodeRow {
   };
 }
 
-/** The nodes of the cluster by name, as this host sees them. */
+/** Lists the cluster's nodes as this host sees them, sorted by name. */
 export function nodeRows(world: World, host: string): NodeRow[] {
   return nodesSeenBy(world, host).map((node) => nodeRow(world, node));
 }

@@ -225,15 +225,15 @@ const TABLE = `
 `;
 
 export interface ApiPath {
-  /** `/nodes/{node}/qemu`. */
+  /** The path with placeholders, e.g. `/nodes/{node}/qemu`. */
   readonly pattern: string;
-  /** `Dr-c-`. */
+  /** The capability letters as in `TABLE`, e.g. `Dr-c-`. */
   readonly capabilities: string;
   /** Omitted from its parent's listing. */
   readonly isUnlisted: boolean;
 }
 
-/** Every path that is known, by name. */
+/** All known API paths, in alphabetical order. */
 export const apiPaths: readonly ApiPath[] = TABLE.trim()
   .split('\n')
   .map((line) => {

@@ -1,4 +1,4 @@
-/** Resource pools: guests and storages that belong together, as `/etc/pve/user.cfg` names them. */
+/** Resource pools: the groups of guests and storages defined in `/etc/pve/user.cfg`. */
 import type { World } from '../../simulator/cluster.ts';
 import { userConfigOf } from '../access/rows.ts';
 import type { Pool } from '../access/user-config.ts';
@@ -7,7 +7,7 @@ export interface ResourcePool extends Pool {
   readonly name: string;
 }
 
-/** The pools by name. */
+/** Lists the resource pools, sorted by name. */
 export function poolsOf(world: World, host: string): readonly ResourcePool[] {
   return Object.entries(userConfigOf(world, host).pools)
     .map(([name, pool]) => ({ name, ...pool }))

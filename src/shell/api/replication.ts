@@ -4,7 +4,7 @@ import { findJob, jobsOf } from '../../simulator/replication/jobs.ts';
 import type { ReplicationJob } from '../../simulator/replication/types.ts';
 import { fail } from '../pve-cli/errors.ts';
 
-/** `/cluster/replication`: a job as configured. */
+/** A replication job's configuration, as listed by `/cluster/replication`. */
 export type ReplicationJobRow = {
   readonly id: string;
   readonly type: 'local';
@@ -14,7 +14,7 @@ export type ReplicationJobRow = {
   readonly target: string;
   readonly source?: string;
   readonly schedule?: string;
-  /** Megabytes (10⁶) per second. */
+  /** The rate limit in megabytes (10⁶ bytes) per second. */
   readonly rate?: number;
   readonly comment?: string;
   readonly disable?: 1;
@@ -34,7 +34,7 @@ function jobRow({ id, guest, isDisabled, removal, rate, ...job }: ReplicationJob
   };
 }
 
-/** The jobs of the cluster by id. */
+/** Lists the cluster's replication jobs, ordered by id. */
 export function replicationJobRows(world: World, host: string): ReplicationJobRow[] {
   return jobsOf(world, host).map(jobRow);
 }
@@ -51,13 +51,13 @@ export function replicationJob(world: World, host: string, id: string): Replicat
 export type ReplicationStatusRow = ReplicationJobRow & {
   readonly last_try: number;
   readonly last_sync: number;
-  /** 0 if unknown, for example when a failed job's target is offline. */
+  /** The time of the next run; 0 if unknown, for example when a failed job's target is offline. */
   readonly next_sync: number;
   readonly fail_count: number;
   /** Duration of the last run, in seconds. */
   readonly duration?: number;
   readonly error?: string;
-  /** Set while the job runs. */
+  /** The process id, set only while the job runs. */
   readonly pid?: number;
 };
 
@@ -66,7 +66,7 @@ function statusRow({ job, state, nextSyncS }: LocalJob): ReplicationStatusRow {
   return { ...jobRow(job), last_try, last_sync, next_sync: nextSyncS, fail_count, duration, error, pid };
 }
 
-/** The jobs whose guests are on this node, by id. */
+/** Lists the status of the jobs whose guests are on this node, ordered by id. */
 export function replicationStatusRows(world: World, node: string): ReplicationStatusRow[] {
   return listedJobs(world, node).map(statusRow);
 }

@@ -44,7 +44,7 @@ export type NodeResourceRow = NodeRow & {
 
 /** A resource pool in `/cluster/resources`. */
 export type PoolResourceRow = {
-  /** `/pool/web`. */
+  /** The pool's path, e.g. `/pool/web`. */
   readonly id: string;
   readonly type: 'pool';
   readonly pool: string;

@@ -6,7 +6,7 @@ export interface ApiObject {
   readonly [key: string]: ApiValue;
 }
 
-/** Is this an object, and not a list? */
+/** Checks whether the value is an object other than an array. */
 export function isObject(value: ApiValue): value is ApiObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
@@ -17,7 +17,7 @@ export interface Property {
   readonly isOptional?: boolean;
   /** Human-readable format: `15.62 GiB`, `1h 12m 5s`, `1.27%`, `2022-11-22 10:15:03`. */
   readonly renderer?: 'bytes' | 'duration' | 'fraction' | 'timestamp' | 'utc-timestamp';
-  /** Heading of its column; its name when absent. */
+  /** The column heading; defaults to the property's name. */
   readonly title?: string;
 }
 

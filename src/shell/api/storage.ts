@@ -18,7 +18,7 @@ export type StorageRow = { readonly storage: string; readonly type: string; read
   readonly [property: string]: string;
 };
 
-/** The storages of the cluster by name. */
+/** Lists the cluster's storage definitions, ordered by name. */
 export function storageRows(world: World, host: string): StorageRow[] {
   return storagesOf(world, host).map((storage) => ({
     ...storage.properties,
@@ -28,7 +28,10 @@ export function storageRows(world: World, host: string): StorageRow[] {
   }));
 }
 
-/** `/storage/NAME`. @throws PveError when there is none of this name */
+/**
+ * Returns one storage's definition (`/storage/NAME`).
+ * @throws PveError if the storage does not exist
+ */
 export function storageConfig(world: World, host: string, { storage = '' }): StorageRow {
   const row = storageRows(world, host).find((one) => one.storage === storage);
   return row ?? fail(`storage '${storage}' does not exist`);
@@ -39,15 +42,15 @@ export type StorageStatusRow = {
   readonly storage: string;
   readonly type: string;
   readonly content: string;
-  /** Configured for this node and not disabled. */
+  /** Whether the storage is configured for this node and not disabled. */
   readonly enabled: number;
-  /** Can be used now. */
+  /** Whether the storage is currently usable. */
   readonly active: number;
   readonly shared: number;
   readonly total: number;
   readonly used: number;
   readonly avail: number;
-  /** Share of the total. */
+  /** The used space as a fraction of the total. */
   readonly used_fraction?: number;
 };
 
@@ -72,12 +75,12 @@ function statusRow({
   };
 }
 
-/** The status of all storages by name, including those restricted to other nodes. */
+/** Lists the status of all storages, ordered by name, including those restricted to other nodes. */
 export function storageStatusRows(world: World, node: string): StorageStatusRow[] {
   return storageStatuses(world, node).map(statusRow);
 }
 
-/** `/nodes/NODE/storage/NAME/status` */
+/** Returns one storage's status on this node (`/nodes/NODE/storage/NAME/status`). */
 export function storageStatus(world: World, node: string, { storage = '' }): ApiObject {
   const found = storageStatusRows(world, node).find((one) => one.storage === storage);
   if (!found) return fail(`storage '${storage}' does not exist`);

@@ -5,20 +5,20 @@ import { type TaskView, tasksOf } from '../../simulator/tasks/tasks.ts';
 import { parseUpid, taskLogPath } from '../../simulator/tasks/upid.ts';
 import { failParameter } from '../pve-cli/errors.ts';
 
-/** `/cluster/tasks` and `/nodes/NODE/tasks`: times in seconds since 1970. */
+/** A task as listed by `/cluster/tasks` and `/nodes/NODE/tasks`. Times are in seconds since 1970. */
 export type TaskRow = {
   readonly upid: string;
   readonly node: string;
   readonly pid: number;
-  /** Start of the worker since the boot, in hundredths of a second. */
+  /** The worker's start time, in hundredths of a second since boot. */
   readonly pstart: number;
   readonly starttime: number;
   readonly type: string;
   readonly id: string;
   readonly user: string;
-  /** Absent while it runs. */
+  /** The end time; absent while the task runs. */
   readonly endtime?: number;
-  /** `OK`, `WARNINGS: 1`, or the error; absent while it runs. */
+  /** The result: `OK`, `WARNINGS: 1` or an error message. Absent while the task runs. */
   readonly status?: string;
 };
 
@@ -70,13 +70,16 @@ export function taskLog(
   return lines.map((t, at) => ({ n: at + 1, t })).slice(start, start + limit);
 }
 
-/** `/nodes/NODE/tasks/UPID/status`. */
+/** The response of `/nodes/NODE/tasks/UPID/status`. */
 export type TaskStatus = Omit<TaskRow, 'endtime' | 'status'> & {
   readonly status: 'running' | 'stopped';
   readonly exitstatus?: string;
 };
 
-/** Whether a task runs, and how it ended. @throws PveError when there is no such task */
+/**
+ * Returns whether a task is still running and, if not, its result.
+ * @throws PveError if there is no such task
+ */
 export function taskStatus(world: World, node: string, upid: string): TaskStatus {
   requireLog(world, node, upid);
   const task = tasksOfNode(world, node).find((one) => one.upid === upid);

@@ -1,16 +1,16 @@
 import type { World } from '../../simulator/cluster.ts';
 
-/** `/version`: which Proxmox VE manager a host runs. */
+/** The response of `/version`: the version of pve-manager on a host. */
 export type VersionInfo = {
-  /** `9.1`. */
+  /** The major and minor version, e.g. `9.1`. */
   readonly release: string;
-  /** Commit it was built from. */
+  /** The Git commit that pve-manager was built from. */
   readonly repoid: string;
-  /** `9.1.1`. */
+  /** The full version, e.g. `9.1.1`. */
   readonly version: string;
 };
 
-/** The parts of `9.1.1/42db4a6cf33dac83`. */
+/** Splits the host's version string, such as `9.1.1/42db4a6cf33dac83`, into its parts. */
 export function versionInfo(world: World, host: string): VersionInfo {
   const [version = '', repoid = ''] = world.os[host]?.pveVersion?.split('/') ?? [];
   return { release: /^\d+\.\d+/.exec(version)?.[0] ?? version, repoid, version };

@@ -1,4 +1,7 @@
-/** `/nodes/NODE/disks/zfs/NAME`. Like the real API, it reads the output of `zpool status -P`. */
+/**
+ * Builds the pool details for `/nodes/NODE/disks/zfs/NAME`. Like the real API, it parses the output of
+ * `zpool status -P`.
+ */
 import { asctimeText, wallTime } from '../../simulator/os/wall-clock.ts';
 import { poolByName } from '../../simulator/zfs/pool-state.ts';
 import { statusView } from '../../simulator/zfs/views/status-view.ts';
@@ -8,7 +11,7 @@ import type { ShellWorld } from '../types.ts';
 
 interface ZfsDeviceRow {
   readonly name: string;
-  /** The pool and headings such as `logs` have 0. */
+  /** The depth in the device tree; 0 for the pool and for headings such as `logs`. */
   readonly level: number;
   readonly state: string;
   /** Read, write and checksum errors. Empty for headings and spares. */

@@ -5,13 +5,13 @@ import type { Pool } from '../../simulator/zfs/types.ts';
 import { poolStateName } from '../../simulator/zfs/views/pool-tree.ts';
 import { poolValue } from '../../simulator/zfs/views/pool-values.ts';
 
-/** `/nodes/NODE/disks/zfs`: a pool as `zpool list -p` has it. Sizes in bytes. */
+/** A row of `/nodes/NODE/disks/zfs`, with the pool's values from `zpool list -p`. Sizes are in bytes. */
 export type ZfsPoolRow = {
   readonly name: string;
   readonly size: number;
   readonly alloc: number;
   readonly free: number;
-  /** Percent. */
+  /** Fragmentation in percent. */
   readonly frag: number;
   /** The dedup ratio, such as `1.00`. */
   readonly dedup: number;
@@ -26,7 +26,7 @@ function numberOf(pool: Pool, name: string): number {
   return value.kind === 'number' || value.kind === 'percent' ? (value.value ?? 0) : 0;
 }
 
-/** The imported pools of a node by name. */
+/** Lists a node's imported pools, ordered by name. */
 export function zfsPoolRows(world: World, node: string): ZfsPoolRow[] {
   return importedPools(world, node).map((pool) => ({
     name: pool.name,

@@ -14,7 +14,7 @@ import { isHeldBySystem } from '../../simulator/os/disks/system-disk.ts';
 import { isOpenedByPool } from '../../simulator/zfs/pool/labels.ts';
 import type { ShellContext } from '../types.ts';
 
-/** Is the device, or a partition of it, opened by the system, a pool or an OSD, or mounted? */
+/** Checks whether the device or one of its partitions is mounted or in use by the system, a ZFS pool or an OSD. */
 export function isBusy(world: World, host: string, path: string): boolean {
   const device = blockDevice(world, host, path);
   return (
@@ -36,7 +36,10 @@ function busyPartitions(world: World, host: string, disk: Disk): readonly Partit
   return (disk.partitions ?? []).filter((known) => isBusy(world, host, partitionDevice(disk, known).path));
 }
 
-/** A busy partition can be resized only if its number and start stay the same. */
+/**
+ * Checks whether two partitions have the same number and first sector, which is the condition for resizing a busy
+ * one.
+ */
 function isSameStart(one: Partition, other: Partition): boolean {
   return one.number === other.number && one.firstSector === other.firstSector;
 }

@@ -11,11 +11,11 @@ export interface Contents {
   readonly type: 'zfs_member' | 'ceph_bluestore' | InstalledPart['type'];
   readonly version: string;
   readonly label: string;
-  /** Empty where there is none. */
+  /** The UUID; empty if the format has none. */
   readonly uuid: string;
   /** The member's own UUID, where several devices form one pool. */
   readonly subUuid?: string;
-  /** Absent if libblkid reports no block size. */
+  /** The block size; absent if libblkid reports none. */
   readonly blockBytes?: number;
 }
 

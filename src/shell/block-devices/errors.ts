@@ -1,9 +1,12 @@
-/** Requests that a program sends straight to a failing disk. */
+/** Simulates I/O errors when a program reads from or writes to a failing disk directly. */
 import { findDisk } from '../../simulator/hardware/disks.ts';
 import type { BlockDevice } from '../../simulator/os/disks/block-devices.ts';
 import type { ShellContext } from '../types.ts';
 
-/** Whether the disk answers this request with an error, which the kernel then logs. */
+/**
+ * Decides at random, using the disk's error rate, whether a request fails. If so, emits `os.io-error` for the kernel
+ * log and returns true.
+ */
 export function failsRequest(
   ctx: ShellContext,
   host: string,

@@ -11,9 +11,9 @@ import { type Contents, contentsOf } from './contents.ts';
 import { type DeviceNumbers, diskNumbers, MAPPER_MAJOR, VOLUME_MAJOR } from './numbers.ts';
 
 export interface BlockNode {
-  /** `sda1`, `pve-root` */
+  /** The device name, e.g. `sda1` or `pve-root`. */
   readonly name: string;
-  /** The node itself: `/dev/sda1`, `/dev/dm-1`. */
+  /** The path of the device node, e.g. `/dev/sda1` or `/dev/dm-1`. */
   readonly path: string;
   /** The path that programs display: `/dev/sda1`, `/dev/mapper/pve-root`. */
   readonly shownPath: string;
@@ -27,12 +27,12 @@ export interface BlockNode {
   readonly isRotational: boolean;
   readonly links: readonly string[];
   readonly mountPoints: readonly string[];
-  /** Set for a mounted file system. */
+  /** The space usage, if the device holds a mounted file system. */
   readonly space?: ReturnType<typeof mountSpace>;
   readonly contents?: Contents;
-  /** Absent for volumes of ZFS. */
+  /** The underlying block device; absent for ZFS volumes. */
   readonly device?: BlockDevice;
-  /** Set for a disk and its partitions. */
+  /** The physical disk; set for a disk and its partitions. */
   readonly disk?: Disk;
   readonly partition?: Partition;
   readonly parent?: string;
@@ -140,7 +140,7 @@ export function withChildren(nodes: readonly BlockNode[]): readonly BlockNode[] 
   return nodes.flatMap((node) => [node, ...withChildren(node.children)]);
 }
 
-/** The node of a path or of a link to it; undefined when there is none. */
+/** Finds a block device by its path or by a symlink to it. */
 export function blockNode(world: World, host: string, path: string): BlockNode | undefined {
   return withChildren(blockNodes(world, host)).find(
     (node) => node.path === path || node.links.includes(path),

@@ -10,10 +10,10 @@ export interface DeviceNumbers {
 const [SCSI_MAJOR, SCSI_MINORS, SCSI_DISKS] = [8, 16, 16] as const;
 /** Majors for SCSI disks after the first 16, and for devices with dynamically allocated minors. */
 const [MORE_SCSI_MAJOR, EXTENDED_MAJOR] = [65, 259] as const;
-/** Majors of volumes of ZFS and of LVM. */
+/** Major numbers of ZFS volumes and LVM volumes. */
 export const [VOLUME_MAJOR, MAPPER_MAJOR] = [230, 252] as const;
 
-/** `sda` 0, `sdz` 25, `sdaa` 26; undefined for another kind of disk. */
+/** Returns a SCSI disk's index: 0 for `sda`, 25 for `sdz`, 26 for `sdaa`. Returns undefined for other kinds of disk. */
 function scsiIndex(device: string): number | undefined {
   const letters = /^sd([a-z]+)$/.exec(device)?.[1];
   if (letters === undefined) return undefined;

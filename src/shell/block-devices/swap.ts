@@ -2,18 +2,18 @@
 import type { World } from '../../simulator/cluster.ts';
 import { blockNode } from './nodes.ts';
 
-/** The first page holds the swap header. */
+/** The page size. The first page of a swap area holds its header and is not usable. */
 const PAGE_BYTES = 4096;
 
 interface Swap {
   /** The device node, such as `/dev/dm-0`. */
   readonly path: string;
   readonly bytes: number;
-  /** The kernel's default for the first swap area. */
+  /** Always -2, the kernel's default priority for the first swap area. */
   readonly priority: -2;
 }
 
-/** Swap space that the kernel has; undefined when there is none. */
+/** Returns the host's swap area; undefined if it has none. */
 export function swapOf(world: World, host: string): Swap | undefined {
   const node = blockNode(world, host, world.hardware.hosts[host]?.systemDisk?.swap ?? '');
   return node && { path: node.path, bytes: node.sizeBytes - PAGE_BYTES, priority: -2 };
@@ -21,7 +21,7 @@ export function swapOf(world: World, host: string): Swap | undefined {
 
 const NAME_WIDTH = 40;
 
-/** `/proc/swaps` */
+/** Formats the content of `/proc/swaps`. */
 export function swapsText(world: World, host: string, usedBytes: number): string {
   const heading = 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n';
   const swap = swapOf(world, host);

@@ -1,4 +1,4 @@
-/** Whole-number arithmetic of `$((…))`: C's operators and precedence on 64-bit integers. */
+/** Evaluates the shell's arithmetic expressions, `$((…))`, with C's operators and precedence on 64-bit integers. */
 import { Cursor } from './cursor.ts';
 import { ExpansionFault } from './faults.ts';
 
@@ -34,7 +34,10 @@ class Evaluator {
   readonly #variables: Variables;
   readonly #depth: number;
   #nesting = 0;
-  /** Above 0 in the branch that `?:`, `&&` or `||` does not take: nothing is set or divided there. */
+  /**
+   * The nesting depth of branches that `?:`, `&&` or `||` skips. While it is above 0, assignments have no effect and
+   * division by zero is not an error.
+   */
   #skipped = 0;
 
   constructor(source: string, variables: Variables, depth: number) {

@@ -1,4 +1,4 @@
-/** Brace expansion: `{a,b}`, `{1..9..2}`, `{a..e}`; happens before everything else. */
+/** The shell's brace expansion (`{a,b}`, `{1..9..2}`, `{a..e}`), which runs before all other expansions. */
 import { COST, chargeWork, checkWordCount, LimitExceeded } from '../limits.ts';
 import type { Word, WordPart } from './syntax.ts';
 import { WordBuilder } from './word-builder.ts';

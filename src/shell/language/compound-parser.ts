@@ -1,4 +1,7 @@
-/** Loops, conditions, groups, functions: the commands that begin with a reserved word or a bracket. */
+/**
+ * Parses compound commands, which begin with a reserved word or a bracket: loops, conditionals, groups and function
+ * definitions.
+ */
 import type { Grammar } from './grammar.ts';
 import { parseRedirects } from './simple-parser.ts';
 import type { Branch, CaseArm, Command, List, Word } from './syntax.ts';

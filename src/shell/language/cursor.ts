@@ -32,7 +32,10 @@ export class Cursor {
     return true;
   }
 
-  /** Takes what the sticky regular expression matches here; the empty string if nothing. */
+  /**
+   * Consumes and returns the match of a sticky regular expression at the cursor. Returns an empty string if it does
+   * not match.
+   */
   match(pattern: RegExp): string {
     pattern.lastIndex = this.at;
     const found = pattern.exec(this.source)?.[0] ?? '';

@@ -5,7 +5,10 @@ import type { ParameterOperation } from './syntax.ts';
 import type { WordBuilder } from './word-builder.ts';
 
 const NAME = /[A-Za-z_][A-Za-z0-9_]*/y;
-/** The only supported array. Each element is stored as a variable of this name. */
+/**
+ * Matches an element of `BASH_REMATCH`, the only supported array. Each element is stored as a plain variable, named
+ * e.g. `BASH_REMATCH[1]`.
+ */
 const REGEX_GROUP = /BASH_REMATCH\[\d+\]/y;
 const SPECIAL = /[?$#@*!0-9-]/y;
 

@@ -1,4 +1,7 @@
-/** From a word to arguments: braces, tilde, `$`, field splitting, file names, quote removal; in bash's order. */
+/**
+ * Expands shell words to arguments, in bash's order: braces, tilde, `$` expansions, field splitting, globbing and
+ * quote removal.
+ */
 
 import { getVariable, setVariable } from '../environment.ts';
 import { COST, chargeWork, checkWordCount } from '../limits.ts';
@@ -106,7 +109,7 @@ function* valuesOf(
   return [yield* parameterValue(shell, part.name, part.operation, part.isQuoted)];
 }
 
-/** The value of an arithmetic expression in which `$` is still to be expanded. */
+/** Performs the `$` expansions in an arithmetic expression, then evaluates it. */
 export function* evaluateSource(shell: ExpansionContext, source: string): Expansion<bigint> {
   const text = yield* expandToText(shell, quotedWord(source));
   return evaluate(text, {

@@ -1,6 +1,6 @@
 /** Errors thrown while parsing and expanding a command line. */
 
-/** The input is not a command: bash's `syntax error near unexpected token`. */
+/** Thrown for invalid syntax, with bash's message `syntax error near unexpected token`. */
 export class SyntaxFault extends Error {
   readonly token: string;
 
@@ -18,7 +18,7 @@ export class UnsupportedSyntax extends SyntaxFault {
   }
 }
 
-/** The input is the beginning of a command: the shell asks for the rest with its second prompt. */
+/** Thrown for an incomplete command. The shell then asks for the rest with its continuation prompt. */
 export class UnfinishedInput extends Error {
   /** The quote or bracket that is still open, if that is the reason. */
   readonly delimiter: string | undefined;
@@ -36,7 +36,10 @@ export class UnfinishedInput extends Error {
 /** A value that cannot be expanded (`${x:?gone}`, `$((1/0))`, `${a b}`): the command is not run. */
 export class ExpansionFault extends Error {}
 
-/** The error for a `${…}` that the parser rejected. Subscripts and `@Q` are valid bash. */
+/**
+ * Creates the error for a `${…}` that the parser rejected. Array subscripts and operators such as `@Q` are valid
+ * bash, so they are reported as not simulated.
+ */
 export function badSubstitution(body: string): ExpansionFault {
   const isValid = /^[#!]?\w+(?:\[.+\]|@[A-Za-z]$)/.test(body);
   return new ExpansionFault(`\${${body}}: ${isValid ? 'not simulated yet' : 'bad substitution'}`);

@@ -3,7 +3,7 @@ import { COST, chargeWork, checkTextLength, checkWordCount } from '../limits.ts'
 
 export interface Piece {
   readonly text: string;
-  /** Quoted text is neither split nor a pattern. */
+  /** Whether the text was quoted, which exempts it from field splitting and globbing. */
   readonly isQuoted: boolean;
 }
 
@@ -20,7 +20,7 @@ export class FieldBuilder {
     this.#separators = separators;
   }
 
-  /** Text as typed, or quoted: never split. */
+  /** Appends literal or quoted text to the current field without splitting it. */
   add(piece: Piece): void {
     this.#length += piece.text.length;
     checkTextLength(this.#length);

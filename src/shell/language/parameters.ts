@@ -15,7 +15,7 @@ function withoutAffix(value: string, operator: string, pattern: Field): string |
   return (isHead ? chars.slice(length) : chars.slice(0, chars.length - length)).join('');
 }
 
-/** `#`, `##`, `%`, `%%`: the value without its head or tail. */
+/** Removes the prefix (`#`, `##`) or suffix (`%`, `%%`) that matches the pattern. */
 export function stripAffix(value: string, operator: string, pattern: Field): string {
   return withoutAffix(value, operator, pattern) ?? value;
 }
@@ -42,7 +42,7 @@ export function replacePattern(value: string, operator: string, pattern: Field, 
   return result;
 }
 
-/** `:offset:length`, counted from the end when negative. */
+/** Returns the substring for `${NAME:offset:length}`. Negative numbers count from the end. */
 export function substring(value: string, offset: number, length: number | undefined): string {
   const start = offset < 0 ? value.length + offset : offset;
   if (start < 0) return '';
@@ -52,7 +52,7 @@ export function substring(value: string, offset: number, length: number | undefi
   return value.slice(start, end);
 }
 
-/** `^`, `^^`, `,`, `,,`: first or every letter upper or lower case. */
+/** Converts the first letter or all letters to upper case (`^`, `^^`) or lower case (`,`, `,,`). */
 export function changeCase(value: string, operator: string): string {
   const change = (text: string) => (operator.startsWith('^') ? text.toUpperCase() : text.toLowerCase());
   return operator.length === 2 ? change(value) : change(value.slice(0, 1)) + value.slice(1);

@@ -114,7 +114,7 @@ class Parser implements Grammar {
   }
 }
 
-/** `a |& b` is `a 2>&1 | b`. */
+/** Adds the redirection `2>&1` to a command, because `a |& b` means `a 2>&1 | b`. */
 function withErrorsMerged(command: Command): Command {
   const target = [{ kind: 'text', text: '1', isQuoted: false } as const];
   return { ...command, redirects: [...command.redirects, { descriptor: 2, operator: '>&', target }] };

@@ -1,4 +1,4 @@
-/** bash's patterns (`*`, `?`, `[…]`) for `case`, `[[ == ]]` and `${x%…}`: a pattern covers slashes as well. */
+/** Matches bash's glob patterns (`*`, `?`, `[…]`) for `case`, `[[ == ]]` and `${x%…}`. Wildcards also match slashes. */
 import { COST, chargeWork } from '../limits.ts';
 import { type Field, hasPattern, patternOf, textOf } from './fields.ts';
 
@@ -34,7 +34,7 @@ const CLASSES: Readonly<Record<string, string>> = {
   punct: '!-/:-@[-`{-~',
 };
 
-/** Each element is a star or a test for one character. */
+/** A parsed glob pattern. Each element is a star or a test for one character. */
 export type Glob = readonly ('*' | ((char: string) => boolean))[];
 
 function bracketTest(source: string): (char: string) => boolean {
@@ -47,7 +47,7 @@ function bracketTest(source: string): (char: string) => boolean {
   }
 }
 
-/** A backslash quotes the next character. */
+/** Parses a glob pattern. A backslash escapes the next character. */
 export function parseGlob(pattern: string): Glob {
   chargeWork(pattern.length * COST.step);
   const glob: Glob[number][] = [];
@@ -94,7 +94,7 @@ export function matchesGlob(pattern: string, text: string): boolean {
   return matchLengths(parseGlob(pattern), chars).at(-1) === chars.length;
 }
 
-/** Does the whole text match the pattern? */
+/** Checks whether the whole text matches the pattern in `field`, whose quoted parts are literal. */
 export function matches(field: Field, text: string): boolean {
   return hasPattern(field) ? matchesGlob(patternOf(field), text) : textOf(field) === text;
 }

@@ -6,7 +6,7 @@ import { plainText } from './words.ts';
 
 const ASSIGNMENT = /^([A-Za-z_][A-Za-z0-9_]*)(\+?)=/;
 
-/** `NAME=value` at the head of a command, else undefined. */
+/** Parses a word of the form `NAME=value`; undefined for any other word. */
 function assignmentOf(word: Word): Assignment | undefined {
   const [first, ...rest] = word;
   if (first?.kind !== 'text' || first.isQuoted) return undefined;
@@ -32,7 +32,10 @@ const SPELLINGS: Record<string, Pick<Redirect, 'descriptor' | 'operator'>> = {
   '&>>': { descriptor: -1, operator: '>>' },
 };
 
-/** Arrays and process substitution: a token with `(` directly after it. */
+/**
+ * Throws `UnsupportedSyntax` if an array assignment or a process substitution comes next. Both have `(` directly
+ * after the first token.
+ */
 function rejectUnsupported(tokens: TokenStream): void {
   const { raw, at } = tokens.peek();
   const next = tokens.peek(1);
@@ -41,7 +44,7 @@ function rejectUnsupported(tokens: TokenStream): void {
   if (ASSIGNMENT.exec(raw)?.[0] === raw) throw new UnsupportedSyntax(`array ${raw}(...)`);
 }
 
-/** The redirection that comes next, if one does. */
+/** Parses a redirection, if one comes next. */
 function parseRedirect(tokens: TokenStream): Redirect | undefined {
   rejectUnsupported(tokens);
   const first = tokens.peek();
@@ -69,7 +72,7 @@ export function parseRedirects(tokens: TokenStream): Redirect[] {
   return redirects;
 }
 
-/** Assignments, words and redirections up to the next operator. */
+/** Parses a simple command: assignments, words and redirections up to the next operator. */
 export function parseSimple(tokens: TokenStream): Command {
   const assignments: Assignment[] = [];
   const words: Word[] = [];

@@ -100,7 +100,7 @@ export interface Pipeline {
   readonly isNegated: boolean;
   /** The output format, if the pipeline is prefixed with `time`. */
   readonly timed?: 'bash' | 'posix';
-  /** Empty for a bare `time`. */
+  /** The pipeline's stages; empty for a bare `time`. */
   readonly commands: readonly Command[];
 }
 
@@ -112,7 +112,7 @@ export interface AndOr {
 export interface ListItem {
   readonly andOr: AndOr;
   readonly isBackground: boolean;
-  /** As typed, for `jobs`. */
+  /** The command's source text, which `jobs` displays. */
   readonly source: string;
 }
 

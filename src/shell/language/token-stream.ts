@@ -10,7 +10,7 @@ export class TokenStream {
   readonly source: string;
   readonly #tokens: Token[];
   readonly #aliases: Readonly<Record<string, string>>;
-  /** Aliases are not replaced before this token again: an alias may begin with its own name. */
+  /** The token index at which alias expansion resumes. It prevents recursion when an alias begins with its own name. */
   #aliasesFrom = 0;
   #at = 0;
 
@@ -46,7 +46,7 @@ export class TokenStream {
     return true;
   }
 
-  /** Takes an unquoted word, such as a reserved one. */
+  /** Consumes the next token if it is this unquoted word, such as a reserved word. */
   acceptWord(text: string): boolean {
     if (!this.isWord(text)) return false;
     this.#at++;
@@ -72,7 +72,7 @@ export class TokenStream {
     if (!this.acceptOperator(raw)) this.unexpected();
   }
 
-  /** Takes any word; a syntax fault when something else comes. */
+  /** Consumes and returns the next word. Throws a syntax error for any other token. */
   takeWord(): Word {
     const token = this.peek();
     if (token.kind !== 'word') return this.unexpected();

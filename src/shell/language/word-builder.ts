@@ -1,6 +1,6 @@
 import type { Word, WordPart } from './syntax.ts';
 
-/** Collects parts and joins neighbouring text of the same kind. */
+/** Builds a shell word from its parts, merging adjacent text parts that have the same quoting. */
 export class WordBuilder {
   readonly #parts: WordPart[] = [];
 

@@ -1,4 +1,4 @@
-/** Reads one word: quotes, backslashes, and everything that begins with `$`. */
+/** Scans shell words, including quotes, backslash escapes and `$` expansions. */
 import { Cursor } from './cursor.ts';
 import { scanDollar } from './dollar.ts';
 import { UnfinishedInput } from './faults.ts';
@@ -15,7 +15,7 @@ function scanSingleQuoted(cursor: Cursor, builder: WordBuilder): void {
   cursor.at = end + 1;
 }
 
-/** `$'…'`: C escapes. */
+/** Scans the body of `$'…'` and decodes its C-style escapes. */
 function scanEscapedQuoted(cursor: Cursor, builder: WordBuilder): void {
   const escapes: Record<string, string> = {
     n: '\n',
@@ -96,7 +96,7 @@ function scanSpecial(cursor: Cursor, builder: WordBuilder): boolean {
   return true;
 }
 
-/** Reads a word up to the next blank or operator. An empty list when none comes here. */
+/** Reads a word up to the next blank or operator. Returns an empty list if no word starts at the cursor. */
 export function scanWord(cursor: Cursor): Word {
   const builder = new WordBuilder();
   while (!cursor.isAtEnd && !METACHARACTERS.includes(cursor.peek())) {
@@ -132,7 +132,7 @@ export function quotedWord(source: string): Word {
   return builder.finish();
 }
 
-/** A pattern or default value inside `${…}`: quotes count, blanks do not end it. */
+/** Parses a pattern or default value inside `${…}`. Quotes are interpreted, but blanks do not end the word. */
 export function operandWord(source: string): Word {
   const cursor = new Cursor(source);
   const builder = new WordBuilder();

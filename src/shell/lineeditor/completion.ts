@@ -13,7 +13,7 @@ export interface Candidate {
   readonly text: string;
   /** The text shown in the candidate list; the base name for a file. */
   readonly label: string;
-  /** Does a blank follow it? */
+  /** Whether the word is complete, so that a space is inserted after it. */
   readonly isFinal: boolean;
 }
 

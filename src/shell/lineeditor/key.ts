@@ -1,4 +1,7 @@
-/** `name` as in `KeyboardEvent.key`; letters of Ctrl and Alt combinations in lower case. */
+/**
+ * A key press with its modifiers. `name` is the value of `KeyboardEvent.key`, with letters in lower case in Ctrl and
+ * Alt combinations.
+ */
 export interface Key {
   readonly name: string;
   readonly ctrl: boolean;

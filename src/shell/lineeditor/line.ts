@@ -13,7 +13,7 @@ interface Search {
 
 export interface Line {
   readonly text: string;
-  /** Characters before the cursor. */
+  /** The cursor's position, as an index into `text`. */
   readonly cursor: number;
   /** The text last cut by Ctrl-K, Ctrl-U or Ctrl-W, for Ctrl-Y. */
   readonly cut?: string;
@@ -49,7 +49,7 @@ export function insert(line: Line, text: string): Line {
   );
 }
 
-/** Start of the character before `at`: letters outside the basic plane are two units long. */
+/** Returns the index of the character before `at`. A surrogate pair counts as one character. */
 export function before(text: string, at: number): number {
   const isPair = at >= 2 && /^[\ud800-\udbff][\udc00-\udfff]$/.test(text.slice(at - 2, at));
   return Math.max(0, at - (isPair ? 2 : 1));

@@ -1,12 +1,15 @@
-/** Finds what wikis and word processors add to a copied command. The shell takes all of it literally. */
+/**
+ * Detects prompts, typographic characters and invisible characters in a command pasted from a wiki or word processor.
+ * The shell would take them literally.
+ */
 
 export interface PasteProblem {
   readonly problem: 'prompt' | 'comment' | 'space' | 'invisible' | 'dash' | 'quote';
-  /** The prompt or character; the code point of one that cannot be seen. */
+  /** The offending prompt or character. Spaces and invisible characters are given as a code point, e.g. `U+00A0`. */
   readonly found: string;
 }
 
-/** `root@pve:~#`, `[root@pve ~]#`, `pve1#`, `$` or `#`. */
+/** Matches a leading shell prompt, such as `root@pve:~#`, `[root@pve ~]#`, `pve1#`, `$` or `#`. */
 export const PROMPT =
   /^\s*(?:[\w.-]+@[\w.-]+(?:: ?| )[~/][^\s#$]* ?[#$]|\[[\w.-]+@[^\]]*\][#$]|(?:[\w.:~-]*#|[$%❯])(?=\s))/;
 export const DASHES = /[\u2010-\u2015\u2212]/g;
@@ -20,7 +23,7 @@ const CHARACTERS = [
   ['dash', DASHES],
   ['quote', QUOTES],
 ] as const;
-/** Inside straight quotes and in comments, such characters are ordinary text. */
+/** Matches quoted strings and comments, where typographic and invisible characters are harmless. */
 const LITERAL_TEXT = /'[^']*'|"[^"]*"|(?:^| )#.*/g;
 
 function codePoint(character: string): string {

@@ -39,7 +39,7 @@ const PART = new RegExp(
 
 function sequenceKey(number: string, modifier: string, final: string): Key | undefined {
   const name = final === '~' ? NUMBERS[number] : LETTERS[final];
-  /** xterm: 1 + (1 = Shift, 2 = Alt, 4 = Ctrl). */
+  /** xterm encodes the modifiers as 1 plus a bit mask: 1 = Shift, 2 = Alt, 4 = Ctrl. */
   const held = Number(modifier || '1') - 1;
   return name === undefined ? undefined : { name, ctrl: (held & 4) !== 0, alt: (held & 2) !== 0 };
 }

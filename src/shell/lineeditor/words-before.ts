@@ -1,11 +1,11 @@
-/** The words of the command that is being typed, up to the cursor. */
+/** Splits the command line before the cursor into words, for tab completion. */
 
 export interface WordsBefore {
   /** The current command's words, unquoted. The last is the one being typed and may be empty. */
   readonly words: readonly string[];
   /** Where the last word begins in the text. */
   readonly start: number;
-  /** Does the word follow `<` or `>`? */
+  /** Whether the last word follows `<` or `>` and is therefore a file name. */
   readonly isFileWanted: boolean;
 }
 

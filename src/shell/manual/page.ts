@@ -3,15 +3,15 @@
 export interface ManualPage {
   /** Section of the manual: 1 programs, 8 administration. */
   readonly section: number;
-  /** One line after the name. */
+  /** The one-line summary that follows the program's name in the NAME section. */
   readonly brief: string;
-  /** Without the program's name, one form a line. */
+  /** The usage forms, one per entry, without the program's name. */
   readonly synopsis: readonly string[];
-  /** Paragraphs. */
+  /** The paragraphs of the DESCRIPTION section. */
   readonly description: readonly string[];
-  /** `[option, meaning]`. */
+  /** Pairs of an option and its explanation. */
   readonly options?: readonly (readonly [string, string])[];
-  /** `[command line, what it does]`. */
+  /** Pairs of an example command line and its explanation. */
   readonly examples?: readonly (readonly [string, string])[];
   readonly seeAlso?: readonly string[];
 }
@@ -54,7 +54,7 @@ export function renderPage(name: string, page: ManualPage, columns: number): str
   return parts.join('\n');
 }
 
-/** `PING(8)            Manual            PING(8)`: first line of a page. */
+/** Formats the first line of a page: "Manual" in the centre, and a title such as `PING(8)` at both margins. */
 export function headingLine(name: string, section: number, columns: number): string {
   const width = Math.min(columns, WIDTH_MAX);
   const side = `${name.toUpperCase()}(${section})`;

@@ -20,7 +20,7 @@ export interface Options {
   /** The value of the last occurrence; undefined if the option was not given. */
   value(name: string): string | undefined;
   values(name: string): readonly string[];
-  /** Which of these was given last. */
+  /** Returns the name of whichever of these options appears last on the command line. */
   last(...names: readonly string[]): string | undefined;
 }
 

@@ -25,7 +25,7 @@ function run(process: Process): number {
   const lines = ctx.world.events
     .slice(from)
     .flatMap((event) => (isOf(event, 'pmxcfs.logged') ? renderPmxcfsLog(event.data.entry) : []));
-  // The other subsystems log after the daemon has left the terminal.
+  // Print only the startup messages. pmxcfs's other subsystems log after it has detached from the terminal.
   for (const line of lines) if (/^(\[main]|fuse)/.test(line)) process.err(`${line}\n`);
   return hasStarted ? 0 : 255;
 }

@@ -146,7 +146,7 @@ function quote(text: string): string {
   return text === '' ? "''" : text.replace(/[^\w@%+=:,./-]/g, '\\$&');
 }
 
-/** `printf FORMAT ARGUMENT…`: the format is used again until all arguments are consumed. */
+/** Returns the output of `printf FORMAT ARGUMENT…`. The format is reused until all arguments are consumed. */
 export function formatPrintf(format: string, args: readonly string[]): Formatted {
   const errors: string[] = [];
   let used = 0;
@@ -159,7 +159,7 @@ export function formatPrintf(format: string, args: readonly string[]): Formatted
   }
 }
 
-/** `echo [-neE] TEXT…` as bash's own: the options only count when they come first. */
+/** Returns the output of bash's builtin `echo [-neE] TEXT…`. Options are recognised only before the text. */
 export function echoText(args: readonly string[]): string {
   let isEscaped = false;
   let endsLine = true;

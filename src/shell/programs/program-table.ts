@@ -3,13 +3,13 @@ import { throwNotLoaded } from '../missing-code.ts';
 import type { Program } from '../types.ts';
 
 export interface FamilyModule {
-  /** A factory if the programs need the table of all programs (`help`, `man`). */
+  /** The family's programs, or a factory for them if they need the table of all programs (`help`, `man`). */
   readonly programs: readonly Program[] | ((table: ProgramTable) => readonly Program[]);
 }
 
 /** Programs that are downloaded together. */
 export interface Family {
-  /** Separated by white space. */
+  /** The program names, separated by white space. */
   readonly names: string;
   readonly load: () => Promise<FamilyModule>;
 }
@@ -24,7 +24,7 @@ export class ProgramTable {
     }
   }
 
-  /** Sorted, so that the order of downloads never shows. */
+  /** The names of all programs, loaded or not. They are sorted so that the result does not depend on download order. */
   get names(): readonly string[] {
     return [...this.#loaded.keys(), ...this.#pending.keys()].sort();
   }
@@ -33,12 +33,18 @@ export class ProgramTable {
     return this.#loaded.has(name) || this.#pending.has(name);
   }
 
-  /** @throws NotLoaded when the program exists but has not been downloaded. */
+  /**
+   * Returns the program with this name; undefined if there is none.
+   * @throws NotLoaded if the program exists but has not been downloaded.
+   */
   get(name: string): Program | undefined {
     return this.#loaded.get(name) ?? this.getAll([name])[0];
   }
 
-  /** Skips unknown names. @throws one NotLoaded for all programs that are missing. */
+  /**
+   * Returns the named programs (all by default), skipping unknown names.
+   * @throws NotLoaded if any have not been downloaded. One error covers all of them.
+   */
   getAll(names: readonly string[] = this.names): Program[] {
     const missing = names.filter((name) => this.#pending.has(name));
     if (missing.length > 0) throwNotLoaded(missing.join(', '), () => this.load(missing));

@@ -26,7 +26,7 @@ function status(process: Process): number {
   return 0;
 }
 
-/** `192.0.2.11/24` → `192.0.2.0/24` */
+/** Returns the network of an address in CIDR notation: `192.0.2.11/24` → `192.0.2.0/24`. */
 function networkOf(cidr: string): string {
   const [address = '', length = '32'] = cidr.split('/');
   const bits = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);

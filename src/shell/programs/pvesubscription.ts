@@ -42,7 +42,7 @@ const set: CommandDeclaration = {
     ),
 };
 
-/** A command that has no effect, because there is no key. */
+/** Declares a subcommand that does nothing, because simulated nodes have no subscription key. */
 const noOpCommand = (word: string, description: string): CommandDeclaration => ({
   ...declared,
   words: [word],

@@ -1,4 +1,4 @@
-/** The programs that this page or process has loaded so far. */
+/** The global table of all simulated programs, whose code is loaded on demand. */
 
 import { catalog } from './catalog.ts';
 import * as cluster from './families/cluster.ts';

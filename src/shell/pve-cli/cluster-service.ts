@@ -1,4 +1,6 @@
-/** The Proxmox VE tools load the access control list from pmxcfs before they run a command. */
+/**
+ * Checks that pmxcfs is running. The Proxmox VE tools load the access control list from it before they run a command.
+ */
 
 import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
 import type { Process } from '../types.ts';

@@ -7,7 +7,7 @@ import type { Completion, Process, ProgramRun } from '../types.ts';
 
 /** The Proxmox VE releases that have a command or parameter. */
 interface ReleaseRange {
-  /** The first release that has it, such as `8` or `9.1`. Absent if it has always existed. */
+  /** The first release with the command or parameter, such as `8` or `9.1`. Absent if it has always existed. */
   readonly since?: string;
   /** The first release that no longer has it in this form. */
   readonly until?: string;
@@ -21,7 +21,10 @@ export interface ParameterDeclaration extends ReleaseRange {
   readonly maximum?: number;
   /** The maximum length of a string, in characters. */
   readonly maxLength?: number;
-  /** Items are separated by commas, and the option may be repeated. Each item is validated separately. */
+  /**
+   * Whether the value is a list. Items are separated by commas and validated separately, and the option may be
+   * repeated.
+   */
   readonly isList?: boolean;
   /** The value placeholder in the usage text, such as `[address=]<IP>`. Defaults to the type, such as `<string>`. */
   readonly valueText?: string;
@@ -49,7 +52,7 @@ export interface OptionDeclaration extends ParameterDeclaration {
   readonly highestNumber?: number;
 }
 
-/** Validated values by parameter name. `rest` holds the values of a rest argument. */
+/** A command's validated parameters. `text` holds the values by parameter name, and `rest` those of a rest argument. */
 export interface Parameters {
   readonly text: Readonly<Record<string, string>>;
   readonly rest: readonly string[];

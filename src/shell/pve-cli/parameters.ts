@@ -22,7 +22,10 @@ function booleanOf(value: string): string | undefined {
   return FALSE_WORDS.includes(word) ? '0' : undefined;
 }
 
-/** Options may be shortened while that is unambiguous, and their case does not matter (Getopt::Long). */
+/**
+ * Resolves a typed option to its full name, or returns an error message as `complaint`. Options may be abbreviated if
+ * that is unambiguous, and their case does not matter (Getopt::Long).
+ */
 function expandOption(command: CommandDeclaration, typed: string): { name?: string; complaint?: string } {
   const names = optionsOf(command).flatMap(optionNames);
   const wanted = typed.toLowerCase();
@@ -41,8 +44,8 @@ interface SplitArguments {
 }
 
 /**
- * As in Getopt::Long, a required value consumes any next argument, while a flag consumes it only if it is not an
- * option.
+ * Parses one option and takes its value from `queue`. As in Getopt::Long, a required value consumes any next
+ * argument, while a flag consumes it only if it is not an option.
  */
 function takeOption(
   command: CommandDeclaration,
@@ -79,7 +82,7 @@ function splitArguments(command: CommandDeclaration, args: readonly string[]): S
   return sorted;
 }
 
-/** Items of a list as PVE::Tools splits it. */
+/** Splits a list at commas, semicolons and white space, as PVE::Tools does. */
 export function splitList(text: string): string[] {
   return text.split(/[,;\s]+/).filter((item) => item !== '');
 }

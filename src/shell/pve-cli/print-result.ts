@@ -58,7 +58,7 @@ function cellText(printer: Printer, value: ApiValue, property: Property | undefi
   return String(value);
 }
 
-/** Required properties first, then optional ones, each sorted by name. */
+/** Returns the default columns: required properties first, then optional ones, each sorted by name. */
 function columnsOf(properties: Properties, rows: readonly ApiObject[]): string[] {
   const names = Object.keys(properties).sort();
   if (names.length === 0) return [...new Set(rows.flatMap((row) => Object.keys(row)))].sort();

@@ -2,7 +2,7 @@
 import type { World } from '../../simulator/cluster.ts';
 import { clockText, dateText, timezoneOf, toWallTime } from '../../simulator/os/wall-clock.ts';
 
-/** `1.27%`. */
+/** Formats a fraction as a percentage, such as `1.27%`. */
 export function fractionText(value: number): string {
   return `${(value * 100).toFixed(2)}%`;
 }

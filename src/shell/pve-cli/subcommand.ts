@@ -1,5 +1,9 @@
 import type { CommandDeclaration, ToolDeclaration } from './declaration.ts';
 
+/**
+ * The result of looking up a subcommand. On failure, `words` holds the arguments read so far and `within` the
+ * commands that still matched.
+ */
 export type FoundCommand =
   | { readonly kind: 'command'; readonly command: CommandDeclaration; readonly args: readonly string[] }
   /** `incomplete`: no subcommand, a command group without its subcommand, or an ambiguous prefix. */
@@ -14,7 +18,10 @@ export type FoundCommand =
       readonly within: readonly CommandDeclaration[];
     };
 
-/** The words that start like `typed` at this depth; one exact match wins over longer names, and aliases have no short forms. */
+/**
+ * Returns the command words at position `depth` that start with `typed`. An exact match wins over longer names, and
+ * aliases cannot be abbreviated.
+ */
 function matchingWords(commands: readonly CommandDeclaration[], depth: number, typed: string): string[] {
   const wordsOf = (some: readonly CommandDeclaration[]) => [
     ...new Set(some.flatMap((command) => command.words[depth] ?? [])),

@@ -11,7 +11,7 @@ export interface TableStyle {
 
 export interface TableColumn {
   readonly title: string;
-  /** Numbers are right-aligned. */
+  /** Whether the column holds numbers, which are right-aligned. */
   readonly isNumber: boolean;
 }
 
@@ -75,7 +75,7 @@ function boxed(cells: readonly string[], columns: readonly Column[], side: strin
   return `${side} ${padded.join(` ${side} `)} ${side}`;
 }
 
-/** Without a border, the last cell is not padded. */
+/** Formats a line without borders. The last cell is not padded. */
 function plain(cells: readonly string[], columns: readonly Column[]): string {
   const last = columns.length - 1;
   return columns

@@ -32,7 +32,7 @@ const UNSIMULATED: Readonly<Record<string, string>> = {
   'spiceproxy start': '--debug',
 };
 
-/** @throws NotSimulated if a command line that failed to parse contains one of these options */
+/** Throws `NotSimulated` if a command line that failed to parse contains an option listed in `UNSIMULATED`. */
 export function rejectUnsimulatedOptions(
   tool: string,
   command: CommandDeclaration,

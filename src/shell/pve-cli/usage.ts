@@ -3,7 +3,10 @@ import type { CommandDeclaration, ParameterDeclaration, ToolDeclaration } from '
 
 const INDENT = ' '.repeat(7);
 
-/** `pvecm create <clustername> [OPTIONS]`; a command without arguments ends with a blank. */
+/**
+ * Formats a command's usage line, such as `pvecm create <clustername> [OPTIONS]`. Without parameters, the line ends
+ * with a space.
+ */
 export function synopsis(tool: ToolDeclaration, command: CommandDeclaration): string {
   const start = [tool.name, ...(command.aliasOf ?? command.words)].join(' ');
   if (command.unsimulatedUsage !== undefined) return `${start} ${command.unsimulatedUsage}`;

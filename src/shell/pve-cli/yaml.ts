@@ -1,7 +1,7 @@
-/** YAML as YAML::XS dumps plain data. */
+/** Formats plain data as YAML, in the style of Perl's YAML::XS. */
 import type { ApiObject, ApiValue } from '../api/schema.ts';
 
-/** Strings need quotes if they contain YAML syntax or would be parsed as another type. */
+/** Matches strings that need quotes because they contain YAML syntax or would be parsed as another type. */
 const NEEDS_QUOTES =
   /^$|^[\s&*!|>'"%@`{}[\],#?:-]|: |:$| #|\s$|^(?:true|false|null|~)$|^[-+.]?\d[\d_.eE+-]*$/i;
 

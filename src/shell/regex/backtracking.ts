@@ -1,11 +1,17 @@
-/** Matches what RE2 cannot (back-references, lookaround, `\K`). Unlike a native RegExp, it counts its steps. */
+/**
+ * A backtracking regex engine for features that RE2 lacks (back-references, lookaround, `\K`). Unlike a native
+ * RegExp, it charges each step to the work budget.
+ */
 import { Cursor } from '../language/cursor.ts';
 import { COST, chargeWork, LimitExceeded } from '../limits.ts';
 import { PatternFault } from './posix.ts';
 import type { Regex } from './types.ts';
 
 const TOO_COMPLEX = 'the regular expression needs too many steps';
-/** Far below the stack limit of any browser, so that all of them give the same result. */
+/**
+ * The maximum recursion depth. It is far below the stack limit of any browser, so that all of them give the same
+ * result.
+ */
 const DEPTH_MAX = 600;
 
 const ATOM = /\[\^?\]?(?:\\.|[^\]\\])*\]|\\[pP]\{\w+\}|\\x[\da-fA-F]{2}|\\.|./suy;
@@ -97,7 +103,7 @@ const resetStart: Matcher = (state, at, next) => {
   return false;
 };
 
-/** One character, class or anchor, which a native RegExp matches in constant time. */
+/** Creates the matcher for one character, class or anchor, which a native RegExp matches in constant time. */
 function single(source: string, ignoreCase: boolean): Matcher {
   const needsUnicode = /^\.|\\[pP]|[\u{10000}-\u{10ffff}]/u.test(source);
   const native = new RegExp(source, `sy${ignoreCase ? 'i' : ''}${needsUnicode ? 'u' : ''}`);
@@ -160,7 +166,10 @@ function parse(source: string, ignoreCase: boolean): Matcher {
   return matcher;
 }
 
-/** @throws PatternFault or SyntaxError if the source is invalid. */
+/**
+ * Compiles a pattern in Perl syntax for the backtracking engine.
+ * @throws PatternFault or SyntaxError if the source is invalid.
+ */
 export function backtrackingRegex(source: string, ignoreCase: boolean): Regex {
   const matcher = parse(source, ignoreCase);
   const search: Regex['search'] = (text) => (from) => {

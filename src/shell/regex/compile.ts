@@ -1,4 +1,7 @@
-/** Compiles a user's pattern: with RE2, which matches in linear time, wherever RE2 can express it. */
+/**
+ * Compiles a user's regular expression. Uses RE2, which matches in linear time, where possible, and the backtracking
+ * engine otherwise.
+ */
 import { RE2JS, RE2JSException } from 're2js';
 import { COST, chargeWork, currentBudget, LimitExceeded } from '../limits.ts';
 import { backtrackingRegex } from './backtracking.ts';
@@ -6,10 +9,16 @@ import { PatternFault, toPerlSyntax } from './posix.ts';
 import type { CompileRegex, Dialect, Regex, RegexOptions } from './types.ts';
 
 const PATTERN_MAX = 10_000;
-/** RE2 unrolls counted repetitions; beyond this estimated size, compiling alone would take too long. */
+/**
+ * The maximum estimated pattern size after RE2 has unrolled counted repetitions. Beyond it, compiling alone would
+ * take too long.
+ */
 const UNROLLED_MAX = 50_000;
 const COMPILE_COST = 5000;
-/** Larger programs may not fit the cache of the fast automaton. */
+/**
+ * The RE2 program size up to which matching costs less of the work budget. Larger programs may not fit the cache of
+ * the fast automaton.
+ */
 const SMALL_PROGRAM = 100;
 
 function suitsRe2(source: string): boolean {
@@ -82,7 +91,10 @@ const compile: CompileRegex = (pattern, dialect, options = {}) => {
 
 const caches = new WeakMap<object, Map<string, Regex | string>>();
 
-/** Cached, because awk and shell loops use the same pattern for every line. */
+/**
+ * Compiles a pattern, or returns an error message if it is invalid. Results are cached per work budget, because awk
+ * and shell loops use the same pattern for every line.
+ */
 export const compileRegex: CompileRegex = (...args) => {
   const budget = currentBudget();
   const cache = caches.get(budget) ?? new Map<string, Regex | string>();

@@ -2,7 +2,10 @@
 import { limitedText } from '../limits.ts';
 import type { Match, Regex } from './types.ts';
 
-/** As in sed and awk, an empty match directly after another match does not count. */
+/**
+ * Yields all non-overlapping matches in order. As in sed and awk, an empty match directly after another match does
+ * not count.
+ */
 export function* allMatches(regex: Regex, text: string): Generator<Match> {
   const find = regex.search(text);
   let previousEnd = -1;

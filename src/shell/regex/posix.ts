@@ -20,6 +20,7 @@ const CLASSES: Readonly<Record<string, string>> = {
   cntrl: '\\p{Cc}',
 };
 
+/** A syntax error in a user's regular expression. */
 export class PatternFault extends Error {}
 
 /** Escapes a character that would be special in JavaScript's syntax. */
@@ -101,7 +102,10 @@ function translate(text: string, dialect: Dialect): string {
   return source.replace(/\{,(\d+)\}/g, '{0,$1}');
 }
 
-/** @throws PatternFault with the message that the GNU programs print. */
+/**
+ * Translates a pattern of any dialect into Perl syntax.
+ * @throws PatternFault if it is invalid, with the message that the GNU programs print.
+ */
 export function toPerlSyntax(text: string, dialect: Dialect): string {
   if (dialect === 'perl') return text;
   return dialect === 'fixed' ? [...text].map(literal).join('') : translate(text, dialect);

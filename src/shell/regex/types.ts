@@ -1,3 +1,4 @@
+/** The syntax of a pattern: POSIX basic, POSIX extended, a literal string (`fixed`) or Perl. */
 export type Dialect = 'basic' | 'extended' | 'fixed' | 'perl';
 
 export interface RegexOptions {
@@ -22,5 +23,5 @@ export interface Regex {
   search(text: string): (from: number) => Match | undefined;
 }
 
-/** Returns the error message of the GNU programs if the pattern is invalid. */
+/** Compiles a pattern. Returns the error message of the GNU programs if it is invalid. */
 export type CompileRegex = (pattern: string, dialect: Dialect, options?: RegexOptions) => Regex | string;

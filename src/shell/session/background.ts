@@ -1,4 +1,4 @@
-/** Commands that end in `&`. */
+/** Starts and resumes background commands (those that end in `&`). */
 import { detached, type FrameOf } from '../frames.ts';
 import type { AndOr, ListItem } from '../language/syntax.ts';
 import type { ProgramRun, SessionState } from '../types.ts';

@@ -1,10 +1,8 @@
-/** The login banner. */
-
 import { release } from '../../simulator/os/release.ts';
 import { readFile } from '../files.ts';
 import type { ShellContext } from '../types.ts';
 
-/** The kernel's line and `/etc/motd`, as PAM shows them. */
+/** Returns the text shown at login: the kernel version line and `/etc/motd`, as PAM prints them. */
 export function loginBanner(ctx: ShellContext, host: string): string {
   const os = ctx.world.os[host];
   const kernel = release(os);

@@ -14,7 +14,7 @@ declare module '../frames.ts' {
   interface FrameMap {
     for: { readonly words: readonly string[]; index: number; isInBody: boolean; exitCode: number };
     loop: { isInBody: boolean; exitCode: number };
-    /** A `branch` index past the last branch means `else`. */
+    /** The progress of an `if` command. A `branch` index past the last branch means `else`. */
     if: { branch: number; isInBody: boolean };
     case: { readonly arm: number };
   }

@@ -15,7 +15,7 @@ import { pathContextOf } from './path-context.ts';
 import { matchRegex } from './regex-test.ts';
 import type { Shell } from './shell.ts';
 
-/** `-f FILE`, `-z TEXT` and so on; undefined when there is no such operator. */
+/** Evaluates a unary test such as `-f FILE` or `-z TEXT`. Returns undefined for an unknown operator. */
 export function unaryTest(shell: Shell, operator: string, operand: string): boolean | undefined {
   switch (operator) {
     case '-z':
@@ -84,7 +84,7 @@ export function compareNumbers(operator: string, left: bigint, right: bigint): b
   return COMPARISONS[operator]?.(left, right) ?? false;
 }
 
-/** `-nt`, `-ot`, `-ef`. */
+/** Evaluates the file comparisons `-nt` (newer than), `-ot` (older than) and `-ef` (same file). */
 export function compareFiles(shell: Shell, operator: string, left: string, right: string): boolean {
   const first = statFile(pathContextOf(shell), left);
   const second = statFile(pathContextOf(shell), right);

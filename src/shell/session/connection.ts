@@ -29,6 +29,10 @@ interface SessionOptions {
   readonly lang?: Lang | undefined;
 }
 
+/**
+ * Creates a session that is not logged in yet. `before` is the terminal's previous session, from which it inherits
+ * the size, the language and, on the same host, the history.
+ */
 export function newSession(
   openedAtMs: number,
   { session, host, columns, rows, lang }: SessionOptions,
@@ -87,7 +91,10 @@ function greet(runtime: ShellRuntime, session: SessionState): void {
   showPrompt(runtime, session);
 }
 
-/** A reconnected console gets its process only on first use, so that stored runs keep their process IDs. */
+/**
+ * Allocates the shell's process ID and records the login, unless already done. After a reconnect this waits until the
+ * console is first used, so that saved runs keep their process IDs.
+ */
 export function completeLogin(world: ShellWorld, session: SessionState | undefined): void {
   const os = session && world.os[session.host];
   if (!os || !session.isUnused || session.mode === 'closed') return;

@@ -19,13 +19,16 @@ export interface Coroutine {
   /** The remote hosts it is logged in to. Losing one ends the commands running there. */
   readonly remotes: string[];
   wait: Wait | undefined;
-  /** The frame that its last wait came from. */
+  /** The frame in which the coroutine last waited. */
   from: FrameSlot | undefined;
   /** Its root frame; undefined if it was started by something that cannot be resumed. */
   readonly root: Frame | undefined;
   /** The slot that holds its frames when it is not resumable. */
   readonly detached?: FrameSlot;
-  /** The task whose worker dies with it. Not kept in the World: a command with a task cannot be resumed. */
+  /**
+   * The Proxmox VE task whose worker process this coroutine represents. Not stored in the World, because a command
+   * with a task cannot be resumed.
+   */
   task?: { readonly host: string; readonly upid: string };
   resume: Resume;
   /** An error to throw into it at its next step. */
@@ -36,7 +39,7 @@ export interface Coroutine {
   stepsAtMs: number;
   /** The number of consecutive times it has used up its step budget. */
   exhaustions: number;
-  /** Set when it has ended. */
+  /** The exit code; undefined until the coroutine has ended. */
   exitCode: number | undefined;
   fault: Error | undefined;
 }
@@ -47,9 +50,9 @@ export interface CoroutineOptions {
   readonly run: ProgramRun;
   readonly root: Frame | undefined;
   readonly detached?: FrameSlot;
-  /** Defaults to the parent's value. */
+  /** Whether it runs in the terminal's foreground. Defaults to the parent coroutine's value. */
   readonly isForeground?: boolean;
-  /** Defaults to the parent's value. */
+  /** The `seq` of the event that started its command line. Defaults to the parent coroutine's value. */
   readonly cause?: number;
 }
 
@@ -85,7 +88,7 @@ export function newCoroutine(
   };
 }
 
-/** Whether it can be resumed in a copy of the World, which requires all its state to be in its frames. */
+/** Whether a coroutine can be resumed in a copy of the World, which requires all its state to be in its frames. */
 export function isResumable({ root, from }: Coroutine): boolean {
   return root !== undefined && from === lastFrame(root);
 }

@@ -22,7 +22,7 @@ import { printTimes } from './timing.ts';
 declare module '../frames.ts' {
   interface FrameMap {
     list: { index: number; exitCode: number };
-    /** `index` 0 is the first pipeline, 1 the first after an operator. */
+    /** The progress of an `&&`/`||` list. `index` 0 is the first pipeline, 1 the one after the first operator. */
     'and-or': { index: number; exitCode: number };
     pipeline: { readonly startedAtMs: number; hasTurned: boolean };
     redirected: { readonly opening: OpenedRedirects };

@@ -1,14 +1,17 @@
-/** Finds changes that would affect a real node and have no effect here. */
+/**
+ * Finds changes and damage that would affect a real node but have no effect in the simulator, so that the terminal
+ * can point this out.
+ */
 import { localFileSystem } from '../../simulator/os/files/filesystem.ts';
 import { freeBytes } from '../../simulator/os/files/local-space.ts';
 import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { expandNames } from '../not-simulated.ts';
 import type { ShellContext } from '../types.ts';
 
-/** Installed files that neither a boot nor a login reads. */
+/** Files that a real node reads at boot or login, but a simulated one does not. */
 const UNREAD_FILES = expandNames('/etc/fstab /root/.{bashrc,profile}');
 const REQUIRED_PATHS = expandNames('/etc/{fstab,passwd} /var/lib/pve-cluster/backup /var/log/pve/tasks');
-/** Directories, and the names in them that nothing reads. */
+/** Drop-in directories, each with a pattern for the file names that the simulator ignores there. */
 const DROP_INS = Object.entries({
   '/etc/apt/sources.list.d': /\.list$/,
   '/etc/modprobe.d': /(?<!^zfs)\.conf$/,
@@ -66,7 +69,10 @@ function unusableVolumes({ world }: ShellContext, host: string): string[] {
     .map(([name]) => `${name}: VM start failure from readonly or volmode`);
 }
 
-/** Only ZFS and programs that open a device notice that a disk answers with errors. */
+/**
+ * Lists disks with I/O errors under an OSD or ext4. In the simulator, only ZFS and programs that open the device
+ * react to such errors.
+ */
 function unnoticedDiskErrors({ world }: ShellContext, host: string): string[] {
   return (world.hardware.hosts[host]?.disks ?? [])
     .filter(
@@ -81,6 +87,7 @@ function overwrittenOsds({ world }: ShellContext, host: string): string[] {
     .map((disk) => `${host}: overwriting the OSD on ${disk.device}`);
 }
 
+/** Returns a short description of each change on the host whose effect is not simulated. */
 export function ignoredDamage(ctx: ShellContext, host: string): string[] {
   return [
     changedFiles,

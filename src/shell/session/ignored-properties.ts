@@ -1,4 +1,4 @@
-/** ZFS properties that are stored, but whose visible effect is missing. */
+/** Matches the ZFS `property=value` settings that the simulator stores without simulating their effect. */
 import type { World } from '../../simulator/cluster.ts';
 import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../simulator/zfs/types.ts';
@@ -17,13 +17,14 @@ function poolSettings(pool: Pool): string[] {
       .filter(isIgnored)
       .map((setting) => `${dataset}: '${setting}'`),
   );
-  // The simulator always waits; the difference shows only once the pool has failed.
+  // The simulator always behaves as with `failmode=wait`. Other values matter only once the pool is suspended.
   const { failmode = 'wait' } = pool.properties;
   return pool.isSuspended && failmode !== 'wait'
     ? [...settings, `${pool.name}: 'failmode=${failmode}'`]
     : settings;
 }
 
+/** Lists the properties set on a host's pools and datasets whose effect is not simulated. */
 export function ignoredProperties(world: World, host: string): string[] {
   return importedPools(world, host).flatMap(poolSettings);
 }

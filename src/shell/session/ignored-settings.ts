@@ -1,4 +1,7 @@
-/** Reports settings that would have a visible effect on a real node and have none here, however they were written. */
+/**
+ * Reports settings that would have a visible effect on a real node but have none in the simulator. It inspects the
+ * resulting state, so it does not matter which command or editor wrote them.
+ */
 
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
@@ -11,11 +14,12 @@ import { ignoredDamage } from './ignored-damage.ts';
 import { ignoredProperties } from './ignored-properties.ts';
 import type { Shell } from './shell.ts';
 
+/** Matches the settings in a guest's configuration file that the simulator ignores. */
 const GUEST = new RegExp(
   [
     '^(?:amd-sev|args|cicustom|hookscript|hugepages|intel-tdx|smp|startdate|vcpus|watchdog|entrypoint|timezone):.*',
     '^(?:dev|hostpci|numa|parallel|usb|virtiofs)\\d+:.*',
-    // The node's Xeon lacks features of these models, which a real VM notices at its start.
+    // The simulated node's Xeon lacks features of these CPU models, which would affect the start of a real VM.
     '^cpu: *(?:cputype=)?(?:EPYC|Opteron|athlon|phenom|custom-|Knights|Cooperlake|\\w+(?:Rapids|Forest)).*',
     '^lxc\\..*',
     '^(?:(?:autostart|freeze): *1|(?:kvm|reboot): *0|(?:balloon|cpulimit): *(?!0$)\\S+)$',
@@ -24,7 +28,7 @@ const GUEST = new RegExp(
   'gm',
 );
 
-/** By path below `/etc/pve`. */
+/** Patterns for the ignored settings in cluster-wide files, keyed by the file's path below `/etc/pve`. */
 const CLUSTER_FILES = new Map([
   [
     'datacenter.cfg',
@@ -38,7 +42,7 @@ const CLUSTER_FILES = new Map([
   ['firewall/cluster.fw', /^enable: *1/gm],
 ]);
 
-/** Local files that nothing reads. */
+/** Files on the node's own disk that the simulator never reads. */
 const LOCAL_FILES = expandNames(
   `/etc/{crontab,modules,smartd.conf,sysctl.conf,vzdump.conf,kernel/cmdline}
   /etc/{apt/sources.list,environment,hosts.allow,hosts.deny,nsswitch.conf,rc.local,zfs/vdev_id.conf}
@@ -75,7 +79,9 @@ function clusterSettings(world: World, host: string): string[] {
   );
 }
 
-/** A real node freezes without its root file system; this one keeps running. */
+/**
+ * Reports a suspended root pool. A real node freezes without its root file system, but a simulated one keeps running.
+ */
 function lostRoot(world: World, host: string): string[] {
   const isSuspended = world.zfs[host]?.pools[world.os[host]?.zfsRoot?.poolGuid ?? '']?.isSuspended;
   return isSuspended ? [`${host}: I/O hang on /`] : [];

@@ -11,9 +11,9 @@ export type ControlKey = 'ctrl-c' | 'ctrl-d' | 'ctrl-z' | 'ctrl-l';
 
 declare module '../../simulator/kernel/types.ts' {
   interface InputMap {
-    /** Log in on a host: a new tab, or the same one again after its connection was lost. */
+    /** Logs in on a host, in a new tab or in one whose connection was lost. */
     'shell.open': { session: string; host: string; columns?: number; rows?: number; lang?: Lang };
-    /** A line, ended with Enter: a command, an answer, a line of input; without its line feed. */
+    /** A line submitted with Enter, without its line feed: a command, or input for the running program. */
     'shell.line': { session: string; text: string };
     'shell.key': { session: string; key: ControlKey };
     /** Raw key bytes for a program that reads single keys; ignored if none does. */

@@ -1,4 +1,4 @@
-/** Commands in the background or stopped, by session. */
+/** A command that runs in the background or has been stopped with Ctrl-Z. */
 import type { JobState, ShellState } from '../types.ts';
 import type { Coroutine } from './coroutine.ts';
 
@@ -20,6 +20,7 @@ function stateOf({ coroutine }: Job): string {
   return coroutine.exitCode === 130 ? 'Interrupt' : `Exit ${coroutine.exitCode}`;
 }
 
+/** The shell's job table: the background and stopped commands of each terminal session. */
 export class Jobs {
   readonly #jobs = new Map<string, Job[]>();
 
@@ -51,12 +52,11 @@ export class Jobs {
     return jobs.findLast((job) => job.source.startsWith(name));
   }
 
-  /** The job with this process id. */
   withPid(session: string, pid: number | null | undefined): Job | undefined {
     return this.of(session).find((job) => job.pid === pid);
   }
 
-  /** One line as `jobs` prints it. */
+  /** Formats a job's status line as `jobs` prints it. */
   describe(session: string, job: Job): string {
     const jobs = this.of(session);
     const mark = job === jobs.at(-1) ? '+' : job === jobs.at(-2) ? '-' : ' ';

@@ -42,6 +42,7 @@ function killCoroutine({ runtime: { scheduler, ctx } }: Shell, coroutine: Corout
   scheduler.kill(ctx, family, 128 + signal);
 }
 
+/** Sends a signal to a job. SIGSTOP stops it, SIGCONT continues it, 0 does nothing and any other signal ends it. */
 export function killJob(shell: Shell, job: Job, signal: number): void {
   if (signal === SIGSTOP) job.coroutine.isStopped = true;
   else if (signal === SIGCONT) resumeJob(shell, job, false);
@@ -75,7 +76,7 @@ function signalWorker(shell: Shell, pid: number, signal: number): boolean {
   return true;
 }
 
-/** Signals the service whose main process has this id. False when none has it. */
+/** Signals the service, VM or task worker with this process ID. Returns false if there is none. */
 function signalUnit(shell: Shell, pid: number, signal: number): boolean {
   const { ctx } = shell.runtime;
   const { host } = shell.environment;
@@ -100,7 +101,7 @@ export function signalProcess(shell: Shell, pid: number, signal: number): boolea
   return true;
 }
 
-/** `kill PID`: like `signalUnit`, but prints bash's error if there is no such process. */
+/** `kill PID`: like `signalSystemProcess`, but prints bash's error if there is no such process. */
 export function killProcess(shell: Shell, pid: number, signal: number): boolean {
   const isThere = signalUnit(shell, pid, signal);
   if (!isThere) printError(shell, `kill: (${pid}) - No such process`);

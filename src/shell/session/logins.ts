@@ -8,7 +8,7 @@ function isOpen({ os }: ShellWorld, { host, bootCount, endedAtMs }: LoginRecord)
   return endedAtMs === undefined && os[host]?.bootCount === bootCount && os[host].boot !== 'off';
 }
 
-/** `from`: the client's address; empty at the console. */
+/** Records a login on the lowest free terminal number. `from` is the client's address, or empty at the console. */
 export function recordLogin(world: ShellWorld, session: string, host: string, from = ''): void {
   const logins = world.shell.logins ?? [];
   const taken = logins.filter((login) => login.host === host && isOpen(world, login));
@@ -19,7 +19,9 @@ export function recordLogin(world: ShellWorld, session: string, host: string, fr
   world.shell.logins = [...logins, login].slice(-LOGINS_MAX);
 }
 
-/** Ends the logins of a terminal: all of them, or its latest on one host. */
+/**
+ * Records the end of all logins of a terminal session or, if `host` is given, only of its latest remote login there.
+ */
 export function recordLogout(world: ShellWorld, session: string, host?: string): void {
   const logins = world.shell.logins ?? [];
   const open = logins.filter((login) => login.session === session && isOpen(world, login));

@@ -10,7 +10,7 @@ import { runInForkedSubshell } from './subshell.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
-    /** `exits`: null for a stage that still runs. */
+    /** A running pipeline. `exits` holds each stage's exit code, or null while the stage still runs. */
     stages: { readonly coroutines: number[]; readonly pipes: PipeState[]; readonly exits: (number | null)[] };
     /** The root frame of a stage's coroutine. The pipeline resumes it. */
     stage: Record<never, never>;
@@ -82,7 +82,7 @@ function* runStage(shell: Shell, { of, index, run }: PipelineStage, output: Pipe
   }
 }
 
-/** Waits for the stages. */
+/** Waits until all stages have ended and returns the pipeline's exit code. */
 function* join(shell: Shell, frame: FrameOf<'stages'>, coroutines: readonly Coroutine[]): ProgramRun {
   try {
     yield waitIn(frame, {

@@ -38,7 +38,7 @@ declare module '../frames.ts' {
   }
 }
 
-/** The next line from the keyboard or a pipe; null at the end. */
+/** Reads the next line from the keyboard or a pipe. Returns null at the end of the input. */
 export function* readLine(shell: Shell, from?: FrameSlot): Generator<Wait, string | null, Resume> {
   const { stdin } = shell.streams;
   if (stdin === 'terminal') return (yield withFrame(from, { for: 'line' }))?.line ?? null;

@@ -24,7 +24,7 @@ type Target = 'stdout' | 'stderr' | 'tty' | number;
 
 /** A command's opened redirections. Plain data, so that it can be saved in a frame. */
 export interface OpenedRedirects {
-  /** Null to inherit the shell's standard input. */
+  /** The redirected standard input, or null to inherit the shell's. */
   stdin: PipeState | null;
   stdout: Target;
   stderr: Target;
@@ -136,7 +136,7 @@ function openFile(shell: Shell, descriptors: OpenedRedirects, redirect: Redirect
   return assignFile(shell, descriptors, redirect.descriptor, path, isAppending);
 }
 
-/** Opening an existing file for appending changes nothing, and fails only for a directory. */
+/** Checks that an existing file can be opened for appending. This changes nothing and fails only for a directory. */
 function writableFile(shell: Shell, path: string): ReturnType<typeof writeFile> {
   const found = statFile(pathContextOf(shell), path);
   if (!found.ok) return found;

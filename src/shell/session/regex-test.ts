@@ -4,10 +4,13 @@ import type { Field } from '../language/fields.ts';
 import { compileRegex } from '../regex/on-demand.ts';
 import type { ShellEnvironment } from '../types.ts';
 
-/** Makes the test exit with status 2, without a message. */
+/** Thrown for an invalid pattern. The test then exits with status 2, without a message. */
 export class InvalidRegex extends Error {}
 
-/** Quoted parts of the pattern match literally. Sets `BASH_REMATCH`. */
+/**
+ * Tests `subject` against an extended regular expression and sets `BASH_REMATCH`. Quoted parts of the pattern match
+ * literally.
+ */
 export function matchRegex(environment: ShellEnvironment, pattern: Field, subject: string): boolean {
   const parts = pattern.map(({ text, isQuoted }) =>
     isQuoted ? text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : text,

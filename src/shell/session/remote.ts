@@ -51,7 +51,10 @@ function* runRemotely(
   }
 }
 
-/** A subshell inherits the whole environment. A new or remote shell starts with a login environment. */
+/**
+ * Creates a child shell's environment. A subshell inherits everything; a new or remote shell starts with a login
+ * environment.
+ */
 function environmentOf(shell: Shell, host: string, { newShell, container }: SpawnOptions): ShellEnvironment {
   const { environment } = shell;
   const isLocal = host === environment.host;
@@ -114,7 +117,7 @@ function enterLogin(
   return frame;
 }
 
-/** An interactive shell on another host, or in a container, in the same terminal. */
+/** Runs an interactive shell on another host, or in a container, in the same terminal. */
 export function* login(
   shell: Shell,
   host: string,

@@ -35,7 +35,7 @@ export function startRequest(runtime: ShellRuntime, request: Request): void {
   typeLine(runtime, session.id, line);
 }
 
-/** The first task among the events that follow from the request's command. */
+/** Returns the UPID of the first task that the request's command started, directly or indirectly. */
 function startedTask(world: ShellWorld, request: RequestState): string | undefined {
   const own = new Set<number>();
   for (const { seq, type, data, cause } of world.events.slice(request.eventsFrom)) {

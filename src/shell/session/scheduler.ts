@@ -235,7 +235,7 @@ export class Scheduler {
     this.#lines.ended(coroutine);
   }
 
-  /** A timer of `shell.wake` fired. */
+  /** Handles a `shell.wake` timer: ends the coroutine's pause or timed wait. */
   wake(ctx: ShellContext, id: number): void {
     const coroutine = this.#coroutines.find((other) => other.id === id);
     if (!coroutine) return;

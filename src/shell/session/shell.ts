@@ -87,7 +87,7 @@ export class ConnectionLost extends Error {
   }
 }
 
-/** Must this error pass through programs and loops untouched? */
+/** Whether an exception is shell control flow, which programs and loops must rethrow unchanged. */
 export function isControlFlow(error: unknown): boolean {
   return (
     error instanceof ShellExit ||

@@ -95,7 +95,7 @@ export function* executeSimple(shell: Shell, command: Simple): ProgramRun {
   return yield* invoke(shell, begin<'simple'>(shell, { kind: 'simple', words, extra, opening, target }));
 }
 
-/** Some builtins are also programs: `/bin/true` does what `true` does. */
+/** Maps the path of a program that is also a builtin, such as `/bin/true`, to the builtin's name. */
 function builtinName(word: string): string {
   return /^(?:\/usr)?\/bin\/(true|false|echo|printf|pwd|test|kill)$/.exec(word)?.[1] ?? word;
 }

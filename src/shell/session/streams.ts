@@ -15,7 +15,10 @@ import { charactersOf } from '../plain-text.ts';
 
 /** Writers wait while a pipe holds more than this (`pipe(7)`). */
 const PIPE_CAPACITY = 65_536;
-/** The capacity for bulk content. Its bytes are not stored, so a larger limit saves context switches at no cost. */
+/**
+ * A pipe's capacity for bulk content (large data held as a placeholder). Its bytes are not stored, so a larger limit
+ * saves context switches at no cost.
+ */
 const BULK_CAPACITY = 2 ** 26;
 /** The number of lines of bulk content to expand at a time. */
 const LINES_AHEAD = 500;
@@ -32,7 +35,7 @@ export interface Output {
   flush(): Errno | undefined;
   /** Whether a writer must wait before continuing. */
   readonly isFull: boolean;
-  /** Set when it is the session's own terminal. */
+  /** The stream of the session's terminal that this output writes to; undefined if it is redirected. */
   readonly terminal?: 'stdout' | 'stderr';
 }
 
@@ -109,7 +112,7 @@ export class Pipe implements Output {
     this.#state.text = '';
   }
 
-  /** The next line without its line feed; null at the end. Call it when `hasLine`. */
+  /** Takes the next line, without its line feed; null at the end of the input. Call it only when `hasLine` is true. */
   takeLine(): string | null {
     if (this.#state.text === '') return null;
     chargeWork(COST.line);
@@ -151,7 +154,7 @@ export interface FileState extends Pick<PathContext, 'host' | 'container'> {
   /** The bytes written so far. Used as the offset for a device, which cannot be appended to. */
   handedOver: number;
   errno: Errno | null;
-  /** `>>` */
+  /** Whether the file was opened with `>>`. */
   readonly isAppended: boolean;
 }
 
@@ -164,7 +167,7 @@ export function fileState(
   return { host, container, cwd, path, held: '', handedOver: 0, errno: null, isAppended };
 }
 
-/** `> file` and `>> file`; the file has been opened before. */
+/** Buffered output to a file that a `>` or `>>` redirection has already opened. */
 export class FileOutput implements Output {
   readonly isTty = false;
   readonly isFull = false;

@@ -3,7 +3,10 @@ import { isListed } from '../not-simulated.ts';
 import { findProgram } from './lookup.ts';
 import type { Shell } from './shell.ts';
 
-/** Substitute → the programs that it stands in for. `program:word` is an option or operand of a simulated program. */
+/**
+ * Maps a command to suggest to the space-separated programs that it can replace. `program:word` stands for an
+ * unsimulated option or operand of a simulated program.
+ */
 export const SUBSTITUTES: Readonly<Record<string, string>> = {
   nano: 'vi vim vim.tiny nvim emacs mcedit pico',
   less: 'view pager',
@@ -45,7 +48,7 @@ export const SUBSTITUTES: Readonly<Record<string, string>> = {
   lvs: 'lvscan',
 };
 
-/** A line that names the substitute, if there is one and it is installed here; otherwise empty. */
+/** Returns the note `Use "…" instead` for an unsimulated program or option, or '' if no substitute is installed. */
 export function substituteNote(shell: Shell, program: string, word?: string): string {
   const name = word === undefined ? program : `${program}:${word}`;
   const substitute = Object.keys(SUBSTITUTES).find((line) => isListed(SUBSTITUTES[line] ?? '', name));

@@ -7,7 +7,7 @@ import type { Shell } from './shell.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
-    /** Words that are being expanded. */
+    /** The finished and running `$(…)` of a command whose words are being expanded. */
     substitutions: {
       readonly done: { readonly text: string; readonly exitCode: number }[];
       running?: RunningSubstitution;

@@ -3,12 +3,12 @@ import { findProgram } from './lookup.ts';
 import type { Shell } from './shell.ts';
 
 const SUGGESTIONS_MAX = 3;
-/** Shorter names are one typo away from too many others. */
+/** The minimum length of a name for typo suggestions. Shorter names are one typo away from too many others. */
 const NEAR_MISS_LENGTH_MIN = 3;
-/** A program that takes a subcommand, with the space before it missing. */
+/** Matches a program and its subcommand typed without a space, such as `pvecmstatus`. */
 const MISSING_SPACE = /^(pvecm|pvesr|pvesm|ha-manager|qm|pct|zpool|zfs|ceph|systemctl)[-_]?([a-z]{4,})$/;
 
-/** One character is added, missing or wrong, or two neighbours are swapped. */
+/** Whether the names differ by one added, missing or wrong character, or by two swapped neighbours. */
 function isOneEditApart(typed: string, name: string): boolean {
   let at = 0;
   while (at < typed.length && typed[at] === name[at]) at++;
@@ -28,7 +28,10 @@ function candidates(names: readonly string[], typed: string, next: string): read
   ];
 }
 
-/** A note below "command not found", or nothing. Pipes and files get only what bash would write. */
+/**
+ * Returns the "Did you mean" note that follows "command not found". Returns '' if there is no suggestion or standard
+ * error is redirected: pipes and files get only bash's own output.
+ */
 export function suggestionNote(shell: Shell, [name = '', next = '']: readonly string[]): string {
   const { programs } = shell.runtime;
   // A known name is spelled correctly; it is just not installed here.

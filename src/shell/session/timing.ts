@@ -11,7 +11,7 @@ const FORMATS = {
 
 const DIRECTIVE = /%(?:(%|P)|([0-9]?)(l?)(.))/gs;
 
-/** `0m2.000s` when `isLong`, else `2.000`; digits that do not fit are cut off, not rounded. */
+/** Formats a duration as `0m2.000s` if `isLong`, otherwise as `2.000`. Extra decimals are cut off, not rounded. */
 function duration(ms: number, digits: number, isLong: boolean): string {
   const seconds = Math.floor(ms / 1000);
   const thousandths = String(Math.floor(ms % 1000)).padStart(3, '0');

@@ -61,7 +61,7 @@ function takeCommand(runtime: ShellRuntime, session: SessionState, line: string)
   return true;
 }
 
-/** Runs one command line of the prompt; `exit` ends the session with it. */
+/** Runs a command line entered at the prompt. If it calls `exit`, the session is closed. */
 export function* runLine(runtime: ShellRuntime, session: SessionState, root: FrameOf<'line'>): ProgramRun {
   const shell = sessionShell(runtime, session, root);
   const { list, source: line, host } = root;

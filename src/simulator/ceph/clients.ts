@@ -18,7 +18,7 @@ function stalledPools(world: CephWorld, cluster: CephCluster, host: string): rea
   return waitingPools(cluster, silent);
 }
 
-/** Does a client on this host that writes to the pool have to wait? */
+/** Whether a client's writes from this host to the pool are blocked. */
 export function isStalled(world: CephWorld, cluster: CephCluster, host: string, pool: string): boolean {
   return stalledPools(world, cluster, host).includes(pool);
 }

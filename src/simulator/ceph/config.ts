@@ -3,7 +3,7 @@ import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import type { CephCluster, CephWorld } from './types.ts';
 
-/** Relative to `/etc/pve`. */
+/** The path of ceph.conf, relative to `/etc/pve`. */
 export const CEPH_CONF = 'ceph.conf';
 
 interface ConfigValues {

@@ -4,13 +4,14 @@ import type { CephCluster, Copy, GroupRecord, Pool } from './types.ts';
 
 /** Objects of 4 MiB that one OSD receives per second: a round number for a lab, not a measurement. */
 export const RECOVERY_OBJECTS_PER_SECOND = 10;
-/** Smaller shares are rounding errors. */
+/** Fractions below this are treated as rounding errors. */
 const EPSILON = 1e-9;
 
 export const isFull = ({ unfilled }: Copy) => unfilled === 0;
+/** Whether a copy has all of the PG's objects in their latest version. */
 export const isCurrent = ({ unfilled, outdated }: Copy) => unfilled === 0 && outdated === 0;
 
-/** Objects are spread evenly over the PGs of a pool. */
+/** The number of objects in a PG. A pool's objects are spread evenly over its PGs. */
 export function objectsIn({ pool: { objects, pgCount }, number }: PlacementGroup): number {
   return Math.floor(objects / pgCount) + (number < objects % pgCount ? 1 : 0);
 }
@@ -35,7 +36,7 @@ function afterReceiving(copy: Copy, share: number): Copy {
   return { osd: copy.osd, outdated, unfilled: left(copy.unfilled, share - (copy.outdated - outdated)) };
 }
 
-/** The copies at `nowMs`. A record holds them as they were at the last peering. */
+/** Computes a PG's copies at `nowMs`, by applying the recovery and the writes since the last peering to its record. */
 export function copiesAt(
   cluster: CephCluster,
   group: PlacementGroup,

@@ -10,7 +10,7 @@ import { emptyCephCluster } from './spec.ts';
 import type { CephCluster, CephWorld, Pool, PoolSettings } from './types.ts';
 
 interface InitSettings {
-  /** In CIDR form. */
+  /** The Ceph network, in CIDR form. */
   readonly network: string;
   readonly size: number;
   readonly minSize: number;

@@ -1,11 +1,14 @@
-/** When the monitors mark a silent OSD down. The values are Ceph's defaults. */
+/** Determines when the monitors mark a silent (unresponsive) OSD down. The values are Ceph's defaults. */
 import type { CephCluster, Osd } from './types.ts';
 
-/** `osd_heartbeat_grace` plus `osd_heartbeat_interval`. Recorded failures took 24 to 27 s. */
+/**
+ * The time until an OSD failure is detected: `osd_heartbeat_grace` plus `osd_heartbeat_interval`. Recorded failures
+ * took 24 to 27 s.
+ */
 export const DETECTION_MS = 26_000;
-/** `mon_osd_min_down_reporters`, counted by host. */
+/** The number of hosts whose OSDs must report a failure (`mon_osd_min_down_reporters`). */
 export const MIN_REPORTERS = 2;
-/** `mon_osd_report_timeout`: after this long, the monitors need no reporters. */
+/** The time after which the monitors mark a silent OSD down even without reports (`mon_osd_report_timeout`). */
 export const REPORT_TIMEOUT_MS = 900_000;
 
 /** OSDs that can report a failure. */
@@ -13,7 +16,10 @@ export function reporters({ osds }: CephCluster): readonly Osd[] {
   return osds.filter(({ isUp, silentSinceMs }) => isUp && silentSinceMs === undefined);
 }
 
-/** The grace period starts again when the monitors regain their majority, or when a second host can report again. */
+/**
+ * Updates `reportersSinceMs`, from which the grace period counts. It restarts when the monitors regain their
+ * majority, or when a second host can report again.
+ */
 export function trackReporters(cluster: CephCluster, nowMs: number): void {
   const hosts = new Set(reporters(cluster).map(({ host }) => host));
   if (cluster.quorum.length > 0 && hosts.size >= MIN_REPORTERS) cluster.reportersSinceMs ??= nowMs;

@@ -59,7 +59,10 @@ function summarizeProblems(
   return { counts, details: details.slice(0, MAX_DETAILS) };
 }
 
-/** `1021/3063 objects degraded (33.333%)`, or the same for `misplaced`; undefined when there are none. */
+/**
+ * Formats a count such as `1021/3063 objects degraded (33.333%)`, or the same for `misplaced`. Returns undefined if
+ * the count is 0.
+ */
 export function copiesText(
   world: CephWorld,
   cluster: CephCluster,

@@ -1,4 +1,7 @@
-/** States of placement groups (PGs), and what follows from them: objects that lack copies, and clients that wait. */
+/**
+ * Derives the states of placement groups (PGs), the counts of degraded and misplaced objects, and whether client I/O
+ * is blocked.
+ */
 import { copiesAt, missingShare, objectsIn } from './copies.ts';
 import { type PlacementGroup, placementGroups } from './placement.ts';
 import { nextRepair } from './recovery.ts';
@@ -15,7 +18,7 @@ export interface GroupState extends PlacementGroup {
   readonly canServe: boolean;
   /** The OSDs that serve it, the primary first. */
   readonly acting: readonly number[];
-  /** Absent while no OSD has created it. */
+  /** The result of the PG's last peering; absent until an OSD has created the PG. */
   readonly record?: GroupRecord;
 }
 

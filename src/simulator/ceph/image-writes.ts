@@ -42,8 +42,8 @@ export function stopImageWritesOfHost(ctx: Context<CephWorld>, host: string): vo
 }
 
 /**
- * The time of the guest's last heartbeat line in the image, in virtual milliseconds; undefined if no guest has
- * written to it.
+ * The time of the last heartbeat (a timestamp that the simulated guest writes every second) in the image, in virtual
+ * milliseconds; undefined if no guest has written to it.
  */
 export function lastImageHeartbeatMs(world: CephWorld, image: RbdImage): number | undefined {
   return lastHeartbeatMsIn(world, image.content);

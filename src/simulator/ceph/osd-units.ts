@@ -14,7 +14,6 @@ export function osdUnit(id: number): string {
   return `${PREFIX}${id}`;
 }
 
-/** Is this the service of an OSD? */
 export function isOsdUnit(unit: string): boolean {
   return unit.startsWith(PREFIX);
 }

@@ -7,20 +7,23 @@ import type { CephCluster, Copy, GroupRecord } from './types.ts';
 interface OsdMap {
   readonly nowMs: number;
   readonly running: ReadonlySet<number>;
-  /** Up in the map, but not answering. */
+  /** The OSDs that are marked up but do not respond. */
   readonly silent: ReadonlySet<number>;
 }
 
 const currentCopy = (osd: number): Copy => ({ osd, unfilled: 0, outdated: 0 });
 
-/** A PG of a new pool, or of a scenario that begins with its data in place. */
+/** Creates the record of a PG whose copies are all current, as in a new pool or at the start of a scenario. */
 function newRecord({ osds }: PlacementGroup): GroupRecord {
   const ids = osds.map(({ id }) => id);
   const copies = ids.map(currentCopy);
   return { copies, up: [], acting: [], lastWriters: ids, receivers: [], takesWrites: false, interval: '' };
 }
 
-/** When `pg_num` grows, a new PG is split off the one whose number lacks its highest bit. */
+/**
+ * Finds the record of the parent from which a new PG was split when `pg_num` grew. The parent's number is the PG's
+ * without its highest bit.
+ */
 function inheritedRecord(cluster: CephCluster, { pool, number }: PlacementGroup): GroupRecord | undefined {
   for (let own = number; ; own -= 2 ** (31 - Math.clz32(own))) {
     const record = cluster.groups[`${pool.id}.${own.toString(16)}`];
@@ -28,7 +31,10 @@ function inheritedRecord(cluster: CephCluster, { pool, number }: PlacementGroup)
   }
 }
 
-/** Full copies on the OSDs that CRUSH names come first; others stand in until those have been backfilled. */
+/**
+ * Chooses the acting set from the OSDs with complete copies. Those that CRUSH selects come first; others stand in
+ * until those have been backfilled.
+ */
 function chooseActing(size: number, up: readonly number[], before: GroupRecord, full: readonly number[]) {
   return [...new Set([...up, ...before.acting, ...full])].filter((osd) => full.includes(osd)).slice(0, size);
 }
@@ -40,7 +46,10 @@ function blockerOf({ lastWriters }: GroupRecord, reachable: readonly Copy[]): Gr
   return reachable.some(isCurrent) ? undefined : 'recovery_unfound';
 }
 
-/** Backfill targets get an empty copy. Once the PG is clean, running OSDs delete the copies that it no longer uses. */
+/**
+ * Returns a PG's copies after peering. Backfill targets get an empty copy. Once the PG is clean, running OSDs delete
+ * the copies that it no longer uses.
+ */
 function nextCopies(
   group: PlacementGroup,
   { copies, up, acting }: Pick<GroupRecord, 'copies' | 'up' | 'acting'>,
@@ -97,7 +106,10 @@ function peerGroup(group: PlacementGroup, before: GroupRecord, map: OsdMap): Gro
   };
 }
 
-/** Brings the copies up to `nowMs`, peers every PG and starts the next recoveries. Returns when the first of them ends. */
+/**
+ * Advances the copies to `nowMs`, peers every PG and starts the next recoveries. Returns the time at which the first
+ * recovery will end, if any.
+ */
 export function peer(cluster: CephCluster, nowMs: number): number | undefined {
   const up = cluster.osds.filter(({ isUp }) => isUp);
   const map: OsdMap = {

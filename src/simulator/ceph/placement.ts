@@ -48,7 +48,7 @@ export interface PlacementGroup {
   readonly osds: readonly Osd[];
 }
 
-/** The last placement of each list of pools, and the OSDs that it was computed for. */
+/** Caches the last placement for each list of pools, with the `in` OSDs that it was computed for. */
 const placements = new WeakMap<
   readonly Pool[],
   { readonly inside: readonly Osd[]; readonly groups: readonly PlacementGroup[] }

@@ -11,7 +11,7 @@ function reachEachOther(world: CephWorld, a: Monitor, b: Monitor): boolean {
   return canReachAddress(world, a.host, b.address) && canReachAddress(world, b.host, a.address);
 }
 
-/** Hosts whose monitors can have a majority now, by rank; empty when none can. */
+/** The hosts of the monitors that could form a quorum now, by rank; empty if no majority can reach each other. */
 export function possibleQuorum(world: CephWorld, { monitors }: CephCluster): readonly string[] {
   const running = monitors.filter(({ host }) => isRunning(world, host));
   for (const first of running) {
@@ -26,7 +26,7 @@ export function possibleQuorum(world: CephWorld, { monitors }: CephCluster): rea
   return [];
 }
 
-/** Does this host get an answer from one of these monitors? */
+/** Whether `host` reaches a monitor on one of the hosts in `among`. */
 function reachesMonitor(
   world: CephWorld,
   { monitors }: CephCluster,
@@ -66,7 +66,10 @@ export function canReachOverCeph(
   return network !== undefined && canReach(world, host, other, network);
 }
 
-/** Does the OSD run, and does it reach the other running OSDs? It needs no monitor to go on serving its clients. */
+/**
+ * Whether the OSD is running and reaches all other running OSDs. If so, it can keep serving clients without a
+ * monitor.
+ */
 export function reachesPeers(world: CephWorld, cluster: CephCluster, osd: Osd): boolean {
   const runs = (one: Osd) => isRunning(world, one.host) && isOsdRunning(world, one);
   const peers = cluster.osds.filter((other) => other.isUp && runs(other));

@@ -1,4 +1,4 @@
-/** Which placement groups (PGs) recover or backfill now, and which wait for their turn. */
+/** Schedules the recovery and backfill of placement groups (PGs). */
 import { isCurrent, missingShare, objectsIn, RECOVERY_OBJECTS_PER_SECOND } from './copies.ts';
 import type { PlacementGroup } from './placement.ts';
 import type { CephCluster, GroupRecord } from './types.ts';
@@ -18,7 +18,10 @@ export function nextRepair({ copies, up, acting, blocker }: GroupRecord): Repair
   return targets.length > 0 ? { kind: 'backfill', targets } : undefined;
 }
 
-/** Lower goes first: inactive PGs, then recovery, then the backfill of PGs that lack a copy, then the rest. */
+/**
+ * A repair's position in the queue, lowest first: inactive PGs, then recovery, then the backfill of PGs that lack a
+ * copy, then the rest.
+ */
 function rankOf({ inactiveSinceMs, undersizedSinceMs }: GroupRecord, { kind }: Repair): number {
   if (inactiveSinceMs !== undefined) return 0;
   if (kind === 'recovery') return 1;
@@ -26,8 +29,8 @@ function rankOf({ inactiveSinceMs, undersizedSinceMs }: GroupRecord, { kind }: R
 }
 
 /**
- * Each OSD sends one PG and receives one PG at a time (`osd_max_backfills` is 1). Returns when the first copy will be
- * complete.
+ * Starts as many repairs as possible: each OSD sends one PG and receives one PG at a time (`osd_max_backfills` is 1).
+ * Returns the time at which the first copy will be complete, if any.
  */
 export function reserveRecovery(
   cluster: CephCluster,

@@ -3,7 +3,7 @@ import { isCurrent } from './copies.ts';
 import { type GroupState, groupStates, membersOf } from './groups.ts';
 import type { CephCluster } from './types.ts';
 
-/** Placement groups (PGs) by what stopping the OSDs does to them. */
+/** The placement groups (PGs), grouped by the effect that stopping some OSDs would have on them. */
 export interface StopReport {
   readonly unknown: readonly GroupState[];
   readonly alreadyInactive: readonly GroupState[];
@@ -14,7 +14,7 @@ export interface StopReport {
 
 const isDegraded = ({ flags }: GroupState) => flags.includes('degraded');
 
-/** In a degraded PG, only OSDs that lack no object count. */
+/** The OSDs that keep a PG available: its acting set or, if it is degraded, only the members with a current copy. */
 function usableOsds(group: GroupState): readonly number[] {
   const current = group.record?.copies.filter(isCurrent).map(({ osd }) => osd) ?? [];
   return isDegraded(group) ? group.acting.filter((osd) => current.includes(osd)) : group.acting;
@@ -39,9 +39,18 @@ export function stopReport(cluster: CephCluster, ids: readonly number[]): StopRe
   };
 }
 
+/**
+ * Whether an OSD is `safe` to destroy, or why not:
+ * - `mapped`: PGs are still mapped to it.
+ * - `unreported`: it is down while some PGs are not clean, so its contents are unknown.
+ * - `storing`: it still holds copies while some PGs are not clean.
+ */
 export type DestroyVerdict = 'safe' | 'mapped' | 'unreported' | 'storing';
 
-/** While any PG is not clean, an OSD without PGs may still hold a copy that is needed. */
+/**
+ * Decides whether an OSD is safe to destroy. While any PG is not clean, even an OSD without mapped PGs may hold a
+ * copy that is needed.
+ */
 export function destroyVerdict(
   cluster: CephCluster,
   id: number,

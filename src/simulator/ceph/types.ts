@@ -30,7 +30,7 @@ export interface Osd {
    */
   hasEnded?: true;
   downSinceMs?: number;
-  /** It receives a placement group, or waits for one. */
+  /** Set while it is the target of a running or queued recovery or backfill. */
   isRecovering?: true;
   /** An administrator has marked it out, so it stays out when it comes up. */
   isOutByHand?: true;
@@ -42,7 +42,7 @@ export type AutoscaleMode = 'on' | 'warn' | 'off';
 export interface PoolSettings {
   /** Copies of each object. */
   readonly size: number;
-  /** With fewer copies available, all I/O blocks. */
+  /** The minimum number of available copies, below which all I/O blocks. */
   readonly minSize: number;
   readonly pgCount: number;
   readonly application: PoolApplication;
@@ -73,7 +73,7 @@ export interface RbdImage {
   readonly createdAtMs: number;
   /** The disk's content, at its full length. */
   readonly content: string;
-  /** Oldest first. */
+  /** The image's snapshots, oldest first. */
   readonly snapshots: readonly RbdSnapshot[];
   /** The snapshot that it was cloned from, such as `base-100-disk-0@__base__`. */
   readonly parent?: string;
@@ -99,7 +99,7 @@ type CheckCode =
 /** A failing Ceph health check. */
 export interface HealthCheck {
   readonly code: CheckCode;
-  /** HEALTH_ERR instead of HEALTH_WARN. */
+  /** Set if the check causes HEALTH_ERR rather than HEALTH_WARN. */
   readonly isError?: true;
   readonly summary: string;
   readonly details: readonly string[];
@@ -108,9 +108,9 @@ export interface HealthCheck {
 /** One OSD's copy of a placement group. Both values are fractions of the group's objects, from 0 to 1. */
 export interface Copy {
   readonly osd: number;
-  /** Not backfilled yet. Only a copy without such objects can serve the group. */
+  /** The fraction of objects not backfilled yet. The copy can serve the group only when this is 0. */
   readonly unfilled: number;
-  /** Rewritten while the OSD was away. */
+  /** The fraction of objects that were rewritten while the OSD was unavailable. */
   readonly outdated: number;
 }
 
@@ -127,11 +127,11 @@ export interface GroupRecord {
   /** The OSDs that it is being copied to. */
   readonly receivers: readonly number[];
   readonly takesWrites: boolean;
-  /** Changes whenever the group has to peer again. */
+  /** Identifies the peering interval. It changes whenever the group has to peer again. */
   readonly interval: string;
   /** The reason why its latest writes are unavailable. */
   readonly blocker?: 'down' | 'incomplete' | 'recovery_unfound';
-  /** Set while no OSD reports on it. The rest of this record is then the last known state. */
+  /** The time since which no OSD has reported on the group. If set, the rest of this record is the last known state. */
   readonly staleSinceMs?: number;
   readonly inactiveSinceMs?: number;
   readonly undersizedSinceMs?: number;
@@ -159,12 +159,12 @@ export interface CephCluster {
   upSinceMs: number;
   inSinceMs: number;
   pools: readonly Pool[];
-  /** By the id of the placement group; absent until an OSD has created it. */
+  /** The peering records, by placement group id. A group has none until an OSD has created it. */
   groups: Record<string, GroupRecord>;
   peeredAtMs: number;
-  /** Since when enough OSDs can report a failure to monitors that have a majority. */
+  /** The time since which the monitors have had a majority and enough hosts have been able to report OSD failures. */
   reportersSinceMs?: number;
-  /** By pool and name: `vm_nvme/vm-100-disk-0`. */
+  /** The RBD images, keyed by pool and name: `vm_nvme/vm-100-disk-0`. */
   images: Record<string, RbdImage>;
   /** The pools whose I/O is blocked, by client host. Hosts without blocked pools are omitted. */
   stalled: Readonly<Record<string, readonly string[]>>;
@@ -178,7 +178,7 @@ export interface CephCluster {
 }
 
 export interface CephWorld extends PmxcfsWorld {
-  /** By the `fsid` that a node's ceph.conf names. */
+  /** The Ceph clusters, keyed by the `fsid` in their nodes' ceph.conf. */
   ceph: Record<string, CephCluster>;
 }
 

@@ -11,7 +11,7 @@ export interface ClientView {
   readonly outages: readonly Span[];
   /** The periods whose records were acknowledged but were missing once the guest was back. */
   readonly lost: readonly Span[];
-  /** Is the guest answering at the end? */
+  /** Whether the guest responds at the end of the measured period. */
   readonly isAnswered: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** The course's dual node with one replicated HA guest, built without the shell so that the landing page stays small. */
+/**
+ * The course's two-node cluster with a QDevice and one replicated HA guest, built without the shell so that the
+ * landing page stays small.
+ */
 import { clusterSubsystems, type World } from '../cluster.ts';
 import { createEngine } from '../kernel/engine.ts';
 import { cloneWorld, Simulation } from '../kernel/simulation.ts';
@@ -11,7 +14,10 @@ import { createPool } from '../zfs/pool/create.ts';
 
 const SEED = 1;
 const DISK_GIB = 32;
-/** Two minutes after the replication run at minute five, so that there is data to lose. */
+/**
+ * The virtual time at which the run begins: two minutes after the replication at minute five, so that there is data
+ * to lose.
+ */
 const READY_AT_MS = 420_000;
 
 const PVE_FILES = {

@@ -66,7 +66,10 @@ function startWorld(spec: ClusterSpec, seed: number, victim: Victim): { world: W
   throw new Error(`No node of seed ${seed} is ${victim === 'master' ? 'the master' : 'another node'}.`);
 }
 
-/** Adjacent seeds produce similar first random numbers, so use a later one. */
+/**
+ * Draws the random time of the fault. It takes the tenth number, because adjacent seeds produce similar first
+ * numbers.
+ */
 function faultMomentMs({ kernel }: World): number {
   return drawInts(kernel, 'failover.moment', 10, 0, PHASE_MS - 1).at(-1) ?? 0;
 }

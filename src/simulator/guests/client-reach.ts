@@ -66,8 +66,8 @@ interface Scan {
 const scans = new WeakMap<readonly SimEvent[], Scan>();
 
 /**
- * Filters the hardware events. The cluster view calls this on every tick, so only new events are scanned, unless the
- * list was truncated.
+ * Filters the hardware events. The cluster picture calls this on every tick, so only new events are scanned, unless
+ * the list was truncated.
  */
 function hardwareEvents(events: readonly SimEvent[]): readonly SimEvent[] {
   const known = scans.get(events);

@@ -10,7 +10,7 @@ import { guestConfig, guestConfigFile, guestPath } from './config.ts';
 import { formatGuestConfigFile } from './config-text.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
-/** `CLOUDINIT_DISK_SIZE` */
+/** The size of the drive (upstream's `CLOUDINIT_DISK_SIZE`). */
 export const CLOUD_INIT_BYTES = 4 * 2 ** 20;
 /** The message that tools print when they generate the drive. */
 export const GENERATING_ISO_MESSAGE = 'generating cloud-init ISO\n';

@@ -37,7 +37,7 @@ function userData(config: GuestConfig, vmid: Vmid): string {
   ].join('\n');
 }
 
-/** `24` → `255.255.255.0` */
+/** Converts a prefix length to a netmask: `24` → `255.255.255.0`. */
 function maskOf(bits: number): string {
   return [0, 8, 16, 24].map((from) => 256 - 2 ** (8 - Math.min(8, Math.max(0, bits - from)))).join('.');
 }

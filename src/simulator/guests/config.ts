@@ -83,13 +83,12 @@ export function guestConfig(
   return guestConfigFile(world, host, type, vmid, node)?.config;
 }
 
-/** Memory of a guest, in bytes. */
 export function guestMemoryBytes(config: GuestConfig): number {
   const mib = Number(config.memory ?? DEFAULT_MEMORY_MIB);
   return (Number.isFinite(mib) ? mib : DEFAULT_MEMORY_MIB) * MIB;
 }
 
-/** Cores of a guest. */
+/** The guest's total number of CPU cores, across all sockets. */
 export function guestCores(config: GuestConfig): number {
   return Number(config.cores ?? 1) * Number(config.sockets ?? 1);
 }

@@ -13,13 +13,13 @@ import type { GuestsWorld, Vmid } from './types.ts';
 const DISK_KEY = /^(?:(?:scsi|virtio|ide|sata|unused|mp)\d+|efidisk0|tpmstate0|rootfs)$/;
 
 export interface GuestDisk {
-  /** `scsi0`, `rootfs`, … */
+  /** The configuration key, such as `scsi0` or `rootfs`. */
   readonly key: string;
-  /** `vmdata:vm-100-disk-0`; `none` or `cdrom` for an empty drive; a path for a bind mount. */
+  /** The volume id, such as `vmdata:vm-100-disk-0`; `none` or `cdrom` for an empty drive; a path for a bind mount. */
   readonly volume: VolumeId;
   readonly options: Readonly<Record<string, string>>;
   readonly isCdrom: boolean;
-  /** `replicate=0` leaves it out of storage replication. */
+  /** Whether storage replication includes the disk. False for CD-ROM drives and with `replicate=0`. */
   readonly isReplicated: boolean;
 }
 

@@ -9,7 +9,7 @@ import type { GuestsWorld, RunningGuest } from './types.ts';
 export interface GuestCard {
   readonly name: string;
   readonly mac: string;
-  /** Absent if the interface has neither a static address nor a DHCP lease. */
+  /** The IPv4 address; absent if the interface has neither a static address nor a DHCP lease. */
   readonly address?: string;
   readonly prefixLength: number;
   readonly gateway?: string;

@@ -1,6 +1,6 @@
 /**
- * A guest hangs while it is paused or its disk is stalled: booting stops and clients get no response. It continues
- * where it left off once it is resumed or the disk responds again.
+ * Freezes and unfreezes guests. A guest hangs while it is paused or its disk is stalled: booting stops and clients
+ * get no response. It continues where it left off once it is resumed or the disk responds again.
  */
 import type { Context } from '../kernel/types.ts';
 import { isVolumeStalled } from '../storage/guest-writes.ts';

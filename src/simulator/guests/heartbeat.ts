@@ -4,7 +4,10 @@
  */
 import type { GuestsState, UptimePeriod, Vmid } from './types.ts';
 
-/** Records that a guest starts answering. If it runs twice, its client switches to the newer copy. */
+/**
+ * Records that a guest starts answering on `host`. If it runs on two hosts at once, its client switches to the newer
+ * instance.
+ */
 export function openSpan(guests: GuestsState, vmid: Vmid, host: string, nowMs: number): void {
   closeSpan(guests, vmid, nowMs);
   const spans = guests.answering[vmid] ?? [];
@@ -17,7 +20,10 @@ export function closeSpan(guests: GuestsState, vmid: Vmid, nowMs: number): void 
   if (last !== undefined && last.untilAtMs === undefined) last.untilAtMs = Math.max(last.sinceMs, nowMs);
 }
 
-/** The copy on `host` stops answering. If the guest runs twice, its client carries on with the other copy. */
+/**
+ * Records that the guest's instance on `host` stops answering. If it also runs on another host, its client switches
+ * to that instance.
+ */
 export function leaveSpan(guests: GuestsState, vmid: Vmid, host: string, nowMs: number): void {
   if (guests.answering[vmid]?.at(-1)?.host !== host) return;
   closeSpan(guests, vmid, nowMs);
@@ -27,7 +33,7 @@ export function leaveSpan(guests: GuestsState, vmid: Vmid, host: string, nowMs: 
   if (other !== undefined) openSpan(guests, vmid, other[0], nowMs);
 }
 
-/** Is a guest answering its clients now? */
+/** Whether a guest is answering its clients now. */
 export function isAnswering(guests: GuestsState, vmid: Vmid): boolean {
   const last = guests.answering[vmid]?.at(-1);
   return last !== undefined && last.untilAtMs === undefined;
@@ -36,7 +42,7 @@ export function isAnswering(guests: GuestsState, vmid: Vmid): boolean {
 /** A span in which a guest did not answer though it had before. */
 export interface Downtime {
   readonly sinceMs: number;
-  /** Absent while the downtime lasts. */
+  /** The time at which the downtime ended; absent while it lasts. */
   readonly untilAtMs?: number;
 }
 
@@ -52,7 +58,7 @@ export function downtimes(spans: readonly UptimePeriod[]): Downtime[] {
 
 const RECORD_EVERY_MS = 1000;
 
-/** Records the client could not write in a gap: one for each full second that began in it. */
+/** The number of records that the client could not write during a downtime: one for each second that began in it. */
 export function lostRecords({ sinceMs, untilAtMs }: Downtime, nowMs: number): number {
   const endMs = untilAtMs ?? nowMs;
   return Math.max(0, Math.ceil(endMs / RECORD_EVERY_MS) - Math.ceil(sinceMs / RECORD_EVERY_MS));

@@ -1,4 +1,7 @@
-/** Memory as a limit for guests. Linux overcommits: it refuses one impossible request, and kills when pages run out. */
+/**
+ * Models a host's memory limit for VMs. Linux overcommits: it rejects only a single allocation larger than RAM plus
+ * swap, and kills a process when memory actually runs out.
+ */
 
 import { usableMemoryBytes } from '../hardware/memory.ts';
 import { type LogTable, PRIORITY } from '../os/log-line.ts';
@@ -10,7 +13,7 @@ import { guestUsage } from './usage.ts';
 /** The approximate memory use of a node's kernel and services. */
 const SYSTEM_BYTES = 1.5 * 2 ** 30;
 
-/** RAM and swap. */
+/** The host's usable RAM plus swap. */
 function capacityBytes(world: GuestsWorld, host: string): number {
   const machine = world.hardware.hosts[host];
   const swap = machine?.systemDisk?.group?.volumes.find(({ name }) => name === 'swap');
@@ -22,7 +25,10 @@ export function canAllocate(world: GuestsWorld, host: string, config: GuestConfi
   return guestMemoryBytes(config) <= capacityBytes(world, host);
 }
 
-/** The VMs that run on a host, with the bytes that each holds. A container's `memory` is only an upper limit. */
+/**
+ * The VMs that run on a host, with the memory that each occupies. Containers are omitted, because their `memory` is
+ * only an upper limit.
+ */
 export function residentVms(world: GuestsWorld, host: string) {
   return Object.values(world.guests.running[host] ?? {})
     .filter(({ type }) => type === 'qemu')

@@ -139,7 +139,7 @@ export function guestWithPid(
   return guest?.pid === pid ? guest : undefined;
 }
 
-/** From the start command until the guest answers. */
+/** The time from the start command until the guest answers clients. */
 export function startToAnswerMs(type: GuestFile['type'], vmBootMs: number): number {
   return durationsOf(type).start + (type === 'qemu' ? vmBootMs : CONTAINER_BOOT_MS);
 }
@@ -202,7 +202,7 @@ export function endGuest<W extends GuestsWorld>(
   ctx.emit('guests.ended', { vmid, reason }, host);
 }
 
-/** `qm stop`: as if its power was cut. */
+/** Stops a guest abruptly, as if its power were cut (`qm stop`). */
 export function stopGuest<W extends GuestsWorld>(ctx: Context<W>, host: string, vmid: Vmid): GuestResult {
   const guest = runningGuest(ctx.world, host, vmid);
   if (guest === undefined) return refuse('not-running');

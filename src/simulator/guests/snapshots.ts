@@ -22,9 +22,9 @@ export type SnapshotRefusal =
   | { readonly reason: 'storage'; readonly refusal: StorageRefusal };
 
 export type SnapshotResult =
-  /** `ignored`: the errors that a forced removal skipped. */
+  /** Success, with the updated configuration in `text`. `ignored` lists the errors that a forced removal skipped. */
   | { readonly ok: true; readonly text: GuestConfigFile; readonly ignored?: readonly StorageRefusal[] }
-  /** `left`: the locked configuration that remains after a failure halfway through. */
+  /** Failure. If it happened halfway through, `left` is the locked configuration that remains. */
   | { readonly ok: false; readonly refusal: SnapshotRefusal; readonly left?: GuestConfigFile };
 
 /** Keys that are not copied between the current configuration and a snapshot. */
@@ -50,7 +50,7 @@ function forEachVolume(
   return undefined;
 }
 
-/** Does a snapshot of the guest still need this volume? */
+/** Whether any snapshot of the guest refers to this volume. */
 export function isInSnapshot({ snapshots }: Pick<GuestConfigFile, 'snapshots'>, volume: VolumeId): boolean {
   return Object.values(snapshots)
     .flatMap(attachedDisks)
@@ -129,7 +129,10 @@ function volumesIn(config: GuestConfig): readonly VolumeId[] {
   return attachedDisks(config).map(({ volume }) => volume);
 }
 
-/** Replication snapshots do not block a rollback: they are removed, and the next run takes a new one. */
+/**
+ * Whether storage replication made this snapshot. Such snapshots do not block a rollback: they are removed, and the
+ * next run takes a new one.
+ */
 function isReplicationSnapshot(snapshot: string): boolean {
   return snapshot.startsWith('__replicate_');
 }

@@ -2,7 +2,7 @@
 import type { GuestConfig } from './config-text.ts';
 
 export interface Startup {
-  /** A guest without an order starts last and shuts down first. */
+  /** The position in the start sequence. A guest without one starts last and shuts down first. */
   readonly order: number;
   /** The delay before the next guest starts, in seconds. */
   readonly upS?: number;

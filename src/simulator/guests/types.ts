@@ -29,14 +29,14 @@ export interface RunningGuest {
 export interface UptimePeriod {
   readonly host: string;
   readonly sinceMs: number;
-  /** Absent while the period lasts. */
+  /** The time at which the period ended; absent while it lasts. */
   untilAtMs?: number;
 }
 
 /** Writes that a guest had acknowledged to its client, but that were missing from the disk it restarted from. */
 export interface LostData {
   readonly foundAtMs: number;
-  /** When it made the first of the missing writes. */
+  /** The time of the first missing write. */
   readonly fromMs: number;
   /** The time of the last missing write. */
   readonly untilMs: number;

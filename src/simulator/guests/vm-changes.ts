@@ -52,7 +52,7 @@ function canHotplug(config: GuestConfig, key: string, value: string | undefined)
   return config[key] === undefined || canChangeDiskLive(config, key, value);
 }
 
-/** Does the volume belong to this VM, by its name? */
+/** Whether the volume's name marks it as belonging to this VM. */
 export function isOwnVolume(volume: VolumeId, vmid: Vmid): boolean {
   return new RegExp(`[:/](?:base|vm)-${vmid}-`).test(volume);
 }

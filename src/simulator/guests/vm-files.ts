@@ -38,7 +38,10 @@ const CHANGES_AT = HEARTBEAT_BYTES + DATA_BYTES + SYSTEM_BYTES.other;
 const CHANGES_BYTES = 2 ** 16;
 /** The largest share of a small disk that the operating system may occupy. */
 const SYSTEM_SHARE_MAX = 0.9;
-/** The image is rebuilt on every access, so its size is estimated as the number of files that cost as much. */
+/**
+ * Figures for `imageSize`, which estimates the cost of an access. The image is rebuilt every time, so its length in
+ * characters is converted to an equivalent number of files.
+ */
 const [INSTALLED_CHARACTERS, CHARACTERS_PER_FILE] = [12_000, 16] as const;
 const NONE: Changes = { files: {}, writtenBytes: 0 };
 

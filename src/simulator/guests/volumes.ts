@@ -10,7 +10,10 @@ export interface GuestVolume extends GuestDisk {
   readonly snapshots: readonly string[];
 }
 
-/** Sorted by id. A volume is replicated if any of its references says so. */
+/**
+ * Lists all volumes that a guest's configuration file refers to, sorted by id. A volume counts as replicated if any
+ * reference to it is.
+ */
 export function guestVolumes({ config, snapshots, pending = {} }: GuestConfigFile): readonly GuestVolume[] {
   const found = new Map<VolumeId, GuestVolume>();
   const add = (disk: GuestDisk, use: GuestVolume['use'], names: readonly string[] = []) => {

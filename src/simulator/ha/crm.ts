@@ -84,7 +84,7 @@ function hasOtherMaster(env: CrmEnvironment, { master_node }: ManagerStatus): bo
   return env.members()[master_node]?.isOnline === true;
 }
 
-/** May this node compete for the manager lock? */
+/** Whether this node may compete for the manager lock. */
 function canBeActive(env: CrmEnvironment): boolean {
   if (!env.isQuorate() || !env.isViewCurrent()) return false;
   const status = readStatus(env);

@@ -14,7 +14,7 @@ import type {
   Sid,
 } from './types.ts';
 
-/** Cores and bytes. */
+/** An amount of CPU, in cores, and of memory, in bytes. */
 export interface Usage {
   readonly cpu: number;
   readonly memBytes: number;
@@ -56,7 +56,7 @@ export interface DaemonEnvironment {
   nowS(): number;
   report<K extends HaMessageType>(type: K, data: HaMessages[K]): void;
   isQuorate(): boolean;
-  /** Could the view of the cluster file system be brought up to date? */
+  /** Whether the daemon could refresh its view of the cluster file system. */
   isViewCurrent(): boolean;
   /** @throws ClusterFileError */
   readManagerStatus(): ManagerStatus;
@@ -112,11 +112,11 @@ export interface LrmEnvironment extends DaemonEnvironment {
    * @throws ClusterFileError
    */
   writeLrmStatus(status: LrmStatus): void;
-  /** Has any local resource manager of this cluster ever written its status? */
+  /** Whether any local resource manager of this cluster has ever written its status. */
   hasAnyLrmStatus(): boolean;
   isRunning(sid: Sid): boolean;
   start(sid: Sid, config: ServiceConfig): ActionProgress;
-  /** `timeoutS` 0 is a hard stop. */
+  /** Shuts a service's guest down. A `timeoutS` of 0 means a hard stop. */
   stop(sid: Sid, timeoutS: number | undefined): ActionProgress;
   /**
    * Moves a service's guest to another node: while running for `migrate`, stopped for `relocate`. The implementation

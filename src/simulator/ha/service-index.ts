@@ -11,7 +11,7 @@ interface ServiceIndex {
   readonly fenced: ReadonlySet<string>;
 }
 
-/** Memoised per status object, which is not mutated once it has been read. */
+/** Indexes the services by node. Memoised per status object, which is not mutated once it has been read. */
 const indexOf = memoize((services: Services): ServiceIndex => {
   const byNode = new Map<string, Sid[]>();
   const fenced = new Set<string>();

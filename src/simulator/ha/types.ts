@@ -86,7 +86,10 @@ export interface LrmResult {
 export interface LrmStatus {
   state: LrmStateName;
   mode: LrmMode;
-  /** Keyed by service. In the file, results are keyed by command uid. */
+  /**
+   * The result of the last command for each service. In the `lrm_status` file, results are keyed by command uid
+   * instead.
+   */
   results: Record<Sid, LrmResult>;
   timestamp: number;
 }

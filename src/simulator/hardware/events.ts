@@ -3,7 +3,7 @@ import type { Fault } from './types.ts';
 
 declare module '../kernel/types.ts' {
   interface EventMap {
-    /** `feed`: a power feed that supplies several machines was restored. */
+    /** A host was powered on. The reason `feed` means that a power feed shared by several machines was restored. */
     'hardware.power-on': { reason: 'button' | 'reset' | 'feed' };
     'hardware.power-off': { reason: 'loss' | 'reset' | 'shutdown' };
     'hardware.cable': { nic: string; network: string; cable: 'plugged' | 'unplugged' };

@@ -19,7 +19,7 @@ export function netmask(prefixLength: number): number {
   return prefixLength === 0 ? 0 : (0xffffffff << (32 - prefixLength)) >>> 0;
 }
 
-/** Does this NIC's network contain the address? */
+/** Whether the address is in this NIC's subnet. */
 export function isOnLink(nic: Nic, address: string): boolean {
   const value = parseIpv4(address);
   const own = parseIpv4(nic.address);

@@ -1,9 +1,13 @@
-/** Cut network paths between hosts, and the rules for attributing a cut to one host's connection. */
+/**
+ * Helpers for path cuts, which drop packets from one host to another, and the rules for attributing a cut to one
+ * host's connection.
+ */
 import type { HardwareState, PathCut } from './types.ts';
 
 type Paths = Pick<HardwareState, 'hosts' | 'networks' | 'pathCuts'>;
 type Direction = 'from' | 'to';
 
+/** Returns the list of path cuts with this one added (`isCut`) or removed. */
 export function withPath({ pathCuts }: Paths, { from, to, network }: PathCut, isCut: boolean): PathCut[] {
   const others = pathCuts.filter((cut) => cut.from !== from || cut.to !== to || cut.network !== network);
   return isCut ? [...others, { from, to, network }] : others;
@@ -42,7 +46,10 @@ function isIsolated(paths: Paths, host: string): boolean {
     .every(({ network }) => areAllCut(paths, host, network, 'from') && areAllCut(paths, host, network, 'to'));
 }
 
-/** Whether any cut is attributed to this host. A cut is, unless the host at its other end is more isolated. */
+/**
+ * Whether any cut in the network is attributed to this host. A cut is attributed to the more isolated of its two
+ * ends, or to both if they are equal.
+ */
 export function hasOwnCuts(paths: Paths, host: string, network: string): boolean {
   const extent = (name: string, direction: Direction): number =>
     Number(areAllCut(paths, name, network, direction)) + Number(isIsolated(paths, name));

@@ -13,7 +13,7 @@ export const processorModel = {
   mhzTo: 4600,
   physicalAddressBits: 39,
   virtualAddressBits: 48,
-  /** L1 and L2 are per core; L3 is shared. */
+  /** The cache sizes. L1 and L2 are per core; L3 is shared. */
   cachesKib: { l1d: 48, l1i: 32, l2: 512, l3: 8192 },
   flags:
     'fpu vme de pse tsc msr pae mce cx8 apic sep mtrr pge mca cmov pat pse36 clflush dts acpi mmx fxsr sse sse2 ss ht tm ' +

@@ -31,7 +31,7 @@ export function canSend(world: HardwareWorld, from: string, to: string, network:
   return !isCut(hardware, from, to, network);
 }
 
-/** Do packets arrive in both directions over this network? */
+/** Whether packets between the two hosts arrive in both directions over this network. */
 export function canReach(world: HardwareWorld, a: string, b: string, network: string): boolean {
   return canSend(world, a, b, network) && !isCut(world.hardware, b, a, network);
 }
@@ -86,7 +86,7 @@ function neighboursOf({ hardware }: HardwareWorld, own: Nic): ReadonlySet<string
   );
 }
 
-/** Can `from` reach the host that has this address, both ways, on that address's network? */
+/** Whether `from` can exchange packets with the host that has this address, over that address's network. */
 export function canReachAddress(world: HardwareWorld, from: string, address: string): boolean {
   const target = findAddress(world, address);
   if (target === undefined) return false;

@@ -32,7 +32,7 @@ export interface Partition {
   /** The `sgdisk` type code, four hexadecimal digits: `BF01`, `EF00`. */
   readonly type: string;
   readonly name: string;
-  /** Its own GUID, in capitals. */
+  /** The partition's GUID, in upper case. */
   readonly guid: string;
 }
 
@@ -41,7 +41,7 @@ export type TablePart = 'protective-mbr' | 'main' | 'backup';
 
 /** The GUID partition table that is written on a disk. */
 export interface PartitionTable {
-  /** In capitals. */
+  /** The disk's GUID, in upper case. */
   readonly diskGuid: string;
   readonly partitions: readonly Partition[];
   /** The parts that are still readable. */
@@ -52,7 +52,7 @@ export interface FileNode {
   readonly kind: 'file' | 'directory' | 'symlink';
   /** A file's content (see `content.ts`) or a symlink's target. */
   readonly content: string;
-  /** Its zeros are holes that take no space (`truncate`). */
+  /** Set if the file's zeros are holes that take no space, as after `truncate`. */
   readonly isSparse?: true;
   readonly mode: number;
   readonly owner: string;
@@ -81,25 +81,25 @@ export interface Disk {
   readonly sizeBytes: number;
   /** Logical sector size. */
   readonly sectorBytes: number;
-  /** Defaults to the logical sector size. */
+  /** The physical sector size. Defaults to the logical one. */
   readonly physicalSectorBytes?: number;
   readonly serial?: string;
   readonly model?: string;
   readonly isRotational?: boolean;
-  /** Not in the machine: no device node, every request fails. */
+  /** Whether the disk has been pulled out of the machine. It then has no device node, and every request fails. */
   isPulled?: boolean;
   /** The partition table on the disk, if any. */
   table?: PartitionTable;
   /** The kernel's view: the partitions as of the last time it read the table. */
   partitions?: readonly Partition[];
   fileSystems?: readonly DiskFileSystem[];
-  /** LVM on one of its partitions. */
+  /** The LVM volume group on the disk or one of its partitions. */
   group?: VolumeGroup;
   /** The signatures that the installer wrote to its partitions and volumes. */
   installed?: readonly InstalledPart[];
   /** A Ceph OSD uses the whole disk, through an LVM volume (`osdGroup`). */
   isOsd?: true;
-  /** A program wrote over the OSD's volume, which Ceph and LVM do not notice here. */
+  /** Set if a program has overwritten the OSD's volume. The simulated Ceph and LVM do not react to that. */
   isOsdOverwritten?: true;
   /** The percentage of requests that fail. */
   readErrorPercent?: number;
@@ -125,23 +125,23 @@ export interface LogicalVolume {
 
 /** An LVM volume group on one partition or on a whole disk. */
 export interface VolumeGroup {
-  /** Empty while the physical volume belongs to no group. */
+  /** The group's name; empty while the physical volume belongs to no group. */
   readonly name: string;
   readonly uuid: string;
-  /** Absent if it uses the whole disk. */
+  /** The number of the partition that holds the group; absent if it uses the whole disk. */
   readonly partition?: number;
   /** UUID of the partition or disk as a physical volume. */
   readonly memberUuid: string;
   readonly extentBytes: number;
   readonly extents: number;
-  /** In order of creation. */
+  /** The logical volumes, in order of creation. */
   readonly volumes: readonly LogicalVolume[];
 }
 
 /** A file system, swap area or LVM label that the installer created on a partition or volume. */
 export interface InstalledPart {
   readonly type: 'LVM2_member' | 'ext4' | 'swap' | 'vfat';
-  /** From the start of the disk. */
+  /** The offset from the start of the disk. */
   readonly startBytes: number;
   readonly uuid: string;
   /** Boot loader on an EFI system partition (ESP); `uefi` is systemd-boot. */
@@ -168,7 +168,7 @@ export interface Host {
   readonly nics: Nic[];
   /** The data disks, which can be made to fail. */
   readonly disks: Disk[];
-  /** Absent with root on ZFS, where the system is on some of `disks`. */
+  /** The operating system's disk; absent with root on ZFS, where the system is on some of `disks`. */
   systemDisk?: SystemDisk;
   /** The installed RAM. */
   readonly memoryBytes: number;

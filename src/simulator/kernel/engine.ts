@@ -24,9 +24,12 @@ export interface Engine<W extends KernelWorld> {
   readonly world: W;
   /** Applies one input, then fires every timer that is due now. */
   apply<K extends InputKind>(input: InputOf<K>): void;
-  /** Fire all timers up to and including `atMs`, in order, and set the time to `atMs`. */
+  /** Fires all timers up to and including `atMs`, in order, and sets the time to `atMs`. */
   runUntil(atMs: number): void;
-  /** Fire every timer of the next instant that has one. False when no timer is left or it is later than `limitMs`. */
+  /**
+   * Advances to the next timer and fires all timers due at that time. Returns false if no timer is left or the next
+   * one is later than `limitMs`.
+   */
   step(limitMs: number): boolean;
   isRestorable(): boolean;
   /** Parses an untrusted input, such as one from a link or a saved run. Never throws. */

@@ -1,6 +1,9 @@
 import * as z from 'zod/mini';
 
-/** Names in inputs are used as keys of the World. One such as `__proto__` would reach objects that all simulations share. */
+/**
+ * Schema for a name in a simulator input, such as a host name. These names become object keys in the World, so names
+ * such as `__proto__` are rejected: they would reach objects that all simulations share.
+ */
 export const inputName = z.string().check(
   z.minLength(1),
   z.maxLength(64),

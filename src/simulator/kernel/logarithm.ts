@@ -1,4 +1,4 @@
-/** The natural logarithm of a positive number. Unlike `Math.log`, it gives the same bits in every engine. */
+/** The natural logarithm of a positive number. Unlike `Math.log`, it gives the same bits in every JavaScript engine. */
 export function ln(value: number): number {
   let [mantissa, exponent] = [value, 0];
   for (; mantissa < 1; mantissa *= 2) exponent--;

@@ -1,3 +1,4 @@
+/** Seeded random numbers for the simulator. */
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus, xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { KernelState } from './types.ts';
@@ -14,8 +15,8 @@ export function textSeed(name: string): number {
 type Streams = Pick<KernelState, 'seed' | 'streams'>;
 
 /**
- * Whole number in [min, max] from the stream `name` of this kernel. Every stream has its own sequence, derived
- * from seed and name, and its state is kept in the World: a copy of the World draws the same numbers again.
+ * Draws an integer in [min, max] from the random stream `name`. Each stream has its own sequence, derived from the
+ * seed and the name. Its state is stored in the World, so a copy of the World draws the same numbers.
  */
 export function drawInt(kernel: Streams, name: string, min: number, max: number): number {
   return drawInts(kernel, name, 1, min, max)[0] ?? min;

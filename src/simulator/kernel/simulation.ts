@@ -38,7 +38,7 @@ interface Checkpoint<W> {
   readonly world: W;
   readonly nowMs: number;
   readonly entriesApplied: number;
-  /** Set if the World was computed elsewhere. See `resume`. */
+  /** Called before the run rewinds past this checkpoint. Set only if its World was computed elsewhere; see `resume`. */
   readonly beforeReplay?: () => void;
 }
 
@@ -93,7 +93,7 @@ export class Simulation<W extends KernelWorld> {
   #endMs = 0;
   #isStepping = false;
 
-  /** A run that is never rewound is faster without checkpoints. */
+  /** Starts a run at the initial World. Turn `keepsCheckpoints` off to speed up a run that is never rewound. */
   constructor(definition: SimulationDefinition<W>, { keepsCheckpoints = true } = {}) {
     this.#keepsCheckpoints = keepsCheckpoints;
     this.#definition = definition;
@@ -308,7 +308,10 @@ export class Simulation<W extends KernelWorld> {
     this.#checkpoints = this.#checkpoints.filter((c) => c.nowMs <= atMs && c.entriesApplied <= count);
   }
 
-  /** Checkpoints are only appended, so a replay of the time before a resumed World has to begin without any. */
+  /**
+   * Drops all checkpoints when rewinding to before the World passed to `resume`. Checkpoints can only be appended, so
+   * the replay has to begin without any.
+   */
   #leaveResumedPart(count: number, atMs: number): void {
     const [first] = this.#checkpoints;
     if (!first?.beforeReplay || (first.entriesApplied <= count && first.nowMs <= atMs)) return;
@@ -340,7 +343,7 @@ export class Simulation<W extends KernelWorld> {
     this.#keepCheckpointIfDue();
   }
 
-  /** Is this moment far enough from the previous checkpoint, or from the start, to get its own? */
+  /** Whether this moment is far enough from the previous checkpoint, or from the start, to take a new checkpoint. */
   #isFarFrom(last: Checkpoint<W> | undefined, nowMs: number, entriesApplied: number): boolean {
     const everyMs = Math.max(CHECKPOINT_EVERY_MS, (this.endMs - this.startMs) * CHECKPOINT_SHARE);
     const everyInputs = Math.max(CHECKPOINT_EVERY_INPUTS, this.#entries.length * CHECKPOINT_SHARE);

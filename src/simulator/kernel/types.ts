@@ -17,7 +17,9 @@ export interface EventMap {}
 
 /** The data of each input kind. Subsystems extend it by declaration merging. */
 export interface InputMap {
-  /** Let `ms` milliseconds of virtual time pass. Handled by the simulation itself; never in the journal. */
+  /**
+   * Lets `ms` milliseconds of virtual time pass. Handled by the simulation itself and never recorded in the journal.
+   */
   advance: { ms: number };
 }
 
@@ -43,7 +45,7 @@ export interface SimEvent<K extends EventType = EventType> {
   /** The host it happened on, where there is one. */
   readonly host?: string;
   readonly data: EventMap[K];
-  /** `seq` of the event that led to it; undefined when an input did directly. */
+  /** `seq` of the event that caused this one; undefined if an input caused it directly. */
   readonly cause?: number;
 }
 
@@ -130,8 +132,8 @@ export interface Subsystem<W extends KernelWorld> {
   readonly onEvent?: (ctx: Context<W>, event: SimEvent) => void;
   readonly inputs?: { readonly [K in InputKind]?: InputHandler<W, K> };
   /**
-   * False while the subsystem has work in progress that is not stored in the World. No checkpoint is taken then,
-   * because it could not be resumed from a copy.
+   * Whether the subsystem could be resumed from a copy of the World. It cannot while it has work in progress that is
+   * stored outside the World, and no checkpoint is taken then.
    */
   readonly isRestorable?: () => boolean;
   /** Called once when an engine starts on a World, to rebuild the state held outside it. Must not change the World. */

@@ -56,6 +56,7 @@ export function migrationRefusal(
   return undefined;
 }
 
+/** The configuration keys of the host devices that are passed through to a VM. */
 export function hostDevices(config: Readonly<Record<string, string>>): readonly string[] {
   return Object.entries(config)
     .filter(([key, value]) => DEVICES.test(key) && value !== 'socket' && !value.startsWith('spice'))

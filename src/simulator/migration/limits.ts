@@ -15,6 +15,7 @@ function limitFor(
   return bytesPerSecondMax ?? configuredLimit(world, host, 'migration', storages);
 }
 
+/** The bandwidth limit for copying this volume, in bytes per second. */
 export function diskLimit(world: MigrationWorld, migration: Migration, volume: string): number {
   return limitFor(world, migration, [storageOf(volume), migration.targetStorage ?? storageOf(volume)]);
 }
@@ -24,6 +25,7 @@ export interface MemoryLimits {
   readonly pauseMs: number;
 }
 
+/** The bandwidth limit for copying a VM's memory, and the longest pause allowed for the switchover. */
 export function memoryLimits(world: MigrationWorld, migration: Migration): MemoryLimits {
   const { migrate_speed: mib, migrate_downtime: seconds } =
     guestConfig(world, migration.host, 'qemu', migration.vmid) ?? {};

@@ -7,7 +7,10 @@
 const BANDWIDTH = 1_100_000_000;
 /** How fast an idle server writes to its memory, in bytes per second. */
 const DIRTY_RATE = 40_000_000;
-/** The VM pauses when the rest takes no longer than this (`migrate_downtime`, qm.conf(5)). */
+/**
+ * The default downtime limit: the VM is paused once its remaining memory can be sent within this time
+ * (`migrate_downtime`, qm.conf(5)).
+ */
 export const PAUSE_LIMIT_MS = 100;
 /** QEMU throttles a VM that dirties more than this share of the bytes sent (`throttle-trigger-threshold`). */
 const THROTTLE_TRIGGER = 0.5;
@@ -19,7 +22,7 @@ const MIB = 2 ** 20;
 export interface PrecopyRound {
   readonly bytes: number;
   readonly ms: number;
-  /** Share of its time that the VM is kept from running, 0–0.99. */
+  /** The share of CPU time withheld from the VM during this round, from 0 to 0.99. */
   readonly throttle: number;
 }
 

@@ -9,13 +9,13 @@ export interface ReleaseVariants {
   /** The reason that is logged for each local disk found. */
   readonly reasons: Readonly<Record<LocalVolume['use'], string>>;
   /**
-   * If a cloud-init drive's name is taken on the target, it is renamed like an ordinary disk and so stops being a
-   * cloud-init drive.
+   * Whether a cloud-init drive whose name is taken on the target is renamed like an ordinary disk, after which it is
+   * no longer a cloud-init drive.
    */
   readonly renamesCloudInit: boolean;
   /** The name of the QEMU job that mirrors a disk, such as `drive-scsi0`. */
   readonly job: (disk: LocalVolume) => string;
-  /** Mirrors that are ready write to both sides at once. */
+  /** Whether disk mirrors switch to actively synced mode once ready, in which each write goes to both nodes at once. */
   readonly hasActiveMirrors: boolean;
   readonly completing: string;
   readonly logsTransferred: boolean;

@@ -7,6 +7,7 @@ import type { LocalVolume } from './types.ts';
 
 const SCAN_FAILED = 'Problem found while scanning volumes';
 
+/** The "found local disk …" log line for a volume. */
 export function foundLine({ reasons }: ReleaseVariants, { noun }: GuestKind, disk: LocalVolume): string {
   const { volume, use, isReplicated } = disk;
   if (noun === 'CT')
@@ -53,7 +54,10 @@ function problemText(kind: GuestKind, problem: ScanProblem): string {
     : `can't migrate local disk '${volume}': ${reason}`;
 }
 
-/** The lines about the problems, and the error that ends the task. Linked clones of a VM are only checked last. */
+/**
+ * Returns the log lines for a failed scan and the error that ends the task. For a VM, a linked clone is reported only
+ * if there is no other problem.
+ */
 export function scanFailure(
   kind: GuestKind,
   problems: readonly ScanProblem[],

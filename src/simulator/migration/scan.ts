@@ -17,7 +17,7 @@ import type { LocalVolume, MigrationRequest, MigrationWorld } from './types.ts';
 export type VolumeProblem =
   | { readonly rule: 'migration.local-path' | 'migration.local-cdrom' }
   | { readonly rule: 'migration.needs-option' | 'migration.has-clones' }
-  /** `snapshots` lists the snapshots that contain the drive, if the VM itself no longer has it. */
+  /** The VM uses the host's CD-ROM drive. If only its snapshots do, `snapshots` lists them. */
   | { readonly rule: 'migration.cdrom-drive'; readonly snapshots: readonly string[] }
   | { readonly rule: 'migration.storage'; readonly refusal: StorageRefusal }
   | { readonly rule: 'migration.other-owner'; readonly owner: string }
@@ -28,7 +28,7 @@ export type ScanProblem = VolumeProblem & { readonly volume: VolumeId };
 
 export interface Scan {
   readonly volumes: readonly LocalVolume[];
-  /** At most one for each volume. Any of them ends the migration. */
+  /** The problems found, at most one per volume. Any of them aborts the migration. */
   readonly problems: readonly ScanProblem[];
 }
 

@@ -27,7 +27,7 @@ export interface MigrationRequest {
   readonly isInsecure?: boolean;
   /** The migration network, such as `10.10.10.0/24`. Defaults to the setting in `datacenter.cfg`. */
   readonly network?: string;
-  /** Replaces the configured limits; 0 lifts them. */
+  /** The bandwidth limit, which overrides the configured ones; 0 means unlimited. */
   readonly bytesPerSecondMax?: number;
   /** Transfers the guest's conntrack state to the target's firewall. */
   readonly keepsConnections?: boolean;
@@ -40,10 +40,13 @@ export interface LocalVolume {
   /** The configuration key, such as `scsi0` or `rootfs`. */
   readonly key: string;
   readonly volume: VolumeId;
-  /** `generated`: the cloud-init drive or the TPM state. Only `attached` disks of a running VM are mirrored. */
+  /**
+   * How the guest refers to the volume. `generated` is the cloud-init drive or the TPM state. Only `attached` disks
+   * of a running VM are mirrored.
+   */
   readonly use: GuestVolume['use'] | 'generated';
   readonly sizeBytes: number;
-  /** Snapshots of the guest refer to it. */
+  /** Whether any snapshot of the guest refers to the volume. */
   readonly hasSnapshots: boolean;
   /** The target has a replica as of the last replication run. */
   readonly isReplicated: boolean;
@@ -90,9 +93,9 @@ export interface Migration extends MigrationRequest, Connection {
    * is involved and is cleaned up too.
    */
   readonly phase: 0 | 1 | 2;
-  /** The guest belongs to the target. */
+  /** Set once the guest's configuration has been moved to the target node. */
   readonly hasMoved?: true;
-  /** Absent while the migration is running. */
+  /** The outcome; absent while the migration is running. */
   readonly result?: 'ok' | { readonly error: string };
 }
 

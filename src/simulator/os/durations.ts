@@ -8,7 +8,7 @@
 export const FIRMWARE_MS = 18_000;
 /** Kernel and initramfs. The services follow, each taking its `startMs` from the unit table. */
 export const KERNEL_MS = 6_000;
-/** A virtual or small machine such as the witness comes up faster. */
+/** The firmware and kernel boot time of a small or virtual machine, such as the QDevice host (witness). */
 export const WITNESS_BOOT_MS = 9_000;
 /** The interval between stopping two services during a shutdown. */
 export const STOP_STEP_MS = 150;

@@ -22,7 +22,7 @@ export type LoginRefusal =
 export interface FailedRequest {
   readonly disk: string;
   readonly type: 'read' | 'write';
-  /** From the start of the disk. */
+  /** The request's offset from the start of the disk. */
   readonly offsetBytes: number;
 }
 

@@ -58,7 +58,7 @@ function deviceLines(event: SimEvent, world: OsWorld): LogLine[] {
   ];
 }
 
-/** The defaults of softdog; watchdog-mux sets its own timeout afterwards. */
+/** The line that the softdog module logs with its defaults; watchdog-mux sets its own timeout afterwards. */
 const SOFTDOG = 'softdog: initialized. soft_noboot=0 soft_margin=60 sec soft_panic=0 (nowayout=0)';
 
 function linkLines({ seq, host = '' }: SimEvent, world: OsWorld): LogLine[] {
@@ -74,7 +74,7 @@ function linkLines({ seq, host = '' }: SimEvent, world: OsWorld): LogLine[] {
   });
 }
 
-/** A host without power logs nothing. */
+/** The log lines for a disk that is pulled or plugged in; empty if the host was powered off at the time. */
 function hotPlug(
   event: SimEvent,
   world: OsWorld,

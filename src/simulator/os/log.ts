@@ -8,7 +8,7 @@ function systemd(unit: string | undefined, text: string, priority: number = PRIO
   return { identifier: 'systemd', pid: 1, unit, priority, text };
 }
 
-/** `corosync.service - Corosync Cluster Engine`, as systemd names a unit in sentences. */
+/** A unit's name as systemd writes it in messages: `corosync.service - Corosync Cluster Engine`. */
 function title(unit: string): string {
   const description = unitDefinition(unit)?.description;
   return description === undefined ? `${unit}.service` : `${unit}.service - ${description}`;

@@ -22,7 +22,7 @@ export function addPackage(os: OsHost, packageName: string, version: string): vo
   }
 }
 
-/** `apt install`: as Debian does it, most services of a package are enabled and started at once. */
+/** Installs a package (`apt install`). As on Debian, most of its services are enabled and started at once. */
 export function installPackage(
   ctx: Context<OsWorld>,
   host: string,

@@ -17,7 +17,7 @@ export interface Debian {
   /** The major version, such as `13`. */
   readonly number: number;
   readonly codename: string;
-  /** For example `13.2`. */
+  /** The full version, such as `13.2`. */
   readonly pointRelease: string;
   readonly packages: Readonly<Record<string, string>>;
 }

@@ -8,7 +8,7 @@ const DEBIAN_KERNEL: KernelRelease = {
   builder: 'debian-kernel@lists.debian.org',
 };
 
-/** Proxmox VE hosts run the Proxmox kernel, all others Debian's. */
+/** Returns a host's kernel version. Proxmox VE hosts run the Proxmox kernel, all others Debian's. */
 export function release(os: OsHost | undefined): KernelRelease {
   return os?.pveVersion === undefined ? DEBIAN_KERNEL : releaseOf(os.pveVersion).kernel;
 }

@@ -8,13 +8,13 @@ export function hashOf(password: string, salt: string): string {
   return `$5$${salt}$${contentSha256(salt + password)}`;
 }
 
-/** A user's line. Without a password, password login is disabled. */
+/** Formats a user's line of `/etc/shadow`. Without a password, password login is disabled. */
 export function shadowLine(user: string, password: string | undefined, changedAtMs: number): string {
   const hash = password === undefined ? '*' : hashOf(password, contentSha256(user).slice(0, 16));
   return `${user}:${hash}:${Math.floor(changedAtMs / DAY_MS)}:0:99999:7:::\n`;
 }
 
-/** Does the line's user have this password? */
+/** Whether the password matches the hash in a line of `/etc/shadow`. */
 export function passwordMatches(line: string | undefined, password: string): boolean {
   const hash = line?.split(':')[1] ?? '';
   const [, salt] = /^\$5\$([^$]+)\$/.exec(hash) ?? [];

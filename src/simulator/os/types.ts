@@ -10,7 +10,7 @@ export type AfterStop = 'power-off' | 'reboot' | 'nothing';
 export interface UnitState {
   readonly name: string;
   readonly description: string;
-  /** Started at boot? */
+  /** Whether the unit starts at boot. */
   enabled: boolean;
   active: 'active' | 'activating' | 'deactivating' | 'inactive' | 'failed';
   /** Process id while active. */
@@ -140,7 +140,10 @@ export interface DeviceNumber {
  * interface, and the shell picks one by path. Paths are absolute and normalised, and include the mount point.
  */
 export interface FileSystem<C> {
-  /** Only for a disk image, where the cost of an operation grows with the whole content. */
+  /**
+   * Returns the size of the backing disk image, from which an operation's cost is estimated. Only image file systems
+   * have it, because their cost grows with the whole content.
+   */
   imageSize?(ctx: C, host: string): { readonly files: number; readonly characters: number };
   stat(ctx: C, host: string, path: string, followLink: boolean): FileResult<FileStat>;
   list(ctx: C, host: string, path: string): FileResult<readonly string[]>;

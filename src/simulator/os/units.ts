@@ -7,7 +7,7 @@ import { type UnitDefinition, unitDefinition, unitTable } from './unit-table.ts'
 export type StartResult =
   /** Started, already running, or skipped because the file `skippedFor` is missing. */
   | { readonly ok: true; readonly skippedFor?: string }
-  /** `failed`: its process ended with an error at once. */
+  /** The start failed. The reason `failed` means that the process exited with an error at once. */
   | { readonly ok: false; readonly reason: 'no-such-unit' | 'not-booted' | 'masked' | 'failed' };
 
 /** State of a unit of a host; undefined when the host does not have it. */
@@ -53,7 +53,7 @@ export function maskPath(unit: string): string {
   return `/etc/systemd/system/${unit}.service`;
 }
 
-/** A masked unit is a link to `/dev/null`. */
+/** Whether a unit is masked, that is, its unit file is a link to `/dev/null`. */
 export function isMasked(world: OsWorld, host: string, unit: string): boolean {
   return world.os[host]?.files[maskPath(unit)]?.content === '/dev/null';
 }
@@ -107,7 +107,10 @@ export function holdStart(ctx: Context<OsWorld>, host: string, unit: string, pid
   state.pid = pid;
 }
 
-/** The process of an activating unit has ended, or was killed. The units that the boot left waiting for it start now. */
+/**
+ * Completes a start delayed by `holdStart`, once the unit's process has ended or was killed. Then starts the units
+ * that were waiting for it.
+ */
 export function completeStart(ctx: Context<OsWorld>, host: string, unit: string): void {
   const os = ctx.world.os[host];
   const state = os?.units[unit];
@@ -125,8 +128,8 @@ export function completeStart(ctx: Context<OsWorld>, host: string, unit: string)
 }
 
 /**
- * Emits `os.unit-stopping` unless the service is already stopping. Returns false while it is still finishing its
- * work.
+ * Asks a service to stop by emitting `os.unit-stopping`, unless it is already stopping. Returns whether it can be
+ * stopped now: false while it is still finishing its work.
  */
 export function isReadyToStop(ctx: Context<OsWorld>, host: string, unit: string, then: AfterStop): boolean {
   const state = unitState(ctx.world, host, unit);
@@ -187,7 +190,7 @@ export function failUnit(
   }
 }
 
-/** A service's process ended by itself without an error: the unit is inactive and stays so. */
+/** Marks a unit inactive after its process has exited without an error. It is not restarted. */
 export function endUnit(ctx: Context<OsWorld>, host: string, unit: string): void {
   const state = unitState(ctx.world, host, unit);
   if (!state || !isRunning(state)) return;

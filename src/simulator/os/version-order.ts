@@ -14,7 +14,7 @@ function rank(part: number | '~' | undefined): number {
   return part === undefined ? 0 : part + 1;
 }
 
-/** Is a version the same as, or newer than, another? `9.0.0~16` comes before `9.0.0`. */
+/** Whether `version` is the same as `needed` or newer. `9.0.0~16` comes before `9.0.0`. */
 export function isVersionAtLeast(version: string, needed: string): boolean {
   const [own, other] = [parts(version), parts(needed)];
   for (let at = 0; at < Math.max(own.length, other.length); at++) {

@@ -4,15 +4,15 @@ import type { OsWorld } from './types.ts';
 
 export interface WallTime {
   readonly year: number;
-  /** 1–12. */
+  /** The month, from 1 to 12. */
   readonly month: number;
   readonly day: number;
-  /** `Sun`. */
+  /** The abbreviated weekday, such as `Sun`. */
   readonly weekday: string;
   readonly hour: number;
   readonly minute: number;
   readonly second: number;
-  /** `CET`, or `+03` where the zone has no letters. */
+  /** The zone's abbreviation, such as `CET`, or its offset, such as `+03`, if it has none. */
   readonly zone: string;
   /** Minutes east of UTC. */
   readonly offsetMinutes: number;
@@ -23,10 +23,13 @@ const WEEKDAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const MINUTE_MS = 60_000;
 const QUARTER_MS = 15 * MINUTE_MS;
 
-/** The zone of every scenario's hosts. It is computed, because a page's first `Intl` object takes long to create. */
+/**
+ * The time zone of every scenario's hosts. Its offset is calculated without `Intl`, because a page's first `Intl`
+ * object is slow to create.
+ */
 export const DEFAULT_TIMEZONE = 'Europe/Berlin';
 /**
- * Since this year, summer time in the default zone has run from the last Sunday in March to the last Sunday in
+ * The first year in which summer time in the default zone ran from the last Sunday in March to the last Sunday in
  * October.
  */
 const EU_RULE_YEAR = 1996;
@@ -52,7 +55,6 @@ function formatOf(timezone: string): Intl.DateTimeFormat {
   return format;
 }
 
-/** Is this the name of a time zone? */
 export function isTimezone(name: string): boolean {
   if (name === DEFAULT_TIMEZONE) return true;
   try {
@@ -156,12 +158,12 @@ export function wallTime(world: OsWorld, host: string, atMs: number): WallTime {
   return toWallTime(epochMsOf(world, atMs), timezoneOf(world, host));
 }
 
-/** `2026-11-22`. */
+/** Formats the date: `2026-11-22`. */
 export function dateText(time: WallTime): string {
   return `${time.year}-${twoDigits(time.month)}-${twoDigits(time.day)}`;
 }
 
-/** `07:00:12`. */
+/** Formats the time of day: `07:00:12`. */
 export function clockText(time: WallTime): string {
   return `${twoDigits(time.hour)}:${twoDigits(time.minute)}:${twoDigits(time.second)}`;
 }
@@ -176,7 +178,7 @@ export function logStamp(time: WallTime): string {
   return `${MONTHS[time.month - 1] ?? ''} ${twoDigits(time.day)} ${clockText(time)}`;
 }
 
-/** `Sun Nov 22 07:00:12 2026`, as asctime writes it. */
+/** Formats a time as asctime does: `Sun Nov 22 07:00:12 2026`. */
 export function asctimeText(time: WallTime): string {
   const day = String(time.day).padStart(2, ' ');
   return `${time.weekday} ${MONTHS[time.month - 1] ?? ''} ${day} ${clockText(time)} ${time.year}`;

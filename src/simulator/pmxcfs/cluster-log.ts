@@ -8,7 +8,7 @@ import { epochSecondsOf } from '../os/wall-clock.ts';
 import { processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import type { ClusterLogEntry, PmxcfsWorld } from './types.ts';
 
-/** Entries a host keeps (the real ring buffer counts bytes: 128 kB). */
+/** The maximum number of entries that a host keeps. The real ring buffer is limited by size instead (128 kB). */
 const CLUSTER_LOG_MAX = 500;
 
 /** A message for the cluster log. The node, time and sequence number are added when it is written. */

@@ -15,7 +15,7 @@ export interface Connection {
   readonly target: string;
   /** The target's boot count when the connection was opened. */
   readonly targetBoot: number;
-  /** Address in a dedicated network; absent when the node's usual address is used. */
+  /** The target's address in a dedicated network; absent when its usual address is used. */
   readonly dedicatedAddress?: string;
 }
 

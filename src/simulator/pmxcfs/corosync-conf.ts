@@ -8,7 +8,10 @@ import type { PmxcfsWorld } from './types.ts';
 
 /** Where corosync reads its configuration. */
 export const LOCAL_COROSYNC_CONF = '/etc/corosync/corosync.conf';
-/** pmxcfs lets the other nodes write their copy before it asks corosync to read it (recorded: about 1.03 s). */
+/**
+ * The delay before pmxcfs asks corosync to reload, which lets the other nodes write their copy first (recorded: about
+ * 1.03 s).
+ */
 const RELOAD_DELAY_MS = 1000;
 
 /** `config_version` of a corosync.conf, 0 when there is none. */

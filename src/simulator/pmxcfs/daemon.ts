@@ -12,7 +12,10 @@ import { requestRefresh, tryToConnect } from './membership.ts';
 import { logPmxcfs } from './synchronise.ts';
 import type { PmxcfsHost, PmxcfsProcess, PmxcfsWorld, StartRefusal } from './types.ts';
 
-/** A new database imports the local corosync.conf; an existing one never does (recorded). */
+/**
+ * Returns the host's pmxcfs state, creating its database on the first start. A new database imports the local
+ * corosync.conf; an existing one never does (recorded on a real node).
+ */
 function openDatabase<W extends PmxcfsWorld>(ctx: Context<W>, host: string): PmxcfsHost {
   const known = ctx.world.pmxcfs.hosts[host];
   if (known !== undefined) return known;
@@ -59,7 +62,8 @@ function startRefusal(world: PmxcfsWorld, host: string): StartRefusal | undefine
 }
 
 /**
- * Starts pmxcfs, which mounts /etc/pve and joins the group if corosync is running. Returns false if it cannot start.
+ * Starts pmxcfs, which mounts /etc/pve and joins the cluster's process group if corosync is running. `isLocal` forces
+ * local mode (`pmxcfs -l`). Returns false if it cannot start.
  */
 export function startPmxcfs<W extends PmxcfsWorld>(
   ctx: Context<W>,

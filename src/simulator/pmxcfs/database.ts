@@ -31,7 +31,7 @@ export function entryAt(database: Database | undefined, path: string): DatabaseE
   return entry?.kind === undefined ? undefined : entry;
 }
 
-/** An object's own `__proto__` cannot be assigned. */
+/** The one path that plain assignment cannot turn into an own property of an object. */
 const UNASSIGNABLE = '__proto__';
 
 function setEntry(database: Database, path: string, value: DatabaseEntry, isNew: boolean): void {

@@ -8,7 +8,7 @@ import { isPrivate, linkTarget, MOUNT_POINT } from './paths.ts';
 import type { PmxcfsWorld } from './types.ts';
 
 const WRITE_BITS = 0o222;
-/** FUSE counts the blocks of a file by its size. */
+/** The unit of the block count, which FUSE derives from the file's size. */
 const BLOCK_BYTES = 512;
 
 function status(

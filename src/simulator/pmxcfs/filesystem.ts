@@ -49,8 +49,8 @@ function locate(
 }
 
 /**
- * The error for a write at this moment, if any: EACCES without quorum; EPERM if the write hung until quorum was lost,
- * or did not wait for a lost token.
+ * The error for a write at this moment, if any. EACCES: there is no quorum. EPERM: the write hung until quorum was
+ * lost, or the Corosync token is lost and the caller did not wait for it.
  */
 function refusalOfWrites<W extends PmxcfsWorld>(
   ctx: Context<W>,

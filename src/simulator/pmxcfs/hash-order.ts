@@ -1,3 +1,5 @@
+/** Reproduces the iteration order of a GLib hash table, in which pmxcfs lists guests. */
+
 /** The table sizes of GLib's GHashTable, each with its prime modulus (ghash.c). */
 const SIZES = [
   [8, 7],
@@ -15,7 +17,7 @@ const SIZES = [
 const SPREAD = 11;
 
 /**
- * The order in which GLib walks a hash table of these whole numbers: `.vmlist` is written in it, so it looks
+ * Returns these integer keys in the order in which GLib iterates over them. `.vmlist` uses this order, so it looks
  * unsorted. Checked against the recordings (100, 200, 101).
  */
 export function hashTableOrder(keys: readonly number[]): number[] {

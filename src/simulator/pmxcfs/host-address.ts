@@ -17,7 +17,7 @@ export function resolveOwnName(world: OsWorld, host: string): string | undefined
   );
 }
 
-/** The address a host's own name resolves to there; its first NIC's when /etc/hosts does not name it. */
+/** A host's own address: the one that its /etc/hosts gives for its name, or else that of its first network card. */
 export function hostAddress(world: OsWorld, host: string): string | undefined {
   return resolveOwnName(world, host) ?? world.hardware.hosts[host]?.nics[0]?.address;
 }

@@ -35,7 +35,10 @@ export function lockExpiryMs(renewedAtMs: number): number {
   return (Math.floor(renewedAtMs / 1000) + 1) * 1000 + LOCK_LIFETIME_MS;
 }
 
-/** `abandonedAtMs`: the last renewal by the previous owner, if the lock had to expire first. */
+/**
+ * The result of acquiring a lock. `abandonedAtMs` is the previous owner's last renewal, if the lock had to expire
+ * first.
+ */
 export interface TakenLock {
   readonly abandonedAtMs?: number;
 }

@@ -31,8 +31,8 @@ function allRunning(world: PmxcfsWorld): RunningPmxcfs[] {
 }
 
 /**
- * Takes name, version and nodes from the configuration corosync runs with. Every node asks for a reload after a change
- * in /etc/pve; a reload that changes nothing is not counted.
+ * Copies the cluster's name, configuration version and nodes from the running corosync. Every node requests a reload
+ * after a change in /etc/pve, so a reload that changes nothing is ignored.
  */
 export function updateClusterInfo<W extends PmxcfsWorld>(
   ctx: Context<W>,
@@ -127,7 +127,10 @@ function setMembers<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxc
   logPmxcfs(ctx, running, { kind: 'members', members: names, sequel });
 }
 
-/** Writes that waited for a new token proceed if there is quorum. Otherwise they fail and the node resynchronises. */
+/**
+ * Completes the writes that waited for a new token. They proceed if there is quorum; otherwise they fail and the node
+ * resynchronises.
+ */
 function finishWaitingWrites<W extends PmxcfsWorld>(ctx: Context<W>, running: RunningPmxcfs): void {
   const { process } = running;
   if (process.waitingWrites === 0) return;

@@ -4,7 +4,7 @@ import { runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import type { PmxcfsWorld } from './types.ts';
 
-/** Options of a node as written; `description` without its `#`. */
+/** A node's options as unparsed strings. `description` holds the file's comment lines without their `#`. */
 export type NodeConfig = Readonly<Record<string, string>>;
 
 /** The file's path, relative to `/etc/pve`. */

@@ -21,12 +21,15 @@ export function relativePath(path: string): string {
   return path.slice(MOUNT_POINT.length + 1);
 }
 
-/** Target of a link at the top, as seen from `host`; undefined when the path is no such link. */
+/** The target of a symlink at the top of /etc/pve, such as `local`, on this host; undefined for any other path. */
 export function linkTarget(host: string, path: string): string | undefined {
   return Object.hasOwn(LOCAL_LINKS, path) ? LOCAL_LINKS[path]?.(host) : undefined;
 }
 
-/** The path with a leading link followed. The last component is followed only when `followLast`. */
+/**
+ * Resolves a symlink in the first component of a path. If that is the only component, it is resolved only with
+ * `followLast`.
+ */
 export function resolveLinks(host: string, path: string, followLast: boolean): string {
   const slash = path.indexOf('/');
   const first = slash < 0 ? path : path.slice(0, slash);

@@ -52,7 +52,10 @@ function userRefusal(
   return accounts.some((line) => line.startsWith(`${user}:`)) ? undefined : { rule: 'unknown-user' };
 }
 
-/** A key that is simply not authorized leaves no line at the default log level. */
+/**
+ * The reasons that sshd logs for refusing the client's keys. A key that is simply not authorised is not logged at the
+ * default log level.
+ */
 function keyRefusals(
   world: PmxcfsWorld,
   { client, server }: SshRoute,

@@ -16,7 +16,7 @@ import {
 } from './ssh-trust.ts';
 import type { PmxcfsWorld } from './types.ts';
 
-/** Since 8.2 each node publishes its host key in a file of its own, which is used if it exists. */
+/** The path of the file in which a node publishes its host key (since Proxmox VE 8.2), if it exists. */
 function pinnedKeyFile(world: PmxcfsWorld, host: string, node: string): string | undefined {
   const path = `/etc/pve/nodes/${node}/ssh_known_hosts`;
   return isPveAtLeast(world.os[host], '8.2') && keyFileText(world, host, path) !== undefined
@@ -24,7 +24,7 @@ function pinnedKeyFile(world: PmxcfsWorld, host: string, node: string): string |
     : undefined;
 }
 
-/** The command as it appears in logs. */
+/** The SSH command line for logging in to `node`, as it appears in logs. */
 export function sshCommand(
   world: PmxcfsWorld,
   host: string,

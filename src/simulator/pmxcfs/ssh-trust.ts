@@ -37,7 +37,7 @@ export function knownHostNames(line: string): string[] {
   return line.replace(/\s.*/, '').toLowerCase().split(',');
 }
 
-/** Before Proxmox VE 8.2, the system-wide file is the cluster's. */
+/** The path of the system-wide known_hosts file. Before Proxmox VE 8.2, it is the cluster's shared file. */
 export function globalKnownHosts(world: PmxcfsWorld, host: string): string {
   return isPveAtLeast(world.os[host], '8.2') ? '/etc/ssh/ssh_known_hosts' : CLUSTER_KNOWN_HOSTS;
 }
@@ -119,7 +119,10 @@ export function permitsRoot(world: PmxcfsWorld, client: string, server: string, 
   );
 }
 
-/** Looks for one of the client's keys in root's authorized keys. `unsafePaths` made the server skip a file. */
+/**
+ * Looks for one of the client's keys in root's authorised keys. `unsafePaths` lists the world-writable paths that
+ * made the server skip a key file.
+ */
 export function findAuthorizedKey(
   world: PmxcfsWorld,
   client: string,

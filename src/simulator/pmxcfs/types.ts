@@ -8,12 +8,15 @@ export interface DatabaseEntry {
   readonly inode: number;
   /** The database version of its last change. */
   readonly version: number;
-  /** Node id of the host whose write it was; 0 on a stand-alone node. */
+  /** The node id of the host that last wrote the entry; 0 on a standalone node. */
   readonly writer: number;
   readonly modifiedAtMs: number;
 }
 
-/** `/var/lib/pve-cluster/config.db`: survives restarts of the daemon and of the host. */
+/**
+ * A host's replica of the files in /etc/pve (`/var/lib/pve-cluster/config.db`). It survives restarts of the daemon
+ * and of the host.
+ */
 export interface Database {
   /** Counts changes. The highest version wins when replicas synchronise. */
   version: number;
@@ -33,11 +36,11 @@ interface ClusterInfo {
 export interface PmxcfsProcess {
   readonly pid: number;
   readonly startedAtMs: number;
-  /** When it loaded its current database: at its start, or when it adopted another node's. */
+  /** When the process loaded its current database: at start-up, or when it adopted another node's. */
   filesSinceMs: number;
   /** The address that the host name resolved to at startup. */
   readonly address: string;
-  /** `pmxcfs -l`: it ignores corosync.conf. */
+  /** Set if the process was started with `pmxcfs -l` and therefore ignores corosync.conf. */
   isForcedLocal?: true;
   /** Whether the database had a corosync.conf at startup. Without one, the host is standalone. */
   readonly isClustered: boolean;
@@ -61,7 +64,7 @@ export interface PmxcfsProcess {
   guestVersions: Record<string, number>;
   /** Watched path → counter of `.version`, counted from 1. */
   fileVersions: Record<string, number>;
-  /** Numbers the synchronisations this process led. */
+  /** The number of synchronisations that this process has initiated. */
   syncEpoch: number;
   /** Writes that began while the token was lost and wait for the next membership. */
   waitingWrites: number;
@@ -73,7 +76,7 @@ export interface PmxcfsProcess {
 }
 
 export interface ClusterLogEntry {
-  /** Numbers the entries of one pmxcfs since its start. */
+  /** The entry's sequence number, counted from the start of the pmxcfs that wrote it. */
   readonly uid: number;
   readonly loggedAtMs: number;
   readonly priority: number;
@@ -119,7 +122,7 @@ export type PmxcfsLogEntry =
   | { readonly kind: 'quorum'; readonly isQuorate: boolean }
   | {
       readonly kind: 'members';
-      /** `nodeid/pid` of each. */
+      /** Each member as `nodeid/pid`. `sequel` selects the line that is logged after this list. */
       readonly members: readonly string[];
       readonly sequel: 'none' | 'up-to-date' | 'synchronisation';
     }

@@ -26,17 +26,21 @@ export function authkeyText(label: string): string {
   return `${label.padEnd(KEY_BITS.usual / 8 - 1)}\n`;
 }
 
+/** The result of the checks: the usable configuration, or the error with which corosync exits. */
 export type ConfigCheck =
   | {
       readonly ok: true;
-      /** With host names resolved to addresses. */
+      /** The parsed configuration, with host names resolved to addresses. */
       readonly config: CorosyncConfig;
       readonly root: ConfigSection;
       readonly nodeId: number;
-      /** Cipher, hash and key: nodes understand each other only if these are equal. */
+      /** The cipher, hash and key as one string. Nodes can communicate only if theirs are equal. */
       readonly authkey: string;
     }
-  /** `isParserError`: printed bare, before corosync has a log. Otherwise a log line of `subsystem`. */
+  /**
+   * A failed check. A parser error is printed as plain text, because corosync has no log yet. Any other error is a
+   * log line of `subsystem`.
+   */
   | {
       readonly ok: false;
       readonly error: string;

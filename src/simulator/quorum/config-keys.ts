@@ -45,7 +45,7 @@ const CHOICES: readonly (readonly [string, RegExp, string])[] = [
   ],
 ];
 
-/** `LINE: message` for the first value that corosync's parser rejects. */
+/** Returns `LINE: message` for the first value that corosync's parser rejects, if any. */
 export function invalidValue(root: ConfigSection): string | undefined {
   for (const { path, value, line } of settingsIn(root)) {
     const [, max] = INTEGERS.find(([keys]) => keys.test(path)) ?? [];
@@ -67,7 +67,7 @@ const SIMULATED = [
   /^logging\.(debug: off|to_syslog: yes|to_(logfile|stderr): no|timestamp:)/,
 ];
 
-/** Every other setting, for a "not simulated" notice. */
+/** Lists the settings that the simulator does not model, for a "not simulated" notice. */
 export function ignoredCorosyncSettings(root: ConfigSection): string[] {
   const lines = settingsIn(root).map(({ path, value }) => `${path}: ${value}`);
   const ignored = lines.filter((line) => !SIMULATED.some((known) => known.test(line)));

@@ -2,7 +2,7 @@
 
 export interface ConfigSection {
   readonly name: string;
-  /** In the order of the file; a later value of a key wins. */
+  /** The section's settings in file order. If a key occurs twice, the later value wins. */
   readonly values: readonly { readonly key: string; readonly value: string; readonly line?: number }[];
   readonly sections: readonly ConfigSection[];
 }
@@ -71,7 +71,7 @@ export function settingOf(section: ConfigSection | undefined, key: string): stri
   return section?.values.findLast((entry) => entry.key === key)?.value;
 }
 
-/** The sections of this name. */
+/** The direct subsections with this name. */
 export function sectionsOf(section: ConfigSection | undefined, name: string): readonly ConfigSection[] {
   return section?.sections.filter((child) => child.name === name) ?? [];
 }

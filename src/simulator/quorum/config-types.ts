@@ -6,7 +6,7 @@ export interface RingId {
   readonly counter: number;
 }
 
-/** A node as `corosync.conf` names it. */
+/** An entry of the node list in `corosync.conf`. */
 export interface ConfiguredNode {
   readonly name: string;
   readonly nodeId: number;
@@ -15,20 +15,21 @@ export interface ConfiguredNode {
   readonly addresses: Readonly<Record<number, string>>;
 }
 
+/** The QDevice settings (`quorum.device`). */
 export interface DeviceConfig {
   readonly host: string;
   readonly algorithm: 'ffsplit' | 'lms';
   readonly tls: string;
   readonly port?: number;
-  /** `lowest` (the default), `highest` or a node id. */
+  /** The node whose partition wins a tie: `lowest` (the default), `highest` or a node id. */
   readonly tieBreaker?: string;
   /** In a tie, does the partition that had the vote keep it? On by default. */
   readonly keepsActivePartition?: boolean;
-  /** Absent for lms: the device then has (nodes − 1) votes. */
+  /** The QDevice's votes. Absent for `lms`, where it has (nodes − 1) votes. */
   readonly votes?: number;
 }
 
-/** `corosync.conf` in the fields the course needs; options that are absent in the file are undefined. */
+/** The simulated settings of `corosync.conf`. Options that are absent in the file are undefined. */
 export interface CorosyncConfig {
   readonly clusterName: string;
   readonly configVersion: number;
@@ -38,11 +39,14 @@ export interface CorosyncConfig {
   /** `knet_link_priority` by link number; corosync's default is 1. */
   readonly linkPriorities?: Readonly<Record<number, number>>;
   readonly consensusMs?: number;
-  /** 0 switches the warning off. */
+  /** The percentage of the token timeout after which a late token is logged; 0 disables the warning. */
   readonly tokenWarningPercent?: number;
-  /** Milliseconds; corosync's default 3000. */
+  /** The base token timeout; corosync's default is 3000. */
   readonly tokenMs?: number;
-  /** Milliseconds added per node beyond two; corosync's default 650, new Proxmox VE clusters 125. */
+  /**
+   * The time added to the token timeout per node beyond two. Corosync's default is 650; new Proxmox VE clusters use
+   * 125.
+   */
   readonly tokenCoefficientMs?: number;
   readonly nodes: readonly ConfiguredNode[];
   readonly device?: DeviceConfig;
@@ -51,7 +55,7 @@ export interface CorosyncConfig {
   readonly lastManStanding?: boolean;
   readonly lastManStandingWindowMs?: number;
   readonly autoTieBreaker?: boolean;
-  /** `lowest`, `highest` or a list of node ids. */
+  /** The node whose partition wins under `auto_tie_breaker`: `lowest`, `highest` or a list of node ids. */
   readonly autoTieBreakerNode?: string;
   readonly expectedVotes?: number;
 }

@@ -23,7 +23,7 @@ export interface AddressChange {
 declare module '../kernel/types.ts' {
   interface EventMap {
     'quorum.corosync-starting': { pid: number; version: string };
-    /** The configuration cannot be used: lines as corosync prints them, without time. */
+    /** Corosync rejected its configuration at start-up. `lines` are its messages, without timestamps. */
     'quorum.start-refused': {
       pid: number;
       lines: readonly { level: string; subsystem: string; text: string }[];
@@ -35,7 +35,7 @@ declare module '../kernel/types.ts' {
       peers: readonly number[];
     };
     /**
-     * `leave`: a clean shutdown. `crash`: the process died. `config-version`: it exited because other nodes have a
+     * Corosync has exited. `leave`: a clean shutdown. `crash`: the process died. `config-version`: other nodes have a
      * newer configuration.
      */
     'quorum.corosync-ended': {
@@ -45,7 +45,10 @@ declare module '../kernel/types.ts' {
       versions?: { received: number; own: number };
     };
     'quorum.node-left': { pid: number; nodeId: number };
-    /** `bestLink`: the link packets to this peer take from now on; absent when none is left. */
+    /**
+     * A link to a peer came up or went down. `bestLink` now carries the traffic to that peer; it is absent when no
+     * link is left.
+     */
     'quorum.link-up': {
       pid: number;
       peerNodeId: number;
@@ -86,7 +89,7 @@ declare module '../kernel/types.ts' {
       votes: number;
       quorum: number;
     };
-    /** `isSyncing`: the change is part of forming a new membership. */
+    /** The node gained or lost quorum. `isSyncing` is true if that happened while a new membership was forming. */
     'quorum.gained': QuorumChange;
     'quorum.lost': QuorumChange;
     'quorum.waiting-for-all': { pid: number; votes: number; expectedVotes: number };

@@ -54,8 +54,8 @@ function failedBy(own: Gatherer, from: Gatherer): readonly number[] {
 }
 
 /**
- * An operational node ignores joins that list it as failed or that a member sent before the current ring. During
- * commit, all joins are ignored.
+ * Whether the receiver ignores a join message. An operational node ignores joins that list it as failed or that a
+ * member sent before the current ring. During commit, all joins are ignored.
  */
 function isIgnored(own: Gatherer, from: Gatherer): boolean {
   if (own.phase === 'gather') return false;

@@ -137,8 +137,8 @@ export function reportBestLinks(
 }
 
 /**
- * When a link changes, knet rescans all links and so finds those it had missed, unless they came up at that same
- * instant.
+ * Makes the links usable that were up but that knet had missed. It rescans all links whenever one changes, but still
+ * misses those that came up at that same instant.
  */
 function noticeOverlooked({ process }: RunningCorosync, changed: KnetLink, nowMs: number): void {
   if (!changed.isUp) delete changed.isOverlooked;

@@ -81,7 +81,7 @@ export function linkKey(peerNodeId: number, link: number): string {
   return `${peerNodeId}:${link}`;
 }
 
-/** Peer and number of a link. */
+/** Splits a `linkKey` into the peer's node id and the link number. */
 export function parseLinkKey(key: string): { readonly peerNodeId: number; readonly linkNumber: number } {
   const [peerNodeId = 0, linkNumber = 0] = key.split(':').map(Number);
   return { peerNodeId, linkNumber };
@@ -104,7 +104,7 @@ export function areConnected(world: QuorumWorld, a: RunningCorosync, b: RunningC
 /** A snapshot of the running processes and their connectivity. */
 export interface Connections {
   readonly all: readonly RunningCorosync[];
-  /** Both arguments must be elements of `all`. */
+  /** Whether two processes can exchange packets. Both must be elements of `all`. */
   readonly connected: (a: RunningCorosync, b: RunningCorosync) => boolean;
 }
 

@@ -80,7 +80,7 @@ export function startCorosync(ctx: Context<QuorumWorld>, host: string, pid: numb
   ctx.schedule(readyMs, 'quorum.ready', { host, pid });
 }
 
-/** corosync has loaded its services: it forms a membership of its own and looks for others. */
+/** Completes the start of corosync: the process forms a ring of its own and starts looking for other nodes. */
 export function becomeReady(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const process = ctx.world.quorum.corosync[host];
   if (process?.pid !== pid) return;

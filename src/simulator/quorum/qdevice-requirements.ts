@@ -8,7 +8,9 @@ export const QNETD_PORT = 5403;
 export const QNETD_STORE = '/etc/corosync/qnetd/nssdb';
 export const QDEVICE_STORE = '/etc/corosync/qdevice/net/nssdb';
 
-/** Each of these files holds the name of the authority that its certificate comes from. */
+/**
+ * The paths of the certificate files. Each simulated file holds only the name of the CA that issued its certificate.
+ */
 export const CERTIFICATES = {
   server: `${QNETD_STORE}/cert9.db`,
   exported: `${QNETD_STORE}/qnetd-cacert.crt`,
@@ -34,7 +36,7 @@ export function deviceStartError(world: OsWorld, host: string, device: DeviceCon
     : undefined;
 }
 
-/** Does the TLS handshake succeed? An established connection does not depend on the files. */
+/** Whether the TLS handshake with qnetd succeeds. The certificate files matter only for new connections. */
 export function trustsQnetd(world: OsWorld, host: string, server: string, device: DeviceConfig): boolean {
   const authority = localText(world, server, CERTIFICATES.server);
   const isIssued = (path: string) => authority !== undefined && localText(world, host, path) === authority;

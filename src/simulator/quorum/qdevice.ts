@@ -148,8 +148,8 @@ export function reportSoon(ctx: Context<QuorumWorld>, host: string): void {
 }
 
 /**
- * With lms, reports again after the vote exchange, because only then have all nodes of a partition reported the same
- * membership.
+ * Schedules a second report after the vote exchange if the algorithm is lms (last man standing). Only then have all
+ * nodes of a partition reported the same membership.
  */
 export function reportAgainForLms(ctx: Context<QuorumWorld>, host: string): void {
   if (ctx.world.quorum.qdevices[host]?.device.algorithm === 'lms') reportSoon(ctx, host);

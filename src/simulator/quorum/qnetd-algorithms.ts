@@ -31,7 +31,7 @@ function tieBreakerNode({ tieBreaker = 'lowest' }: QnetdCluster, nodeIds: readon
   return tieBreaker === 'highest' ? Math.max(...nodeIds) : Number(tieBreaker);
 }
 
-/** Has the partition of `client` a better claim to the vote than that of `best`? */
+/** Whether ffsplit prefers the partition of `client` to that of `best`. */
 function isBetter(cluster: QnetdCluster, client: QnetdClient, best: QnetdClient | undefined): boolean {
   const configured = client.configuredNodeIds;
   const size = client.ring.members.length;

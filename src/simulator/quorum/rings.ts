@@ -7,7 +7,6 @@ export function isSameRing(a: Ring, b: Ring): boolean {
   return a.counter === b.counter && a.lowestNodeId === b.lowestNodeId;
 }
 
-/** Are these two members of one ring? */
 export function areTogether(a: RunningCorosync, b: RunningCorosync): boolean {
   return isSameRing(a.process.ring, b.process.ring);
 }

@@ -25,8 +25,8 @@ export interface KnetLink {
   pending?: { readonly timerId: number; readonly isUp: boolean };
   upSinceMs: number;
   /**
-   * knet missed that it came up: pings are answered, data is neither sent nor accepted until knet looks at its links
-   * again. A rare race of knet 1.25; nothing in the simulator causes it.
+   * True if knet missed that the link came up. Pings are answered, but no data is sent or accepted until knet rescans
+   * its links. This is a rare race in knet 1.25; nothing in the simulator causes it.
    */
   isOverlooked?: boolean;
 }
@@ -55,7 +55,7 @@ export interface Votequorum {
   twoNode: boolean;
   readonly waitForAll: boolean;
   /**
-   * With wait_for_all, there is no quorum until all nodes have been seen. Sent to the others as
+   * Whether wait_for_all still withholds quorum because not all nodes have been seen. Sent to the other nodes as
    * `VoteNode.isWaitingForAll`.
    */
   isWaitingForAll: boolean;
@@ -79,9 +79,12 @@ export interface CorosyncProcess {
   config: CorosyncConfig;
   /** The cipher, hash and key in use. */
   authkey: string;
-  /** config_version is compared once, in the first membership with other nodes; absent before that. */
+  /**
+   * The result of comparing `config_version`, which happens once, in the first membership with other nodes. Absent
+   * before that.
+   */
   versionCheck?: 'passed' | 'outdated';
-  /** False during the first tenths of a second: the tools get no answer yet. */
+  /** Whether start-up has finished. That takes a few tenths of a second, during which the tools get no answer. */
   isReady: boolean;
   /**
    * `gather`: the nodes are negotiating a new membership. `commit`: they have agreed, and the commit token is
@@ -134,10 +137,11 @@ export interface QdeviceProcess {
   attemptedAtMs: number;
   /** Whether packets to qnetd are dropped, as opposed to refused. */
   isUnanswered: boolean;
-  /** Runs while qnetd does not answer. */
+  /** The timer for the heartbeat timeout. It runs while qnetd does not answer. */
   echoTimer?: number;
 }
 
+/** The answer of qnetd to a node: vote granted (`ack`), denied (`nack`) or not decided yet (`wait`). */
 export type Ballot = 'ack' | 'nack' | 'wait';
 
 /** One node as qnetd knows it. */
@@ -157,15 +161,15 @@ export interface QnetdClient {
   answeredAtMs: number;
   /** The last lms decision. While it is absent, lms treats the client as newly joined. */
   decided?: 'ack' | 'nack';
-  /** Runs after lms has answered `wait`. */
+  /** The timer that repeats the decision after lms has answered `wait`. */
   retryTimer?: number;
-  /** Runs while the client is unreachable. */
+  /** The timer that drops the client. It runs while the client is unreachable. */
   silenceTimer?: number;
 }
 
 export interface QnetdCluster extends Pick<DeviceConfig, 'tieBreaker' | 'keepsActivePartition'> {
   readonly algorithm: DeviceConfig['algorithm'];
-  /** By node id. */
+  /** The connected nodes, by node id. */
   clients: Record<number, QnetdClient>;
   /** Members of the partition that has the vote (ffsplit). */
   quoratePartition: readonly number[];
@@ -173,7 +177,7 @@ export interface QnetdCluster extends Pick<DeviceConfig, 'tieBreaker' | 'keepsAc
 
 interface QnetdProcess {
   readonly pid: number;
-  /** By cluster name. */
+  /** The clusters with connected nodes, by name. */
   clusters: Record<string, QnetdCluster>;
 }
 

@@ -1,4 +1,7 @@
-/** The outcome of a split once all messages have arrived: the rules of votequorum and qnetd, without a World or timers. */
+/**
+ * Computes who has quorum after a network split, once all messages have arrived. Uses the rules of votequorum and
+ * qnetd, without a World or timers.
+ */
 import { chooseHalf, lastManBallot } from './qnetd-algorithms.ts';
 import type { QnetdClient, QnetdCluster } from './state.ts';
 import type { CorosyncConfig, DeviceConfig } from './types.ts';
@@ -14,10 +17,11 @@ import {
   totalVotes,
 } from './votequorum.ts';
 
+/** A cluster and its division into partitions. Nodes are given by ID. */
 export interface Split {
   /** Votes of the nodes with IDs 1, 2, … */
   readonly votes: readonly number[];
-  /** Running nodes that reach each other. No group is empty. */
+  /** The partitions: groups of running nodes that reach each other. No group is empty. */
   readonly groups: readonly (readonly number[])[];
   readonly hasDevice: boolean;
   /** Nodes that reach a running qnetd. */
@@ -28,6 +32,7 @@ export interface Split {
   readonly forced: readonly number[];
 }
 
+/** The vote count as one node sees it. */
 export interface Tally {
   readonly members: readonly number[];
   readonly total: number;
@@ -38,6 +43,7 @@ export interface Tally {
   readonly isQuorate: boolean;
 }
 
+/** The outcome of a split. `expected` and `quorum` are those of the complete cluster. */
 export interface SteadyState {
   readonly expected: number;
   readonly quorum: number;

@@ -28,7 +28,7 @@ export function tokenWarningMs(config: CorosyncConfig): number {
   return Math.floor((tokenMs(config) * (config.tokenWarningPercent ?? 75)) / 100);
 }
 
-/** The last token was seen this long before the failure. */
+/** The time between a node last seeing the token and the failure. */
 export const TOKEN_AGE: DelayRange = [100, 300];
 
 /**
@@ -70,7 +70,7 @@ export function tokenRetransmitDelay(config: CorosyncConfig): DelayRange {
 /** The time from the first packet between two rings until they have merged. */
 export const MERGE: DelayRange = [150, 450];
 
-/** A node that looks for a membership repeats its join message every 50 ms. */
+/** The time until the next join message, which a node in the gather phase repeats every 50 ms. */
 export const JOIN_REPEAT: DelayRange = [1, 50];
 
 /** The time until a node of another ring notices a new ring, which starts its state exchange at once. */
@@ -85,13 +85,17 @@ export const VERSION_CHECK_MS = 2;
 /** The time that knet needs to discover the MTU after a link comes up. */
 export const MTU_DISCOVERY_MS = 1000;
 
-/** corosync waits for its device this long when a membership is new (`quorum.device.sync_timeout`). */
+/** How long corosync waits for its QDevice after a new membership has formed (`quorum.device.sync_timeout`). */
 export const DEVICE_SYNC_TIMEOUT_MS = 30_000;
 /** The time until votequorum notices a dead device, which polls every 5 s and counts as lost after 10 s. */
 export const DEVICE_LOST: DelayRange = [5_000, 10_000];
+/** The time that corosync-qdevice takes to connect to qnetd. */
 export const DEVICE_CONNECT: DelayRange = [40, 140];
+/** The time from a change until corosync-qdevice reports it to qnetd. */
 export const DEVICE_REPORT: DelayRange = [5, 40];
+/** The time until qnetd's answer reaches the node. */
 export const DEVICE_ANSWER: DelayRange = [10, 250];
+/** The time until corosync-qdevice notices that qnetd has closed the connection. */
 export const DEVICE_CLOSED_MS = 8;
 /** The time from losing the connection to qnetd until the first reconnection attempt. */
 export const DEVICE_RETRY: DelayRange = [2_000, 2_500];
@@ -112,7 +116,7 @@ export function nextAttemptMs(sinceMs: number, isUnanswered: boolean): number {
 }
 
 const HEARTBEAT_MS = 8_000;
-/** lms reconsiders a waiting node after a quarter of the heartbeat interval (qnetd-client-algo-timer.c). */
+/** The delay before lms reconsiders a waiting node: a quarter of the heartbeat interval (qnetd-client-algo-timer.c). */
 export const LMS_RETRY_MS = HEARTBEAT_MS / 4;
 /** The time until the QDevice disconnects because its heartbeat gets no reply. */
 export const DEVICE_NO_ECHO: DelayRange = [11_000, 12_000];

@@ -12,7 +12,7 @@ const JOIN_DEFAULT_MS = 50;
 /** The token timeout divided by this is the retransmission interval. */
 const RETRANSMITS = 4.2;
 
-/** Cipher and hash; `secauth: on` provides the defaults. */
+/** The configured cipher and hash. With `secauth: on` they default to aes256 and sha256, otherwise to none. */
 export function cryptoOf(totem: ConfigSection): { readonly cipher: string; readonly hash: string } {
   const isSecure = settingOf(totem, 'secauth') === 'on';
   return {

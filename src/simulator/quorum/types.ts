@@ -20,7 +20,7 @@ export interface QuorumMember {
   readonly addresses: Readonly<Record<number, string>>;
   readonly votes: number;
   readonly isLocal: boolean;
-  /** A/NA, V/NV, MW/NMW of the Qdevice column; absent without a QDevice. */
+  /** The flags in the Qdevice column (A/NA, V/NV, MW/NMW); absent without a QDevice. */
   readonly device?: { readonly isAlive: boolean; readonly hasVote: boolean; readonly masterWins: boolean };
 }
 
@@ -35,7 +35,7 @@ export interface QuorumView {
   readonly quorum: number;
   readonly isBlocked: boolean;
   readonly flags: readonly QuorumFlag[];
-  /** By node id. */
+  /** The current members, sorted by node id. */
   readonly members: readonly QuorumMember[];
   /** The Qdevice row: votes it gives now, and votes it has by configuration. */
   readonly device?: {
@@ -52,9 +52,9 @@ export interface LinkView {
   readonly localAddress: string;
   readonly peerAddress: string;
   readonly isEnabled: boolean;
-  /** Pings over it are answered. */
+  /** Whether the peer answers pings over this link. */
   readonly isConnected: boolean;
-  /** It is connected and carries data. */
+  /** Whether the link is connected and carries data. */
   readonly isUsable: boolean;
   readonly mtu: number;
 }

@@ -85,7 +85,7 @@ export function quorumView(world: QuorumWorld, host: string): QuorumView | undef
 export interface ShownRing {
   readonly nodeId: number;
   readonly ringId: RingId;
-  /** In ascending order. */
+  /** The members' node ids in ascending order. */
   readonly memberIds: readonly number[];
   readonly config: CorosyncConfig;
 }
@@ -108,7 +108,7 @@ export function isRegrouping(world: QuorumWorld, host: string): boolean {
   return process?.phase !== 'operational' || process.isSyncing;
 }
 
-/** Name of a member in the configuration its corosync runs with; empty when it is not in there. */
+/** A node's name in the running configuration; empty if the node is not listed. */
 export function nodeName({ config }: ShownRing, nodeId: number): string {
   return config.nodes.find((node) => node.nodeId === nodeId)?.name ?? '';
 }
@@ -157,7 +157,7 @@ export interface QdeviceView {
   readonly state: 'Connected' | 'Connecting' | 'Connect failed';
 }
 
-/** The QDevice of a host; undefined while corosync-qdevice does not run. */
+/** The status of a host's corosync-qdevice; undefined while it is not running. */
 export function qdeviceView(world: QuorumWorld, host: string): QdeviceView | undefined {
   const qdevice = world.quorum.qdevices[host];
   const process = runningOn(world, host)?.process;
@@ -186,12 +186,12 @@ export interface QnetdView {
     readonly algorithm: 'ffsplit' | 'lms';
     readonly tieBreaker?: string;
     readonly keepsActivePartition?: boolean;
-    /** By node id. */
+    /** The connected nodes, sorted by node id. */
     readonly clients: readonly QnetdClient[];
   }[];
 }
 
-/** qnetd of a host; undefined while corosync-qnetd does not run. */
+/** The status of a host's corosync-qnetd; undefined while it is not running. */
 export function qnetdView(world: QuorumWorld, host: string): QnetdView | undefined {
   const qnetd = world.quorum.qnetds[host];
   if (!qnetd) return undefined;

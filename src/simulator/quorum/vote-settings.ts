@@ -12,8 +12,9 @@ interface ConfiguredVotes {
 }
 
 /**
- * Without a `votes` setting, as with lms, the device has one vote fewer than all nodes together, and its votes are
- * expected from the start.
+ * Reads this node's votes, the expected votes and the QDevice's votes from the configuration. Without a `votes`
+ * setting, as with lms, the device has one vote fewer than all nodes together, and its votes are expected from the
+ * start.
  */
 function configuredVotes(config: CorosyncConfig, nodeId: number): ConfiguredVotes {
   const ofNodes = config.nodes.reduce((sum, node) => sum + node.votes, 0);

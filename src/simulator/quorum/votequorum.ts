@@ -64,7 +64,10 @@ function tieBreakerIsHere(vq: Votequorum): boolean {
   return !vq.tieBreaker.slice(0, first).some((nodeId) => vq.previousRingMembers.includes(nodeId));
 }
 
-/** Exactly half of the expected votes is enough when the tie breaker is here and the others cannot have quorum. */
+/**
+ * Whether auto_tie_breaker makes this partition quorate: it has exactly half of the expected votes and contains the
+ * tie-breaker node, and the other nodes cannot have quorum.
+ */
 function winsTie(vq: Votequorum, total: number): boolean {
   return (
     vq.tieBreaker !== 'none' &&

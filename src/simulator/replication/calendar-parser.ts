@@ -11,11 +11,11 @@ interface Span {
   readonly every: number;
 }
 
-/** `any` = `*`. */
+/** The values that one component of a date or time matches. `any` stands for `*`. */
 export type Field = 'any' | readonly Span[];
 
 export interface CalendarEvent {
-  /** 0 = Sunday. */
+  /** The days of the week; 0 is Sunday. */
   readonly weekdays: Field;
   readonly years: Field;
   readonly months: Field;
@@ -23,7 +23,7 @@ export interface CalendarEvent {
   readonly hours: Field;
   readonly minutes: Field;
   readonly seconds: Field;
-  /** Otherwise it follows the node's time zone. */
+  /** Whether the times are in UTC rather than the node's time zone. */
   readonly isUtc: boolean;
 }
 
@@ -88,7 +88,10 @@ function spanUpTo(max: number): Parser<readonly Span[]> {
   };
 }
 
-/** An asterisk cannot be part of a list, and its step cannot be 0. */
+/**
+ * Creates a parser for a component with values from `first` to `max`. An asterisk cannot be part of a list, and its
+ * step cannot be 0.
+ */
 function field(first: number, max: number): Parser<Field> {
   return (text) => {
     if (!text.startsWith('*')) return commaList(spanUpTo(max))(text);
@@ -109,7 +112,7 @@ function weekday(text: string): Parsed<number> {
   return day < 0 ? undefined : [day, text.slice(word.length)];
 }
 
-/** A range may wrap round the end of the week. */
+/** Parses a weekday or a range of weekdays, which may wrap round the end of the week. */
 function weekdayRange(text: string): Parsed<readonly Span[]> {
   const start = weekday(text);
   if (!start) return undefined;
@@ -133,7 +136,7 @@ function date(text: string): Parsed<Pick<CalendarEvent, 'years' | 'months' | 'da
   return yearly && [{ years: 'any', ...yearly[0] }, yearly[1]];
 }
 
-/** A value that is not a valid hour is read as minutes: `25:00` means 25 past every hour. */
+/** Parses the time of day. A value that is not a valid hour is read as minutes: `25:00` means 25 past every hour. */
 function time(text: string): Parsed<Pick<CalendarEvent, 'hours' | 'minutes' | 'seconds'>> {
   const hours = field(0, 23)(text);
   const hasHours = hours?.[1].startsWith(':') === true;

@@ -28,7 +28,10 @@ function nextIn(field: Field, from: number, limit: number): number | undefined {
 }
 
 const DAY_MS = 86_400_000;
-/** Ends the search for a date that never comes, such as 30 February. Enough for a 29 February on a given weekday. */
+/**
+ * The step limit, which ends the search for an impossible date such as 30 February. It is high enough to find a 29
+ * February on a given weekday.
+ */
 const STEPS_MAX = 2000;
 
 function timeOnDay(event: CalendarEvent, after: number): number | undefined {

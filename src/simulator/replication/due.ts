@@ -12,13 +12,15 @@ import type { JobState, ReplicationJob, ReplicationWorld } from './types.ts';
 const RETRY = { step: 5, steps: 3, longest: 30 } as const;
 const MINUTE_S = 60;
 
-/** A job of a guest of this node. */
+/** A replication job whose guest is on this node. */
 export interface LocalJob {
   readonly job: ReplicationJob;
   readonly state: JobState;
-  /** Seconds since 1970; 0 = unknown, as when the target of a failed job is not online. */
+  /**
+   * When the job is next due, in seconds since 1970. 0 means unknown, as when the target of a failed job is offline.
+   */
   readonly nextSyncS: number;
-  /** The scheduler runs it when it is due. */
+  /** Whether the scheduler runs the job when it is due. */
   readonly isActive: boolean;
 }
 
@@ -50,7 +52,10 @@ function nextSyncS(world: ReplicationWorld, host: string, job: ReplicationJob, s
   return lastTry + minutes * MINUTE_S;
 }
 
-/** From Proxmox VE 8.4 on, a deleted job is removed even if it is disabled. */
+/**
+ * Whether the scheduler runs this job. Since Proxmox VE 8.4, a job that is marked for removal runs even if it is
+ * disabled.
+ */
 function isActive(world: ReplicationWorld, host: string, job: ReplicationJob): boolean {
   if (job.removal === undefined) return !job.isDisabled && job.target !== host;
   return !job.isDisabled || isPveAtLeast(world.os[host], '8.4');
@@ -78,7 +83,10 @@ export function localJobs(world: ReplicationWorld, host: string): readonly Local
     });
 }
 
-/** The jobs that have a status: one that leads from this node to itself has none, unless it is being removed. */
+/**
+ * The local jobs that appear in status listings. A job whose source and target are both this node is omitted, unless
+ * it is being removed.
+ */
 export function listedJobs(world: ReplicationWorld, host: string): readonly LocalJob[] {
   return localJobs(world, host).filter(
     ({ job: { source = host, target, removal } }) =>
@@ -86,7 +94,7 @@ export function listedJobs(world: ReplicationWorld, host: string): readonly Loca
   );
 }
 
-/** The next job of a round: of those that are due and have not run in it yet, the one that has waited longest. */
+/** Picks the next job of a scheduler round: the longest-waiting one that is due and has not yet run in this round. */
 export function nextJob(jobs: readonly LocalJob[], iterationS: number, nowS: number): LocalJob | undefined {
   return jobs
     .filter(

@@ -8,7 +8,7 @@ import { commitFile } from '../pmxcfs/replicate.ts';
 import { formatSections, isSet, readSections } from '../pmxcfs/section-config.ts';
 import type { ReplicationJob, ReplicationWorld } from './types.ts';
 
-/** Relative to `/etc/pve`. */
+/** The file's path, relative to `/etc/pve`. */
 export const REPLICATION_CFG = 'replication.cfg';
 export const DEFAULT_SCHEDULE = '*/15';
 
@@ -78,7 +78,7 @@ export function findJob(world: ReplicationWorld, host: string, id: string): Repl
   return jobsOf(world, host).find((job) => job.id === id);
 }
 
-/** Writes the list. The host must be able to write to /etc/pve. */
+/** Writes the jobs to `replication.cfg`. The host must be able to write to /etc/pve. */
 export function writeJobs<W extends ReplicationWorld>(
   ctx: Context<W>,
   host: string,

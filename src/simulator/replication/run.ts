@@ -10,7 +10,10 @@ import { saveState, stateOf } from './state.ts';
 import type { ReplicationJob, ReplicationRun, ReplicationStep, ReplicationWorld } from './types.ts';
 import { snapshotName } from './volumes.ts';
 
-/** `locked`: the run did not start, because the guest is being migrated or replicated. */
+/**
+ * The result of `startRun`. `locked` means that the run did not start, because the guest is being migrated or
+ * replicated.
+ */
 export type StartOutcome = 'started' | 'locked';
 
 /** Schedules the next step after `delayMs`. */

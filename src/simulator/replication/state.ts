@@ -26,7 +26,7 @@ const states = z.record(z.string(), z.record(z.string(), jobState));
 export type GuestStates = Readonly<Record<string, JobState>>;
 type States = Readonly<Record<string, GuestStates>>;
 
-/** A malformed file is treated as empty. */
+/** Parses the state file. A malformed file is treated as empty. */
 const readStates = memoize((text): States => {
   try {
     const read = states.safeParse(JSON.parse(text));

@@ -12,15 +12,16 @@ import { nodeAddress } from '../pmxcfs/host-address.ts';
 import type { PmxcfsWorld } from '../pmxcfs/types.ts';
 import type { ReplicationRun } from './types.ts';
 
+/** The network settings for a transfer to another node. */
 export interface Traffic {
   /** The target's address. */
   readonly address: string;
-  /** The address belongs to a network that was chosen for migrations. */
+  /** Whether the address is in a network that was configured for this traffic. */
   readonly isDedicated: boolean;
   readonly isInsecure: boolean;
-  /** The chosen network. */
+  /** The configured network in CIDR notation, if any. */
   readonly network?: string;
-  /** The chosen network, when the target has no address in it. */
+  /** Repeats `network` if the target has no address in it; otherwise absent. */
   readonly unknownNetwork?: string;
 }
 

@@ -11,9 +11,9 @@ export interface ReplicationJob {
   readonly target: string;
   /** The guest's last known node. */
   readonly source?: string;
-  /** Calendar event; every 15 minutes when absent. */
+  /** The schedule as a calendar event; every 15 minutes when absent. */
   readonly schedule?: string;
-  /** Megabytes (10⁶) per second. */
+  /** The rate limit in megabytes (10⁶ bytes) per second. */
   readonly rate?: string;
   readonly comment?: string;
   readonly isDisabled: boolean;
@@ -28,7 +28,7 @@ export interface JobState {
   readonly last_sync: number;
   readonly fail_count: number;
   readonly last_node?: string;
-  /** Seconds. */
+  /** The duration of the last run in seconds. */
   readonly duration?: number;
   readonly error?: string;
   readonly storeid_list?: readonly string[];
@@ -37,7 +37,10 @@ export interface JobState {
   readonly ptime?: string;
 }
 
-/** The steps of a run. */
+/**
+ * The steps of a run: find the volumes (`prepare`), prepare the target over SSH (`call`), start a volume's transfer
+ * (`send`), log its `progress`, import it on the target (`arrive`) and delete old snapshots (`end`).
+ */
 export type ReplicationStep = 'prepare' | 'call' | 'send' | 'progress' | 'arrive' | 'end';
 
 /** The running transfer of one volume. */
@@ -65,12 +68,12 @@ export interface ReplicationRun {
   /** The volumes that are still to be sent after the current `transfer`. */
   readonly waiting: readonly string[];
   readonly transfer?: Transfer;
-  /** Absent while it runs. */
+  /** The outcome; absent while the run is in progress. */
   readonly result?: 'ok' | { readonly error: string };
 }
 
 export interface ReplicationHost {
-  /** By job; each run replaces the one before. */
+  /** The current or most recent run of each job, by job id. */
   runs: Record<string, ReplicationRun>;
   /** The timer of the scheduler's next round. */
   timer?: number;
@@ -79,7 +82,7 @@ export interface ReplicationHost {
 }
 
 export interface ReplicationWorld extends GuestsWorld {
-  /** By host; a node without jobs is not in it. */
+  /** The replication state of each host. A node without jobs has no entry. */
   replication: Record<string, ReplicationHost>;
 }
 
@@ -91,7 +94,7 @@ declare module '../kernel/types.ts' {
     /** A run that the scheduler began has failed. */
     'replication.job-failed': { job: string; pid: number; error: string };
     'replication.said': { job: string; text: string };
-    /** `error` is absent on success. */
+    /** A run has ended. `error` is absent on success. */
     'replication.ended': { job: string; guest: string; target: string; error?: string };
   }
   interface TimerMap {

@@ -18,9 +18,10 @@ export interface ReplicationProblem {
 }
 
 /**
- * Volumes of a guest that storage replication copies, sorted (`get_replicatable_volumes`). Those on shared storage and
- * those of other guests are left out. A `scan` also leaves out what cannot be replicated; so does a `removal`, which
- * includes volumes with `replicate=0` because they may have been replicated before.
+ * The sorted volumes of a guest that storage replication copies (`get_replicatable_volumes`). Volumes on shared
+ * storage or of other guests are skipped. A volume that cannot be replicated is an error for the purpose `run`, and
+ * is skipped for `scan` and `removal`. `removal` includes volumes with `replicate=0`, because they may have been
+ * replicated before.
  */
 export function replicatedVolumes(
   world: ReplicationWorld,
@@ -82,7 +83,10 @@ export function commonBase(
   return found ? { base: found.name } : 'conflict';
 }
 
-/** The job that has no snapshot of its own on one of these volumes, and so may need a guest's snapshot as its base. */
+/**
+ * Finds a job of this guest that has no replication snapshot on one of these volumes. Such a job may need one of the
+ * guest's snapshots as the base of its next transfer.
+ */
 export function jobWithoutSnapshot(
   world: ReplicationWorld,
   host: string,

@@ -3,14 +3,17 @@
  */
 
 export interface OwnCluster {
-  /** One to five. */
+  /** The number of nodes, from one to five. */
   readonly nodes: number;
   /**
-   * `apart`: standalone nodes. `qdevice`: a cluster with a QDevice, for an even
-   * number of nodes only.
+   * How the nodes are joined. `apart`: standalone nodes. `qdevice`: a cluster with a QDevice, for an even number of
+   * nodes only.
    */
   readonly topology: 'apart' | 'cluster' | 'qdevice';
-  /** Needs a cluster of at least three nodes. `installed`: only the packages, without any configuration. */
+  /**
+   * The state of Ceph, which needs a cluster of at least three nodes. `installed`: only the packages, without any
+   * configuration.
+   */
   readonly ceph: 'none' | 'installed' | 'running';
 }
 
@@ -35,7 +38,7 @@ export function ownClusterName({ nodes, topology, ceph }: OwnCluster): string {
   return `${nodes}-nodes${topology === 'cluster' ? '' : `-${topology}`}${suffixes[ceph]}`;
 }
 
-/** Parses the output of `ownClusterName`; undefined for other names and invalid combinations. */
+/** Parses the output of `customClusterName`; undefined for other names and invalid combinations. */
 export function readOwnCluster(name: string): OwnCluster | undefined {
   const [, count, word, installed] = NAME.exec(name) ?? [];
   const nodes = Number(count);

@@ -5,7 +5,7 @@ import type { ClusterSpec } from '../scenario.ts';
 
 type OlderRelease = Exclude<PveRelease, '9.1'>;
 
-/** Newest first. */
+/** The simulated Proxmox VE releases, newest first. */
 export const RELEASES = ['9.1', '8.4', '7.3'] as const satisfies readonly PveRelease[];
 
 /** The version of the QDevice packages in each release's Debian base. */

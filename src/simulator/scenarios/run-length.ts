@@ -1,6 +1,6 @@
 /** Run-length encodes a list of numbers as short text, such as `6*hdd4~1*0`. */
 
-/** Encodes a list. `word` formats one value. */
+/** Encodes a list. `valueText` formats one value. */
 export function writeRuns(values: readonly number[], word: (value: number) => string): string {
   const runs: { value: number; count: number }[] = [];
   for (const value of values) {

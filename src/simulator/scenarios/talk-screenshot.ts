@@ -9,10 +9,13 @@ import { LAB, labCluster, labNode } from './lab-world.ts';
 const release = '7.3';
 const nodes = [1, 2, 3].map((n) => labNode(n, { release, packages: cephPackages(release) }));
 
-/** Proxmox VE writes no token coefficient of its own before 9. */
+/** The corosync configuration, without `token_coefficient`, which Proxmox VE writes only since version 9. */
 const { tokenCoefficientMs: _since9, ...cluster } = labCluster(3);
 
-/** Where the guests ran is not known; that the VM is an HA resource is an assumption. */
+/**
+ * The scenario that reproduces the screenshot. Which nodes run the guests, and that the VM is an HA resource, are
+ * assumptions.
+ */
 export const talkScreenshot: ClusterSpec = {
   name: 'talk-screenshot',
   ...LAB,

@@ -41,8 +41,8 @@ export function activateStorage<W extends StorageWorld>(
 }
 
 /**
- * The refusal for a volume on an unavailable NFS storage. Such volumes can be looked up even while the server is
- * unreachable.
+ * Returns a refusal if the volume is on an unavailable NFS storage. This needs its own check, because looking up such
+ * a volume succeeds even while the server is unreachable.
  */
 export function serverRefusal(world: StorageWorld, host: string, id: VolumeId): StorageRefusal | undefined {
   const storage = usableStorage(world, host, storageOf(id));

@@ -13,11 +13,11 @@ export interface NewVolume {
   readonly vmid: string;
   /** `raw`: the disk of a VM; `subvol`: the file system of a container. */
   readonly format: NewDisk['format'];
-  /** For a container, whatever the format. */
+  /** Whether the volume is for a container. By default, only a `subvol` is. */
   readonly isForContainer?: boolean;
-  /** Rounded up to whole MiB. */
+  /** The requested size, which is rounded up to whole MiB. */
   readonly sizeBytes: number;
-  /** Defaults to the first free `vm-VMID-disk-N`. */
+  /** The volume's name. Defaults to the first unused `vm-VMID-disk-N`. */
   readonly name?: string;
 }
 

@@ -19,7 +19,10 @@ function limitIn(setting: string | undefined, operation: LimitedOperation): stri
   return value(operation) ?? value('default');
 }
 
-/** Bytes per second, or Infinity. A storage's own limit replaces that of the datacenter; the lowest one applies. */
+/**
+ * The limit for an operation on these storages, in bytes per second; Infinity if there is none. A storage's own limit
+ * replaces that of the datacenter, and the lowest one applies.
+ */
 export function configuredLimit(
   world: StorageWorld,
   host: string,

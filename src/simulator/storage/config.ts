@@ -1,4 +1,4 @@
-/** `/etc/pve/storage.cfg`: one list for the whole cluster. */
+/** Reads `/etc/pve/storage.cfg`, which defines the storages of the whole cluster. */
 import { memoize } from '../kernel/memoize.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';

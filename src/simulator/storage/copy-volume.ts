@@ -14,7 +14,7 @@ import { volumeDatasetOf } from './zfspool/location.ts';
 /** The data to send: everything up to `snapshot`, or only the changes since `base`. */
 export interface Export {
   readonly volume: VolumeId;
-  /** Both snapshot names are without the dataset. */
+  /** The snapshot's name, without the dataset. `base` has the same form. */
   readonly snapshot: string;
   readonly base?: string;
 }
@@ -79,7 +79,7 @@ export function estimateExport(
   return { ok: true, value: { bytes, lines: lines.map((line) => line.trimEnd()) } };
 }
 
-/** Sends and receives instantly. The caller simulates the duration. */
+/** Copies a volume to the node `target`. This happens instantly; the caller simulates the duration. */
 export function copyVolume<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,

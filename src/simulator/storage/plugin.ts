@@ -27,22 +27,22 @@ export interface VolumeSnapshot {
 }
 
 export interface StoragePlugin {
-  /** All nodes see the same volumes: nothing is copied when a guest moves. */
+  /** Whether all nodes see the same volumes, so that nothing is copied when a guest moves. */
   readonly isShared: boolean;
-  /** Storage replication can copy its volumes to other nodes (`volume_has_feature`). */
+  /** Whether storage replication can copy the volumes to other nodes (`volume_has_feature`). */
   readonly canReplicate: boolean;
   /** The reason why the storage cannot be activated on this host, if there is one. */
   obstacle(world: StorageWorld, host: string, storage: Storage): ActivationError | undefined;
-  /** Undefined if the underlying pool or dataset is missing. */
+  /** The storage's used and available space; undefined if the underlying pool or dataset is missing. */
   space(world: StorageWorld, host: string, storage: Storage): StorageSpace | undefined;
   volumes(world: StorageWorld, host: string, storage: Storage): readonly Volume[];
   /** Whether reads and writes currently block. */
   isStalled(world: StorageWorld, host: string, storage: Storage): boolean;
-  /** The storage type as errors about volume names call it, such as `zfs`. */
+  /** The name of the storage type in errors about volume names, such as `zfs`. */
   readonly noun: string;
   /** The path for a volume name, without checking that it exists. Undefined if the name is invalid. */
   path(storage: Storage, name: string): string | undefined;
-  /** Absent when the disks of guests on this type are not simulated. */
+  /** The operations on guest disks. Absent if they are not simulated for this storage type. */
   readonly disks?: DiskPlugin;
 }
 
@@ -74,14 +74,14 @@ export interface NewDisk {
   readonly name: string;
   /** `raw`: a block device or its image; `subvol`: a file system of a container. */
   readonly format: 'raw' | 'subvol';
-  /** Whole MiB. */
+  /** The size in bytes, a multiple of 1 MiB. */
   readonly sizeBytes: number;
 }
 
 interface SnapshotPlugin {
   /** Whether a rollback is possible only to the latest snapshot. */
   readonly rollsBackToLatestOnly: boolean;
-  /** Oldest first. */
+  /** Lists a volume's snapshots, oldest first. */
   snapshots(world: StorageWorld, host: string, volume: Volume): readonly VolumeSnapshot[];
   takeSnapshot(ctx: StorageContext, host: string, volume: Volume, name: string): StorageResult<VolumeId>;
   deleteSnapshot(ctx: StorageContext, host: string, volume: Volume, name: string): StorageResult<VolumeId>;
@@ -91,7 +91,7 @@ interface SnapshotPlugin {
 interface ContentPlugin {
   /** The content of a block volume, now or at a snapshot; undefined if it does not exist. */
   content(world: StorageWorld, host: string, volume: Volume, snapshot?: string): string | undefined;
-  /** Returns false if there is not enough space. */
+  /** Writes `part` to a volume at byte offset `at`. Returns false if there is not enough space. */
   write(ctx: StorageContext, host: string, volume: Volume, at: number, part: string): boolean;
   /** Starts a guest's synthetic write load. */
   startWriting(ctx: StorageContext, host: string, volume: Volume, writer: WorkloadOptions): void;

@@ -10,10 +10,10 @@ export type Content = 'images' | 'rootdir' | 'iso' | 'vztmpl' | 'backup' | 'impo
 /** One entry of `storage.cfg`. */
 export interface Storage {
   readonly id: string;
-  /** `dir`, `zfspool`, `rbd`, `cephfs`, `nfs`, or a type that is kept as it is written but not simulated. */
+  /** The storage type: `dir`, `zfspool`, `rbd`, `cephfs` or `nfs`. Other types are preserved but not simulated. */
   readonly type: string;
   readonly content: readonly string[];
-  /** Nodes it is restricted to; absent = all. */
+  /** The nodes to which the storage is restricted; absent if it is available on all. */
   readonly nodes?: readonly string[];
   readonly isDisabled: boolean;
   /** The raw properties from the file. */
@@ -37,7 +37,7 @@ export interface Volume {
   readonly dataset?: string;
   /** Pool and name of the image, on an RBD storage. */
   readonly image?: string;
-  /** File or device on its host. */
+  /** The path of the volume's file or device. */
   readonly path: string;
   /** On an RBD storage: the kernel device while the image is mapped. */
   readonly device?: string;

@@ -6,7 +6,7 @@ export function storageOf(volume: VolumeId): string {
   return volume.slice(0, volume.indexOf(':'));
 }
 
-/** The template's volume that this one is a clone of: `base-900-disk-0` of `vmdata:base-900-disk-0/vm-100-disk-0`. */
+/** The base volume of a linked clone: `base-900-disk-0` for `vmdata:base-900-disk-0/vm-100-disk-0`. */
 export function baseOf(volume: VolumeId): string | undefined {
   return /^[^:]+:(base[^/]*)\//.exec(volume)?.[1];
 }

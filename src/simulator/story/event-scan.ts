@@ -1,10 +1,12 @@
-/** Continues a pass over a World's events where it ended, so that a long run is not read again after each input. */
+/** Scans a World's event log incrementally, so that a long log is not reread after each input. */
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
 
+/** Returns the command line of a shell event; undefined for other events. */
 type LineOf = (event: SimEvent) => string | undefined;
 type Log = Pick<World, 'events' | 'firstRunSeq'>;
 
+/** A scan in progress: `read` processes the next event, and `items` holds the results so far. */
 export interface EventScan<Item> {
   readonly items: readonly Item[];
   read(event: SimEvent): void;

@@ -39,7 +39,6 @@ function draft(what: StepDetails, ...names: readonly (string | undefined)[]): St
   return { what, about: names.filter((name) => name !== undefined) };
 }
 
-/** Is this an event of the type? */
 export function isOf<T extends EventType>(event: SimEvent | undefined, type: T): event is SimEvent<T> {
   return event?.type === type;
 }
@@ -98,7 +97,10 @@ function synchronized(event: SimEvent<'quorum.synchronized'>, context: EventCont
   return isSmaller && isQuorate && wasQuorate ? quorumStep('quorum-kept', event, context) : undefined;
 }
 
-/** Only the LRM waits for its round: a person or a migration starts a guest at once. */
+/**
+ * The step for a guest's start. A start by HA includes the wait for the LRM's next round; a manual start or a
+ * migration has no wait.
+ */
 function starting(event: SimEvent<'guests.starting'>, { causeOf }: EventContext): StepDraft {
   const reading = draft({ kind: 'guest-starts' }, event.data.vmid);
   if (!isOf(causeOf(event), 'ha.report')) return reading;

@@ -20,7 +20,7 @@ const INTERMEDIATE: ReadonlySet<StepKind> = new Set([
 
 type MilestoneWorld = Pick<World, 'events' | 'os' | 'guests'>;
 
-/** A job's first result, or one that differs from the last. */
+/** Whether this replication run is the job's first, or changes its result between success and failure. */
 function changesReplication(
   { seq, data }: SimEvent<'replication.ended'>,
   { events }: MilestoneWorld,
@@ -39,9 +39,9 @@ function isEverythingUp({ guests, os }: MilestoneWorld): boolean {
   );
 }
 
-/** `world` is the World right after the event. */
+/** Whether "skip to next event" stops at this event. `world` is the World right after the event. */
 export function isMilestone(event: SimEvent, world: MilestoneWorld): boolean {
-  // Stories leave out Ceph's health, replication results and scrubs that repair nothing.
+  // These events are milestones even without a story step: Ceph's state, replication results and finished ZFS scans.
   if (event.type === 'ceph.health' || event.type === 'ceph.io' || event.type === 'zfs.scan-finished')
     return true;
   if (isOf(event, 'replication.ended')) return isEverythingUp(world) || changesReplication(event, world);

@@ -2,12 +2,12 @@
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
 
-/** `up`: runs, and belongs to no cluster. `blocked`: runs without quorum. */
+/** A node's state. `up`: running outside any cluster. `blocked`: running in a cluster, but without quorum. */
 export type NodeState = 'off' | 'boots' | 'up' | 'blocked' | 'quorate';
 
 export interface NodeSpan {
   readonly state: NodeState;
-  /** Virtual milliseconds; `untilAtMs` is absent while it lasts. */
+  /** The start of the span in virtual time. Its end, `untilAtMs`, is absent for the current span. */
   readonly sinceMs: number;
   readonly untilAtMs?: number;
 }

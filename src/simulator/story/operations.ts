@@ -34,7 +34,7 @@ interface OperationDetails {
   /** The other party: a target node, a device or a command line. */
   readonly other?: string;
   readonly error?: string;
-  /** A side effect or routine operation that the user did not request. */
+  /** True for a side effect or routine operation that the user did not request. */
   readonly isMinor?: boolean;
 }
 
@@ -134,7 +134,7 @@ const eventReaders: EventReaders = {
   'zfs.scan-started': ({ data }) =>
     data.function === 'scrub' ? details('scrub-begins', data.pool) : undefined,
   'zfs.scan-canceled': ({ data }) => details('scrub-canceled', data.pool),
-  // Resilvers and repairs are steps of a story.
+  // Resilvers and repairs are omitted here because fault stories report them.
   'zfs.scan-finished': ({ data }) =>
     data.function === 'scrub' && data.repairedBytes === 0 ? details('scrub-ends', data.pool) : undefined,
   'ceph.osd': ({ data: { osd, state } }) => ({
@@ -159,7 +159,7 @@ function read<K extends EventType>(event: SimEvent<K>, scanState: ScanState): Op
 const CONFIGURES =
   /^(?:pvesm (?:add|set|remove)|ha-manager (?:add|set|remove|rules \w+)|pvesr (?:create-local-job|update|delete|enable|disable)|pveceph (?:init|(?:mon|pool) (?:create|destroy))|ceph osd (?:pool )?(?:un)?set|(?:qm|pct) (?:create|destroy)|zpool (?:clear|set)|zfs rewrite)\b/;
 
-/** These happen to several hosts or OSDs at once. */
+/** Matches the kinds of operation that affect several hosts or OSDs at once. */
 const SHARED = /^(osd-|ceph-(blocks|resumes)|qdevice-)/;
 const SAME_MOMENT_MS = 1000;
 
@@ -182,7 +182,10 @@ function add(operations: Operation[], operation: Operation): void {
   else operations.push(operation);
 }
 
-/** `succeededLine` gives the line of a command that has ended with exit code 0. */
+/**
+ * Creates a scan that collects operations from events. `succeededLine` returns the line of a command that has ended
+ * with exit code 0.
+ */
 function scanOperations(
   { firstRunSeq = 0 }: Pick<World, 'firstRunSeq'>,
   succeededLine: TypedLine,
@@ -203,4 +206,5 @@ function scanOperations(
   return { items: operations, read: readEvent };
 }
 
+/** Lists a World's routine operations since the end of the scenario's setup. */
 export const operationsOf = incrementally(scanOperations);

@@ -20,7 +20,8 @@ import type { Story } from './stories.ts';
 /** The reason why a guest is currently unavailable. `untilAtMs` is the earliest time at which the wait can end. */
 export type Obstacle =
   /**
-   * `unnoticed`: the manager has not detected the node's failure yet. `order`: the LRM has not executed the start
+   * `disk-silent`: the guest's disk does not respond. `unreached`: the guest runs but is cut off from the LAN.
+   * `order`: the LRM has not executed the start yet. `unnoticed`: the HA manager has not detected the node's failure
    * yet.
    */
   | {
@@ -38,7 +39,7 @@ export type Obstacle =
   /** No node has quorum. `node` is one that is running. */
   | { readonly kind: 'no-quorum'; readonly node: string; readonly votes: number; readonly quorum: number }
   | { readonly kind: 'all-off' | 'stopped-on-request' | 'not-started' | 'status-unreadable' }
-  /** `problem` is the error of the last start on that node. */
+  /** The HA resource is in the state `error`. `problem` is the error of its last start on that node. */
   | { readonly kind: 'error'; readonly node: string; readonly problem?: string }
   /** The guest's node is down, and it is not an HA resource, so it is not recovered. */
   | { readonly kind: 'not-ha'; readonly node: string }
@@ -54,7 +55,7 @@ export interface Outage extends Downtime {
   readonly vmid: string;
   /** The guest's configured name. */
   readonly name?: string;
-  /** Present while the outage lasts. */
+  /** The reason why the guest is still unavailable; absent once the outage is over. */
   readonly obstacle?: Obstacle;
   /** The time range of the acknowledged writes that were lost. */
   readonly lost?: { readonly fromMs: number; readonly untilMs: number };
@@ -202,7 +203,7 @@ const CUTS: ReadonlySet<StepKind> = new Set([
   'path-cut',
   'partition',
 ] satisfies StepKind[]);
-/** Identical events within one second are merged into one step. */
+/** The time span that one story step covers, since identical events within a second are merged. */
 const STEP_MS = 1000;
 
 /** The guest's downtimes that belong to a step, which either stopped the guest or cut off its clients. */
@@ -216,7 +217,9 @@ function gapsAt(world: World, vmid: string, { atMs, what, about }: StoryStep): r
   );
 }
 
-/** The last outage of a guest that has answered its clients before; it may be over. */
+/**
+ * A guest's most recent outage, which may be over. Undefined if it has had none since it first answered its clients.
+ */
 export function lastOutage(world: World, vmid: string): Outage | undefined {
   const gap = downtimes(answeredSpans(world, vmid)).at(-1);
   return gap && outageOf(world, vmid, gap);

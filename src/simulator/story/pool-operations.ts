@@ -1,4 +1,4 @@
-/** Operations on datasets, snapshots and vdevs that emit no event. A pool's history records them. */
+/** Extracts operations on datasets, snapshots and vdevs from each pool's history, since they emit no event. */
 import type { World } from '../cluster.ts';
 import type { Operation, OperationKind } from './operations.ts';
 import type { TypedLine } from './steps.ts';

@@ -30,7 +30,7 @@ export const votesEn = (count: number) => plural('en', count, { one: '1 vote', o
 const neededDe = (count: number) => `nötig ${plural('de', count, { one: 'ist', other: 'sind' })} ${count}`;
 const neededEn = (count: number) => `${count} ${plural('en', count, { one: 'is', other: 'are' })} needed`;
 
-/** Whole MiB, at least one; a no-break space before the unit. */
+/** Formats bytes as whole MiB, at least one, with a no-break space before the unit. */
 const mibText = (bytes: number) => `${Math.max(1, Math.round(bytes / 2 ** 20))}\u00a0MiB`;
 
 const DEVICE_STATE = {

@@ -7,7 +7,10 @@ import type { VdevState } from '../zfs/vdev/types.ts';
 
 type NoDetails = Record<never, never>;
 
-/** User actions on machines, and their effects. `about` is the host, network or disk. */
+/**
+ * User actions on machines, and their effects. `StoryStep.about` names the host, network or disk. A `feed` is a UPS,
+ * `disk-well` ends a disk's I/O errors, and `typed` is a shell command.
+ */
 interface MachineSteps {
   'power-cut': NoDetails;
   reset: NoDetails;
@@ -55,7 +58,10 @@ interface QuorumSteps {
   'corosync-missed': NoDetails;
 }
 
-/** Steps of the HA manager and the local resource managers (LRMs). `about` is the affected node. */
+/**
+ * Steps of the HA manager and the local resource managers (LRMs). `about` is the affected node. `lock-free` means
+ * that the manager has acquired the lock of a fenced node.
+ */
 interface HaSteps {
   'new-manager': NoDetails;
   'node-unknown': NoDetails;
@@ -69,7 +75,7 @@ interface HaSteps {
   'watchdog-orphaned': { readonly client: 'CRM' | 'LRM' | 'watchdog-mux' };
 }
 
-/** Steps of guests. `about` lists their VMIDs. */
+/** Steps of guests. `about` lists their VMIDs. `no-place` means that HA found no node for the recovery. */
 interface GuestSteps {
   'guest-lost': NoDetails;
   'guest-stopped': NoDetails;
@@ -80,7 +86,7 @@ interface GuestSteps {
   'no-place': NoDetails;
   'guest-starts': NoDetails;
   'guest-answers': NoDetails;
-  /** `pauseMs` is the downtime of a live migration; 0 if the guest was not running. */
+  /** The guest was migrated. `pauseMs` is the downtime of a live migration; 0 if the guest was not running. */
   'guest-moved': { readonly from: string; readonly pauseMs: number };
 }
 
@@ -124,7 +130,7 @@ export interface Wait {
 export interface StoryStep {
   /** The `seq` of the underlying event. */
   readonly seq: number;
-  /** Virtual milliseconds. */
+  /** When the step happened, in virtual time. */
   readonly atMs: number;
   /** The host on which the step happened, or that performed it. */
   readonly host?: string;
@@ -141,8 +147,8 @@ export interface StepDraft {
   readonly what: StepDetails;
   readonly about: readonly string[];
   /**
-   * `ms` defaults to the time since the previous step. A delay above `maxMs` must have had other causes too, and is
-   * not reported.
+   * The wait that preceded the step. `ms` defaults to the time since the previous step. A delay above `maxMs` must
+   * have had other causes too, and is not reported.
    */
   readonly waitedFor?: {
     readonly what: WaitReason;

@@ -32,14 +32,17 @@ class ContextTracker implements EventContext {
 
   nameOf = (nodeId: number) => this.#names.get(nodeId) ?? `${nodeId}`;
   isUp = (host: string | undefined) => this.#up.has(host ?? '');
-  /** Event numbers are consecutive, so the index can be calculated. */
+  /** Returns the event that caused this one. Event numbers are consecutive, so its index can be calculated. */
   causeOf = ({ cause }: SimEvent) =>
     cause === undefined ? undefined : this.#events[cause - (this.#events[0]?.seq ?? 0)];
 }
 
-/** Shorter waits are not reported. */
+/** The minimum length of a wait that is reported. */
 const NOTEWORTHY_MS = 1000;
-/** Daemons poll every 10 s, so a step that comes this long after the end of a wait had another cause too. */
+/**
+ * The longest gap between the end of a wait and the step that it explains. Daemons poll every 10 s, so a later step
+ * had another cause too.
+ */
 const LATE_MS = 20_000;
 
 /** The wait between a step and its cause; undefined if it is too short or does not explain the delay. */
@@ -66,7 +69,7 @@ function scanSteps(
     const { seq, atMs, host } = event;
     if (event.type === 'os.shutdown-started') shutdowns.set(host, seq);
     if (event.type === 'hardware.power-off') shutdowns.delete(host);
-    // The LRM links each report to its previous one, but it stops its guests because the host shuts down.
+    // A shutdown request's recorded cause is the LRM's previous report. Use the real cause, the host's shutdown.
     const isRequest = isOf(event, 'ha.report') && event.data.report.type === 'shutdown-request';
     const cause = (isRequest ? shutdowns.get(host) : undefined) ?? event.cause;
     const earlier = cause === undefined ? undefined : stepAt[cause];

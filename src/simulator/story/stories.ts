@@ -128,7 +128,10 @@ class Damage {
 /** Steps that show that a whole node is gone. */
 const GONE: ReadonlySet<StepKind> = new Set(['token-lost', 'left'] satisfies StepKind[]);
 
-/** Reports a lost link only if no node was lost with it, and only once although every node detects it. */
+/**
+ * Whether a step appears in its story. A lost link appears only if no node was lost with it, and only once although
+ * every node detects it.
+ */
 function shouldReport({ what, seq }: StoryStep, siblings: readonly StoryStep[]): boolean {
   if (what.kind !== 'link-down') return true;
   if (siblings.some((other) => GONE.has(other.what.kind))) return false;

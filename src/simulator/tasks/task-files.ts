@@ -11,15 +11,15 @@ export interface TaskEntry {
   readonly upid: Upid;
   /** Whether the task is already in `index`. */
   readonly isSaved: boolean;
-  /** Seconds since 1970; absent while it runs. */
+  /** The end time in seconds since 1970; absent while the task runs. */
   readonly endedAtS?: number;
-  /** `OK`, `WARNINGS: 1`, or the error. */
+  /** The task's result: `OK`, `WARNINGS: 1` or an error message. */
   readonly status?: string;
 }
 
 const ACTIVE = '/var/log/pve/tasks/active';
 const INDEX = '/var/log/pve/tasks/index';
-/** From this size on `index` becomes `index.1` (RESTEnvironment.pm). */
+/** The size above which `index` is rotated to `index.1` (RESTEnvironment.pm). */
 const INDEX_MAX_BYTES = 50_000;
 
 function parseEnd(

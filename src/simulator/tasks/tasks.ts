@@ -12,11 +12,11 @@ import type { TaskProgram, TasksWorld, Upid, Worker } from './types.ts';
 import { formatUpid, parseUpid, taskLogPath, type UpidFields } from './upid.ts';
 
 export interface TaskSpec {
-  /** `qmstart`, `qmigrate`, `vzcreate`. */
+  /** The task type, such as `qmstart`, `qmigrate` or `vzcreate`. */
   readonly type: string;
   /** The task's subject, such as the VMID `100`; empty if it has none. */
   readonly id: string;
-  /** `root@pam` when absent. */
+  /** The user who starts the task; `root@pam` by default. */
   readonly user?: string;
   /** The worker's PID; allocated when absent. */
   readonly pid?: number;
@@ -26,9 +26,12 @@ export interface TaskSpec {
 
 export interface TaskView extends UpidFields {
   readonly upid: Upid;
-  /** Seconds since 1970; absent while it runs. */
+  /** The end time in seconds since 1970; absent while the task runs. */
   readonly endedAtS?: number;
-  /** `OK`, `WARNINGS: 1`, or the error; `unexpected status` when its host was lost. */
+  /**
+   * The task's result: `OK`, `WARNINGS: 1` or an error message. It is `unexpected status` if the host went down
+   * meanwhile.
+   */
   readonly status?: string;
 }
 

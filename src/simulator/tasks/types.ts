@@ -6,10 +6,10 @@ export type Upid = string;
 
 /** The program that forks a task's worker and writes its start and end to the cluster log. */
 export interface TaskProgram {
-  /** `pvedaemon`, `pve-ha-lrm`, `qm`. */
+  /** The program's name, such as `pvedaemon`, `pve-ha-lrm` or `qm`. */
   readonly name: string;
   readonly pid: number;
-  /** A tool that shows the log on its terminal while the task runs. */
+  /** Whether the program shows the log on its terminal while the task runs. */
   readonly isForeground: boolean;
 }
 
@@ -27,7 +27,7 @@ export interface TasksWorld extends PmxcfsWorld {
 declare module '../kernel/types.ts' {
   interface EventMap {
     'tasks.started': { upid: string; program: string };
-    /** `status` is `OK`, `WARNINGS: 1`, or the error. */
+    /** A task has ended. `status` is `OK`, `WARNINGS: 1` or an error message. */
     'tasks.ended': { upid: string; status: string; program: string };
   }
 }

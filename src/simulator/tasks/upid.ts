@@ -7,9 +7,9 @@ export interface UpidFields {
   readonly pid: number;
   /** Start of the worker since the host's boot, in hundredths of a second. */
   readonly startTicks: number;
-  /** Seconds since 1970. */
+  /** The start time in seconds since 1970. */
   readonly startedAtS: number;
-  /** `qmstart`, `vzmigrate`. */
+  /** The task type, such as `qmstart` or `vzmigrate`. */
   readonly type: string;
   /** The task's subject, such as a VMID or pool name; empty if it has none. */
   readonly id: string;

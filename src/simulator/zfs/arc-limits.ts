@@ -4,7 +4,7 @@ import { type ZfsContext, zfsOf } from './pool-state.ts';
 import type { ArcLimits, OpenZfsVersion, ZfsHost, ZfsWorld } from './types.ts';
 
 const GIB = 2 ** 30;
-/** Smaller sizes are ignored. */
+/** The smallest accepted values of `zfs_arc_min` and `zfs_arc_max`, in bytes. Smaller ones are ignored. */
 const LOWER_BOUNDS = { min: 32 * 2 ** 20, max: 64 * 2 ** 20 } as const;
 /** Versions whose default maximum is nearly all memory. Earlier ones use half. */
 const NEARLY_ALL_SINCE: readonly OpenZfsVersion[] = ['2.3', '2.4'];

@@ -16,12 +16,12 @@ const HEADER_BYTES = 240;
 
 /** Bytes in the ARC by category, compressed as on disk. */
 interface ArcContents {
-  /** Read or written once. */
+  /** Data that was read or written once. */
   recent: number;
-  /** Read again while cached. */
+  /** Data that was read again while cached. */
   frequent: number;
   metadata: number;
-  /** Written, and in no transaction group yet. */
+  /** Written data that is not yet part of a transaction group. */
   dirty: number;
   /** Per-block headers. */
   headers: number;

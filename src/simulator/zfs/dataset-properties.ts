@@ -21,14 +21,14 @@ export function isUserProperty(name: string): boolean {
 
 export interface OwnerProperty {
   readonly kind: 'user' | 'group' | 'project';
-  /** Files are counted, not bytes. */
+  /** Whether the property counts files rather than bytes, as `userobjquota` does. */
   readonly isOfObjects: boolean;
   readonly what: 'used' | 'quota';
-  /** Name or number. */
+  /** The name or number of the user, group or project. */
   readonly owner: string;
 }
 
-/** The parts of `userquota@name` and its relatives. */
+/** Parses a per-user, per-group or per-project property name such as `userquota@name`; undefined for other names. */
 export function ownerProperty(name: string): OwnerProperty | undefined {
   const [, kind, objects, what, owner = ''] =
     /^(user|group|project)(obj)?(used|quota)@(.*)$/.exec(name) ?? [];
@@ -36,12 +36,12 @@ export function ownerProperty(name: string): OwnerProperty | undefined {
   return { kind, isOfObjects: objects !== undefined, what: what === 'used' ? 'used' : 'quota', owner };
 }
 
-/** `userquota@name` and its relatives. */
+/** Whether the name is a per-owner quota or usage property, such as `userquota@name` or `groupused@name`. */
 export function isUserQuota(name: string): boolean {
   return ownerProperty(name) !== undefined;
 }
 
-/** `written@snapshot`, `written#bookmark`. */
+/** Whether the name has the form `written@snapshot` or `written#bookmark`. */
 export function isWrittenSince(name: string): boolean {
   return /^written[@#]/.test(name);
 }

@@ -3,8 +3,9 @@
 export type DatasetObjectType = 'filesystem' | 'volume' | 'snapshot' | 'bookmark';
 
 /**
- * `readonly`: computed. `inherit`: set here or taken from the nearest parent that sets it. `default`: set here or not at
- * all. `onetime`: at creation only, inherited; `onetime-default`: at creation only, not inherited.
+ * How a property gets its value. `readonly`: computed. `inherit`: set on the dataset or inherited from the nearest
+ * ancestor that sets it. `default`: settable but not inherited. `onetime`: settable only at creation, and inherited.
+ * `onetime-default`: settable only at creation, and not inherited.
  */
 export type PropertyAttribute = 'readonly' | 'inherit' | 'default' | 'onetime' | 'onetime-default';
 
@@ -23,15 +24,16 @@ export interface DatasetProperty {
   readonly words?: readonly string[];
   /** Maps aliases to their canonical value. */
   readonly synonyms?: Readonly<Record<string, string>>;
-  /** The column widens to fit its content, although the property is numeric. */
+  /** Whether the column widens to fit its content, although the property is numeric. */
   readonly isFlexible?: boolean;
-  /** Omitted from `all` and from property lists. */
+  /** Whether the property is omitted from `zfs get all` and from property lists. */
   readonly isHidden?: boolean;
 }
 
 export const FILESYSTEM: readonly DatasetObjectType[] = ['filesystem'];
 export const VOLUME: readonly DatasetObjectType[] = ['volume'];
 export const SNAPSHOT: readonly DatasetObjectType[] = ['snapshot'];
+/** The dataset types that are neither snapshots nor bookmarks. */
 export const LIVE: readonly DatasetObjectType[] = ['filesystem', 'volume'];
 export const FILESYSTEM_AND_SNAPSHOT: readonly DatasetObjectType[] = ['filesystem', 'snapshot'];
 export const ALL_OBJECTS: readonly DatasetObjectType[] = ['filesystem', 'volume', 'snapshot'];
@@ -59,6 +61,7 @@ function property(
   return defaultValue === undefined ? base : { ...base, default: defaultValue };
 }
 
+/** Defines a numeric property. */
 export function number(
   name: string,
   header: string,
@@ -72,6 +75,7 @@ export function number(
   return { ...base, type: 'number', ...(isFlexible ? { isFlexible } : {}) };
 }
 
+/** Defines a string property. */
 export function text(
   name: string,
   header: string,
@@ -83,6 +87,7 @@ export function text(
   return { ...property(name, header, attribute, appliesTo, values, defaultValue), type: 'text' };
 }
 
+/** Defines an index (enumerated) property. */
 export function indexed(
   name: string,
   header: string,

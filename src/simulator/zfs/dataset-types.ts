@@ -11,7 +11,7 @@ export interface Snapshot {
   /** User holds: the virtual time at which each tag was placed. */
   readonly holds: Readonly<Record<string, number>>;
   readonly properties: Readonly<Record<string, string>>;
-  /** `zfs destroy -d`: destroyed once the last hold or clone is gone. */
+  /** Whether `zfs destroy -d` has marked the snapshot for destruction once its last hold or clone is gone. */
   readonly isDeferred: boolean;
 }
 
@@ -49,16 +49,16 @@ export interface Dataset {
   /** Properties set by `zfs receive`. */
   readonly received: Readonly<Record<string, string>>;
   readonly head: ObjectTree;
-  /** Oldest first. */
+  /** The dataset's snapshots, oldest first. */
   readonly snapshots: readonly Snapshot[];
   readonly bookmarks: readonly Bookmark[];
-  /** `pool/fs@snap` of a clone. */
+  /** For a clone, the snapshot from which it was created, as `pool/fs@snap`. */
   readonly origin?: string;
   readonly isMounted: boolean;
   /** A receive that was cut off and can be resumed. */
   readonly resume?: ResumableReceive;
   readonly encryption?: Encryption;
-  /** `zfs allow`; absent = none. */
+  /** The permissions granted with `zfs allow`; absent if there are none. */
   readonly delegations?: Delegations;
 }
 

@@ -5,7 +5,7 @@ import type { TopLevel, Vdev } from './vdev/types.ts';
 
 const ALL_TXGS: Ranges = [{ from: 0, to: Number.MAX_SAFE_INTEGER }];
 
-/** Values contained in more than `most` of the sets. */
+/** The values contained in more than `threshold` of the sets. */
 function inMoreThan(sets: readonly Ranges[], most: number): Ranges {
   const edges = [...new Set(sets.flatMap((set) => set.flatMap(({ from, to }) => [from, to])))].sort(
     (a, b) => a - b,
@@ -17,7 +17,9 @@ function inMoreThan(sets: readonly Ranges[], most: number): Ranges {
   });
 }
 
-/** Transaction groups that are not complete on this vdev; `without`: as if the vdev with this guid were gone. */
+/**
+ * The transaction groups whose data this vdev cannot supply. The vdev with the GUID `without` is treated as missing.
+ */
 export function outage(vdev: Vdev, without?: string): Ranges {
   if (vdev.guid === without) return ALL_TXGS;
   if (vdev.type === 'leaf') return isUsable(vdev) ? vdev.missingTxgs : ALL_TXGS;
@@ -27,7 +29,10 @@ export function outage(vdev: Vdev, without?: string): Ranges {
   );
 }
 
-/** Would something be lost without this vdev? Always so for a top-level vdev (`vdev_dtl_required()`). */
+/**
+ * Whether data would be lost without the vdev that has this GUID. Always true for a top-level vdev
+ * (`vdev_dtl_required()`).
+ */
 export function isRequired(top: TopLevel, guid: string): boolean {
   return top.vdev.guid === guid || outage(top.vdev, guid).length > 0;
 }

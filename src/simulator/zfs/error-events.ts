@@ -16,11 +16,12 @@ export interface BadBlock {
   readonly block: number;
 }
 
+/** The logical address of a block in an error event. It is unrelated to `zfs bookmark`. */
 type Bookmark = EventRequest['block'];
 
 /** Labels and boot area in front of the space for blocks (`VDEV_LABEL_START_SIZE`). */
 const BLOCKS_FROM = 4 * 1024 * 1024;
-/** The pool's own tables: object set 0. */
+/** The bookmark used for the pool's own metadata, which is object set 0. */
 const TABLES: Bookmark = { objectSet: 0, object: 0, level: 0, block: 0 };
 
 function* bookmarksOf(tree: ObjectTree, objectSet: number): Generator<readonly [BlockRun, Bookmark]> {

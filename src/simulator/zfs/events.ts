@@ -22,7 +22,7 @@ declare module '../kernel/types.ts' {
     /** A device was attached to a mirror or raidz vdev, as a replacement or as a spare. */
     'zfs.device-attached': { pool: string; device: string; as: 'mirror' | 'replacing' | 'spare' | 'raidz' };
     'zfs.device-detached': { pool: string; device: string };
-    /** `device` is the one whose loss exceeded the redundancy. */
+    /** The pool has suspended I/O. `device` is the one whose loss exceeded the redundancy. */
     'zfs.pool-suspended': { pool: string; device: string };
     /** Blocked I/O continues after `zpool clear`. */
     'zfs.pool-resumed': { pool: string };
@@ -33,7 +33,7 @@ declare module '../kernel/types.ts' {
     'zfs.vdevs-added': { pool: string; topLevels: number };
     'zfs.removal-finished': { pool: string; topLevel: number };
     'zfs.removal-canceled': { pool: string; topLevel: number };
-    /** A raidz vdev has its new width everywhere. */
+    /** A raidz expansion has finished. */
     'zfs.expansion-finished': { pool: string; topLevel: number };
     /** A device has been fully trimmed or initialised. */
     'zfs.pass-finished': { pool: string; device: string; what: 'trim' | 'initialize' };
@@ -45,17 +45,23 @@ declare module '../kernel/types.ts' {
   }
 
   interface TimerMap {
-    /** Writes the open transaction group (`zfs_txg_timeout`). `pool`: guid. */
+    /** Writes the open transaction group (`zfs_txg_timeout`). `pool` is a GUID. */
     'zfs.sync': { host: string; pool: string };
-    /** Running guests have synced heartbeats since the last check, which reveals disks that reject writes. */
+    /**
+     * Syncs the heartbeats that running guests have written since the last check, which reveals disks that reject
+     * writes.
+     */
     'zfs.notes-due': { host: string };
     'zfs.scan-done': { host: string; pool: string };
     'zfs.rebuild-done': { host: string; pool: string; topLevel: number };
     'zfs.removal-done': { host: string; pool: string };
-    /** A disk that was pulled or plugged in is noticed. `disk`: its device name. */
+    /**
+     * ZFS detects that a disk was pulled (`zfs.disk-gone`) or plugged in (`zfs.disk-there`). `disk` is its device
+     * name.
+     */
     'zfs.disk-gone': { host: string; disk: string };
     'zfs.disk-there': { host: string; disk: string };
-    /** Partitions of a disk that have become larger are noticed. */
+    /** ZFS detects that a disk's partitions have grown. */
     'zfs.disk-grown': { host: string; disk: string };
     /** Activates a hot spare for a leaf. `pool` and `leaf` are GUIDs. */
     'zfs.spare-in': { host: string; pool: string; leaf: string };

@@ -5,11 +5,11 @@ export interface Feature {
   readonly name: string;
   /** The earliest simulated version that supports the feature. */
   readonly since: OpenZfsVersion;
-  /** In use in every pool that has it enabled. */
+  /** Whether the feature becomes active as soon as it is enabled. */
   readonly isActiveFromStart?: boolean;
-  /** `zpool upgrade` leaves it alone; it is enabled by name only. */
+  /** Whether `zpool upgrade` skips the feature, so that it must be enabled by name. */
   readonly isNotUpgraded?: boolean;
-  /** Can be read by software that does not know it, as long as nothing is written. */
+  /** Whether software without this feature can still import the pool read-only. */
   readonly isReadOnlyCompatible?: boolean;
 }
 

@@ -2,7 +2,7 @@
 import { FEATURES, type Feature } from './features-table.ts';
 import type { OpenZfsVersion } from './types.ts';
 
-/** Oldest first. */
+/** The simulated OpenZFS versions, oldest first. */
 export const OPENZFS_VERSIONS: readonly OpenZfsVersion[] = ['0.7', '0.8', '2.1', '2.2', '2.3', '2.4'];
 
 export type FeatureState = 'disabled' | 'enabled' | 'active';

@@ -72,7 +72,7 @@ function poolOf(world: ZfsWorld, host: string, dataset: string): Pool | undefine
 }
 
 /**
- * Writes a guest's backlog if it covers at least `leastSeconds`, unless the pool is full, suspended or read-only. A
+ * Writes a guest's backlog if it covers at least `minSeconds`, unless the pool is full, suspended or read-only. A
  * backlog of 0 seconds writes only missing heartbeats.
  */
 function catchUpOne(

@@ -1,4 +1,4 @@
-/** The identity under which a host writes the labels of its pools. */
+/** Sets the host ID that ZFS writes into the labels of a host's pools. */
 import type { ZfsContext } from './pool-state.ts';
 
 /** Applies a new `/etc/hostid` (eight hexadecimal digits) to labels written from now on. */

@@ -60,6 +60,7 @@ export function leafBlockingWrites(world: ZfsWorld, host: string, pool: Pool): L
   return top && leavesOf(top.vdev).find((leaf) => isUsable(leaf) && refuses(leaf));
 }
 
+/** One copy of a run of blocks. */
 interface Piece {
   readonly run: BlockRun;
   readonly dva: Dva;
@@ -80,7 +81,7 @@ function failureCount(ctx: ZfsContext, requests: number, percent: number): numbe
   return Math.floor(exact) + (rest > 0 && ctx.randomInt('zfs.refused', 1, 100) <= rest ? 1 : 0);
 }
 
-/** The blocks with these numbers, counted through all pieces. */
+/** Yields the blocks at the ascending indices `wanted`, numbering the blocks of all pieces consecutively. */
 function* blocksAt(pieces: readonly Piece[], wanted: readonly number[]) {
   let before = 0;
   let next = 0;

@@ -25,7 +25,10 @@ type SystemEvent =
   | 'vdev_remove_dev'
   | 'vdev_spare';
 
-/** `sysevent`: something was done; `resource`: a device is in another state; `ereport`: something went wrong. */
+/**
+ * The class of an event. `sysevent` reports an operation, `resource` a change of device state, and `ereport` an
+ * error.
+ */
 export type EventClass =
   | `sysevent.fs.zfs.${SystemEvent}`
   | `resource.fs.zfs.${'removed' | 'statechange'}`
@@ -33,7 +36,7 @@ export type EventClass =
 
 export interface EventVdev {
   readonly guid: string;
-  /** `disk`, `file`, `mirror` … */
+  /** The vdev type, such as `disk`, `file` or `mirror`. */
   readonly type: string;
   readonly path?: string;
   readonly state: VdevState;
@@ -49,7 +52,7 @@ export interface EventRequest {
   readonly isScrub: boolean;
   /** Position on the device; absent if the error is not attributed to one device. */
   readonly place?: { readonly offsetBytes: number; readonly sizeBytes: number };
-  /** The block: object set, object, level of the indirect block, number. */
+  /** The block's logical address: object set, object, indirection level and block number. */
   readonly block: {
     readonly objectSet: number;
     readonly object: number;
@@ -71,7 +74,7 @@ export interface LoggedEvent {
     readonly disk?: { readonly name: string; readonly startBytes: number };
   };
   readonly request?: EventRequest;
-  /** Absent while the event daemon does not run. */
+  /** The pid of the event daemon; absent while it is not running. */
   readonly daemonPid?: number;
 }
 
@@ -92,7 +95,7 @@ export interface KernelEvent {
     readonly spares: readonly { readonly path: string; readonly guid: string }[];
   };
   readonly vdev?: EventVdev;
-  /** State of the device before (`resource.fs.zfs.statechange`). */
+  /** The device's previous state, for `resource.fs.zfs.statechange`. */
   readonly lastState?: VdevState;
   readonly request?: EventRequest;
 }

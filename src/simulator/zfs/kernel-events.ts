@@ -17,7 +17,7 @@ import { vdevHealth } from './vdev/state.ts';
 import { poolLeaves } from './vdev/tree.ts';
 import type { LeafVdev, Vdev, VdevState } from './vdev/types.ts';
 
-/** `zfs_zevent_len_max`: older events are dropped. */
+/** The maximum number of stored events (`zfs_zevent_len_max`). Older ones are dropped. */
 export const MAX_KERNEL_EVENTS = 512;
 /** Rate limit per device (`zfs_checksum_events_per_second`). */
 export const CHECKSUM_EVENTS_PER_SECOND = 20;
@@ -25,7 +25,7 @@ const SECOND_MS = 1000;
 /** `zfs_zevent_retain_expire_secs`: the same error is not posted twice within this time. */
 const RETAIN_MS = 900_000;
 
-/** The log takes this many error reports of one device in five seconds, like the kernel's default rate limit. */
+/** The limit on logged error reports per device, like the kernel's default rate limit. */
 const LOG_RATE_LIMIT = { burst: 10, intervalMs: 5000 } as const;
 
 /** Events of a host that are still kept, the oldest first. */
@@ -72,7 +72,7 @@ function describe(pool: Pool, vdev: Vdev): EventVdev {
 }
 
 interface EventDetails {
-  /** Absent = none. */
+  /** Whether the pool is being created or imported; `none` by default. */
   readonly context?: LoadContext;
   readonly vdev?: Vdev;
   readonly lastState?: KernelEvent['lastState'];

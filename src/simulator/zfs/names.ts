@@ -20,7 +20,7 @@ export type NameProblem =
 
 /** Maximum name length in bytes, including the terminating NUL. */
 const MAX_LENGTH = 256;
-/** A pool's own name leaves room for `/$ORIGIN@$ORIGIN`. */
+/** The maximum length of a pool name, which must leave space for `/$ORIGIN@$ORIGIN`. */
 const MAX_POOL_LENGTH = MAX_LENGTH - 2 - 2 * '$ORIGIN'.length;
 
 const VALID_CHARACTER = /^[A-Za-z0-9\-_.: ]$/;

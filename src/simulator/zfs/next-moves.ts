@@ -15,11 +15,11 @@ export interface VdevShape {
 
 export type MoveKind = 'attach' | 'detach' | 'add' | 'replace' | 'remove';
 
-/** Why a step is refused. Named like the refusals of the operations themselves. */
+/** The reason why an operation is refused. The rule names match those of the simulated `zpool` commands. */
 export type MoveRefusal =
   /** The vdev is not a mirror, a single disk or an expandable raidz. */
   | { readonly rule: 'attach.not-attachable' }
-  /** raidz grows only from this version on. */
+  /** This version cannot expand a raidz vdev. `since` is the first that can. */
   | { readonly rule: 'attach.expansion-unknown'; readonly since: OpenZfsVersion }
   | { readonly rule: 'detach.not-mirrored' }
   | { readonly rule: 'add.version'; readonly since: OpenZfsVersion }
@@ -29,13 +29,14 @@ export type MoveRefusal =
   | { readonly rule: 'remove.raidz-present' }
   | { readonly rule: 'remove.ashift-differs' };
 
+/** A `zpool` operation on one vdev, and whether it is allowed. */
 export interface Move {
   readonly kind: MoveKind;
   /** Index of the vdev in the pool. For `add`, the vdev whose layout is copied. */
   readonly vdev: number;
-  /** Absent: the step is possible. */
+  /** Why the operation is refused; absent if it is allowed. */
   readonly refusal?: MoveRefusal;
-  /** Can it be undone by another step? */
+  /** Whether another operation can undo this one. */
   readonly isReversible: boolean;
 }
 
@@ -55,14 +56,17 @@ function detachRefusal({ layout }: VdevShape): MoveRefusal | undefined {
   return layout.type === 'mirror' ? undefined : { rule: 'detach.not-mirrored' };
 }
 
-/** Can a vdev of this layout be created at all? */
+/** Returns a refusal if this OpenZFS version cannot create a vdev with this layout. */
 export function addRefusal(layout: Layout, version: OpenZfsVersion): MoveRefusal | undefined {
   return layout.type === 'draid' && !isAtLeast(version, SINCE.draid)
     ? { rule: 'add.version', since: SINCE.draid }
     : undefined;
 }
 
-/** The rules of `spa_vdev_remove_top_check()` that depend on the shape, in its order. */
+/**
+ * Returns a refusal if the pool's layout forbids removing a top-level vdev. The checks are in the order of
+ * `spa_vdev_remove_top_check()`.
+ */
 export function removeRefusal(pool: readonly VdevShape[], version: OpenZfsVersion): MoveRefusal | undefined {
   if (!isAtLeast(version, SINCE.removal)) return { rule: 'remove.version', since: SINCE.removal };
   if (pool.length < 2) return { rule: 'remove.last' };
@@ -75,7 +79,7 @@ function move(kind: MoveKind, vdev: number, refusal: MoveRefusal | undefined, is
   return { kind, vdev, isReversible, ...(refusal ? { refusal } : {}) };
 }
 
-/** Every kind of step on every vdev of the pool. */
+/** Lists every kind of operation for every vdev of the pool, including the refused ones. */
 export function nextMoves(pool: readonly VdevShape[], version: OpenZfsVersion): readonly Move[] {
   const removal = removeRefusal(pool, version);
   return pool.flatMap((vdev, at) => {

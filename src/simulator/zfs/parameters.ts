@@ -25,7 +25,7 @@ export function parameterNames(world: ZfsWorld, host: string): readonly string[]
   return zfsOf(world, host) ? Object.keys(DEFAULTS) : [];
 }
 
-/** Undefined when the module has no such parameter, or the host no such module. */
+/** The current value of a module parameter; undefined if it is unknown or the host has no ZFS. */
 export function parameterValue(world: ZfsWorld, host: string, name: string): number | undefined {
   const zfs = zfsOf(world, host);
   return zfs && Object.hasOwn(DEFAULTS, name) ? (zfs.parameters[name] ?? DEFAULTS[name]) : undefined;

@@ -1,4 +1,4 @@
-/** The properties of a pool in the order of `zpool get all`: a table of facts of OpenZFS 2.4 (zpoolprops(7)). */
+/** The pool properties of OpenZFS 2.4 (zpoolprops(7)), in the order of `zpool get all`. */
 
 export interface PoolProperty {
   readonly name: string;
@@ -12,11 +12,11 @@ export interface PoolProperty {
   readonly values: string;
   readonly default?: string;
   readonly words?: readonly string[];
-  /** Can be set only by `zpool create` and `zpool import`. */
+  /** Whether only `zpool create` and `zpool import` can set the property. */
   readonly isOneTime?: boolean;
-  /** Its column grows with its values, although they are numbers (`pd_always_flex`). */
+  /** Whether the column widens to fit its content, although the property is numeric (`pd_always_flex`). */
   readonly isFlexible?: boolean;
-  /** Omitted from property lists. */
+  /** Whether the property is omitted from property lists. */
   readonly isHidden?: boolean;
 }
 

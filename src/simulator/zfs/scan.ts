@@ -90,7 +90,7 @@ function resumeScan(ctx: ZfsContext, host: string, pool: Pool, paused: Scan): vo
   scheduleEnd(ctx, host, pool, pool.scan);
 }
 
-/** `zpool scrub -p`. A resilver cannot be paused (`dsl_scrub_pause_resume_check()`). */
+/** `zpool scrub -p`: pauses a scrub. A resilver cannot be paused (`dsl_scrub_pause_resume_check()`). */
 export function pauseScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResult {
   const { scan } = pool;
   if (scan?.state === 'paused') return refuse('scrub.paused');
@@ -107,7 +107,7 @@ export function pauseScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResul
   return DONE;
 }
 
-/** `zpool scrub -s`. */
+/** `zpool scrub -s`: cancels a running or paused scrub. */
 export function stopScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResult {
   const { scan } = pool;
   if (scan?.function !== 'scrub' || (scan.state !== 'running' && scan.state !== 'paused')) {

@@ -24,8 +24,9 @@ import { type TableChange, writeMetadata, writeTree } from './write-dataset.ts';
 /** An open transaction group is written after this long (`zfs_txg_timeout`). */
 export const TXG_TIMEOUT_MS = 5000;
 /**
- * A group is also synced once dirty data reaches 20% (`zfs_dirty_data_sync_percent`) of its limit. That limit is 10%
- * of RAM (`zfs_dirty_data_max_percent`), at most 4 GiB (`zfs_dirty_data_max_max`).
+ * The dirty data threshold, which triggers a sync before the timeout: 20% (`zfs_dirty_data_sync_percent`) of the
+ * dirty data limit. That limit is 10% of RAM (`zfs_dirty_data_max_percent`), at most 4 GiB
+ * (`zfs_dirty_data_max_max`).
  */
 const DIRTY = { percentOfMemory: 10, mostBytes: 4 * 2 ** 30, syncPercent: 20 } as const;
 /**

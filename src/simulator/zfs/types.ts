@@ -15,7 +15,7 @@ export interface Label {
   readonly poolGuid: string;
   readonly poolName: string;
   readonly vdevGuid: string;
-  /** `spare` and `cache` devices carry labels of their own kind. */
+  /** The pool's state when the label was written, or `spare` or `cache` for such a device. */
   readonly state: 'active' | 'exported' | 'destroyed' | 'spare' | 'cache';
   readonly hostId: string;
   readonly hostname: string;
@@ -39,7 +39,7 @@ export interface Scan {
   /** Bytes repaired or resilvered. */
   readonly repairedBytes: number;
   readonly errors: number;
-  /** The scan covers the transaction groups from before it began, up to this one. */
+  /** The last transaction group that the scan covers: the newest one when it began. */
   readonly upToTxg: number;
 }
 
@@ -52,13 +52,13 @@ export interface Rebuild {
   readonly progress: Progress;
   /** Bytes written to members that lacked them. */
   readonly rebuiltBytes: number;
-  /** The rebuild covers the transaction groups from before it began, up to this one. */
+  /** The last transaction group that the rebuild covers: the newest one when it began. */
   readonly upToTxg: number;
   /** The completion timer. */
   readonly timer?: number;
 }
 
-/** `zpool attach` of a disk to a raidz vdev. */
+/** The running or most recent raidz expansion (`zpool attach` to a raidz vdev). */
 export interface Expansion {
   readonly topLevel: number;
   readonly state: 'running' | 'finished';
@@ -67,7 +67,7 @@ export interface Expansion {
   readonly progress: Progress;
 }
 
-/** `zpool remove` of a top-level vdev that holds data. */
+/** The running or most recent removal of a top-level data vdev (`zpool remove`). */
 export interface Removal {
   readonly topLevel: number;
   readonly state: 'running' | 'finished' | 'canceled';
@@ -105,7 +105,7 @@ export interface HistoryEntry {
 
 /** The part of a pool that a transaction group writes atomically. */
 export interface PoolContent {
-  /** By full name; the pool's root has the pool's name. */
+  /** The datasets by full name. The root dataset has the pool's name. */
   readonly datasets: Readonly<Record<string, Dataset>>;
   /** The pool's metadata (meta object set), in three copies. */
   readonly tables: readonly BlockRun[];
@@ -121,12 +121,12 @@ export interface Checkpoint {
 export interface Pool {
   readonly guid: string;
   name: string;
-  /** `exported` and `destroyed` pools are found by `zpool import` on their devices. */
+  /** The pool's state. `zpool import` can still find `exported` and `destroyed` pools on their devices. */
   state: 'active' | 'exported' | 'destroyed';
   /** Whether a host has the pool open. An `active` pool is not loaded if its host stopped without exporting it. */
   isLoaded: boolean;
   isReadOnly: boolean;
-  /** Too many devices failed while it was in use: all I/O waits. */
+  /** Whether all I/O is blocked because too many devices failed while the pool was in use. */
   isSuspended: boolean;
   /** The last transaction group on disk. */
   txg: number;
@@ -135,7 +135,7 @@ export interface Pool {
   topLevels: readonly (TopLevel | FormerTopLevel)[];
   spares: readonly AuxiliaryVdev[];
   caches: readonly AuxiliaryVdev[];
-  /** Set by the administrator, as zpoolprops(7) spells the value. */
+  /** The properties set by the administrator, with values spelled as in zpoolprops(7). */
   properties: Readonly<Record<string, string>>;
   features: Readonly<Record<string, 'disabled' | 'enabled' | 'active'>>;
   content: PoolContent;
@@ -150,7 +150,7 @@ export interface Pool {
   scanTimer?: number;
   /** A device is back and lacks data: a resilver begins with the next transaction group. */
   isResilverDue?: boolean;
-  /** One entry per top-level vdev; absent if there has never been a rebuild. */
+  /** The sequential resilvers, at most one per top-level vdev; absent if there has never been one. */
   rebuilds?: readonly Rebuild[];
   expansion?: Expansion;
   expansionTimer?: number;
@@ -167,7 +167,7 @@ export interface Pool {
     readonly cursors: Readonly<Record<string, number>>;
     readonly credits: Readonly<Record<number, number>>;
   };
-  /** Top-level vdev that is being emptied: nothing new goes there. */
+  /** The id of the top-level vdev that is being emptied. No new blocks are allocated on it. */
   evacuating?: number;
   /** `spa_slop_shift` of the host that imported it; absent = the default. */
   slopShift?: number;
@@ -180,16 +180,16 @@ export interface Pool {
 }
 
 export interface PoolReads {
-  /** Data written after this transaction group has also passed through memory. */
+  /** The transaction group of the import. Data written after it has passed through memory even if it was never read. */
   readonly sinceTxg: number;
-  /** By dataset GUID and object id. */
+  /** The reads of each file or volume, keyed by dataset GUID and object id. */
   readonly objects: Record<string, ObjectReads>;
 }
 
 export interface ObjectReads {
   /** The length of the prefix that has been read at least once. */
   readonly upToBytes: number;
-  /** It was read again while cached. */
+  /** Whether the object was read again while cached. */
   readonly isFrequent: boolean;
 }
 
@@ -225,17 +225,17 @@ export interface DiagnosisCase {
 
 export interface ZfsHost {
   readonly version: OpenZfsVersion;
-  /** Eight hexadecimal digits. */
+  /** The host ID, as eight hexadecimal digits. */
   hostId: string;
-  /** By guid: every pool whose members this host has. */
+  /** Every pool that has devices on this host, by GUID. */
   pools: Record<string, Pool>;
   /** The labels on each disk or file, by `BlockDevice.medium`, newest last. */
   labels: Record<string, readonly Label[]>;
-  /** `/sys/module/zfs/parameters`. */
+  /** The module parameters that have been set (`/sys/module/zfs/parameters`). */
   parameters: Record<string, number>;
-  /** Absent for OpenZFS's defaults. */
+  /** The current ARC limits; absent while OpenZFS's defaults apply. */
   arcLimits?: ArcLimits;
-  /** Since the boot; absent = nothing was read. */
+  /** The ARC hits and misses since boot; absent if nothing was read. */
   arcAccesses?: ArcAccesses;
   /** The events that `zpool events` shows, oldest first. The list is bounded. */
   kernelEvents: readonly KernelEvent[];
@@ -247,6 +247,6 @@ export interface ZfsHost {
 }
 
 export interface ZfsWorld extends OsWorld {
-  /** By host; hosts without OpenZFS are not in it. */
+  /** The ZFS state of each host. Hosts without OpenZFS have no entry. */
   zfs: Record<string, ZfsHost>;
 }

@@ -17,7 +17,7 @@ import { normaliseRanges, type Ranges, subtractRanges } from './space/ranges.ts'
 import type { Range } from './vdev/types.ts';
 import { writeDeduplicated } from './write-deduplicated.ts';
 
-/** Metadata has one copy more than data, and at most three. */
+/** The default number of copies of a metadata block. ZFS stores one more than for data, up to three. */
 export const METADATA_COPIES = 2;
 
 /** Returns blocks [from, to) of a run. */

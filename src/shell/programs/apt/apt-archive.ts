@@ -10,7 +10,7 @@ const PRIVATE_ADDRESS = /^(?:10|127|172\.(?:1[6-9]|2\d|3[01])|192\.168|192\.0\.2
 
 export interface Archive {
   readonly origin: PackageOrigin;
-  /** `http://mirror.example/debian`. */
+  /** The repository's base URL, e.g. `http://mirror.example/debian`. */
   readonly uri: string;
   readonly suite: string;
   readonly component: string;
@@ -56,7 +56,7 @@ export function needsSubscription(archive: Archive): boolean {
   return serverName(archive) === 'enterprise.proxmox.com';
 }
 
-/** The name that would have to be resolved to reach an archive. */
+/** Returns the host name in an archive's URL. */
 export function serverName(archive: Archive): string {
   return archive.uri.replace(/^[a-z]+:\/\//, '').replace(/[/:].*$/, '');
 }

@@ -68,7 +68,10 @@ function reportUnknownPackages(process: Process, style: AptStyle, unknown: reado
   return 100;
 }
 
-/** Debian's own Ceph is older than the client libraries that come with Proxmox VE, and conflicts with them. */
+/**
+ * Checks whether a package needs Proxmox's Ceph repository and the host lacks it. Debian's own Ceph is no substitute:
+ * it is older than the client libraries that come with Proxmox VE, and conflicts with them.
+ */
 function lacksCephArchive({ ctx, host }: Process, name: string): boolean {
   const facts = packageCatalogue[name];
   return facts?.origin === 'ceph' && archiveOf(ctx.world, host, facts) === undefined;

@@ -8,7 +8,7 @@ import { type PackageFacts, packageCatalogue } from './package-catalogue.ts';
 
 const RESOLVER_TIMEOUT_MS = 10_000;
 
-/** `2:3.110-1` → `2%3a3.110-1`, as package files are named. */
+/** Escapes a version for use in a package file name: `2:3.110-1` → `2%3a3.110-1`. */
 export function fileVersion(version: string): string {
   return version.replaceAll(':', '%3a');
 }

@@ -8,7 +8,10 @@ export interface AptStyle {
   readonly isClassic: boolean;
 }
 
-/** The progress lines that `apt-get` leaves on the screen and `apt` wipes. */
+/**
+ * Prints "Reading package lists..." and the other progress lines for `apt-get`. `apt` erases them, so nothing is
+ * printed for it.
+ */
 export function reportReading(process: Process, style: AptStyle): void {
   if (!style.isClassic) return;
   const done = process.isTty ? 'Done' : '';

@@ -10,7 +10,7 @@ function grouped(digits: string): string {
   return digits.replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
-/** Bytes as apt writes them: `69.9 k`, `1,171 k`, `0 `; a `B` follows in the text. */
+/** Formats a byte count as apt does: `69.9 k`, `1,171 k`, `0 `. The caller appends the `B`. */
 export function aptSize(bytes: number): string {
   let value = bytes;
   let unit = 0;
@@ -42,7 +42,7 @@ export interface Change {
   readonly additional: readonly string[];
   readonly removed: readonly string[];
   readonly downloadBytes: number;
-  /** Positive = needed, negative = freed. */
+  /** The change in disk usage: positive if space is needed, negative if it is freed. */
   readonly spaceBytes: number;
   readonly availableBytes: number;
 }

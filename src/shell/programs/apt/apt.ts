@@ -55,7 +55,7 @@ Most used commands:
   policy - show versions and where they come from
 `;
 
-/** `-sy` counts as `-s -y`, as apt reads it. */
+/** Splits bundled short options: `-sy` becomes `-s` and `-y`. */
 function splitOptions(word: string): readonly string[] {
   if (word.startsWith('--') || OPTIONS[word] !== undefined) return [word];
   return [...word.slice(1)].map((letter) => `-${letter}`);

@@ -14,7 +14,7 @@ export interface PackageFacts {
   readonly description: string;
   /** Installed as a dependency and eligible for `apt autoremove`. */
   readonly isLibrary?: boolean;
-  /** On every Proxmox VE host from the start. */
+  /** The package is preinstalled on every Proxmox VE host. */
   readonly isPartOfPve?: boolean;
 }
 

@@ -3,19 +3,19 @@ import type { OsHost } from '../../../simulator/os/types.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 
 export interface InstallPlan {
-  /** Requested and not yet installed. */
+  /** Packages that were requested and are not yet installed. */
   readonly requested: readonly string[];
   /** Missing dependencies of the requested packages. */
   readonly additional: readonly string[];
-  /** Requested and already installed. */
+  /** Packages that were requested but are already installed. */
   readonly present: readonly string[];
-  /** Not found in any archive. */
+  /** Requested names that no archive has. */
   readonly unknown: readonly string[];
 }
 
 export interface RemovalPlan {
   readonly removed: readonly string[];
-  /** Known but not installed. */
+  /** Requested packages that exist but are not installed. */
   readonly absent: readonly string[];
   readonly unknown: readonly string[];
 }

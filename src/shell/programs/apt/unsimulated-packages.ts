@@ -1,6 +1,6 @@
 /** Packages that the real repositories have and the simulator lacks. */
 
-/** Part of every installation of Proxmox VE. */
+/** Unsimulated packages that every real Proxmox VE host has installed. The list is in the format of `expandNames`. */
 export const PREINSTALLED_PACKAGES = `
   apt bind9-dnsutils bridge-utils ca-certificates ceph-common cifs-utils cron curl dpkg ethtool gdisk
   gnupg grub-* ifupdown2 iproute2 iptables ksm-control-daemon less libpve-* lsof lvm2 lxc-pve lxcfs nano

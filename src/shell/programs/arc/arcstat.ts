@@ -48,7 +48,10 @@ function size(name: string): Column {
   return { width: 5, scale: 1024, value: ({ of }) => of(name) };
 }
 
-/** All simulated reads are demand data reads. Prefetch and metadata reads are always 0. */
+/**
+ * The output columns, keyed by field name. All simulated reads are demand data reads, so prefetch and metadata reads
+ * are always 0.
+ */
 const COLUMNS: Readonly<Record<string, Column>> = {
   read: count(4, reads),
   hits: count(4, ({ hits }) => hits),

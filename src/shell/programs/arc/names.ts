@@ -1,8 +1,11 @@
-/** OpenZFS 2.4 renamed the ARC tools. */
+/** Provides the ZFS ARC tools under both names, because OpenZFS 2.4 renamed them (e.g. `arcstat` to `zarcstat`). */
 import { isAtLeast } from '../../../simulator/zfs/features.ts';
 import type { Program } from '../../types.ts';
 
-/** A tool under its old name and its new one. A host has whichever its version of OpenZFS brings. */
+/**
+ * Creates one program for the old name and one for the new name. Each host has only the one that matches its OpenZFS
+ * version.
+ */
 export function underBothNames(
   oldName: string,
   newName: string,

@@ -3,7 +3,7 @@ import type { World } from '../../../simulator/cluster.ts';
 import type { ArcView } from '../../../simulator/zfs/arc.ts';
 import { arcOf } from '../processes/memory.ts';
 
-/** In the order of OpenZFS 2.3. Counters that are not simulated are 0. */
+/** The names of the statistics, in the order of OpenZFS 2.3. Counters that are not simulated are 0. */
 const NAMES = `hits iohits misses
 demand_data_hits demand_data_iohits demand_data_misses
 demand_metadata_hits demand_metadata_iohits demand_metadata_misses
@@ -84,7 +84,7 @@ export function arcStatistics(world: World, host: string): ArcStatistics | undef
   return (name) => values[name] ?? 0;
 }
 
-/** The file as the kernel writes it. */
+/** Formats the content of the `arcstats` file; empty on a host without ZFS. */
 export function arcStatisticsText(world: World, host: string): string {
   const statistics = arcStatistics(world, host);
   if (!statistics) return '';

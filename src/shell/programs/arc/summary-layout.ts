@@ -4,14 +4,14 @@ import type { ArcStatistics } from './statistics.ts';
 export const WIDTH = 72;
 export const INDENT = ' '.repeat(8);
 
-/** `3.8 GiB`, `512 Bytes` */
+/** Formats a size, e.g. `3.8 GiB` or `512 Bytes`. */
 export function bytesText(bytes: number): string {
   const units = ['KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
   const unit = units.findLastIndex((_, at) => bytes >= 1024 ** (at + 1));
   return unit < 0 ? `${bytes} Bytes` : `${(bytes / 1024 ** (unit + 1)).toFixed(1)} ${units[unit]}`;
 }
 
-/** `12.4k` */
+/** Formats a count, e.g. `12.4k`. */
 export function countText(count: number): string {
   const units = ['k', 'M', 'G', 'T'];
   const unit = units.findLastIndex((_, at) => count >= 1000 ** (at + 1));

@@ -119,7 +119,7 @@ function* whileStopped(job: BackupJob): Steps<readonly SavedVolume[]> {
   return volumes;
 }
 
-/** An interrupted backup leaves its snapshots behind. */
+/** Deletes the `vzdump` snapshots that an interrupted backup left behind. */
 function removeOldSnapshots({ worker: { ctx, host }, logLine }: BackupJob, volumes: readonly string[]): void {
   const old = volumes.filter((volume) => hasSnapshot(ctx.world, host, volume, SNAPSHOT));
   if (old.length > 0) logLine(`found old ${SNAPSHOT} snapshot (force removal)`);

@@ -22,7 +22,7 @@ import { backUpVm } from './vm.ts';
 /** Options shared by all guests of a `vzdump` run. */
 export interface BackupOptions {
   readonly mode: Mode;
-  /** Where the archives go. */
+  /** The directory for the archives. `ending` is their compression suffix, such as `.zst`. */
   readonly directory: string;
   readonly ending: string;
   readonly storage: Storage;
@@ -36,7 +36,7 @@ export interface BackupOptions {
 /** Holds the log of each guest's latest backup. */
 const LOG_DIRECTORY = '/var/log/vzdump';
 
-/** `355MB` */
+/** Formats an archive size, e.g. `355MB`. */
 function sizeText(bytes: number): string {
   const kib = bytes / 1024;
   if (kib < 1024) return `${Math.floor(kib)}KB`;
@@ -94,7 +94,10 @@ function* backUp(
   return 0;
 }
 
-/** @throws PveError if stop mode conflicts with HA, or the backup limit is reached */
+/**
+ * Checks that the guest may be backed up with these options.
+ * @throws PveError if stop mode conflicts with HA, or the backup limit is reached
+ */
 function requireAllowed(worker: Process, kind: GuestKind, vmid: string, options: BackupOptions): void {
   const { mode, storage, retention, isRemoving } = options;
   if (mode === 'stop' && isHaStarted(worker, kind, vmid)) {

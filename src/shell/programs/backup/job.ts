@@ -15,13 +15,13 @@ export interface BackupJob {
   readonly isRunning: boolean;
   /** Path of the archive. */
   readonly archive: string;
-  /** After SIGKILL nothing is cleaned up. */
+  /** Returns whether the task has been killed with SIGKILL, in which case cleanup is skipped. */
   readonly isKilled: () => boolean;
   /** Adds a line to the log. */
   readonly logLine: (line: string) => void;
 }
 
-/** A container's root comes before its mount points. */
+/** Sorts a container's disks so that `rootfs` comes before the mount points. */
 export function rootFirst(disks: readonly GuestDisk[]): readonly GuestDisk[] {
   return disks.toSorted((a, b) => Number(b.key === 'rootfs') - Number(a.key === 'rootfs'));
 }

@@ -3,12 +3,18 @@ import type { Storage, VolumeId } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import type { Process } from '../../types.ts';
 
-/** For example `{ 'keep-last': 3 }`. If no count is above 0, all backups are kept. */
+/**
+ * A retention policy: the number of backups to keep under each rule, e.g. `{ 'keep-last': 3 }`. If no count is above
+ * 0, all backups are kept.
+ */
 export type Retention = Readonly<Record<string, number>>;
 
 const DAY_MS = 86_400_000;
 
-/** Weeks begin on Monday, and the first of January 1970 was a Thursday. */
+/**
+ * Returns the number of a timestamp's week since 1970. Weeks begin on Monday; the offset of 3 days is there because 1
+ * January 1970 was a Thursday.
+ */
 function weekOf(stamp: string): string {
   const [year = 0, month = 1, day = 1] = stamp.slice(0, 10).split('_').map(Number);
   return String(Math.floor((Date.UTC(year, month - 1, day) / DAY_MS + 3) / 7));
@@ -31,12 +37,12 @@ function pairsOf(text: string): readonly (readonly [name: string, count: string]
   return parts.map((part) => [part.replace(/=.*/, ''), part.replace(/^[^=]*=?/, '')]);
 }
 
-/** `keep-last=3,keep-daily=7` */
+/** Parses a policy such as `keep-last=3,keep-daily=7`. */
 export function readRetention(text: string): Retention {
   return Object.fromEntries(pairsOf(text).map(([name, count]) => [name, Number(count)]));
 }
 
-/** `keep-daily=7, keep-last=3` */
+/** Formats a policy for the log, e.g. `keep-daily=7, keep-last=3`. */
 export function retentionText(retention: Retention): string {
   return Object.entries(retention)
     .map(([name, count]) => `${name}=${count}`)
@@ -70,7 +76,7 @@ export interface MarkedBackup {
   readonly id: VolumeId;
   readonly type: string;
   readonly vmid: string;
-  /** When it was made. */
+  /** The creation timestamp from the file name. */
   readonly stamp: string;
   readonly isKept: boolean;
 }

@@ -48,7 +48,10 @@ function describe(worker: Process, { path, backup }: Archive): void {
   out(`CTIME: ${asctimeText(wallTime(ctx.world, host, atMs))}\n`);
 }
 
-/** Makes the volume of a disk. @throws PveError */
+/**
+ * Allocates the volume for a restored disk.
+ * @throws PveError
+ */
 function makeVolume(worker: Process, vmid: string, disk: SavedVolume, storage: string | undefined): VolumeId {
   const { ctx, host, out } = worker;
   const on = storage ?? storageOf(disk.volume);

@@ -53,7 +53,10 @@ function* transfer({ logLine }: BackupJob, volumes: readonly SavedVolume[]): Gen
   logLine(`transferred ${bytesText(total)} in ${lastsS} seconds (${speed(total, lastsS)})`);
 }
 
-/** The disks as they are now. @throws PveError */
+/**
+ * Copies the current content of the disks included in the backup.
+ * @throws PveError if a volume does not exist
+ */
 function copyDisks(job: BackupJob): readonly SavedVolume[] {
   const { ctx, host } = job.worker;
   return includedDisks(job).map(

@@ -42,7 +42,7 @@ function formatDevice(node: BlockNode, tags: readonly Tag[], form: string): stri
   }
 }
 
-/** `-t NAME=VALUE`, `-L LABEL`, `-U UUID`. */
+/** Returns the tag to search for, from `-t NAME=VALUE`, `-L LABEL` or `-U UUID`. */
 function wantedTag(options: Options): Tag | undefined {
   const [name = '', value = ''] = (options.value('t') ?? '').replaceAll('"', '').split(/=(.*)/s);
   if (options.has('t')) return [name, value];

@@ -9,7 +9,7 @@ import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { UNSIMULATED } from './unsimulated-options.ts';
 
-/** Sectors that are read ahead, and bytes of a block of the page cache. */
+/** The read-ahead in sectors, and the page cache's block size in bytes. */
 const [READ_AHEAD, BLOCK] = [256, 4096] as const;
 
 /** The value that each query option prints. */

@@ -1,4 +1,4 @@
-/** Tables as libsmartcols of util-linux prints them. */
+/** Formats tables in the style of util-linux's libsmartcols. */
 
 export interface Column {
   readonly name: string;
@@ -15,7 +15,7 @@ export interface Row {
 
 export interface TableStyle {
   readonly hasHeadings: boolean;
-  /** Draws the tree in the first column. */
+  /** The characters for drawing a tree in the first column; absent for a flat list. */
   readonly tree?: { readonly branch: string; readonly last: string; readonly through: string };
 }
 

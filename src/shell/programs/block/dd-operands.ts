@@ -1,4 +1,4 @@
-/** The operands of dd. */
+/** Parses the operands of `dd`. */
 
 import { isListed, NotSimulated } from '../../not-simulated.ts';
 import { GnuError } from '../core/gnu.ts';
@@ -8,7 +8,7 @@ export interface DdRequest {
   readonly to: string | undefined;
   readonly readBytes: number;
   readonly writeBytes: number;
-  /** Blocks; undefined = until the end. */
+  /** The number of blocks to copy; undefined to copy until the input ends. */
   readonly count: number | undefined;
   readonly skip: number;
   readonly seek: number;
@@ -54,7 +54,7 @@ const NAMES = [
 ];
 const TRY = "\nTry 'dd --help' for more information.";
 
-/** `1M`, `4K`, `2x512`: bytes, or blocks. */
+/** Parses a byte or block count such as `1M`, `4K` or `2x512`. */
 function numberOf(text: string): number {
   const parts = text.split('x').map((part) => {
     const [, digits, unit = ''] = /^(\d+)(.*)$/.exec(part) ?? [];
@@ -90,7 +90,7 @@ function checkSymbols(given: ReadonlyMap<string, string>): void {
   }
 }
 
-/** Reads `name=value` operands. Throws a Failure with dd's message. */
+/** Parses `name=value` operands. Throws a `GnuError` with dd's message if one is invalid. */
 export function readOperands(args: readonly string[]): DdRequest {
   const given = new Map<string, string>();
   for (const word of args) {

@@ -8,7 +8,7 @@ import type { Process } from '../../types.ts';
 const ZEROS = ['/dev/zero', '/dev/full'];
 const RANDOM = ['/dev/urandom', '/dev/random'];
 
-/** `seed` determines the bytes that this run reads from /dev/urandom. */
+/** Opens a device or file for reading. `seed` determines the bytes that this run reads from /dev/urandom. */
 export function openSource(process: Process, path: string, seed: number): FileResult<ByteSource> {
   const endless = Number.POSITIVE_INFINITY;
   if (ZEROS.includes(path))

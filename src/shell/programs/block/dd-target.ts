@@ -8,7 +8,7 @@ import { type ByteTarget, deviceTarget } from '../../block-devices/write.ts';
 import { realPath, resizeFile, statFile, writeFile, writeFileAt } from '../../files.ts';
 import type { Process } from '../../types.ts';
 
-/** Opens a regular file, truncated to `keepsFrom` bytes if given. Writes to a pool's file vdev are reported to ZFS. */
+/** Opens a regular file, truncated to `truncateTo` bytes if given. Writes to a pool's file vdev are reported to ZFS. */
 function fileTarget(process: Process, typed: string, keepsFrom: number | undefined): FileResult<ByteTarget> {
   const found = realPath(process, typed);
   if (!found.ok) return found;

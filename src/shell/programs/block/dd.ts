@@ -1,4 +1,4 @@
-/** `dd` */
+/** `dd`: copies blocks between files and devices. */
 
 import { ddSummary } from '../../../simulator/os/disks/dd-text.ts';
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';

@@ -1,4 +1,6 @@
-/** The hook that copies kernels to the EFI system partitions (ESPs), and the list that it works from. */
+/**
+ * Simulates the hook that copies kernels to the EFI system partitions (ESPs), and reads the list of registered ESPs.
+ */
 
 import { disksOf } from '../../../simulator/hardware/disks.ts';
 import type { InstalledPart } from '../../../simulator/hardware/types.ts';
@@ -30,7 +32,10 @@ export function announceNamespace({ out }: Process, script: string): void {
   out(`Re-executing '${script}' in new private mount namespace..\n`);
 }
 
-/** `zz-proxmox-boot`. `hasNamespace`: the caller already runs in a private mount namespace. */
+/**
+ * Prints the output of the `zz-proxmox-boot` hook, which copies the kernel to each ESP. `hasNamespace` is true if the
+ * caller already runs in a private mount namespace.
+ */
 export function syncEsps(process: Process, hasNamespace = false): void {
   const { ctx, host, out, err } = process;
   out("Running hook script 'zz-proxmox-boot'..\n");

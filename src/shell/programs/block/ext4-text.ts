@@ -3,9 +3,9 @@ import { ext4Space } from '../../../simulator/os/disks/disk-file-systems.ts';
 import { ext4Geometry, superblockBackups } from '../../../simulator/os/disks/ext4.ts';
 import type { FileNode } from '../../../simulator/os/types.ts';
 
-/** Version and date, as each of the tools names them. */
+/** The version and release date that each e2fsprogs tool prints. */
 export const E2FSPROGS = '1.47.2 (1-Jan-2025)';
-/** Columns of the list of superblocks. */
+/** The width at which the list of superblock backups wraps. */
 const LIST_WIDTH = 72;
 
 function wrappedNumbers(numbers: readonly number[]): string {

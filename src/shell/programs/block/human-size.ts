@@ -1,4 +1,4 @@
-/** Sizes as util-linux writes them: `10G`, `9.5G`, `1007K` (`size_to_human_string()`). */
+/** Formats human-readable sizes as util-linux does (`size_to_human_string()`). */
 const UNITS = 'BKMGTPE';
 
 function exponentOf(bytes: number): number {
@@ -7,6 +7,7 @@ function exponentOf(bytes: number): number {
   return exponent;
 }
 
+/** Formats with up to one decimal and a one-letter unit: `10G`, `9.5G`, `1007K`. */
 export function unitSize(bytes: number): string {
   const exponent = exponentOf(bytes);
   const unit = 1024 ** exponent;

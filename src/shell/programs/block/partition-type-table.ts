@@ -1,4 +1,4 @@
-/** Types of partitions: gdisk's code, the GUID in the table, gdisk's name and that of util-linux. */
+/** The known GPT partition types, each with its gdisk code, its type GUID and its names in gdisk and util-linux. */
 export interface PartitionType {
   readonly code: string;
   readonly guid: string;

@@ -49,7 +49,7 @@ function change(
   run.isFaulty = true;
 }
 
-/** The partition an argument names; 0 = the one made last. */
+/** Parses a partition number; 0 refers to the most recently created partition. */
 function numberOf(run: SgdiskRun, field: string | undefined): number {
   return numberIn(field) || run.newest;
 }
@@ -112,7 +112,7 @@ const setName: SgdiskAction = (run, argument) => {
   change(run, withChanged(run.draft, number, { name }), reason);
 };
 
-/** `R` asks for a random one. */
+/** Parses a GUID argument. Anything that is not a GUID, such as `R`, gives a random one. */
 function guidFrom(run: SgdiskRun, text: string): string {
   return /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text)
     ? text.toUpperCase()
@@ -143,7 +143,7 @@ function randomise(run: SgdiskRun): void {
   run.isChanged = true;
 }
 
-/** Writes the table as it is now to another disk, at once. */
+/** Handles `-R`: immediately writes the current in-memory table to another disk. */
 const replicate: SgdiskAction = (run, path) => {
   const { process, draft } = run;
   const disk = diskNamed(process, path);

@@ -92,7 +92,7 @@ export function fieldsOf(argument: string): readonly string[] {
   return argument.replace(/^:/, '').split(':');
 }
 
-/** The leading number of a text, 0 without one. */
+/** Parses the number at the start of a string; 0 if there is none. */
 export function numberIn(text: string | undefined): number {
   return Number(/^\s*(\d+)/.exec(text ?? '')?.[1] ?? 0);
 }
@@ -103,7 +103,7 @@ const SECTOR = 512;
 interface SectorRange {
   readonly low: number;
   readonly high: number;
-  /** Used for an empty value or 0. */
+  /** The sector to use if the argument is empty or 0. */
   readonly byDefault: number;
   readonly alignment: number;
 }

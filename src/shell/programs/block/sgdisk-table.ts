@@ -1,4 +1,4 @@
-/** Reading and writing the table of a disk for sgdisk (`LoadPartitions()`, `SaveGPTData()`). */
+/** Loads and saves a disk's partition table for sgdisk (`LoadPartitions()`, `SaveGPTData()`). */
 import { randomGuid, writeTable } from '../../../simulator/hardware/disks.ts';
 import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts';
 import { oversizedPartitions, type PartitionDraft } from '../../../simulator/os/disks/partition-edit.ts';
@@ -6,6 +6,7 @@ import { usableSectors, WHOLE_TABLE } from '../../../simulator/os/disks/partitio
 import { rereadUnlessBusy } from '../../block-devices/busy.ts';
 import type { Process } from '../../types.ts';
 
+/** The in-memory copy of a partition table that sgdisk edits before saving it. */
 export interface Draft extends PartitionDraft {
   readonly disk: Disk;
   readonly diskGuid: string;
@@ -68,7 +69,7 @@ function fits(process: Process, draft: Draft): boolean {
   return false;
 }
 
-/** Writes all of the table. False when it was not written. */
+/** Writes the complete table to the disk. Returns false without writing if a partition does not fit. */
 export function saveTable(process: Process, draft: Draft): boolean {
   if (!fits(process, draft)) return false;
   const { disk, diskGuid, partitions } = draft;

@@ -10,7 +10,7 @@ import { partitionType } from './partition-type-table.ts';
 
 const SECTOR = 512;
 
-/** `9.5 GiB`, rounded to tenths (`BytesToIeee()`). */
+/** Formats a sector count as a size with one decimal, e.g. `9.5 GiB` (`BytesToIeee()`). */
 function sectorsText(sectors: number): string {
   let [value, rest, at] = [sectors * SECTOR, sectors * SECTOR, 0];
   const prefixes = ' KMGTPEZ';
@@ -48,7 +48,7 @@ export interface ShownDisk {
   readonly alignment: number;
 }
 
-/** `-p` */
+/** Formats the partition table for `sgdisk -p`. */
 export function tableText(shown: ShownDisk, draft: PartitionDraft): string {
   const { first, last } = usableSectors(draft.disk);
   const size = sectorsOf(draft.disk);
@@ -69,7 +69,7 @@ export function tableText(shown: ShownDisk, draft: PartitionDraft): string {
   ].join('\n');
 }
 
-/** `-i` */
+/** Formats one partition's details for `sgdisk -i`. */
 export function detailsText(partition: Partition): string {
   const { firstSector, sectors, type, name, guid } = partition;
   const last = lastSectorOf(partition);

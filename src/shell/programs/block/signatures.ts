@@ -1,4 +1,4 @@
-/** Locates the signatures (magic bytes) that identify a device's content, for `wipefs` and as libblkid does. */
+/** Locates the signatures (magic bytes) by which libblkid identifies a device's content. Used by `wipefs`. */
 import type { World } from '../../../simulator/cluster.ts';
 import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { tableByteRanges } from '../../../simulator/os/disks/partition-tables.ts';
@@ -8,7 +8,7 @@ import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { BlockNode } from '../../block-devices/nodes.ts';
 
 export interface DeviceSignature {
-  /** From the start of the device. */
+  /** The byte offset from the start of the device. */
   readonly offset: number;
   readonly type: string;
   readonly bytes: readonly number[];
@@ -21,9 +21,12 @@ const MBR_SIGNATURE = { offset: 0x1fe, bytes: [0x55, 0xaa] } as const;
 const EXT_SIGNATURE = { offset: 0x438, bytes: [0x53, 0xef] } as const;
 /** The first word of an uberblock, on a little-endian machine. */
 const UBERBLOCK_BYTES = [0x0c, 0xb1, 0xba, 0, 0, 0, 0, 0];
-/** The ring of uberblocks in a label. */
+/** The offset and size of the uberblock ring within a ZFS label. */
 const [RING_START, RING_BYTES] = [128 * 1024, 128 * 1024] as const;
-/** An uberblock takes a sector of the vdev, at least 1 KiB and at most 8 KiB. */
+/**
+ * The log2 limits of an uberblock slot's size. A slot is one sector of the vdev, but at least 1 KiB and at most 8
+ * KiB.
+ */
 const [MIN_SLOT_SHIFT, MAX_SLOT_SHIFT] = [10, 13] as const;
 
 function tableSignatures({ disk, type }: BlockNode): readonly DeviceSignature[] {

@@ -1,4 +1,7 @@
-/** `smartctl -t` and `-l selftest`. A test fails when the disk has read errors at its start. */
+/**
+ * SMART self-tests for `smartctl -t` and `-l selftest`. A simulated test fails if the disk has read errors when the
+ * test begins.
+ */
 
 import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
 import type { Process } from '../../types.ts';
@@ -9,7 +12,7 @@ const SHORT_MINUTES = 2;
 const LOG_ENTRIES = 21;
 const NAMES = { short: 'Short', long: 'Extended' } as const;
 
-/** Returns false while another test is running. */
+/** Starts a self-test and prints the confirmation. Returns false if another test is still running. */
 export function startSelfTest(
   { ctx, out }: Process,
   { disk, isNvme }: SmartDisk,
@@ -38,7 +41,9 @@ Please wait ${minutes} minutes for test to complete.
   return true;
 }
 
-/** The log, without the columns for lifetime and block address, which the disks do not track. */
+/**
+ * Formats the self-test log. It omits the columns for lifetime and block address, which simulated disks do not track.
+ */
 export function selfTestLog({ disk, isNvme }: SmartDisk, nowMs: number): string {
   const title = isNvme ? 'Self-test Log (NVMe Log 0x06)' : 'SMART Self-test log structure revision number 1';
   if (!disk.selfTests) return `${title}\nNo self-tests have been logged.\n\n`;

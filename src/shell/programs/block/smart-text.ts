@@ -16,7 +16,10 @@ export interface SmartDisk {
   readonly disk: Disk;
   readonly isNvme: boolean;
   readonly attributes: readonly Attribute[];
-  /** An attribute has reached its threshold. A few errors are not enough. */
+  /**
+   * Whether the overall health check fails, which requires an attribute to reach its threshold. A few errors are not
+   * enough.
+   */
   readonly isFailing: boolean;
 }
 
@@ -61,7 +64,7 @@ function fields(width: number, rows: readonly (readonly [string, string])[]): st
 
 const [ATA_WIDTH, NVME_WIDTH] = [18, 36] as const;
 
-/** `-i` */
+/** Formats the device information for `smartctl -i`. */
 export function informationText({ disk, isNvme }: SmartDisk, localTime: string): string {
   const { model = 'Unknown', serial = '', sizeBytes, sectorBytes, physicalSectorBytes = sectorBytes } = disk;
   const size = `${grouped(sizeBytes)} [${shortSize(sizeBytes)}]`;
@@ -100,7 +103,7 @@ export function dataHeading({ isNvme }: SmartDisk): string {
   return isNvme ? '=== START OF SMART DATA SECTION ===\n' : '=== START OF READ SMART DATA SECTION ===\n';
 }
 
-/** `-H` */
+/** Formats the health assessment for `smartctl -H`. */
 export function healthText({ isNvme, isFailing }: SmartDisk): string {
   const result = `SMART overall-health self-assessment test result: ${isFailing ? 'FAILED!' : 'PASSED'}\n`;
   if (!isFailing) return `${result}\n`;
@@ -116,7 +119,7 @@ function attributeRow({ id, name, value, threshold, errorPercent }: Attribute): 
   return `${String(id).padStart(3)} ${name.padEnd(23)} 0x000b   ${three(value)}   ${three(value)}   ${three(threshold)}    Pre-fail  Always   ${failed} ${errorPercent}\n`;
 }
 
-/** `-A` */
+/** Formats the attribute table for `smartctl -A`. */
 export function attributesText({ isNvme, attributes, isFailing }: SmartDisk): string {
   if (isNvme) {
     const rows = fields(NVME_WIDTH, [['Critical Warning', isFailing ? '0x04' : '0x00']]);

@@ -52,7 +52,7 @@ function scan(process: Process): number {
   return 0;
 }
 
-/** An NVMe controller's path resolves to its first namespace. */
+/** Finds the disk at a device path. An NVMe controller's path resolves to its first namespace. */
 function diskOf(process: Process, typed: string): SmartDisk | undefined {
   const path = normalise(typed, process.cwd);
   const { world } = process.ctx;

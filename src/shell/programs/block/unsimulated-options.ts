@@ -1,4 +1,7 @@
-/** Options and subcommands that the real programs have and the simulator lacks. See `expandNames`. */
+/**
+ * The options, subcommands and columns of the real block device tools that the simulator lacks, keyed by program.
+ * Each list is in the format of `expandNames`.
+ */
 
 export const UNSIMULATED = {
   blkid: `

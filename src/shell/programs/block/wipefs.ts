@@ -87,7 +87,7 @@ function erase(
   if (!options.has('quiet')) process.out(`${path}: calling ioctl to re-read partition table: ${result}\n`);
 }
 
-/** Only the first of the many ZFS signatures is listed. */
+/** Builds the table rows for a device's signatures. Only the first of the many ZFS signatures is listed. */
 function listRows(node: BlockNode, signatures: readonly DeviceSignature[]): readonly Row[] {
   const listed = signatures.filter(
     ({ type }, at) =>

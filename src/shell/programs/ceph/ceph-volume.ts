@@ -7,9 +7,9 @@ import type { Process, Program } from '../../types.ts';
 
 interface OsdVolume {
   readonly id: number;
-  /** `/dev/sdb` */
+  /** The disk's device path, e.g. `/dev/sdb`. */
   readonly device: string;
-  /** `/dev/ceph-…/osd-block-…` */
+  /** The logical volume's path: `/dev/ceph-…/osd-block-…`. */
   readonly path: string;
   /** The volume's `ceph-volume` tags as name-value pairs. */
   readonly tags: readonly (readonly [string, string])[];
@@ -48,7 +48,7 @@ function osdVolumes(world: World, host: string): readonly OsdVolume[] {
 
 const HEADING_WIDTH = 20;
 
-/** ` osd.0 ` in the middle of a line of equals signs. */
+/** Formats an OSD's heading: its name centred in a line of equals signs. */
 function heading(id: number): string {
   const title = ` osd.${id} `;
   const left = Math.floor((HEADING_WIDTH - title.length) / 2);

@@ -14,7 +14,7 @@ import { poolsText, treeText } from './osd-tables.ts';
 import { applySetting } from './pool-setting.ts';
 import { healthText, osdSummary, statusText } from './status.ts';
 
-/** `client_mount_timeout` */
+/** How long the client waits for the monitors (Ceph's `client_mount_timeout`). */
 const TIMEOUT_MS = 300_000;
 const EPERM = 1;
 const ENOENT = 2;
@@ -22,7 +22,7 @@ const EINVAL = 22;
 
 type Show = (world: World, cluster: CephCluster) => string;
 
-/** The rule that Ceph creates, which is the only one here. */
+/** Ceph's default CRUSH rule, the only one that is simulated. */
 const CRUSH_RULE = {
   rule_id: 0,
   rule_name: 'replicated_rule',
@@ -168,7 +168,7 @@ function* run(process: Process): ProgramRun {
   return 1;
 }
 
-/** Commands as words, for completion. */
+/** The supported commands, split into words for tab completion. */
 const COMMANDS = [
   ...Object.keys(VIEWS),
   ...['osd in', 'osd out', 'osd set noout', 'osd unset noout', 'osd pool get', 'osd pool set'],

@@ -5,7 +5,7 @@ import { formatCephBytes, formatCephCount } from './numbers.ts';
 
 const DISK_TITLES = ['CLASS', 'SIZE', 'AVAIL', 'USED', 'RAW USED', '%RAW USED'];
 const POOL_TITLES = ['POOL', 'ID', 'PGS', 'STORED', 'OBJECTS', 'USED', '%USED', 'MAX AVAIL'];
-/** Smaller percentages are shown as 0. */
+/** Percentages below this value are shown as 0. */
 const LEAST_PERCENT = 0.01;
 
 function percentOf(part: number, whole: number): string {

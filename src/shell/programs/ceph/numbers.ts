@@ -1,4 +1,4 @@
-/** Numbers as Ceph's programs write them (include/types.h, common/Formatter, common/ceph_time.cc). */
+/** Formats sizes and counts as Ceph's tools do (include/types.h, common/Formatter, common/ceph_time.cc). */
 
 const MAX_WIDTH = 7;
 
@@ -12,12 +12,12 @@ function scaled(value: number, base: number, units: readonly string[]): string {
   return texts.find((text) => text.length <= MAX_WIDTH) ?? texts.at(-1) ?? '';
 }
 
-/** `3.9 GiB` */
+/** Formats a size in binary units, e.g. `3.9 GiB`. */
 export function formatCephBytes(value: number): string {
   return scaled(Math.round(value), 1024, [' B', ' KiB', ' MiB', ' GiB', ' TiB', ' PiB']);
 }
 
-/** `1.02k` */
+/** Formats a count with a decimal suffix, e.g. `1.02k`. */
 export function formatCephCount(value: number): string {
   return scaled(value, 1000, ['', 'k', 'M', 'G', 'T', 'P']);
 }

@@ -13,7 +13,7 @@ const TITLES = [
 interface Usage {
   readonly wholeBytes: number;
   readonly usedBytes: number;
-  /** In percent. */
+  /** The used space as a percentage of the total. */
   readonly share: number;
 }
 
@@ -91,7 +91,8 @@ export function osdDfText(cluster: CephCluster, nowMs: number, isTree: boolean):
 }
 
 /**
- * The summary line. The arguments are each in-OSD's deviation from the average, as a factor and in percentage points.
+ * Formats the MIN/MAX VAR and STDDEV line. For each OSD that is in, `factors` holds its usage divided by the average,
+ * and `distances` its difference from the average in percentage points.
  */
 function spreadLine(factors: readonly number[], distances: readonly number[]): string {
   const squares = distances.reduce((sum, distance) => sum + distance * distance, 0);

@@ -1,4 +1,4 @@
-/** OSDs on the command line of `ceph`: `0`, `osd.0`, or `all`. */
+/** Parses the OSD arguments of a `ceph` command: `0`, `osd.0` or `all`. */
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
 
 const ALL = ['all', 'any', '*'];

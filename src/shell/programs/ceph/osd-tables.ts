@@ -12,13 +12,13 @@ function weightOf({ sizeBytes }: Osd): number {
   return Math.floor(Number((sizeBytes / 2 ** 40).toFixed(4)) * WEIGHT_UNIT);
 }
 
-/** The weight of these OSDs together in the CRUSH map. */
+/** Formats the combined CRUSH weight of these OSDs. */
 export function weightText(osds: readonly Osd[]): string {
   const weight = osds.reduce((sum, osd) => sum + weightOf(osd), 0);
   return weight === 0 ? '0' : (weight / WEIGHT_UNIT).toFixed(5);
 }
 
-/** `1.00000` for an OSD that is in. */
+/** Formats the REWEIGHT column: `1.00000` for an OSD that is in, otherwise `0`. */
 export function reweightText({ isIn }: Osd): string {
   return isIn ? '1.00000' : '0';
 }
@@ -35,7 +35,7 @@ function osdRow(osd: Osd): readonly string[] {
 /** A CRUSH bucket with its OSDs. */
 interface Bucket {
   readonly id: number;
-  /** Indented by its level. */
+  /** The bucket's type and name, indented by its depth in the tree. */
   readonly name: string;
   readonly osds: readonly Osd[];
 }

@@ -8,7 +8,7 @@ import { type OptionSpec, parseOptions } from '../options.ts';
 import { connect } from './connect.ts';
 import { formatCephBytes } from './numbers.ts';
 
-/** `client_mount_timeout` */
+/** How long the client waits for the monitors (Ceph's `client_mount_timeout`). */
 const TIMEOUT_MS = 300_000;
 const ENOENT = 2;
 const TITLES = ['NAME', 'SIZE', 'PARENT', 'FMT', 'PROT', 'LOCK'];

@@ -11,7 +11,7 @@ import type { CephCluster, CephWorld } from '../../../simulator/ceph/types.ts';
 import { formatCephBytes, formatCephCount } from './numbers.ts';
 
 const OBJECT_BYTES = 4 * 2 ** 20;
-/** Where the values of the section `data` begin. */
+/** The indentation of the values in the `data` section. */
 const VALUE_COLUMN = ' '.repeat(13);
 
 function section(title: string, lines: readonly string[]): string {
@@ -30,7 +30,7 @@ function managerLine(managers: readonly string[], age: string): string {
   return `mgr: ${active}(active, since ${age})${standbys.length > 0 ? `, standbys: ${standbys.join(', ')}` : ''}`;
 }
 
-/** `3 osds: 3 up (since 8m), 3 in (since 8m)` */
+/** Formats the OSD counts, e.g. `3 osds: 3 up (since 8m), 3 in (since 8m)`. */
 function osdCounts({ kernel }: CephWorld, { osds, upSinceMs, inSinceMs }: CephCluster): string {
   if (osds.length === 0) return '0 osds: 0 up, 0 in';
   const ageSince = (ms: number) => ageOf(kernel.nowMs - ms);

@@ -1,4 +1,4 @@
-/** `cmp`: do two files hold the same bytes, and where do they differ first? */
+/** `cmp`: compares two files byte by byte and reports the first difference. */
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
 import { countLines } from '../../../simulator/os/files/content-text.ts';
@@ -7,12 +7,15 @@ import { readInput } from './input.ts';
 import { parseSize } from './sizes.ts';
 
 const [DIFFERENT, TROUBLE] = [1, 2] as const;
-/** Chunk size for byte-wise comparison. Parts with identical content descriptions are skipped. */
+/**
+ * The chunk size for byte-wise comparison. Ranges whose stored representations are identical are skipped without
+ * being expanded to bytes.
+ */
 const PART_BYTES = 65_536;
 /** Maximum number of bytes compared individually. */
 const COMPARED_MAX = 2 ** 24;
 
-/** Position of the first byte that differs; undefined when one is the beginning of the other. */
+/** Returns the offset of the first differing byte; undefined if one input is a prefix of the other. */
 function firstDifference(a: string, b: string): number | undefined {
   const length = Math.min(byteLength(a), byteLength(b));
   let [from, to] = [0, length];

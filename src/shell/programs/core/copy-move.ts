@@ -1,4 +1,4 @@
-/** `cp`, `mv`, `ln`. */
+/** `cp`, `mv` and `ln`: copy, move and link files. */
 import {
   cloneFile,
   isDirectory,

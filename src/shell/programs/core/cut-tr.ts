@@ -1,4 +1,4 @@
-/** `cut` and `tr`. */
+/** `cut` selects parts of each line, and `tr` translates or deletes characters. */
 
 import { byteLength, joinContent, piecesOf, sliceContent } from '../../../simulator/os/files/content.ts';
 import { expanded } from '../../../simulator/os/files/content-text.ts';

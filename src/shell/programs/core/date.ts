@@ -1,4 +1,4 @@
-/** `date` */
+/** `date`: prints the simulated time, or a given one, in a chosen format. */
 
 import { isTimezone } from '../../../simulator/os/wall-clock.ts';
 import { statFile } from '../../files.ts';

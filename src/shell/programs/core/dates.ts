@@ -28,7 +28,7 @@ const DAY_MS = 86_400_000;
 
 interface Moment extends WallTime {
   readonly epochMs: number;
-  /** 0 = Sunday. */
+  /** The day of the week, from 0 for Sunday. */
   readonly weekdayNumber: number;
   readonly dayOfYear: number;
 }
@@ -112,7 +112,7 @@ function expand(moment: Moment, format: string): string {
   });
 }
 
-/** A moment (milliseconds since 1970) in `date`'s notation; the host's time zone unless another is given. */
+/** Formats a time (milliseconds since 1970) with a `date` format string. The time zone defaults to the host's. */
 export function formatDate(process: Process, epochMs: number, format: string, timezone?: string): string {
   return expand(momentOf(epochMs, timezone ?? timezoneOf(process.ctx.world, process.host)), format);
 }

@@ -95,7 +95,7 @@ function bindsOf({ ctx, host }: Process): readonly BindMount[] {
   return ctx.world.os[host]?.binds ?? [];
 }
 
-/** Everything that is mounted and has space of its own. */
+/** Lists the mounted file systems that `df` shows for the current host or guest. */
 export function fileSystemRows(process: Process): readonly FileSystemRow[] {
   if (process.container) return containerRows(process, process.container);
   const cluster = clusterRow(process);

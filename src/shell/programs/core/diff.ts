@@ -7,7 +7,10 @@ import { formatDate } from './dates.ts';
 import { GnuError, gnuProgram, warn } from './gnu.ts';
 import { linesOf, readInput } from './input.ts';
 
-/** Lines `fromA`…`toA` of the first file became `fromB`…`toB` of the second; ends exclusive, from 0. */
+/**
+ * One change: lines `fromA`…`toA` of the first file became lines `fromB`…`toB` of the second. Indices are zero-based
+ * and the ends exclusive.
+ */
 interface Hunk {
   readonly fromA: number;
   readonly toA: number;

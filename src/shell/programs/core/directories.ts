@@ -1,4 +1,4 @@
-/** `mkdir`, `rmdir`, `touch`. */
+/** `mkdir` and `rmdir` create and remove directories; `touch` creates files or updates their timestamps. */
 import {
   changeMode,
   isDirectory,

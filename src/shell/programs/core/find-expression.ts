@@ -25,7 +25,7 @@ export interface Expression {
   readonly hasAction: boolean;
 }
 
-/** `-mindepth` and `-maxdepth`. */
+/** The search depth limits set by `-mindepth` and `-maxdepth`. */
 export interface DepthLimits {
   min: number;
   max: number;

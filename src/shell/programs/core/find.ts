@@ -1,4 +1,4 @@
-/** `find` */
+/** `find`: walks directory trees and evaluates an expression for each file. */
 import { listDirectory, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';

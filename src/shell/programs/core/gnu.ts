@@ -98,7 +98,7 @@ export function gnuProgram(
       }
       return catchGnuError(declaration, process, function* () {
         const exitCode = yield* run(process, options);
-        // At the end, so that a resumed program does not print the note twice.
+        // Print the note about ignored options last, so that a resumed program does not print it twice.
         noteIgnored(process, options, IGNORED[name] ?? '');
         return exitCode;
       });

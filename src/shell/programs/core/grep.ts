@@ -1,4 +1,4 @@
-/** `grep` */
+/** `grep`: prints the lines that match a pattern. */
 
 import { listDirectory, statFile } from '../../files.ts';
 import type { ProgramStateOf } from '../../program-state.ts';

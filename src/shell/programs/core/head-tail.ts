@@ -1,4 +1,4 @@
-/** `head` and `tail`. */
+/** `head` and `tail`: print the first or last part of files. */
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { bytesOf } from '../../../simulator/os/files/content-bytes.ts';
 import { countLines, splitLines } from '../../../simulator/os/files/content-text.ts';

@@ -122,7 +122,7 @@ function addressesOf({ ctx: { world }, host, container }: Process): readonly str
   return cards.flatMap(({ address }) => address || []);
 }
 
-/** A container has all processors of its host unless it was given fewer. */
+/** Returns the number of processors of the host or guest. A container has all of its host's unless `cores` is set. */
 function processorsOf({ ctx: { world }, host, container }: Process): number {
   if (!container) return PROCESSORS;
   const type = container.isVm ? 'qemu' : 'lxc';
@@ -164,7 +164,7 @@ export const hostname: Program = syncGnuProgram(
   },
 );
 
-/** `up  1:05`, `up 5 min`, `up 2 days,  3:04` as procps writes it. */
+/** Formats an uptime as procps does after the word "up", e.g. `1:05`, `5 min` or `2 days, 3:04`. */
 function uptimeText(ms: number): string {
   const minutes = Math.floor(ms / 60_000);
   const [days, hours, rest] = [Math.floor(minutes / 1440), Math.floor(minutes / 60) % 24, minutes % 60];

@@ -1,4 +1,4 @@
-/** Reading the files a program is given, or standard input when there are none. */
+/** Reads a program's input files, or standard input if it is given none. */
 
 import { readFile } from '../../files.ts';
 import { COST, chargeWork } from '../../limits.ts';
@@ -7,7 +7,7 @@ import { strerror } from '../../strerror.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 
 export interface InputText {
-  /** As given; `-` for standard input. */
+  /** The file name from the command line; `-` for standard input. */
   readonly name: string;
   readonly text: string;
 }
@@ -63,7 +63,7 @@ export function* readInputs(
   return inputs;
 }
 
-/** Lines without their line feeds; a last line without one counts as well. */
+/** Splits a text into lines without their line feeds. An unterminated last line is included. */
 export function linesOf(text: string): string[] {
   if (text === '') return [];
   const lines = charactersOf(text).split('\n');

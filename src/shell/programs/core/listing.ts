@@ -1,11 +1,11 @@
-/** Parts of a long listing that several programs print. */
+/** Formats file modes and dates as in `ls -l`, for the programs that share this format. */
 import type { FileStat } from '../../../simulator/os/types.ts';
 import type { Process } from '../../types.ts';
 import { formatDate } from './dates.ts';
 
 const HALF_A_YEAR_MS = 15_778_476_000;
 
-/** `drwxr-xr-x` */
+/** Formats a file's type and permissions, e.g. `drwxr-xr-x`. */
 export function modeText(stat: Pick<FileStat, 'kind' | 'mode' | 'device'>): string {
   const node = stat.device === undefined ? '-' : stat.device.kind === 'block' ? 'b' : 'c';
   const type = { directory: 'd', symlink: 'l', file: node }[stat.kind];
@@ -18,7 +18,10 @@ export function modeText(stat: Pick<FileStat, 'kind' | 'mode' | 'device'>): stri
   return type + (isSticky ? text.slice(0, 8) + (text.endsWith('x') ? 't' : 'T') : text);
 }
 
-/** `Nov 22 07:55`, or the year instead of the time when it is long ago or in the future. */
+/**
+ * Formats a timestamp, e.g. `Nov 22 07:55`. The year replaces the time of day if the timestamp is over six months old
+ * or in the future.
+ */
 export function listingDate(process: Process, atMs: number): string {
   const { startEpochMs, nowMs } = process.ctx.world.kernel;
   const isRecent = atMs <= nowMs && nowMs - atMs < HALF_A_YEAR_MS;

@@ -35,7 +35,10 @@ function suffix(options: Options, { stat }: Entry): string {
   return (stat.mode & 0o111) !== 0 ? '*' : '';
 }
 
-/** Names with blanks and the like are quoted on a terminal. */
+/**
+ * Returns an entry's display name with its type suffix. On a terminal, names with spaces or special characters are
+ * quoted.
+ */
 function shownName(process: Process, entry: Entry, options: Options): string {
   const needsQuotes = process.isTty && /[^\w@%+=:,./~^-]/.test(entry.name);
   return (needsQuotes ? quoted(entry.name) : entry.name) + suffix(options, entry);

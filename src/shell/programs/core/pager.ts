@@ -13,7 +13,7 @@ interface Position {
   start: number;
   /** Text shown in the status line instead of the colon prompt. */
   label: string;
-  /** Is the page on the screen already? */
+  /** Whether the first page has already been printed. */
   isShown: boolean;
   /** A search that is being typed, with its `/`. */
   search: string;
@@ -23,7 +23,7 @@ declare module '../../program-state.ts' {
   interface ProgramStateMap {
     pager: {
       readonly texts: readonly { readonly text: string; readonly label: string }[];
-      /** Which text is being read. */
+      /** The index of the text being displayed. */
       index: number;
       at: Position | null;
       readonly exitCode: number;
@@ -31,7 +31,7 @@ declare module '../../program-state.ts' {
   }
 }
 
-/** Rows a line takes at this width. */
+/** Returns the number of screen rows that a line occupies at this width. */
 function rowsOf(line: string, columns: number): number {
   return Math.max(1, Math.ceil(line.length / columns));
 }

@@ -1,4 +1,4 @@
-/** `basename`, `dirname`, `readlink`, `realpath`. */
+/** The path utilities `basename`, `dirname`, `readlink` and `realpath`. */
 import { parentOf } from '../../../simulator/os/files/paths.ts';
 import { realPath, statFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';

@@ -1,4 +1,4 @@
-/** `rm` */
+/** `rm`: removes files and directory trees. */
 
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { listDirectory, removeFile, statFile } from '../../files.ts';

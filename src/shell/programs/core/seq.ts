@@ -40,7 +40,10 @@ function padded(text: string, width: number): string {
   return text.startsWith('-') ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0');
 }
 
-/** @throws GnuError if the operands do not describe a valid sequence */
+/**
+ * Parses the operands and format options into a sequence.
+ * @throws GnuError if the operands are invalid
+ */
 function sequenceOf(options: Options): Sequence {
   const words = options.operands;
   if (words.length === 0) throw missingOperand('seq');

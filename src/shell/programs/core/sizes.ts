@@ -1,6 +1,6 @@
 /** Formats and parses sizes as GNU programs do. */
 
-/** Powers of 1024, rounded up: `4.0K`, `1.2G`, `12M`. */
+/** Formats a size in powers of 1024, rounding up: `4.0K`, `1.2G`, `12M`. */
 export function humanSize(bytes: number): string {
   const units = ['', 'K', 'M', 'G', 'T', 'P'];
   let value = bytes;

@@ -1,4 +1,4 @@
-/** `sort` and `uniq`. */
+/** `sort` and `uniq`: sort lines and filter out repeated ones. */
 import { writeFile } from '../../files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Options } from '../options.ts';

@@ -1,4 +1,4 @@
-/** `stat`, `du`, `truncate`, `chmod`. */
+/** Programs that show or change file metadata and sizes: `stat`, `du`, `truncate` and `chmod`. */
 
 import type { FileStat } from '../../../simulator/os/types.ts';
 import { changeMode, listDirectory, resizeFile, statFile } from '../../files.ts';

@@ -1,4 +1,7 @@
-/** Options and subcommands that the real programs have and the simulator lacks. See `expandNames`. */
+/**
+ * The options of the real core utilities that the simulator lacks, keyed by program. Each list is in the format of
+ * `expandNames`.
+ */
 
 export const UNSIMULATED: Readonly<Record<string, string>> = {
   awk: '-W',

@@ -1,4 +1,4 @@
-/** `wc` */
+/** `wc`: counts lines, words and bytes. */
 
 import { byteLength } from '../../../simulator/os/files/content.ts';
 import { countLines, countWords } from '../../../simulator/os/files/content-text.ts';

@@ -1,4 +1,4 @@
-/** `xargs` */
+/** `xargs`: runs a command with arguments read from standard input. */
 
 import { withSharedInterrupt } from '../../interrupted.ts';
 import { checkWordCount } from '../../limits.ts';

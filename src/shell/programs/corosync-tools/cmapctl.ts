@@ -1,3 +1,4 @@
+/** `corosync-cmapctl`: prints keys from corosync's configuration and runtime database (cmap). */
 import { consensusMs, tokenMs } from '../../../simulator/quorum/timing.ts';
 import type { QuorumView } from '../../../simulator/quorum/types.ts';
 import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';

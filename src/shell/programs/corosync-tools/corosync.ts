@@ -1,3 +1,7 @@
+/**
+ * The `corosync` command, which tests the configuration (`-t`), prints the version or runs the daemon in the
+ * foreground.
+ */
 import { launchUnit, stopUnit } from '../../../simulator/os/units.ts';
 import { epochMsOf, logStamp, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { CONFIG_PATH, type ConfigCheck, checkConfig } from '../../../simulator/quorum/config-check.ts';

@@ -7,7 +7,8 @@ import { corosyncQdeviceTool } from './qdevice-tool.ts';
 import { corosyncQnetdTool } from './qnetd-tool.ts';
 import { runQuorumtool } from './quorumtool.ts';
 
-// These two tools are also run by `pvecm`. Their manuals are declared here so that they load on demand.
+// `pvecm` also runs `corosync-cfgtool` and `corosync-quorumtool`. Their manuals are declared here, apart from their
+// code, so that the manuals load on demand.
 const corosyncCfgtool: Program = {
   name: 'corosync-cfgtool',
   directory: '/usr/sbin',

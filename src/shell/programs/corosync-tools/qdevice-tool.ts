@@ -1,3 +1,4 @@
+/** `corosync-qdevice-tool`: shows the state of a node's QDevice and its connection to qnetd. */
 import { type QdeviceView, qdeviceView } from '../../../simulator/quorum/views.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';

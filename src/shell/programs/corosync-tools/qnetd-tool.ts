@@ -1,3 +1,4 @@
+/** `corosync-qnetd-tool`: shows the clusters and nodes that are connected to a QDevice server. */
 import { type QnetdView, qnetdView } from '../../../simulator/quorum/views.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
@@ -21,8 +22,9 @@ type Client = Cluster['clients'][number];
 const BALLOTS = { ack: 'ACK', nack: 'NACK', wait: 'Wait for reply' } as const;
 
 /**
- * Formats the last vote message, followed by the last ACK or NACK in brackets. lms answers every message with its
- * vote. ffsplit sends it only after a new decision, and does so unprompted when another node connects.
+ * Formats the last vote message, followed by the last ACK or NACK in brackets. With the `lms` algorithm, qnetd
+ * includes its vote in every reply. With `ffsplit`, it sends the vote only after a new decision, and does so
+ * unprompted when another node connects.
  */
 function voteText({ vote, isVotePushed }: Client, algorithm: Cluster['algorithm']): string {
   const ballot = vote === undefined ? 'Undefined' : BALLOTS[vote];

@@ -2,9 +2,9 @@
 import type { QuorumMember, QuorumView } from '../../../simulator/quorum/types.ts';
 
 export interface StatusStyle {
-  /** Node ids as 0x%08x instead of decimal. */
+  /** Print node ids in hexadecimal (`0x%08x`) instead of decimal. */
   readonly isHex: boolean;
-  /** Addresses instead of names. */
+  /** Print the nodes' IP addresses instead of their names. */
   readonly showsAddresses: boolean;
   readonly order: 'address' | 'name' | 'id';
 }
@@ -13,7 +13,7 @@ function nodeId(id: number, { isHex }: StatusStyle): string {
   return isHex ? `0x${id.toString(16).padStart(8, '0')}` : String(id);
 }
 
-/** `1.1a`: lowest node id in decimal, the counter in hexadecimal. */
+/** Formats a ring id such as `1.1a`: the lowest node id in decimal, then the counter in hexadecimal. */
 function ringIdText({ ringId }: QuorumView): string {
   return `${ringId.lowestNodeId}.${ringId.counter.toString(16)}`;
 }

@@ -1,3 +1,4 @@
+/** `corosync-quorumtool`: shows quorum and membership, and sets the expected votes. */
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { setExpectedVotes } from '../../../simulator/quorum/operations.ts';
 import type { QuorumView } from '../../../simulator/quorum/types.ts';
@@ -19,7 +20,7 @@ const OPTIONS = [
   { key: 'version', short: 'V' },
 ] as const;
 
-/** As recorded from corosync 3.1.7. */
+/** The usage text, as recorded from corosync 3.1.7. */
 const USAGE = `usage: 
 corosync-quorumtool <options>
 
@@ -61,7 +62,10 @@ function changeExpected(process: Process, value: string): number {
   return 1;
 }
 
-/** In the simulator, only corosync.conf sets a node's votes, so the request always fails with the recorded error. */
+/**
+ * Handles `-v`, which sets a node's votes. In the simulator only corosync.conf can do that, so the request always
+ * fails with the error recorded from the real tool.
+ */
 function changeVotes(process: Process, view: QuorumView, votes: string, node: string | undefined): number {
   const nodeId = Number(node ?? view.nodeId);
   const isMember = view.members.some((member) => member.nodeId === nodeId);

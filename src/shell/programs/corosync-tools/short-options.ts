@@ -23,7 +23,7 @@ export interface OptionUse<K extends string> {
 
 export type ShortOptions<K extends string> =
   | { readonly ok: true; readonly uses: readonly OptionUse<K>[] }
-  /** `message` is a single line without a line feed. */
+  /** A parse error. `message` is a single line without a line feed. */
   | { readonly ok: false; readonly message: string };
 
 /** Parses the options of a command line. Like the real tools, it ignores other arguments. */

@@ -1,4 +1,6 @@
-/** The API shell and the remaining Proxmox VE tools. */
+/**
+ * Programs for node administration: the API shell `pvesh`, user management, the firewall and the Proxmox VE daemons.
+ */
 
 import type { Program } from '../../types.ts';
 import { daemons } from '../daemons.ts';

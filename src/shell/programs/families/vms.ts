@@ -1,4 +1,4 @@
-/** The program for virtual machines. */
+/** The program family (download unit) for `qm`, which manages virtual machines. */
 import type { Program } from '../../types.ts';
 import { qm } from '../qm/qm.ts';
 

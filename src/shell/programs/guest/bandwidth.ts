@@ -1,4 +1,4 @@
-/** `--bwlimit` of the commands that copy disks. */
+/** The `--bwlimit` option of the commands that copy disks. */
 
 import { configuredLimit, type LimitedOperation, parseLimit } from '../../../simulator/storage/bandwidth.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
@@ -11,7 +11,10 @@ export const bwlimitOption: OptionDeclaration = {
   description: 'Bandwidth limit in KiB/s; 0 lifts the configured limits.',
 };
 
-/** Bytes per second, or Infinity. For root, the option replaces the configured limits. */
+/**
+ * Returns the bandwidth limit for a copy in bytes per second, or Infinity if there is none. `--bwlimit` overrides the
+ * configured limits, as it does for root in Proxmox VE.
+ */
 export function copyLimit(
   { ctx, host }: Process,
   operation: LimitedOperation,

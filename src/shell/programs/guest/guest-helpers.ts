@@ -74,7 +74,10 @@ const DIGEST_MISMATCH_MESSAGES = {
   openvz: '',
 } as const;
 
-/** @throws PveError if `digest` is given and the guest's configuration file no longer matches it */
+/**
+ * Guards against concurrent changes to a guest's configuration.
+ * @throws PveError if `digest` is given and the configuration file no longer matches it
+ */
 export function requireUnchanged(
   { ctx, host }: HostContext,
   { type }: GuestKind,
@@ -96,7 +99,10 @@ export const digestOption: OptionDeclaration = {
   description: 'Only if the file still has this SHA-1.',
 };
 
-/** @throws PveError if the VMID is in use anywhere in the cluster */
+/**
+ * Checks that a new guest can take this VMID.
+ * @throws PveError if the VMID is in use anywhere in the cluster
+ */
 export function requireFreeVmid({ ctx, host }: HostContext, kind: GuestKind, vmid: string): void {
   const taken = clusterGuests(ctx.world, host).find((guest) => guest.vmid === vmid);
   if (taken === undefined) return;
@@ -125,13 +131,16 @@ export function isHaStarted(where: HostContext, kind: GuestKind, vmid: string): 
   return state === 'started' || state === 'enabled';
 }
 
-/** @throws PveError without quorum */
+/**
+ * Checks that the node is quorate.
+ * @throws PveError if it is not
+ */
 export function requireQuorum({ ctx, host }: HostContext): void {
   if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
 }
 
 /**
- * Call this before any change that must then be saved in the guest's configuration.
+ * Checks that the guest's configuration file can be written. Call it before any change that must then be saved there.
  * @throws PveError without quorum
  */
 export function requireWritable({ ctx, host }: HostContext, kind: GuestKind, vmid: string): void {

@@ -1,4 +1,4 @@
-/** `--pool`: a new guest becomes a member of a pool. */
+/** The `--pool` option, which adds a new guest to a resource pool. */
 
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { userConfigOf } from '../../access/rows.ts';

@@ -26,7 +26,7 @@ interface PowerRequest {
   readonly process: Process;
   readonly kind: GuestKind;
   readonly vmid: string;
-  /** `--skiplock` */
+  /** Run even if the guest is locked (`--skiplock`). */
   readonly ignoresLock: boolean;
 }
 
@@ -110,7 +110,10 @@ function start(subject: PowerRequest): ProgramRun {
   });
 }
 
-/** A running shutdown holds the lock of a VM until it ends or is overruled. */
+/**
+ * Stops a guest. A running shutdown task holds a VM's lock, so this first waits for it, or aborts it if `overrules`
+ * is set.
+ */
 function* stopAfterShutdown({ process, kind, vmid }: PowerRequest, overrules: boolean): ProgramRun {
   const { ctx, host } = process;
   const shutdowns = () =>

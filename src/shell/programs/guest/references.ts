@@ -7,7 +7,10 @@ import { withHaLock } from '../ha-manager/ha-lock.ts';
 import { removeResource } from '../ha-manager/remove-resource.ts';
 import { isHaConfigured } from './guest-helpers.ts';
 
-/** @throws PveError if an HA resource or a replication job refers to the guest */
+/**
+ * Checks that nothing blocks destroying the guest.
+ * @throws PveError if an HA resource or a replication job refers to it
+ */
 export function requireUnreferenced(process: Process, kind: GuestKind, vmid: string): void {
   if (isHaConfigured(process, kind, vmid)) {
     fail(`unable to remove ${kind.noun} ${vmid} - used in HA resources and purge parameter not set.`);

@@ -46,7 +46,10 @@ function webHost({ ctx: { world }, host }: Process, server: string): string | un
   return found?.kind === 'answers' && runningPmxcfs(world, found.host) ? found.host : undefined;
 }
 
-/** @throws PveError if the token does not exist or its secret is wrong */
+/**
+ * Authenticates an API token on the target host.
+ * @throws PveError if the token does not exist or its secret is wrong
+ */
 function requireToken({ ctx }: Process, host: string, apitoken: string): void {
   const [, user = '', token = '', secret = ''] =
     /^(?:PVEAPIToken=)?([^!=]+)!([^=]+)=(.*)$/.exec(apitoken) ?? [];

@@ -136,7 +136,7 @@ function byTime([, a]: readonly [string, GuestConfig], [, b]: readonly [string, 
   return Number(a.snaptime ?? Number.MAX_VALUE) - Number(b.snaptime ?? Number.MAX_VALUE);
 }
 
-/** `2026-11-22 07:00:12` */
+/** Formats a time such as `2026-11-22 07:00:12`. */
 function timestampText(time: WallTime): string {
   return `${dateText(time)} ${clockText(time)}`;
 }

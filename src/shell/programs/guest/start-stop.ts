@@ -19,7 +19,7 @@ const SECOND_MS = 1000;
 /** A generous upper bound for starting or killing a guest's process, in seconds. */
 const START_STOP_TIMEOUT_S = 60;
 
-/** Does this host run the guest? */
+/** Checks whether the guest is running on this host. */
 export function isRunning({ ctx, host }: Pick<Process, 'ctx' | 'host'>, vmid: string): boolean {
   return runningGuest(ctx.world, host, vmid) !== undefined;
 }

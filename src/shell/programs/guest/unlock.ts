@@ -1,4 +1,4 @@
-/** `unlock` of `qm` and `pct`. */
+/** `qm unlock` and `pct unlock`: remove the lock from a guest's configuration. */
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';

@@ -25,7 +25,7 @@ export const RESOURCE_OPTIONS: readonly OptionDeclaration[] = [
   },
 ];
 
-/** Resources this node knows, for completion. */
+/** Lists the ids (such as `vm:100`) of the HA resources in this node's copy of the configuration. */
 export function knownSids({ ctx, host }: Pick<Process, 'ctx' | 'host'>): string[] {
   return readResources(readText(ctx.world, host, RESOURCES) ?? '').map(({ sid }) => sid);
 }
@@ -54,7 +54,10 @@ export function writeHaResources(ctx: ShellContext, host: string, resources: rea
   writeText(ctx, host, RESOURCES, formatResources(resources));
 }
 
-/** @throws PveError if the resource is not managed by HA or its state is `ignored` */
+/**
+ * Checks that HA manages the resource.
+ * @throws PveError if it is not configured or its state is `ignored`
+ */
 export function requireManaged({ ctx, host }: Pick<Process, 'ctx' | 'host'>, sid: string): void {
   const resource = readHaResources(ctx, host).find((one) => one.sid === sid);
   if (resource === undefined || resource.properties.state === 'ignored') {
@@ -62,7 +65,10 @@ export function requireManaged({ ctx, host }: Pick<Process, 'ctx' | 'host'>, sid
   }
 }
 
-/** @throws PveError if the service is in the error state and the requested state is not `disabled` */
+/**
+ * Rejects changes to a service in the error state, which can only be disabled.
+ * @throws PveError if the service is in that state and the requested `state` is not `disabled`
+ */
 export function requireNoErrorState(
   { ctx, host }: Pick<Process, 'ctx' | 'host'>,
   sid: string,

@@ -1,4 +1,4 @@
-/** `ha-manager add`, `set`, `remove`, `config`. */
+/** The `ha-manager` subcommands for HA resources: `add`, `set`, `remove` and `config`. */
 import { clusterGuests, findGuest } from '../../../simulator/guests/config.ts';
 import type { Resource } from '../../../simulator/ha/live/resources.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
@@ -60,7 +60,10 @@ function requireGuest(process: Process, sid: string): void {
   }
 }
 
-/** @throws PveError if the group does not exist or groups have been migrated to rules */
+/**
+ * Validates the `--group` option, if given.
+ * @throws PveError if the group does not exist or groups have been migrated to rules
+ */
 function requireGroup(process: Process, name: string | undefined): void {
   if (name === undefined) return;
   if (areGroupsMigrated(process.ctx.world, process.host))

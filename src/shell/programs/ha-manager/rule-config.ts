@@ -130,7 +130,10 @@ export function droppedRules(where: HostContext, rules: readonly Rule[]): readon
   return compileRules(rules, clusterNodes(where)).dropped;
 }
 
-/** @throws PveError if the rule `id` cannot be satisfied */
+/**
+ * Checks the rule `id` against the other rules and the cluster's nodes.
+ * @throws PveError if it cannot be satisfied
+ */
 function requireFeasible(where: HostContext, sections: readonly Section[], id: string): void {
   const reasons = droppedRules(where, readRules(formatRuleSections(sections)))
     .filter(({ rule }) => rule === id)
@@ -138,7 +141,10 @@ function requireFeasible(where: HostContext, sections: readonly Section[], id: s
   if (reasons.length > 0) fail(`400 Rule '${id}' is invalid.\nresources: ${reasons.join(', ')}`);
 }
 
-/** @throws PveError if a resource is not configured or a node is not in the cluster */
+/**
+ * Checks the resources and nodes that a rule refers to.
+ * @throws PveError if a resource is not configured or a node is not in the cluster
+ */
 function requireKnown(where: HostContext, { properties }: Section): void {
   const [rule] = readRules(formatRuleSections([{ type: 'node-affinity', id: 'new', properties }]));
   const sids = knownSids(where);

@@ -1,4 +1,4 @@
-/** `ha-manager rules list` and `rules config`. */
+/** `ha-manager rules list` and `rules config`: print the HA rules as tables. */
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
 import type { Returns } from '../../api/schema.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';

@@ -1,4 +1,4 @@
-/** `ha-manager rules add`, `set`, `remove`. */
+/** The `ha-manager rules` subcommands that change HA rules: `add`, `set` and `remove`. */
 import { REQUIRED_PROPERTIES } from '../../../simulator/ha/live/rules-text.ts';
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
@@ -53,7 +53,10 @@ function* add(process: Process, { type, id, properties }: RuleArguments): Progra
   });
 }
 
-/** @throws PveError if one of the properties cannot be deleted */
+/**
+ * Validates the properties named by `--delete`.
+ * @throws PveError if one is unknown, required or also being set
+ */
 function requireDeletable(type: Rule['type'], { toDelete, properties }: RuleArguments): void {
   for (const name of toDelete) {
     const isKnown = [

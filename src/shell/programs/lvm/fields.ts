@@ -5,7 +5,7 @@ import type { PhysicalVolume } from './physical-volumes.ts';
 import { lvmSize, type SizeStyle } from './size.ts';
 
 export interface ReportRow extends PhysicalVolume {
-  /** Set only in reports that list logical volumes. */
+  /** The row's logical volume; set only in reports that list logical volumes. */
   readonly volume?: LogicalVolume;
 }
 

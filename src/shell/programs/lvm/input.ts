@@ -19,7 +19,7 @@ function sizeOf(text: string): number | undefined {
   return Number(number) * factor;
 }
 
-/** `100%FREE`, `50%VG`, or a number of extents. */
+/** Parses `100%FREE`, `50%VG` or a plain number into a count of extents. Returns undefined if it is invalid. */
 function extentsOf(text: string, { bytes, usedBytes, group }: PhysicalVolume): number | undefined {
   const [, number = '', share] = /^(\d+)(?:%(FREE|VG|PVS))?$/i.exec(text) ?? [];
   if (number === '') return undefined;

@@ -8,7 +8,7 @@ import { groupOn, mapperPath } from '../../../simulator/os/disks/logical-volumes
 
 export interface PhysicalVolume {
   readonly group: VolumeGroup;
-  /** `/dev/nvme0n1p3`, `/dev/sdb` */
+  /** The device path, e.g. `/dev/nvme0n1p3` or `/dev/sdb`. */
   readonly path: string;
   /** Size of the partition or disk. */
   readonly deviceBytes: number;

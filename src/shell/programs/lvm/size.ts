@@ -1,12 +1,12 @@
-/** Sizes as LVM writes them (`dm_size_to_string()` of lvm2 2.03). */
+/** Formats sizes as LVM does (`dm_size_to_string()` of lvm2 2.03). */
 
 export interface SizeStyle {
   /**
-   * `r` picks a suitable unit and marks rounded-up numbers with `<`; `h` does the same without the mark. Any other
-   * letter is a fixed unit.
+   * The value of `--units`. `r` picks a suitable unit and marks rounded-up numbers with `<`; `h` does the same
+   * without the mark. Any other letter is a fixed unit.
    */
   readonly unit: string;
-  /** ` GiB` in place of `g`. */
+  /** Use long unit suffixes, such as `GiB` instead of `g`. */
   readonly isLong?: boolean;
   readonly hasSuffix?: boolean;
 }
@@ -23,7 +23,7 @@ function unitBytes(unit: string): number | undefined {
   return (unit === unit.toLowerCase() ? 1024 : 1000) ** exponent;
 }
 
-/** Does LVM know this unit? */
+/** Checks whether a letter is a valid value for `--units`. */
 export function isUnit(unit: string): boolean {
   return /^[hHrR]$/.test(unit) || unitBytes(unit) !== undefined;
 }

@@ -1,4 +1,7 @@
-/** Options and subcommands that the real programs have and the simulator lacks. See `expandNames`. */
+/**
+ * Options of the real LVM tools that the simulator lacks: those common to all tools, then those of each program. The
+ * lists are in the format of `expandNames`.
+ */
 
 export const UNSIMULATED_IN_ALL = `
     --commandprofile --config --debug --devices --devicesfile --driverloaded --help --journal --lockopt

@@ -1,4 +1,4 @@
-/** `lvcreate`, `lvextend`, `lvremove`, `lvrename`: logical volumes. */
+/** The commands that change logical volumes: `lvcreate`, `lvextend`, `lvremove` and `lvrename`. */
 import { findDisk } from '../../../simulator/hardware/disks.ts';
 import type { LogicalVolume } from '../../../simulator/hardware/types.ts';
 import { firstExtent } from '../../../simulator/os/disks/logical-volumes.ts';
@@ -113,7 +113,7 @@ function* remove(process: Process, options: Options): ProgramRun {
   return result;
 }
 
-/** `-L +5G` adds, `-L 20G` sets. */
+/** Runs `lvextend`, which grows a volume by an amount (`-L +5G`) or to a size (`-L 20G`). */
 function resize(process: Process, options: Options): number {
   const { ctx, host, out, err } = process;
   const [row] = selectRows(process, 'lv', options.operands.slice(0, 1)).rows;

@@ -8,11 +8,11 @@ import { questionText } from './question-text.ts';
 export interface EditorView {
   /** The host that holds the file. Inside `ssh` it differs from the terminal's host. */
   readonly host: string;
-  /** Empty for a new buffer. */
+  /** The name of the file being edited; empty for a new buffer. */
   readonly fileName: string;
   readonly text: string;
   readonly message: string;
-  /** The open prompt. `typed` is absent for yes/no prompts. */
+  /** The open prompt. `typed` is the answer entered so far, and is absent for yes/no prompts. */
   readonly question?: { readonly text: string; readonly typed?: string };
 }
 

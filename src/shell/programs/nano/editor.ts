@@ -2,19 +2,22 @@
 import type { Line } from '../../lineeditor/line.ts';
 import type { TextBuffer } from './text-buffer.ts';
 
-/** A prompt in the status line, the third row from the bottom. */
+/**
+ * A prompt in the status line, the third row from the bottom. `other-name` asks for confirmation before saving under
+ * a different name, and `line` holds the answer being typed.
+ */
 export type Question =
   | { readonly kind: 'save-modified' }
-  /** With `isLeaving`, nano exits once the file is written. */
+  /** Asks for the name to save under. With `isLeaving`, nano exits once the file is written. */
   | { readonly kind: 'file-name'; line: Line; readonly isLeaving: boolean }
   | { readonly kind: 'other-name' | 'overwrite'; readonly name: string; readonly isLeaving: boolean }
   | { readonly kind: 'search' | 'line-number' | 'insert-file'; line: Line };
 
 export interface Editor {
-  /** As typed; empty for a new buffer. */
+  /** The file name as the user entered it; empty for a new buffer. */
   fileName: string;
   readonly buffer: TextBuffer;
-  /** First line on the screen. */
+  /** The index of the first buffer line on the screen. */
   top: number;
   /** The cut buffer, filled by Ctrl-K. */
   cut: string;
@@ -58,7 +61,7 @@ export function showsShortcuts({ rows }: Size): boolean {
   return rows >= MIN_ROWS_FOR_SHORTCUTS;
 }
 
-/** Rows that show text. */
+/** Returns the number of screen rows available for the file's text. */
 export function textRows(size: Size): number {
   return Math.max(1, size.rows - (showsShortcuts(size) ? 4 : 2));
 }

@@ -12,7 +12,7 @@ function linesText(count: number): string {
 }
 
 interface Opened {
-  /** Empty if the file does not exist or cannot be read. */
+  /** The file's contents; empty if it does not exist or cannot be read. */
   readonly text: string;
   readonly message: string;
   /** The buffer stays unnamed instead of taking the requested file name. */

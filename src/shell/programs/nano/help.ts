@@ -1,4 +1,7 @@
-/** nano's help in the reader's language: our own words, not those of the real program. */
+/**
+ * The help screen of the simulated nano, by language. It was written for this project, not copied from the real
+ * program.
+ */
 export const helpTexts = {
   de: `Hilfe
 

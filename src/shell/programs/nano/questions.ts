@@ -30,7 +30,10 @@ function write(process: Process, editor: Editor, name: string, isLeaving: boolea
   if (writeOut(process, editor, name) && isLeaving) editor.hasEnded = true;
 }
 
-/** Saving under a different name needs confirmation, so that no file is overwritten by mistake. */
+/**
+ * Handles the answer to the file name prompt. Saving under a different name needs confirmation, so that no file is
+ * overwritten by mistake.
+ */
 function takeName(process: Process, editor: Editor, name: string, isLeaving: boolean): void {
   if (name === '') cancel(editor);
   else if (name === editor.fileName) write(process, editor, name, isLeaving);

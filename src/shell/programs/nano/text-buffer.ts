@@ -8,7 +8,7 @@ export interface TextPosition {
   readonly index: number;
 }
 
-/** The names that nano uses in its undo and redo messages. */
+/** The kind of an edit, as nano names it in its undo and redo messages. */
 type ChangeKind = 'addition' | 'line break' | 'deletion' | 'line join' | 'cut' | 'paste' | 'insertion';
 
 /** An undo record: a range of lines and their replacement. */
@@ -64,7 +64,7 @@ function shownAt(column: number, character: string): string {
   return character < ' ' ? `^${String.fromCharCode(character.charCodeAt(0) + 64)}` : character;
 }
 
-/** A line as the screen shows it. */
+/** Renders a line for the screen: expands tabs and shows control characters as `^X`. */
 export function shownLine(line: string): string {
   let text = '';
   for (const character of line) text += shownAt(text.length, character);

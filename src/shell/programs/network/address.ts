@@ -3,7 +3,7 @@
 import { netmask, parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
 import type { Nic } from '../../../simulator/hardware/types.ts';
 
-/** `3232235776` → `192.168.1.0`. */
+/** Formats a 32-bit number as an IPv4 address: `3232235776` → `192.168.1.0`. */
 function formatIpv4(value: number): string {
   return [24, 16, 8, 0].map((shift) => (value >>> shift) & 255).join('.');
 }

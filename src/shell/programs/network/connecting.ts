@@ -7,7 +7,10 @@ import { reach } from './reach.ts';
 const NO_ROUTE_MS = 3100;
 const SILENCE_MS = 10_000;
 
-/** `refused` means that the host is up; `silent` means a timeout. */
+/**
+ * How a connection failed: the host is up but rejects it (`refused`), there is no route (`unreachable`), or it times
+ * out (`silent`).
+ */
 export type ConnectFailure = 'refused' | 'unreachable' | 'silent';
 
 /** Attempts a connection and returns how it failed, after the delay that a real client would see. */

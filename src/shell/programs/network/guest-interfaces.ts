@@ -4,12 +4,12 @@ import { type GuestCard, guestCards } from '../../../simulator/guests/guest-addr
 import type { ContainerView } from '../../types.ts';
 import type { AddressedView } from './interfaces.ts';
 
-/** Cards of a guest with their addresses. */
+/** Returns a guest's network cards with their addresses. */
 export function cardsOf(world: World, host: string, { vmid, isVm }: ContainerView): readonly GuestCard[] {
   return guestCards(world, host, { vmid, type: isVm ? 'qemu' : 'lxc' });
 }
 
-/** Loopback and cards in the order of their index. */
+/** Returns a guest's loopback interface and network cards, ordered by interface index. */
 export function guestInterfaces(world: World, host: string, view: ContainerView): readonly AddressedView[] {
   const hostCards = world.hardware.hosts[host]?.nics.length ?? 0;
   const common = { isUp: true, hasCarrier: true } as const;

@@ -56,7 +56,7 @@ export function cardOf(world: World, host: string, name: string): string | undef
   return world.hardware.hosts[host]?.nics.find((nic) => nic.name === name || nic.bridge === name)?.name;
 }
 
-/** When an interface gained or lost its link since the host's last boot. */
+/** Lists the times at which an interface gained or lost its link since the host's last boot. */
 export function carrierChanges(world: World, host: string, name: string): readonly LinkChange[] {
   const card = cardOf(world, host, name);
   const boot = world.events.findLast((event) => event.type === 'os.boot-started' && event.host === host);

@@ -59,7 +59,7 @@ function inet6Lines(view: AddressedView): string {
 
 export type Family = 'all' | 'inet' | 'inet6';
 
-/** One interface in `ip address`. */
+/** Formats one interface for `ip address`. */
 export function addressBlock(view: AddressedView, family: Family): string {
   const inet = family === 'inet6' ? '' : inetLines(view);
   const inet6 = family === 'inet' ? '' : inet6Lines(view);
@@ -67,7 +67,7 @@ export function addressBlock(view: AddressedView, family: Family): string {
   return headLine(view, false) + linkLine(view) + inet + inet6;
 }
 
-/** One interface in `ip link`. */
+/** Formats one interface for `ip link`. */
 export function linkBlock(view: AddressedView): string {
   return headLine(view, true) + linkLine(view);
 }
@@ -76,7 +76,7 @@ function briefHead(view: AddressedView): string {
   return `${view.name.padEnd(16)} ${operationalState(view).padEnd(14)} `;
 }
 
-/** One interface in `ip -br address`. */
+/** Formats one interface for `ip -br address`. */
 export function briefAddressLine(view: AddressedView, family: Family): string {
   const inet =
     view.kind === 'loopback' ? '127.0.0.1/8' : view.nic && `${view.nic.address}/${view.nic.prefixLength}`;
@@ -88,7 +88,7 @@ export function briefAddressLine(view: AddressedView, family: Family): string {
   return `${briefHead(view)}${shown.map((address) => `${address} `).join('')}\n`;
 }
 
-/** One interface in `ip -br link`. */
+/** Formats one interface for `ip -br link`. */
 export function briefLinkLine(view: AddressedView): string {
   return `${briefHead(view)}${view.mac} ${flags(view)} \n`;
 }

@@ -28,7 +28,10 @@ interface IpOptions {
   readonly statistics: number;
 }
 
-/** `ip` accepts any prefix of an object name. If several match, the first in its built-in order wins. */
+/**
+ * Resolves an abbreviated object name. `ip` accepts any prefix; if several names match, the first in its built-in
+ * order wins.
+ */
 function findObject(word: string): IpObject | undefined {
   return OBJECTS.find((object) => object.startsWith(word));
 }
@@ -58,7 +61,7 @@ function readOptions(args: readonly string[]): {
 /** `show` and `list`, and their abbreviations. */
 const SHOW = /^(?:s|sh|sho|show|l|li|lis|list|ls|lst)$/;
 
-/** Device of `show [dev] X`; undefined = all. */
+/** Returns the device named in `show [dev] X`, or undefined if all devices are to be shown. */
 function readDevice(words: readonly string[]): string | undefined {
   const [first, second] = SHOW.test(words[0] ?? '') ? words.slice(1) : words;
   return first === 'dev' ? second : first;

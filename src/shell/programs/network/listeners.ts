@@ -10,7 +10,7 @@ export interface Listener {
   readonly backlog: number;
 }
 
-/** Fixed listeners of the services the course knows. */
+/** The listening sockets of simulated services whose address and port never change. */
 const FIXED: readonly Listener[] = [
   { unit: 'chrony', protocol: 'udp', address: '127.0.0.1', port: 323, backlog: 0 },
   { unit: 'pvedaemon', protocol: 'tcp', address: '127.0.0.1', port: 85, backlog: 4096 },
@@ -22,7 +22,7 @@ const FIXED: readonly Listener[] = [
 /** The port of corosync's link 0. Link N uses this port plus N. */
 const COROSYNC_PORT = 5405;
 
-/** corosync listens on each of its own link addresses. */
+/** Returns corosync's sockets: one on each of the node's link addresses. */
 function corosyncListeners(world: World, host: string): readonly Listener[] {
   const running = world.quorum.corosync[host];
   const own = running && configuredNode(running, running.nodeId);

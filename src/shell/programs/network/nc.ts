@@ -11,7 +11,7 @@ import { wholeWords } from '../system/whole-words.ts';
 import { listenersOf } from './listeners.ts';
 import { reach } from './reach.ts';
 
-/** `error` is empty when the port is open. */
+/** The result and duration of one connection attempt. `error` is empty when the port is open. */
 interface Probe {
   readonly error: string;
   readonly ms: number;
@@ -19,7 +19,7 @@ interface Probe {
 
 declare module '../../program-state.ts' {
   interface ProgramStateMap {
-    /** `done` counts the ports already scanned; `probe` is the attempt in progress. */
+    /** The saved state of a scan. `done` counts the ports already scanned; `probe` is the attempt in progress. */
     nc: {
       readonly address: string;
       readonly name: string;
@@ -50,7 +50,10 @@ const UDP_WAIT_MS = 5000;
 /** An error that nc prints before it exits with status 1. */
 class Refusal extends Error {}
 
-/** @throws NotSimulated for the ports of rpcbind, Postfix and Ceph, which a real node has open */
+/**
+ * Whether a service on `server` listens on the address and port.
+ * @throws NotSimulated for the ports of rpcbind, Postfix and Ceph, which a real node has open
+ */
 function isOpen(
   { ctx: { world } }: Process,
   server: string,
@@ -72,7 +75,10 @@ function isOpen(
   return false;
 }
 
-/** A UDP port counts as open unless an error comes back, so silence looks like success. */
+/**
+ * Tries to connect to one port. A UDP port counts as open unless an error comes back, so a dropped packet looks like
+ * success.
+ */
 function probePort(process: Process, address: string, port: number, options: Options): Probe {
   const isUdp = options.has('u');
   const waitMs = Number.parseInt(options.value('w') ?? '0', 10) * 1000;

@@ -48,7 +48,7 @@ function tripText(ms: number): string {
   return ms >= 1 ? ms.toFixed(2) : ms.toFixed(3);
 }
 
-/** `64 bytes from PMX2 (10.10.10.12): icmp_seq=1 ttl=64 time=0.312 ms`. */
+/** Formats a reply: `64 bytes from PMX2 (10.10.10.12): icmp_seq=1 ttl=64 time=0.312 ms`. */
 export function receivedLine(
   reply: PingReply,
   address: string,

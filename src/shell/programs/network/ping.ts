@@ -23,7 +23,7 @@ declare module '../../program-state.ts' {
       lastSentMs: number;
       sent: number;
       errors: number;
-      /** Maximum number of requests outstanding when one completed. */
+      /** The highest number of requests that were outstanding at once, for `pipe` in the statistics. */
       pipe: number;
       readonly trips: RoundTrips;
       /** Send times of the requests to an unreachable host that have not yet been reported. */

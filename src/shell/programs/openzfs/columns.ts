@@ -65,7 +65,7 @@ function cell(text: string, { isRight, width }: Column, isLast: boolean): string
   return isLast ? text : text.padEnd(width);
 }
 
-/** One line of a listing. */
+/** Formats one row of a listing. With `isScripted` (`-H`), values are separated by tabs and not padded. */
 export function listRow(columns: readonly Column[], values: readonly string[], isScripted: boolean): string {
   if (isScripted) return `${values.join('\t')}\n`;
   const cells = columns.map((column, index) =>

@@ -3,7 +3,7 @@ import type { Column } from './columns.ts';
 
 export type Field = 'name' | 'property' | 'value' | 'received' | 'source';
 
-/** Kind of source, as `-s` names it. */
+/** The source of a property's value, as the `-s` option names it. */
 export type SourceKind = 'local' | 'default' | 'inherited' | 'received' | 'temporary' | 'none';
 
 export interface GetRow {

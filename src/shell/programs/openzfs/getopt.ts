@@ -19,9 +19,10 @@ export interface OptionTable {
   readonly reportsMissingValue?: boolean;
 }
 
+/** One occurrence of an option on the command line. `missing` means that its required argument is absent. */
 export type OptionUse =
   | { readonly kind: 'option'; readonly key: string; readonly value: string }
-  /** `letter` is empty for an unknown long option. */
+  /** An unknown option. `letter` is empty if it is a long option. */
   | { readonly kind: 'unknown'; readonly letter: string; readonly word: string }
   | { readonly kind: 'missing'; readonly letter: string };
 

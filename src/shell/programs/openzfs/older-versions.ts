@@ -6,6 +6,7 @@ import type { Subcommand } from './declaration.ts';
 /** `[-j]` or `[-j [--json-int]]` in a usage text. */
 const JSON_SYNOPSIS = / ?\[-j(?:\|--json)?(?: \[--json[^\]]*\])*\]/;
 
+/** Removes the JSON options, which OpenZFS gained in 2.3, from a subcommand's options and usage text. */
 function withoutJson(subcommand: Subcommand): Subcommand {
   const { synopsis, options } = subcommand;
   if (!synopsis.some((line) => JSON_SYNOPSIS.test(line))) return subcommand;

@@ -57,7 +57,10 @@ function unrecognized(tool: Tool, process: Process, name: string | undefined): n
   return USAGE_EXIT;
 }
 
-/** The simulator does not store the system's files in its root dataset, so these commands would give wrong results. */
+/**
+ * Throws `NotSimulated` for commands that depend on the files of the root dataset. The simulator does not store the
+ * system's files there, so the results would be wrong.
+ */
 function rejectSystemChange({ ctx, host, args }: Process): void {
   if (!ctx.world.os[host]?.zfsRoot || !args.some((word) => word.startsWith('rpool/ROOT'))) return;
   const needsFiles =

@@ -2,7 +2,9 @@
 import type { GetRow } from './get-table.ts';
 import type { Json } from './json.ts';
 
-/** With `asNumber` (`--json-int`), integers become JSON numbers instead of strings. */
+/**
+ * Converts a property value to JSON. With `asNumber` (`--json-int`), integers become JSON numbers instead of strings.
+ */
 export function jsonNumber(text: string, asNumber: boolean): Json {
   return asNumber && /^\d+$/.test(text) ? BigInt(text) : text;
 }

@@ -33,7 +33,10 @@ function poolsToWaitFor({
   });
 }
 
-/** Runs a command, then waits for the transaction groups that it synced on completion. */
+/**
+ * Runs a command. If it has just written to a pool with a running scrub or resilver, waits for that pool's
+ * transaction group before returning.
+ */
 export function* withTxgWait(process: Process, run: () => ProgramRun): ProgramRun {
   const { ctx, host } = process;
   let memory = process.savedState('openzfs.written');

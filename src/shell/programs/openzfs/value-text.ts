@@ -10,7 +10,7 @@ const NO_LIMIT = '18446744073709551615';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** `Sun Nov 22  8:32 2026`. */
+/** Formats a date as `Sun Nov 22  8:32 2026`, optionally with seconds. */
 function momentText(
   { weekday, month, day, hour, minute, second, year }: WallTime,
   hasSeconds: boolean,
@@ -20,7 +20,7 @@ function momentText(
   return `${weekday} ${MONTHS[month - 1]} ${String(day).padStart(2)} ${clock} ${year}`;
 }
 
-/** Hundredths as a ratio. */
+/** Formats a ratio given in hundredths: 150 becomes `1.50x`, or `1.50` with `isLiteral`. */
 function ratioText(hundredths: number, isLiteral: boolean): string {
   const text = `${Math.floor(hundredths / 100)}.${String(hundredths % 100).padStart(2, '0')}`;
   return isLiteral ? text : `${text}x`;

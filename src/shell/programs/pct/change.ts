@@ -41,7 +41,10 @@ import {
 
 const REQUIRED = ['memory', 'ostype', 'rootfs'];
 
-/** @throws PveError if the storage operation failed */
+/**
+ * Returns the value of a storage operation's result.
+ * @throws PveError if the operation failed
+ */
 function unwrap<T>(result: StorageResult<T>): T {
   return result.ok ? result.value : fail(storageRefusalText(result.refusal));
 }

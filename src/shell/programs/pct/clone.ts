@@ -49,7 +49,7 @@ interface CloneOptions {
   readonly hostname: string;
   readonly snapshot: string | undefined;
   readonly storage: string | undefined;
-  /** Shares the blocks of the template. */
+  /** Whether this is a linked clone, which shares its blocks with the template. */
   readonly isLinked: boolean;
   readonly bwlimit: string | undefined;
 }
@@ -105,7 +105,10 @@ function* runCloneTask(
   return 0;
 }
 
-/** @throws PveError if the container cannot be cloned with these options */
+/**
+ * Checks that the container can be cloned with these options.
+ * @throws PveError if it cannot
+ */
 function requireCopyable(process: Process, from: string, source: GuestConfig, copy: CloneOptions): void {
   if (copy.isLinked) {
     if (copy.storage !== undefined) fail("parameter 'storage' not allowed for linked clones");

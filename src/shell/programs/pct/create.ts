@@ -51,7 +51,10 @@ const HOST_KEY_TYPES = ['ecdsa', 'ed25519', 'rsa'];
 const KEY_MS = 150;
 const DEFAULT_GIB = '4';
 
-/** Storage and size of the root disk: `vmdata:8`, or a number alone. @throws PveError */
+/**
+ * Parses the storage and size of the root disk from `--rootfs`: `vmdata:8`, or a size in GiB alone.
+ * @throws PveError for any other form, which is not simulated
+ */
 function rootDisk({ rootfs = DEFAULT_GIB, storage = 'local' }: Settings) {
   const [volume = '', ...options] = rootfs.split(',');
   const asked = parseVolumeRequest(volume);

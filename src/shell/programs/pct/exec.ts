@@ -59,7 +59,10 @@ interface Copy {
   readonly perms: string | undefined;
 }
 
-/** @throws PveError if the file cannot be read or written, or the mode is invalid */
+/**
+ * Copies a file between the host and a container, and sets its mode if one is given.
+ * @throws PveError if the file cannot be read or written, or the mode is invalid
+ */
 function copy({ from, path, to, target, perms }: Copy): number {
   const content = readFile(from, path);
   if (!content.ok) return fail(`failed to open ${path}: ${strerror(content.errno)}`);

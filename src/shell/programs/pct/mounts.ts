@@ -50,7 +50,10 @@ export function containerView(
   return { vmid, root, hostname: config.hostname ?? `CT${vmid}`, mounts };
 }
 
-/** `containerView` for a command that shows or changes the container's files. */
+/**
+ * Returns the `containerView` for a command that shows or changes the container's files.
+ * @throws NotSimulated if a disk is on NFS
+ */
 export function openContainer(
   process: Process,
   vmid: string,

@@ -25,7 +25,7 @@ function list(process: Process): number {
   return 0;
 }
 
-/** `7.5G` */
+/** Formats a size with a binary unit, such as `7.5G`. */
 function sizeText(bytes: number): string {
   let [size, unit] = [bytes, -1];
   for (; size >= 1024 && unit < 3; unit++) size /= 1024;

@@ -1,4 +1,4 @@
-/** `pct rescan` */
+/** `pct rescan`: reconciles container configurations with the volumes on the storages. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';

@@ -24,7 +24,10 @@ import {
 import { isRunning } from '../guest/start-stop.ts';
 import { printVolumeResized } from '../pvesm/arguments.ts';
 
-/** @throws PveError if the storage operation failed */
+/**
+ * Returns the value of a storage operation's result.
+ * @throws PveError if the operation failed
+ */
 function unwrap<T>(result: StorageResult<T>): T {
   return result.ok ? result.value : fail(storageRefusalText(result.refusal));
 }

@@ -71,7 +71,7 @@ export const unsimulatedSettings: readonly OptionDeclaration[] = UNSIMULATED.map
   ...(name.endsWith('[n]') ? { highestNumber: 255 } : {}),
 }));
 
-/** @throws PveError if an unsimulated setting was given */
+/** Throws a `PveError` if one of the settings is not simulated. */
 export function rejectUnsimulatedSettings(settings: Settings): void {
   const name = Object.keys(settings).find((key) => UNSIMULATED_NAME.test(key));
   if (name !== undefined) fail(`pct --${name}: not simulated yet`);

@@ -42,7 +42,10 @@ function diskNamed(config: GuestConfig, key: string): GuestDisk {
   return disk ?? fail(`unable to parse volume '${key}'`);
 }
 
-/** @throws PveError */
+/**
+ * Copies a volume's files to a new volume on `storage` and returns its id.
+ * @throws PveError if the source is missing or the new volume cannot be created
+ */
 function copyOf(worker: Process, vmid: string, volume: VolumeId, storage: string): VolumeId {
   const { ctx, host } = worker;
   const source = findVolume(ctx.world, host, volume);

@@ -10,7 +10,7 @@ const LABEL = 9;
 const FIRST = 11;
 const CELL = 12;
 
-/** `15Gi`, `3.8Gi`, `720Mi`, `0B`: values below 10 have one decimal place. */
+/** Formats a size for `-h`: `15Gi`, `3.8Gi`, `720Mi`, `0B`. Values below 10 have one decimal place. */
 function humanText(bytes: number): string {
   const [size, unit] =
     bytes >= UNITS.gibi ? [UNITS.gibi, 'Gi'] : bytes >= UNITS.mebi ? [UNITS.mebi, 'Mi'] : [1, 'B'];

@@ -6,7 +6,7 @@ import { memoryOf, swapUsage } from './memory.ts';
 /** The share of the cache that holds block device buffers rather than files. */
 const BUFFERS_SHARE = 1 / 16;
 
-/** The file as the kernel writes it, in KiB. */
+/** Returns the content of `/proc/meminfo` in the kernel's format, with values in KiB. */
 export function meminfoText(world: World, host: string): string {
   const { total, free, available, cache, shared } = memoryOf(world, host);
   const swap = swapOf(world, host)?.bytes ?? 0;

@@ -1,5 +1,5 @@
 /**
- * Models a host's memory use by services, guests and the ZFS read cache (ARC). As in `unit-usage.ts`, the figures
+ * Estimates a host's memory use by services, guests and the ZFS read cache (ARC). As in `unit-usage.ts`, the figures
  * come from a model.
  */
 import type { World } from '../../../simulator/cluster.ts';

@@ -15,7 +15,7 @@ export interface ProcessView {
   readonly pid: number;
   readonly parentPid: number;
   readonly user: string;
-  /** `pts/0`, `?` without a terminal. */
+  /** The controlling terminal, such as `pts/0`, or `?` if there is none. */
   readonly terminal: string;
   readonly startedAtMs: number;
   /** Name as `ps -C` and `pgrep` compare it. */
@@ -97,7 +97,7 @@ function serviceProcesses(process: Process, unit: UnitState): ProcessView[] {
   return [main, ...workers];
 }
 
-/** A pmxcfs that was started by hand belongs to no service. */
+/** Returns the process of a pmxcfs that was started by hand and so belongs to no service, if there is one. */
 function manualPmxcfs(process: Process): ProcessView[] {
   const running = runningPmxcfs(process.ctx.world, process.host)?.process;
   const state = unitState(process.ctx.world, process.host, 'pve-cluster');
@@ -156,7 +156,7 @@ function jobProcesses(process: Process): ProcessView[] {
   }));
 }
 
-/** Proxmox VE task workers are named after their UPID. */
+/** Returns the worker processes of running Proxmox VE tasks. Each is named after its task id (UPID). */
 function taskProcesses({ ctx, host }: Process): ProcessView[] {
   return (ctx.world.tasks[host] ?? []).map(({ upid, program }) => {
     const { pid = 0, startTicks = 0 } = parseUpid(upid) ?? {};

@@ -15,7 +15,7 @@ const DAY_MS = 86_400_000;
 
 interface Column {
   readonly head: string;
-  /** Positive widths are right-aligned, negative ones left-aligned. 0 means unpadded, for the last column. */
+  /** The column width. A positive width aligns right, a negative one left. 0 means unpadded, for the last column. */
   readonly width: number;
   readonly text: (view: ProcessView, process: Process) => string;
 }

@@ -39,7 +39,9 @@ function statesLine(table: readonly ProcessView[]): string {
   return `Tasks: ${cells.join(', ')}\n`;
 }
 
-/** All CPU load is shown as user time, because the simulator does not distinguish kernel time. */
+/**
+ * Formats the `%Cpu(s)` line. All load is shown as user time, because the simulator does not distinguish kernel time.
+ */
 function processorLine({ ctx, host }: Process): string {
   const busy = 100 * processorLoad(ctx.world, host);
   const shares = [busy, 0, 0, 100 - busy, 0, 0, 0, 0];
@@ -57,7 +59,7 @@ function memoryLines({ ctx, host }: Process): string {
   ].join('');
 }
 
-/** `0:01.50` */
+/** Formats CPU time for the TIME+ column, such as `0:01.50`. */
 function timeText(ms: number): string {
   const hundredths = Math.floor(ms / 10);
   const seconds = (hundredths % 6000) / 100;

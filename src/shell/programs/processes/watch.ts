@@ -118,7 +118,7 @@ function* watchLoop(process: Process, call: WatchCall): ProgramRun {
   }
 }
 
-/** Ctrl-C is the normal way to quit: the signal handler of procps-ng 4 exits with EXIT_SUCCESS. */
+/** Runs the watch loop and exits with 0 on Ctrl-C, as the signal handler of procps-ng 4 does (EXIT_SUCCESS). */
 function* untilInterrupted(process: Process, call: WatchCall): ProgramRun {
   try {
     return yield* watchLoop(process, call);

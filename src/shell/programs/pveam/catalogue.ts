@@ -15,7 +15,10 @@ export function urlOf({ name }: Template): string {
   return `${SERVER}/${name}`;
 }
 
-/** The distributions and appliances of the real index. Their versions change too often to list them. */
+/**
+ * Matches the names of the distributions and appliances in the real template index. Their versions change too often
+ * to list them.
+ */
 const REAL_TEMPLATE =
   /^(?:almalinux|alpine|archlinux|centos|debian|devuan|fedora|gentoo|openeuler|opensuse|proxmox-mail-?gateway|rockylinux|ubuntu)-.+_.+\.tar\.(?:gz|xz|zst)$/;
 

@@ -16,7 +16,7 @@ import { isUnsimulatedTemplate, TEMPLATES, type Template, urlOf } from './catalo
 
 const KIB = 1024;
 const MIB = 2 ** 20;
-/** `dot:giga`: a dot for each MiB, eight in a group, four groups a line. */
+/** The layout of wget's `dot:giga` progress display: one dot per MiB, eight dots per group, four groups per line. */
 const LINE = { groups: 4, dots: 8 } as const;
 const LINE_BYTES = LINE.groups * LINE.dots * MIB;
 const RATE = 90 * MIB;

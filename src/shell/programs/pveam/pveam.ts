@@ -83,7 +83,10 @@ const downloadCommand: CommandDeclaration = {
     catchPveError(process, () => downloadTemplate(process, storage, template)),
 };
 
-/** @throws PveError if the volume does not exist or is not a template */
+/**
+ * Deletes a template from its storage.
+ * @throws PveError if the volume does not exist or is not a template
+ */
 function remove({ ctx, host }: Process, id: string): number {
   const found = findVolume(ctx.world, host, id);
   if (!found.ok) return fail(storageRefusalText(found.refusal));

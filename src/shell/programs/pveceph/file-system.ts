@@ -1,4 +1,4 @@
-/** `pveceph fs create`: CephFS. */
+/** `pveceph fs create`: creates a CephFS with its data and metadata pools. */
 import { createFileSystem, createPool } from '../../../simulator/ceph/create.ts';
 import { reachableHosts } from '../../../simulator/ceph/reach.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
@@ -40,7 +40,10 @@ function poolsOf(name: string, pgCount: number): readonly NewPool[] {
   ];
 }
 
-/** @throws PveError if no standby metadata server is available, or a pool or storage name is taken */
+/**
+ * Checks that a CephFS of this name can be created.
+ * @throws PveError if no standby metadata server is available, or a pool or storage name is taken
+ */
 function requireCreatable(
   { ctx, host }: Process,
   cluster: CephCluster,

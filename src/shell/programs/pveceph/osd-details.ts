@@ -19,7 +19,7 @@ import { requireCeph, requireMonitors } from './preconditions.ts';
 /** Ceph release names by major version. */
 const RELEASES: Readonly<Record<string, string>> = { 16: 'pacific', 17: 'quincy', 18: 'reef', 19: 'squid' };
 const FIRST_PORT = 6800;
-/** Each OSD listens on four addresses, each with both protocol versions (v1 and v2). */
+/** The field names of the four addresses on which an OSD listens, each with both protocol versions (v1 and v2). */
 const ADDRESSES = ['back_addr', 'front_addr', 'hb_back_addr', 'hb_front_addr'] as const;
 
 function addressesOf({ ctx, host }: Process, cluster: CephCluster, osd: Osd): ApiObject {

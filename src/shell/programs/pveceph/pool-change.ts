@@ -11,7 +11,10 @@ import { removeStorage } from '../pvesm/define.ts';
 import { poolOptions } from './pool.ts';
 import { requireCeph, requireMonitors, type Values, WORKER_TIMEOUT_MS } from './preconditions.ts';
 
-/** @throws PveError with the monitors' error message if the pool does not exist */
+/**
+ * Returns the pool of this name.
+ * @throws PveError with the monitors' error message if the pool does not exist
+ */
 export function requirePool(cluster: CephCluster, name: string): Pool {
   const pool = cluster.pools.find((other) => other.name === name);
   return pool ?? fail(`error with 'osd pool get': mon_cmd failed - unrecognized pool '${name}'`);
@@ -27,7 +30,10 @@ function propertiesOf({ size, minSize, autoscale, pgCount }: Pool): Values {
   };
 }
 
-/** Sorts `size` first, because setting it also changes `min_size`. */
+/**
+ * Sorts settings into the order in which they are applied. `size` comes first, because setting it also changes
+ * `min_size`.
+ */
 function inOrder(settings: Values): readonly (readonly [string, string])[] {
   const rank = (key: string) => (key === 'size' ? '' : key);
   return Object.entries(settings).toSorted(([a], [b]) => (rank(a) < rank(b) ? -1 : 1));

@@ -18,7 +18,7 @@ import { printResult } from '../../pve-cli/print-result.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireCeph, requireMonitors } from './preconditions.ts';
 
-/** Listed in column order. */
+/** The columns of the pool table, in display order. */
 const PROPERTIES: Properties = {
   pool_name: titled('Name', text),
   size: titled('Size', integer),

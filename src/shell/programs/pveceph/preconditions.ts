@@ -6,6 +6,7 @@ import { fail } from '../../pve-cli/errors.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { connect } from '../ceph/connect.ts';
 
+/** The argument and option values of a command, keyed by parameter name. */
 export type Values = Readonly<Record<string, string>>;
 
 export function requireBinary({ ctx, host }: Process): void {

@@ -41,7 +41,7 @@ const statusCommand: CommandDeclaration = {
   run: (process) => catchPveError(process, () => status(process)),
 };
 
-/** `createmon` is an older name of `mon create`. */
+/** Maps older command names to the current ones, such as `createmon` to `mon create`. */
 const ALIASES = {
   ...Object.fromEntries(
     ['create', 'destroy'].flatMap((verb) =>

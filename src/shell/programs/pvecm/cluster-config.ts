@@ -18,6 +18,7 @@ export interface NewNode {
   readonly links: Links;
 }
 
+/** A node listed in corosync.conf. `addresses` is keyed by link number. */
 export interface KnownNode {
   readonly name: string;
   readonly nodeId: number;
@@ -46,12 +47,13 @@ export function nodesOf(text: string): KnownNode[] {
   }));
 }
 
+/** Whether a corosync.conf configures a QDevice. */
 export function hasDevice(text: string): boolean {
   const quorum = findSection(parseConf(text), 'quorum');
   return quorum !== undefined && findSection(quorum, 'device') !== undefined;
 }
 
-/** `cluster_name` and the like, undefined when the key is absent. */
+/** Returns a value of the `totem` section, such as `cluster_name`, or undefined if the key is absent. */
 export function totemValue(text: string, key: string): string | undefined {
   return findSection(parseConf(text), 'totem')?.values[key];
 }
@@ -81,7 +83,10 @@ function pushNode(root: ConfSection, node: NewNode): void {
   ensureSection(root, 'nodelist').sections.push({ name: 'node', section });
 }
 
-/** corosync.conf of a new cluster with one node. Without a coefficient the line is absent, as before 9.1. */
+/**
+ * Returns the corosync.conf of a new cluster with one node. Without `tokenCoefficientMs` it has no
+ * `token_coefficient` line, as before Proxmox VE 9.1.
+ */
 export function newCluster(name: string, node: NewNode, tokenCoefficientMs: number | undefined): string {
   const root = emptySection();
   ensureSection(root, 'logging').values = { debug: 'off', to_syslog: 'yes' };

@@ -85,7 +85,10 @@ export function writeAuthkey(ctx: ShellContext, host: string, path: string): voi
   writeLocalFile(ctx, host, path, authkeyText(`corosync authkey ${label}`), 0o400);
 }
 
-/** Creating or joining a cluster switches root logins on in sshd_config. */
+/**
+ * Sets `PermitRootLogin yes` in sshd_config and restarts sshd if that changed it. This is part of creating or joining
+ * a cluster.
+ */
 export function permitRootLogin(ctx: ShellContext, host: string): void {
   const text =
     localText(ctx.world, host, SSHD_CONFIG) ??

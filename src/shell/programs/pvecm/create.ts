@@ -20,7 +20,10 @@ import { LINK_OPTION, linksOf, NODE_ID_OPTION, numberOf, validateClusterOrNodeNa
 /** Simulated duration of each step on a typical server. */
 const KEYGEN_MS = 350;
 const RESTART_MS = 1800;
-/** Default for new clusters since Proxmox VE 9.1. Earlier releases use corosync's default of 650. */
+/**
+ * The default `token_coefficient` of new clusters since Proxmox VE 9.1. Earlier releases use corosync's default of
+ * 650.
+ */
 const TOKEN_COEFFICIENT_MS = 125;
 
 /** Generates the corosync key unless one exists. The simulated key is only a label that identifies the cluster. */

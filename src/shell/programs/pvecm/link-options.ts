@@ -59,12 +59,13 @@ export function linksOf({ text }: Parameters): Links {
   return links;
 }
 
+/** Returns the value of a numeric option, or undefined if it was not given. */
 export function numberOf({ text }: Parameters, name: string): number | undefined {
   const value = text[name];
   return value === undefined ? undefined : Number(value);
 }
 
-/** Cluster and node names follow the rules of host names. */
+/** Returns an error message if a cluster or node name breaks the rules for host names. */
 export function validateClusterOrNodeName(value: string): string | undefined {
   return /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?$/.test(value)
     ? undefined

@@ -1,4 +1,4 @@
-/** The output and files of the QDevice certificate tools. Texts as recorded (3.0.3). */
+/** Simulates the output and files of the QDevice certificate tools. The texts were recorded from version 3.0.3. */
 
 import { dropFile } from '../../../simulator/os/files/local-space.ts';
 import { CERTIFICATES, QDEVICE_STORE, QNETD_STORE } from '../../../simulator/quorum/qdevice-requirements.ts';
@@ -9,12 +9,15 @@ function has(ctx: ShellContext, host: string, path: string): boolean {
   return ctx.world.os[host]?.files[path] !== undefined;
 }
 
-/** Does this node already have a certificate store of an earlier setup? */
+/** Whether the node already has a QDevice certificate store from an earlier setup. */
 export function hasDeviceStore(ctx: ShellContext, host: string): boolean {
   return has(ctx, host, CERTIFICATES.trusted);
 }
 
-/** `corosync-qdevice-net-certutil -i` on a node. */
+/**
+ * Creates a node's certificate store with the CA certificate `authority`, and returns the output of
+ * `corosync-qdevice-net-certutil -i`.
+ */
 export function initialiseDevice(ctx: ShellContext, host: string, authority: string): string {
   writeLocalFile(ctx, host, CERTIFICATES.trusted, authority, 0o600);
   return (
@@ -23,21 +26,24 @@ export function initialiseDevice(ctx: ShellContext, host: string, authority: str
   );
 }
 
+/** The output of creating a certificate request. */
 export const CERTIFICATE_REQUEST =
   'Creating new certificate request\n\n\nGenerating key.  This may take a few moments...\n\n' +
   `Certificate request stored in ${QDEVICE_STORE}/qdevice-net-node.crq\n`;
 
-/** `corosync-qnetd-certutil -s` on the witness. */
+/** Signs the cluster's certificate on the witness, and returns the output of `corosync-qnetd-certutil -s`. */
 export function signCertificate(ctx: ShellContext, host: string, cluster: string): string {
   writeLocalFile(ctx, host, `${QNETD_STORE}/cluster-${cluster}.crt`, `certificate of ${cluster}\n`, 0o640);
   return `Signing cluster certificate\nCertificate stored in ${QNETD_STORE}/cluster-${cluster}.crt\n`;
 }
 
+/** The output of importing the signed cluster certificate. */
 export const CERTIFICATE_IMPORT =
   'Importing signed cluster certificate\n' +
   'Notice: Trust flag u is set automatically if the private key is present.\n' +
   `pk12util: PKCS12 EXPORT SUCCESSFUL\nCertificate stored in ${QDEVICE_STORE}/qdevice-net-node.p12\n`;
 
+/** The output of importing the cluster certificate and key on a node. */
 export const KEY_IMPORT = 'Importing cluster certificate and key\npk12util: PKCS12 IMPORT SUCCESSFUL\n';
 
 /** Deletes a certificate store like `rm -rf`. The default is the node's QDevice store. */

@@ -108,7 +108,10 @@ function importKey(process: Process, node: string, authority: string): void {
   fromNode(process, node, KEY_IMPORT);
 }
 
-/** All nodes of corosync.conf must be members and answer, otherwise the certificates cannot be handed out. */
+/**
+ * Returns the names of the nodes in corosync.conf. Fails if one is not a current member, because every node must
+ * receive the certificates.
+ */
 function requireAllOnline(process: Process, conf: string): string[] {
   const members = quorumView(process.ctx.world, process.host)?.members.map((member) => member.name) ?? [];
   const nodes = nodesOf(conf).map((node) => node.name);

@@ -97,7 +97,10 @@ function* register(process: Process, { text, rest }: Parameters): ProgramRun {
   });
 }
 
-/** @throws PveError if the account does not exist */
+/**
+ * Returns the ACME account of this name.
+ * @throws PveError if it does not exist
+ */
 function requireAccount(process: Process, name: string) {
   return (
     readAccount(process, name) ?? failParameter('name', `ACME account config file '${name}' does not exist.`)

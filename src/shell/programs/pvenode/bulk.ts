@@ -82,7 +82,10 @@ function* stopAll(worker: Process, { text }: Parameters): ProgramRun {
   return 0;
 }
 
-/** Running VMs migrate live; running containers use restart mode. */
+/**
+ * Returns the command-line options for migrating a guest. Running VMs migrate live; running containers use restart
+ * mode.
+ */
 function migrateOptions({ kind, isRunning }: ListedGuest, withLocalDisks: boolean): string[] {
   if (!isRunning) return [];
   if (kind === CT) return ['--restart'];

@@ -8,7 +8,7 @@ import type { Process } from '../../types.ts';
 
 const COLUMNS = Object.keys(CERTIFICATE_PROPERTIES).filter((name) => name !== 'pem');
 
-/** In text format, prints one table per certificate, without a header. */
+/** Prints the node's certificates. The text format has one table per certificate, without a header. */
 function showInfo(process: Process, parameters: Parameters): number {
   const rows = certificateRows(process.ctx.world, process.host);
   const { text } = parameters;

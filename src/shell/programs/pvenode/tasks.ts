@@ -19,7 +19,10 @@ const upidArgument = {
   description: 'Name of the task.',
 } as const;
 
-/** The list shortens every failure to `ERROR`; the task log has the full message. */
+/**
+ * Returns a task's status as the list shows it. Every failure is shortened to `ERROR`; the task log has the full
+ * message.
+ */
 function shownStatus(status: string | undefined): string {
   if (status === undefined) return 'UNKNOWN';
   return status === 'OK' || status === 'RUNNING' || status.startsWith('WARNINGS: ') ? status : 'ERROR';

@@ -29,8 +29,8 @@ import { nodePower } from './node-power.ts';
 import { serviceControlCommands } from './service-control.ts';
 
 /**
- * Each line has a path and the command for each method. `{guests}` expands to `qemu` and `lxc`, and `{tool}` to `qm`
- * and `pct`.
+ * The mapping table. Each line has an API path and the command for each method. `{guests}` expands to `qemu` and
+ * `lxc`, and `{tool}` to `qm` and `pct`.
  */
 const TABLE = `
 /access/acl set=pveum acl modify
@@ -106,7 +106,7 @@ const TOOLS: readonly Pick<ToolProgram, 'name' | 'tool'>[] = [
   },
 ];
 
-/** `set /storage/{storage}` → `pvesm set`. */
+/** `TABLE` as a map from method and path to command: `set /storage/{storage}` → `pvesm set`. */
 const COMMANDS: ReadonlyMap<string, string> = new Map(
   TABLE.trim()
     .split('\n')
@@ -145,7 +145,7 @@ export function actionOf(
   return findDeclared(toolForHost(where, tool), words.join(' '));
 }
 
-/** The API requires a replication job's `type`, which pvesr encodes in the command name. */
+/** The `type` option of a replication job. The API requires it, whereas pvesr encodes it in the command name. */
 const JOB_TYPE: OptionDeclaration = {
   name: 'type',
   type: 'string',

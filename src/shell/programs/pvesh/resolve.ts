@@ -10,7 +10,8 @@ import { METHODS, type Method } from './methods.ts';
 type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 /**
- * Returns `pending` for a real Proxmox VE endpoint that is not simulated, and `unknown` for one that does not exist.
+ * Looks up the API endpoint for a method and the path that the user typed. Returns `pending` for a real Proxmox VE
+ * endpoint that is not simulated, and `unknown` for one that does not exist.
  */
 export function resolvePath(
   where: HostContext,
@@ -25,8 +26,8 @@ export function resolvePath(
 }
 
 /**
- * Resolves a path.
- * @throws PveError if it is not simulated or, with `unknownMessage`, does not exist
+ * Like `resolvePath`, but fails unless the endpoint is simulated.
+ * @throws PveError with `unknownMessage` if the endpoint does not exist, otherwise with "not simulated yet"
  */
 export function requirePath(
   where: HostContext,

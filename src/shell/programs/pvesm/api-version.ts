@@ -10,7 +10,7 @@ const VERSIONS = [
   ['8.4', 11],
   ['7', 10],
 ] as const;
-/** Plugins for this version and all later ones still work. */
+/** The oldest API version whose plugins still work. */
 const OLDEST = 9;
 
 export const apiCommand: CommandDeclaration = {

@@ -119,7 +119,10 @@ function isFor(host: string, nodes: string | undefined): boolean {
   return nodes === undefined || splitList(nodes).includes(host);
 }
 
-/** @throws PveError if one of the properties cannot be deleted */
+/**
+ * Checks that the named properties may be deleted from a storage of this type.
+ * @throws PveError if one is required, unknown or also being set
+ */
 function requireDeletable(type: string, names: readonly string[], properties: StorageProperties): void {
   const { required, optional = [] } = storageOptions(type) ?? {};
   for (const name of names) {

@@ -10,7 +10,7 @@ import { statusCommand } from './status.ts';
 import { transferCommands } from './transfer.ts';
 import { volumeCommands } from './volumes.ts';
 
-/** `zfsscan` is an older name of `scan zfs`. */
+/** Storage types whose scan command has an older alias, such as `zfsscan` for `scan zfs`. */
 const SCANNED = ['cifs', 'iscsi', 'lvm', 'lvmthin', 'nfs', 'zfs'] as const;
 
 export const pvesm: ToolProgram = toolProgram(

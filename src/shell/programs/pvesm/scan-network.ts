@@ -16,7 +16,10 @@ function addressOf({ ctx, host }: Process, server: string): string {
   return address ?? fail(`unable to resolve address for server '${server}'`);
 }
 
-/** Proxmox VE hosts have a port mapper, but no NFS server behind it. */
+/**
+ * The RPC error of `showmount` for each connection failure. Proxmox VE hosts have a port mapper, but no NFS server
+ * behind it.
+ */
 const RPC: Readonly<Record<ConnectFailure, string>> = {
   refused: 'Program not registered',
   unreachable: 'Port mapper failure - Unable to receive: errno 113 (No route to host)',
@@ -47,7 +50,7 @@ function* scanCifs(process: Process, { text: { server = '' } }: Parameters): Pro
   return fail(`unexpected status: NT_STATUS_${SMB[outcome]})`);
 }
 
-/** An unreachable portal yields an empty list of targets, not an error. */
+/** Scans an iSCSI portal. An unreachable portal yields an empty list of targets, not an error. */
 function* scanIscsi(process: Process, { text: { portal = '' } }: Parameters): ProgramRun {
   const [server = ''] = portal.split(':');
   const address = resolveName(process.ctx.world, process.host, server);

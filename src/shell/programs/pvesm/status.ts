@@ -29,7 +29,10 @@ function percentOf({ state, usedBytes, totalBytes }: StorageStatus): string {
   return `${(totalBytes > 0 ? (usedBytes * 100) / totalBytes : 0).toFixed(2)}%`;
 }
 
-/** The table of `pvesm status`; Proxmox VE 7 and 8 do not name the unit of the sizes. */
+/**
+ * Formats the table of `pvesm status`. `namesUnit` adds "(KiB)" to the size headings, which Proxmox VE 7 and 8 do
+ * not.
+ */
 export function formatStatuses(statuses: readonly StorageStatus[], namesUnit: boolean): string {
   const titles = ['Type', 'Status', ...SIZES.map((size) => (namesUnit ? `${size} (KiB)` : size))];
   const width = Math.max(0, ...statuses.map(({ storage }) => storage.id.length)) + 1;

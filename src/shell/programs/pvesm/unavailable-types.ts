@@ -19,7 +19,7 @@ const REQUIRED: Readonly<Record<string, readonly string[]>> = {
 const PBS_PORT = '8007';
 
 /**
- * Simulates an attempt to add such a storage.
+ * Simulates an attempt to add a storage whose server or pool does not exist.
  * @throws PveError always, naming the missing option or the unreachable backend
  */
 export function* failUnavailableStorage(

@@ -70,8 +70,8 @@ function statusRow(process: Process, { job, state, nextSyncS }: LocalJob): strin
 }
 
 /**
- * Reading the status needs the lock on replication.cfg, because it reverses the jobs of guests that have moved to
- * this node.
+ * Prints the status of this node's jobs. This needs the lock on replication.cfg, because it also reverses the jobs of
+ * guests that have moved to this node.
  */
 function status(process: Process, guest: string | undefined): number {
   const { ctx, host, out } = process;

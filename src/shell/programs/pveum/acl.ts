@@ -17,7 +17,7 @@ const PATHS = new RegExp(
     `/mapping(?:/${NAME}(?:/${NAME})?)?)$`,
 );
 
-/** `vms//100/` → `/vms/100` */
+/** Normalises the slashes of an ACL path: `vms//100/` → `/vms/100`. */
 function normalPath(typed: string): string {
   return `/${typed.split('/').filter(Boolean).join('/')}`;
 }

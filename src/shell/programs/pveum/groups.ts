@@ -56,7 +56,7 @@ function deleteGroup(process: Process, { groupid = '' }: Text): ProgramRun {
   });
 }
 
-/** @throws PveError for a built-in role */
+/** Throws a `PveError` if the role is built in. `what` is the verb for the message, such as `deleted`. */
 function requireCustomRole({ ctx, host }: Process, role: string, what: string): void {
   if (specialRoles(ctx.world.os[host])[role]) fail(`auto-generated role '${role}' cannot be ${what}`);
 }

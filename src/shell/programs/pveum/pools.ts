@@ -28,7 +28,7 @@ function add(process: Process, { poolid = '', comment = '' }: Text): ProgramRun 
 }
 
 /**
- * A guest can belong to only one pool.
+ * Checks that the guests can be added to a pool. A guest can belong to only one pool.
  * @throws PveError if a guest is already in this pool, or in another one without `mayMove`
  */
 function requireAddable(

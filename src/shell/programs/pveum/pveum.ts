@@ -9,7 +9,7 @@ import { sessionCommands } from './sessions.ts';
 import { tokenCommands } from './tokens.ts';
 import { userCommands } from './users.ts';
 
-/** `useradd` is an older name of `user add`. */
+/** Maps older command names to the current ones, such as `useradd` to `user add`. */
 const OLD_NAMES = Object.fromEntries(
   ['user', 'group', 'role', 'acl'].flatMap((what) => [
     ...(what === 'acl' ? [] : [[`${what}add`, `${what} add`]]),

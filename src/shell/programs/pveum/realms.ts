@@ -44,7 +44,10 @@ const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
     ),
 };
 
-/** @throws PveError if a property is unknown for this realm type or a required one is missing */
+/**
+ * Validates a realm's properties and returns them unchanged.
+ * @throws PveError if a property is unknown for this realm type or a required one is missing
+ */
 function checked(type: string, properties: Text): Text {
   const known = [...(OPTIONAL[type] ?? []), ...COMMON_PROPERTIES];
   const unexpected = Object.keys(properties).find((key) => !known.includes(key));
@@ -106,7 +109,7 @@ function remove(process: Process, { realm: id = '' }: Text): ProgramRun {
   });
 }
 
-/** No simulated host is a directory server, so a sync always fails to connect. */
+/** Runs `pveum realm sync`. No simulated host is a directory server, so it always fails to connect. */
 function sync(process: Process, { realm: id = '', scope, 'dry-run': dryRun }: Text): ProgramRun {
   const realm = realmsOf(process.ctx.world, process.host).find((other) => other.id === id);
   const { type, properties } = realm ?? failParameter('realm', 'Realm does not exist.');

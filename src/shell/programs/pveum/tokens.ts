@@ -109,7 +109,10 @@ function list(process: Process, parameters: Parameters): number {
   return printResult(process, parameters, { kind: 'list', properties: TOKEN_PROPERTIES }, rows);
 }
 
-/** A privilege-separated token has the intersection of its own and its user's privileges. */
+/**
+ * Prints a token's privileges by path. A privilege-separated token has the intersection of its own and its user's
+ * privileges.
+ */
 function showPermissions(process: Process, parameters: Parameters): number {
   const { userid = '', tokenid = '' } = parameters.text;
   const id = `${userid}!${tokenid}`;

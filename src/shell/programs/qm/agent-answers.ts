@@ -92,7 +92,7 @@ function trim(process: Process, link: AgentLink): string {
   return prettyJson({ paths: [{ minimum: 0, path: '/', trimmed }] });
 }
 
-/** Response by command. Commands without a result print nothing. */
+/** Maps each agent command to a function that returns its output. Commands without a result print nothing. */
 export const ANSWERS: Readonly<Record<string, Answer>> = {
   'fsfreeze-status': () => 'thawed\n',
   'fsfreeze-thaw': () => '0\n',

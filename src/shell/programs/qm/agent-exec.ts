@@ -35,7 +35,10 @@ function withResults(view: ContainerView): ContainerView {
   return { ...view, mounts: [{ at: GUEST_DIRECTORY, source: HOST_DIRECTORY }] };
 }
 
-/** @throws PveError with the agent's error message if the program does not exist in the VM */
+/**
+ * Checks that the program to run exists in the VM.
+ * @throws PveError with the agent's error message if it does not
+ */
 function* requireProgram(process: Process, container: ContainerView, words: readonly string[]): Steps<void> {
   const [name = ''] = words;
   const quoted = shellQuoted(name);
@@ -94,7 +97,10 @@ function* inputOf(process: Process, isPassed: boolean): Steps<string> {
   return input;
 }
 
-/** `qm guest exec`. @throws PveError */
+/**
+ * Runs `qm guest exec`: starts a program in the VM and, by default, waits for its result.
+ * @throws PveError
+ */
 export function* execute(process: Process, { text, rest }: Parameters): ProgramRun {
   const { vmid = '', synchronous = '1', timeout, 'pass-stdin': passes } = text;
   if (timeout !== undefined && synchronous === '0')
@@ -124,7 +130,10 @@ export function* execute(process: Process, { text, rest }: Parameters): ProgramR
   return 0;
 }
 
-/** `qm guest exec-status`. @throws PveError */
+/**
+ * Runs `qm guest exec-status`: prints the status of a program that the agent started.
+ * @throws PveError if the agent is unavailable or the PID is unknown
+ */
 export function printExecStatus(process: Process, { text: { vmid = '', pid = '' } }: Parameters): number {
   const status = statusOf(process, requireAgent(process, vmid), Number(pid));
   process.out(prettyJson(status ?? fail(`Agent error: PID ${Number(pid)} does not exist`)));

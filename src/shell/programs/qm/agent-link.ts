@@ -28,7 +28,10 @@ export function requireAgent(process: Process, vmid: string): AgentLink {
   return { guest, config, view: { vmid, isVm: true, root: `vm:${vmid}`, hostname, mounts: [] } };
 }
 
-/** @throws PveError if the VM does not run Linux, the only guest system that is simulated */
+/**
+ * Checks that the VM runs Linux, the only guest system that is simulated.
+ * @throws PveError otherwise, reporting the command `what` as not simulated
+ */
 export function requireLinux(process: Process, { config, guest: { vmid } }: AgentLink, what: string): void {
   const isOther = /^(?:w|solaris|other)/.test(config.ostype ?? 'l26');
   if (isOther || !vmTree(process.ctx.world, process.host, vmid)) fail(`${what}: not simulated yet`);

@@ -14,7 +14,10 @@ function withLine(text: string, user: string, line: string): string {
   return `${[line.trimEnd(), ...others].join('\n')}\n`;
 }
 
-/** @throws PveError */
+/**
+ * Prompts for a new password and writes it to the VM's `/etc/shadow`.
+ * @throws PveError if the password is too short, the agent is unavailable or the user does not exist
+ */
 export function* setPassword(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', username = '' } = text;
   const password = yield* askNewPassword(process);

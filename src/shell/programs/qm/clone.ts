@@ -31,7 +31,7 @@ interface CloneOptions {
   readonly from: string;
   readonly vmid: string;
   readonly storage: string | undefined;
-  /** Shares the blocks of the template. */
+  /** Whether this is a linked clone, which shares its blocks with the template. */
   readonly isLinked: boolean;
   readonly bwlimit: string | undefined;
 }
@@ -100,7 +100,10 @@ function* runCloneTask(
   return 0;
 }
 
-/** @throws PveError if the VM cannot be cloned with these options */
+/**
+ * Checks that the VM can be cloned with these options.
+ * @throws PveError if it cannot
+ */
 function requireCopyable(process: Process, source: GuestConfig, { storage, isLinked }: CloneOptions): void {
   if (storage !== undefined) requireStorage(process, storage);
   if (!isLinked) return;

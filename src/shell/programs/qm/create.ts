@@ -1,4 +1,4 @@
-/** `qm create` */
+/** `qm create`: creates a VM and its disks, and optionally starts it or adds it to HA. */
 
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';

@@ -1,4 +1,4 @@
-/** `qm destroy` */
+/** `qm destroy`: deletes a VM and its volumes. */
 import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
@@ -20,7 +20,10 @@ import { purgeReferences, requireUnreferenced } from '../guest/references.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { requireQuorum, requireVm, vmidArgument } from './vm-helpers.ts';
 
-/** @throws PveError if the VM is protected, running or, without purging, referenced by HA or replication */
+/**
+ * Checks that the VM may be destroyed.
+ * @throws PveError if it is protected, running or, without purging, referenced by HA or replication
+ */
 function requireDestroyable(process: Process, vmid: string, hasToPurge: boolean): void {
   if (requireVm(process, vmid).protection === '1') fail(`can't remove VM ${vmid} - protection mode enabled`);
   if (!hasToPurge) requireUnreferenced(process, VM, vmid);

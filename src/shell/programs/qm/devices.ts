@@ -19,7 +19,7 @@ interface DiskRequest {
   readonly storage?: string;
 }
 
-/** `cdrom` is another name of the drive `ide2`. */
+/** Replaces the `cdrom` setting with the drive `ide2`, for which it is an alias. */
 export function expandCdromAlias({ cdrom, ...settings }: GuestConfig): GuestConfig {
   if (cdrom === undefined) return settings;
   return { ...settings, ide2: /media=/.test(cdrom) ? cdrom : `${cdrom},media=cdrom` };
@@ -29,7 +29,10 @@ function drivesOf(settings: GuestConfig): readonly string[] {
   return DRIVE_NAMES.filter((name) => settings[name] !== undefined).sort();
 }
 
-/** @throws PveError if a disk is requested on a storage that does not exist or does not support VM images */
+/**
+ * Validates the requested disks before any volume is allocated.
+ * @throws PveError if a disk is requested on a storage that does not exist or does not support VM images
+ */
 export function checkDisks(process: Process, { settings, storage }: DiskRequest): void {
   for (const key of drivesOf(settings)) {
     const { volume, options } = parseDiskEntry(key, settings[key] ?? '');

@@ -1,4 +1,4 @@
-/** `qm disk import` */
+/** `qm disk import`: copies a disk image from a file into a new volume of a VM. */
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';

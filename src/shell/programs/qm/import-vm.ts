@@ -19,7 +19,10 @@ import { vmidArgument } from './vm-helpers.ts';
 
 const FORMATS = ['qcow2', 'raw', 'vmdk'];
 
-/** @throws PveError always, with the reason why the source cannot be imported */
+/**
+ * Looks up the source volume of `qm import`.
+ * @throws PveError always, with the reason why the source cannot be imported
+ */
 function importFrom(process: Process, vmid: string, source: string): number {
   requireFreeVmid(process, VM, vmid);
   const found = findVolume(process.ctx.world, process.host, source);

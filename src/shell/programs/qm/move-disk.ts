@@ -1,4 +1,4 @@
-/** `qm disk move` */
+/** `qm disk move`: copies a VM's disk to another storage and switches the VM to the copy. */
 import { formatDiskEntry, type GuestDisk, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';

@@ -1,4 +1,4 @@
-/** `qm disk rescan` */
+/** `qm disk rescan`: reconciles VM configurations with the volumes on the storages. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';

@@ -1,4 +1,4 @@
-/** `qm disk resize` */
+/** `qm disk resize`: grows a VM's disk. */
 import { diskSizeText, formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';

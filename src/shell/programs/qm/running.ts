@@ -13,7 +13,7 @@ import { requireUnlocked } from '../guest/guest-helpers.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { requireVm, vmidArgument } from './vm-helpers.ts';
 
-/** @throws PveError when the VM is off */
+/** Throws a `PveError` if the VM is not running. */
 function requireRunning(process: Process, vmid: string): void {
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);
 }

@@ -14,7 +14,7 @@ const NAMES = new Set(
   shift shift_r slash spc sysrq tab up`.split(/\s+/),
 );
 const PLAIN = /^(?:[a-z\d]|f(?:[1-9]|1[0-2])|kp_\w+|0x[\da-f]+)$/;
-/** systemd reboots the guest on this key combination. */
+/** The key combination on which systemd reboots the guest. */
 const RESTART = /^ctrl-alt-delete$/;
 
 function sendKey(process: Process, vmid: string, keys: string): number {

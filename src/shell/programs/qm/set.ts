@@ -33,14 +33,14 @@ interface Change extends VmChange {
   readonly vmid: string;
 }
 
-/** @throws PveError if a setting is both set and deleted */
+/** Throws a `PveError` if a setting is both set and deleted. */
 function rejectSetAndDelete({ settings, gone }: Change): void {
   const both = gone.find((key) => settings[key] !== undefined);
   if (both !== undefined)
     failParameter('delete', `you can't use '-${both}' and -delete ${both}' at the same time`);
 }
 
-/** @throws PveError if a disk would be removed from a protected VM */
+/** Throws a `PveError` if a disk would be removed from a protected VM. */
 function rejectProtectedRemoval({ config }: GuestConfigFile, gone: readonly string[]): void {
   if (config.protection !== '1') return;
   for (const key of gone) {
@@ -53,7 +53,7 @@ function rejectProtectedRemoval({ config }: GuestConfigFile, gone: readonly stri
   }
 }
 
-/** @throws PveError if a cloud-init drive is already attached under another key */
+/** Throws a `PveError` if a cloud-init drive is already attached under another key. */
 function rejectSecondCloudInitDrive({ config, pending }: GuestConfigFile, { settings }: Change): void {
   const key = Object.keys(settings).find((name) => /(?:^|:)cloudinit(?:,|$)/.test(settings[name] ?? ''));
   const other = [config, pending ?? {}].map((one) => cloudInitDrive(one)?.key).find(Boolean);
@@ -81,7 +81,7 @@ function nextBoot({ config, pending }: GuestConfigFile, { settings, gone }: Chan
   return order.join() === before.join() ? undefined : writeBootOrder(order);
 }
 
-/** @throws PveError if the change would unplug a running VM's boot disk, which stays attached until the VM stops */
+/** Throws a `PveError` if the change would unplug a running VM's boot disk, which stays attached until the VM stops. */
 function rejectBootDiskUnplug({ config, pending = {} }: GuestConfigFile, { settings, gone }: Change): void {
   const waiting = splitList(pending.delete ?? '').map((word) => word.replace('!', ''));
   const isWaiting = (key: string) => (gone.includes(key) ? waiting.includes(key) : isSwapped(key));

@@ -61,7 +61,10 @@ const CORE: readonly OptionDeclaration[] = [
 const DISKS = { 'ide[n]': 3, 'sata[n]': 5, 'scsi[n]': 30, 'virtio[n]': 15 } as const;
 const diskDescription = 'Disk: STORAGE:GIB makes a new one, none,media=cdrom an empty drive.';
 
-/** Written into the VM's file as given. session/ignored-settings.ts reports those whose effect is not simulated. */
+/**
+ * Settings that are written to the VM's configuration unchanged, grouped by value type. `session/ignored-settings.ts`
+ * reports those whose effect is not simulated.
+ */
 const STORED_AS_GIVEN = {
   boolean: 'acpi allow-ksm autostart freeze keephugepages kvm localtime numa reboot tablet tdf',
   integer: 'balloon cpuunits migrate_speed shares vcpus',

@@ -1,4 +1,4 @@
-/** `qm wait` */
+/** `qm wait`: waits until a VM has stopped. */
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';

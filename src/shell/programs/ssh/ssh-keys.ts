@@ -16,7 +16,10 @@ function userFile(settings: Settings): string {
   return settings.get('userknownhostsfile')?.replace(/^~/, '/root') ?? USER_KNOWN_HOSTS;
 }
 
-/** Checks the server's key. A plain call also trusts the keys that the nodes have published in /etc/pve. */
+/**
+ * Looks up the server's key in the known_hosts files. Unless `HostKeyAlias` or `UserKnownHostsFile` is set, the keys
+ * that the nodes have published in /etc/pve are trusted too.
+ */
 export function lookUpHost(
   { ctx: { world }, host }: Process,
   name: string,

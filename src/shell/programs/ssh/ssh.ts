@@ -40,7 +40,7 @@ interface SshCall extends Destination {
   readonly command: string;
 }
 
-/** Options, and the `--` that ends them, may also follow the destination. */
+/** Parses the command line. Options, and the `--` that ends them, may also follow the destination. */
 function parseArguments(args: readonly string[]): ParsedOptions {
   const parse = (words: readonly string[]) =>
     parseOptions(OPTIONS, words, { stopsAtOperand: true, missing: UNSIMULATED.ssh });
@@ -60,7 +60,7 @@ function readCall(given: Options): SshCall | undefined {
   return { ...there, command: command.join(' ') };
 }
 
-/** The address that the server sees. */
+/** Returns the client's address as the server sees it. */
 function ownAddress({ ctx: { world }, host }: Process, { name }: SshCall): string {
   const address = resolveName(world, host, name) ?? '';
   return (!address.startsWith('127.') && outgoingNic(world, host, address)?.address) || address;

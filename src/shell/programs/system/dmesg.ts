@@ -7,7 +7,7 @@ import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import { parsePriorities } from '../systemd/journal-select.ts';
 import { UNSIMULATED } from './unsimulated-options.ts';
 
-/** `[  123.456789]` */
+/** Formats the time since boot as `[  123.456789]`. */
 function sinceBoot(ms: number): string {
   return `[${(ms / 1000).toFixed(6).padStart(12)}]`;
 }

@@ -56,7 +56,7 @@ export const explainTexts = {
   },
 } as const;
 
-/** In narrower terminals, an entry's text goes below its label instead of beside it. */
+/** The minimum terminal width at which an entry's text goes beside its label instead of below it. */
 const WIDE_COLUMNS = 60;
 const LABEL_COLUMNS = 17;
 const WIDTH_MAX = 100;

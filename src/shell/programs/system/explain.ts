@@ -17,8 +17,8 @@ function guestOf({ ctx: { world } }: Process, word: string): string | undefined 
 }
 
 /**
- * The part of a story that concerns a guest. If the guest was merely unreachable, no step mentions it, so the whole
- * story is returned.
+ * Returns the part of a story (a fault and its effects) that concerns a guest. If the guest was merely unreachable,
+ * no step mentions it, so the whole story is returned.
  */
 function partOf({ ctx }: Process, story: Story, vmid: string): Story | undefined {
   const hadOutage = outagesOf(ctx.world, story).some((outage) => outage.vmid === vmid);

@@ -6,7 +6,7 @@ import type { LoginRecord, ShellWorld } from '../../types.ts';
 export interface Boot {
   readonly count: number;
   readonly sinceMs: number;
-  /** When it reached multi-user.target. */
+  /** The time at which the boot reached multi-user.target. */
   upAtMs?: number;
   /** Time of the clean shutdown. Absent after a crash, fencing or a power loss. */
   downAtMs?: number;
@@ -18,7 +18,7 @@ export interface LastEntry {
   readonly from: string;
   readonly sinceMs: number;
   readonly untilMs?: number;
-  /** Shown in place of the time at which it ended. */
+  /** The status that is printed in place of the entry's end time. */
   readonly state?: 'crash' | 'down' | 'still running' | 'still logged in';
 }
 
@@ -51,8 +51,9 @@ function loginEntry(login: LoginRecord, boot: Boot, next: Boot | undefined, isWt
 }
 
 /**
- * All entries, newest first. wtmpdb marks a boot that crashed. The older `last` of util-linux lets it run until the
- * next orderly shutdown, so only its logins and the missing shutdown entry show the crash.
+ * Returns a host's boot, shutdown and login entries, newest first. wtmpdb marks a boot that crashed. The older `last`
+ * of util-linux lists such a boot as lasting until the next orderly shutdown, so only its logins and the missing
+ * shutdown entry show the crash.
  */
 export function lastEntries(world: ShellWorld, host: string, isWtmpdb: boolean): LastEntry[] {
   const from = release(world.os[host]).release;

@@ -10,7 +10,7 @@ import { wholeWords } from './whole-words.ts';
 
 const SYSTEM_USERS = ['shutdown', 'runlevel'];
 
-/** ` (00:03)`, `(2+01:30)`. */
+/** Formats an entry's duration as ` (00:03)` or, with days, `(2+01:30)`. */
 function lengthText(ms: number): string {
   const minutes = Math.floor(ms / 60_000);
   const days = Math.floor(minutes / 1440);

@@ -1,4 +1,7 @@
-/** `lscpu`: the processors (util-linux 2.41). Sections on a terminal, plain lines in a pipe. */
+/**
+ * `lscpu`: describes the processors (util-linux 2.41). It prints indented sections on a terminal and a flat list in a
+ * pipe.
+ */
 import { PROCESSORS, processorModel } from '../../../simulator/hardware/processors.ts';
 import { syncGnuProgram } from '../core/gnu.ts';
 import { BOGOMIPS } from './processors.ts';
@@ -15,7 +18,7 @@ interface Line {
 
 const LIST = PROCESSORS > 1 ? `0-${PROCESSORS - 1}` : '0';
 
-/** `192 KiB (4 instances)`, `2 MiB (4 instances)` */
+/** Formats the total size of a cache level, such as `192 KiB (4 instances)` or `2 MiB (4 instances)`. */
 function cacheText(kib: number, count: number): string {
   const sum = kib * count;
   const size = sum >= 1024 ? `${sum / 1024} MiB` : `${sum} KiB`;

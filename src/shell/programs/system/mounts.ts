@@ -16,7 +16,7 @@ export interface Mount {
 }
 
 const KIB = 1024;
-/** systemd gives `/run` a tenth of the memory. */
+/** The size of `/run` as a share of the memory. systemd gives it a tenth. */
 const RUN_SHARE = 0.1;
 
 /** A host's mounts in the order of mounting. Includes `/etc/pve` while pmxcfs runs. */
@@ -77,7 +77,7 @@ function boundMount(
   return { source, type: 'none', options: 'rw,relatime', ...around, target };
 }
 
-/** Mounted datasets. */
+/** Returns the mount table entries of the mounted ZFS datasets. */
 function zfsMounts(world: World, host: string): Mount[] {
   return dataSetMounts(world, host).map(({ dataset, mountpoint, isReadOnly }) => ({
     source: dataset,

@@ -1,4 +1,4 @@
-/** `/proc/cpuinfo`. */
+/** Generates the content of `/proc/cpuinfo`. */
 import { PROCESSORS, processorModel } from '../../../simulator/hardware/processors.ts';
 
 /** BogoMIPS is twice the clock frequency in MHz. */

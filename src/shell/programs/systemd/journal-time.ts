@@ -24,7 +24,7 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 const DAY_MS = 86_400_000;
 
-/** `1h 30min` → milliseconds; undefined when a word is not understood. */
+/** Parses a time span such as `1h 30min` into milliseconds. Returns undefined if it is invalid. */
 function parseSpan(text: string): number | undefined {
   const parts = [...text.matchAll(/(\d+(?:\.\d+)?)\s*([a-z]*)/gi)];
   if (parts.length === 0 || text.replace(/(\d+(?:\.\d+)?)\s*([a-z]*)/gi, '').trim() !== '') return undefined;

@@ -47,7 +47,7 @@ export interface JournalArguments {
   readonly format: JournalFormat;
   /** Number of most recent entries to show, or undefined for all. */
   readonly lines: number | undefined;
-  /** With `-n +5`, `lines` counts from the oldest entry. */
+  /** Whether `lines` counts from the oldest entry, as with `-n +5`. */
   readonly isFromStart: boolean;
   readonly isReversed: boolean;
   readonly follows: boolean;

@@ -18,7 +18,7 @@ function agoInTwoUnits(ms: number, big: number, bigNoun: string, small: number, 
   return `${counted(Math.floor(ms / big), bigNoun)} ${counted(rest, smallNoun)} ago`;
 }
 
-/** `3min 4s ago`, `2h 5min ago`, `1 day 3h ago`: format_timestamp_relative of systemd. */
+/** Formats an age like systemd's `format_timestamp_relative`: `3min 4s ago`, `2h 5min ago`, `1 day 3h ago`. */
 export function agoText(ms: number): string {
   if (ms >= YEAR) return agoInTwoUnits(ms, YEAR, 'year', MONTH, 'month');
   if (ms >= MONTH) return agoInTwoUnits(ms, MONTH, 'month', DAY, 'day');
@@ -33,7 +33,7 @@ export function agoText(ms: number): string {
   return ms > 0 ? `${Math.floor(ms)}ms ago` : 'now';
 }
 
-/** `1h 2min 3.456s`: format_timespan of systemd, in milliseconds. */
+/** Formats a duration like systemd's `format_timespan`, to the millisecond: `1h 2min 3.456s`. */
 export function spanText(ms: number): string {
   const words: string[] = [];
   let rest = Math.max(0, Math.round(ms));

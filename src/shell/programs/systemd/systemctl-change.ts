@@ -180,7 +180,10 @@ function changeFile(process: Process, verb: FileVerb, name: string): number {
   return setEnabled(process, view, verb !== 'disable');
 }
 
-/** `enable`, `disable`, `mask`, `unmask`, each with `--now`. */
+/**
+ * Enables, disables, masks or unmasks units. With `isNow` (`--now`), it also starts or stops them, except for
+ * `unmask`.
+ */
 export function* changeUnitFiles(
   process: Process,
   verb: FileVerb,

@@ -1,4 +1,4 @@
-/** `systemctl list-units` and `list-unit-files`: the tables. */
+/** Prints the tables of `systemctl list-units` and `list-unit-files`. */
 import { matchesGlob } from '../../language/patterns.ts';
 import type { Process } from '../../types.ts';
 import { statusDot } from './systemctl-status.ts';

@@ -32,7 +32,7 @@ function moment(process: Process, atMs: number): string {
   return `${systemdTimestamp(wallTime(ctx.world, host, atMs))}; ${agoText(ctx.nowMs - atMs)}`;
 }
 
-/** Does this host have systemd of this version, or a newer one? */
+/** Whether the host has at least this version of systemd. */
 function hasSystemd({ ctx, host }: Process, version: string): boolean {
   return isVersionAtLeast(ctx.world.os[host]?.packages.systemd ?? '', version);
 }
@@ -77,7 +77,7 @@ function documentationLines(facts: UnitFacts): string {
   return facts.documentation.map((text, index) => label(index === 0 ? 'Docs' : '', text)).join('');
 }
 
-/** `code=exited, status=1/FAILURE` of the process that ended. */
+/** Formats how a process ended, such as `code=exited, status=1/FAILURE`. */
 function endText(status: number, result: 'exit-code' | 'signal'): string {
   if (result === 'signal') return `code=killed, signal=${signalName(status)}`;
   const name = exitCodeName(status);

@@ -17,7 +17,7 @@ export interface UnitFacts {
   readonly canReload?: boolean;
 }
 
-/** Perl daemons start slowly because they first load much of Proxmox VE. */
+/** CPU time for starting a Perl daemon. It is high because the daemon first loads much of Proxmox VE. */
 const PERL_START_MS = 780;
 const START_MS = 40;
 

@@ -40,8 +40,8 @@ const WORK: Readonly<Record<string, Work>> = {
 };
 
 /**
- * Caches the count up to an event, by host, unit and start time, because the web interface polls while the history
- * grows.
+ * Caches the result of `countWorkEvents` for the last event counted, keyed by host, unit and start time. The web
+ * interface polls while the history grows, so only new events should be scanned.
  */
 const counted = new WeakMap<object, Map<string, number>>();
 
@@ -64,7 +64,10 @@ function countWorkEvents(world: World, host: string, state: UnitState, work: Wor
   return count;
 }
 
-/** pmxcfs holds its database three times: in memory, in trees and in SQLite's cache. */
+/**
+ * Returns the memory that the pmxcfs database adds to `pve-cluster`, or 0 for other units. pmxcfs holds it three
+ * times: in memory, in trees and in SQLite's cache.
+ */
 function heldBytes(world: World, host: string, unit: string): number {
   const database = unit === 'pve-cluster' ? world.pmxcfs.hosts[host]?.database : undefined;
   return database === undefined ? 0 : 3 * totalBytes(database);
@@ -87,7 +90,7 @@ export function unitUsage(world: World, host: string, state: UnitState): UnitUsa
   };
 }
 
-/** `142.8M`, `43M`, `1.1G`: systemd's format_bytes, with one decimal place unless it is 0. */
+/** Formats a size like systemd's `format_bytes`, with one decimal place unless it is 0: `142.8M`, `43M`, `1.1G`. */
 export function bytesText(bytes: number): string {
   const [size, unit] = bytes >= 2 ** 30 ? [2 ** 30, 'G'] : bytes >= MIB ? [MIB, 'M'] : [1024, 'K'];
   if (bytes < 1024) return `${bytes}B`;

@@ -6,12 +6,12 @@ import { unitDefinition, unitName } from '../../../simulator/os/unit-table.ts';
 import { type FileState, fileState } from './unit-files.ts';
 
 export interface UnitView {
-  /** With its suffix: `corosync.service`. */
+  /** The unit's full name, such as `corosync.service`. `unit` is the name without the suffix. */
   readonly id: string;
   readonly unit: string;
   readonly state: UnitState;
   readonly file: FileState;
-  /** `running`, `exited`, `dead`, `failed`, `auto-restart`. */
+  /** systemd's sub-state: `running`, `exited`, `dead`, `failed` or `start`. */
   readonly sub: string;
 }
 

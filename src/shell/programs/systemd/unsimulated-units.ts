@@ -27,7 +27,7 @@ const PVE_UNITS = `
 
 const CEPH_UNITS = 'ceph-{mds,mgr,mon,osd}.target ceph-{mds,mgr,mon,volume}@* ceph-crash mnt-pve-*';
 
-/** @throws NotSimulated if a name refers to a real unit that is not simulated */
+/** Throws `NotSimulated` if a name refers to a real unit that is not simulated. */
 export function rejectUnsimulatedUnits({ ctx: { world }, host }: Process, names: readonly string[]): void {
   const isNode = world.hardware.hosts[host]?.role === 'pve';
   const hasCeph = Object.keys(world.os[host]?.packages ?? {}).some((name) => name.startsWith('ceph'));

@@ -6,7 +6,10 @@ const USAGE_EXIT = 2;
 
 export interface AllowRequest {
   readonly dataset: string;
-  /** Absent when the existing permissions are only to be shown. `people` means users or groups. */
+  /**
+   * The target of the change: a permission set (`set`), create-time permissions (`create`), `everyone`, or users and
+   * groups (`people`). Absent when the existing permissions are only to be shown.
+   */
   readonly kind?: 'set' | 'create' | 'everyone' | 'people';
   /** The name of a permission set, or a comma-separated list of users and groups. */
   readonly who: string;

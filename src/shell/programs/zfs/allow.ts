@@ -33,7 +33,10 @@ function show(call: Invocation, { name, pool }: DatasetHandle): number {
   return 0;
 }
 
-/** Upstream treats an invalid name like a request for help: it prints to standard output and exits with 0. */
+/**
+ * Reports an unknown user or group and ends the command. Like upstream, it treats this as a request for help: it
+ * prints to standard output and exits with 0.
+ */
 function reportInvalidName(call: Invocation, isRemoving: boolean, kind: string, name: string): never {
   const help = permissionHelp(call.subcommand.synopsis, isRemoving);
   call.out(`${help}\nzfs: error: invalid ${kind} ${name}\n`);

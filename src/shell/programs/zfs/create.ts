@@ -49,7 +49,7 @@ function* create(call: Invocation): ProgramRun {
   return yield* make(call, given, name, type, props);
 }
 
-/** Volume blocks below this size waste space on most pools. */
+/** The default `volblocksize`. Smaller blocks waste space on most pools. */
 const DEFAULT_BLOCK_BYTES = 16384;
 
 function warnOfSmallBlocks(call: Invocation, blockBytes: number): void {

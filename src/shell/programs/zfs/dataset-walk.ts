@@ -6,6 +6,7 @@ import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.
 import type { Invocation } from '../openzfs/invocation.ts';
 import { findNamed } from './open-dataset.ts';
 
+/** Options that select which objects `walkDatasets` visits. */
 export interface Walk {
   readonly types: readonly NamedType[];
   readonly isRecursive: boolean;

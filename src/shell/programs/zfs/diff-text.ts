@@ -7,13 +7,13 @@ export interface DiffStyle {
   readonly mountpoint: string;
   /** Unix time in milliseconds at simulation time 0. */
   readonly startEpochMs: number;
-  /** `-F` */
+  /** Adds a symbol for the file type (`-F`). */
   readonly isClassified: boolean;
-  /** `-H` */
+  /** Separates the old and new path of a rename with a tab instead of an arrow (`-H`). */
   readonly isScripted: boolean;
-  /** `-t` */
+  /** Starts each line with the time of the change (`-t`). */
   readonly isTimed: boolean;
-  /** `-h` */
+  /** Prints paths without escaping special characters (`-h`). */
   readonly isUnmangled: boolean;
 }
 

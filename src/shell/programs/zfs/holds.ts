@@ -68,7 +68,7 @@ export const releaseCommand: Subcommand = {
   run: (call) => syncProgram(() => holdOrRelease(call, false)),
 };
 
-/** `Sun Nov 22 08:01 2026` */
+/** Formats the time of a hold as `Sun Nov 22 08:01 2026`. */
 function holdTime(call: Invocation, atMs: number): string {
   const written = asctimeText(wallTime(call.ctx.world, call.host, atMs));
   const [weekday, month, day = '', time = '', year] = written.split(/\s+/);

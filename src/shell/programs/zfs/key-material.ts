@@ -17,13 +17,14 @@ export interface KeyRequest {
   readonly location: string;
   /** The dataset name shown in the prompt. Absent while the dataset is being created. */
   readonly name?: string;
-  /** A new key must be entered twice. */
+  /** Whether a new key is being set. At the terminal, it must be entered twice. */
   readonly isNew: boolean;
 }
 
+/** The result of reading a key. `isTyped` means that it was entered at the terminal. */
 export type KeyInputResult =
   | { readonly ok: true; readonly digest: string; readonly isTyped: boolean }
-  /** `text` is the error message. */
+  /** No valid key was read. `text` is the error message. */
   | { readonly ok: false; readonly text: string; readonly isTyped: boolean };
 
 /** The fallback error message. */

@@ -16,7 +16,7 @@ import { findNamed, openNamed } from './open-dataset.ts';
 
 const PROTOCOLS = ['nfs', 'smb'];
 
-/** With `-a`, the only operand allowed is a protocol. */
+/** Checks the operands of `share -a` and `unshare -a`, which accept only a protocol. */
 function checkProtocol(call: Invocation, operands: readonly string[]): void {
   const [protocol, ...more] = operands;
   if (protocol !== undefined && !PROTOCOLS.includes(protocol)) {
@@ -89,7 +89,7 @@ export const mountCommand: Subcommand = {
   run: mount,
 };
 
-/** @throws NotSimulated if `sharenfs` or `sharesmb` is enabled */
+/** Throws `NotSimulated` if `sharenfs` or `sharesmb` is enabled on the dataset. */
 function rejectShared(pool: Pool, name: string): void {
   if (pool.content.datasets[name]?.type !== 'filesystem') return;
   if (['sharenfs', 'sharesmb'].some((property) => propertyValue(pool, name, property) !== 'off'))

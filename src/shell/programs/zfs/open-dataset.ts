@@ -52,7 +52,7 @@ export function findNamed(
   return found;
 }
 
-/** Like `findNamed`, but ends the command if there is none. */
+/** Like `findDatasetOrReport`, but ends the command if the object is not found. */
 export function openNamed(
   call: Invocation,
   name: string,

@@ -16,7 +16,7 @@ function propertyRow({ name, attribute, values }: DatasetProperty): string {
   return row(name, canBeSet, attribute === 'inherit' || attribute === 'onetime', values);
 }
 
-/** Read-only properties come first. */
+/** Formats the rows of the native properties, read-only ones first. */
 function nativeRows(): string {
   const shown = datasetProperties
     .filter(({ isHidden }) => isHidden !== true)

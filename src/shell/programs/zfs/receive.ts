@@ -90,7 +90,10 @@ function* receive(call: Invocation): ProgramRun {
   return abort(call, name);
 }
 
-/** `-o` shares its list with `-x`. */
+/**
+ * Adds a `-o property=value` to `props`, which also holds the `-x` exclusions. Prints an error and returns false if
+ * it is malformed or a duplicate.
+ */
 function addReceived(call: Invocation, props: Properties, word: string): boolean {
   const assigned: Assignments = new Map();
   const name = word.split('=', 1)[0] ?? '';

@@ -30,7 +30,7 @@ function optionsOf(given: ParsedArgs): SendJob['options'] {
   return { isCompressed: given.has('c'), isRaw: given.has('w'), hasLargeBlocks: given.has('L') };
 }
 
-/** Verbose output goes to standard output in a dry run, and otherwise to standard error. */
+/** Prints verbose output: to standard output in a dry run, otherwise to standard error. */
 function printVerbose(call: Invocation, given: ParsedArgs, text: string): void {
   if (given.has('n')) call.out(text);
   else call.process.err(text);

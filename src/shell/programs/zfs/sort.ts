@@ -40,7 +40,7 @@ function compareValues(property: string, a: PlainValue, b: PlainValue): number {
   return text === other ? 0 : text < other ? -1 : 1;
 }
 
-/** Objects without the property come last in either direction. */
+/** Compares two objects by one sort key. Objects without the property come last in either direction. */
 function compareBy({ property, isReverse }: SortKey, a: DatasetHandle, b: DatasetHandle): number {
   if (property === 'name') return isReverse ? -compareNamed(a, b) : compareNamed(a, b);
   const column = columnOf(property);

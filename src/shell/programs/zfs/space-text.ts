@@ -11,13 +11,13 @@ export interface SpaceRow extends OwnerSpace {
 }
 
 export interface SpaceKey {
-  /** Any property is accepted, but only type, name, used and quota affect the order. */
+  /** The field to sort by. Any property is accepted, but only type, name, used and quota affect the order. */
   readonly field: string;
   readonly isReverse: boolean;
 }
 
 const TYPES = { user: 'POSIX User', group: 'POSIX Group', project: 'Project' } as const;
-/** Groups come first (`USTYPE_PSX_GRP` is the lowest bit). */
+/** The sort order of the owner types. Groups come first, because `USTYPE_PSX_GRP` is the lowest bit. */
 const TYPE_ORDER: readonly OwnerKind[] = ['group', 'user', 'project'];
 
 function compareOwners(a: string, b: string): number {

@@ -114,7 +114,10 @@ function* createPool(call: Invocation): ProgramRun {
   return yield* execute(call, request, specs);
 }
 
-/** libzfs explicitly enables every feature, which conflicts with a `version` property. */
+/**
+ * Ends the command if a `version` property is given while features are enabled. libzfs explicitly enables every
+ * feature, which conflicts with that property.
+ */
 function rejectVersionWithFeatures(
   call: Invocation,
   { enablesFeatures, poolProperties }: CreateRequest,

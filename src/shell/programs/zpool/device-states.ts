@@ -21,7 +21,7 @@ import { findPool, openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
 
 const POWER = [{ name: 'power', key: 'power' }];
-/** `ENOTSUP`: no simulated enclosure can switch a slot's power. */
+/** The exit status of `--power`. It is `ENOTSUP`, because no simulated enclosure can switch a slot's power. */
 const NO_POWER_CONTROL = 95;
 
 interface PoolDevices {
@@ -114,7 +114,10 @@ export const online: Subcommand = {
   run: (call) => syncProgram(() => onlineDevices(call)),
 };
 
-/** `offline -f` names the device by GUID in errors, and fails silently if it does not exist. */
+/**
+ * Faults one device for `offline -f` and returns whether that succeeded. Errors name the device by GUID; an unknown
+ * device fails silently.
+ */
 function faultOne(call: Invocation, pool: Pool, device: string): boolean {
   const found = findVdev(pool, device);
   if (!found) return false;

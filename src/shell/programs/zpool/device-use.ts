@@ -20,7 +20,7 @@ export interface UseCheck {
 
 interface InUseError {
   readonly text: string;
-  /** Whether it is printed under the heading that states if `-f` would help. */
+  /** Whether the error is printed under the heading that states if `-f` would help. */
   readonly isHeaded: boolean;
 }
 
@@ -45,7 +45,10 @@ const STATES = {
   cache: 'unknown',
 } as const;
 
-/** Spares can be shared between pools; nothing else can be taken from a pool that is in use. */
+/**
+ * Returns an error if the device's ZFS label shows that it belongs to a pool. Spares can be shared between pools;
+ * nothing else can be taken from a pool that is in use.
+ */
 function labelError(
   call: Invocation,
   path: string,
@@ -123,7 +126,7 @@ function heading(isForced: boolean): string {
   return `invalid vdev specification\n${what}`;
 }
 
-/** Pool members are checked first, then spares, then cache devices. */
+/** The order in which devices are checked: pool members, then spares, then cache devices. */
 const ORDER = [
   ({ purpose }: VdevSpec) => purpose !== 'spare' && purpose !== 'cache',
   ({ purpose }: VdevSpec) => purpose === 'spare',

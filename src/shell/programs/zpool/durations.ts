@@ -1,6 +1,6 @@
 /** Formats durations as zpool does. */
 
-/** `00:10:05`, `2 days 03:00:00`. */
+/** Formats seconds as days, hours, minutes and seconds: `00:10:05`, `2 days 03:00:00`. */
 export function dhms(seconds: number): string {
   const two = (value: number) => String(Math.floor(value)).padStart(2, '0');
   const days = Math.floor(seconds / 86_400);

@@ -51,7 +51,7 @@ function pairText([name, value]: EventPair, depth: number): string {
   return `${margin}${name} = (embedded nvlist)\n${inner}${margin}(end ${name})\n`;
 }
 
-/** `Nov 22 2026 07:00:12.345000000`. */
+/** Formats an event's time as `Nov 22 2026 07:00:12.345000000`. */
 function timeText(call: Invocation, { atMs }: KernelEvent): string {
   const { world } = call.ctx;
   const stamp = asctimeText(wallTime(world, call.host, atMs));

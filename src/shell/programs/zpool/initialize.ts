@@ -1,4 +1,4 @@
-/** `zpool initialize` and `zpool trim`: passes over the free space of devices. */
+/** `zpool initialize` and `zpool trim`. Each runs a pass over the free space of devices. */
 
 import { changePass, type Pass, type PassRequest } from '../../../simulator/zfs/pool/passes.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';

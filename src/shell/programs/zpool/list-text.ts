@@ -12,7 +12,10 @@ export interface VdevListStyle {
   readonly isLiteral: boolean;
 }
 
-/** The capacity, computed in hundredths of a percent: two decimals below 10 %, one below 100 %. */
+/**
+ * Formats the used capacity. It is computed in hundredths of a percent and has two decimals below 10 %, one below 100
+ * %.
+ */
 function capacityText(allocated: number, size: number, isLiteral: boolean): string {
   const cap = Math.floor((allocated * 10_000) / size);
   if (isLiteral) return String(Math.floor(cap / 100));
@@ -24,7 +27,7 @@ function sizeText(stats: VdevStats, write: (value: number) => string): string {
   return size === 0 ? '-' : write(size);
 }
 
-/** Space properties, which only top-level vdevs have. */
+/** Formats a space property. Only top-level vdevs and cache devices have these; others show a dash. */
 function spaceText({ space }: VdevStats, property: string, isLiteral: boolean): string {
   const write = (value: number) => (isLiteral ? String(value) : nicenum(value));
   if (!space || space.sizeBytes === 0) return '-';
@@ -52,7 +55,10 @@ export function vdevValue(stats: VdevStats, property: string, isLiteral: boolean
   return property === 'health' ? stats.state : spaceText(stats, property, isLiteral);
 }
 
-/** Vdev rows use each property's default width, even if a pool's value has widened the column. */
+/**
+ * Returns the width of a cell in a vdev row: the property's default width, even if a pool's value has widened the
+ * column.
+ */
 function cellWidth(column: Column): number {
   if (column.name === 'health') return column.width;
   const known = findPoolProperty(column.name);

@@ -12,7 +12,7 @@ import {
 import { type Column, customColumn, nativeColumn } from '../openzfs/columns.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 
-/** `health` is numeric internally, but is shown as a word such as `ONLINE` in a column of eight characters. */
+/** The width of the `health` column. The property is numeric internally, but is shown as a word such as `ONLINE`. */
 const HEALTH_WIDTH = 8;
 
 function poolColumn(name: string): Column | undefined {

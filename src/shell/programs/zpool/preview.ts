@@ -1,4 +1,4 @@
-/** `-n`: the layout that a pool would have. */
+/** Formats the layout that a pool would have, for the dry run (`-n`) of `zpool create` and `zpool add`. */
 
 import { layoutKeyword } from '../../../simulator/zfs/planner/format.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';

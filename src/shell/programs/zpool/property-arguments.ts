@@ -90,7 +90,7 @@ export function splitProperty(word: string): readonly [string, string] | undefin
   return at < 0 ? undefined : [word.slice(0, at), word.slice(at + 1)];
 }
 
-/** `-o ashift=…` of add, attach and replace, the only property they take. */
+/** Adds `-o ashift=…` to `props` for `add`, `attach` and `replace`. Any other property ends the command. */
 export function takeAshift(call: Invocation, props: PropertyValues, word: string): void {
   const pair = splitProperty(word);
   if (pair === undefined) call.usage("missing '=' for -o option");

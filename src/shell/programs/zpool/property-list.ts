@@ -18,7 +18,7 @@ function row({ name, isReadOnly, values }: ListedProperty): string {
   return `\t${name.padEnd(19)}  ${isReadOnly ? '  NO' : ' YES'}   ${values}\n`;
 }
 
-/** Read-only properties come first. */
+/** Formats one row per visible property, read-only ones first. */
 function rows(all: readonly ListedProperty[]): string {
   const shown = all.filter(({ isHidden }) => isHidden !== true);
   const [fixed, free] = [shown.filter((one) => one.isReadOnly), shown.filter((one) => !one.isReadOnly)];

@@ -7,7 +7,7 @@ import { isListed, NotSimulated } from '../../not-simulated.ts';
 /** Name patterns of the files in `/usr/share/zfs/compatibility.d`. */
 const COMPATIBILITY_FILES = '20{18,19,20,21} grub2* {compat,freebsd,freenas,truenas,ubuntu,zol}-* openzfs*';
 
-/** The text after a prefix such as `cannot create 'tank': `. */
+/** Returns the error message for an invalid value, without a prefix such as `cannot create 'tank': `. */
 export function poolValueProblemText(problem: PoolValueProblem): string {
   switch (problem.rule) {
     case 'pool-property.unknown':

@@ -9,7 +9,9 @@ import type { Invocation } from '../openzfs/invocation.ts';
 import { failWithForceHint } from './device-use.ts';
 import { poolMismatchText, replicationText } from './spec-text.ts';
 
-/** `word` is the vdev's type in messages: a single file is a `file`, not a `disk`. */
+/**
+ * A top-level vdev in the redundancy check. `word` is its type in messages: a single file is a `file`, not a `disk`.
+ */
 interface NamedGroup extends ReplicationGroup {
   readonly word: string;
 }
@@ -32,7 +34,10 @@ function specGroups(call: Invocation, specs: readonly VdevSpec[]): readonly Name
     });
 }
 
-/** In an active replacing or spare group, only the first device counts, which is the one being replaced. */
+/**
+ * Describes an existing top-level vdev for the redundancy check. In an active replacing or spare group, only the
+ * first device counts, which is the one being replaced.
+ */
 function poolGroup(call: Invocation, { vdev }: TopLevel): NamedGroup {
   const layout = layoutOf(vdev);
   const [leaf] = leavesOf(vdev);

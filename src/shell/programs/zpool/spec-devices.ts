@@ -16,7 +16,7 @@ const SEARCHED = [
   '/dev',
 ];
 
-/** Distributed spares have no device of their own. */
+/** Matches the name of a dRAID distributed spare, which has no device of its own. */
 const DRAID_SPARE = /^draid\d-\d+-\d+$/;
 
 function isThere(call: Invocation, path: string): boolean {

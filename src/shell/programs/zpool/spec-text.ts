@@ -33,7 +33,7 @@ export function specText(refusal: SpecRefusal): string {
   }
 }
 
-/** One of the lines below "use '-f' to override the following errors:". */
+/** Describes one redundancy mismatch, as a line below "use '-f' to override the following errors:". */
 export function replicationText(refusal: ReplicationRefusal): string {
   const mismatched = 'mismatched replication level:';
   switch (refusal.rule) {

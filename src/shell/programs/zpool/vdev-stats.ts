@@ -13,7 +13,7 @@ export interface VdevStats {
   readonly state: string;
   /** The device size of a leaf that can be opened, otherwise 0. */
   readonly deviceBytes: number;
-  /** Set only for top-level vdevs and cache devices. */
+  /** The raw space usage. Set only for top-level vdevs and cache devices. */
   readonly space?: RawSpace;
 }
 
@@ -45,7 +45,7 @@ function rows(pool: Pool, view: VdevView, depth: number, label: Label): readonly
   ];
 }
 
-/** A cache device's whole size counts as free space. */
+/** Builds the row of a cache device, whose whole size counts as free space. */
 function cacheRow(pool: Pool, view: VdevView, label: Label): VdevStats {
   const stats = statsOf(pool, view, 2, label);
   if (stats.deviceBytes === 0) return stats;

@@ -7,7 +7,7 @@ export interface Clock {
   readonly text: (atMs: number) => string;
 }
 
-/** `33.28%` */
+/** Formats progress as a percentage, such as `33.28%`. */
 export function percent(done: number, total: number): string {
   return `${((100 * done) / total).toFixed(2)}%`;
 }

@@ -1,4 +1,4 @@
-/** `cd` and `pwd`. */
+/** The shell builtins `cd` and `pwd`. */
 
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { exportVariable, getVariable } from '../../environment.ts';

@@ -1,4 +1,4 @@
-/** `test` and `[`. */
+/** The shell builtins `test` and `[`. */
 import { syncProgram } from '../../sync-program.ts';
 import { compareFiles, compareNumbers, isComparison, unaryTest } from '../conditions.ts';
 import { type Builtin, printError, type Shell } from '../shell.ts';
@@ -30,8 +30,8 @@ function binary(shell: Shell, left: string, operator: string, right: string): bo
 }
 
 /**
- * POSIX defines short expressions by their argument count. Longer ones are parsed with `!`, `-a`, `-o` and
- * parentheses.
+ * Parses and evaluates the arguments of `test`. POSIX defines short expressions by their argument count; longer ones
+ * are parsed with `!`, `-a`, `-o` and parentheses.
  */
 class TestParser {
   readonly #shell: Shell;

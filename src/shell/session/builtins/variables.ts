@@ -44,7 +44,7 @@ function listAll(shell: Shell): string {
     .join('');
 }
 
-/** `set`: options, or the positional parameters. */
+/** Implements `set` with arguments: changes shell options or the positional parameters. */
 function setOptions(shell: Shell, args: readonly string[]): number {
   const { environment } = shell;
   const rest = [...args];

@@ -56,7 +56,10 @@ function factsOf(data: object): HaFacts {
   );
 }
 
-/** For a report that a node is to be fenced, the wait since the manager last saw it online. */
+/**
+ * If the report announces that a node is to be fenced, returns the waiting period since the manager last saw that
+ * node online.
+ */
 function fenceDelay<W extends HaWorld>(
   { ctx, ha }: DaemonContext<W>,
   { node, to }: HaFacts,

@@ -74,7 +74,7 @@ export function readManagerStatus(world: HaWorld, host: string): ManagerStatus {
   return status;
 }
 
-/** For displays: a status that cannot be read counts as empty. */
+/** Like `readManagerStatus`, but returns an empty status instead of throwing. Meant for display. */
 export function managerStatusOrEmpty(world: HaWorld, host: string): ManagerStatus {
   const file = fileAt(world, host, MANAGER_STATUS);
   return (file && managerStatuses(file).status) ?? { node_status: {}, service_status: {} };
@@ -100,7 +100,10 @@ export function writeManagerStatus<W extends HaWorld>(
   if (file) managerStatuses.prime(file, { status });
 }
 
-/** @throws ClusterFileError without quorum, or while `/etc/pve` is not mounted */
+/**
+ * Writes this node's LRM status.
+ * @throws ClusterFileError without quorum, or while `/etc/pve` is not mounted
+ */
 export function writeLrmStatus<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
@@ -117,12 +120,15 @@ export function readCommands(world: HaWorld, host: string): string[] {
   return (readText(world, host, COMMANDS) ?? '').split('\n').filter((line) => line !== '');
 }
 
-/** @throws ClusterFileError without quorum */
+/**
+ * Appends a command to the CRM's queue.
+ * @throws ClusterFileError without quorum
+ */
 export function queueCommand<W extends HaWorld>(ctx: Context<W>, host: string, command: string): void {
   writeText(ctx, host, COMMANDS, `${readText(ctx.world, host, COMMANDS) ?? ''}${command}\n`);
 }
 
-/** Is HA in use: was a resource ever configured in this cluster? */
+/** Whether HA has ever been used in this cluster: its resources, manager status or command queue is not empty. */
 export function isHaInUse(world: HaWorld, host: string): boolean {
   for (const path of [RESOURCES, MANAGER_STATUS, COMMANDS]) if (readText(world, host, path)) return true;
   return false;

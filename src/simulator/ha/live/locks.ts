@@ -8,6 +8,10 @@ import { isWritable } from '../../pmxcfs/cluster-status.ts';
 import { acquireLock, LOCK_LIFETIME_MS, releaseLock, renewLock, type TakenLock } from '../../pmxcfs/locks.ts';
 import type { Daemon, HaWorld } from './types.ts';
 
+/**
+ * The result of `holdLock`: the lock was `renewed`, is still unavailable (`refused`), was newly taken, or was lost
+ * for the given reason.
+ */
 export type LockOutcome =
   | 'renewed'
   | 'refused'

@@ -1,4 +1,4 @@
-/** Writes `rules.cfg`. */
+/** Formats HA rules as the text of `/etc/pve/ha/rules.cfg`. */
 import type { Section } from '../../pmxcfs/section-config.ts';
 import type { Rule } from '../rules/types.ts';
 
@@ -50,7 +50,10 @@ function isRuleType(type: string): type is Rule['type'] {
   return type in REQUIRED_PROPERTIES;
 }
 
-/** `comment` and `disable` come first, then the required properties, then the rest (PVE::SectionConfig). */
+/**
+ * Formats a rule's property lines: `comment` and `disable` first, then the required properties, then the rest
+ * (PVE::SectionConfig).
+ */
 function linesOf({ type, properties }: Section): string[] {
   const { comment, disable, ...others } = properties;
   const required = isRuleType(type) ? REQUIRED_PROPERTIES[type] : [];

@@ -1,4 +1,7 @@
-/** The start of `pve-guests`: the task `startall`. The unit is `activating` until the task ends. */
+/**
+ * Implements the `startall` task, with which the `pve-guests` unit starts a node's `onboot` guests. The unit is
+ * `activating` until the task ends.
+ */
 import { runningGuest } from '../../guests/lifecycle.ts';
 import { BACKUP_BUSY, isBackupRunning, removeBackupLocks, startUnlockedGuest } from '../../guests/locks.ts';
 import { startupOf } from '../../guests/startup.ts';

@@ -99,8 +99,8 @@ export function parseLrmStatus(text: string): ParsedStatus<LrmStatus> {
 }
 
 /**
- * Formats `lrm_status`. Concatenated strings are only flattened when read, and most of these are replaced before
- * that.
+ * Formats `lrm_status` as JSON. It concatenates strings for speed: JavaScript engines flatten them only when they are
+ * read, and most statuses are overwritten before that.
  */
 export function formatLrmStatus({ state, mode, results, timestamp }: LrmStatus): string {
   let list = '';

@@ -42,7 +42,7 @@ interface StatusView {
   readonly isQuorate: boolean;
   readonly nowS: number;
   readonly schedulers: string;
-  /** Since Proxmox VE 9.1, the status includes fencing and watchdogs. */
+  /** Whether the status includes fencing and watchdogs, as it does since Proxmox VE 9.1. */
   readonly showsWatchdogs: boolean;
 }
 
@@ -175,14 +175,17 @@ export function haStatus(world: HaWorld, host: string, nowMs: number, scheduler?
 
 /** The contents of all HA status files, as one host sees them. */
 export interface ClusterState {
-  /** Undefined until there has been a manager. A node that has never written its status has an empty entry. */
+  /**
+   * Each node's LRM status; undefined until there has been a manager. A node that has never written its status has an
+   * empty entry.
+   */
   readonly lrm_status?: Readonly<Record<string, LrmStatusFile | Record<string, never>>>;
   readonly manager_status: ManagerStatus;
-  /** `quorate` uses Perl's values for true and false. */
+  /** This node's quorum state. `quorate` uses Perl's values for true and false. */
   readonly quorum: { readonly node: string; readonly quorate: '1' | '' };
 }
 
-/** The state behind the status, for `status --verbose`. */
+/** Collects the raw status files that `ha-manager status --verbose` prints. */
 export function clusterState(world: HaWorld, host: string): ClusterState {
   const manager_status = managerStatusOrEmpty(world, host);
   const nodes = Object.keys(manager_status.node_status).sort();

@@ -17,16 +17,16 @@ export interface Daemon<S> {
    * failed.
    */
   locks: Record<string, { readonly heldAtMs: number; readonly isLost?: true }>;
-  /** Has nothing to do and waits for a change below `/etc/pve/ha`. */
+  /** Whether the daemon skips its rounds until something changes below `/etc/pve/ha`, because HA is not in use. */
   isAsleep: boolean;
   /** The timer of its next round. */
   roundTimerId?: number;
 }
 
-/** `pve-guests` while it starts. */
+/** The progress of the `startall` task, with which `pve-guests` starts a node's guests at boot. */
 export interface StartAll {
   readonly pid: number;
-  /** Absent during `startall-onboot-delay`. */
+  /** The task's id; absent during `startall-onboot-delay`, before the task has begun. */
   upid?: Upid;
   /** The guests that are still to be started; absent until there is quorum. */
   waiting?: Vmid[];
@@ -34,7 +34,7 @@ export interface StartAll {
   timer?: number;
 }
 
-/** `pve-guests` while it stops. */
+/** The progress of the `stopall` task, with which `pve-guests` shuts a node's guests down. */
 export interface StopAll {
   readonly pid: number;
   readonly upid: Upid;
@@ -85,7 +85,7 @@ declare module '../../kernel/types.ts' {
       cause: 'not-fed' | 'not-closed';
       fedAtMs: number;
     };
-    /** watchdog-mux ended without closing the device, which it holds open from the start, with HA or without. */
+    /** watchdog-mux exited without closing the watchdog device, which it keeps open even if HA is not in use. */
     'ha.watchdog-abandoned': Record<string, never>;
     /** A log line of `pve-guests`. */
     'ha.guests-said': { pid: number; text: string; isWarning?: true };

@@ -3,7 +3,10 @@ import { accessFailure } from '../cluster-error.ts';
 import type { LrmEnvironment } from '../environment.ts';
 import type { LrmState } from './state.ts';
 
-/** @throws ClusterFileError */
+/**
+ * Writes the LRM's state, mode and results with the current time.
+ * @throws ClusterFileError
+ */
 export function publish(lrm: LrmState, env: LrmEnvironment): void {
   const { status, mode, results } = lrm;
   env.writeLrmStatus({ state: status, mode, results, timestamp: env.nowS() });

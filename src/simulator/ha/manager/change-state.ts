@@ -1,4 +1,4 @@
-/** All state changes of an HA service go through these functions. */
+/** Changes the state of an HA service. All of the manager's state changes go through these functions. */
 import type { ServiceState, Sid } from '../types.ts';
 import type { Round } from './round.ts';
 

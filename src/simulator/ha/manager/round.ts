@@ -78,8 +78,8 @@ export function lrmMode({ lrms }: Round, node: string): LrmMode {
 }
 
 /**
- * The exit code of a service's current command, if a local resource manager has reported it. Usually that is the one
- * on the service's node.
+ * The exit code of a service's current command, if a local resource manager has reported it. The service's own node
+ * is checked first, then all others.
  */
 export function exitCodeOf({ lrms }: Round, sid: Sid, { node, uid }: ServiceStatus): number | undefined {
   const own = lrms[node]?.results[sid];

@@ -103,7 +103,10 @@ function permitted(view: PlacementView, request: PlacementRequest, preferred: re
   return whereCompanionsAre(left, nodesOfCompanions(view, sid));
 }
 
-/** Fast path: a service stays on its online node if no move is requested and no rule mentions it. */
+/**
+ * Whether the service can stay without further checks: its node is online, no move is requested and no rule mentions
+ * it.
+ */
 function isSettled({ onlineNodes, rules }: PlacementView, request: PlacementRequest): boolean {
   const { sid, status, preference } = request;
   if (preference !== 'none' || status.maintenance_node !== undefined) return false;

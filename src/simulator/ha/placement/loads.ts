@@ -28,7 +28,7 @@ function row(loads: readonly NodeLoad[]): number[] {
   ];
 }
 
-/** A service without a CPU limit may use all cores of its node. */
+/** The cores that a service counts for on a node. Without a CPU limit, that is all of the node's cores. */
 function coresOn(node: NodeLoad, usage: Usage): number {
   return usage.cpu === 0 ? node.max.cpu : usage.cpu;
 }
@@ -62,7 +62,7 @@ export function afterMove(
   });
 }
 
-/** A score for each of several outcomes, the higher the better. */
+/** Scores alternative load distributions with TOPSIS; higher is better. */
 export function scoreOutcomes(outcomes: readonly (readonly NodeLoad[])[]): number[] {
   return topsisScores(outcomes.map(row), WEIGHTS);
 }

@@ -22,7 +22,8 @@ function othersOf(bundles: readonly (readonly Sid[])[]): Record<Sid, Sid[]> {
 }
 
 /**
- * Extends a negative affinity with one member of a bundle to all its members. This is applied once, not transitively.
+ * Builds the negative affinity table. A service that must avoid one member of a positive affinity bundle avoids all
+ * its members. This is applied once, not transitively.
  */
 function keptApart(negative: readonly (readonly Sid[])[], together: Record<Sid, Sid[]>): Record<Sid, Sid[]> {
   const apart = new Map<Sid, Set<Sid>>();

@@ -1,4 +1,4 @@
-/** Groups of Proxmox VE 7 and 8 as node affinity rules (pve-ha-manager, specification 8.4). */
+/** Converts the HA groups of Proxmox VE 7 and 8 to node affinity rules (pve-ha-manager, specification 8.4). */
 import type { ServiceConfig, ServiceConfigs } from '../types.ts';
 import { sortedKeys } from '../types.ts';
 import type { Group, NodeAffinityRule } from './types.ts';
@@ -7,7 +7,7 @@ function members(group: Group, configs: ServiceConfigs): string[] {
   return sortedKeys(configs).filter((sid) => configs[sid]?.group === group.id);
 }
 
-/** The rule `ha-group-ID` of each group that a service names. */
+/** Creates a rule named `ha-group-ID` for each group that has at least one service. */
 export function groupRules(groups: readonly Group[], configs: ServiceConfigs): NodeAffinityRule[] {
   return groups.flatMap((group): NodeAffinityRule[] => {
     const resources = members(group, configs);

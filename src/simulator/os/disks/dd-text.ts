@@ -1,5 +1,6 @@
 /** Formats the progress and summary output of dd. */
 
+/** The totals of a dd run. `blocksIn` and `blocksOut` count full blocks; `partIn` and `partOut` count partial ones. */
 export interface DdStatistics {
   readonly blocksIn: number;
   readonly partIn: number;
@@ -9,7 +10,7 @@ export interface DdStatistics {
   readonly seconds: number;
 }
 
-/** Three digits at most: `1.0 MB`, `102 MiB`. */
+/** Formats a size as dd does, with one decimal below 10: `1.0 MB`, `102 MiB`. */
 function scaled(bytes: number, base: number, units: readonly string[]): string {
   let [value, at] = [bytes, 0];
   while (value >= base && at < units.length - 1) {

@@ -3,7 +3,7 @@ import { readablePartitions } from '../../hardware/disks.ts';
 import type { Disk, InstalledPart } from '../../hardware/types.ts';
 import { SECTOR } from './block-devices.ts';
 
-/** Lists the ESPs that proxmox-boot-tool keeps in sync. */
+/** The path of the file that lists the ESPs which proxmox-boot-tool keeps in sync. */
 export const ESP_LIST = '/etc/kernel/proxmox-boot-uuids';
 
 /** The ESPs that the firmware finds on these disks. */

@@ -13,7 +13,7 @@ import { imageOf, treeOfImage } from './image-files.ts';
 export interface ImageStore<W extends OsWorld> {
   /** The image's content, including its guest's writes up to now; undefined if the image is gone. */
   read(ctx: Context<W>, host: string): string | undefined;
-  /** Returns false if there is not enough space. */
+  /** Replaces the image's content. Returns false if there is not enough space. */
   write(ctx: Context<W>, host: string, content: string): boolean;
 }
 
@@ -42,7 +42,7 @@ function runInImage<W extends OsWorld, T>(
   return content !== undefined && store.write(ctx, host, content) ? result : { ok: false, errno: 'EIO' };
 }
 
-/** The files in an image as a file system; paths begin at their root. */
+/** Creates a file system for the files in an image. Paths are relative to the image's root. */
 export function filesInImage<W extends OsWorld>(store: ImageStore<W>): FileSystem<Context<W>> {
   return {
     imageSize(ctx, host) {

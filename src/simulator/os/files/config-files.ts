@@ -1,4 +1,4 @@
-/** Line-based configuration files as daemons read them. */
+/** Reads line-based `key value` configuration files, such as sshd_config. */
 
 import type { OsWorld } from '../types.ts';
 import { normalise, parentOf } from './paths.ts';
@@ -7,7 +7,7 @@ export interface ConfigLine {
   readonly key: string;
   readonly values: readonly string[];
   readonly path: string;
-  /** Counted from 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
 }
 
@@ -35,7 +35,7 @@ export function matchesPattern(pattern: string, text: string): boolean {
   return end === undefined ? text === start : text.startsWith(start) && text.endsWith(end);
 }
 
-/** The lines of a file, with the files that `includeKey` names inserted one level deep. */
+/** Parses a file and expands its include directives (lines with the key `includeKey`), one level deep. */
 export function readConfigFile(world: OsWorld, host: string, path: string, includeKey: string): ConfigLine[] {
   const read = (file: string) => configLines(localText(world, host, file) ?? '', file);
   return read(path).flatMap((line) => {

@@ -57,7 +57,10 @@ function pieceBytes(piece: Piece): Uint8Array {
   }
 }
 
-/** Bytes [from, to) of the content. The range must fit into memory. A record piece yields pseudo-random bytes. */
+/**
+ * Returns bytes [from, to) of the content. The range must fit into memory. A `record` piece (part of a `zfs send`
+ * stream) yields pseudo-random bytes.
+ */
 export function bytesOf(content: string, from = 0, to = Number.POSITIVE_INFINITY): Uint8Array {
   const parts = piecesOf(sliceContent(content, from, to)).map(pieceBytes);
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));

@@ -5,9 +5,11 @@
  */
 import { decodeUtf8, utf8Bytes, utf8Length } from './utf8.ts';
 
+/** The marker characters that open and close the description of a bulk piece. */
 export const OPEN = '\u{10F0A0}';
 export const CLOSE = '\u{10F0A1}';
 
+/** A run of content of one kind. `bytes` is its length. */
 export type Piece =
   | { readonly kind: 'text'; readonly text: string; readonly bytes: number }
   /** Bytes that are not valid UTF-8, such as half a character, in hexadecimal. */
@@ -18,8 +20,8 @@ export type Piece =
   /** Repetitions of `text`, starting at its byte offset `from`. */
   | { readonly kind: 'repeated'; readonly text: string; readonly from: number; readonly bytes: number }
   /**
-   * Bytes [from, from + bytes) of a stream record that is `total` bytes long. Only a complete record can be
-   * interpreted.
+   * Bytes [from, from + bytes) of a record in a `zfs send` stream. `json` describes the record, which is `total`
+   * bytes long. Only a complete record can be interpreted.
    */
   | {
       readonly kind: 'record';
@@ -31,7 +33,7 @@ export type Piece =
 
 export type PieceOf<K extends Piece['kind']> = Extract<Piece, { readonly kind: K }>;
 
-/** Shorter runs of zeros are stored as text. */
+/** The minimum length of a `zero` piece. Shorter runs of zeros are stored as text. */
 const ZEROS_MIN = 32;
 
 /** Escapes the marker characters. That is safe because in JSON they can only occur inside strings. */

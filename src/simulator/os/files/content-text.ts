@@ -1,4 +1,4 @@
-/** Text operations on encoded file content, for terminals and line-oriented programs. */
+/** Text operations on encoded file content (see `content-pieces.ts`), for terminals and line-oriented programs. */
 
 import { isBulk, sliceContent } from './content.ts';
 import { bytesOf } from './content-bytes.ts';
@@ -9,8 +9,8 @@ const REPLACEMENT = '\uFFFD';
 const MARKS = new RegExp(`[${OPEN}${CLOSE}]`, 'gu');
 
 /**
- * The most bytes that a terminal shows of binary data, and of the end of repeated text, whose start would have
- * scrolled away.
+ * The maximum number of bytes that a terminal shows of binary data and of repeated text. Repeated text is cut at the
+ * start, which would have scrolled away.
  */
 const [SHOWN_BYTES, SHOWN_REPEATED] = [32, 65_536] as const;
 

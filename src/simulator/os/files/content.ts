@@ -22,7 +22,7 @@ export function repeatedContent(text: string, bytes: number, from = 0): string {
   return contentFrom([{ kind: 'repeated', text, from: from % utf8Length(text), bytes }]);
 }
 
-/** One record of a stream: `json` describes it, and `bytes` is the real record's length. */
+/** Creates the content of one `zfs send` record: `json` describes it, and `bytes` is the real record's length. */
 export function recordContent(json: string, bytes: number): string {
   return contentFrom([{ kind: 'record', json, total: bytes, from: 0, bytes }]);
 }
@@ -40,7 +40,7 @@ export function isBulk(content: string): boolean {
 const lengths = new Map<string, number>();
 const LENGTHS_MAX = 200;
 
-/** Length in bytes. */
+/** The length of the decoded content in bytes. */
 export function byteLength(content: string): number {
   if (!isBulk(content)) return utf8Length(content);
   const known = lengths.get(content);

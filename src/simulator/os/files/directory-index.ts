@@ -15,7 +15,7 @@ interface Index {
   count: number;
 }
 
-/** Built on first use, then kept current by `updateIndex`. */
+/** The index of each file table. It is built on first use, then kept current by `updateIndex`. */
 const indexes = new WeakMap<Files, Index>();
 
 function record(index: Index, path: string, node: FileNode, change: 1 | -1): void {
@@ -38,7 +38,10 @@ function indexOf(files: Files): Index {
   return index;
 }
 
-/** Call before `files[path]` becomes `node`. */
+/**
+ * Updates the index for a file that is added, replaced or removed (`node` is undefined). Call it before changing
+ * `files[path]`.
+ */
 export function updateIndex(files: Files, path: string, node: FileNode | undefined): void {
   const index = indexes.get(files);
   const old = files[path];

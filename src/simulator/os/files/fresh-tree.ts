@@ -8,7 +8,7 @@ import { guidOf } from '../stable-ids.ts';
 import type { FileNode, OsHost } from '../types.ts';
 import { randomContent } from './content.ts';
 
-/** Installed the evening before the scenario begins. */
+/** The modification time of the installed files: the evening before the scenario begins. */
 const INSTALLED_AT_MS = -12 * 3_600_000;
 const DOMAIN = 'example.net';
 const MIB = 2 ** 20;
@@ -109,7 +109,7 @@ Signed-By: /usr/share/keyrings/proxmox-archive-keyring.gpg
 /** The host properties that affect its files. */
 type Machine = Pick<Host, 'nics' | 'role'> & Partial<Pick<Host, 'systemDisk' | 'memoryBytes'>>;
 
-/** The host name resolves to the address of the first card. */
+/** The text of `/etc/hosts`, in which the host name resolves to the address of the first network card. */
 function hostsFile(host: Machine, hostname: string): string {
   const address = host.nics[0]?.address ?? '127.0.1.1';
   return `127.0.0.1 localhost.localdomain localhost
@@ -139,7 +139,10 @@ function stanza(name: string, nic: Nic, isManagement: boolean, bridgePort?: stri
   return `auto ${name}\n${lines.join('\n')}\n`;
 }
 
-/** On a Proxmox VE host the first card is the port of `vmbr0`, as the installer writes it. */
+/**
+ * The text of `/etc/network/interfaces`. On a Proxmox VE host, the installer makes the first network card the port of
+ * `vmbr0`.
+ */
 function interfacesFile(host: Machine): string {
   const stanzas = host.nics.map((nic, index) => {
     const isManagement = index === 0;
@@ -150,7 +153,7 @@ function interfacesFile(host: Machine): string {
   return `auto lo\niface lo inet loopback\n\n${stanzas.join('\n')}${source}`;
 }
 
-/** `/etc/fstab`. The Proxmox VE installer refers to logical volumes as `/dev/GROUP/NAME`. */
+/** The text of `/etc/fstab`. The Proxmox VE installer refers to logical volumes as `/dev/GROUP/NAME`. */
 function mountTable({ systemDisk }: Machine): string {
   const heading = '# <file system> <mount point> <type> <options> <dump> <pass>\n';
   if (!systemDisk) return heading;
@@ -160,7 +163,7 @@ function mountTable({ systemDisk }: Machine): string {
   return `${heading}${rootLine}/dev/${group.name}/swap none swap sw 0 0\nproc /proc proc defaults 0 0\n`;
 }
 
-/** `/etc/machine-id` is generated at installation, so a container template has none. */
+/** The text of `/etc/machine-id`. It is generated at installation, so a container template has none. */
 function machineId(hostname: string): string {
   return `${guidOf(`${hostname} machine`).replaceAll('-', '').toLowerCase()}\n`;
 }
@@ -177,7 +180,10 @@ function link(target: string): FileNode {
   return { ...file(target, 0o777), kind: 'symlink' };
 }
 
-/** The installer's limit for the read cache of ZFS, since 8.1: a tenth of the memory, whatever the root file system is. */
+/**
+ * The file that limits the ZFS read cache (ARC). Since Proxmox VE 8.1 the installer sets a tenth of the memory,
+ * whatever the root file system is.
+ */
 function zfsOptions({ memoryBytes }: Machine, { number }: Debian): Record<string, FileNode> {
   if (memoryBytes === undefined || number < 12) return {};
   const tenth = Math.round(usableMemoryBytes({ memoryBytes }) / MIB / 10);

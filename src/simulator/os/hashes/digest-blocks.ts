@@ -19,7 +19,7 @@ export function padded(bytes: Uint8Array, isLittleEndian: boolean): DataView {
   return view;
 }
 
-/** Up to this length the real bytes are digested. */
+/** The maximum content length, in bytes, for which the actual bytes are hashed. */
 const REAL_MAX = 2 ** 20;
 
 /**

@@ -57,7 +57,7 @@ export function md5(bytes: Uint8Array): string {
   return [...state].map(digits).join('');
 }
 
-/** The `md5sum` of file content. See `digestedBytes` for large files. */
+/** The `md5sum` of file content. Above 1 MiB it differs from the real checksum (see `bytesToHash`). */
 export function contentMd5(content: string): string {
   return md5(digestedBytes(content));
 }

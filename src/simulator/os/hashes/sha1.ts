@@ -29,7 +29,7 @@ function digestBlock(hash: Uint32Array, words: Uint32Array, view: DataView, offs
   for (const [i, value] of [a, b, c, d, e].entries()) hash[i] = (hash[i] ?? 0) + value;
 }
 
-/** The `sha1sum` of file content. See `digestedBytes` for large files. */
+/** The `sha1sum` of file content. Above 1 MiB it differs from the real checksum (see `bytesToHash`). */
 export function contentSha1(content: string): string {
   const view = padded(digestedBytes(content), false);
   const hash = Uint32Array.of(...START);

@@ -51,7 +51,7 @@ export function sha256(bytes: Uint8Array): string {
   return [...hash].map((word) => word.toString(16).padStart(8, '0')).join('');
 }
 
-/** The `sha256sum` of file content. See `digestedBytes` for large files. */
+/** The `sha256sum` of file content. Above 1 MiB it differs from the real checksum (see `bytesToHash`). */
 export function contentSha256(content: string): string {
   return sha256(digestedBytes(content));
 }

@@ -10,7 +10,7 @@ export const INTERFACES_PATH = '/etc/network/interfaces';
 export interface InterfaceConfig {
   readonly name: string;
   isAuto: boolean;
-  /** With or without a prefix length. */
+  /** The IPv4 address as written, with or without a prefix length. */
   address?: string;
   netmask?: string;
   gateway?: string;
@@ -46,7 +46,10 @@ function addOption(config: InterfaceConfig, { key: written, values }: ConfigLine
   config.ignored.push([written, ...values].join(' '));
 }
 
-/** The interfaces in the file and in those it sources. Stanzas of the same name are merged. */
+/**
+ * Reads the interfaces from /etc/network/interfaces and the files that it sources. Stanzas of the same name are
+ * merged.
+ */
 export function readInterfaces(world: OsWorld, host: string): InterfaceConfig[] {
   const lines = readConfigFile(world, host, INTERFACES_PATH, 'source');
   const isAuto = ({ key }: ConfigLine) => key === 'auto' || key.startsWith('allow-');

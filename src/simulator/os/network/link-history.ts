@@ -4,7 +4,7 @@ import '../events.ts';
 import type { OsWorld } from '../types.ts';
 
 export interface LinkChange {
-  /** The event that caused it. */
+  /** The sequence number of the event that caused the change. */
   readonly seq: number;
   readonly atMs: number;
   readonly nic: string;
@@ -37,7 +37,9 @@ function applyEvent(state: LinkConditions, event: SimEvent): boolean {
   return true;
 }
 
-/** The changes that the host's kernel saw, oldest first. A host without power sees none. */
+/**
+ * Lists the link changes that the host's kernel detected, oldest first. There are none while the host is powered off.
+ */
 export function linkChanges({ events, hardware }: OsWorld, host: string): readonly LinkChange[] {
   const state: LinkConditions = { isNetworkStarted: false, unplugged: new Set(), disabled: new Set() };
   const switchesOff = new Set<string>();

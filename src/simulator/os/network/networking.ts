@@ -32,7 +32,7 @@ export function interfaceErrors(world: OsWorld, host: string, configs: readonly 
     });
 }
 
-/** Settings of the file that the simulator does not model. */
+/** Lists the settings in /etc/network/interfaces that the simulator does not model. */
 export function ignoredInterfaceSettings(
   world: OsWorld,
   host: string,

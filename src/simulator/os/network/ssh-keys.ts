@@ -48,7 +48,10 @@ export function privateKeyText(publicKey: string): string {
   return `${PRIVATE_HEADER}${publicKey}\n`;
 }
 
-/** The public half of a private key file. OpenSSH ignores a key that others can read. */
+/**
+ * Returns the public key that belongs to a private key file. Undefined if the file is not a key or is accessible to
+ * other users, since OpenSSH then ignores it.
+ */
 export function loadPrivateKey(file: FileNode | undefined): string | undefined {
   return file?.content.startsWith(PRIVATE_HEADER) && (file.mode & 0o077) === 0
     ? publicKeyIn(file.content)

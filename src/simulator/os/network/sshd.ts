@@ -34,7 +34,7 @@ const REPEATABLE = /^(port|listenaddress|hostkey|allow.*|deny.*)$/;
 const HARMLESS =
   /^(acceptenv|allowagentforwarding|clientalive(countmax|interval)|compression|debianbanner|gatewayports|(gssapi|kerberos|x11|hostbased|ignore)\w+|ipqos|permit(emptypasswords|tunnel|user\w+)|print(motd|lastlog)|protocol|rekeylimit|subsystem|syslogfacility|tcpkeepalive|use(dns|pam)|versionaddendum|xauthlocation)$|^(kbdinteractive|challengeresponse)authentication no$/;
 
-/** The remaining valid keywords. */
+/** The remaining valid keywords, which are accepted but reported as not simulated. */
 const IGNORED =
   /^(addressfamily|\w+(forwarding|algorithms|keytypes|timeout)|authenticationmethods|authorized(keyscommand|principals)\w*|banner|chrootdirectory|ciphers|exposeauthinfo|fingerprinthash|forcecommand|host(certificate|keyagent)|include|(kbdinteractive|challengeresponse)authentication|log(ingracetime|level|verbose)|macs|match|max(authtries|sessions|startups)|(moduli|pid)file|pamservicename|permit(listen|open|tty)|(persource|streamlocal|sshd)\w+|pubkeyauthoptions|rdomain|refuseconnection|requiredrsasize|revokedkeys|securitykeyprovider|setenv|trustedusercakeys)$/;
 
@@ -104,7 +104,7 @@ export function readSshdConfig(world: OsWorld, host: string) {
   return { settings, errors, ignored };
 }
 
-/** Applies the configuration when sshd starts or reloads. The service fails if it is invalid. */
+/** Applies the configuration when sshd starts or reloads. An invalid configuration makes the service fail. */
 export function startSshd(ctx: Context<OsWorld>, host: string): void {
   const { settings, errors, ignored } = readSshdConfig(ctx.world, host);
   const canBind = settings.listenaddress?.some(

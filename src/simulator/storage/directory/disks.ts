@@ -23,6 +23,7 @@ function contentOf({ os }: OsWorld, host: string, path: string): string | undefi
   return os[host]?.files[path]?.content;
 }
 
+/** Stops a guest's simulated writes to an image file, after applying all of them up to now. */
 export function stopWriting(ctx: Context<OsWorld>, host: string, path: string): void {
   catchUpImage(ctx, host, path);
   delete ctx.world.os[host]?.guestImages?.[path];

@@ -28,7 +28,7 @@ export function hasPath(world: ZfsWorld, host: string, path: string): boolean {
 }
 
 export interface StoredFile {
-  /** Relative to the directory. */
+  /** The file's path, relative to the listed directory. */
   readonly name: string;
   readonly sizeBytes: number;
 }
@@ -51,7 +51,7 @@ export function filesBelow(world: ZfsWorld, host: string, directory: string): St
     : list(world.os[host]?.files ?? {}, fileBytes);
 }
 
-/** Like `mkdir -p`. */
+/** Creates a directory and its missing parents, like `mkdir -p`. */
 export function makePath<W extends ZfsWorld>(ctx: Context<W>, host: string, path: string): FileResult<void> {
   if (path === '/' || hasPath(ctx.world, host, path)) return { ok: true, value: undefined };
   const above = makePath(ctx, host, parentOf(path));

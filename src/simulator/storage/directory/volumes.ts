@@ -100,7 +100,7 @@ function volumes(world: StorageWorld, host: string, storage: Storage): readonly 
   return [...images(world, host, storage), ...backups(world, host, storage), ...others];
 }
 
-/** The file of a volume with this name. */
+/** The file path of the volume with this name; undefined if the name is invalid. */
 export function filePath(storage: Storage, name: string): string | undefined {
   if (IMAGE.test(name)) return `${basePath(storage)}/${DIRECTORIES.images}/${name}`;
   const [, content, file] = /^(iso|vztmpl|backup|snippets|import)\/([^/]+)$/.exec(name) ?? [];

@@ -12,7 +12,7 @@ import { guestsOf } from '../../pmxcfs/guests.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Storage, StorageWorld, Volume } from '../types.ts';
 
-/** Images of guests (`rbd_ls`). */
+/** Matches the name of a guest's image and captures its VMID (`rbd_ls`). */
 const GUEST_IMAGE = /^(?:vm|base)-(\d+)-/;
 
 export function rbdPool({ properties }: Storage): string {

@@ -101,7 +101,7 @@ const cloneBase: DiskPlugin['cloneBase'] = (ctx, host, base, name) => {
 export const zfsDisks = {
   formats: ['raw', 'subvol'],
   containerFormat: 'subvol',
-  // zfs_wait_for_zvol_link
+  // The timeout of `zfs_wait_for_zvol_link` upstream.
   deviceTimeoutS: 300,
   busy: {
     tries: 6,

@@ -1,4 +1,4 @@
-/** Proxmox VE imports the pool of a ZFS storage by itself (`ZFSPoolPlugin::activate_storage`). */
+/** Imports the pools of ZFS storages automatically, as Proxmox VE does (`ZFSPoolPlugin::activate_storage`). */
 
 import { isUnitActive } from '../../os/units.ts';
 import { mountPool } from '../../zfs/dataset/mount.ts';
@@ -31,7 +31,7 @@ function awaitedPools(world: StorageWorld, host: string): readonly string[] {
   return idle.map(({ name }) => name).filter((name) => needed.includes(name));
 }
 
-/** `zpool import -d /dev/disk/by-id/ -o cachefile=none POOL` for each pool that a storage lacks. */
+/** Imports each pool that an enabled storage needs, like `zpool import -d /dev/disk/by-id/ -o cachefile=none POOL`. */
 export function importStoragePools(ctx: StorageContext, host: string): void {
   for (const name of awaitedPools(ctx.world, host)) {
     const [found, namesake] = findImportable(ctx.world, host, ['/dev/disk/by-id']).filter(
@@ -54,6 +54,7 @@ export function planActivation(ctx: StorageContext, host: string): void {
   if (awaitedPools(ctx.world, host).length > 0) ctx.schedule(INTERVAL_MS, 'storage.activation-due', { host });
 }
 
+/** Performs pvestatd's scheduled import attempt, if the daemon is running. */
 export function activateByDaemon(ctx: StorageContext, host: string): void {
   if (isUnitActive(ctx.world, host, 'pvestatd')) importStoragePools(ctx, host);
 }

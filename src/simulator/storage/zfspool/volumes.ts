@@ -9,7 +9,7 @@ import type { StoragePlugin } from '../plugin.ts';
 import type { Storage, Volume } from '../types.ts';
 import { storageDatasetOf } from './location.ts';
 
-/** Volumes of VMs and their templates, and of containers (`ZFSPoolPlugin::parse_volname`). */
+/** Matches the volume names of VMs, containers and their templates (`ZFSPoolPlugin::parse_volname`). */
 const ZFS_VOLUME = /^(base|vm|basevol|subvol)-(\d+)-\S+$/;
 
 /** The prefix in a linked clone's volume id, such as `basevol-101-disk-0/`; empty for other volumes. */

@@ -54,7 +54,7 @@ export class DedupTable {
     this.#pool = pool;
   }
 
-  /** Has anything been looked up? */
+  /** Whether the table has been accessed, which means that deduplicated data was written. */
   get isUsed(): boolean {
     return this.#families !== undefined;
   }

@@ -19,7 +19,7 @@ export const DNODE_POINTERS = { file: 1, volume: 3 } as const;
 
 /** Consecutive indirect blocks of the same level and size. */
 export interface IndirectBlocks extends MetadataBlock {
-  /** Level 1 points to the data. */
+  /** The indirection level. Level 1 points to the data blocks. */
   readonly level: number;
   readonly first: number;
   readonly count: number;

@@ -14,7 +14,7 @@ export interface PlannedBlocks {
   readonly logicalBytes: number;
   /** Size after compression; 0 for a hole, which takes no space and frees the previous block. */
   readonly physicalBytes: number;
-  /** Kept in the block pointer, without space of its own. */
+  /** Whether the data is embedded in the block pointer and so takes no space of its own. */
   readonly isEmbedded: boolean;
 }
 
@@ -23,9 +23,9 @@ export interface WriteSettings {
   readonly compression: string;
   readonly copies: number;
   readonly allocationUnit: AllocationUnit;
-  /** Encryption rules out embedded data and compressed dnodes. */
+  /** Whether the dataset is encrypted, which rules out embedded data and compressed dnodes. */
   readonly isEncrypted: boolean;
-  /** Absent when dedup is off. */
+  /** The dedup table and scope; absent when dedup is off. */
   readonly deduplication?: Deduplication;
 }
 

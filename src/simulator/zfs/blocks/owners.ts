@@ -25,7 +25,7 @@ function uncoveredClones(clones: Iterable<BlockRun>, others: Iterable<BlockRun>)
   });
 }
 
-/** Clones, and references to blocks that the dedup table had already. */
+/** Whether the run refers to blocks that were written earlier, through cloning or deduplication. */
 function isLaterReference({ shared, writtenTxg }: BlockRun): boolean {
   return shared === 'clone' || writtenTxg !== undefined;
 }
@@ -43,7 +43,7 @@ export function allReachableRuns(pool: Pool): ReadonlySet<BlockRun> {
 
 interface LostBlocks {
   readonly run: BlockRun;
-  /** Counted within the run. */
+  /** The lost blocks, numbered from the start of the run. */
   readonly blocks: Ranges;
 }
 

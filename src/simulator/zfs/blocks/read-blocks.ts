@@ -71,11 +71,11 @@ function recordError(
   hits.set(leaf.guid, hit);
 }
 
-/** A lost block is tried twice, and each try counts as an error on every readable leaf. */
+/** The number of attempts to read a lost block. Each counts as an error on every readable leaf. */
 const TRIES = 2;
 
 export interface ReadResult {
-  /** First block, counted in its object, that could not be read. */
+  /** The number, within its object, of the first block that could not be read. */
   readonly failedBlock?: number;
   /** GUIDs of the leaves that returned corrupt data. */
   readonly wrongLeaves: readonly string[];

@@ -81,7 +81,7 @@ function topOf(pool: Pool, id: number): TopLevel | undefined {
   return liveTopLevels(pool).find((top) => top.id === id);
 }
 
-/** Blocks of the run that no copy and no redundancy brings back. */
+/** The blocks of a run that cannot be recovered from any copy, mirror or parity. */
 export function lostBlocks(pool: Pool, run: BlockRun): Ranges {
   if (run.dvas.length === 0) return [];
   return run.dvas.reduce<Ranges>((lost, dva) => {

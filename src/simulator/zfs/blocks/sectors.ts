@@ -20,8 +20,9 @@ export function blockSectors(geometry: Geometry, blockBytes: number): readonly R
 }
 
 /**
- * The columns of a redundancy group: parity first, then data down each column; columns that end one row earlier get a
- * skip sector (`vdev_draid_map_alloc_row()`). Which disks the group's columns are changes from row to row of the vdev.
+ * Lays out a block in the columns of a dRAID redundancy group: parity first, then data down each column. Columns that
+ * end one row earlier get a skip sector (`vdev_draid_map_alloc_row()`). In a real vdev, the mapping of columns to
+ * disks changes from row to row.
  */
 function draidSectors(block: Parameters<typeof draidAllocation>[0]): readonly RaidzSector[] {
   const { data, allocated } = draidAllocation(block);

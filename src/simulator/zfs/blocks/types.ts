@@ -62,7 +62,10 @@ export interface StoredObject {
 
 /** All objects of a dataset at one point in time. */
 export interface ObjectTree {
-  /** By path below the mount point without a leading slash; '' is the root directory. A volume has only ''. */
+  /**
+   * The objects, by path below the mount point without a leading slash. '' is the root directory, or a volume's only
+   * object.
+   */
   readonly objects: Readonly<Record<string, StoredObject>>;
   readonly nextObjectId: number;
   /** The dataset's own metadata: object set, dnodes and directory tables. */

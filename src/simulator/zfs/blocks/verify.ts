@@ -19,7 +19,7 @@ interface LeafFinding {
 }
 
 export interface Findings {
-  /** By guid of the leaf. */
+  /** The findings for each affected leaf, by GUID. */
   readonly leaves: ReadonlyMap<string, LeafFinding>;
   /** Bytes rewritten on the leaves. */
   readonly repairedBytes: number;

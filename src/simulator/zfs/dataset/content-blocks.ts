@@ -3,7 +3,7 @@ import { type Piece, piecesOf, sliceContent } from '../../os/files/content.ts';
 import { type AllocationUnit, roundUpToUnit } from '../space/allocation-unit.ts';
 import type { Range } from '../vdev/types.ts';
 
-/** Blocks [from, to) of equal size; `storedBytes` of one after compression, 0 for a hole. */
+/** Blocks [from, to) of equal size. `storedBytes` is the size of each after compression, or 0 for a hole. */
 export interface StoredBlocks extends Range {
   readonly storedBytes: number;
 }

@@ -1,4 +1,4 @@
-/** `zfs create` (`dsl_dataset_create_sync()`, libzfs' `zfs_create()`). */
+/** Implements `zfs create` (`dsl_dataset_create_sync()`, libzfs' `zfs_create()`). */
 import { zeroContent } from '../../os/files/content.ts';
 import type { ObjectTree } from '../blocks/types.ts';
 import type { Dataset, Encryption } from '../dataset-types.ts';
@@ -20,13 +20,13 @@ import { emptyFileTree, newObject } from './tree-change.ts';
 
 export interface NewDataset {
   readonly name: string;
-  /** In stored form, with numbers as exact decimals. */
+  /** The properties to set, in stored form, with numbers as exact decimals. */
   readonly properties: Readonly<Record<string, string>>;
   /** Creates a volume of this size instead of a file system. */
   readonly volumeBytes?: number;
-  /** A volume that reserves nothing. */
+  /** Whether a volume is created without a refreservation. */
   readonly isSparse?: boolean;
-  /** Inherited from the parent when absent. */
+  /** The dataset's encryption; inherited from the parent when absent. */
   readonly encryption?: Encryption | 'off';
   /** `-u`: do not mount the new file system. */
   readonly isLeftUnmounted?: boolean;
@@ -34,7 +34,7 @@ export interface NewDataset {
 
 const VOLUME_BLOCK = 16384;
 
-/** A volume's tree: one object as long as the volume, nothing of it written. */
+/** Creates a volume's tree: a single unwritten object of the volume's size. */
 function volumeTree(volumeBytes: number, blockBytes: number, nowMs: number): ObjectTree {
   const volume = newObject(1, 'volume', 0o660, nowMs);
   const content = zeroContent(volumeBytes);

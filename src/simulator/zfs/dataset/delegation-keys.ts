@@ -1,4 +1,4 @@
-/** How delegated permissions are stored, and which of them a new dataset gets. */
+/** Builds the keys under which `zfs allow` permissions are stored, and derives the permissions of a new dataset. */
 import type { Dataset, Delegations } from '../dataset-types.ts';
 import type { Pool } from '../types.ts';
 import { lineage } from './names.ts';
@@ -27,7 +27,7 @@ export function withPermissions(old: Delegations, key: string, permissions: read
   return { ...old, [key]: [...new Set([...(old[key] ?? []), ...permissions])].sort() };
 }
 
-/** The creator is always root in the simulation. */
+/** The key for a dataset's creator, who is always root in the simulation. */
 const CREATOR = delegationKey({ kind: 'user', name: '0' }, 'local');
 
 const CREATE_TIME = delegationKey({ kind: 'create', name: '' }, 'none');

@@ -1,7 +1,7 @@
 /** The permissions that `zfs allow` accepts (`zfs_deleg_perm_tab`, `zfs_prop_delegatable()`). */
 import { findDatasetProperty } from '../dataset-properties.ts';
 
-/** Named after subcommands, in the order in which they are listed. */
+/** The permissions named after `zfs` subcommands, in listing order. */
 export const SUBCOMMAND_PERMISSIONS = [
   'allow',
   'clone',

@@ -20,7 +20,7 @@ const KINDS: readonly GranteeKind[] = ['set', 'create', 'user', 'group', 'everyo
 
 export interface Delegation {
   readonly who: readonly Grantee[];
-  /** When revoking, undefined means all permissions. */
+  /** The permissions to grant or revoke. When revoking, undefined means all of them. */
   readonly permissions: readonly string[] | undefined;
   readonly isLocal: boolean;
   readonly isDescendent: boolean;

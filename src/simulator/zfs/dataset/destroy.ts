@@ -7,7 +7,10 @@ import { type BusyCheck, unmountDataset } from './mount.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
 import { changeDataset, changeSnapshot } from './snapshot.ts';
 
-/** `-r` takes children and snapshots, `-R` clones as well, wherever they are. */
+/**
+ * The extent of a destroy: only the dataset (`alone`), also its descendants and snapshots (`children`, `-r`), or
+ * their clones too (`clones`, `-R`).
+ */
 export type DestroyScope = 'alone' | 'children' | 'clones';
 
 /** Full names of a dataset's snapshots, oldest first. */

@@ -12,9 +12,9 @@ import type { DatasetRefusal } from './refusal.ts';
 export interface DiffRequest {
   /** The file system whose mount point prefixes the paths. */
   readonly dataset: string;
-  /** Snapshot by its full name. */
+  /** The full name of the earlier snapshot. */
   readonly from: string;
-  /** Full snapshot name; the live file system when absent. */
+  /** The full name of the later snapshot; the live file system when absent. */
   readonly to?: string;
 }
 

@@ -11,7 +11,7 @@ export type PropertySource =
   | { readonly kind: 'inherited'; readonly from: string };
 
 export interface EffectiveValue {
-  /** The stored form. Numbers are exact decimals. */
+  /** The value in stored form. Numbers are exact decimals. */
   readonly value: string;
   readonly source: PropertySource;
 }
@@ -45,7 +45,7 @@ export function propertyValue(pool: Pool, name: string, property: string): strin
   return effectiveValue(pool, name, property).value;
 }
 
-/** A size in bytes; 0 = none. */
+/** The effective value of a size property in bytes; 0 if it is `none` or unset. */
 export function sizeProperty(pool: Pool, name: string, property: string): number {
   const value = propertyValue(pool, name, property);
   return value === 'none' || value === '' ? 0 : Number(value);

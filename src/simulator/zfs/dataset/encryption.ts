@@ -15,7 +15,7 @@ export type KeyProblem =
   | { readonly rule: 'key.no-hex' };
 
 const [PASSPHRASE_MIN, PASSPHRASE_MAX] = [8, 512] as const;
-/** Bytes of a wrapping key; in hexadecimal twice as many digits. */
+/** The length of a wrapping key in bytes. A hex key has twice as many digits. */
 export const KEY_BYTES = 32;
 
 function lengthProblem(
@@ -148,7 +148,7 @@ export function loadKey(pool: Pool, name: string, digest: string, isTest: boolea
   return undefined;
 }
 
-/** `zfs unload-key` */
+/** `zfs unload-key`: unloads an encryption root's key, unless a dataset that uses it is mounted. */
 export function unloadKey(pool: Pool, name: string, dataset: Dataset): KeyRefusal | undefined {
   const refusal = rootRefusal(name, dataset);
   if (refusal) return refusal;

@@ -72,7 +72,7 @@ function fileBlockBytes(pool: Pool, dataset: string, file: StoredObject | undefi
   return hasSeveral ? file.blockBytes : sizeProperty(pool, dataset, 'recordsize');
 }
 
-/** Everything runs as root. */
+/** The owner of a new file. Everything in the simulation runs as root. */
 const NEW_FILE = { owner: 'root', group: 'root' } as const;
 
 /**

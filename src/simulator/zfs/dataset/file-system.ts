@@ -91,7 +91,7 @@ function writeWhatFits(ctx: ZfsContext, host: string, path: string, at: number, 
   });
 }
 
-/** `truncate`. */
+/** Truncates or extends a file, creating it if needed, like `truncate`. */
 function resizeFile(ctx: ZfsContext, host: string, path: string, sizeBytes: number): FileResult<void> {
   const found = writableLocation(ctx, host, path);
   if (!found.ok) return found;

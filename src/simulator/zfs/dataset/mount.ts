@@ -41,7 +41,7 @@ function mountRefusal(pool: Pool, name: string): DatasetRefusal | undefined {
   return dataset.encryption && !dataset.encryption.isLoaded ? { rule: 'mount.key-not-loaded' } : undefined;
 }
 
-/** `zfs mount NAME`. */
+/** Mounts one file system, like `zfs mount NAME`. */
 export function mountDataset(ctx: ZfsContext, host: string, pool: Pool, name: string): DatasetResult {
   const refusal = mountRefusal(pool, name);
   if (refusal) return refuse(refusal);

@@ -6,10 +6,10 @@ import { mountpointOf, propertyValue } from './effective.ts';
 export interface Mount {
   readonly pool: Pool;
   readonly dataset: string;
-  /** Absolute, without a slash at its end. */
+  /** The absolute path of the mount point, without a trailing slash. */
   readonly mountpoint: string;
   readonly isReadOnly: boolean;
-  /** A snapshot below `.zfs/snapshot`. */
+  /** The snapshot's name, if this is a snapshot mounted below `.zfs/snapshot`. */
   readonly snapshot?: string;
 }
 
@@ -32,7 +32,10 @@ export function isBelow(path: string, mountpoint: string): boolean {
   return mountpoint === '/' || path === mountpoint || path.startsWith(`${mountpoint}/`);
 }
 
-/** Whether this is `/` of a host with root on ZFS. It is always in use, and its files are not kept in the pool. */
+/**
+ * Whether this is `/` of a host with root on ZFS. That mount is always busy, and the simulator keeps its files
+ * outside the pool.
+ */
 export function isSystemRoot(world: ZfsWorld, host: string, mountpoint: string): boolean {
   return mountpoint === '/' && world.os[host]?.zfsRoot !== undefined;
 }

@@ -1,6 +1,6 @@
 /** Helpers for hierarchical dataset names. */
 
-/** `tank/a` of `tank/a/b`; undefined for the pool's root. */
+/** The parent dataset's name, such as `tank/a` for `tank/a/b`; undefined for the pool's root. */
 export function parentName(name: string): string | undefined {
   const at = name.lastIndexOf('/');
   return at < 0 ? undefined : name.slice(0, at);

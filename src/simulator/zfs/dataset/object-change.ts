@@ -9,7 +9,10 @@ import { changedObject } from './tree-change.ts';
 
 const SECTOR = 512;
 
-/** A small file is a single block sized to fit. A larger one keeps the record size it started with. */
+/**
+ * The object's block size after a write. A small file is a single block sized to fit; a larger one keeps the record
+ * size that it started with.
+ */
 function blockBytesFor(object: StoredObject, sizeBytes: number, recordBytes: number): number {
   if (object.kind === 'volume' || object.blockBytes >= recordBytes) return object.blockBytes;
   return sizeBytes > recordBytes
@@ -36,7 +39,7 @@ function withDirty(
   });
 }
 
-/** Adds at the end. */
+/** Returns the object with `part` appended. */
 export function appendTo(
   object: StoredObject,
   part: string,
@@ -48,7 +51,7 @@ export function appendTo(
   return withDirty(object, content, { from, to: from + byteLength(part) }, recordBytes, nowMs);
 }
 
-/** Writes over bytes from `at` on. */
+/** Returns the object with `part` written at byte offset `at`. */
 export function overwrite(
   object: StoredObject,
   at: number,

@@ -32,11 +32,11 @@ export type StoredValue =
 
 export interface ValueContext {
   readonly type: 'filesystem' | 'volume';
-  /** Some properties may be given at creation only. */
+  /** Whether the dataset is being created. Some properties can be set only then. */
   readonly isCreating: boolean;
   /**
-   * Resolves the owner in a quota's name; returns undefined for an unknown owner. Without it, the owner is used as
-   * entered.
+   * Resolves the owner in a quota's name, or returns undefined for an unknown owner. If this function is omitted, the
+   * owner is used as entered.
    */
   readonly ownerName?: (owned: OwnerProperty) => string | undefined;
 }

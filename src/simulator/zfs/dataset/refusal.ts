@@ -11,7 +11,7 @@ export type DatasetRefusal =
   | { readonly rule: 'dataset.below-itself' }
   | { readonly rule: 'dataset.key-not-loaded' }
   | { readonly rule: 'dataset.is-pool' }
-  /** `names` lists the dependants in destruction order. */
+  /** The dataset has dependants. `names` lists them in destruction order. */
   | { readonly rule: 'destroy.children'; readonly names: readonly string[] }
   | { readonly rule: 'destroy.clones'; readonly names: readonly string[] }
   | { readonly rule: 'snapshot.held'; readonly name: string }

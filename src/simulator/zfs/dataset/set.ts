@@ -27,7 +27,7 @@ function refuse(refusal: SetRefusal): SetResult {
 
 const DONE: SetResult = { ok: true };
 
-/** A volume's size must be a non-zero multiple of its block size. */
+/** Returns a refusal unless the volume size is a non-zero multiple of the block size. */
 export function volumeSizeRefusal(bytes: number, blockBytes: number): SetRefusal | undefined {
   if (bytes === 0) return { rule: 'set.zero', name: 'volsize' };
   return bytes % blockBytes === 0 ? undefined : { rule: 'set.not-multiple', name: 'volsize', blockBytes };

@@ -1,4 +1,4 @@
-/** `zfs snapshot`, `rollback`, `hold`, `release`, `bookmark`. */
+/** Implements `zfs snapshot`, `rollback`, `hold`, `release` and `bookmark`. */
 
 import type { Dataset, Snapshot } from '../dataset-types.ts';
 import { newGuid, type ZfsContext } from '../pool-state.ts';
@@ -39,7 +39,10 @@ export function changeSnapshot(
   }));
 }
 
-/** With a refreservation, the head's unique bytes pass to the snapshot and must be reserved again. */
+/**
+ * Whether there is enough space for a snapshot. With a refreservation, the head's unique bytes pass to the snapshot
+ * and must be reserved again.
+ */
 function hasSpace(pool: Pool, dataset: string): boolean {
   const reserved = sizeProperty(pool, dataset, 'refreservation');
   if (reserved === 0) return bytesLeft(pool, pool.name) > 0;

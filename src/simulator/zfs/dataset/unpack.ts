@@ -10,7 +10,7 @@ import { bytesLeft } from './free-space.ts';
 import { replaceContent } from './object-change.ts';
 import { newObject, withObject } from './tree-change.ts';
 
-/** Path below the mount point without a leading slash → file. */
+/** The files to write, keyed by path below the mount point without a leading slash. */
 export type FilesToUnpack = Readonly<Record<string, FileNode>>;
 
 /** Size of everything that is in the files, in bytes. */

@@ -24,7 +24,7 @@ export interface VolumeDevice {
 /** Minor numbers a volume takes, for itself and its partitions (`ZVOL_MINORS`). */
 const MINORS = 16;
 
-/** Device nodes of all volumes of imported pools, as `zd0`, `zd16` …: in the order in which they were made. */
+/** Lists the device nodes (`zd0`, `zd16`, …) of all volumes in imported pools, in order of creation. */
 export function volumeNodes(
   world: ZfsWorld,
   host: string,
@@ -50,7 +50,7 @@ export function volumeAt(world: ZfsWorld, host: string, path: string): VolumeDev
   );
 }
 
-/** Bytes [from, to) of a volume; EIO where they are lost. */
+/** Reads bytes [from, to) of a volume. Fails with EIO if a block is lost. */
 export function readVolume(
   ctx: ZfsContext,
   host: string,

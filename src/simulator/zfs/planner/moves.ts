@@ -13,7 +13,7 @@ export interface PlannedMove {
   readonly cost: number;
 }
 
-/** Forcing is the last resort. */
+/** The search cost of a command that needs `-f`. It is high so that forcing is the last resort. */
 const FORCED_COST = 4;
 
 function shapes(vdevs: readonly PlanVdev[]): readonly VdevShape[] {

@@ -18,7 +18,7 @@ function parityOf({ layout }: Pick<WantedVdev, 'layout'>): number | undefined {
   return 'parity' in layout ? layout.parity : undefined;
 }
 
-/** A parity vdev that cannot become any of the wanted ones. */
+/** Returns an obstacle if this raidz or dRAID vdev cannot become any of the wanted ones. */
 function parityObstacle(vdev: PlanVdev, wanted: readonly WantedVdev[]): Obstacle | undefined {
   const parity = parityOf(vdev);
   if (parity === undefined) return undefined;
@@ -39,7 +39,7 @@ function sizesOf(disks: readonly PlanDisk[]): readonly number[] {
   return disks.map(({ sizeBytes }) => sizeBytes);
 }
 
-/** Sizes that are wanted more often than there are disks of them, in the pool and free together. */
+/** Returns an obstacle for each disk size of which the pool and the free disks together have too few. */
 export function missingDisks({ start, free, wanted }: PlanTask): readonly Obstacle[] {
   const have = sizesOf([...free, ...start.flatMap(({ disks }) => disks)]);
   const need = wanted.flatMap(({ sizes }) => sizes);
@@ -71,7 +71,7 @@ export function* obstaclesOf(task: PlanTask): Generator<number, readonly Obstacl
   return found.length > 0 ? found : [{ rule: 'plan.exhausted' }];
 }
 
-/** A snapshot of everything is sent to a new pool, which then takes the name of the old one. */
+/** Builds the fallback plan: send a recursive snapshot to a new pool, which then takes the old pool's name. */
 export function rebuildOf({ pool, free, wanted }: PlanTask): Rebuild {
   const fresh = `${pool}-new`;
   let left = free;

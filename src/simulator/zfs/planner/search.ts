@@ -1,11 +1,11 @@
-/** The shortest list of commands from one pool to another (Dijkstra's search over pools). */
+/** Finds the cheapest sequence of commands from one pool layout to another, with Dijkstra's algorithm. */
 import { movesFrom } from './moves.ts';
 import { type PlanState, poolKey, stateKey, wantedKey } from './state.ts';
 import type { PlanStep, PlanTask } from './task.ts';
 
 /** The search gives up after this many states. */
 const STATES_MAX = 20_000;
-/** With many disk sizes, each pool has hundreds of moves. */
+/** The search also gives up after this many moves. With many disk sizes, each state has hundreds of them. */
 const MOVES_MAX = 1_000_000;
 
 interface SearchPath {
@@ -24,7 +24,10 @@ function startState({ start, free }: PlanTask): PlanState {
   return { vdevs: start, free, nextId: Math.max(-1, ...start.map(({ id }) => id)) + 1 };
 }
 
-/** Yields its progress after each state. Costs are small integers, so the queue has one bucket per cost. */
+/**
+ * Searches for a plan, yielding its progress after each state. Costs are small integers, so the queue has one bucket
+ * per cost.
+ */
 export function* searchInSteps(task: PlanTask): Generator<number, SearchResult, void> {
   const goal = wantedKey(task.wanted);
   const settled = new Set<string>();

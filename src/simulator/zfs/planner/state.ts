@@ -6,7 +6,7 @@ import type { PlanDisk, PlanVdev, WantedVdev } from './task.ts';
 export interface PlanState {
   readonly vdevs: readonly PlanVdev[];
   readonly free: readonly PlanDisk[];
-  /** Ids are never used twice. */
+  /** The id for the next added vdev. Ids are never reused. */
   readonly nextId: number;
   /** A vdev has been removed, so no vdev with parity can be added (`spa_vdev_add()`). */
   readonly hasRemoved?: boolean;
@@ -16,7 +16,7 @@ function shapeKey(layout: Layout, sizes: readonly number[]): string {
   return `${layoutKeyword(layout)} ${[...sizes].sort((a, b) => a - b).join(',')}`;
 }
 
-/** Cached because vdevs are immutable and mostly shared between states. */
+/** The cache for `vdevKey`. Vdevs are immutable and mostly shared between states. */
 const vdevKeys = new WeakMap<PlanVdev, string>();
 
 export function vdevKey(vdev: PlanVdev): string {
@@ -33,7 +33,7 @@ export function poolKey({ vdevs }: Pick<PlanState, 'vdevs'>): string {
   return vdevs.map(vdevKey).sort().join('|');
 }
 
-/** States with equal keys can reach the same layouts. */
+/** The key that identifies a search state. States with equal keys can reach the same layouts. */
 export function stateKey(state: PlanState): string {
   return (state.hasRemoved ? 'removed|' : '') + poolKey(state);
 }
@@ -50,7 +50,7 @@ export function onePerSize(disks: readonly PlanDisk[]): readonly PlanDisk[] {
   return disks.filter((disk, at) => disks.findIndex(({ sizeBytes }) => sizeBytes === disk.sizeBytes) === at);
 }
 
-/** Disks of exactly these sizes; undefined when some size is missing. */
+/** Picks one disk for each of these sizes, and returns them and the remaining disks. Undefined if a size is missing. */
 export function takeSizes(
   disks: readonly PlanDisk[],
   sizes: readonly number[],

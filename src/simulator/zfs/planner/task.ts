@@ -13,7 +13,7 @@ export interface PlanDisk {
 
 /** A top-level vdev for data with its disks. */
 export interface PlanVdev {
-  /** Number in its name: `mirror-0`. */
+  /** The number in the vdev's name, such as 0 in `mirror-0`. */
   readonly id: number;
   readonly layout: Layout;
   readonly ashift: number;
@@ -26,6 +26,7 @@ export interface WantedVdev {
   readonly sizes: readonly number[];
 }
 
+/** A planning problem: convert the vdevs in `start` to the `wanted` layout. */
 export interface PlanTask {
   readonly pool: string;
   readonly version: OpenZfsVersion;
@@ -37,6 +38,7 @@ export interface PlanTask {
   readonly usedBytes: number;
 }
 
+/** The kind of command. `expand` attaches a disk to a raidz vdev, and `grow` is `zpool online -e`. */
 export type StepKind = 'attach' | 'expand' | 'detach' | 'add' | 'replace' | 'remove' | 'grow';
 
 export interface PlanStep {
@@ -50,7 +52,7 @@ export interface PlanStep {
 
 /** A reason why the target layout cannot be reached. */
 export type Obstacle =
-  /** It works from this version of OpenZFS on. */
+  /** A plan exists, but needs at least this version of OpenZFS. */
   | { readonly rule: 'plan.needs-version'; readonly version: OpenZfsVersion }
   /** A raidz or dRAID vdev cannot be removed, nor converted to any of the wanted ones. */
   | {

@@ -1,4 +1,4 @@
-/** `zpool add` (`spa_vdev_add()`). */
+/** Implements `zpool add` (`spa_vdev_add()`). */
 import { postEvent } from '../kernel-events.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
@@ -14,7 +14,7 @@ import { prepareSpecs } from './prepare-specs.ts';
 import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 
 export interface AddOptions {
-  /** 0 uses the pool's `ashift` property, or else the devices' sector size. */
+  /** The sector size as a power of two. 0 uses the pool's `ashift` property, or else the devices' sector size. */
   readonly ashift: number;
   /** Allows sector sizes that differ from the pool's. */
   readonly mayMixAshift: boolean;
@@ -62,7 +62,7 @@ export function addVdevs(
   if (feature !== undefined) return refuse({ rule: 'feature.off', feature });
   const refusal = validateAdd(pool, prepared.topLevels, options.mayMixAshift);
   if (refusal) return refuse(refusal);
-  // the new vdevs are written to from the next transaction group on
+  // Sync first, so that the new vdevs receive writes only from the next transaction group on.
   syncPool(ctx, pool);
   const distributed = prepared.topLevels.flatMap((top) => distributedSpares(ctx, top));
   pool.topLevels = [...pool.topLevels, ...prepared.topLevels];

@@ -17,7 +17,7 @@ export interface AttachOptions {
   readonly ashift: number;
   /** Detaches the old device once the new one has its data. */
   readonly isReplacing: boolean;
-  /** `-s`: copy in the order of addresses. */
+  /** `-s`: uses a sequential resilver, which copies in address order. */
   readonly isSequential: boolean;
 }
 
@@ -32,7 +32,7 @@ export type AttachPlan =
       readonly spare?: LeafVdev;
     };
 
-/** A checkpoint blocks changes to existing vdevs. */
+/** Returns a refusal if the pool has a checkpoint, which blocks changes to existing vdevs. */
 export function checkpointRefusal(pool: Pick<Pool, 'checkpoint'>): PoolRefusal | undefined {
   return pool.checkpoint ? { rule: 'checkpoint.exists' } : undefined;
 }

@@ -15,7 +15,7 @@ function node(kind: FileNode['kind'], content: string, mode: number, modifiedAtM
   return { kind, content, mode, owner: 'root', group: 'root', modifiedAtMs };
 }
 
-/** Only pools with the default `cachefile` are listed. */
+/** Whether the pool belongs in the cache file, which requires the default `cachefile` property. */
 function isCached({ properties }: Pool): boolean {
   return (properties.cachefile ?? '') === '';
 }
@@ -48,8 +48,8 @@ function findCached(ctx: ZfsContext, host: string, guid: string): Importable | u
 }
 
 /**
- * `zpool import -c /etc/zfs/zpool.cache -aN`, as the service does at a boot. False when a pool could not be imported: another
- * host used it last, or too many of its devices are missing.
+ * Imports the cached pools at boot, like `zpool import -c /etc/zfs/zpool.cache -aN`. Returns false if one cannot be
+ * imported, because another host used it last or too many of its devices are missing.
  */
 export function importFromCache(ctx: ZfsContext, host: string): boolean {
   const guids = (ctx.world.os[host]?.files[FILE]?.content ?? '').match(/\d+$/gm) ?? [];

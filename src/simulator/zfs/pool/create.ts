@@ -18,7 +18,7 @@ import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 export interface NewPool {
   readonly name: string;
   readonly vdevs: readonly VdevSpec[];
-  /** As zpoolprops(7) spells them. */
+  /** The pool's properties, spelled as in zpoolprops(7). */
   readonly properties: Readonly<Record<string, string>>;
   readonly features: FeatureStates;
   /** Properties of the pool's root dataset. */
@@ -27,7 +27,7 @@ export interface NewPool {
   readonly rootEncryption?: Encryption;
 }
 
-/** The first transaction groups set up the pool itself. */
+/** A new pool's transaction group number. The first groups set up the pool itself. */
 const FIRST_TXG = 3;
 
 /** The first feature that this layout needs and the pool lacks. `spa_vdev_alloc()` then rejects the vdev. */
@@ -82,7 +82,7 @@ function validateNewPool(ctx: ZfsContext, host: string, request: NewPool): PoolR
   return feature === undefined ? undefined : { rule: 'feature.off', feature };
 }
 
-/** A quota must cover at least the empty file system (`dsl_dir_set_quota_check()`). */
+/** Whether the root dataset's quota is too small even for the empty file system (`dsl_dir_set_quota_check()`). */
 function exceedsQuota(pool: Pool): boolean {
   const quota = Number(pool.content.datasets[pool.name]?.properties.quota ?? 0);
   return quota > 0 && datasetSpace(pool, pool.name).used > quota;

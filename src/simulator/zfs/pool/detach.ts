@@ -22,6 +22,7 @@ export interface GroupedLeaf extends PlacedVdev {
   readonly parent: GroupVdev;
 }
 
+/** Narrows a vdev to a `GroupedLeaf`; undefined if it is not one. */
 export function groupedLeaf(placed: PlacedVdev): GroupedLeaf | undefined {
   const { vdev, parent } = placed;
   if (vdev.type !== 'leaf' || !parent || 'parity' in parent) return undefined;
@@ -51,7 +52,10 @@ function withPathBack(vdev: Vdev, { vdev: gone, parent }: GroupedLeaf): Vdev {
   return mapLeaves(vdev, (leaf) => (leaf.path === gone.path + OLD ? { ...leaf, path: gone.path } : leaf));
 }
 
-/** A sole remaining member inherits the top-level group's GUID and size, so the pool does not grow automatically. */
+/**
+ * Returns the top-level vdev without this member. A sole remaining member inherits the group's GUID and size, so the
+ * pool does not grow automatically.
+ */
 function withoutMember(top: TopLevel, gone: GroupedLeaf): TopLevel {
   const left = withoutVdev(top.vdev, gone.vdev.guid);
   if (!left) return top;

@@ -38,6 +38,7 @@ function changeLeaf(
   });
 }
 
+/** Syncs the pool, rewrites its labels and adjusts its background tasks after a device has changed. */
 export function commitDeviceChange(ctx: ZfsContext, host: string, pool: Pool): void {
   syncPool(ctx, pool);
   writeLabels(ctx, host, pool);
@@ -64,7 +65,7 @@ function checkOffline(pool: Pool, name: string): PoolResult<Target> {
   return isNeeded ? refuse({ rule: 'vdev.is-required', vdev: name }) : target;
 }
 
-/** `zpool offline`; `-t`: until the next import. */
+/** `zpool offline`: takes a device offline. With `isTemporary` (`-t`), that lasts only until the next import. */
 export function takeOffline(
   ctx: ZfsContext,
   host: string,
@@ -84,7 +85,10 @@ export function takeOffline(
   return DONE;
 }
 
-/** A device with the only copy of some data is degraded instead of faulted (`vdev_fault()`). */
+/**
+ * The state that faulting a device results in. One with the only copy of some data is merely degraded
+ * (`vdev_fault()`).
+ */
 function faultedOrDegraded({ leaf, top }: Target): 'faulted' | 'degraded' {
   return top.allocationClass !== 'log' && isRequired(top, leaf.guid) ? 'degraded' : 'faulted';
 }
@@ -108,7 +112,7 @@ function setLeafState(
   ctx.emit('zfs.device-state', { pool: pool.name, device: leaf.path, state }, host);
 }
 
-/** `zpool offline -f`. */
+/** `zpool offline -f`: faults a device, or degrades it if the pool depends on it. */
 export function forceFault(ctx: ZfsContext, host: string, pool: Pool, name: string): PoolResult {
   const target = leafTarget(pool, name);
   if (!target.ok) return target;

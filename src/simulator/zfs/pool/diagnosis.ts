@@ -1,4 +1,6 @@
-/** The event daemon's diagnosis: after how many errors a device is taken out of use (`zfs_diagnosis.c` of zed). */
+/**
+ * The ZFS event daemon's diagnosis, which takes a device out of use after too many errors (`zfs_diagnosis.c` of zed).
+ */
 
 import type { KernelEvent } from '../kernel-event-types.ts';
 import { kernelEvents } from '../kernel-events.ts';

@@ -52,7 +52,7 @@ export function onDiskPlugged(ctx: ZfsContext, host: string, disk: string): void
   ctx.schedule(DELAY.addedMs, 'zfs.disk-there', { host, disk });
 }
 
-/** A member of a pool with `autoexpand=on` whose partition has become larger. */
+/** The members on this disk whose partition has grown, in pools with `autoexpand=on`. */
 function grownMembers(world: ZfsWorld, host: string, disk: string): readonly Member[] {
   const pools = importedPools(world, host).filter(({ properties }) => properties.autoexpand === 'on');
   return pools.flatMap(membersOf).filter(({ leaf }) => {

@@ -46,7 +46,7 @@ function scheduleEnd(ctx: ZfsContext, host: string, pool: Pool, progress: Progre
   pool.expansionTimer = ctx.schedule(ms, 'zfs.expansion-done', { host, pool: pool.guid });
 }
 
-/** Adds the device and begins to move blocks. `checkAttach` has allowed it. */
+/** Adds the device to the raidz vdev and starts the reflow. Validate the operation with `checkAttach` first. */
 export function beginExpansion(
   ctx: ZfsContext,
   host: string,

@@ -3,7 +3,7 @@ import { importedPools, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import { unloadPool } from './unload.ts';
 
-/** With `isOrderly`, for a clean shutdown, each pool is synced first. */
+/** Unloads all imported pools. With `isOrderly`, for a clean shutdown, each is synced first. */
 export function unloadHostPools(ctx: ZfsContext, host: string, isOrderly: boolean): void {
   for (const pool of importedPools(ctx.world, host)) {
     if (isOrderly) syncPool(ctx, pool);

@@ -22,7 +22,7 @@ export interface Importable {
   readonly isDestroyed: boolean;
   /** The label that names the last host to use the pool, if it was not exported. */
   readonly usedBy?: Label;
-  /** Logs that cannot be opened. */
+  /** The log vdevs that cannot be opened. */
   readonly missingLogs: readonly TopLevel[];
 }
 

@@ -1,4 +1,4 @@
-/** `zpool import` of one pool (`spa_import()`). */
+/** Implements `zpool import` for one pool (`spa_import()`). */
 
 import { resetReads } from '../arc-reads.ts';
 import { readForImport } from '../blocks/read-blocks.ts';
@@ -19,16 +19,16 @@ import { renamedContent } from './renamed-content.ts';
 import { adjustTasks } from './tasks.ts';
 
 export interface ImportOptions {
-  /** Renames the pool. */
+  /** The name under which to import the pool, if it is to be renamed. */
   readonly newName?: string;
   /** `-f`: import even if another host used the pool last. */
   readonly isForced: boolean;
   /** `-m`: import even if log devices are missing. */
   readonly mayMissLogs: boolean;
   readonly isReadOnly: boolean;
-  /** altroot, cachefile and others that are given with `-o` and `-R`. */
+  /** The pool properties from `-o` and `-R`, such as `altroot` and `cachefile`. */
   readonly properties: Readonly<Record<string, string>>;
-  /** `--rewind-to-checkpoint`. */
+  /** `--rewind-to-checkpoint`: discard all changes since the checkpoint. */
   readonly isRewinding: boolean;
 }
 

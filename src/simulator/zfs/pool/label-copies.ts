@@ -9,7 +9,7 @@ const LABEL_BYTES = 256 * KIB;
 /** The part of a disk or file that is, or was, used as a device. */
 type Extent = Pick<BlockDevice, 'startBytes' | 'sizeBytes'>;
 
-/** The four copies, from the start of the disk or file. */
+/** The byte ranges of a device's four label copies, relative to the start of the disk or file. */
 export function labelRanges({ startBytes, sizeBytes }: Extent): readonly Range[] {
   const end = roundDown(sizeBytes, LABEL_BYTES);
   return [0, LABEL_BYTES, end - 2 * LABEL_BYTES, end - LABEL_BYTES].map((at) => ({
@@ -18,7 +18,7 @@ export function labelRanges({ startBytes, sizeBytes }: Extent): readonly Range[]
   }));
 }
 
-/** The copies of a label that are still there. */
+/** The byte ranges of the label's copies that have not been overwritten. */
 export function labelRangesLeft(label: Label): readonly Range[] {
   return labelRanges(label).filter((_, copy) => !label.lostCopies?.includes(copy));
 }
@@ -61,12 +61,12 @@ export function loseLabels(zfs: ZfsHost, medium: string, ...ranges: readonly Ran
   setLabels(zfs, medium, left);
 }
 
-/** Erases all four copies. */
+/** Erases all four copies of a device's label. */
 export function eraseLabelOn(zfs: ZfsHost, device: BlockDevice): void {
   loseLabels(zfs, device.medium, ...labelRanges(device));
 }
 
-/** Writes all four copies. */
+/** Writes all four copies of a device's label. */
 export function putLabel(
   zfs: ZfsHost,
   device: BlockDevice,

@@ -17,7 +17,10 @@ import { isSpareInUse } from './spares.ts';
 /** A device's role according to its label (`zpool_in_use()`). */
 export interface DeviceUse {
   readonly pool: string;
-  /** `potentially-active`: the pool was not exported, but no pool of that name is imported. */
+  /**
+   * How the pool uses the device. `potentially-active` means that the pool was not exported, but is not imported on
+   * this host.
+   */
   readonly state: 'active' | 'exported' | 'potentially-active' | 'spare' | 'cache';
 }
 
@@ -133,7 +136,7 @@ function write(world: ZfsWorld, host: string, zfs: ZfsHost, leaf: LeafVdev, labe
     for (const { from, to } of labelRanges(device)) discardFileSystemsIn(disk, from, to);
 }
 
-/** Writes the labels of all members that can be reached, as the pool is now. */
+/** Writes the pool's current state to the labels of all its reachable devices. */
 export function writeLabels(ctx: ZfsContext, host: string, pool: Pool): void {
   const zfs = ctx.world.zfs[host];
   if (!zfs) return;

@@ -11,11 +11,11 @@ export interface MemberDevice {
   readonly sizeBytes: number;
   readonly logicalSectorBytes: number;
   readonly physicalSectorBytes: number;
-  /** Its label says that an imported pool uses it. */
+  /** Whether the device is already in use, for example by an imported pool. */
   readonly isInUse?: boolean;
 }
 
-/** Smaller devices are refused (`SPA_MINDEVSIZE`). */
+/** The minimum size of a pool device (`SPA_MINDEVSIZE`). */
 export const MIN_DEVICE_BYTES = 64 * 1024 * 1024;
 /** Upper limit for an automatically detected ashift (`zfs_vdev_max_auto_ashift`). */
 const MAX_AUTO_ASHIFT = 14;

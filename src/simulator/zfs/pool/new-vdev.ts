@@ -42,7 +42,9 @@ export interface NewTopLevel {
   readonly ashift: number;
 }
 
-/** A top-level vdev of these devices, in this order; undefined without any. */
+/**
+ * Creates a top-level vdev from these devices, in order. Returns undefined for a single-disk layout without a device.
+ */
 export function newTopLevel(ctx: RandomSource, spec: NewTopLevel): TopLevel | undefined {
   const { id, allocationClass, layout, devices, ashift } = spec;
   const leaves = devices.map((device) => newLeaf(ctx, device));

@@ -10,7 +10,10 @@ import { deviceOf } from './device-access.ts';
 import { labelOn } from './label-copies.ts';
 
 export interface OpenOptions {
-  /** A device that cannot be opened at import is marked as not present and shown by GUID (`vdev_not_present`). */
+  /**
+   * Whether the pool is being imported. A device that cannot be opened is then marked as not present and shown by
+   * GUID (`vdev_not_present`).
+   */
   readonly isImport: boolean;
 }
 
@@ -22,7 +25,10 @@ export function inState(leaf: LeafVdev, state: LeafVdev['state'], cause?: VdevCa
   return cause === undefined ? { ...rest, state } : { ...rest, state, cause };
 }
 
-/** The administrator or the event daemon took it out of use: opening does not change that. */
+/**
+ * Whether the leaf stays out of use when it is opened, because the administrator or the event daemon took it offline
+ * or faulted it.
+ */
 function isKeptOut({ state, cause }: LeafVdev, { isImport }: OpenOptions): boolean {
   if (state === 'offline') return !isImport || cause === 'offline';
   return state === 'faulted' && (!isImport || cause === 'forced');

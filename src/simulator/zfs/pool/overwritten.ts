@@ -6,7 +6,7 @@ import { isTopLevel, mapLeaves } from '../vdev/tree.ts';
 import type { Range } from '../vdev/types.ts';
 import { loseLabels } from './label-copies.ts';
 
-/** Bytes of a disk or file, from its start. */
+/** An overwritten byte range of the disk or file `medium`. */
 interface Overwritten extends Range {
   readonly medium: string;
 }

@@ -12,11 +12,14 @@ import type { BackgroundPass, LeafVdev, Progress, TopLevel } from '../vdev/types
 import { DONE, type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 
 export type Pass = 'trim' | 'initialize';
-/** After `cancel`, the next pass starts from the beginning. `uninit` clears all record of the pass. */
+/**
+ * An action on a trim or initialise pass. After `cancel`, the next pass starts from the beginning. `uninit` clears
+ * all record of the pass.
+ */
 export type PassRequest = 'start' | 'cancel' | 'suspend' | 'uninit';
 
 const PASSES = ['trim', 'initialize'] as const;
-/** Bytes per second. TRIM is fast because it transfers no data. */
+/** The speed of TRIM in bytes per second. It is high because no data is transferred. */
 const TRIM_SPEED = 100_000_000_000;
 
 function speedOf(ctx: ZfsContext, host: string, leaf: LeafVdev, what: Pass): number {

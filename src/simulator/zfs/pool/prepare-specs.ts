@@ -76,7 +76,7 @@ function topLevelOf(
   return top ? { ok: true, top } : refuse({ rule: 'device.missing', path: '' });
 }
 
-/** A spare shared with another pool keeps its GUID. */
+/** Creates the leaf for a spare or cache device. A spare shared with another pool keeps its GUID. */
 function auxiliaryLeaf(ctx: ZfsContext, host: string, device: MemberDevice): LeafVdev {
   const label = labelAt(ctx.world, host, device.path);
   return label?.state === 'spare' ? newLeaf(ctx, device, label.vdevGuid) : newLeaf(ctx, device);

@@ -85,7 +85,7 @@ export type PoolRefusal =
   | { readonly rule: 'pass.running' }
   | { readonly rule: 'pass.not-running' }
   // import
-  /** Another host used it last and did not export it. */
+  /** Another host used the pool last and did not export it. */
   | {
       readonly rule: 'import.foreign';
       readonly hostId: string;

@@ -1,4 +1,4 @@
-/** `zpool reguid` (`spa_change_guid()`). */
+/** Implements `zpool reguid`, which changes a pool's GUID (`spa_change_guid()`). */
 import { postEvent } from '../kernel-events.ts';
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';

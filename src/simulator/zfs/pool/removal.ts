@@ -81,7 +81,7 @@ function ended(removal: Removal, nowMs: number, how: Partial<Removal>): Removal 
   return { ...removal, ...how, endedAtMs: nowMs, progress: atSpeed(removal.progress, nowMs, 0) };
 }
 
-/** `zpool remove -s`. */
+/** `zpool remove -s`: cancels the running removal. */
 export function cancelRemoval(ctx: ZfsContext, host: string, pool: Pool): PoolResult {
   const removal = runningRemoval(pool);
   if (!removal) return refuse({ rule: 'remove.not-running' });

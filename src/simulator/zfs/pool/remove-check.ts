@@ -19,7 +19,7 @@ export type RemovePlan =
   | { readonly kind: 'spare' | 'cache'; readonly leaf: LeafVdev }
   /** A log holds no permanent data, so it is removed immediately. */
   | { readonly kind: 'log'; readonly top: TopLevel }
-  /** Its blocks have to be copied to the other vdevs first. */
+  /** The vdev's blocks must be copied to the other vdevs first. */
   | { readonly kind: 'evacuation'; readonly top: TopLevel };
 
 const DRAID_SPARE = /^draid\d+-\d+-\d+$/;
@@ -50,7 +50,10 @@ function ashiftsOf(pool: Pool, ...classes: TopLevel['allocationClass'][]): Reado
   return new Set(liveTopLevels(pool, ...classes).map(({ ashift }) => ashift));
 }
 
-/** Evacuation requires equal ashifts, and no raidz, dRAID or nested mirror in the pool. */
+/**
+ * Returns a refusal if the pool's layout rules out evacuating this vdev. That needs equal ashifts, and no raidz,
+ * dRAID or nested mirror in the pool.
+ */
 export function removalLayoutRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
   const data = ashiftsOf(pool, 'normal');
   if (data.size > 1) return { rule: 'remove.ashift-differs' };
@@ -73,7 +76,7 @@ function validateEvacuation(pool: Pool, top: TopLevel, name: string): PoolRefusa
   return spaceRefusal(pool, top) ?? healthRefusal(pool, top) ?? removalLayoutRefusal(pool, top);
 }
 
-/** May the spare, cache device or top-level vdev of this name be removed? */
+/** Checks that the named spare, cache device or top-level vdev can be removed, and returns the plan. */
 export function checkRemove(pool: Pool, name: string): PoolResult<{ readonly plan: RemovePlan }> {
   if (DRAID_SPARE.test(name)) return refuse({ rule: 'remove.draid-spare' });
   const found = findVdev(pool, name);

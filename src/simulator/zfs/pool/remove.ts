@@ -1,4 +1,4 @@
-/** `zpool remove`. */
+/** Implements `zpool remove`. */
 import { postEvent } from '../kernel-events.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';

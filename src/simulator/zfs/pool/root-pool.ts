@@ -1,4 +1,7 @@
-/** Root on ZFS. The pool decides whether the host boots; the system's files stay in the host's own tree. */
+/**
+ * Simulates root on ZFS. The host boots only if its root pool can be imported, but the simulator keeps the system's
+ * files outside the pool.
+ */
 import type { Host } from '../../hardware/types.ts';
 import { ESP_LIST, findEsps } from '../../os/disks/esp.ts';
 import { putFile } from '../../os/files/put-file.ts';
@@ -14,7 +17,7 @@ import { createPool } from './create.ts';
 
 const ROOT_DATASET = 'rpool/ROOT/pve-1';
 
-/** Does what the installer does, on the disks that have a boot loader. */
+/** Creates `rpool` and its datasets on the disks that have a boot loader, as the Proxmox VE installer does. */
 function install(ctx: ZfsContext, { name: host, disks }: Host, os: OsHost, { version }: ZfsHost): void {
   const devices = disks
     .filter((disk) => findEsps([disk]).length > 0)
@@ -49,7 +52,7 @@ function install(ctx: ZfsContext, { name: host, disks }: Host, os: OsHost, { ver
   );
 }
 
-/** The initramfs imports the root pool. The first boot of a scenario creates it. */
+/** Imports the root pool at boot, as the initramfs does. On a scenario's first boot, creates it instead. */
 export function openRootPool(ctx: ZfsContext, host: string): void {
   const { world } = ctx;
   const [machine, os, zfs] = [world.hardware.hosts[host], world.os[host], world.zfs[host]];

@@ -10,7 +10,7 @@ export function spareAt({ spares }: Pick<Pool, 'spares'>, path: string): LeafVde
   return spares.find(({ leaf }) => leaf.path === path)?.leaf;
 }
 
-/** Is it a spare of the pool and a member of the tree at once? */
+/** Whether the hot spare with this GUID is active, that is, also part of the vdev tree. */
 export function isSpareInUse(pool: Spares, guid: string): boolean {
   return (
     pool.spares.some(({ leaf }) => leaf.guid === guid) && poolLeaves(pool).some((leaf) => leaf.guid === guid)

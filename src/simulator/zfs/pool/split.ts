@@ -13,7 +13,7 @@ import { writeLabels } from './labels.ts';
 import { type PoolRefusal, type PoolResult, refuse } from './refusal.ts';
 import { renamedContent, unmountedContent } from './renamed-content.ts';
 
-/** Which disk leaves which mirror. */
+/** A mirror (`top`) and the member that is split off from it (`vdev`). */
 export interface SplitChoice {
   readonly top: TopLevel;
   readonly vdev: Vdev;
@@ -49,7 +49,10 @@ export interface LeavingLeaf {
   readonly leaf: LeafVdev;
 }
 
-/** May the pool be split? `isTaken`: a pool of the new name is in use. */
+/**
+ * Checks that the pool can be split, and returns the disks to split off. `isTaken` means that an imported pool
+ * already has the new name.
+ */
 function checkSplit(
   pool: Pool,
   newName: string,
@@ -89,7 +92,7 @@ export interface SplitOptions {
   readonly newName: string;
   /** Disks to split off. Other mirrors give up their last member. */
   readonly wanted: readonly string[];
-  /** `-R` and `-o`: with an altroot the new pool is imported at once. */
+  /** The new pool's properties (`-R`, `-o`). With an `altroot`, it is imported at once. */
   readonly properties: Readonly<Record<string, string>>;
 }
 

@@ -7,7 +7,7 @@ import { changeLeaves } from '../vdev/tree.ts';
 import type { LeafVdev } from '../vdev/types.ts';
 import { pauseTasks } from './tasks.ts';
 
-/** Requests that fail before the pool gives up: reads of the labels, and what was about to be written. */
+/** The number of requests that fail before the pool is suspended: label reads and pending writes. */
 const FAILED = { read: 3, write: 6 } as const;
 
 /** Suspends the pool because this required device has stopped responding. */

@@ -5,7 +5,10 @@ import type { Geometry } from '../vdev/layout.ts';
 import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
 import { roundUp } from './rounding.ts';
 
-/** Bytes: no block takes less than `least`, larger ones are multiples of `step` (`spa_min_alloc`, `spa_gcd_alloc`). */
+/**
+ * The granularity of allocations in bytes. `least` is the minimum size, and larger sizes are multiples of `step`
+ * (`spa_min_alloc`, `spa_gcd_alloc`).
+ */
 export interface AllocationUnit {
   readonly least: number;
   readonly step: number;

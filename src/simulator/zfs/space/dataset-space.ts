@@ -16,7 +16,7 @@ export interface DatasetSpace {
   readonly available: number;
   readonly referenced: number;
   readonly logicalReferenced: number;
-  /** Includes descendants. */
+  /** The uncompressed size of the dataset and its descendants. */
   readonly logicalUsed: number;
   /**
    * Logical over physical size, including descendants; 1 without compression. `referencedRatio` covers referenced

@@ -31,15 +31,15 @@ export function meanFragmentation(written: readonly Ranges[], untouchedBytes: nu
   return Math.floor(written.reduce((sum, free) => sum + fragmentation(free) * lengthOf(free), 0) / freeBytes);
 }
 
-/** `spa_num_allocators` */
+/** The number of parallel allocators (`spa_num_allocators`). */
 const ALLOCATORS = 4;
 /** Each allocator keeps a metaslab open for each of up to three copies of a block. */
 const OPEN_METASLABS = 3 * ALLOCATORS;
 
 /**
- * The least FRAG of a vdev in percent. OpenZFS fills several metaslabs at once, while the simulator fills one after the
- * other and so keeps its free space in one piece. This estimate of the difference is fitted to the recordings; it
- * matters only when few metaslabs are free.
+ * A lower bound for a vdev's FRAG, in percent. OpenZFS fills several metaslabs at once, while the simulator fills one
+ * after the other and so keeps its free space in one piece. This estimate of the difference is fitted to the
+ * recordings; it matters only when few metaslabs are free.
  */
 export function leastFragmentation(allocatedBytes: number, freeBytes: number, metaslabBytes: number): number {
   const openBytes = Math.min(allocatedBytes, freeBytes, ALLOCATORS * metaslabBytes);

@@ -20,7 +20,7 @@ const name = z.string().check(z.minLength(1), z.maxLength(256));
 /** Schema of the `zfs.fill` input. */
 export const fillSchema = z.object({ host: name, pool: name, isFull: z.boolean() });
 
-/** Created in the pool's root directory, where it is easy to find. */
+/** The file that fills the pool. It is created in the pool's root directory, where it is easy to find. */
 const FILE = 'runaway.log';
 /** Seed for the file's random content. */
 const SEED = 4711;

@@ -5,7 +5,10 @@ import type { Geometry, TopLevelVdev } from '../vdev/layout.ts';
 import { GIB, MIB, powerOfTwoAbove, roundDown, roundUp } from './rounding.ts';
 
 const [MIN_BYTES, DEFAULT_BYTES, MAX_BYTES] = [16 * MIB, 512 * MIB, 16 * GIB] as const;
-/** Metaslabs get smaller below the minimum count and larger above the target. The maximum is never exceeded. */
+/**
+ * The minimum, target and maximum number of metaslabs per vdev. Metaslabs get smaller below the minimum and larger
+ * above the target.
+ */
 const [MIN_COUNT, TARGET_COUNT, MAX_COUNT] = [16, 200, 131_072] as const;
 
 export interface Metaslabs {

@@ -8,17 +8,17 @@ import { allocationUnitOf } from './allocation-unit.ts';
 
 export interface WrittenData {
   readonly kind: 'filesystem' | 'volume';
-  /** Full blocks, and their size after compression. */
+  /** The number of full blocks. `blockBytes` is the size of each after compression. */
   readonly blocks: number;
   readonly blockBytes: number;
 }
 
 export interface OccupiedSpace {
-  /** Parity and padding included. */
+  /** The raw size, including parity and padding. */
   readonly rawBytes: number;
-  /** As charged to the dataset. */
+  /** The size charged to the dataset. */
   readonly referencedBytes: number;
-  /** Before parity and copies. */
+  /** The size without parity and additional copies. */
   readonly logicalBytes: number;
 }
 

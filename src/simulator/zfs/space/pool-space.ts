@@ -13,9 +13,9 @@ const SLOP = { most: 128 * GIB, least: 128 * MIB, tinyPart: 2 } as const;
 const LOG_FROM = 64;
 
 export interface PoolSpace {
-  /** Raw, parity included: SIZE of `zpool list`. */
+  /** The raw size including parity: SIZE in `zpool list`. */
   readonly sizeBytes: number;
-  /** Reserved for the embedded log. This and the following sizes exclude parity, as in `zfs list`. */
+  /** The space reserved for the embedded log. This and the following sizes exclude parity, as in `zfs list`. */
   readonly embeddedLogBytes: number;
   /** Capacity of the data metaslabs without the embedded log. */
   readonly blockBytes: number;
@@ -36,8 +36,8 @@ export interface VdevSpace {
   readonly created: Geometry;
   readonly metaslabs: Metaslabs;
   /**
-   * `special` and `dedup` vdevs count towards SIZE, and their embedded logs towards the slop, but add no usable
-   * space.
+   * The kind of content. `metadata` vdevs (`special` and `dedup`) count towards SIZE, and their embedded logs towards
+   * the slop, but they add no usable space.
    */
   readonly holds: 'data' | 'metadata';
 }

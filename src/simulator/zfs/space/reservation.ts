@@ -1,3 +1,4 @@
+/** Calculates the `refreservation` of a thick-provisioned ZFS volume. */
 import type { Geometry } from '../vdev/layout.ts';
 import { allocatedBytes, referenceUnits } from './allocation.ts';
 import { KIB } from './rounding.ts';
@@ -9,11 +10,11 @@ const SCALE = 256;
 const MOST_COPIES = 3;
 
 export interface Volume {
-  /** A multiple of `blockBytes`. */
+  /** The volume's size, a multiple of `blockBytes`. */
   readonly volumeBytes: number;
-  /** volblocksize. */
+  /** The `volblocksize` property. */
   readonly blockBytes: number;
-  /** Property `copies`. */
+  /** The `copies` property. */
   readonly copies: number;
 }
 

@@ -9,19 +9,19 @@ export function roundDown(value: number, grid: number): number {
   return Math.floor(value / grid) * grid;
 }
 
-/** The least multiple of `grid` that is not below `value`. */
+/** The smallest multiple of `grid` that is not below `value`. */
 export function roundUp(value: number, grid: number): number {
   return Math.ceil(value / grid) * grid;
 }
 
-/** The least power of two above `value`: 2 to the power of OpenZFS's `highbit64(value)`. */
+/** The smallest power of two above `value`: 2 to the power of OpenZFS's `highbit64(value)`. */
 export function powerOfTwoAbove(value: number): number {
   let power = 1;
   while (power <= value) power *= 2;
   return power;
 }
 
-/** n of the least 2^n that is not below `value`. */
+/** The smallest n for which 2^n is at least `value`. */
 export function exponentOf(value: number): number {
   let exponent = 0;
   while (2 ** exponent < value) exponent++;

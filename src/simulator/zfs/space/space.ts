@@ -15,9 +15,12 @@ export interface RawSpace {
   readonly sizeBytes: number;
   readonly allocatedBytes: number;
   readonly freeBytes: number;
-  /** Percent of the size, rounded down. */
+  /** The allocated share of the size in percent, rounded down. */
   readonly capacity: number;
-  /** Percent, see fragmentation.ts; undefined in a pool whose space maps have no histograms (`ZFS_FRAG_INVALID`). */
+  /**
+   * The fragmentation of free space in percent (see `fragmentation.ts`). Undefined if the pool's space maps have no
+   * histograms (`ZFS_FRAG_INVALID`).
+   */
   readonly fragmentation: number | undefined;
   /** Space that `zpool online -e` would add. */
   readonly expandableBytes: number;
@@ -51,7 +54,9 @@ function hasHistograms({ features }: Pool): boolean {
   return isEnabled(features, 'spacemap_histogram');
 }
 
-/** Percent. An empty metaslab that the allocator has not passed counts as never written to. */
+/**
+ * A vdev's fragmentation in percent. An empty metaslab that the allocator has not passed counts as never written to.
+ */
 function fragmentationOf(pool: Pool, top: TopLevel, used: Ranges): number {
   const size = 2 ** top.metaslabShift;
   const free = subtractRanges([{ from: 0, to: top.metaslabs * size }], used);

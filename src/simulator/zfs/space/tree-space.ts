@@ -5,11 +5,11 @@ import { lengthOf, subtractRanges } from './ranges.ts';
 import { runsOf } from './used-space.ts';
 
 export interface TreeSpace {
-  /** As charged to the dataset: all copies, scaled by the deflate ratio. */
+  /** The size charged to the dataset: all copies, scaled by the deflate ratio. */
   readonly chargedBytes: number;
-  /** Before compression and copies. */
+  /** The size of one copy before compression. */
   readonly logicalBytes: number;
-  /** One copy after compression. `logicalBytes` divided by this is `compressratio`. */
+  /** The size of one copy after compression. `logicalBytes` divided by this is `compressratio`. */
   readonly physicalBytes: number;
 }
 

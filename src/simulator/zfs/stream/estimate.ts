@@ -3,7 +3,7 @@ import type { ObjectTree } from '../blocks/types.ts';
 import { spaceBornAfter } from '../space/tree-space.ts';
 import { RECORD_BYTES } from './records.ts';
 
-/** A pointer in an indirect block, which is not sent. */
+/** The size of a pointer in an indirect block. Pointers are not sent. */
 const POINTER_BYTES = 128;
 /** The begin and end records. */
 const FRAME_RECORDS = 2;
@@ -12,13 +12,16 @@ export interface EstimateInput {
   readonly tree: ObjectTree;
   /** Only blocks born after this transaction group count. */
   readonly sinceTxg: number;
-  /** recordsize or volblocksize: all blocks are taken to have it. */
+  /** The `recordsize` or `volblocksize`. The estimate assumes this size for all blocks. */
   readonly blockBytes: number;
-  /** `-c` or `-w`. */
+  /** Whether blocks are sent compressed (`-c` or `-w`). */
   readonly isCompressed: boolean;
 }
 
-/** Metadata is counted as data, so one pointer per block is subtracted again. */
+/**
+ * Estimates the stream's size in bytes. The tree's size includes its metadata, so one pointer per block is
+ * subtracted.
+ */
 export function estimatedBytes({ tree, sinceTxg, blockBytes, isCompressed }: EstimateInput): number {
   const { logicalBytes, physicalBytes } = spaceBornAfter(tree, sinceTxg);
   const blocks = Math.floor(logicalBytes / blockBytes);

@@ -10,28 +10,28 @@ import type { SendRefusal } from './send-refusal.ts';
 export interface PackageRequest {
   /** The root dataset of the package. */
   readonly dataset: string;
-  /** Snapshot names without the dataset. */
+  /** The last snapshot to send and, in `fromSnapshot`, the incremental source. Both names omit the dataset. */
   readonly toSnapshot: string;
   readonly fromSnapshot?: string;
-  /** `-R` */
+  /** `-R`: include all descendant datasets. */
   readonly isReplicated: boolean;
   /** `-I`, or `-R` without a source: include all intermediate snapshots. */
   readonly hasAll: boolean;
-  /** `-p`; `-R` has it as well. */
+  /** `-p`: include properties. `-R` implies this. */
   readonly hasProperties: boolean;
-  /** `-h` */
+  /** `-h`: include snapshot holds. */
   readonly hasHolds: boolean;
-  /** `-s` */
+  /** `-s`: skip datasets that lack the snapshot. */
   readonly skipsMissing: boolean;
-  /** `-w` */
+  /** `-w`: send encrypted data as it is stored. */
   readonly isRaw: boolean;
-  /** `-X` */
+  /** `-X`: the datasets to exclude, with their descendants. */
   readonly excluded: readonly string[];
 }
 
 /** One stream of a package. */
 export interface PlannedStream {
-  /** `pool/fs@snap` */
+  /** The snapshot to send, as `pool/fs@snap`. */
   readonly name: string;
   readonly source?: SendSource;
   /** Short name of the source, for messages. */

@@ -1,4 +1,4 @@
-/** Parses resume tokens. */
+/** Parses the tokens with which an interrupted `zfs send` is resumed. */
 import type { ResumeToken } from './token.ts';
 import { readFromZlib, unpackValues, wordSum } from './token-bytes.ts';
 

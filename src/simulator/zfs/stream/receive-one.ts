@@ -22,7 +22,7 @@ import { tokenText } from './token.ts';
 
 /** Properties that come with a stream or are given with `-o` and `-x`. */
 export interface ReceivedProperties {
-  /** Absent if the stream has no properties; the existing ones are then kept. */
+  /** The properties from the stream. Absent if it carries none; the existing ones are then kept. */
   readonly received?: Readonly<Record<string, string>>;
   readonly local: Readonly<Record<string, string>>;
 }
@@ -31,7 +31,7 @@ export interface ReceiveOptions {
   readonly isResumable: boolean;
   readonly stage: ReceiveStage;
   readonly properties: ReceivedProperties;
-  /** `-u` */
+  /** `-u`: do not mount the received file system. */
   readonly isLeftUnmounted: boolean;
 }
 

@@ -12,9 +12,9 @@ import type { ReceiveRefusal, ReceiveStage } from './receive-refusal.ts';
 import type { BeginRecord } from './records.ts';
 
 export interface ReceiveFlags {
-  /** `-F` */
+  /** `-F`: roll back or overwrite the destination if necessary. */
   readonly isForced: boolean;
-  /** `-s` */
+  /** `-s`: save the partial state if the stream is interrupted. */
   readonly isResumable: boolean;
   /** The stream is part of a replication package (`zfs send -R`). */
   readonly isInPackage: boolean;
@@ -23,9 +23,9 @@ export interface ReceiveFlags {
 export interface ReceivePlan {
   readonly pool: Pool;
   readonly dataset: string;
-  /** Short name. */
+  /** The name of the new snapshot, without the dataset. */
   readonly snapshot: string;
-  /** The receive creates the dataset. */
+  /** Whether the receive creates the dataset. */
   readonly isNew: boolean;
   /** The existing tree that the stream is applied to. */
   readonly base: ObjectTree;

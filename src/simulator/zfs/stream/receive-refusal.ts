@@ -27,7 +27,7 @@ type Reason =
   /** An interrupted receive must be resumed or aborted first. */
   | { readonly rule: 'receive.partial'; readonly name: string }
   | { readonly rule: 'receive.snapshot-exists'; readonly name: string }
-  /** `token` is set if the partial state was saved for resuming. */
+  /** The stream ended early. `token` is set if the partial state was saved for resuming. */
   | { readonly rule: 'receive.incomplete'; readonly token?: string }
   | { readonly rule: 'receive.damaged'; readonly token?: string }
   | { readonly rule: 'receive.quota'; readonly name: string }

@@ -1,4 +1,4 @@
-/** `zfs receive`: takes a stream or a package of streams. */
+/** Implements `zfs receive`, for a single stream or a package of streams. */
 import { createDataset } from '../dataset/create.ts';
 import { parentName } from '../dataset/names.ts';
 import { isInheritable, isValidFor } from '../dataset/property-scope.ts';
@@ -16,21 +16,24 @@ import { alignWithSource } from './replicate.ts';
 import { type StreamParts, type Substream, splitStream } from './substreams.ts';
 
 export interface ReceiveRequest extends ReceiveTarget {
-  /** `-F` */
+  /** `-F`: roll back or overwrite the destination if necessary. */
   readonly isForced: boolean;
-  /** `-s` */
+  /** `-s`: save the partial state if the stream is interrupted. */
   readonly isResumable: boolean;
-  /** `-n` */
+  /** `-n`: check the stream without changing anything. */
   readonly isDryRun: boolean;
-  /** `-u` */
+  /** `-u`: do not mount the received file systems. */
   readonly isLeftUnmounted: boolean;
-  /** `-o`, as stored */
+  /** `-o`: the properties to set, with values in stored form. */
   readonly values: Readonly<Record<string, string>>;
-  /** `-x` */
+  /** `-x`: the properties in the stream to ignore. */
   readonly excluded: readonly string[];
 }
 
-/** One stream that was received, would be, or was known already. */
+/**
+ * The outcome for one snapshot's stream: `received` (also in a dry run), or `known` if the destination already had
+ * it.
+ */
 export interface Received {
   readonly kind: 'received' | 'known';
   readonly toName: string;
@@ -42,7 +45,7 @@ export interface Received {
 export interface ReceiveResult {
   readonly received: readonly Received[];
   readonly refusal?: ReceiveRefusal;
-  /** The destination pool, which may have changed. */
+  /** The destination pool, whose content may have changed even if the receive was refused. */
   readonly pool?: Pool;
 }
 

@@ -70,7 +70,7 @@ export class ReceivedTree {
     this.#objects.set(id, { ...found, object });
   }
 
-  /** The tree so far. `ids`: the only objects that stay; all when absent. */
+  /** Returns the tree built so far. If `ids` is given, only the objects with these ids are kept. */
   tree(ids?: readonly number[], nextObjectId = this.#base.nextObjectId): ObjectTree {
     const kept = ids === undefined ? undefined : new Set(ids);
     const objects = [...this.#objects.values()]

@@ -18,10 +18,10 @@ export interface ResumePoint {
 /** Begins the stream of one snapshot. */
 export interface BeginRecord {
   readonly kind: 'begin';
-  /** `pool/fs@snap`; a head that is sent without a snapshot is `pool/fs@--head--`. */
+  /** The sent snapshot, as `pool/fs@snap`. A head that is sent without a snapshot is `pool/fs@--head--`. */
   readonly toName: string;
   readonly toGuid: string;
-  /** Absent in a full stream. */
+  /** The GUID of the incremental source; absent in a full stream. */
   readonly fromGuid?: string;
   /** The source is in another dataset, so the receiver creates a clone. */
   readonly isClone?: true;
@@ -58,7 +58,7 @@ export interface ObjectRecord {
   readonly present: readonly (readonly [from: number, to: number])[];
 }
 
-/** Blocks of an object that follow each other: in a real stream one record each. */
+/** Consecutive blocks of an object. A real stream has one record for each block. */
 export interface WriteRecord {
   readonly kind: 'write';
   readonly object: number;
@@ -78,7 +78,7 @@ export interface EndRecord {
 export interface SentDataset {
   readonly name: string;
   readonly guid: string;
-  /** Guid of the snapshot that it was cloned from. */
+  /** For a clone, the GUID of its origin snapshot. */
   readonly originGuid?: string;
   readonly properties: Readonly<Record<string, string>>;
   readonly snapshots: readonly {
@@ -94,12 +94,12 @@ export interface PackageRecord {
   readonly kind: 'package';
   /** `pool/fs@snap` of the package's root dataset. */
   readonly toName: string;
-  /** Short name. */
+  /** The name of the incremental source snapshot, without the dataset. */
   readonly fromSnapshot?: string;
   readonly isRecursive: boolean;
-  /** `-p`, `-R` */
+  /** Whether the package includes properties (`-p`, `-R`). */
   readonly hasProperties: boolean;
-  /** `-h` */
+  /** Whether the package includes snapshot holds (`-h`). */
   readonly hasHolds: boolean;
   readonly datasets: readonly SentDataset[];
 }

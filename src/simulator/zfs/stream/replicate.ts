@@ -16,7 +16,7 @@ export interface Replication {
   /** The root dataset on the receiving side. */
   readonly root: string;
   readonly head: PackageRecord;
-  /** `-F`: without it nothing is destroyed. */
+  /** `-F`: destroy the datasets and snapshots that the source no longer has. */
   readonly isForced: boolean;
 }
 

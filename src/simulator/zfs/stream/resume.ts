@@ -15,7 +15,7 @@ export type ResumeRefusal =
 export interface Resumed {
   readonly pool: Pool;
   readonly job: SendJob;
-  /** Full name of the source. */
+  /** Full name of the snapshot or bookmark that an incremental stream starts from. */
   readonly source?: string;
 }
 

@@ -1,8 +1,8 @@
-/** Why a stream cannot be made. */
+/** The reasons why `zfs send` can fail. */
 export type SendRefusal =
   | { readonly rule: 'send.not-earlier'; readonly name: string }
   | { readonly rule: 'send.source-missing'; readonly name: string; readonly source: string }
-  /** A mounted file system changes while it is read. */
+  /** The file system is mounted, so it could change while it is being read. */
   | { readonly rule: 'send.busy'; readonly name: string }
   | { readonly rule: 'send.key-not-loaded'; readonly name: string }
   /** An encrypted dataset can be sent with properties only as a raw stream. */

@@ -17,14 +17,14 @@ import { type SendOptions, sentObjects } from './sent-objects.ts';
 export interface SendSource {
   readonly guid: string;
   readonly createTxg: number;
-  /** Absent for a bookmark: the snapshot may be gone. */
+  /** The source snapshot's objects. Absent for a bookmark, whose snapshot may have been destroyed. */
   readonly tree?: ObjectTree;
   /** The source is the origin snapshot of the clone being sent. */
   readonly isOrigin: boolean;
 }
 
 export interface SendJob {
-  /** `pool/fs@snap`, or a dataset whose head is sent. */
+  /** The snapshot to send (`pool/fs@snap`), or a dataset whose current contents (its head) are sent. */
   readonly name: string;
   readonly source?: SendSource;
   readonly options: SendOptions;

@@ -12,11 +12,11 @@ const ORDINARY_BLOCK = 128 * KIB;
 const EMBEDDED_BYTES = 112;
 
 export interface SendOptions {
-  /** `-c` */
+  /** Send blocks compressed, as they are on disk (`zfs send -c`). */
   readonly isCompressed: boolean;
-  /** `-w` */
+  /** Send encrypted blocks without decrypting them (`zfs send -w`). */
   readonly isRaw: boolean;
-  /** `-L` */
+  /** Allow blocks larger than 128 KiB (`zfs send -L`). */
   readonly hasLargeBlocks: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface Source {
   readonly tree: ObjectTree;
   /** The tree that the receiver already has. */
   readonly from?: ObjectTree;
-  /** Blocks born later are sent; 0 = all. */
+  /** Only blocks written after this transaction group are sent; 0 selects all blocks. */
   readonly sinceTxg: number;
 }
 

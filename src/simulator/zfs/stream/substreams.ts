@@ -9,6 +9,10 @@ import {
   type WriteRecord,
 } from './records.ts';
 
+/**
+ * The stream of one snapshot. `state` says whether it is complete (`whole`), truncated (`cut`) or corrupt
+ * (`damaged`).
+ */
 export interface Substream {
   readonly begin: BeginRecord;
   readonly body: readonly (ObjectRecord | WriteRecord)[];

@@ -3,7 +3,7 @@ import { utf8Bytes } from '../../os/files/utf8.ts';
 
 export type NamedValue = readonly [name: string, value: bigint | string | true];
 
-/** `data_type_t` */
+/** The nvlist type codes (`data_type_t`). */
 const TYPE = { flag: 1, number: 8, text: 9 } as const;
 const PAIR_HEADER_BYTES = 16;
 
@@ -43,11 +43,13 @@ function pairBytes([name, value]: NamedValue): Uint8Array {
   return bytes;
 }
 
-/** Encoding (native), byte order (little-endian), two reserved bytes, version 0, unique-names flag. */
+/**
+ * The nvlist header: encoding (native), byte order (little-endian), two reserved bytes, version 0, unique-names flag.
+ */
 const LIST_HEAD = [0, 1, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0];
 const LIST_END = [0, 0, 0, 0];
 
-/** `nvlist_pack(NV_ENCODE_NATIVE)` */
+/** Packs the values into an nvlist, like `nvlist_pack(NV_ENCODE_NATIVE)`. */
 export function packValues(values: readonly NamedValue[]): Uint8Array {
   return Uint8Array.from([...LIST_HEAD, ...values.flatMap((pair) => [...pairBytes(pair)]), ...LIST_END]);
 }
@@ -57,7 +59,7 @@ function text(bytes: Uint8Array): string {
   return String.fromCharCode(...bytes.subarray(0, end < 0 ? bytes.length : end));
 }
 
-/** The values by name; undefined when the bytes are no such list. */
+/** Unpacks an nvlist into a map from name to value. Returns undefined for malformed input. */
 export function unpackValues(bytes: Uint8Array): ReadonlyMap<string, bigint | string | true> | undefined {
   const found = new Map<string, bigint | string | true>();
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -91,7 +93,7 @@ function adler32(bytes: Uint8Array): number {
 /** Sizes of the zlib header, the stored-block header and the Adler-32 trailer. */
 const [ZLIB_HEAD, STORED_HEAD, TAIL] = [2, 5, 4];
 
-/** A zlib stream of one stored block. At most 65,535 bytes. */
+/** Wraps at most 65,535 bytes in a zlib stream with a single uncompressed block. */
 export function storeInZlib(bytes: Uint8Array): Uint8Array {
   const all = new Uint8Array(ZLIB_HEAD + STORED_HEAD + bytes.length + TAIL);
   const view = new DataView(all.buffer);
@@ -112,7 +114,7 @@ export function readFromZlib(all: Uint8Array): Uint8Array | undefined {
   return adler32(bytes) === sum ? bytes : undefined;
 }
 
-/** First word of fletcher4 over whole words of 32 bits. */
+/** Returns the sum of all complete 32-bit words, which is the first word of the fletcher4 checksum. */
 export function wordSum(bytes: Uint8Array): bigint {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   let sum = 0n;

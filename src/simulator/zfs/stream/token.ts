@@ -10,7 +10,7 @@ export interface ResumeToken {
   readonly bytes: number;
   readonly toGuid: string;
   readonly toName: string;
-  /** How the stream was made: `-L`, `-c`, `-w`. */
+  /** Whether the stream was sent with `-L`. The next two flags stand for `-c` and `-w`. */
   readonly hasLargeBlocks?: boolean;
   readonly isCompressed?: boolean;
   readonly isRaw?: boolean;
@@ -34,7 +34,7 @@ export function tokenValues(token: ResumeToken): readonly NamedValue[] {
   ];
 }
 
-/** `1-<checksum>-<length>-<bytes>` */
+/** Encodes a token as `1-<checksum>-<length>-<bytes>`. */
 export function tokenText(token: ResumeToken): string {
   const packed = packValues(tokenValues(token));
   const stored = storeInZlib(packed);

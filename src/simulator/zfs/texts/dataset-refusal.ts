@@ -33,7 +33,7 @@ export function valueProblemText(problem: ValueProblem): string {
   }
 }
 
-/** The reason after the colon, for refusals with a one-line message. */
+/** Returns the reason that follows the colon in a one-line error message, such as "out of space". */
 export function refusalText(refusal: DatasetRefusal | SetRefusal): string {
   switch (refusal.rule) {
     case 'pool.read-only':

@@ -23,12 +23,12 @@ function nice(value: bigint, none: string): string {
   return texts.find((text) => text.length <= WIDTH) ?? texts.at(-1) ?? '';
 }
 
-/** `2.61T`, `96K`, `17`. */
+/** Formats a number, e.g. `2.61T`, `96K` or `17`. */
 export function nicenum(value: number | bigint): string {
   return nice(BigInt(value), '');
 }
 
-/** The same for bytes: `0B`, `512B`. */
+/** Formats a byte count like `nicenum`, but with the suffix `B` below 1 KiB: `0B`, `512B`. */
 export function nicebytes(value: number | bigint): string {
   return nice(BigInt(value), 'B');
 }

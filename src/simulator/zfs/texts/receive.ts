@@ -19,7 +19,7 @@ function incomplete(token: string | undefined, alone: string): string {
   );
 }
 
-/** The reason after the colon. */
+/** Returns the part of the error message that follows "cannot receive …:". */
 function reason(refusal: ReceiveRefusal): string {
   switch (refusal.rule) {
     case 'receive.no-stream':
@@ -93,7 +93,7 @@ export function receiveRefusalLines(refusal: ReceiveRefusal): readonly string[] 
 /** The receive speed and the minimum duration that `-v` reports. */
 const [BYTES_PER_SECOND, LEAST_SECONDS] = [250_000_000, 0.01] as const;
 
-/** `-v`: before and after each stream. */
+/** Returns the lines that `zfs receive -v` prints before and after a stream. */
 export function receivedText(
   { kind, toName, isIncremental, destination, bytes }: Received,
   isDry: boolean,

@@ -3,7 +3,7 @@ import type { PackageWarning } from '../stream/package.ts';
 import type { SendRefusal } from '../stream/send-refusal.ts';
 import { nicebytes } from './nicenum.ts';
 
-/** One stream with its estimated size. */
+/** Formats the line that names one stream and its estimated size. */
 export function streamLine(
   name: string,
   source: string | undefined,
@@ -18,7 +18,7 @@ export function streamLine(
   return `${what} estimated size is ${nicebytes(bytes)}\n`;
 }
 
-/** The estimated total of all streams. */
+/** Formats the line with the estimated total size of all streams. */
 export function totalLine(bytes: number, isParsable: boolean): string {
   return isParsable ? `size\t${bytes}\n` : `total estimated size is ${nicebytes(bytes)}\n`;
 }

@@ -2,13 +2,13 @@
 import { KIB, MIB, roundDown } from '../space/rounding.ts';
 
 const SECTOR = 512;
-/** In sectors: the backup partition table, partition 9 and the partition alignment. */
+/** Sizes in sectors of the backup partition table, of partition 9 and of the partition alignment. */
 const [TABLE, PARTITION_9, GRID] = [34, 16384, 2048] as const;
 
 const LABEL = 256 * KIB;
-/** Two labels at each end. */
+/** Total size of the four labels, two at each end of the device. */
 const LABELS = 4 * LABEL;
-/** Behind the front labels, for boot code. */
+/** Space reserved for boot code after the first two labels. */
 const BOOT_AREA = 3.5 * MIB;
 
 /**

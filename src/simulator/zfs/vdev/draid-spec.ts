@@ -22,7 +22,7 @@ interface DraidSpec {
   readonly children?: number;
 }
 
-/** Returns undefined if a part is not a number followed by `d`, `c` or `s`. */
+/** Parses a dRAID specification. Returns undefined if a part is not a number followed by `d`, `c` or `s`. */
 function parseDraidSpec(word: string): DraidSpec | undefined {
   const [name = '', ...parts] = word.split(':');
   let read: DraidSpec = { parity: Number(name.slice('draid'.length) || '1'), spares: 0 };

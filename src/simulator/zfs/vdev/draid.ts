@@ -5,11 +5,11 @@ import type { BlockAllocation } from './layout.ts';
 
 /** Height of the rows that groups are laid out in, on each disk. */
 const ROW = 16 * MIB;
-/** Kept free on each disk for a later expansion. */
+/** Bytes reserved on each disk for a later expansion. */
 export const DRAID_RESERVE = 2 * ROW;
 
 interface DraidBlock {
-  /** Data and parity disks of a group. */
+  /** The number of data disks per redundancy group; `parity` is the number of parity disks. */
   readonly data: number;
   readonly parity: number;
   /** Size after compression. */
@@ -31,7 +31,10 @@ export function draidAllocation({
   return { data, parity: parity * rows, padding, allocated, efficiency: data / allocated };
 }
 
-/** Bytes of all groups that fit on `disks` (without the spares) of `leaf` bytes each (`vdev_draid_open()`). */
+/**
+ * Returns the raw capacity of a dRAID vdev, rounded down to whole groups (`vdev_draid_open()`). `disks` excludes the
+ * spares, and `leaf` is the size of each disk in bytes.
+ */
 export function draidBytes(disks: number, groupDisks: number, leaf: number): number {
   const rows = Math.max(0, roundDown(leaf - DRAID_RESERVE, ROW));
   return roundDown(rows * disks, groupDisks * ROW);

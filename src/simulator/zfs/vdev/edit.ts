@@ -17,7 +17,10 @@ export function addChild(group: GroupVdev, child: Vdev): GroupVdev {
   return withChildren(group, [...group.children, child]);
 }
 
-/** A group that holds one member only is not needed any more (`vdev_remove_parent()`); raidz and draid stay. */
+/**
+ * Replaces a group that has a single member with that member (`vdev_remove_parent()`). RAID-Z and dRAID groups are
+ * kept.
+ */
 function collapsed(group: GroupVdev): Vdev {
   const [only, ...others] = group.children;
   return only && others.length === 0 && !('parity' in group) ? only : group;

@@ -8,7 +8,7 @@ import type { GroupVdev, LeafVdev, TopLevel, Vdev } from './types.ts';
 export interface PlacedVdev {
   readonly vdev: Vdev;
   readonly top: TopLevel;
-  /** The vdev above; absent for a top-level vdev. */
+  /** The parent group; absent for a top-level vdev. */
   readonly parent?: GroupVdev;
   /** Index in the pool or in its parent. */
   readonly place: number;
@@ -47,7 +47,10 @@ export function* placedVdevs(pool: Pick<Pool, 'topLevels'>): Generator<PlacedVde
   for (const top of liveTopLevels(pool)) yield* walk(top, top.vdev, top.id, undefined);
 }
 
-/** Does a leaf go by this name? A whole disk is also known without its partition, any device without its directory. */
+/**
+ * Checks whether a name refers to this leaf. The name may omit the directory and, for a whole disk, the partition
+ * suffix.
+ */
 export function matchesLeafName(leaf: LeafVdev, name: string): boolean {
   const asOpened = (path: string) =>
     leaf.isWholeDisk && isDevicePath(leaf.path) ? partitionPath(path) : path;
@@ -71,7 +74,7 @@ function matcher(name: string): (placed: PlacedVdev) => boolean {
   return ({ vdev }) => vdev.type === 'leaf' && (vdev.path === name || matchesLeafName(vdev, name));
 }
 
-/** Searches the vdev tree, then the spares, then the cache devices. */
+/** Finds a vdev by searching the vdev tree, then the spares, then the cache devices. */
 export function findVdev(
   pool: Pick<Pool, 'topLevels' | 'spares' | 'caches'>,
   name: string,

@@ -4,7 +4,7 @@ export type Layout =
   /** One device without redundancy. Several of them form a stripe. */
   | { readonly type: 'disk' }
   | { readonly type: 'mirror' }
-  /** `parity`: 1 to 3. */
+  /** RAID-Z with a parity level of 1 to 3. */
   | { readonly type: 'raidz'; readonly parity: number }
   /** `data` and `parity` disks make a redundancy group; `spares` are distributed. */
   | { readonly type: 'draid'; readonly parity: number; readonly data: number; readonly spares: number };
@@ -13,7 +13,7 @@ export interface Geometry {
   readonly layout: Layout;
   /** The number of member disks, including distributed spares. */
   readonly disks: number;
-  /** 2^ashift. */
+  /** The sector size (2^ashift). */
   readonly sectorBytes: number;
 }
 

@@ -1,12 +1,15 @@
 /** Display names and device paths of vdevs (`zpool_vdev_name()`). */
 import type { LeafVdev, Vdev } from './types.ts';
 
-/** Devices have nodes below /dev; everything else that is opened is a file. */
+/** Checks whether a vdev's path names a device under /dev rather than a regular file. */
 export function isDevicePath(path: string): boolean {
   return path.startsWith('/dev/');
 }
 
-/** Node of partition 1 of a whole disk (`zfs_append_partition()`): `/dev/sda1`, `/dev/nvme0n1p1`, `/dev/disk/by-id/…-part1`. */
+/**
+ * Returns the path of a disk's first partition (`zfs_append_partition()`): `/dev/sda1`, `/dev/nvme0n1p1`,
+ * `/dev/disk/by-id/…-part1`.
+ */
 export function partitionPath(disk: string): string {
   if (disk.startsWith('/dev/disk')) return `${disk}-part1`;
   return /\d$/.test(disk) ? `${disk}p1` : `${disk}1`;

@@ -124,7 +124,7 @@ export function resolveVdevSpecs<D>(words: readonly string[], find: (word: strin
   return groups.length === 0 ? { ok: false, refusal: { rule: 'spec.empty' } } : { ok: true, groups };
 }
 
-/** Logs and the special classes are single devices or mirrors. */
+/** Rejects RAID-Z and dRAID for log, special and dedup vdevs, which must be single devices or mirrors. */
 function classRefusal(
   kind: 'mirror' | 'raidz' | 'draid' | 'spare' | 'cache',
   purpose: AllocationClass,

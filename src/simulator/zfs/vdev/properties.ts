@@ -1,4 +1,4 @@
-/** The properties of a vdev, in the order of `zpool get all POOL VDEV`: a table of facts (vdevprops(7)). */
+/** Definitions of the vdev properties (vdevprops(7)), in the order of `zpool get all POOL VDEV`. */
 
 export interface VdevProperty {
   readonly name: string;

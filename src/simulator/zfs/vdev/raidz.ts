@@ -1,6 +1,7 @@
 /**
- * Where RAID-Z puts one block: the rule of `vdev_raidz_psize_to_asize()` and of the map built from it, both in OpenZFS's
- * vdev_raidz.c. A block begins here on the first disk; in a pool it begins wherever the last one ended.
+ * Calculates how RAID-Z lays out one block, following `vdev_raidz_psize_to_asize()` and the map built from it in
+ * OpenZFS's vdev_raidz.c. This model starts every block on the first disk; in a real pool a block starts where the
+ * previous one ended.
  */
 
 import { roundUp } from '../space/rounding.ts';
@@ -12,7 +13,7 @@ export interface RaidzBlock {
   readonly parity: number;
   /** Size after compression. */
   readonly blockBytes: number;
-  /** 2^ashift. */
+  /** The sector size (2^ashift). */
   readonly sectorBytes: number;
 }
 
@@ -20,7 +21,7 @@ export interface RaidzBlock {
 export interface RaidzSector {
   readonly kind: 'data' | 'parity' | 'padding';
   readonly number: number;
-  /** Both count from 0. */
+  /** The zero-based disk index. `row` is zero-based too. */
   readonly disk: number;
   readonly row: number;
 }
@@ -34,7 +35,10 @@ export function raidzAllocation({ disks, parity, blockBytes, sectorBytes }: Raid
   return { data, parity: parity * rows, padding: allocated - used, allocated, efficiency: data / allocated };
 }
 
-/** Number of a data sector: the columns behind the parity are filled one after the other, the first ones one row longer. */
+/**
+ * Returns the number of the data sector at this position. The data columns follow the parity columns and are filled
+ * one at a time; if the data does not divide evenly, the first columns are one row longer.
+ */
 function dataNumber(block: RaidzBlock, disk: number, row: number): number {
   const { data } = raidzAllocation(block);
   const columns = block.disks - block.parity;

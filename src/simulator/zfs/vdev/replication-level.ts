@@ -1,20 +1,23 @@
 /**
- * Checks that `zpool create` and `zpool add` apply without `-f`: vdevs must have equal redundancy, and the devices
- * within a vdev equal sizes (`get_replication()` in zpool_vdev.c).
+ * The checks that `zpool create` and `zpool add` apply without `-f`: vdevs must have equal redundancy, and the
+ * devices within a vdev equal sizes (`get_replication()` in zpool_vdev.c).
  */
 import type { Layout } from './layout.ts';
 
-/** A top-level vdev of the command line; logs are not among them. */
+/** A top-level vdev given on the command line. Log vdevs are not checked. */
 export interface ReplicationGroup {
   readonly layout: Layout;
-  /** Sizes of its devices, in bytes; 0 for one that cannot be opened: it is not compared. */
+  /** The sizes of its devices in bytes. A device that cannot be opened has size 0 and is not compared. */
   readonly sizes: readonly number[];
 }
 
 export type ReplicationRefusal =
-  /** `type`: of the vdev whose devices differ. */
+  /** The devices of one vdev differ in size. `group` is that vdev's index and `type` its layout. */
   | { readonly rule: 'replication.sizes'; readonly group: number; readonly type: Layout['type'] }
-  /** `failures` is the number that each vdev tolerates: its parity, or `ways` - 1 for a mirror. */
+  /**
+   * Two vdevs differ in redundancy. `failures` is the number of disks that each can lose: its parity, or `ways` - 1
+   * for a mirror.
+   */
   | {
       readonly rule: 'replication.redundancy';
       readonly types: readonly [Layout['type'], Layout['type']];

@@ -18,8 +18,9 @@ export const SETTING_DEFAULTS: VdevSettings = {
   ...Object.fromEntries(LIMITS.map((name) => [name, '-'])),
 };
 
+/** The result of parsing a vdev property assignment. */
 export type StoredSetting =
-  /** An absent `value` resets the property. */
+  /** A valid assignment. An absent `value` resets the property. */
   | { readonly ok: true; readonly name: string; readonly value?: string }
   | { readonly ok: false; readonly problem: PoolValueProblem }
   /** Valid in OpenZFS, but not simulated. */

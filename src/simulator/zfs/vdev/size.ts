@@ -1,3 +1,4 @@
+/** Calculates the size of a top-level vdev from its devices, and updates it when they shrink or grow. */
 import { metaslabBytes, topLevelBytes } from '../space/metaslabs.ts';
 import { exponentOf, roundDown } from '../space/rounding.ts';
 import { DRAID_RESERVE } from './draid.ts';
@@ -12,15 +13,18 @@ function smallestDevice(vdev: Vdev): number | undefined {
   return sizes.length === 0 ? undefined : Math.min(...sizes);
 }
 
-/** Members that count for the size; the one that is being added to a raidz vdev does not yet. */
+/**
+ * Returns the number of members that contribute to the size. A disk that is still being added by a RAID-Z expansion
+ * is not counted.
+ */
 function countedDisks(top: Pick<TopLevel, 'vdev' | 'createdDisks' | 'widths'>): number {
   if (top.vdev.type !== 'raidz') return top.vdev.type === 'leaf' ? 1 : top.vdev.children.length;
   return top.widths.at(-1)?.disks ?? top.createdDisks;
 }
 
 /**
- * Combined raw size of the usable devices (`vdev_mirror_open()`, `vdev_raidz_open()`, `vdev_draid_open()`); 0 without
- * any.
+ * Returns the vdev's raw size, based on its smallest usable device (`vdev_mirror_open()`, `vdev_raidz_open()`,
+ * `vdev_draid_open()`). Returns 0 if no device is usable.
  */
 export function openedBytes(top: Pick<TopLevel, 'vdev' | 'ashift' | 'createdDisks' | 'widths'>): number {
   const memberBytes = smallestDevice(top.vdev);

@@ -5,7 +5,7 @@ import type { AllocationClass } from './types.ts';
 export interface DeviceSpec {
   /** Path of the device or file: `/dev/sda`, `/dev/sda3`, `/dev/disk/by-id/…`, `/root/d1`. */
   readonly path: string;
-  /** The whole disk is handed over: ZFS partitions it and uses partition 1. */
+  /** The path names a whole disk, which ZFS partitions in order to use partition 1. */
   readonly isWholeDisk: boolean;
 }
 

@@ -8,7 +8,7 @@ export interface VdevHealth {
   readonly cause?: VdevCause;
 }
 
-/** Can it be read and written? */
+/** Checks whether the vdev can be read and written. */
 export function isUsable(vdev: Vdev): boolean {
   const { state } = vdevHealth(vdev);
   return state === 'online' || state === 'degraded';

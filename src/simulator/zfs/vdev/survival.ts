@@ -7,14 +7,14 @@ import type { Layout } from './layout.ts';
 /** The fault tolerance of one top-level vdev. */
 export interface Tolerance {
   readonly disks: number;
-  /** Disks that it can lose, whichever they are. */
+  /** The number of disks that the vdev can lose, in any combination. */
   readonly tolerated: number;
 }
 
 export interface Survival {
   /** Failures that the pool survives wherever they happen. */
   readonly guaranteed: number;
-  /** Failures that it survives when they are spread as well as can be. */
+  /** Failures that the pool survives if they are spread over its vdevs in the most favourable way. */
   readonly best: number;
 }
 
@@ -60,7 +60,10 @@ function product(a: readonly bigint[], b: readonly bigint[]): bigint[] {
   return sum;
 }
 
-/** The chances from 1 failure up to one more than the best case (or to all disks). */
+/**
+ * Returns the survival probability for each number of failed disks, from 1 to one more than the best case (at most
+ * all disks).
+ */
 export function survivalChances(vdevs: readonly Tolerance[]): readonly Chance[] {
   const disks = vdevs.reduce((sum, vdev) => sum + vdev.disks, 0);
   const most = Math.min(disks, survivalOf(vdevs).best + 1);

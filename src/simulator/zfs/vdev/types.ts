@@ -10,16 +10,16 @@ export type VdevState = 'online' | 'degraded' | 'faulted' | 'offline' | 'removed
 
 /** Why a leaf is not online (`vdev_aux_t`). */
 export type VdevCause =
-  /** `zpool offline`; `-t`: until the next import. */
+  /** Taken offline with `zpool offline`. With `-t` (`offline-temporary`), this lasts only until the next import. */
   | 'offline'
   | 'offline-temporary'
-  /** `zpool offline -f`. */
+  /** Faulted on purpose with `zpool offline -f`. */
   | 'forced'
-  /** Its device is not there. */
+  /** The device is missing. */
   | 'open-failed'
   /** The device exists, but its label is missing, damaged or belongs to another vdev. */
   | 'bad-label'
-  /** Smaller than it was. */
+  /** The device has become too small. */
   | 'too-small'
   /** More errors than the event daemon tolerates. */
   | 'too-many-errors'
@@ -41,7 +41,7 @@ export type VdevSettings = Readonly<Record<string, string>>;
 
 export interface LeafVdev {
   readonly type: 'leaf';
-  /** Decimal, 64 bits. */
+  /** The 64-bit GUID as a decimal string. */
   readonly guid: string;
   /** Device node or file that is opened: `/dev/sda1`, `/dev/disk/by-id/…-part1`, `/root/d1`. */
   readonly path: string;
@@ -50,26 +50,27 @@ export interface LeafVdev {
   readonly state: VdevState;
   readonly cause?: VdevCause;
   readonly errors: ErrorCounts;
-  /** Transaction groups whose data it lacks (the dirty time log). */
+  /** Transaction groups whose data this leaf lacks (the dirty time log). */
   readonly missingTxgs: readonly Range[];
   /** Corrupted byte ranges, relative to the start of its allocatable space. */
   readonly damaged: readonly Range[];
   /** The device's size when it was last opened. */
   readonly deviceBytes: number;
-  /** It could not be opened at import, so it is shown by GUID until it returns. */
+  /** The device could not be opened at import, so it is shown by GUID until it returns. */
   readonly isNotPresent?: boolean;
-  /** It has recovered or been replaced, so its sibling in the spare group will be detached (`vdev_unspare`). */
+  /** The device has recovered or been replaced, so its sibling in the spare group will be detached (`vdev_unspare`). */
   readonly isRelieving?: boolean;
-  /** It lacks data, but its resilver is deferred until the running one ends. */
+  /** The leaf lacks data, but its resilver is deferred until the running one ends. */
   readonly isDeferred?: boolean;
   /** Spare space of a dRAID vdev, spread over all its disks; it has no device of its own. */
   readonly isDistributed?: boolean;
   readonly settings?: VdevSettings;
-  /** Last `zpool trim` and `zpool initialize`. */
+  /** The state of the latest `zpool trim`; `initialize` holds that of `zpool initialize`. */
   readonly trim?: BackgroundPass;
   readonly initialize?: BackgroundPass;
 }
 
+/** A trim or initialisation of one leaf, which runs in the background. */
 export interface BackgroundPass {
   readonly state: 'active' | 'suspended' | 'canceled' | 'complete';
   /** The virtual time of the last state change. */
@@ -111,6 +112,7 @@ export type Vdev = LeafVdev | GroupVdev;
 /** The role of a top-level vdev (see `log`, `special` and `dedup` in zpoolconcepts(7)). */
 export type AllocationClass = 'normal' | 'log' | 'special' | 'dedup';
 
+/** A top-level vdev with its allocation class and size. */
 export interface TopLevel {
   /** Its index in the pool. Indices are never reused, except that a new log may fill a hole. */
   readonly id: number;
@@ -135,7 +137,7 @@ export interface TopLevel {
 export interface FormerTopLevel {
   readonly id: number;
   readonly former: 'indirect' | 'hole';
-  /** Entries of the mapping that stays in memory. */
+  /** The number of entries in the in-memory block mapping. */
   readonly mappings: number;
   /** The removed vdev's class. Default: normal. */
   readonly allocationClass?: AllocationClass;

@@ -140,7 +140,10 @@ function plain({ name, type }: DatasetProperty, value: string): PlainValue {
     : { kind: 'word', text: value };
 }
 
-/** A snapshot shows its dataset's local and received values as inherited. */
+/**
+ * Returns the source to display for a property. A snapshot shows its dataset's local and received values as
+ * inherited.
+ */
 function ownSource(named: DatasetHandle, source: PropertySource): PropertySource {
   const isSetThere = source.kind === 'local' || source.kind === 'received';
   return named.type === 'snapshot' && isSetThere ? { kind: 'inherited', from: datasetNameOf(named) } : source;
@@ -164,7 +167,10 @@ function settableValue(named: DatasetHandle, property: DatasetProperty): Sourced
   return { value: plain(property, value), source: ownSource(named, source) };
 }
 
-/** A snapshot has only the properties that apply to its dataset's type. */
+/**
+ * Checks whether a property exists for this dataset, snapshot or bookmark. A snapshot has only the properties that
+ * apply to its dataset's type.
+ */
 function appliesTo({ appliesTo: types }: DatasetProperty, { type, dataset }: DatasetHandle): boolean {
   if (!types.includes(type)) return false;
   const isOfLive = types.includes('filesystem') || types.includes('volume');

@@ -9,18 +9,18 @@ export interface DedupSizes {
   readonly blocks: number;
   readonly logicalBytes: number;
   readonly physicalBytes: number;
-  /** As charged to datasets. */
+  /** The size that counts towards the datasets' used space. */
   readonly chargedBytes: number;
 }
 
 export interface DedupBucket {
   readonly allocated: DedupSizes;
-  /** Counts each block once per reference. */
+  /** The sizes with each block counted once per reference. */
   readonly referenced: DedupSizes;
 }
 
 export interface DedupStats {
-  /** By the binary logarithm of the number of references, rounded down. */
+  /** Buckets keyed by floor(log2(reference count)). */
   readonly histogram: ReadonlyMap<number, DedupBucket>;
   readonly total: DedupBucket;
 }

@@ -12,12 +12,14 @@ const LOG = { entries: 86, storedBytes: 12 * KIB } as const;
 const SMALL = 4 * KIB;
 /** Header and pointer blocks: two each for the table and the log. */
 const SMALL_BLOCKS = 4;
-/** The table is metadata of the pool itself. */
+/** The number of copies stored of each block, because the table is pool-wide metadata. */
 const COPIES = 3;
 /** Memory overhead besides the blocks. Fitted to recorded pools. */
 const IN_CORE_BYTES = 820;
 
-/** Full leaves split in two, so their number is a power of two. */
+/**
+ * Returns the number of leaf blocks needed for this many entries. Full leaves split in two, so it is a power of two.
+ */
 function leaves(entries: number): number {
   let count = 1;
   while (count * LEAF.entries < entries) count *= 2;

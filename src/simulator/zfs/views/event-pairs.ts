@@ -16,9 +16,9 @@ export type EventPair = readonly [name: string, value: EventValue];
 const NS_PER_MS = 1_000_000n;
 const UINT64 = (1n << 64n) - 1n;
 
-/** `pool_state_t`. */
+/** The numeric pool states (`pool_state_t`). */
 const POOL_STATES = { active: 0, exported: 1, destroyed: 2 } as const;
-/** `spa_load_state_t`. */
+/** The numeric pool load states (`spa_load_state_t`). */
 const CONTEXTS = { none: 0, import: 2, create: 6 } as const;
 /** `vdev_state_t` values and their display names. */
 const VDEV_STATES: Readonly<Record<VdevState, readonly [number, string]>> = {
@@ -29,14 +29,14 @@ const VDEV_STATES: Readonly<Record<VdevState, readonly [number, string]>> = {
   degraded: [6, 'DEGRADED'],
   online: [7, 'ONLINE'],
 };
-/** EBADE stands for a wrong checksum, EIO for a request that the device refused. */
+/** The errno values: EBADE for a wrong checksum, EIO for a request that the device refused. */
 const ERRORS = { checksum: 0x34, io: 0x5 } as const;
 const TYPES = { read: 1, write: 2 } as const;
 /** zio flags. `child`: may fail, does not propagate its error. `scrub`: scrub I/O, issued by the scan thread. */
 const FLAGS = { child: 0x100080, scrub: 0x30 } as const;
 /** The zio stages that detect checksum and I/O errors, and the mask of the whole pipeline. */
 const STAGES = { checksum: 0x1000000, io: 0x4000000, pipeline: 0x5e00000 } as const;
-/** `zio_priority_t`. */
+/** The numeric I/O priorities (`zio_priority_t`). */
 const PRIORITIES = { read: 0, write: 3, scrub: 4 } as const;
 
 function number(name: string, value: number | bigint | string): EventPair {
@@ -101,7 +101,7 @@ function vdevPairs(vdev: EventVdev, { pool }: KernelEvent, nowNs: bigint): Event
   ];
 }
 
-/** The kernel's numbers for a failed request. */
+/** Returns the kernel's numeric error, flags, type and priority for a failed I/O request. */
 export function requestCodes({ error, type, isScrub }: EventRequest) {
   return {
     error: ERRORS[error],

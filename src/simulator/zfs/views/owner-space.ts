@@ -7,17 +7,17 @@ import type { Pool } from '../types.ts';
 export type OwnerKind = 'user' | 'group' | 'project';
 
 export interface OwnerSpace {
-  /** Name of a user or group, number of a project; a number where there is no name. */
+  /** The user or group name (its numeric id if it has no name), or the project id. */
   readonly owner: string;
   readonly usedBytes: number;
-  /** 0 = none. */
+  /** The space quota; 0 means no quota. */
   readonly quotaBytes: number;
   readonly objects: number;
-  /** 0 = none. */
+  /** The maximum number of objects; 0 means no quota. */
   readonly objectQuota: number;
 }
 
-/** Each object is also charged for its dnode (`DNODE_MIN_SIZE`). */
+/** Bytes charged per object for its dnode (`DNODE_MIN_SIZE`). */
 const DNODE = 512;
 /** The project of files that have not been assigned one. */
 const DEFAULT_PROJECT = '0';
@@ -28,7 +28,10 @@ function ownerOf({ owner, group }: StoredObject, kind: OwnerKind): string {
   return kind === 'user' ? owner : kind === 'group' ? group : DEFAULT_PROJECT;
 }
 
-/** Space is counted when a transaction group is written, not before. */
+/**
+ * Returns the dataset's object tree as last written to disk. Usage is based on it, because ZFS counts space only when
+ * a transaction group is written.
+ */
 export function countedTree(pool: Pool, name: string, dataset: Dataset): ObjectTree {
   return pool.onDisk?.datasets[name]?.head ?? dataset.head;
 }

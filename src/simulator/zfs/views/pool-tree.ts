@@ -19,17 +19,17 @@ export interface VdevView {
   readonly vdev: Vdev;
   /** Index in the pool or in the parent vdev. */
   readonly place: number;
-  /** Set only for a top-level vdev. */
+  /** The top-level record with class and size; set only for a top-level vdev. */
   readonly top?: TopLevel;
   readonly health: VdevHealth;
-  /** Always zero for groups. */
+  /** The error counters; always zero for groups. */
   readonly errors: ErrorCounts;
-  /** Its data is being moved to other vdevs. */
+  /** The vdev is being removed, and its data is moving to other vdevs. */
   readonly isRemoving: boolean;
-  /** Nothing new is written to it. */
+  /** No new blocks are allocated on the vdev. */
   readonly isClosed: boolean;
   readonly isResilvering: boolean;
-  /** Its resilver is deferred until the current one finishes. */
+  /** The leaf's resilver is deferred until the current one finishes. */
   readonly isDeferred: boolean;
   /** Sector sizes in bytes; set only if the configured size is below the native one. */
   readonly sectors?: { readonly configured: number; readonly native: number };

@@ -17,7 +17,10 @@ const unsigned = (value: number): bigint => BigInt.asUintN(64, BigInt(value));
 const number = (value: number): PlainValue => ({ kind: 'number', value });
 const NO_RATIO: PlainValue = { kind: 'ratio', hundredths: 100 };
 
-/** ZFS picks a random load GUID at each import. The simulator derives it from the pool's GUID. */
+/**
+ * Returns the `load_guid` property. ZFS picks a random one at each import; the simulator derives it from the pool's
+ * GUID.
+ */
 function loadGuid({ guid }: Pool): string {
   return String(BigInt.asUintN(64, BigInt(guid) * 0x9e37_79b9_7f4a_7c15n));
 }

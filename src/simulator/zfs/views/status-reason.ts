@@ -38,7 +38,10 @@ type Test = (view: VdevView) => boolean;
 
 const isFaulted: Test = ({ health }) => health.state === 'faulted';
 const cannotOpen: Test = ({ health }) => health.state === 'unavail';
-/** A device that was absent at import cannot be identified, so it counts as a bad label instead. */
+/**
+ * Matches a device that has disappeared. One that was already absent at import cannot be identified, so it counts as
+ * a bad label instead.
+ */
 const isMissing: Test = ({ vdev, health }) =>
   health.state === 'unavail' &&
   health.cause === 'open-failed' &&

@@ -45,7 +45,7 @@ export interface RebuildView extends WorkView {
 
 export interface RemovalView extends WorkView {
   readonly topLevel: number;
-  /** Absent once the vdev has been removed. */
+  /** The vdev being removed; absent once the removal has finished. */
   readonly vdev?: Vdev;
   readonly mappingBytes: number;
 }
@@ -62,12 +62,12 @@ export interface StatusView {
   readonly isSuspended: boolean;
   readonly reason?: StatusReason;
   readonly scan?: ScanView;
-  /** By top-level vdev. */
+  /** The sequential resilvers, one per top-level vdev. */
   readonly rebuilds: readonly RebuildView[];
   readonly removal?: RemovalView;
   readonly expansion?: ExpansionView;
   readonly checkpoint?: { readonly createdAtMs: number; readonly bytes: number };
-  /** Absent where the table is empty. */
+  /** Deduplication statistics; absent if the dedup table is empty. */
   readonly dedup?: DedupStats & DedupTableSize;
   readonly dataErrors: number;
   readonly errorNames: readonly ErrorName[];

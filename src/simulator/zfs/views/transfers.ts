@@ -11,7 +11,7 @@ export interface Transfers {
   readonly writtenBytes: number;
 }
 
-/** By guid of the leaf. */
+/** Transfer totals keyed by leaf GUID. */
 export type LeafTransfers = Readonly<Record<string, Transfers>>;
 
 /** One label and one uberblock ring are read when a device is opened, and written when it becomes a member. */
@@ -27,7 +27,7 @@ function isBeingWritten(leaf: LeafVdev): boolean {
   return leaf.missingTxgs.length > 0;
 }
 
-/** Completed fraction of the pool's scan; 0 without one. */
+/** The completed fraction of the pool's scrub or resilver; 0 if there has been none. */
 function scanned({ scan }: Pool, nowMs: number): number {
   if (!scan || scan.progress.totalBytes === 0) return 0;
   return doneAt(scan.progress, nowMs) / scan.progress.totalBytes;

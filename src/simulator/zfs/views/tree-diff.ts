@@ -5,7 +5,7 @@ import type { ObjectTree, StoredObject } from '../blocks/types.ts';
 import { parentOf } from '../dataset/tree-change.ts';
 
 export type ObjectChange = {
-  /** Below the mount point, without a leading slash; of a renamed object the old one. */
+  /** The path relative to the mount point, without a leading slash. For a renamed object, this is the old path. */
   readonly path: string;
   /** The new state, or the last state of a removed object. */
   readonly object: StoredObject;
@@ -19,7 +19,7 @@ interface Found {
   readonly object: StoredObject;
   /** Id of the parent directory. */
   readonly parentId: number | undefined;
-  /** Set only for a directory. */
+  /** A directory's entries; undefined for other objects. */
   readonly entries: readonly string[] | undefined;
 }
 
@@ -33,7 +33,7 @@ function byId({ objects }: ObjectTree): ReadonlyMap<number, Found> {
   );
 }
 
-/** When anything of the object was changed last, in virtual milliseconds: its ctime. */
+/** Returns the object's ctime: the time of the last change to its content or attributes, in virtual milliseconds. */
 export function changedAt({ modifiedAtMs, changedAtMs = 0 }: StoredObject): number {
   return Math.max(modifiedAtMs, changedAtMs);
 }
@@ -67,7 +67,7 @@ function changesOf(was: Found | undefined, is: Found | undefined): readonly Obje
     : [{ kind: 'renamed', path: was.path, newPath: path, object }];
 }
 
-/** Every object that differs, in the order of their numbers. */
+/** Lists the changes from one tree to the other, ordered by object id. */
 export function treeChanges(from: ObjectTree, to: ObjectTree): readonly ObjectChange[] {
   if (from.objects === to.objects) return [];
   const [before, after] = [byId(from), byId(to)];

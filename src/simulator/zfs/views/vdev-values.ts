@@ -1,4 +1,4 @@
-/** The value of each property of a vdev (`spa_vdev_get_props()`), as far as the simulator keeps it. */
+/** Computes the values of the simulated vdev properties (`spa_vdev_get_props()`). */
 import { topLevelSpace } from '../space/space.ts';
 import type { Pool } from '../types.ts';
 import type { PlacedVdev } from '../vdev/find.ts';
@@ -80,7 +80,10 @@ function setting({ vdev }: PlacedVdev, property: string): SourcedValue | undefin
   return { value: exact(own ?? standard), source: { kind: isSet ? 'local' : 'default' } };
 }
 
-/** Returns undefined if the property is not simulated or does not apply to this vdev. */
+/**
+ * Returns a vdev property's value and source, or undefined if the property is not simulated or does not apply to this
+ * vdev.
+ */
 export function vdevValue(pool: Pool, placed: PlacedVdev, property: string): SourcedValue | undefined {
   const compute = Object.hasOwn(COMPUTED, property) ? COMPUTED[property] : undefined;
   const value = compute?.(pool, placed);

@@ -1,4 +1,4 @@
-/** `awk`: as mawk, which Debian installs. */
+/** The `awk` command, modelled on mawk, which is Debian's default. */
 import { readFile } from '../../../files.ts';
 import { strerror } from '../../../strerror.ts';
 import type { Process, Resume, Wait } from '../../../types.ts';
@@ -15,7 +15,10 @@ declare module '../../../program-state.ts' {
   }
 }
 
-/** State with more values is not saved for resuming, because copying it would slow down every line. */
+/**
+ * The maximum number of variables and array elements saved for resuming. Copying a larger state would slow down every
+ * line.
+ */
 const MAX_SAVED_VALUES = 200;
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)=(.*)$/s;

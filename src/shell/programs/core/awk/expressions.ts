@@ -1,4 +1,4 @@
-/** Reads awk's expressions, by precedence. */
+/** A recursive-descent parser for awk expressions. */
 import { type AwkToken, awkSyntaxError } from './lexer.ts';
 import type { AwkExpression } from './syntax.ts';
 
@@ -18,7 +18,7 @@ export class AwkExpressions {
   readonly #tokens: readonly AwkToken[];
   #depth = 0;
   position = 0;
-  /** Inside `print`, `>` would begin a redirection. */
+  /** True while parsing the arguments of `print`, where `>` begins a redirection instead of a comparison. */
   isPrinting = false;
 
   constructor(tokens: readonly AwkToken[]) {
@@ -94,7 +94,7 @@ export class AwkExpressions {
     return expressions;
   }
 
-  /** One argument of `print`, or several in brackets. */
+  /** Parses one argument of `print`, or a parenthesised list of arguments. */
   printed(): AwkExpression[] {
     const mark = this.position;
     if (this.accept('(')) {

@@ -64,7 +64,7 @@ function length(runtime: AwkRuntime, [of]: readonly AwkExpression[]): number {
   return toText(runtime.evaluate(of ?? RECORD)).length;
 }
 
-/** Calls a function; an unknown one is refused as awk does. */
+/** Calls a built-in function. Throws awk's error if the name is unknown. */
 export function callFunction(runtime: AwkRuntime, name: string, args: readonly AwkExpression[]): AwkValue {
   const text = (index: number) => {
     const value = toText(runtime.evaluate(args[index] ?? { kind: 'string', text: '' }));

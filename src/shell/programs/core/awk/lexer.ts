@@ -44,7 +44,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
 };
 
-/** awk's message about a program it cannot read. */
+/** Creates awk's syntax error for the given token. */
 export function awkSyntaxError(near: string): GnuError {
   return new GnuError(`line 1: syntax error at or near ${near === '' ? 'end of file' : near}`, 2);
 }
@@ -65,7 +65,10 @@ function quotedText(source: string, start: number, end: string): { text: string;
   );
 }
 
-/** A slash begins a regular expression unless it follows a value. */
+/**
+ * Checks whether the previous token ends a value, in which case a slash means division rather than the start of a
+ * regular expression.
+ */
 function isValueBefore(token: AwkToken | undefined): boolean {
   if (!token) return false;
   if (token.kind === 'operator') return [')', ']', '$', '++', '--'].includes(token.text);

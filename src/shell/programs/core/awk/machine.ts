@@ -1,4 +1,4 @@
-/** Runs an awk program over lines. */
+/** The awk interpreter: runs a parsed program on input lines. */
 
 import { COST, chargeWork, checkWordCount, limitedText } from '../../../limits.ts';
 import { compileRegex } from '../../../regex/compile.ts';
@@ -32,7 +32,10 @@ const FIRST_STATE: AwkState = {
   exitCode: 0,
 };
 
-/** Not an Error: a stack trace for each line is too slow. */
+/**
+ * Thrown to implement `next`, `break`, `continue` and `exit`. It does not extend Error, because capturing a stack
+ * trace for each line is too slow.
+ */
 class AwkJump {
   readonly kind: 'next' | 'break' | 'continue' | 'exit';
 
@@ -92,7 +95,7 @@ export class AwkMachine {
     return toText(this.#variables.get(name) ?? '');
   }
 
-  /** A program of nothing but `BEGIN` reads no input. */
+  /** Whether the program reads input, which it does unless it has only `BEGIN` rules. */
   get readsInput(): boolean {
     return this.#rules.some((rule) => rule.pattern !== 'BEGIN');
   }
@@ -300,7 +303,7 @@ export class AwkMachine {
     }
   }
 
-  /** Gives a variable, field or element its value. */
+  /** Assigns a value to a variable, field or array element. */
   store(target: AwkExpression, value: AwkValue): void {
     if (target.kind === 'variable') this.set(target.name, value);
     else if (target.kind === 'element') this.array(target.name).set(this.#key(target.index), value);

@@ -10,7 +10,7 @@ export function isOrdered(operator: string, order: number): boolean {
   return (order === 0) === (operator === '==');
 }
 
-/** Arithmetic of two numbers. */
+/** Applies an arithmetic operator to two numbers. */
 export function calculate(operator: string, left: number, right: number): number {
   if ((operator === '/' || operator === '%') && right === 0)
     throw new GnuError('line 1: division by zero', 2);

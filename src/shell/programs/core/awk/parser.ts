@@ -1,4 +1,4 @@
-/** Reads awk's grammar: rules and statements. */
+/** Parses the rules and statements of an awk program. */
 import { AwkExpressions } from './expressions.ts';
 import { type AwkToken, tokenizeAwk } from './lexer.ts';
 import type { AwkExpression, AwkRule, AwkStatement } from './syntax.ts';

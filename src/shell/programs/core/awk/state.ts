@@ -1,13 +1,13 @@
 /** The state of an awk program between two input lines, as plain JSON. */
 import type { AwkValue } from './values.ts';
 
-/** NaN, infinities and -0 are saved as strings, because JSON cannot represent them. */
+/** A value in serialisable form. NaN, infinities and -0 are saved as strings, because JSON cannot represent them. */
 type SavedValue = AwkValue | { readonly number: string };
 
 export interface AwkState {
   readonly variables: readonly (readonly [string, SavedValue])[];
   readonly arrays: readonly (readonly [string, readonly (readonly [string, SavedValue])[]])[];
-  /** Indexes of the rules whose range is open. */
+  /** Indexes of the rules whose range pattern (`from, to`) has started and not yet ended. */
   readonly openRanges: readonly number[];
   readonly fields: readonly string[];
   readonly record: string;

@@ -64,6 +64,6 @@ export type AwkStatement =
 
 export interface AwkRule {
   readonly pattern: 'BEGIN' | 'END' | { readonly from?: AwkExpression; readonly to?: AwkExpression };
-  /** Absent: the line is printed. */
+  /** The rule's action. If it is absent, matching lines are printed. */
   readonly action?: AwkStatement;
 }

@@ -1,6 +1,6 @@
-/** awk's values: texts that may look like numbers, and how they are compared and written. */
+/** Converts and compares awk's values, which are numbers, strings or numeric strings. */
 
-/** `input` wraps text from outside the program, which is treated as a number if it looks like one. */
+/** An awk value. `input` wraps text from outside the program, which is treated as a number if it looks like one. */
 export type AwkValue = number | string | { readonly input: string };
 
 const NUMBER = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
@@ -11,7 +11,7 @@ export function toNumber(value: AwkValue): number {
   return Number(NUMBER.exec(text)?.[0] ?? 0);
 }
 
-/** Six significant digits, whole numbers in full (`%.6g`). */
+/** Converts a value to a string. Integers are written in full, other numbers with six significant digits (`%.6g`). */
 export function toText(value: AwkValue): string {
   if (typeof value === 'string') return value;
   if (typeof value !== 'number') return value.input;

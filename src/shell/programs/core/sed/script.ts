@@ -5,10 +5,14 @@ import { compileRegex } from '../../../regex/compile.ts';
 import type { Dialect, Regex } from '../../../regex/types.ts';
 import { GnuError } from '../gnu.ts';
 
+/**
+ * A sed address, which selects lines: a line number, the last line (`$`), a regular expression, a step (`first~step`)
+ * or a count (`+N`).
+ */
 export type Address =
   | { readonly kind: 'line'; readonly number: number }
   | { readonly kind: 'last' }
-  /** An undefined pattern means the most recently used one. */
+  /** A regular expression address. An undefined pattern means the most recently used one. */
   | { readonly kind: 'match'; readonly pattern: Regex | undefined }
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
   | { readonly kind: 'count'; readonly lines: number };
@@ -59,7 +63,7 @@ class ScriptReader {
     this.#dialect = dialect;
   }
 
-  /** Commands up to the end, or to the `}` of a group. */
+  /** Parses commands up to the end of the script, or up to the `}` of a group. */
   read(isGroup: boolean): SedCommand[] {
     const commands: SedCommand[] = [];
     for (;;) {
@@ -150,7 +154,7 @@ class ScriptReader {
     return { ...(from ? { from } : {}), ...(to ? { to } : {}), isNegated };
   }
 
-  /** One command, followed by those of its group. */
+  /** Parses one command. For `{`, the result also contains the commands of the group. */
   #command(): SedCommand[] {
     const command = this.#single();
     const body = command.name === '{' ? this.read(true) : [];

@@ -23,7 +23,9 @@ const FIRST_BOOT_INDEX = 100;
 const LSI_DISKS = 7;
 const VIRTIO_DISKS = 6;
 
-/** Returns, for example, `,bootindex=100`, or an empty string if the device is not in the boot order. */
+/**
+ * Returns a device's boot index suffix, such as `,bootindex=100`, or an empty string if it is not in the boot order.
+ */
 export function bootIndex(config: GuestConfig, key: string): string {
   const at = bootOrder(config).indexOf(key);
   return at < 0 ? '' : `,bootindex=${FIRST_BOOT_INDEX + at}`;

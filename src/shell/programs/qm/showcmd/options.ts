@@ -25,7 +25,7 @@ interface Vm {
   readonly initiator: string | undefined;
 }
 
-/** @throws PveError for settings whose options are not simulated */
+/** Throws a `PveError` if the VM has a setting whose QEMU options are not simulated. */
 function rejectUnsimulatedSettings({ numa = '0', ...config }: GuestConfig): void {
   const unsimulated =
     numa === '0'
@@ -111,7 +111,10 @@ function when(isTrue: boolean, ...option: KvmOption): readonly KvmOption[] {
   return isTrue ? [option] : [];
 }
 
-/** All options, in their order. @throws PveError for settings whose options are not simulated */
+/**
+ * Builds all QEMU options for a VM, in command-line order.
+ * @throws PveError for settings whose options are not simulated
+ */
 export function kvmOptions(vm: Vm): readonly KvmOption[] {
   const { vmid, config, initiator } = vm;
   rejectUnsimulatedSettings(config);

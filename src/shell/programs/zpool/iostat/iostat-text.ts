@@ -41,7 +41,10 @@ export interface IostatStyle {
 export interface IostatRow {
   readonly name: string;
   readonly depth: number;
-  /** Undefined for vdevs without space accounting, which show a dash, or 0 with exact numbers. */
+  /**
+   * The allocated and free space. Undefined for vdevs without space accounting, which show a dash, or 0 with exact
+   * numbers.
+   */
   readonly space?: { readonly allocatedBytes: number; readonly freeBytes: number };
   readonly rates: {
     readonly reads: number;
@@ -49,7 +52,7 @@ export interface IostatRow {
     readonly readBytes: number;
     readonly writtenBytes: number;
   };
-  /** Nanoseconds, in column order. 0 if there was no I/O. */
+  /** The latencies in nanoseconds, in column order. 0 if there was no I/O. */
   readonly latencies: readonly number[];
 }
 

@@ -45,7 +45,7 @@ const NUMBERS_WIDTH = 42;
 interface Request {
   readonly given: ParsedArgs;
   readonly label: Label;
-  /** Empty: all pools. */
+  /** The names of the pools to show. An empty list means all pools. */
   readonly pools: readonly string[];
   /** If not empty, only these vdevs are shown. */
   readonly vdevs: readonly string[];

@@ -31,7 +31,10 @@ function estimate({ doneBytes, totalBytes, processedBytes, ...scan }: ScanView, 
   return `, ${dhms(Math.floor((totalBytes - doneBytes) / rate))} to go`;
 }
 
-/** Scanning completes almost immediately, so progress is measured by the bytes issued. */
+/**
+ * Formats the progress of a running or paused scrub or resilver. Scanning completes almost immediately, so progress
+ * is measured by the bytes issued.
+ */
 function runningScanLines(scan: ScanView, clock: Clock): string {
   const { doneBytes, totalBytes, pausedAtMs, startedAtMs } = scan;
   const isPaused = pausedAtMs !== undefined;
@@ -47,7 +50,7 @@ function runningScanLines(scan: ScanView, clock: Clock): string {
   );
 }
 
-/** A sequential resilver of one vdev. Nothing is skipped, so scanned and issued are equal. */
+/** Formats the sequential resilver of one vdev. Nothing is skipped, so the scanned and issued bytes are equal. */
 function rebuildLines({ vdev, topLevel, ...rebuild }: RebuildView, clock: Clock): string {
   const { state, startedAtMs, endedAtMs = 0, doneBytes, totalBytes } = rebuild;
   const name = vdev ? vdevName(vdev, topLevel) : String(topLevel);
@@ -75,8 +78,8 @@ function lastEnd(rebuilds: readonly RebuildView[]): number {
 }
 
 /**
- * A scrub is always shown. Of a healing and a sequential resilver, the running or more recent one is shown
- * (`print_scan_status()`).
+ * Formats the `scan:` lines (`print_scan_status()`). A scrub is always shown. If there is both a healing and a
+ * sequential resilver, only the running or more recent one is shown.
  */
 export function scanLines({ scan, rebuilds }: StatusView, clock: Clock): string {
   const isRunning = scan?.state === 'running' || scan?.state === 'paused';

@@ -55,7 +55,7 @@ class StatusJson {
     };
   }
 
-  /** Sizes that are 0 are left out. */
+  /** Formats size fields, omitting those that are 0. */
   #sizes(sizes: Readonly<Record<string, number>>): JsonFields {
     const shown = Object.entries(sizes).filter(([, value]) => value > 0);
     return Object.fromEntries(shown.map(([key, value]) => [key, this.#bytes(value)]));
