@@ -8,7 +8,10 @@ import {
   fromUnavailability,
 } from './step.ts';
 
-/** How many whole interruptions of `lengthHours` fit into the budget of `goal` in a period. */
+/**
+ * Counts the whole interruptions of `lengthHours` that fit into the downtime that the availability `goal` allows in a
+ * period.
+ */
 export function interruptionsInBudget(
   goal: number,
   lengthHours: number,
@@ -35,7 +38,10 @@ export interface Interruptions {
   readonly lengthHours: number;
 }
 
-/** U_total ≈ U + Σ f·t / 8,760 h: failures, failovers and planned downtime add up; at most 1. */
+/**
+ * Adds regular interruptions, such as failovers and planned downtime, to the unavailability from failures: U_total ≈
+ * U + Σ f·t / 8,760 h, capped at 1.
+ */
 export function withInterruptions(
   unavailability: number,
   interruptions: readonly Interruptions[],

@@ -1,14 +1,17 @@
-/** Availability classes: those on slide 6 of the original talk, and the number of nines. */
+/** Availability classes: those on slide 6 of the talk on which the course is based, and the number of nines. */
 import { downtimeIn } from './downtime.ts';
 import { fromAvailability } from './step.ts';
 
 type SlideClassId = 'simple' | 'raised' | 'cluster' | 'high';
 
-/** A row of the slide, with its printed downtime and the value computed as (1 − A) · 8,760 h. */
+/**
+ * A row of the slide, with its printed downtime and the value computed as (1 − A) · 8,760 h. `verdict` states how the
+ * printed value relates to the computed one.
+ */
 export interface SlideClass {
   readonly id: SlideClassId;
   readonly availability: number;
-  /** As printed on slide 6, in hours per year. */
+  /** The downtime printed on slide 6, in hours per year. */
   readonly slideHoursPerYear: number;
   readonly computedHoursPerYear: number;
   readonly verdict: 'exact' | 'rounded' | 'differs' | 'truncated';

@@ -3,20 +3,21 @@
  * precision.
  */
 
-/** Series: all must work. A = Π Aᵢ, so U = 1 − Π(1 − Uᵢ). */
+/** Returns the unavailability of units in series, which must all work. A = Π Aᵢ, so U = 1 − Π(1 − Uᵢ). */
 export function seriesUnavailability(unavailabilities: readonly number[]): number {
   const logAvailability = unavailabilities.reduce((total, u) => total + Math.log1p(-u), 0);
   return -Math.expm1(logAvailability);
 }
 
-/** Parallel: one suffices. U = Π Uᵢ. */
+/** Returns the unavailability of parallel units, of which one must work. U = Π Uᵢ. */
 export function parallelUnavailability(unavailabilities: readonly number[]): number {
   return unavailabilities.reduce((total, u) => total * u, 1);
 }
 
 /**
- * k of n: at least `required` must work. U is the probability that more than n − k are down; for equal units
- * A = Σ C(n,i) Aⁱ (1−A)ⁿ⁻ⁱ, i = k … n. Unequal units by the usual recursion over the units.
+ * Returns the unavailability of n units of which at least k (`required`) must work: the probability that more than n
+ * − k are down. For equal units, A = Σ C(n,i) Aⁱ (1−A)ⁿ⁻ⁱ, i = k … n. Unequal units are handled by the usual
+ * recursion over the units.
  */
 export function kOfNUnavailability(unavailabilities: readonly number[], required: number): number {
   const tolerated = unavailabilities.length - required;

@@ -11,15 +11,18 @@ export interface Observation {
 }
 
 export interface MttfConfidence {
-  /** T / n; undefined without a failure. */
+  /** The estimated MTTF: observed time divided by failures (T / n). Undefined if no failure was observed. */
   readonly estimateHours: number | undefined;
   readonly lowerHours: number;
-  /** Infinity if no failure was observed. */
+  /** The upper bound of the MTTF. Infinity if no failure was observed. */
   readonly upperHours: number;
   readonly steps: readonly CalculationStep[];
 }
 
-/** Requires a whole number of failures up to 10,000, a time above 0 and a level between 0 and 1. */
+/**
+ * Validates an observation and a confidence level. Requires a whole number of failures up to 10,000, a time above 0
+ * and a level between 0 and 1.
+ */
 export function validateObservation({ failures, observedHours }: Observation, level = 0.95): FieldIssue[] {
   const issues = fieldIssues(
     { failures, observedHours, level },
@@ -35,8 +38,8 @@ export function validateObservation({ failures, observedHours }: Observation, le
 }
 
 /**
- * Two-sided interval for a constant failure rate and an observation that ends by time:
- * [2T/χ²(1−α/2; 2n+2), 2T/χ²(α/2; 2n)], α = 1 − level. In hours.
+ * Computes the two-sided confidence interval of the MTTF in hours, assuming a constant failure rate and a
+ * time-terminated observation: [2T/χ²(1−α/2; 2n+2), 2T/χ²(α/2; 2n)], α = 1 − level.
  */
 export function mttfConfidence({ failures, observedHours }: Observation, level = 0.95): MttfConfidence {
   const alpha = 1 - level;
@@ -79,7 +82,10 @@ function bound(
   };
 }
 
-/** Rule of three: after no failure in T the rate is at most 3/T with 95 % confidence (one-sided). Per hour. */
+/**
+ * Computes an upper bound of the failure rate per hour by the rule of three: after no failure in T hours, the rate is
+ * at most 3/T with 95 % confidence (one-sided).
+ */
 export function ruleOfThree(observedHours: number): CalculationStep {
   return {
     formula: 'rule-of-three',

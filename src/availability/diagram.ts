@@ -1,7 +1,10 @@
-/** Block diagrams: a tree of what must work for the service to work. */
+/** Reliability block diagrams: trees of the components that must work for a service to work. */
 import { type FieldIssue, type Issue, rangeIssue } from './issue.ts';
 
-/** A leaf: availability given directly, or from its mean times (uptime convention). */
+/**
+ * A single component, and a leaf of the tree. Its `rating` gives the availability directly or as MTTF and MTTR (the
+ * uptime convention of `repair.ts`).
+ */
 export interface Block {
   readonly kind: 'block';
   readonly id: string;
@@ -13,14 +16,17 @@ export type Rating =
   | { readonly by: 'availability'; readonly availability: number }
   | { readonly by: 'repair'; readonly mttfHours: number; readonly mttrHours: number };
 
-/** All members must work. */
+/** A group whose members must all work. */
 export interface Series {
   readonly kind: 'series';
   readonly id: string;
   readonly members: readonly Diagram[];
 }
 
-/** At least `required` members must work (1: parallel). `beta` is the share of common causes. */
+/**
+ * A group in which at least `required` members must work (1 means parallel). `beta` is the share of failures that
+ * have a common cause.
+ */
 export interface Redundant {
   readonly kind: 'redundant';
   readonly id: string;
@@ -31,7 +37,7 @@ export interface Redundant {
 
 export type Diagram = Block | Series | Redundant;
 
-/** Limit that keeps importance and drawing cheap. */
+/** The maximum number of blocks in a diagram. It keeps the importance ranking and the drawing fast. */
 export const maximumBlocks = 60;
 
 /** Every block of a tree, from left to right. */

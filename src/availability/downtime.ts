@@ -3,8 +3,8 @@ import { complement, product, quantity } from './expression.ts';
 import type { CalculationStep } from './step.ts';
 
 /**
- * Hours of a year: 365 days (what the course uses), the Julian mean of 365.25 days, a leap year.
- * Source of the choice: the talk's table fits 8,760 h.
+ * The hours in a year of 365 days (`common`), a Julian mean year of 365.25 days (`mean`) and a leap year. The course
+ * uses `common`, because the table in the talk on which it is based fits 8,760 h.
  */
 export const yearHours = { common: 8_760, mean: 8_766, leap: 8_784 } as const;
 export type YearLength = keyof typeof yearHours;

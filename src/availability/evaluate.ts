@@ -18,8 +18,9 @@ export interface DiagramResult extends AvailabilityResult {
 }
 
 /**
- * Availability of a diagram without issues (`validateDiagram`). `names` gives the name that a group has in the
- * formulas above it; blocks use their own names. Failures are taken as independent apart from each group's β.
+ * Computes the availability of a diagram that has passed `validateDiagram`. `names` returns a group's name for use in
+ * its parent's formula; blocks use their own names. Failures are assumed to be independent, apart from each group's
+ * common-cause share β.
  */
 export function evaluateDiagram(diagram: Diagram, names: (id: string) => string = (id) => id): DiagramResult {
   if (diagram.kind === 'block') {
@@ -47,7 +48,7 @@ export function evaluateDiagram(diagram: Diagram, names: (id: string) => string 
   };
 }
 
-/** Availability of one block. A directly given one has no step. */
+/** Computes the availability of one block. If it is given directly, the result has no calculation steps. */
 export function evaluateBlock({ id, rating }: Block): AvailabilityResult {
   if (rating.by === 'availability') return { ...fromAvailability(rating.availability), steps: [] };
   const { availability, unavailability, steps } = availabilityFromRepair({

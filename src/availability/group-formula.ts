@@ -1,4 +1,7 @@
-/** The formula of one group with its members' numbers in it; `evaluate.ts` computes the value itself. */
+/**
+ * Builds the formula shown for a group in a block diagram, with its members' values. `evaluate.ts` computes the
+ * result.
+ */
 import type { Redundant, Series } from './diagram.ts';
 import {
   complement,
@@ -31,12 +34,14 @@ export function groupFormula(group: Series | Redundant, members: readonly Quanti
   return { formula: equal ? 'k-of-n' : 'k-of-n-mixed', expression: atLeast(group.required, symbols, equal) };
 }
 
-/** Members that are equal but named differently are all written as plain A. */
+/**
+ * Returns the symbol for one of several equally available members: plain A if their names differ, otherwise its own.
+ */
 function sharedSymbol(member: Quantity, members: readonly Quantity[]): Quantity {
   return members.every(({ of }) => of === member.of) ? member : quantity('A', member.value, member.unit);
 }
 
-/** Equal factors are written as a power. */
+/** Builds the product of the factors, or a power if they are equal. */
 function productOrPower(factors: readonly Expression[], equal: boolean): Expression {
   const [first] = factors;
   return equal && first && factors.length > 1 ? power(first, factors.length) : product(...factors);
@@ -56,7 +61,10 @@ function atMostOne(unavailability: Expression): Expression {
     : unavailability;
 }
 
-/** A = 1 − (β·u + rest), where u is the smallest unavailability of the members. */
+/**
+ * Builds the common-cause formula A = 1 − (β·u + rest), where u is the smallest unavailability of the members and
+ * `rest` is the unavailability from independent failures.
+ */
 function withCommonCause(group: Redundant, members: readonly Quantity[], equal: boolean): Expression {
   const beta = quantity('β', group.beta);
   const u = quantity('U', Math.min(...members.map((member) => 1 - member.value)));

@@ -14,7 +14,10 @@ export interface Importance {
   readonly savedIfHalvedHours: number;
 }
 
-/** The importance of every block, the one that gains most first; equal ones keep their order in the diagram. */
+/**
+ * Returns the importance of every block, highest `savedIfHalvedHours` first. Equal blocks keep their order in the
+ * diagram.
+ */
 export function rankImportance(diagram: Diagram): readonly Importance[] {
   const now = evaluateDiagram(diagram).unavailability;
   const ranked = blocksOf(diagram).map((block) => {

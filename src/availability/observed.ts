@@ -12,7 +12,7 @@ export interface ObservedResult extends AvailabilityResult {
   readonly failures: number;
   readonly uptimeHours: number;
   readonly downtimeHours: number;
-  /** Means; undefined without a failure. */
+  /** The mean time to failure. Like the two means below, it is undefined if there was no failure. */
   readonly mttfHours: number | undefined;
   readonly mttrHours: number | undefined;
   readonly cycleHours: number | undefined;
@@ -40,8 +40,9 @@ export function normaliseOutages(outages: readonly Outage[], recordHours: number
 }
 
 /**
- * A = uptime / record; MTTF = uptime / n, MTTR = downtime / n, MTBF (cycle) = record / n. The record is taken as
- * n whole cycles, so that both conventions give the same A from it.
+ * Computes availability and mean times from n outages in a recorded period T: A = uptime / T, MTTF = uptime / n, MTTR
+ * = downtime / n, MTBF (cycle) = T / n. The period counts as n whole cycles, so that both MTBF conventions of
+ * `repair.ts` give the same A.
  */
 export function observedAvailability(outages: readonly Outage[], recordHours: number): ObservedResult {
   const normal = normaliseOutages(outages, recordHours);

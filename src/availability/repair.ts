@@ -1,7 +1,7 @@
 /**
- * Availability from the mean times of one repairable unit, and back. Both readings of "MTBF":
- * `uptime`: MTBF is the mean operating time until the next failure, strictly MTTF (common in IT);
- * `cycle`: MTBF runs from failure to failure, so it contains the repair (classical reliability).
+ * Computes availability from the mean times of one repairable unit. It supports both meanings of "MTBF":
+ * - `uptime`: the mean operating time until the next failure, strictly MTTF (common in IT);
+ * - `cycle`: the mean time from failure to failure, including the repair (classical reliability).
  */
 import { difference, type Expression, quantity, quotient, sum } from './expression.ts';
 import { type FieldIssue, fieldIssues, type Range } from './issue.ts';
@@ -26,7 +26,7 @@ export interface RepairResult extends AvailabilityResult {
 const hoursRange: Range = { minimumExclusive: 0, maximum: 1e9 };
 const recoveryRange: Range = { minimum: 0, maximum: 1e9 };
 
-/** Requires MTBF > 0, MTTR ≥ 0 and, in the cycle convention, MTTR < MTBF. */
+/** Validates the mean times. Requires MTBF > 0, MTTR ≥ 0 and, in the cycle convention, MTTR < MTBF. */
 export function validateRepair(params: RepairParams): FieldIssue[] {
   const { mtbfHours, mttrHours } = params;
   const issues = fieldIssues({ mtbfHours, mttrHours }, { mtbfHours: hoursRange, mttrHours: recoveryRange });
@@ -36,8 +36,8 @@ export function validateRepair(params: RepairParams): FieldIssue[] {
 }
 
 /**
- * Uptime convention: A = MTTF / (MTTF + MTTR). Cycle convention: A = (MTBF − MTTR) / MTBF.
- * Expects parameters without issues (`validateRepair`).
+ * Computes a unit's availability from parameters that have passed `validateRepair`. Uptime convention: A = MTTF /
+ * (MTTF + MTTR). Cycle convention: A = (MTBF − MTTR) / MTBF.
  */
 export function availabilityFromRepair(params: RepairParams): RepairResult {
   const { convention, mtbfHours, mttrHours } = params;

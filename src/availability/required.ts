@@ -18,8 +18,8 @@ export function validateGoal(goal: number, keptHours: number): FieldIssue[] {
 }
 
 /**
- * The MTBF that reaches `goal` with the given MTTR. Uptime: MTTF = MTTR · A / (1 − A).
- * Cycle: MTBF = MTTR / (1 − A). In hours.
+ * Returns the MTBF in hours that reaches `goal` with the given MTTR. Uptime convention: MTTF = MTTR · A / (1 − A).
+ * Cycle convention: MTBF = MTTR / (1 − A).
  */
 export function requiredMtbf(convention: MtbfConvention, goal: number, mttrHours: number): RequiredMeanTime {
   const { unavailability } = fromAvailability(goal);
@@ -38,8 +38,8 @@ export function requiredMtbf(convention: MtbfConvention, goal: number, mttrHours
 }
 
 /**
- * The MTTR that reaches `goal` with the given MTBF. Uptime: MTTR = MTTF · (1 − A) / A.
- * Cycle: MTTR = MTBF · (1 − A). In hours.
+ * Returns the MTTR in hours that reaches `goal` with the given MTBF. Uptime convention: MTTR = MTTF · (1 − A) / A.
+ * Cycle convention: MTTR = MTBF · (1 − A).
  */
 export function requiredMttr(convention: MtbfConvention, goal: number, mtbfHours: number): RequiredMeanTime {
   const { unavailability } = fromAvailability(goal);

@@ -1,4 +1,7 @@
-/** Replaces every name and address with a neutral one and drops quoted text. VMIDs, sizes, dates and schedules stay. */
+/**
+ * Anonymises a cluster's inventory for sharing: replaces every name and address with a neutral one and drops quoted
+ * text. VMIDs, sizes, dates and schedules stay.
+ */
 import {
   type Ceph,
   type Guest,
@@ -20,11 +23,17 @@ const BUILT_IN_LOCK =
 
 const CEPH_FLAG =
   /^(?:pause(?:rd|wr)?|full|no(?:up|down|in|out|backfill|rebalance|recover|scrub|deep-scrub))$/;
-/** Health messages can name hosts and pools. These words stay, because the risks depend on them. */
+/**
+ * The words kept in Ceph health messages, because the risk analysis needs them. Other words are removed, since they
+ * may name hosts and pools.
+ */
 const CEPH_WORD =
   /^(?:\d+(?:\/\d+)?|(?:osd|mon|host|pool|pg|object|flag)s?|s|down|degraded|undersized|inactive|data|redundancy|quorum|(?:near)?full|set|clock|skew|OSD_(?:HOST_)?DOWN|MON_DOWN)$/i;
 
-/** `digits` pads the number; names that match `kept` stay. */
+/**
+ * Returns a function that renames each distinct name to `stem` plus a running number, padded to `digits`. Names that
+ * match `kept` are left unchanged.
+ */
 function numbering(stem: string, { digits = 1, kept }: { digits?: number; kept?: RegExp } = {}): Rename {
   const numbers = new Map<string, number>();
   return (name) => {

@@ -1,10 +1,9 @@
 /**
- * The read-only command that prints everything the import needs, from every node. People post its output, and plugins name
- * their secrets freely, so it prints only listed settings of each file. It also drops error messages, which quote lines
- * that could not be parsed, and prints the exit status instead.
- *
- * It is pasted into an interactive shell: a subshell holds its state, it has no tab, and `!` is always followed by a space.
- * Lists are split by command substitution, because zsh does not split a variable.
+ * The read-only shell command that prints everything "My cluster" needs, from every node. People post its output, and
+ * plugins may store secrets under any key, so it prints only an allowlist of each file's settings. It also drops
+ * error messages, which quote lines that could not be parsed, and prints the exit status instead.
+ * Because it is pasted into an interactive shell, it runs in a subshell, contains no tab, and always has a space
+ * after `!`. Lists are split by command substitution, because zsh does not split a variable.
  */
 
 const COROSYNC_KEYS = [

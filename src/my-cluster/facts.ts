@@ -1,4 +1,7 @@
-/** The JSON of `inspect --facts`: only what the text shows, with no defaults. See docs/using/my-cluster.md. */
+/**
+ * Builds the JSON of `inspect --facts`: only what the pasted output shows, with no defaults. See
+ * docs/using/my-cluster.md.
+ */
 import type { Paste, PastedPool } from './parse/paste.ts';
 
 function nonEmpty<T>(list: readonly T[]): readonly T[] | undefined {
@@ -10,7 +13,7 @@ function poolFacts({ name, state, vdevs }: PastedPool) {
   return { name, state, vdevs: nonEmpty(layout) };
 }
 
-/** A key that the text does not show is undefined. */
+/** Returns the facts parsed from the pasted output. A fact that it does not show is undefined. */
 export function factsOf({ nodes, settings, pools, storages, guests, jobs }: Paste) {
   const { expectedVotes, totalVotes, quorate, qdevice } = settings;
   const distinctPools = new Map(

@@ -29,12 +29,12 @@ const mebibytes = integer(0, 2 ** 26);
 /** A physical port or a bond, with everything that runs over it, including its VLANs and bridges. */
 const uplink = z.object({
   name,
-  /** Several for a bond. */
+  /** The physical ports: one, or several for a bond. */
   ports: list(name, 16),
   /** Corosync links, as indices into the node's `addresses`. */
   links: list(integer(0, 7), 8),
   bridges: list(name, 256),
-  /** The Ceph and external storages that the node reaches through it. */
+  /** The Ceph and external storages that the node reaches through this uplink. */
   storages: list(name, LIMITS.guests),
   reachesQdevice: flag,
 });
@@ -46,25 +46,32 @@ const node = z.object({
   addresses: list(address, 8),
   isAssumed: flag,
   isOffline: flag,
-  /** It gets no vote from the QDevice, although another node does. */
+  /** The node gets no vote from the QDevice, although another node does. */
   lacksQdevice: flag,
   /** The topics that the pasted text covers completely for this node. */
   read: z.optional(list(z.enum(NODE_TOPICS), NODE_TOPICS.length)),
   /** Major version of Proxmox VE. */
   version: z.optional(integer(1, 99)),
-  /** Its local resource manager. `stopped`: an old timestamp, or restart or shutdown mode. */
+  /**
+   * The state of the node's local resource manager. `stopped`: it has an old timestamp, or is in restart or shutdown
+   * mode.
+   */
   lrm: z.optional(z.enum(['active', 'idle', 'maintenance', 'stopped', 'unknown'])),
   memoryMib: z.optional(mebibytes),
   usedMemoryMib: z.optional(mebibytes),
-  /** Absent where its network configuration was not read or does not show all corosync links. */
+  /**
+   * The node's network uplinks. Absent if its network configuration was not read or does not show all corosync links.
+   */
   uplinks: z.optional(list(uplink, 64)),
   /** Disconnected corosync links, as indices into `addresses`. */
   deadLinks: z.optional(list(integer(0, 7), 8)),
-  /** The links to the other node that `corosync-cfgtool` shows as connected. Only in a cluster of two. */
+  /**
+   * The number of links to the other node that `corosync-cfgtool` shows as connected. Set only in a two-node cluster.
+   */
   connectedLinks: z.optional(integer(0, 8)),
   /** Ports of bonds and corosync links that have no carrier. */
   deadPorts: z.optional(list(name, 64)),
-  /** Storages of guests whose uplink the text does not show, such as Ceph without `ceph.conf`. */
+  /** Guest storages for which the pasted output does not show the uplink, such as Ceph without `ceph.conf`. */
   unplacedStorages: z.optional(list(name, LIMITS.guests)),
   /** All bridges, including those without a port. */
   bridges: z.optional(list(name, 256)),
@@ -92,30 +99,36 @@ const pool = z.object({
   node: name,
   vdevs: list(vdev, DISKS_PER_NODE_MAX),
   usedPercent: z.optional(integer(0, 100)),
-  /** Absent for ONLINE. */
+  /** The pool's health; absent if it is ONLINE. */
   state: z.optional(z.enum(UNHEALTHY_STATES)),
   isResilvering: flag,
   hasErrors: flag,
-  /** Holds the operating system. */
+  /** The pool holds the operating system. */
   isRoot: flag,
-  /** `copy`: taken from another node. `mirror`: nothing is known about its disks. */
+  /**
+   * Set if the pool's layout is assumed. `copy`: it is copied from another node. `mirror`: nothing is known about its
+   * disks.
+   */
   assumed: z.optional(z.enum(['copy', 'mirror'])),
-  /** The text does not say which node it is on. */
+  /** The pasted output does not say which node the pool is on. */
   isNodeAssumed: flag,
 });
 
 const storage = z.object({
   id: name,
-  /** `external`: shared storage outside the cluster, such as NFS, iSCSI or another Ceph cluster. */
+  /**
+   * The kind of storage. `external` is shared storage outside the cluster, such as NFS, iSCSI or another Ceph
+   * cluster.
+   */
   kind: z.enum(['zfs', 'ceph', 'local', 'external']),
   type: name,
   /** The ZFS or Ceph pool. */
   pool: z.optional(name),
-  /** The nodes that it is restricted to. */
+  /** The nodes that the storage is restricted to. */
   nodes: z.optional(list(name, LIMITS.nodes)),
   /** Server or portal of an external storage. Storages with the same one fail together. */
   server: z.optional(address),
-  /** Set if the server is one of the cluster's own nodes. */
+  /** The cluster node that acts as the server, if one does. */
   serverNode: z.optional(name),
   isDisabled: flag,
   /** The nodes on which `pvesm status` shows it as inactive. */
@@ -128,9 +141,12 @@ const replica = z.object({
   node: name,
   schedule: z.string().check(z.regex(SCHEDULE)),
   isScheduleAssumed: flag,
-  /** Such as `100-0`. */
+  /** The replication job's id, such as `100-0`. */
   job: z.optional(z.string().check(z.regex(/^\d{3,9}-\d{1,9}$/))),
-  /** Absent where the job's status was not read. `overdue`: no error, but far older than its schedule allows. */
+  /**
+   * The job's status; absent if it was not read. `overdue`: no error, but the last run is far older than the schedule
+   * allows.
+   */
   state: z.optional(z.enum(['ok', 'disabled', 'failing', 'neverRun', 'overdue'])),
   /** The job is failing or disabled, and has never succeeded. */
   isEmpty: flag,
@@ -141,8 +157,9 @@ const replica = z.object({
 /** A local resource that pins a guest to its node. Disks on storages are in `storages` instead. */
 const localResource = z.object({
   /**
-   * `mapping`: a mapped device, which other nodes may have too. `path`: a bind mount or a raw disk. `iso` and `snippet`: a file on a
-   * storage that is not shared. `unreplicated`: a disk with `replicate=0`. `other`: an older link does not say which.
+   * The kind of resource. `mapping`: a mapped device, which other nodes may have too. `path`: a bind mount or a raw
+   * disk. `iso` and `snippet`: a file on a storage that is not shared. `unreplicated`: a disk with `replicate=0`.
+   * `other`: unknown, because it comes from an older share link.
    */
   kind: z.enum(['pci', 'usb', 'device', 'mapping', 'path', 'iso', 'snippet', 'unreplicated', 'other']),
   /** The setting, such as `hostpci0` or `ide2`. */
@@ -158,24 +175,27 @@ const guest = z.object({
   isNodeAssumed: flag,
   memoryMib: integer(16, 2 ** 24),
   diskGib: integer(1, 2 ** 20),
-  /** The storages of its disks, the system disk's first; empty if unknown. */
+  /** The storages of the guest's disks, starting with that of the system disk; empty if unknown. */
   storages: list(name, 16),
   isStorageAssumed: flag,
   replicas: list(replica, LIMITS.nodes),
   isHa: flag,
   isStopped: flag,
-  /** A guest list shows it running. Without this or `isStopped`, that is assumed. */
+  /** A guest list shows the guest as running. If neither this nor `isStopped` is set, it is assumed to be running. */
   isSeenRunning: flag,
   startsOnBoot: flag,
-  /** Its whole configuration was read and understood. */
+  /** The guest's whole configuration was read and understood. */
   isConfigRead: flag,
   ties: z.optional(list(localResource, 32)),
-  /** Shared storages that it needs only for an ISO image or a snippet. */
+  /** Shared storages that the guest needs only for an ISO image or a snippet. */
   fileStorages: z.optional(list(name, 16)),
   bridges: z.optional(list(name, 32)),
-  /** Such as `backup`. A locked guest does not start. */
+  /** The guest's lock, such as `backup`. A locked guest does not start. */
   lock: z.optional(name),
-  /** Present for every HA resource; `isHa` is set unless this is `ignored`. `busy`: being moved. `recovery`: waiting for fencing or for a node. */
+  /**
+   * The HA state, present for every HA resource; `isHa` is set unless this is `ignored`. `busy`: being moved.
+   * `recovery`: waiting for fencing or for a node.
+   */
   haState: z.optional(
     z.enum([
       'started',
@@ -192,9 +212,9 @@ const guest = z.object({
   ),
   /** `max_relocate 0`: HA tries no other node after a failed start. */
   isNeverRelocated: flag,
-  /** It is in an HA group or rule that the text does not show. */
+  /** The guest is in an HA group or rule that the pasted output does not show. */
   isGroupUnknown: flag,
-  /** Its HA group or node affinity rule. A rule that avoids nodes is stored as the other nodes. */
+  /** The guest's HA group or node affinity rule. A rule that avoids nodes is stored as a list of the other nodes. */
   rule: z.optional(
     z.object({
       id: z.optional(name),
@@ -203,7 +223,10 @@ const guest = z.object({
       isStrict: flag,
     }),
   ),
-  /** The storages that enabled backup jobs write it to. Empty if there is no job, absent if the text does not show it. */
+  /**
+   * The storages to which enabled jobs back the guest up. Empty if there is no such job; absent if the pasted output
+   * does not show the jobs.
+   */
   backups: z.optional(list(name, 16)),
   /** The disks that backups leave out, such as `scsi1`. */
   unsavedDisks: z.optional(list(z.object({ key: localResource.shape.key, isSystem: flag }), 32)),
@@ -215,11 +238,11 @@ const ceph = z.object({
   health: z.optional(z.enum(['OK', 'WARN', 'ERR'])),
   /** The health messages, such as `1 osds down`. */
   messages: list(excerpt, 32),
-  /** Such as `noout` or `pauserd`; `full` if an OSD or a pool is. */
+  /** The cluster's flags, such as `noout` or `pauserd`. Includes `full` if an OSD or a pool is full. */
   flags: z.optional(list(name, 32)),
-  /** Empty if unknown. A tiebreaker's `node` is a host outside the cluster. */
+  /** The monitors; empty if unknown. A tiebreaker's `node` is a host outside the cluster. */
   monitors: list(z.object({ node: name, isDown: flag }), LIMITS.nodes),
-  /** Empty if unknown. An OSD's `node` is absent if the text shows only their number. */
+  /** The OSDs; empty if unknown. `node` is absent if the pasted output shows only the number of OSDs. */
   osds: list(
     z.object({
       id: integer(0, 99_999),
@@ -230,7 +253,7 @@ const ceph = z.object({
     }),
     2000,
   ),
-  /** Empty if unknown. */
+  /** The Ceph pools; empty if unknown. */
   pools: list(
     z.object({
       name,
@@ -240,7 +263,7 @@ const ceph = z.object({
       domain: z.optional(z.enum(['host', 'osd', 'other'])),
       /** The device class that its CRUSH rule takes. */
       class: z.optional(name),
-      /** `size` then counts chunks, not copies. */
+      /** The pool is erasure-coded, so `size` counts chunks instead of copies. */
       isErasure: flag,
       /** Another pool that its storage needs: erasure-coded data, or the metadata of a CephFS. */
       needs: z.optional(name),
@@ -249,7 +272,7 @@ const ceph = z.object({
   ),
   /** `ceph.conf` sets defaults other than size 3 and min_size 2. */
   hasOtherDefaults: flag,
-  /** A monitor is down, even if the text does not say which. */
+  /** A monitor is down, even if the pasted output does not say which. */
   lacksMonitor: flag,
   /** Some placement groups have fewer copies than they should. */
   isDegraded: flag,
@@ -260,8 +283,8 @@ const ceph = z.object({
 /** A problem in the pasted text that leaves a topic or a guest incompletely read. */
 const inputIssue = z.object({
   /**
-   * `unclear`: a line that was not understood. `failed`: a command. `unreachable`: a node. `cutOff`: the text ends early.
-   * `flat`: a pool has lost its indentation.
+   * The kind of problem. `unclear`: a line was not understood. `failed`: a command failed. `unreachable`: a node
+   * could not be reached. `cutOff`: the output ends early. `flat`: a pool's listing has lost its indentation.
    */
   kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff', 'flat']),
   topic: z.optional(z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS])),
@@ -271,13 +294,13 @@ const inputIssue = z.object({
   text: z.optional(excerpt),
 });
 
-/** The name of a cluster whose own is unknown or was replaced. */
+/** The placeholder for a cluster name that is unknown or was anonymised. */
 export const UNNAMED_CLUSTER = 'cluster';
 
 export const inventorySchema = z.object({
   name,
   nodes: list(node, LIMITS.nodes).check(z.minLength(1)),
-  /** Absent where the text does not show it. */
+  /** The number of corosync links; absent if the pasted output does not show it. */
   links: z.optional(integer(1, 8)),
   hasQdevice: flag,
   qdeviceAddress: z.optional(address),
@@ -293,27 +316,30 @@ export const inventorySchema = z.object({
   hasBonds: flag,
   /** The cluster-wide topics that the pasted text covers completely. */
   read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
-  /** Topics that are not in `read`, although the text has some of their output. */
+  /** Topics that the pasted output covers only in part, and that are therefore not in `read`. */
   partlyRead: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
   flaws: z.optional(list(inputIssue, 200)),
   /** All names were replaced for a share link. */
   isAnonymised: flag,
   /** Names that were changed by sanitising, and so do not exist on the real cluster. */
   renamed: z.optional(list(name, LIMITS.guests)),
-  /** Lines that contradict others, or that were left out. */
+  /** The numbers of pasted lines that contradict others or were skipped. */
   ambiguousLines: z.optional(list(integer(1, 2 ** 32), 100)),
-  /** The day of the newest timestamp in the text. */
+  /** The day of the newest timestamp in the pasted output. */
   date: z.optional(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/))),
-  /** Absent while HA works, or where `ha-manager status` was not read. `noMaster`: there are resources, but no live master. */
+  /**
+   * The reason why HA is not working; absent if it works or `ha-manager status` was not read. `noMaster`: there are
+   * resources, but no live master.
+   */
   haFault: z.optional(z.enum(['disarmed', 'noMaster', 'unknown'])),
-  /** From `crs` in `datacenter.cfg`; absent for the default, `basic`. */
+  /** The HA scheduler, from `crs` in `datacenter.cfg`; absent for the default, `basic`. */
   scheduler: z.optional(z.enum(['static', 'dynamic'])),
   /** Enabled resource affinity rules. */
   affinities: z.optional(
     list(z.object({ id: name, isApart: z.boolean(), guests: list(guestId, LIMITS.guests) }), LIMITS.guests),
   ),
   ceph: z.optional(ceph),
-  /** At the time of the paste. */
+  /** The number of expected votes that were missing when the output was collected. */
   missingVotes: z.optional(integer(1, 100_000)),
   lacksQuorum: flag,
   pools: list(pool, POOLS_MAX),
@@ -339,7 +365,7 @@ export const STORAGE_GUESSES = ['unknown', 'local', 'replicated', 'ceph'] as con
 
 /** The assumptions that the user can edit. */
 export const assumptionsSchema = z.object({
-  /** For disks whose size the text does not show. */
+  /** The size assumed for disks whose size the pasted output does not show. */
   diskGb: integer(...ASSUMPTION_RANGES.diskGb),
   bootSeconds: integer(...ASSUMPTION_RANGES.bootSeconds),
   links: integer(1, 8),
@@ -347,9 +373,9 @@ export const assumptionsSchema = z.object({
   /** The corosync link that also carries clients, replication and the QDevice; -1 for a separate LAN. */
   clientLink: integer(-1, 7),
   hasSharedSwitch: z.boolean(),
-  /** For nodes whose network configuration the text does not show. */
+  /** Whether to assume bonded ports on nodes whose network configuration the pasted output does not show. */
   hasBonds: z.boolean(),
-  /** For guests whose storage the text does not show. */
+  /** The storage assumed for guests whose storage the pasted output does not show. */
   storage: z.enum(STORAGE_GUESSES),
 });
 
@@ -361,8 +387,8 @@ export interface Cluster {
 }
 
 /**
- * Whether an external storage depends on a single server. Distributed types have redundancy that the text does not
- * show.
+ * Whether an external storage depends on a single server. Distributed types have redundancy that the pasted output
+ * does not show.
  */
 export function hasOneServer({ kind, type }: Storage): boolean {
   return kind === 'external' && !['rbd', 'cephfs', 'glusterfs'].includes(type);

@@ -1,4 +1,4 @@
-/** The sizes and the kinds of vdev that the import accepts. */
+/** The size limits and the kinds of vdev that "My cluster" accepts in pasted output. */
 
 export const LIMITS = { bytes: 5 * 2 ** 20, nodes: 32, guests: 1000 } as const;
 

@@ -1,11 +1,14 @@
-/** Version 1 of the link of "My cluster". */
+/** Migrates version 1 of the "My cluster" share link to the current format. */
 import * as z from 'zod/mini';
 import type { InputIssue, LocalResource } from './inventory.ts';
 import type { ClusterTopic } from './topics.ts';
 
 const flag = z.optional(z.boolean());
 
-/** Only the fields that have changed. The result is checked against the current schema. */
+/**
+ * A guest in version 1, with only the fields that have changed since. The migrated result is checked against the
+ * current schema.
+ */
 const guestSchema = z.looseObject({
   isHa: flag,
   isStopped: flag,
@@ -42,7 +45,7 @@ function migrateGuest({ constraint, replicas, ...guest }: z.infer<typeof guestSc
   };
 }
 
-/** Version 1 did not record that it had replaced the names. */
+/** Detects an anonymised inventory by its names, because version 1 had no flag for that. */
 function hasNeutralNames({ name, nodes, pools }: z.infer<typeof linkSchema>['inventory']): boolean {
   return (
     name === 'cluster' &&
@@ -52,8 +55,8 @@ function hasNeutralNames({ name, nodes, pools }: z.infer<typeof linkSchema>['inv
 }
 
 /**
- * The link's JSON in the current format; undefined if it is damaged. Version 1 held nothing about the state of HA,
- * networks, RAM or backups. They stay unread, so the verdict is never "ok".
+ * Converts a link's JSON to the current format; undefined if it is damaged. Version 1 held nothing about the state of
+ * HA, networks, RAM or backups. Those topics count as not read, so the verdict is never "ok".
  */
 export function migrateClusterLink(json: unknown): unknown {
   const link = linkSchema.safeParse(json).data;

@@ -1,4 +1,7 @@
-/** The subjects that decide the verdict. Each counts as read only when the text shows it completely. */
+/**
+ * The topics on which the verdict about a cluster depends. Each counts as read only if the pasted output covers it
+ * completely.
+ */
 
 export const CLUSTER_TOPICS = [
   /** The whole `corosync.conf`: nodes, links and the `quorum` section. */
@@ -20,11 +23,11 @@ export const CLUSTER_TOPICS = [
 ] as const;
 
 export const NODE_TOPICS = [
-  /** Which VMs and containers it has. */
+  /** The node's VMs and containers. */
   'guests',
-  /** `zpool status` for all its pools. */
+  /** `zpool status` for all of the node's pools. */
   'pools',
-  /** How full its pools are. */
+  /** How full the node's pools are. */
   'poolUsage',
   /** `pvesr status`, which lists only the node's own jobs. */
   'replicationStatus',

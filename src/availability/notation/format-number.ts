@@ -16,9 +16,10 @@ export const fixedDecimals = (count: number): Digits => ({
   minimum: count,
   maximum: count,
 });
+/** Returns a precision of at most `maximum` significant digits. */
 export const significant = (maximum: number): Digits => ({ kind: 'significant', maximum });
 
-/** `1.234,5` in German, `1,234.5` in English. Infinity is ∞. */
+/** Formats a number: `1.234,5` in German, `1,234.5` in English. Infinity is ∞. */
 export function formatNumber(value: number, lang: Lang, digits: Digits = significant(4)): string {
   return formatterFor(lang, digits).format(Object.is(value, -0) ? 0 : value);
 }

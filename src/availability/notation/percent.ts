@@ -32,12 +32,15 @@ function mapChecked(read: Checked<number>, change: (value: number) => number): C
   return read.ok ? accepted(change(read.value)) : read;
 }
 
-/** The share of a percentage, by moving the decimal point: 99.99 gives 0.9999 without noise of a division. */
+/**
+ * Converts a percentage to a fraction by moving the decimal point, which avoids the rounding error of a division:
+ * 99.99 gives 0.9999.
+ */
 function shareOf(percent: number): number {
   return shiftDecimalPoint(percent, -2);
 }
 
-/** The percentage of a share, by moving the decimal point: 0.9999 gives 99.99. */
+/** Converts a fraction to a percentage by moving the decimal point: 0.9999 gives 99.99. */
 export function percentOf(share: number): number {
   return shiftDecimalPoint(share, 2);
 }
@@ -51,7 +54,7 @@ function percentRange(range: Range): Range {
   return Object.fromEntries(Object.entries(range).map(([limit, value]) => [limit, value * 100]));
 }
 
-/** A percentage with its sign, written exactly. */
+/** Formats a fraction as a percentage with a percent sign, without rounding. */
 export function formatPercentExactly(share: number, lang: Lang): string {
   return withSign(formatNumber(percentOf(share), lang, exact));
 }

@@ -32,7 +32,7 @@ const MULTIPLIERS = [
   [/^(?:mio|million(?:en|s)?)\b\.? ?/i, 1e6],
   [/^(?:mrd|milliarden?)\b\.? ?/i, 1e9],
 ] as const;
-/** Not for sizes, where these letters are units. */
+/** The multipliers `k` and `M`. They do not apply to sizes, where these letters are units. */
 const SHORT_MULTIPLIERS = [
   [/^k\b ?/i, 1e3],
   [/^M /, 1e6],
@@ -57,7 +57,10 @@ function termReadings(number: string, suffix: string, lang: Lang, wanted: Unit):
   );
 }
 
-/** `2:30` is hours and minutes, or minutes and seconds. A unit after it decides; otherwise the unit asked for ranks them. */
+/**
+ * Interprets clock notation: `2:30` is hours and minutes, or minutes and seconds. A unit typed after it decides
+ * which; otherwise both readings are returned, ranked by the field's unit.
+ */
 function clockReadings([text, first, second, third, word]: RegExpExecArray, wanted: Unit): Readings {
   const value = Number(first) * 60 + Number(second);
   const smaller = word ? NEXT_SMALLER[unitNamed(word) ?? ''] : undefined;
@@ -67,7 +70,7 @@ function clockReadings([text, first, second, third, word]: RegExpExecArray, want
   return accepted((smaller ? [smaller] : ranked).map((unit) => ({ value, unit })));
 }
 
-/** `1 h 30 min` or `2h30`, in the unit of the last term. */
+/** Adds up a duration of several terms, such as `1 h 30 min` or `2h30`. The result has the unit of the last term. */
 function sumReadings(text: string, terms: readonly RegExpExecArray[], lang: Lang): Readings {
   let total: Quantity = { value: 0, unit: 's' };
   for (const [, number = '', suffix = ''] of terms) {

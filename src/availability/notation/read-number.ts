@@ -1,4 +1,4 @@
-/** Numbers as people type them: `99,99`, `99.99`, `1.234,5`, `1,234.5`, `26 280`, `1e-5`. */
+/** Parses numbers as people type them: `99,99`, `99.99`, `1.234,5`, `1,234.5`, `26 280`, `1e-5`. */
 
 import { type Lang, separators, withoutSpaces } from '../../i18n/language.ts';
 import { accepted, type Checked, type Issue, type Range, rangeIssue, refused } from '../issue.ts';
@@ -26,7 +26,7 @@ export function readNumber(text: string, lang: Lang, range: Range = {}): Checked
   return issue ? refused(issue) : accepted(readings.values[0]);
 }
 
-/** A space between digits must separate groups of three: `1 30` is not 130. */
+/** Whether a space between digits does anything other than separate groups of three: `1 30` is not 130. */
 function hasStraySpace(text: string): boolean {
   const [whole = '', ...rest] = text.split(/[.,]/);
   return (
@@ -35,6 +35,7 @@ function hasStraySpace(text: string): boolean {
   );
 }
 
+/** Returns every value that the text can mean, the likeliest first. */
 export function numberReadings(text: string, lang: Lang): Readings {
   const typed = withoutSpaces(text);
   if (typed === '') return refused({ code: 'empty' });
@@ -48,7 +49,10 @@ export function numberReadings(text: string, lang: Lang): Readings {
     : { ok: true, values: [first, ...others] };
 }
 
-/** Digits with a decimal point for each reading, the likeliest first; none if the separators make no sense. */
+/**
+ * Returns each interpretation of the separators as plain digits with a decimal point, the likeliest first. Empty if
+ * the separators make no sense.
+ */
 function bodyReadings(body: string, lang: Lang): readonly string[] {
   const used = new Set(body.match(/[.,]/gu) ?? []);
   const [only] = used;
@@ -62,7 +66,10 @@ function bodyReadings(body: string, lang: Lang): readonly string[] {
   return only === separators[lang].decimal ? [asDecimal, asGroups] : [asGroups, asDecimal];
 }
 
-/** If both separators occur, the last is the decimal separator and the other must separate groups of three. */
+/**
+ * Interprets digits that contain both `.` and `,`: the last one is the decimal separator, and the other must separate
+ * groups of three.
+ */
 function mixedReading(body: string): readonly string[] {
   const decimal = body.lastIndexOf('.') > body.lastIndexOf(',') ? '.' : ',';
   const group = decimal === '.' ? ',' : '.';

@@ -18,17 +18,20 @@ const secondsPer: Readonly<Record<TimeUnit, number>> = {
   a: 31_536_000,
 };
 
-/** Length in hours. */
+/** Converts a duration to hours. */
 export function hoursOf({ value, unit }: Duration): number {
   return (value * secondsPer[unit]) / 3_600;
 }
 
-/** The same length in another unit. */
+/** Converts hours to a duration in the given unit. */
 export function durationIn(unit: TimeUnit, hours: number): Duration {
   return { value: (hours * 3_600) / secondsPer[unit], unit };
 }
 
-/** The unit in which a length reads best: the largest of s, min, h, d, a that leaves at least 1 (h up to 4 days). */
+/**
+ * Returns the most readable unit for a duration: the largest of s, min, h, d and a in which the value is at least 1.
+ * Hours are used up to 4 days.
+ */
 export function readableUnit(hours: number): TimeUnit {
   const seconds = hours * 3_600;
   if (seconds < 60) return 's';
@@ -37,7 +40,7 @@ export function readableUnit(hours: number): TimeUnit {
   return hours < 8_760 ? 'd' : 'a';
 }
 
-/** A length in its readable unit, rounded to three significant digits with `round`. */
+/** Converts hours to the most readable unit, rounded to three significant digits with `round`. */
 export function roundedDuration(hours: number, round: (value: number) => number = Math.round): Duration {
   const { value, unit } = durationIn(readableUnit(hours), hours);
   if (!Number.isFinite(value)) return { value, unit };

@@ -5,7 +5,7 @@ const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'] as const;
 const DECIMAL = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'] as const;
 const PREFIXES = ['', 'k', 'm', 'g', 't', 'p'];
 
-/** The empty unit is a count or a factor. */
+/** A unit of time or size, or per cent. The empty string is for counts and factors. */
 export type Unit = TimeUnit | (typeof BINARY)[number] | (typeof DECIMAL)[number] | '%' | '';
 
 export interface Quantity {
@@ -31,12 +31,15 @@ export function isSizeUnit(unit: Unit): boolean {
   return BYTES.has(unit);
 }
 
-/** `kB` for `KiB`; undefined for any unit without a binary prefix. */
+/** Returns the decimal unit that corresponds to a binary one (`kB` for `KiB`), or undefined for any other unit. */
 export function decimalCounterpart(unit: Unit): Unit | undefined {
   return DECIMAL.find((_, power) => power > 0 && BINARY[power] === unit);
 }
 
-/** A lone `K` or `T` is binary, as ZFS prints it. Where a decimal unit is asked for, it more likely means that. */
+/**
+ * Returns the size units that a word can mean, the likeliest first. A lone `K` or `T` is binary, as ZFS prints it,
+ * but in a field with a decimal unit the decimal meaning comes first.
+ */
 function sizeUnits(word: string, wanted: Unit): readonly Unit[] {
   const match = SIZE.exec(word.toLowerCase());
   if (!match) return [];
@@ -67,7 +70,7 @@ export function roundFloatNoise(value: number): number {
   return Number(value.toPrecision(15));
 }
 
-/** The value in another unit of the same kind. */
+/** Converts a quantity to another unit of the same kind. */
 export function convert({ value, unit }: Quantity, to: Unit): number {
   if (unit === to) return value;
   if (isTimeUnit(unit) && isTimeUnit(to))

@@ -10,7 +10,10 @@ import type { DrillResult } from '../record/sections.ts';
 import type { CourseOutline } from './outline.ts';
 import { isGuessed, PLACEMENT_QUIZ } from './placement.ts';
 
-/** `score`: a module quiz of which only the total is known. `task`, `incident`: the exam's practical part. */
+/**
+ * The activities that evidence comes from. `check` is a question within a lesson, `score` a module quiz of which only
+ * the total is known, and `task` and `incident` are the exam's practical part.
+ */
 export const SOURCES = [
   'placement',
   'check',
@@ -24,6 +27,10 @@ export const SOURCES = [
 ] as const;
 export type Source = (typeof SOURCES)[number];
 
+/**
+ * A shortcoming of a result: the learner used help, viewed a solution (`copied`), named the wrong cause or caused
+ * harm.
+ */
 type Flaw = 'helped' | 'copied' | 'wrongCause' | 'harm';
 
 export interface Evidence {
@@ -32,7 +39,7 @@ export interface Evidence {
   readonly id: string;
   readonly lesson: string;
   readonly atMs: number;
-  /** One question weighs 1. */
+  /** How much the result counts. One question has weight 1. */
   readonly weight: number;
   /** From 0 to 1. */
   readonly score: number;
@@ -67,7 +74,7 @@ function outcome(source: Source, id: string, isDone: boolean, atMs: number): Fin
 const answer = (source: Source, key: string, isRight: boolean, atMs: number) =>
   outcome(source, idOfKey(key), isRight, atMs);
 
-/** Only the latest of each id counts. Of two at the same time, it is the one listed later. */
+/** Keeps only the latest finding for each id. In a tie, the one listed later wins. */
 function latest(findings: readonly Finding[]): readonly Finding[] {
   return [...new Map(findings.toSorted((a, b) => a.atMs - b.atMs).map((one) => [one.id, one])).values()];
 }
@@ -79,7 +86,10 @@ function withLessons(findings: readonly Finding[], lessons: Readonly<Record<stri
   });
 }
 
-/** A check can be tried until it is right, so a corrected answer counts half. */
+/**
+ * Collects the answers to questions within lessons. These can be retried until they are right, so a corrected answer
+ * counts half.
+ */
 function checkAnswers(record: LearnerRecord): readonly Finding[] {
   return [...readSection(record, 'answers')].map(([id, { isRight, wasMissed }]) => {
     const found = answer('check', id, isRight, writtenAt(record, 'answers', id));
@@ -87,7 +97,10 @@ function checkAnswers(record: LearnerRecord): readonly Finding[] {
   });
 }
 
-/** Records of released versions have only each quiz's current round. */
+/**
+ * Collects quiz answers from the answer log and from each quiz's current round. Records written by earlier releases
+ * have only the rounds.
+ */
 function quizAnswers(record: LearnerRecord): readonly Finding[] {
   const logged = readSection(record, 'quizAnswers');
   const inRounds = [...readSection(record, 'quizzes')].flatMap(([quiz, stored]) => {
@@ -124,7 +137,7 @@ function placementAnswers(record: LearnerRecord): readonly Finding[] {
   );
 }
 
-/** A lab in which a solution was shown has weight 0. */
+/** Collects the results of finished labs. A lab in which a solution was shown has weight 0. */
 function labResults(record: LearnerRecord): readonly Finding[] {
   return [...readSection(record, 'labs')].map(([id, result]) => {
     const found = { ...outcome('lab', id, true, result.finishedAt), weight: LAB_WEIGHT };
@@ -150,7 +163,10 @@ function drillResults(record: LearnerRecord): readonly Finding[] {
   });
 }
 
-/** Unanswered exam questions are ignored, because time may have run out. */
+/**
+ * Collects the written answers, practical tasks and incidents of all exam attempts. Unanswered questions are ignored,
+ * because time may have run out.
+ */
 function examResults(record: LearnerRecord) {
   const attempts = readAttempts(record);
   const answers = attempts.flatMap(({ questions, answers, written }) =>

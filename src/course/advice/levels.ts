@@ -1,4 +1,4 @@
-/** A level per module, from the evidence in its lessons. */
+/** Rates a learner's level in each module from their results (the evidence) in its lessons. */
 import type { ModuleOutline } from '../record/progress.ts';
 import type { Evidence } from './evidence.ts';
 
@@ -6,7 +6,7 @@ export type Level = 'unassessed' | 'weak' | 'fair' | 'good';
 
 export interface ModuleLevel {
   readonly level: Level;
-  /** The lessons behind the mistakes in a weak or fair module. */
+  /** Ids of the lessons in which the learner made mistakes. Empty unless the level is weak or fair. */
   readonly gaps: readonly string[];
   readonly evidence: readonly Evidence[];
 }
@@ -15,10 +15,10 @@ export interface ModuleLevel {
 const ENOUGH_WEIGHT = 3;
 const FAIR_SCORE = 0.5;
 const GOOD_SCORE = 0.8;
-/** Evidence counts half once this much has followed it in the same module. */
+/** A result's weight is halved once later results of this total weight exist in the same module. */
 const HALF_LIFE_WEIGHT = 6;
 
-/** Rounded, so that thirds add up and equal scores are equal. */
+/** Rounds to six decimals, so that floating-point errors do not affect comparisons with the thresholds. */
 const rounded = (value: number) => Math.round(value * 1e6) / 1e6;
 
 const weightOf = (evidence: readonly Evidence[]) => evidence.reduce((sum, { weight }) => sum + weight, 0);
@@ -46,12 +46,18 @@ function levelOf(evidence: readonly Evidence[], score: number): Level {
   return score < GOOD_SCORE || hasHarm ? 'fair' : 'good';
 }
 
-/** Using help is not a mistake, and a quiz total cannot be attributed to a lesson. */
+/**
+ * Whether a result shows a mistake in its lesson. Using help is not a mistake, and a quiz total cannot be attributed
+ * to a lesson.
+ */
 function isMistake({ source, isDone, flaws }: Evidence): boolean {
   return source !== 'score' && (!isDone || flaws.includes('harm') || flaws.includes('wrongCause'));
 }
 
-/** @param all The learner's evidence for the whole course. */
+/**
+ * Rates the learner's level in one module.
+ * @param all The learner's evidence for the whole course.
+ */
 export function moduleLevel({ lessons }: ModuleOutline, all: readonly Evidence[]): ModuleLevel {
   const evidence = all.filter(({ lesson }) => lessons.some(({ id }) => id === lesson));
   const weighted = withDecayedWeights(evidence);

@@ -8,7 +8,7 @@ export interface CourseOutline {
   readonly modules: readonly ModuleOutline[];
   readonly lessonOf: {
     readonly question: Lessons;
-    /** Also the first hour and the exercises of the how-to guides. */
+    /** Covers the labs, the introductory "first hour" exercise and the exercises of the how-to guides. */
     readonly lab: Lessons;
     readonly drill: Lessons;
   };

@@ -23,10 +23,13 @@ export interface PlacementModule {
 
 type Answers = Pick<PlacementResult, 'right' | 'wrong' | 'unknown'>;
 
-/** Fewer correct answers could well be luck. */
+/**
+ * The number of correct answers needed in a module before any of its lessons can be skipped. Fewer could well be
+ * luck.
+ */
 export const RIGHT_NEEDED = 3;
 
-/** One question for each lesson, and enough to pass a short module. */
+/** Returns how many questions to ask about a module: one per lesson, but at least `RIGHT_NEEDED`. */
 export function questionCount({ lessons }: PlacementModule): number {
   return Math.max(RIGHT_NEEDED, lessons.length);
 }
@@ -66,10 +69,13 @@ export function withPlacementAnswer(round: Round, answer: Answer): Round {
 /** Up to this many wrong answers count as slips rather than guessing. */
 const SLIPS_MAX = 5;
 
-/** When most answers are wrong, the right ones may well be luck. "I don't know" is not a wrong answer. */
+/**
+ * Whether the learner seems to have guessed: when most answers are wrong, the right ones may well be luck. "I don't
+ * know" is not a wrong answer.
+ */
 export const isGuessed = ({ right, wrong }: Answers) => wrong.length > Math.max(SLIPS_MAX, right.length);
 
-/** The score in the questions on these lessons. */
+/** Counts the correct answers among the questions about the given lessons. */
 export function placementScore(
   lessons: readonly string[],
   { right, wrong, unknown }: Answers,
@@ -80,7 +86,10 @@ export function placementScore(
   return { right: count(right), total: count([...right, ...wrong, ...unknown]) };
 }
 
-/** A lesson can be skipped if it was asked about, all its answers are correct, and luck is unlikely. */
+/**
+ * Grades the test and lists the lessons that can be skipped: those that were asked about and had only correct
+ * answers, provided that luck is unlikely.
+ */
 export function gradePlacement(
   round: Round,
   questions: Questions,

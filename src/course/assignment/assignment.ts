@@ -27,15 +27,21 @@ const text = (max: number) => z.string().check(z.minLength(1), z.maxLength(max))
 
 export const taskId = z.string().check(z.regex(/^t\d{1,4}$/));
 
-/** The `title` is in the trainer's language. Pages prefer the course's own title, where it has one. */
+/**
+ * The fields that all tasks share. `title` is in the trainer's language; pages prefer the course's title for the
+ * task, if there is one.
+ */
 const common = {
   id: taskId,
   title: text(ASSIGNMENT_LIMITS.title),
-  /** An estimate. */
+  /** The estimated time needed for the task. */
   minutes: z.optional(z.int().check(z.gte(0))),
 };
 
-/** Question keys fix the revision and variant of each question, and the seed the order of its options. */
+/**
+ * The fields of a quiz or exam task. The question keys fix the revision and variant of each question, and the seed
+ * fixes the order of its options.
+ */
 const questionDraw = {
   questions: z.array(text(60)).check(z.minLength(1), z.maxLength(ASSIGNMENT_LIMITS.questions)),
   seed: z.int(),
@@ -51,7 +57,7 @@ export const taskSchema = z.discriminatedUnion('kind', [
     kind: z.literal('lab'),
     lab: text(64),
     revision,
-    /** Absent for a lab without a cluster. */
+    /** The initial state of the simulated cluster. Absent for a lab without a cluster. */
     start: z.optional(z.custom<Start>((start) => parseStart(start).ok)),
   }),
   z.object({ ...common, kind: z.literal('drill'), case: z.int(), revision }),
@@ -65,7 +71,10 @@ export const taskSchema = z.discriminatedUnion('kind', [
 const schema = z.object({
   title: text(ASSIGNMENT_LIMITS.title),
   note: z.string().check(z.maxLength(ASSIGNMENT_LIMITS.note)),
-  /** In milliseconds since 1970. Distinguishes assignments that give the same tasks to different classes. */
+  /**
+   * Creation time in milliseconds since 1970. Distinguishes assignments that give the same tasks to different
+   * classes.
+   */
   createdAt: z.int().check(z.gte(0), z.lte(8.64e15)),
   tasks: z.array(taskSchema).check(
     z.minLength(1),
@@ -86,7 +95,10 @@ export function assignmentId({ title, note, createdAt, tasks }: Assignment): str
 /** The revision that a task is played and graded by. */
 export const assignedRevision = (task: TaskOf<'lab' | 'drill'>): number => task.revision ?? OLDEST_REVISION;
 
-/** Writes format version 1 unless a task has a revision, which a version 1 reader would drop, changing the id. */
+/**
+ * Serialises an assignment. Uses format version 1 unless a task has a revision, which a version 1 reader would drop,
+ * changing the assignment's id.
+ */
 export function writeAssignment(assignment: Assignment): string {
   const version = assignment.tasks.some((task) => 'revision' in task) ? ASSIGNMENT_FILE.version : 1;
   return writeVersioned({ ...ASSIGNMENT_FILE, version }, assignment);

@@ -14,18 +14,21 @@ const MINUTES_PER_QUESTION = 1;
 export type TaskChoice =
   | { readonly kind: 'lesson'; readonly lesson: string }
   | { readonly kind: 'lab'; readonly lab: string }
-  /** `drill` fixes the cause, as in `join-2`. Without it, one is drawn. */
+  /**
+   * A troubleshooting drill. `drill` selects the ticket's cause, as in `join-2`; by default the cause is drawn at
+   * random.
+   */
   | { readonly kind: 'drill'; readonly ticket: string; readonly drill?: string | undefined }
-  /** A case number as it was typed. */
+  /** A drill identified by its case number, as the trainer typed it. */
   | { readonly kind: 'case'; readonly number: string }
-  /** Without a module, the quiz is mixed. */
+  /** A quiz on one module, or on all modules if `module` is absent. */
   | { readonly kind: 'quiz'; readonly module?: string | undefined }
   | { readonly kind: 'exam' };
 
 interface Sources {
   readonly syllabus: TrainerSyllabus;
   readonly loadBank: (modules: readonly string[]) => Promise<readonly BankQuestion[]>;
-  /** Any non-negative integer. */
+  /** The seed for random draws: any non-negative integer. */
   readonly seed: number;
 }
 
@@ -57,7 +60,7 @@ async function drawQuizTask(
   return { kind: 'quiz', questions, seed, minutes: questions.length * MINUTES_PER_QUESTION };
 }
 
-/** Undefined if the course has no such lesson, lab, case or module. */
+/** Builds the task for a choice. Returns undefined if the course has no such lesson, lab, case or module. */
 export async function resolveChoice(choice: TaskChoice, sources: Sources): Promise<TaskContent | undefined> {
   const { syllabus, loadBank, seed } = sources;
   switch (choice.kind) {

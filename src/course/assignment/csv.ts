@@ -1,4 +1,4 @@
-/** A table as a CSV file that a spreadsheet opens without changing its texts. */
+/** Writes a table as CSV, escaped so that a spreadsheet does not turn text cells into formulas, numbers or dates. */
 import { LANGUAGES, type Lang, separators } from '../../i18n/language.ts';
 
 export type CsvCell = string | number | Date | undefined;
@@ -22,7 +22,7 @@ function looksLikeValue(text: string): boolean {
   return /\d/.test(text) && words.every((word) => word === 'e' || MONTHS.has(word));
 }
 
-/** In local time, and in the one notation that spreadsheets read in every language. */
+/** Formats a date in local time as `YYYY-MM-DD hh:mm:ss`, which spreadsheets read in every language. */
 function timeText(date: Date): string {
   const two = (parts: readonly number[]) => parts.map((part) => String(part).padStart(2, '0'));
   const day = two([date.getFullYear(), date.getMonth() + 1, date.getDate()]);

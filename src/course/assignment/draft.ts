@@ -24,7 +24,7 @@ export const EMPTY_DRAFT: Draft = { title: '', note: '', tasks: [] };
 export const isEmptyDraft = ({ title, note, tasks }: Draft) =>
   tasks.length === 0 && `${title}${note}`.trim() === '';
 
-/** Undefined if the text is not a draft. */
+/** Parses a draft from JSON. Returns undefined if it is invalid. */
 export function parseDraft(text: string): Draft | undefined {
   return schema.safeParse(parseJson(text)).data;
 }

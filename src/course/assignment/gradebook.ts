@@ -1,11 +1,14 @@
-/** The results so far, and the hand-ins that the grader should get next. */
+/** Stores the grading results received so far, and selects the next batch of hand-ins to grade. */
 import type { AssignedTask } from './assignment.ts';
 import type { HandIn } from './hand-in.ts';
 import { type ReceivedHandIn, workOf } from './received.ts';
 import type { GradedItem, TaskResult } from './result.ts';
 import type { Grades } from './table.ts';
 
-/** Each batch is unpacked on its own and gets a new worker, whose heap grows with the amount that it replays. */
+/**
+ * The maximum size of a grading batch. Each batch is unpacked on its own and gets a new worker, whose heap grows with
+ * the amount that it replays.
+ */
 const BATCH_LIMITS = { handIns: 50, journals: 25, bytes: 200_000 } as const;
 
 const NO_GRADES: Grades = new Map();
@@ -13,10 +16,13 @@ const NO_GRADES: Grades = new Map();
 export class Gradebook {
   /** A WeakMap, so that a removed hand-in's grades are garbage-collected. */
   readonly #grades = new WeakMap<ReceivedHandIn, Grades>();
-  /** Each result from the worker has its own copy of every text, so equal items are kept once. */
+  /**
+   * Interns graded items by their JSON to save memory, because each result from the worker has its own copy of every
+   * text.
+   */
   readonly #items = new Map<string, GradedItem>();
 
-  /** The same object until the hand-in gets another result. */
+  /** Returns a hand-in's grades. The map keeps its identity until another result is added. */
   readonly gradesOf = (received: ReceivedHandIn): Grades => this.#grades.get(received) ?? NO_GRADES;
 
   /** Stores a result, unless the task already has one. */

@@ -1,4 +1,7 @@
-/** A learner's work on one assignment. It holds inputs and answers, and neither a Start nor a grade. */
+/**
+ * The hand-in file format: a learner's work on one assignment. It holds inputs and answers, but neither a Start nor a
+ * grade.
+ */
 import * as z from 'zod/mini';
 import type { FileProblem } from '../files/problem.ts';
 import { type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
@@ -13,20 +16,26 @@ export const NAME_MAX = 100;
 
 const count = z.int().check(z.gte(0), z.lte(8.64e15));
 
-/** Times are virtual milliseconds since the end of the Start's setup. */
+/** The learner's inputs to the simulated cluster. Times are virtual milliseconds since the end of the Start's setup. */
 const journal = z.object({
   entries: z
     .array(z.object({ atMs: count, input: z.looseObject({ kind: z.string() }) }))
     .check(z.maxLength(RUN_LIMITS.inputs)),
   endMs: count,
-  /** `outcomeOf` the cluster at the end, as the learner's page had it. */
+  /**
+   * The result of `outcomeOf` for the final cluster state on the learner's page. Grading compares its replay with
+   * this.
+   */
   outcome: z.optional(z.string().check(z.maxLength(20))),
 });
 
 /** A place in a journal: the number of entries before it, and the time. */
 const moment = z.object({ position: count, atMs: count });
 
-/** The right answer in a lab may depend on the cluster, so `at` says when it was given. */
+/**
+ * An answer to a question. In a lab the right answer may depend on the cluster's state, so `at` records when it was
+ * given.
+ */
 const given = z.object({ answer: answerSchema, at: z.optional(moment) });
 
 export const workSchema = z.partial(
@@ -34,11 +43,17 @@ export const workSchema = z.partial(
     journal,
     /** Revision of the exercise that was played. */
     revision: count,
-    /** By question key in a quiz or exam (the first answer), and by `step/question` in a lab (the latest). */
+    /**
+     * The learner's answers. A quiz or exam stores the first answer under the question key; a lab stores the latest
+     * under `step/question`.
+     */
     answers: z.record(z.string(), given),
     /** The id of the cause that the learner named in a drill. */
     cause: z.string().check(z.maxLength(100)),
-    /** By step id: where the step began. This field and the following ones are self-reported. */
+    /**
+     * The place in the journal where each step began, by step id. This field and the following ones are
+     * self-reported.
+     */
     marks: z.record(z.string(), moment),
     help: z.partialRecord(z.enum(HELP_KINDS), count),
     isRead: z.boolean(),
@@ -52,9 +67,9 @@ const schema = z.object({
     title: z.string().check(z.maxLength(ASSIGNMENT_LIMITS.title)),
   }),
   name: z.string().check(z.trim(), z.minLength(1), z.maxLength(NAME_MAX)),
-  /** By the learner's clock, in milliseconds since 1970. */
+  /** The time of the hand-in on the learner's clock, in milliseconds since 1970. */
   handedInAt: count,
-  /** By task id. A task that was not begun is absent. */
+  /** The work on each task, by task id. A task that was not begun is absent. */
   work: z.record(taskId, workSchema),
 });
 

@@ -1,4 +1,7 @@
-/** The files on the results page, and the assignment whose table is shown. */
+/**
+ * The state of the trainer's results page: the loaded assignment and hand-in files, and which assignment's results
+ * are shown.
+ */
 import type { Assignment } from './assignment.ts';
 import type { DroppedFile, ReceivedHandIn } from './received.ts';
 
@@ -13,17 +16,17 @@ export type RejectedFile = { readonly fileName: string } & (
 
 interface KnownAssignment {
   readonly assignment: Assignment;
-  /** Undefined if it comes from the trainer's own assignments in this browser. */
+  /** The file that the assignment was loaded from. Undefined if the trainer created it in this browser. */
   readonly fileName?: string;
 }
 
 export interface Inbox {
-  /** By id, in the order in which they became known. */
+  /** The known assignments by id, in the order in which they were added. */
   readonly assignments: ReadonlyMap<string, KnownAssignment>;
   /** All loaded hand-ins, including those for unknown assignments. */
   readonly handIns: readonly ReceivedHandIn[];
   readonly refusals: readonly RejectedFile[];
-  /** Once set, later files do not change which table is shown. */
+  /** The id of the assignment whose results are shown. Once it is set, loading more files does not change it. */
   readonly chosenId?: string | undefined;
 }
 
@@ -40,6 +43,7 @@ export function withKnownAssignment(inbox: Inbox, id: string, known: KnownAssign
   return { ...inbox, assignments: new Map(inbox.assignments).set(id, { ...known, assignment }) };
 }
 
+/** Adds a dropped file, or lists it as rejected if it is unreadable, a duplicate or over the limit. */
 export function withFile(inbox: Inbox, fileName: string, file: DroppedFile): Inbox {
   if (file.kind === 'refused') return withRefusal(inbox, { ...file, fileName });
   const first =

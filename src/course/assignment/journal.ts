@@ -11,7 +11,10 @@ export function journalOf({ entries, endMs, startMs = 0, outcome }: UncheckedRun
   };
 }
 
-/** The run ends before the first entry whose time is out of order. A replay shifts it to the end of the setup. */
+/**
+ * Builds a run from a Start and a journal, cut before the first entry whose time is out of order. Its times count
+ * from 0; a replay shifts them to the end of the Start's setup.
+ */
 export function runOf(start: Start, journal: Journal): UncheckedRun {
   const disorder = journal.entries.findIndex(
     ({ atMs }, index) => atMs < (journal.entries[index - 1]?.atMs ?? 0) || atMs > journal.endMs,

@@ -11,7 +11,7 @@ import { type HandIn, readHandIn } from './hand-in.ts';
  * journals.
  */
 export interface ReceivedHandIn extends Omit<HandIn, 'work'> {
-  /** Equal for files with the same content, however they were saved. */
+  /** A hash of the content for detecting duplicates, independent of the file's formatting. */
   readonly key: string;
   readonly fileName: string;
   readonly packedWork: Uint8Array;

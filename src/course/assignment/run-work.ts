@@ -1,4 +1,4 @@
-/** The saved fields of a lab, drill or own exercise in an assignment, and what a hand-in takes from them. */
+/** Reads the saved progress of an assigned lab, drill or custom exercise, and converts it for a hand-in. */
 
 import { isObject, parseJson } from '../base/json.ts';
 import type { Task } from '../base/task.ts';
@@ -11,7 +11,7 @@ import { journalOf } from './journal.ts';
 /** The fields of a lab's link or a drill's attempt, with `help` and `answers` as JSON. */
 type Fields = Readonly<Record<string, string>>;
 
-/** A damaged field counts as a missing one, so that the rest can still be handed in. */
+/** Parses a JSON field. A damaged field counts as missing, so that the rest can still be handed in. */
 function readField<Name extends 'help' | 'answers'>(fields: Fields, name: Name): TaskWork[Name] {
   const value = parseJson(fields[name] ?? '');
   return isObject(value) ? workSchema.safeParse({ [name]: value }).data?.[name] : undefined;
@@ -22,7 +22,7 @@ export const helpOf = (fields: Fields): Help => ({ ...NO_HELP, ...readField(fiel
 export const answersOf = (fields: Fields): NonNullable<TaskWork['answers']> =>
   readField(fields, 'answers') ?? {};
 
-/** `_end` marks the end of the last step. */
+/** Parses the place in the journal where each step began, by step id. The id `_end` marks the end of the last step. */
 function marksOf({ marks = '' }: Fields): Readonly<Record<string, Moment>> {
   const found = [...marks.matchAll(/([^~]+)\.(\d{1,15})-(\d{1,15})(?:~|$)/g)];
   return Object.fromEntries(
@@ -30,7 +30,7 @@ function marksOf({ marks = '' }: Fields): Readonly<Record<string, Moment>> {
   );
 }
 
-/** `done` means that a lab has reached its end or a ticket its debrief, even if the ticket was not solved. */
+/** Returns `done` if a lab has reached its end or a ticket its debrief, even if the ticket was not solved. */
 export function runStatusOf({ step, result }: Fields): 'started' | 'done' {
   return step === '_end' || result === 'closed' ? 'done' : 'started';
 }
@@ -38,7 +38,10 @@ export function runStatusOf({ step, result }: Fields): 'started' | 'done' {
 /** Record key under which the page stores the `marks` of finished work that did not pass. */
 export const failureKey = (key: string): string => `${key}/failed`;
 
-/** A lab without a cluster has no journal, and neither has a run that cannot be read. */
+/**
+ * Converts the saved fields to a hand-in's work on the task. The journal is omitted if the lab has no cluster or the
+ * saved run cannot be read.
+ */
 export function* runWorkOf(fields: Fields): Task<TaskWork> {
   const read = fields.run === undefined ? undefined : yield* readRun(fields.run);
   return {

@@ -3,7 +3,7 @@ import { type LearnerRecord, readSection } from '../record/record.ts';
 
 export const ASSIGNMENT_KEY_PREFIX = 'assignment:';
 
-/** Includes the ids of assignments that this version cannot read. */
+/** Returns the ids of all saved assignments, including those that this version cannot read. */
 export function savedAssignmentIds(record: LearnerRecord): readonly string[] {
   return [...readSection(record, 'runs').keys()]
     .filter((key) => key.startsWith(ASSIGNMENT_KEY_PREFIX) && !key.includes('/'))

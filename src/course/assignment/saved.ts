@@ -20,7 +20,7 @@ export function withAssignment(record: LearnerRecord, assignment: Assignment, no
   return withEntry(record, 'runs', key, { file: writeAssignment(assignment) }, nowMs);
 }
 
-/** Removes the work on its tasks too. */
+/** Removes an assignment and the work on its tasks from the record. */
 export function withoutAssignment(record: LearnerRecord, id: string, nowMs: number): LearnerRecord {
   return [...readSection(record, 'runs').keys()]
     .filter((key) => key === `${ASSIGNMENT_KEY_PREFIX}${id}` || key.startsWith(workKey(id, '')))

@@ -12,7 +12,7 @@ interface Titled {
 
 /** The learner's version of the catalogue, which omits the causes of drills. */
 export interface Syllabus {
-  /** Only modules that have questions. */
+  /** The modules that have quiz questions. */
   readonly modules: readonly Titled[];
   readonly lessons: readonly (Titled & { readonly href: string })[];
   readonly labs: readonly Titled[];

@@ -6,7 +6,7 @@ import { nameKey, plainText } from './plain-text.ts';
 import type { ReceivedHandIn } from './received.ts';
 import type { GradedItem, TaskResult } from './result.ts';
 
-/** By task id. A task that has not been graded yet is absent. */
+/** The results of one hand-in, by task id. A task that has not been graded yet is absent. */
 export type Grades = ReadonlyMap<string, TaskResult>;
 
 export interface Row {
@@ -17,7 +17,7 @@ export interface Row {
 
 export interface TaskTotal {
   readonly graded: number;
-  /** For a lesson, the number who reported it as read. */
+  /** The number of learners who passed or, for a lesson, reported it as read. */
   readonly passed: number;
   readonly helped: number;
   readonly harmed: number;
@@ -30,7 +30,7 @@ export interface MissedItem extends Pick<GradedItem, 'id' | 'text'> {
   readonly of: number;
 }
 
-/** Sorted by name, and equal names by time. The order of the files makes no difference. */
+/** Returns one row per hand-in, sorted by name and then by time, regardless of the order of the files. */
 export function rowsOf(handIns: readonly ReceivedHandIn[], lang: string): readonly Row[] {
   const { compare } = new Intl.Collator(lang, { numeric: true });
   const counts = new Map<string, number>();
@@ -46,16 +46,17 @@ export function rowsOf(handIns: readonly ReceivedHandIn[], lang: string): readon
     .map(({ received, name }) => ({ received, hasNamesake: (counts.get(name) ?? 0) > 1 }));
 }
 
-/** Whether the result's goals were judged on work that the learner did. */
+/** Whether the learner attempted the task and it could be graded. */
 export function isAttempt({ status }: TaskResult): boolean {
   return status === 'passed' || status === 'not-passed';
 }
 
+/** Counts the goals and questions that are met, except goals flagged as already met at the start. */
 export function metCount({ items }: TaskResult): number {
   return items.filter(({ isMet, isUnchanged }) => isMet && !isUnchanged).length;
 }
 
-/** The journal without the entries that grading did not play. */
+/** Cuts a journal down to the part that was replayed for grading. */
 export function gradedJournal(journal: Journal, { note }: TaskResult): Journal {
   if (!note || !('position' in note)) return journal;
   const entries = journal.entries.slice(0, note.position);
@@ -65,7 +66,10 @@ export function gradedJournal(journal: Journal, { note }: TaskResult): Journal {
   return { entries, endMs: note.reason === 'too-long' ? lastMs : Math.max(lastMs, nextMs) };
 }
 
-/** Lessons do not count, because nothing is checked there. Undefined until every task is graded. */
+/**
+ * Counts the tasks that a learner passed. Lessons are excluded, because they are not checked. Returns undefined until
+ * every task is graded.
+ */
 export function scoreOf(
   tasks: readonly AssignedTask[],
   grades: Grades,
@@ -90,7 +94,10 @@ export function totalOf(task: AssignedTask, all: readonly Grades[]): TaskTotal {
   };
 }
 
-/** Most missed first, and otherwise in the order of the assignment. */
+/**
+ * Lists the goals and questions that learners missed, the most missed first, and otherwise in the order of the
+ * assignment.
+ */
 export function missedItems(tasks: readonly AssignedTask[], all: readonly Grades[]): readonly MissedItem[] {
   const items = tasks.flatMap((task) => {
     const byId = new Map<string, MissedItem>();

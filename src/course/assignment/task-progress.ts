@@ -1,4 +1,4 @@
-/** How far a learner is with a task. */
+/** Reads a learner's progress on an assigned task from the learner record. */
 
 import { readQuestionWork } from '../quiz/question-work.ts';
 import { type LearnerRecord, readEntry } from '../record/record.ts';
@@ -16,7 +16,7 @@ export function progressOf(record: LearnerRecord, id: string, task: AssignedTask
   return readQuestionWork(fields).isFinished ? 'done' : 'started';
 }
 
-/** The task's page has judged the finished lab or drill, and it has not passed. */
+/** Whether the lab or drill is finished and its page has graded it as not passed. */
 export function hasFailed(record: LearnerRecord, id: string, task: AssignedTask): boolean {
   const key = workKey(id, task.id);
   const fields = readEntry(record, 'runs', key) ?? {};

@@ -1,4 +1,4 @@
-/** Long work that can be interrupted. The caller decides whether it runs at once or in time slices. */
+/** Generator-based tasks for long computations. The caller decides whether a task runs at once or in time slices. */
 import { NotLoaded } from '../../simulator/kernel/not-loaded.ts';
 
 export { runSync } from '../../simulator/kernel/run-sync.ts';

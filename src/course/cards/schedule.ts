@@ -40,7 +40,7 @@ export function midnight(atMs: number, daysLater = 0): number {
   return new Date(day.getFullYear(), day.getMonth(), day.getDate() + daysLater).getTime();
 }
 
-/** Midnights between two moments: 0 is the same day, 1 tomorrow. */
+/** Counts the calendar days between two times: 0 for the same day, 1 for the next. */
 export function daysBetween(fromMs: number, toMs: number): number {
   // A day may have 23 or 25 hours.
   return Math.round((midnight(toMs) - midnight(fromMs)) / 86_400_000);

@@ -10,13 +10,13 @@ export const NEW_CARDS_PER_DAY = 10;
 export interface DailyCards {
   /** The cards still to be asked today, the next one first. */
   readonly queue: readonly string[];
-  /** Cards of the deck that were never asked and are not in the queue. */
+  /** The number of cards in the deck that were never asked and are not in the queue. */
   readonly unseen: number;
   /** The next day with cards due, in days from today, and their number. Undefined while cards remain today. */
   readonly next: { readonly days: number; readonly count: number } | undefined;
 }
 
-/** How many cards of all decks were new today. */
+/** Counts the cards, across all decks, that were first answered today. */
 export function begunToday(schedule: CardSchedule, nowMs: number): number {
   return Object.values(schedule).filter(({ begun = 0 }) => begun >= midnight(nowMs)).length;
 }
@@ -34,7 +34,10 @@ export function dailyCards(
   return { queue, unseen, next: queue.length > 0 ? undefined : nextDay(deck, schedule, nowMs, unseen) };
 }
 
-/** Cards that are due, then new ones, and last those that come again in a few minutes. */
+/**
+ * Builds the day's queue: due cards, then up to `fresh` new ones, and last the failed cards that are repeated in a
+ * few minutes.
+ */
 function queueOf(
   deck: readonly string[],
   schedule: CardSchedule,

@@ -1,4 +1,4 @@
-/** Replays a recorded demo and finds the steps that no longer end as they did. */
+/** Replays a recorded demo and finds the steps whose outcome differs from the recording. */
 import { isRequestSession } from '../../shell/requests.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
@@ -20,12 +20,13 @@ import {
 
 export interface ChangedStep {
   readonly index: number;
-  /** Undefined if the step cannot be played. The replay ends there. */
+  /** The step's outcome in the replay. Undefined if the step cannot be played, which ends the replay. */
   readonly outcome: StepOutcome | undefined;
   /** The step no longer prints its highlighted line. */
   readonly isHighlightLost?: true;
 }
 
+/** The result of replaying one step. `words` holds the distinct words of its output, for comparing two replays. */
 export interface ReplayedStep {
   readonly outcome: StepOutcome;
   /** The lines of its output that can be highlighted. */
@@ -59,7 +60,7 @@ function completes(player: DemoPlayer): boolean {
   }
 }
 
-/** `simulation` is a fresh run of the demo's Start. The list ends before a step that cannot be played. */
+/** Replays the steps on `simulation`, a fresh run of the demo's Start. Stops before a step that cannot be played. */
 export function* replayRecording(
   simulation: Simulation<ShellWorld>,
   steps: readonly RecordedStep[],

@@ -21,7 +21,7 @@ import type { ShellReason } from '../web-interface/shell-reasons.ts';
 import { type Cue, type CuedRun, type Instructions, withTyping } from './instruction.ts';
 import { typedCommands } from './typed-commands.ts';
 
-/** A longer value is pasted. */
+/** The longest field value whose typing is animated. A longer value is pasted. */
 const TYPED_LENGTH_MAX = 40;
 
 /**
@@ -59,7 +59,7 @@ export function viewBefore(step: Step, world: ShellWorld): StepView {
   return { browser: { ...NEW_BROWSER, front: first?.kind === 'click' ? first.click.host : undefined } };
 }
 
-/** The last page of the step, with the task viewer or window that its last click has opened. */
+/** Returns the view after a step: its last page, with the task viewer or dialog that its last click opened. */
 export function viewAfter(step: Step, world: ShellWorld): StepView {
   const last = stepMoves(step, world).at(-1);
   if (last?.kind !== 'click') return { browser: NEW_BROWSER, shellReason: last?.reason };
@@ -94,7 +94,7 @@ type Cues = Generator<Cue, void, void>;
 /** Turns the pauses of a click path into instructions that an audience can follow. */
 class ClickedStep {
   readonly #stage: ClickTarget;
-  /** The task whose viewer has been given time to be read. */
+  /** The id of the last task for which playback paused to let the audience read the task viewer. */
   #readTask: string | undefined;
   #isPageRead = false;
 
@@ -167,7 +167,10 @@ function withoutWindows({ front, tabs }: Browser): Browser {
   return { front, tabs: Object.fromEntries(places) };
 }
 
-/** The web interface's counterpart of `instructionsOf`. */
+/**
+ * Yields the player's instructions for performing a step by clicks. `instructionsOf` does the same for typed
+ * commands.
+ */
 export function* clickedInstructions(step: Step, stage: ClickTarget): Instructions {
   const { goals, timeoutMs } = step;
   const { solution, verify } = pathOf(step, stage.world);

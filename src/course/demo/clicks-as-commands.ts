@@ -19,11 +19,16 @@ export function isAtPrompt(world: Readonly<ShellWorld>, session: string): boolea
   return state?.mode === 'prompt' && state.pendingInput === '';
 }
 
-/** A click stays a request if its host's terminal is busy, closed or logged in elsewhere. `simulation` is a fresh run. */
+/**
+ * Replays `run` on a fresh `simulation` and replaces each click with its typed command. A click is kept if its host's
+ * terminal is busy, closed or logged in to another host.
+ */
 export function* clicksAsCommands(simulation: Simulation<ShellWorld>, run: RecordedRun): Task<RecordedRun> {
   const shiftMs = simulation.nowMs - run.startMs;
   const entries: JournalEntry[] = [];
-  /** By host, while a clicked command runs in its terminal: the answers that it has not asked for yet. */
+  /**
+   * For each host whose terminal is running a converted click, the answers that the command has not yet prompted for.
+   */
   const running = new Map<string, string[]>();
   const apply = (input: Input) => {
     entries.push({ atMs: simulation.nowMs - shiftMs, input });

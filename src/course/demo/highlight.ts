@@ -1,12 +1,15 @@
-/** The highlighted line of a recorded step: stored as text, never as a pattern. */
+/**
+ * Selects and matches the output line that a recorded demo step highlights. The line is stored as text, never as a
+ * pattern.
+ */
 import type { OutputChunk } from '../../shell/types.ts';
 
 export const HIGHLIGHT_LENGTH_MAX = 200;
 
-/** A line as it is stored: columns may shift when other lines change, so runs of spaces count as one. */
+/** Normalises a line for storage. Runs of spaces are collapsed, because columns may shift when other lines change. */
 const storedLine = (line: string) => line.trim().replace(/\s+/g, ' ').slice(0, HIGHLIGHT_LENGTH_MAX);
 
-/** The lines that a terminal can mark in a session's output, without repeats. */
+/** Returns the distinct lines of a session's output that can be highlighted. */
 export function markableLines(
   output: readonly OutputChunk[],
   session: string | undefined,
@@ -19,7 +22,7 @@ export function markableLines(
   return [...new Set(lines)];
 }
 
-/** Matches the whole line, or its beginning if it was too long to store. */
+/** Builds a pattern that matches a stored line in full, or only its beginning if it was truncated. */
 export function highlightPattern(line: string): RegExp {
   const literal = line.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+');
   return new RegExp(`^\\s*${literal}${line.length < HIGHLIGHT_LENGTH_MAX ? '\\s*$' : ''}`);

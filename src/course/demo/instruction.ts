@@ -27,20 +27,21 @@ export type Cue =
 
 export type Instruction =
   | Cue
-  /** Let virtual time pass, then ask again. */
+  /** Let virtual time pass, then request the next instruction. */
   | Wait
   /** The step was played and all of its goals are met. */
   | { readonly kind: 'step-done'; readonly step: string }
   | { readonly kind: 'failed'; readonly step: string; readonly failure: ScriptFailure }
   /** The last step is done. */
   | { readonly kind: 'finished' }
-  /** Paused, taken over, failed: nothing to do until a button is pressed. */
+  /** The player is paused, has failed or was taken over by the user. Nothing happens until a button is pressed. */
   | { readonly kind: 'idle' };
 
 export type Instructions = Generator<Instruction, ScriptFailure | undefined, void>;
 
 export type CuedRun = Generator<Pause | Cue, ScriptFailure | undefined, void>;
 
+/** Expands each line that the script types into one `type` cue per character and a final `enter` cue. */
 export function* withTyping(run: CuedRun): Instructions {
   let next = run.next();
   while (!next.done) {

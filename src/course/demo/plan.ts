@@ -1,4 +1,6 @@
-/** Which steps of a demo a deck shows, and how it divides the slide for each. */
+/**
+ * Defines which steps of a demo a slide deck shows, and whether each shows the cluster picture, the terminal or both.
+ */
 
 export const LAYOUTS = ['both', 'picture', 'terminal'] as const;
 
@@ -7,7 +9,7 @@ export type DemoLayout = (typeof LAYOUTS)[number];
 export interface DemoPlan {
   /** Ids of the steps that are shown; the others are played unseen. Default: all. */
   readonly steps?: readonly string[] | undefined;
-  /** By step id. Without an entry, the picture is large while the terminal is empty. */
+  /** The layout of each step, by step id. By default, the cluster picture is large while the terminal is empty. */
   readonly layouts?: Readonly<Record<string, DemoLayout>> | undefined;
 }
 
@@ -44,13 +46,13 @@ const DECK_PLANS: Readonly<Record<string, DemoPlan>> = {
   },
 };
 
-/** `deck` is the parameter of that name in the talk's address. */
+/** Returns the plan of a built-in deck, or the default plan. `deck` is the `deck` parameter of the talk's URL. */
 export function planOfDeck(deck: string): DemoPlan {
   if (deck === 'workshop') return planOfDeck('webinar');
   return (Object.hasOwn(DECK_PLANS, deck) && DECK_PLANS[deck]) || {};
 }
 
-/** The indexes of the shown steps, in the demo's order. All of them if the choice names none that exists. */
+/** Returns the indexes of the steps named in `ids`, in the demo's order, or of all steps if `ids` matches none. */
 export function chosenIndexes(
   steps: readonly { readonly id: string }[],
   ids: DemoPlan['steps'],
@@ -59,7 +61,7 @@ export function chosenIndexes(
   return chosen.length > 0 ? chosen : [...steps.keys()];
 }
 
-/** The steps that have to be played: nothing depends on those after the last shown one. */
+/** Returns the steps up to the last one shown. Later steps need not be played. */
 export function stepsToPlay<Step>(steps: readonly Step[], chosen: readonly number[]): readonly Step[] {
   return steps.slice(0, (chosen.at(-1) ?? -1) + 1);
 }

@@ -12,7 +12,7 @@ import { typedCommands } from './typed-commands.ts';
 
 /** Virtual milliseconds between polls when a step is fast-forwarded. */
 export const POLL_MS = 100;
-/** A step that needs more polls than this is assumed never to end. */
+/** The polling limit for one step. A step that exceeds it is assumed never to end. */
 const POLLS_MAX = 200_000;
 
 export type PlayerState =
@@ -29,7 +29,10 @@ export type HandBackResult =
   /** The step's goals are not met, so offer a jump to its start. `reasons` lists the unmet goals. */
   | { readonly kind: 'astray'; readonly reasons: readonly string[] };
 
-/** Where a step begins. `output` is the length of `world.output` then; older stored talks lack it. */
+/**
+ * The point in the run at which a step begins. `output` is the length of `world.output` at that point; older saved
+ * talks lack it.
+ */
 export interface StepMark extends RunMark {
   readonly output?: number;
   /** Whether the step is played in the web interface. Set once it has begun; not stored in links. */
@@ -45,7 +48,7 @@ export type ClickedForm = (step: Step) => Instructions;
 export interface PlayerSnapshot {
   readonly state: PlayerState;
   readonly index: number;
-  /** Indexed by step. A run restored from a link has only the first and the latest marks. */
+  /** Where each step began, by step index. A run restored from a link has only the first and the latest marks. */
   readonly marks: readonly (StepMark | undefined)[];
   /** Whether the current step has begun. */
   readonly isInStep: boolean;
@@ -123,7 +126,7 @@ export class DemoPlayer {
     if (this.#state.kind === 'playing') this.#state = { kind: 'paused' };
   }
 
-  /** The next thing to show. Call it again after having shown it, and after `wait` when time has passed. */
+  /** Returns the next instruction. Call it again once that has been shown or, after `wait`, once time has passed. */
   next(): Instruction {
     if (this.#state.kind !== 'playing') return { kind: 'idle' };
     const { step } = this;
@@ -168,13 +171,16 @@ export class DemoPlayer {
     if (mark) this.#returnTo(index, mark);
   }
 
-  /** Would a jump to step `target` leave only the script's inputs in the run? */
+  /** Whether a jump to step `target` would leave only the script's inputs in the run. */
   isScriptedUpTo(target: number): boolean {
     const index = this.#rewindIndex(target);
     return index < 0 ? this.#isScripted : this.#isScriptedAt(index);
   }
 
-  /** A step's result can be shown only if its start is known, and in the form in which it was played. */
+  /**
+   * Whether a step's result can be shown: its start must be known, and it must not have been played in the other form
+   * (typed or clicked).
+   */
   hasResultOf(index: number): boolean {
     const mark = this.#marks[index];
     return mark !== undefined && mark.isClicked !== (this.clickedForm === undefined);
@@ -224,7 +230,7 @@ export class DemoPlayer {
     return { kind: 'continued', step: this.#index };
   }
 
-  /** -1 if the script leads from the present moment to step `target`. */
+  /** Returns the index of the step to rewind to before playing on to step `target`, or -1 if no rewind is needed. */
   #rewindIndex(target: number): number {
     const isOffScript = this.#state.kind === 'taken-over' || this.#state.kind === 'failed';
     if (target > this.#index && !isOffScript) return -1;

@@ -8,7 +8,7 @@ import { packWorld, unpackWorld } from '../start/packed-world.ts';
 import type { StepMark } from './player.ts';
 
 export interface PreparedStep {
-  /** Replaying them from the demo's Start gives `world`. */
+  /** The inputs that lead from the demo's Start to `world`. */
   readonly entries: readonly JournalEntry[];
   readonly marks: readonly (StepMark | undefined)[];
   readonly world: Readonly<ShellWorld>;

@@ -19,18 +19,20 @@ import {
   WAIT_MS_MAX,
 } from './recording.ts';
 
-/** Lets the picture and the logs catch up with the last event of a step. */
+/** Extra time after a step's last event, so that the cluster picture and the logs can catch up. */
 const SETTLE_MS = 1000;
 const SLICE_MS = 1000;
 const RUN_MS_MAX = 6 * 3_600_000;
 
 export type RecordingProblem = 'empty' | 'too-many-steps' | 'too-long';
 
-/** The virtual time between two inputs, and how much of it had anything to show. */
+/** The virtual time between two inputs: `wholeMs` in total, and `activeMs` until the last output or notable event. */
 export interface Gap {
   readonly wholeMs: number;
   readonly activeMs: number;
-  /** Time until the last change of `progressOf`. A demo has no goals to wait for, so it plays this much. */
+  /**
+   * The time until the cluster's state last changed. A recorded demo has no goals to wait for, so it waits this long.
+   */
   readonly unsettledMs: number;
 }
 
@@ -48,7 +50,7 @@ export interface StepDraft {
   readonly inputs: TimedInput[];
   readonly firstEvent: number;
   readonly firstChunk: number;
-  /** A step without inputs that stands for a `markEntry`. */
+  /** Set if the step comes from a `markEntry` and has no inputs: the World at that moment and the gap after it. */
   readonly mark?: { readonly world: Readonly<ShellWorld>; gap: Gap };
   end?: StepOutcome & Pick<RecordedStep, 'keepsRunning'>;
   words?: string;
@@ -56,13 +58,13 @@ export interface StepDraft {
 
 const NO_GAP: Gap = { wholeMs: 0, activeMs: 0, unsettledMs: 0 };
 
-/** Marks a moment in a run's entries. A journal has no `advance` of its own. */
+/** Creates an entry that marks a moment in a run. It uses `advance`, which never otherwise occurs in a journal. */
 export const markEntry = (atMs: number): JournalEntry => ({ atMs, input: { kind: 'advance', ms: 0 } });
 
-/** The part of a gap that is worth playing. */
+/** Returns the length of a gap without the idle time at its end. */
 export const trimmedMs = ({ wholeMs, activeMs }: Gap): number => Math.min(wholeMs, activeMs + SETTLE_MS);
 
-/** The terminal of an input, which for a click is that of its host. */
+/** Returns the terminal session that an input goes to. For a click, that is the session of its host. */
 export function sessionOf(input: RecordedInput): string | undefined {
   if (input.kind === 'shell.request') return input.host;
   return 'session' in input ? input.session : undefined;
@@ -88,7 +90,8 @@ function* advance(
     const firstEvent = simulation.world.events.length;
     simulation.apply({ kind: 'advance', ms: Math.min(SLICE_MS, untilMs - simulation.nowMs) });
     const { world } = simulation;
-    // Scheduled replication goes on for ever. A demo that depends on it keeps its whole waits.
+    // Ignore scheduled replication, which never stops. If a demo depends on it, `recordSteps` falls back to the
+    // untrimmed waits.
     const last = world.events
       .slice(firstEvent)
       .findLast(
@@ -105,7 +108,10 @@ function* advance(
   return { activeUntilMs, settledAtMs };
 }
 
-/** Answers, keys and continuation lines belong to the step before them, as do faults from the same click. */
+/**
+ * Whether an input begins a new step. Answers, keys and continuation lines belong to the step before them, as do
+ * faults from the same click.
+ */
 function beginsStep(world: Readonly<ShellWorld>, input: RecordedInput, draft: StepDraft): boolean {
   if ('session' in input) return input.kind === 'shell.line' && isAtPrompt(world, input.session);
   const last = draft.inputs.at(-1);
@@ -176,7 +182,10 @@ function toSteps(drafts: readonly StepDraft[], msOf: (gap: Gap) => number): Reco
   }));
 }
 
-/** The run's inputs by step, with its clicks as commands. `begin` gives a fresh run of the same Start. */
+/**
+ * Groups the run's inputs into step drafts, with clicks converted to commands. `begin` creates a fresh run of the
+ * same Start.
+ */
 export function* draftRun(
   begin: () => Task<Simulation<ShellWorld>>,
   run: RecordedRun,
@@ -189,7 +198,10 @@ export function* draftRun(
   return drafts.length === 0 ? 'empty' : drafts;
 }
 
-/** Leaves out the time in which nothing happened, unless a step then ends or prints differently. Titles are left empty. */
+/**
+ * Converts a run to demo steps with empty titles. Idle time is trimmed, unless that changes a step's outcome or
+ * output.
+ */
 export function* recordSteps(
   begin: () => Task<Simulation<ShellWorld>>,
   run: RecordedRun,

@@ -34,7 +34,10 @@ export function progressOf(world: Readonly<ShellWorld>): string {
   return fingerprintOf({ hosts, storage: storageProgress(world) });
 }
 
-/** The distinct words of some output. Times and sizes differ after any shorter wait, so words with digits are left out. */
+/**
+ * Returns the distinct words of terminal output, sorted, for comparing replays. Words with digits are omitted,
+ * because times and sizes change when a wait is shortened.
+ */
 export function printedWords(output: readonly OutputChunk[]): string {
   const words = output
     .filter(({ stream }) => stream === 'stdout' || stream === 'stderr')

@@ -30,9 +30,9 @@ export const recordedStep = z.object({
   id: z.int(),
   title: z.string().check(z.maxLength(80)),
   caption: z.string().check(z.maxLength(200)),
-  /** Shown after the step. */
+  /** The caption shown after the step has been played. */
   result: z.optional(z.string().check(z.maxLength(200))),
-  /** A line of the step's output, as text. */
+  /** The text of the output line to highlight. */
   highlight: z.optional(z.string().check(z.maxLength(HIGHLIGHT_LENGTH_MAX))),
   layout: z.optional(z.enum(LAYOUTS)),
   actions: z
@@ -44,7 +44,7 @@ export const recordedStep = z.object({
   exitCode: z.optional(z.int()),
   /** Fingerprint of the hosts' state after the step. */
   state: z.string().check(z.maxLength(20)),
-  /** See `progressOf`. Older decks have none. */
+  /** Fingerprint of the states that take time to settle, from `progressFingerprint`. Absent in older decks. */
   progress: z.optional(z.string().check(z.maxLength(20))),
 });
 
@@ -61,14 +61,17 @@ export function endsAsRecorded(step: StepOutcome, outcome: StepOutcome | undefin
   return outcome !== undefined && outcome.exitCode === step.exitCode && hasRecordedState(step, outcome);
 }
 
-/** The line that begins the step; undefined for a fault. */
+/** Returns the command line that begins the step and where it runs. Undefined if the step begins with a fault. */
 export function commandOf({ actions }: Pick<RecordedStep, 'actions'>) {
   const first = actions[0]?.input;
   if (first?.kind === 'shell.request') return { on: first.host, line: first.line };
   return first?.kind === 'shell.line' ? { on: first.session, line: first.text } : undefined;
 }
 
-/** After an edit of the demo, a command may take longer than it did in the recording, so it is waited for. */
+/**
+ * Converts a recorded step to script lines. The script waits for the command to end, because after an edit of the
+ * demo it may take longer than in the recording.
+ */
 function linesOf({ actions, waitMs, keepsRunning }: RecordedStep): readonly ScriptLine[] {
   const lineOf = (input: RecordedInput, isFirst: boolean): ScriptLine => {
     if (input.kind !== 'shell.line') return { kind: 'input', input };

@@ -1,2 +1,4 @@
+/** Keeps this import path working for labs written in TypeScript. */
+
 /** @deprecated Write an `exercise.yaml`; see `docs/authoring/labs.md`. */
 export type * from '../../compat/labs/screenplay.ts';

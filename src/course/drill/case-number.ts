@@ -1,4 +1,7 @@
-/** A case number selects a drill and seeds its names. One cannot read the cause from it. */
+/**
+ * Encodes and parses case numbers. A case number selects a drill and seeds its names, without revealing the cause to
+ * the learner.
+ */
 
 import { CAUSES_MAX, TICKETS_MAX } from '../exercise/ticket-limits.ts';
 import type { TicketEntry } from './tickets.ts';
@@ -17,12 +20,15 @@ export interface DrillCase {
   readonly seed: number;
 }
 
-/** Links depend on this formula. */
+/**
+ * Returns the seed-dependent offset that hides the drill in a case number. Do not change the formula: existing links
+ * depend on it.
+ */
 function offsetOf(seed: number): number {
   return (Math.imul(seed, 0x9e3779b1) >>> 20) % SLOTS;
 }
 
-/** `variant`: any non-negative integer. */
+/** Returns a case number for a drill. `variant` is any non-negative integer and selects the seed. */
 export function caseNumberOf(tickets: readonly TicketEntry[], drillId: string, variant: number): number {
   const ticket = tickets.find(({ drills }) => drills.includes(drillId));
   if (!ticket) throw new RangeError(`There is no drill '${drillId}'.`);
@@ -31,7 +37,9 @@ export function caseNumberOf(tickets: readonly TicketEntry[], drillId: string, v
   return seed * SLOTS + ((slot + offsetOf(seed)) % SLOTS);
 }
 
-/** Accepts the number as people copy it (`#412 907`). Undefined if it belongs to no drill. */
+/**
+ * Parses a case number, tolerating punctuation and spaces (`#412 907`). Returns undefined if it belongs to no drill.
+ */
 export function parseCase(tickets: readonly TicketEntry[], text: string): DrillCase | undefined {
   const digits = text.normalize('NFKC').replace(/[\s#.,-]/g, '');
   if (!/^\d{6}$/.test(digits)) return undefined;

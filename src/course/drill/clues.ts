@@ -7,7 +7,7 @@ import type { Clue } from './incident.ts';
 import { callsOf, hostNamed, type ProgramCall, typedCommands } from './typed-commands.ts';
 
 export interface ClueResult extends Clue {
-  /** The learner's own line, if there was one. */
+  /** The command line with which the learner ran the clue's command, if any. */
   readonly typed: string | undefined;
   readonly isFound: boolean;
 }
@@ -31,13 +31,16 @@ const WITH_TARGET = ['ping', 'ssh'];
 const operandsOf = ({ words }: ProgramCall) => words.slice(1).filter((word) => !word.startsWith('-'));
 const fileName = (path: string) => path.replace(/\/$/, '').replace(/.*\//, '');
 
-/** The same file, by any path, or a file in the directory that the clue searches. */
+/** Whether the typed command reads the clue's file, by any path, or a file in the directory that the clue searches. */
 function readsSameFile(typed: ProgramCall, wanted: ProgramCall): boolean {
   const path = operandsOf(wanted).at(-1) ?? '';
   return operandsOf(typed).some((word) => fileName(word) === fileName(path) || word.startsWith(`${path}/`));
 }
 
-/** Options do not count, and a subcommand may be abbreviated, as in `ip a`. */
+/**
+ * Whether the typed command is equivalent to the clue's. Options are ignored, and a subcommand may be abbreviated, as
+ * in `ip a`.
+ */
 function isSameCall(world: World, typed: ProgramCall, wanted: ProgramCall): boolean {
   const [program = ''] = wanted.words;
   const [typedProgram = ''] = typed.words;

@@ -17,11 +17,14 @@ export interface Debrief extends Judgement {
   /** The parts of the cause that are still there. */
   readonly remains: readonly Goal[];
   readonly elapsedMs: number;
-  /** Summed over the guests, since the learner took over. */
+  /** The total downtime of all guests since the learner took over. */
   readonly downtimeMs: number;
   /** The guests that were already down when the learner took over, and for how long. */
   readonly downBefore: readonly { readonly vmid: string; readonly ms: number }[];
-  /** The span of writes that guests have lost; `disk` if a guest's disk is gone; `other` if a harm names the loss. */
+  /**
+   * The data loss: the milliseconds of writes that guests lost, `disk` if a guest's disk is gone, or `other` if one
+   * of the reported harms describes the loss.
+   */
   readonly lost: number | 'disk' | 'other';
   /** The pools for which `zpool status` reports data errors. */
   readonly dataErrors: readonly { readonly node: string; readonly pool: string; readonly count: number }[];
@@ -30,6 +33,7 @@ export interface Debrief extends Judgement {
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
+/** Returns the milliseconds of writes that the guests lost, or `disk` if a guest's disk is gone. */
 export function lostWrites({ vmids }: Incident, world: World): number | 'disk' {
   const losses = vmids.flatMap((vmid) => lossesOf(world, vmid));
   if (losses.some(({ isEverything }) => isEverything) || vmids.some((vmid) => isDiskLost(world, vmid)))
@@ -51,7 +55,10 @@ export function dataErrorsOf({ nodes }: Incident, world: World): Debrief['dataEr
 
 const baselines = new WeakMap<Incident, Baseline>();
 
-/** Needs all of the shell's programs to be loaded. */
+/**
+ * Builds and caches the baseline against which work on an incident is judged. All of the shell's programs must be
+ * loaded.
+ */
 export function ticketBaseline(incident: Incident): Baseline {
   const known = baselines.get(incident);
   if (known) return known;
@@ -63,7 +70,7 @@ export function ticketBaseline(incident: Incident): Baseline {
   return baseline;
 }
 
-/** `entries` are the inputs that led to `world`. */
+/** Judges the learner's work and builds the debrief. `entries` are the inputs that led to `world`. */
 export function debriefOf(incident: Incident, world: World, entries: RunState['entries']): Debrief {
   const startMs = takeoverMs(world);
   const isMet = (goal: Goal) => goal.isMet(world);
@@ -91,5 +98,5 @@ export function debriefOf(incident: Incident, world: World, entries: RunState['e
   };
 }
 
-/** The service is back and nothing of the cause is left. */
+/** Whether the service is restored and the cause is completely removed. */
 export const isFixed = ({ isRestored, remains }: Debrief): boolean => isRestored && remains.length === 0;

@@ -18,7 +18,10 @@ import { WARM_UP } from './layout.ts';
 
 type Run = Simulation<ShellWorld>;
 
-/** The seed decides the order of the nodes and of the disks, so a script can work with one seed and fail with another. */
+/**
+ * The seeds to try. A seed decides the order of the nodes and disks, so a script can work with one and fail with
+ * another.
+ */
 const SEEDS = [1000, 3267, 5534];
 const SEED_STEP = 101;
 const WAIT_MINUTES = 35;
@@ -38,8 +41,8 @@ function play(
 }
 
 /**
- * `judge` excuses harms present at the start or in the solution, so these are checked directly against the ticket's
- * list.
+ * Returns the ticket's avoidable harms that are present. It does not use `judge`, which excuses harms present at the
+ * start or caused by the solution.
  */
 function listedHarms(incident: Incident, { world }: Run): Incident['harms'] {
   const isDiskLost = lostWrites(incident, world) === 'disk';
@@ -143,7 +146,10 @@ function variantProblems(
   ]);
 }
 
-/** `ticket` is `file`, compiled. A variant's problems are those of the first seed that has any. */
+/**
+ * Plays every variant and returns its problems for the first seed that has any. `ticket` is the compiled form of
+ * `file`.
+ */
 export function dryRunTicket(ticket: Ticket, file: ExerciseFile): readonly Problem[] {
   return (file.variants ?? []).flatMap((_, cause) => {
     try {

@@ -7,10 +7,10 @@ import { type Path, withErrorPath } from '../exercise/problem.ts';
 import { type Command, commandsOf, parseSolution, type ScriptLine } from '../script/script.ts';
 import { type Setting, settingOf, standardHarms } from './layout.ts';
 
-/** An exercise with a layout and variants, in one language. */
+/** A troubleshooting exercise in one language, with a cluster layout and one variant per possible cause. */
 export interface Ticket {
   readonly compiled: CompiledExercise;
-  /** The ticket's custom checks. They may depend on the names of the case. */
+  /** The ticket's custom checks, or a function that builds them from the case's generated names. */
   readonly code: ExerciseCode | ((setting: Setting) => ExerciseCode);
 }
 
@@ -27,6 +27,10 @@ export interface Clue {
   readonly inShell: boolean;
 }
 
+/**
+ * One playable case of a ticket. `from` is the ticket's sender, `remains` holds the checks for remnants of the cause,
+ * and `trap` is a tempting fix that does harm.
+ */
 export interface Incident extends Setting {
   readonly exercise: Exercise;
   /** The exercise's only step: the ticket's text, goals and hints, and the solution for this cause. */
@@ -49,7 +53,10 @@ export interface Incident extends Setting {
   readonly trap: { readonly text: string; readonly script: readonly ScriptLine[]; readonly harm: string };
 }
 
-/** The order depends on the ids alone, so it is the same in every language and for every cause. */
+/**
+ * Returns the causes to choose from, shuffled. The order depends only on the seed and the ids, so it is the same in
+ * every language and for every actual cause.
+ */
 function choicesOf({ variants = {}, wrongCauses = {} }: CompiledExercise['texts'], seed: number) {
   const labels = Object.entries(variants).flatMap(([id, { label }]) => (label ? [[id, label] as const] : []));
   return [...labels, ...Object.entries(wrongCauses)]
@@ -65,7 +72,10 @@ function replacedById<Item extends { readonly id: string }>(
   return [...items.filter(({ id }) => !others.some((other) => other.id === id)), ...others];
 }
 
-/** @throws ExerciseError for a script that cannot be read. */
+/**
+ * Builds the incident for the variant at index `cause`, with names generated from `seed`.
+ * @throws ExerciseError for a script that cannot be parsed.
+ */
 export function incidentOf(ticket: Ticket, cause: number, seed: number): Incident {
   const { compiled } = ticket;
   const written = compiled.variants?.[cause];

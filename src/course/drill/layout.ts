@@ -11,13 +11,17 @@ import type { GuestSpec, Start } from '../start/start.ts';
 
 const DAY_MS = 86_400_000;
 
-/** The guests write for a while before the drill's own setup, so that they have data to lose. */
+/**
+ * Script lines that run before the drill's setup. They let the guests write for a while, so that there is data to
+ * lose.
+ */
 export const WARM_UP = ['@ advance 3m'];
 
+/** The cluster generated for one case of a drill: its names, nodes, guests and Start. */
 export interface Setting {
   readonly names: Names;
   readonly layout: Layout;
-  /** Sorted by name, so that the order does not reveal their roles. */
+  /** The node names, sorted so that the order does not reveal their roles. */
   readonly nodes: readonly string[];
   readonly vmids: readonly string[];
   readonly start: Start & { readonly cluster: ClusterSpec };
@@ -122,6 +126,7 @@ export function settingOf(layout: Layout, script: string, seed: number): Setting
   };
 }
 
+/** Returns the harm checks that apply to every drill with this layout. */
 export function standardHarms({ names, layout, nodes, vmids }: Omit<Setting, 'start'>): WrittenHarm[] {
   return harmsTo({
     guests: vmids.map((vmid) => `vm:${vmid}`),

@@ -19,7 +19,7 @@ function usualJobs({ hosts, networks }: ClusterSpec): Fault[] {
   ];
 }
 
-/** The same job on every other part of its kind. */
+/** Returns decoys for a job: the same job on every disk, host or network. */
 function lookalikes(job: Fault, { hosts, networks }: ClusterSpec): Fault[] {
   if ('disk' in job)
     return hosts.flatMap(({ name, disks = [] }) =>

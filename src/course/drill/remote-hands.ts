@@ -3,7 +3,7 @@ import type { ShellWorld } from '../../shell/types.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Incident } from './incident.ts';
 
-/** Each job takes this long, so that trying everything costs downtime. */
+/** The duration of each job, which makes trying everything cost downtime. */
 export const JOB_MS = 30_000;
 
 export const JOBS = {
@@ -34,6 +34,7 @@ export interface JobResult {
   readonly fault?: Fault;
 }
 
+/** Returns the technician's report on a job, and the fault input that the caller must apply, if any. */
 export function doJob(
   { deadNode }: Pick<Incident, 'deadNode'>,
   world: Readonly<ShellWorld>,

@@ -16,7 +16,7 @@ export interface TypedCommand {
   readonly output: string;
 }
 
-/** The prompt names the host, also inside `ssh`. */
+/** Matches a shell prompt and captures its host name, which inside `ssh` is the remote host. */
 const PROMPT = /root@([\w.-]+):[^\n]*# $/;
 const WRAPPERS = ['sudo', 'watch', 'command'];
 const SSH_OPTIONS_WITH_VALUE = ['-o', '-p', '-l', '-i'];
@@ -50,6 +50,7 @@ function remoteCalls(world: World, args: readonly string[]): ProgramCall[] {
   return host ? callsOf(world, host, args.slice(target + 1).join(' ')) : [];
 }
 
+/** Returns the programs that a command line runs, including those run on other hosts through `ssh`. */
 export function callsOf(world: World, host: string, line: string): ProgramCall[] {
   return simpleCommands(line).flatMap((words) => {
     const first = words.findIndex((word) => !WRAPPERS.includes(word) && !/^[-\d]/.test(word));
@@ -60,7 +61,10 @@ export function callsOf(world: World, host: string, line: string): ProgramCall[]
   });
 }
 
-/** By session. A request has no prompt that would name its host. */
+/**
+ * Returns the host and command line of each web interface request, by session. They come from events, because a
+ * request has no prompt that names its host.
+ */
 function clickedCommands({ events }: World): Map<string, { host: string; line: string }> {
   return new Map(
     events.flatMap((event) =>

@@ -25,7 +25,7 @@ const incident = z.object({
   /** Seeds the names used in the case. */
   variant: z.int().check(z.gte(0)),
   revision,
-  /** Kept until the learner leaves the debrief. */
+  /** The saved simulation run. It is kept until the learner leaves the debrief. */
   run: z.optional(z.string()),
   /** Set when the ticket is closed, before the learner names the cause. */
   verdict: z.optional(z.object(verdict)),
@@ -35,7 +35,10 @@ const incident = z.object({
 });
 
 export const attemptSchema = z.object({
-  /** An attempt keeps the rules that it began with. Version 1 has no incidents, and grades each submission by itself. */
+  /**
+   * The version of the exam rules under which the attempt began. Version 1 has no incidents and carries nothing over
+   * between submissions.
+   */
   version: z.literal([1, 2]),
   startedAt: amount,
   seed: z.int(),
@@ -48,14 +51,17 @@ export const attemptSchema = z.object({
   flagged: keys,
   /** Index of the question that is shown. */
   at: z.int().check(z.gte(0)),
-  /** Present while a part is open. */
+  /** The timer of the exam part in progress. Absent between parts. */
   clock: z.optional(z.object({ limitMs: amount, usedMs: amount, tickAt: amount })),
   written: z.optional(z.object({ finishedAt: amount, missed: keys })),
   practical: z.optional(
     z.object({
       seed: z.int().check(z.gte(0)),
       revision,
-      /** Kept after submission while something can be repeated, so that the learner can continue. */
+      /**
+       * The saved simulation run. It is kept after submission while a task can be repeated, so that the learner can
+       * continue.
+       */
       run: z.optional(z.string()),
       /** End time, in seconds since 1970, of the latest failover whose figures a result has revealed. */
       revealedUntilS: z.optional(amount),
@@ -66,11 +72,11 @@ export const attemptSchema = z.object({
       earlier: z.optional(practicalResult),
       /** How often the build was reopened or begun again. */
       repeats: z.optional(z.int().check(z.gte(0))),
-      /** In the order in which they were drawn, including the failed ones. */
+      /** The troubleshooting incidents in the order in which they were drawn, including failed ones. */
       incidents: z.optional(z.readonly(z.array(incident))),
     }),
   ),
-  /** For the certificate. */
+  /** The learner's name for the certificate. */
   name: z.optional(z.string()),
 });
 

@@ -46,7 +46,10 @@ export function startAttempt(questions: readonly string[], seed: number, nowMs: 
   return { version: 2, startedAt: nowMs, seed, questions, answers: {}, flagged: [], at: 0, clock };
 }
 
-/** A question that the bank no longer has is left out. An unanswered one is wrong. */
+/**
+ * Grades and closes the written part. Questions that are no longer in the bank are dropped, and unanswered ones count
+ * as wrong.
+ */
 export function submitWritten(attempt: Attempt, bank: Questions, nowMs: number): Attempt {
   if (attempt.written) return attempt;
   const questions = attempt.questions.filter((key) => bank.has(key));
@@ -59,7 +62,10 @@ export function submitWritten(attempt: Attempt, bank: Questions, nowMs: number):
 
 const NO_REPORTS = { downtimeS: '', lostS: '' };
 
-/** Version 1 did not count repeats. */
+/**
+ * Returns the `repeats` field increased by one, or no field for a first build or a version 1 attempt, which does not
+ * count repeats.
+ */
 const incrementedRepeats = (attempt: Attempt) =>
   hasIncidents(attempt) && attempt.practical ? { repeats: (attempt.practical.repeats ?? 0) + 1 } : {};
 
@@ -75,7 +81,10 @@ export function startPractical(attempt: Attempt, seed: number, nowMs: number): A
   return { ...attempt, practical, clock: startClock(PRACTICAL_MINUTES, nowMs) };
 }
 
-/** Since version 2, the tasks that are missing from a passed build can be repeated too. */
+/**
+ * Whether the build has nothing left to repeat. Since version 2, the unmet tasks of a passed build can be repeated
+ * too.
+ */
 const isSettled = (attempt: Attempt, result: PracticalResult) =>
   isPracticalPassed(result) && (!hasIncidents(attempt) || metTasks(result).length === TASKS.length);
 
@@ -87,7 +96,10 @@ export function submitPractical(attempt: Attempt, graded: PracticalResult): Atte
   return { ...attempt, clock: undefined, practical: { ...practical, run, result } };
 }
 
-/** Reopens the build on its cluster. After a wrong figure, only a new failover can be reported. */
+/**
+ * Reopens a submitted build on the same cluster. If a reported measurement was wrong, the learner must measure a new
+ * failover.
+ */
 export function continuePractical(attempt: Attempt, nowMs: number): Attempt {
   const { practical, clock } = attempt;
   const result = practical?.result;
@@ -114,7 +126,9 @@ export function repeatsOf(attempt: Attempt) {
   };
 }
 
-/** Undefined while the attempt can still be passed by finishing it, without a repeat. */
+/**
+ * Returns the attempt's overall grade, or undefined while it is unfinished and can still be passed without a repeat.
+ */
 export function gradeOf(attempt: Attempt): ExamResult | undefined {
   const { questions, written, practical } = attempt;
   if (!written) return undefined;

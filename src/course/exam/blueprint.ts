@@ -1,4 +1,4 @@
-/** The size of the exam, what its written part asks, and when that is passed. */
+/** The exam's blueprint: time limits, the mix of questions in the written part, and its pass rules. */
 
 import { moduleOfKey } from '../quiz/key.ts';
 import type { Level, Topic } from '../quiz/local-bank.ts';
@@ -6,7 +6,7 @@ import { PASS_PERCENT } from '../record/progress.ts';
 import type { Score } from '../record/sections.ts';
 
 export const WRITTEN_MINUTES = 60;
-/** For the build: the tasks on the learner's own cluster. Each incident has a clock of its own. */
+/** The time limit for building the cluster in the practical part. Each incident is timed separately. */
 export const PRACTICAL_MINUTES = 30;
 export const INCIDENT_MINUTES = 20;
 export const INCIDENTS_TO_PASS = 2;
@@ -86,7 +86,7 @@ export const isInBlock = (block: Block, key: string) => block.modules.includes(m
 export interface WrittenScore extends Score {
   readonly percent: number;
   readonly isPassed: boolean;
-  /** Only modules that had questions. */
+  /** The score in each module that had questions. */
   readonly modules: readonly (Score & { readonly id: string })[];
   readonly blocks: readonly (Score & { readonly block: Block; readonly isTooLow: boolean })[];
 }

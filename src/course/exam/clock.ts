@@ -9,7 +9,10 @@ export interface Clock {
 const MINUTE_MS = 60_000;
 export const EXTENSION_MINUTES = 15;
 
-/** A background tab ticks once a minute. A longer gap means that the device was asleep. */
+/**
+ * The longest gap between ticks that counts as exam time. A background tab ticks once a minute, so a longer gap means
+ * that the device was asleep.
+ */
 const GAP_MAX_MS = 90_000;
 
 export function startClock(minutes: number, nowMs: number): Clock {
@@ -22,7 +25,7 @@ export function tickClock(clock: Clock, nowMs: number): Clock {
   return { ...clock, usedMs: Math.min(clock.limitMs, clock.usedMs + passedMs), tickAt: nowMs };
 }
 
-/** The time since the page was closed does not count. */
+/** Resumes the timer without counting the time since the page was closed. */
 export const resumeClock = (clock: Clock, nowMs: number): Clock => ({ ...clock, tickAt: nowMs });
 
 export const extendClock = (clock: Clock): Clock => ({

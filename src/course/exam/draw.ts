@@ -6,7 +6,10 @@ import { shuffled } from '../quiz/shuffle.ts';
 import { BLOCKS, type Block, sizeOf } from './blueprint.ts';
 import type { SeenQuestions } from './seen.ts';
 
-/** How far a question that a lesson also asks moves back in the shuffled pool, as a share of the pool. */
+/**
+ * Makes questions that also appear in a lesson less likely: they move back in the shuffled pool by this fraction of
+ * its length.
+ */
 const LESSON_PENALTY = 0.3;
 
 const meets = (question: BankQuestion, need: Block['required'][number]) =>
@@ -15,7 +18,10 @@ const meets = (question: BankQuestion, need: Block['required'][number]) =>
 const fitsLevelMix = (block: Block, drawn: readonly BankQuestion[], { level }: BankQuestion) =>
   drawn.filter((other) => other.level === level).length < block.mix[level];
 
-/** One question for each requirement, within the mix of levels; undefined if the pool has no such set. */
+/**
+ * Draws one question for each required topic, within the block's mix of levels. Returns undefined if the pool has no
+ * such set.
+ */
 function drawRequired(
   block: Block,
   pool: readonly BankQuestion[],

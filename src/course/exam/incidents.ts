@@ -1,4 +1,4 @@
-/** The incidents of the practical part: which one is drawn, its steps, and when it is passed. */
+/** Draws the troubleshooting incidents of the exam's practical part, and tracks them from start to result. */
 import { textSeed } from '../../simulator/kernel/random.ts';
 import type { TicketEntry } from '../drill/tickets.ts';
 import { drillHelp } from '../record/drills.ts';
@@ -9,7 +9,7 @@ import { startClock } from './clock.ts';
 
 export type ExamIncident = NonNullable<NonNullable<Attempt['practical']>['incidents']>[number];
 
-/** Reseating every cable and disk fixes these without a diagnosis, so the exam does not draw them. */
+/** The drills that the exam never draws, because reseating every cable and disk fixes them without a diagnosis. */
 export const FIXED_BLINDLY: readonly string[] = ['service-down-2', 'reboot-2', 'redundancy-2'];
 
 export const incidentsOf = ({ practical }: Attempt): readonly ExamIncident[] => practical?.incidents ?? [];
@@ -19,8 +19,10 @@ export const isIncidentPassed = ({ result }: ExamIncident) =>
 
 export const passedIncidents = (attempt: Attempt) => incidentsOf(attempt).filter(isIncidentPassed);
 
+/** Whether the attempt's version of the exam rules includes incidents. */
 export const hasIncidents = ({ version }: Attempt) => version > 1;
 
+/** Returns how many more incidents the learner must pass. */
 export const missingIncidents = (attempt: Attempt) =>
   hasIncidents(attempt) ? Math.max(0, INCIDENTS_TO_PASS - passedIncidents(attempt).length) : 0;
 
@@ -29,11 +31,14 @@ export function isLastIncidentFailed(attempt: Attempt): boolean {
   return last?.result !== undefined && !isIncidentPassed(last);
 }
 
-/** Incidents follow a submitted build. One stays open until the learner leaves its debrief. */
+/**
+ * Returns the incident in progress, if any. Incidents come after the submitted cluster build, and each stays open
+ * until the learner leaves its debrief.
+ */
 export const openIncident = (attempt: Attempt) =>
   attempt.clock && attempt.practical?.result ? incidentsOf(attempt).at(-1) : undefined;
 
-/** 0: never met, 1: begun, 2: solved or shown. */
+/** Rates how well the learner knows a drill: 0 if never seen, 1 if begun, 2 if solved or its solution was shown. */
 function familiarity(record: LearnerRecord, drill: string): number {
   if (drillHelp(record, drill).solutions) return 2;
   return readEntry(record, 'help', drill) || readEntry(record, 'runs', `drill:${drill}`) ? 1 : 0;
@@ -87,11 +92,14 @@ function withOpenIncident(attempt: Attempt, change: (open: ExamIncident) => Exam
 export const saveIncident = (attempt: Attempt, run: string, verdict?: ExamIncident['verdict']) =>
   withOpenIncident(attempt, (open) => (open.verdict ? open : { ...open, run, verdict }));
 
-/** The incident keeps the revision that it was first shown in. */
+/** Records the exercise revision of the current incident, unless it already has one. */
 export const withIncidentRevision = (attempt: Attempt, revision: number): Attempt =>
   withOpenIncident(attempt, (open) => ({ ...open, revision: open.revision ?? revision }));
 
-/** Only the first answer counts. It is empty if the learner does not know. */
+/**
+ * Records and grades the cause that the learner names. Only the first answer counts; an empty one means "I do not
+ * know".
+ */
 export function nameCause(attempt: Attempt, answer: string, cause: string, nowMs: number): Attempt {
   return withOpenIncident(attempt, (open) =>
     open.verdict && !open.result

@@ -7,7 +7,7 @@ import { type Mistake, TOLERANCE_S } from './tasks.ts';
 
 type Report = keyof Measurement;
 
-/** Anything above this is a point in time, in seconds since 1970. */
+/** The largest plausible duration. A larger answer is taken for a Unix timestamp. */
 const LONGEST_DURATION_S = 1e9;
 
 export function isNear(typed: string, report: Report, value: number): boolean {

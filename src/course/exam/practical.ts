@@ -9,7 +9,10 @@ export function checkTasks(world: World, tasks: readonly Step[]): readonly strin
   return tasks.filter(({ goals }) => goals.every(({ isMet }) => isMet(world))).map(({ id }) => id);
 }
 
-/** The failover to report: the latest one, unless a result has already shown its figures. */
+/**
+ * Returns the failover that the learner must measure: the latest one, unless an earlier result has already revealed
+ * its figures.
+ */
 export function gradedFailover(
   failovers: readonly Failover[],
   revealedUntilS = Number.NEGATIVE_INFINITY,

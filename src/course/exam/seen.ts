@@ -22,7 +22,7 @@ function keysIn(section: string, id: string, value: unknown): readonly string[] 
   const saved = section === 'quizzes' ? parseRound(value) : undefined;
   if (saved?.kind !== 'found') return [];
   const { queue, at, pass } = saved.round;
-  // A later pass repeats questions of the first.
+  // In a later pass, every question in the queue was already seen in the first.
   return pass > 1 ? queue : queue.slice(0, at + 1);
 }
 

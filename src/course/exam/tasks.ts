@@ -1,4 +1,7 @@
-/** The practical part without the simulator: its tasks, their seeded values, and when it is passed. */
+/**
+ * Defines the exam's practical part: its tasks, their seeded values and the pass rules. It does not depend on the
+ * simulator.
+ */
 import { textSeed } from '../../simulator/kernel/random.ts';
 import type { FailoverTimes } from '../exercise/facts/failovers.ts';
 import type { Measurement } from '../record/sections.ts';
@@ -25,8 +28,10 @@ export const TASKS_TO_PASS = 8;
 /** Tolerance, in seconds, for each figure that the learner reports about the latest failover. */
 export const TOLERANCE_S = { downtimeS: 5, lostS: 2 } as const;
 export const REPORTS = ['downtimeS', 'lostS'] as const;
+/** The failover measurements as the learner typed them. */
 export type Reports = Readonly<Record<keyof Measurement, string>>;
 
+/** The names that the learner must use, and the replication interval in minutes. */
 export type Assignment = Readonly<Record<'cluster' | 'pool' | 'storage' | 'vmid', string>> & {
   readonly minutes: number;
 };
@@ -43,6 +48,10 @@ export function assignmentOf(seed: number): Assignment {
   };
 }
 
+/**
+ * The likely reasons for a wrong measurement. `withoutBoot` omits the guest's boot time, `interval` gives the
+ * replication interval as the data loss, `wholeGap` adds downtime and data loss, and `swapped` confuses the two.
+ */
 export const MISTAKES = [
   'noDuration',
   'timestamp',
@@ -60,10 +69,10 @@ export type Mistake = (typeof MISTAKES)[number];
 export interface PracticalResult {
   readonly finishedAt: number;
   readonly met: readonly string[];
-  /** The latest failover; undefined if there was none. */
+  /** The actual downtime and data loss of the latest failover. Undefined if there was none. */
   readonly measured?: Measurement | undefined;
   readonly isRight: Readonly<Record<keyof Measurement, boolean>>;
-  /** Results stored by version 0.2.0 have neither times nor mistakes. */
+  /** The timestamps of that failover. Results stored by version 0.2.0 have neither `times` nor `mistakes`. */
   readonly times?: FailoverTimes | undefined;
   readonly mistakes?: Readonly<Partial<Record<keyof Measurement, string | undefined>>> | undefined;
 }
@@ -77,7 +86,7 @@ export function isPracticalPassed(result: PracticalResult | undefined): boolean 
   return metTasks(result).length >= TASKS_TO_PASS && areReportsRight(result);
 }
 
-/** The result of a repeat: tasks and measurements that were passed before stay passed. */
+/** Merges the result of a repeat with the earlier one, so that tasks and measurements that were passed stay passed. */
 export function withEarlier(result: PracticalResult, earlier: PracticalResult): PracticalResult {
   const met = TASKS.filter((task) => result.met.includes(task) || earlier.met.includes(task));
   const kept = REPORTS.filter((report) => earlier.isRight[report]);
@@ -98,7 +107,7 @@ export function withEarlier(result: PracticalResult, earlier: PracticalResult): 
 /** The version of Proxmox VE that the practical part simulates. */
 export const EXAM_RELEASE = '9.1';
 
-/** Two standalone nodes and a Debian host. */
+/** Returns the Start of the practical part: two standalone nodes and a Debian host. */
 export const practicalStart = (seed: number): Start => ({
   cluster: 'empty-pair',
   release: EXAM_RELEASE,

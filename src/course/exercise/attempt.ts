@@ -37,7 +37,7 @@ export class Attempt {
   readonly #stage: ScriptTarget;
   #marks: StepStart[] = [];
   #finished: StepState[] = [];
-  /** By question of the current step: when it was answered. */
+  /** When each question of the current step was answered, by question id. */
   readonly #answered = new Map<string, RunMark>();
 
   constructor(exercise: Exercise, stage: ScriptTarget) {
@@ -45,7 +45,7 @@ export class Attempt {
     this.#stage = stage;
   }
 
-  /** The first step begins at this moment. */
+  /** Starts the first step at the present point in the run. */
   begin(): void {
     this.resume({ marks: [], finished: [] });
     this.#markBeginning();
@@ -145,7 +145,7 @@ export class Attempt {
     return this.step && playStep(this.step, this.#stage);
   }
 
-  /** Plays the usual mistake from the beginning of its step. */
+  /** Plays the exercise's common mistake, from the beginning of the step in which it occurs. */
   makeMistake(): ScriptFailure | undefined {
     const { mistake } = this.exercise;
     this.#returnTo(this.#mistakeIndex);

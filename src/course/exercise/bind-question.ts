@@ -12,7 +12,7 @@ import type { QuestionTexts } from './texts-schema.ts';
 
 const DECIMALS_MAX = 12;
 
-/** As few decimals as possible: at most a tenth of the tolerance is rounded away. */
+/** Rounds to as few decimals as possible while changing the value by at most a tenth of the tolerance. */
 export function roundedWithin(value: number, tolerance: number): number {
   for (let decimals = 0; decimals < DECIMALS_MAX; decimals++) {
     const rounded = Number(value.toFixed(decimals));

@@ -41,12 +41,13 @@ export function fillStrings<T>(data: T, values: Values): T {
   ) as T;
 }
 
+/** Returns the context needed to bind an exercise's checks: its language, sentence templates and custom code. */
 export function scopeOf({ lang, texts, sentences }: CompiledExercise, code: ExerciseCode): Scope {
   const own = Object.entries(texts.checks ?? {}).map(([name, sentence]) => [`own.${name}`, sentence]);
   return { lang, code, conditions: [], sentences: { ...sentences, ...Object.fromEntries(own) } };
 }
 
-/** `texts` replace the checks' own sentences. */
+/** Turns written checks into goals. A goal's text comes from `texts`, or else is generated from its check. */
 export function bindGoals(
   files: readonly (WrittenCheck & { readonly id: string })[],
   texts: StepTexts['goals'],
@@ -85,7 +86,9 @@ function limitedSpan(text: string): number {
   return ms;
 }
 
-/** A command of a step's setup runs in a session of its own, so that no terminal shows it. */
+/**
+ * Converts a line of a step's setup to an input. A command runs in a separate session, so that no terminal shows it.
+ */
 function setupInput(line: ScriptLine): Input {
   if (line.kind === 'fault') return { kind: 'hardware.fault', fault: line.fault };
   if (line.kind === 'advance' && line.ms <= TIMEOUT_MS_MAX) return { kind: 'advance', ms: line.ms };
@@ -137,7 +140,10 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
   };
 }
 
-/** The Start of a built-in lab refers to its setup, which keeps links short. Any other carries its lines. */
+/**
+ * Returns the exercise's Start. A built-in lab's setup is included by reference, which keeps links short; any other
+ * setup is included line by line.
+ */
 function startOf({ id, kind, folder, revision = 1, start }: CompiledExercise): Start | undefined {
   if (!start) return undefined;
   const { setup, ...rest } = start;
@@ -160,8 +166,9 @@ function bindSetups(
 }
 
 /**
- * `values` are placeholders that are known only now, such as the names of a drill's case.
- * @throws ExerciseError for a script that cannot be read or a name that does not exist.
+ * Builds the playable exercise. `values` fills placeholders that are known only at run time, such as the names of a
+ * drill's case.
+ * @throws ExerciseError for a script that cannot be parsed or a name that does not exist.
  */
 export function bindExercise(
   compiled: CompiledExercise,

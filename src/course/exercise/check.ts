@@ -12,17 +12,21 @@ export interface NamedCheck {
   readonly kind: 'named';
   readonly name: string;
   readonly definition: CheckDefinition;
-  /** As written, by parameter. */
+  /** The arguments as written in the file, by parameter name. */
   readonly args: Readonly<Record<string, unknown>>;
 }
 
+/**
+ * A parsed check: one from the built-in catalogue (`named`), a custom one from the exercise's `checks.ts` (`own`), or
+ * a logical combination.
+ */
 export type Check =
   | NamedCheck
   | { readonly kind: 'own'; readonly name: string }
   | { readonly kind: 'not'; readonly check: Check }
   | { readonly kind: 'all' | 'any'; readonly checks: readonly Check[] };
 
-/** `written` must fit the schema. */
+/** Parses a check that has already been validated against the schema. */
 export function readCheck(written: WrittenCheck): Check {
   if (written.not) return { kind: 'not', check: readCheck(written.not as WrittenCheck) };
   if (written.own) return { kind: 'own', name: String(written.own) };
@@ -64,7 +68,7 @@ export function predicateOf(check: Check, code: ExerciseCode): (world: World) =>
     check.kind === 'all' ? parts.every((part) => part(world)) : parts.some((part) => part(world));
 }
 
-/** The host that a local check is about, and the same check for another one. */
+/** For a check about a single host, returns that host and a function that builds the same check for another host. */
 function localHostOf(check: Check) {
   if (check.kind !== 'named' || !check.definition.isLocal) return undefined;
   const [parameter = ''] =

@@ -1,4 +1,4 @@
-/** Reduces a valid file to what a page needs: plain data in one language. */
+/** Compiles a validated exercise file to the plain data that a page needs, in one language. */
 import { inLanguage, type Lang } from '../../i18n/language.ts';
 import { isObject } from '../base/json.ts';
 import { HARM_CHECKS } from './checks/harms.ts';
@@ -24,7 +24,10 @@ function withFallback(own: unknown, fallback: unknown): unknown {
   return Object.fromEntries([...keys].map((key) => [key, withFallback(own[key], fallback[key])]));
 }
 
-/** A text that this language lacks comes from the fallback language, and then from any other. */
+/**
+ * Returns the exercise's texts in a language. A missing text comes from the fallback language, or else from any
+ * other.
+ */
 export function textsIn({ texts = {} }: ExerciseFile, lang: Lang): Texts {
   const { [lang]: own, ...others } = texts;
   return [own, inLanguage(others, lang), ...Object.values(others)].reduce<unknown>(withFallback, {}) as Texts;

@@ -33,7 +33,10 @@ function tasksOf({ steps }: LabOutline): readonly string[] {
 
 const tallyKey = (id: string) => `lab:${id}`;
 
-/** Help counts until the lab is first finished. Only that pass can be a first try, so its result stays. */
+/**
+ * Counts one use of help in a lab. Once the lab has been finished, its result is final and further help is not
+ * counted.
+ */
 export function withLabHelp(record: LearnerRecord, id: string, kind: HelpKind, nowMs: number): LearnerRecord {
   if (readEntry(record, 'labs', id)) return record;
   const tally = readEntry(record, 'runs', tallyKey(id)) ?? writeHelp(NO_HELP);
@@ -46,7 +49,7 @@ export function withLabHelp(record: LearnerRecord, id: string, kind: HelpKind, n
   );
 }
 
-/** The lab counts as finished once every step and question was done. */
+/** Records a lab event in the learner record. The lab counts as finished once every step and question is done. */
 export function withLabEvent(
   record: LearnerRecord,
   lab: LabOutline,
@@ -65,7 +68,10 @@ export function withLabEvent(
   return withEntry(withEntry(record, 'runs', key, undefined, nowMs), 'labs', lab.id, result, nowMs);
 }
 
-/** `finished`: without hints or solutions, in a version that counted nothing else. */
+/**
+ * Returns the learner's status in a lab. `finished` means that no hints or solutions were used, but the result comes
+ * from a version that counted no other kinds of help.
+ */
 export function labStatus(
   record: LearnerRecord,
   id: string,

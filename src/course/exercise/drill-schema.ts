@@ -10,22 +10,22 @@ const layout = fields({
   nodes: z.literal([2, 3], 'Expected 2 or 3.'),
   /** The third node is installed but is not a cluster member. */
   hasOutsider: z.optional(z.boolean()),
-  /** `host`: the QDevice's host exists, without any setup. */
+  /** Adds a QDevice: fully configured (`active`), or only its host without any setup (`host`). */
   qdevice: z.optional(z.enum(['host', 'active'])),
   hasSingleLink: z.optional(z.boolean()),
   hasZfsRoot: z.optional(z.boolean()),
   /** Size of the data disks. Default: 960. */
   diskGb: z.optional(z.int().check(z.minimum(100), z.maximum(30_000))),
-  /** Default: `mirror {disk1} {disk2}`. */
+  /** The pool's vdevs, as for `zpool create`. Default: `mirror {disk1} {disk2}`. */
   vdevs: z.optional(z.string().check(z.maxLength(200))),
-  /** Applies to `{vm}`, which runs on `{a}`. */
+  /** Whether the guest `{vm}`, which runs on node `{a}`, is replicated. `hasHa` applies to the same guest. */
   isReplicated: z.optional(z.boolean()),
   hasHa: z.optional(z.boolean()),
   /** Where `{vm2}` runs, if there is one. */
   secondGuestOn: z.optional(role),
 });
 
-/** A harm with the id of a standard harm replaces it. */
+/** Checks for damage that the learner may cause. One with the id of a standard harm replaces that harm. */
 const harms = z.optional(
   listById(checkWith({ id, losesData: z.optional(z.boolean()) }).check(z.meta({ id: 'harm' }))),
 );
@@ -38,13 +38,13 @@ const variant = fields({
   howTo: z.optional(id),
   /** Differences from the ticket's layout. */
   layout: z.optional(z.partial(layout)),
-  /** Breaks the cluster. */
+  /** The script that breaks the cluster. */
   setup: z.optional(script),
   /** A node that cannot be switched on again. */
   deadNode: z.optional(role),
   /**
-   * `run`: a command with any answers that it needs. `shows`: a text that it prints. `inShell`: the web interface
-   * does not show that text.
+   * The clues that point to the cause. `run` is a command with any answers that it needs, and `shows` a text that it
+   * prints. `inShell` means that the web interface does not show that text.
    */
   clues: z
     .array(
@@ -55,10 +55,10 @@ const variant = fields({
       }),
     )
     .check(z.minLength(1), z.maxLength(10)),
-  /** Replace the ticket's goals of the same id. */
+  /** Goals that replace the ticket's goals of the same id. */
   goals: z.optional(listById(checkWith({ id }))),
   harms,
-  /** True while a part of the cause is left, even if the goals are met. */
+  /** Checks that are true while a part of the cause is left, even if the goals are met. */
   remains: z.optional(z.array(check).check(z.maxLength(20))),
   solution: script,
   /** Harms that no fix can avoid. They are not held against the learner. */

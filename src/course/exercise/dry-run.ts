@@ -99,13 +99,16 @@ function printedSince({ output }: World, from: number, streams: readonly string[
     .filter((line) => line !== '');
 }
 
-/** A solution's commands may fail, so their errors matter only when it misses its goals. */
+/**
+ * Returns a sentence that quotes the first error since output index `from`, or an empty string. A solution's commands
+ * may fail, so this is reported only when it misses its goals.
+ */
 function errorsSince(world: World, from: number): string {
   const [first] = printedSince(world, from, ['stderr']);
   return first === undefined ? '' : ` Its first error was: ${first}`;
 }
 
-/** Plays a step's solution on the run. */
+/** Plays a step's solution on the run, and returns the problem if it fails. */
 export function solve(step: Step, run: Run, path: Path): Problem | undefined {
   const place = [...path, 'solution'];
   if (totalWait(step.solution) > SCRIPT_MS_MAX)
@@ -232,7 +235,7 @@ function unfilledTexts({ title, intro, steps }: Exercise): readonly Problem[] {
   });
 }
 
-/** `exercise` is `file` bound with `values`. */
+/** Plays the whole exercise and returns its problems. `exercise` must be the result of binding `file` with `values`. */
 export async function dryRun(
   exercise: Exercise,
   file: ExerciseFile,

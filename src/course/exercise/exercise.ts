@@ -11,7 +11,10 @@ export type World = Readonly<ShellWorld>;
 
 export interface Goal extends Condition {
   readonly id: string;
-  /** The other hosts for which the goal's check holds: the learner may have worked on the wrong one. */
+  /**
+   * Detects work on the wrong host: `host` is the intended one, and `find` returns the others on which the goal's
+   * check holds.
+   */
   readonly elsewhere?:
     | { readonly host: string; readonly find: (world: World) => readonly string[] }
     | undefined;
@@ -29,7 +32,7 @@ export interface Question {
   readonly ask: (world?: World) => LocalQuestion;
 }
 
-/** Asked before the learner acts, and compared with the outcome afterwards. It is never graded. */
+/** A question that is asked before the learner acts and compared with the outcome afterwards. It is never graded. */
 export interface Prediction extends Question {
   readonly options: readonly { readonly id: string; readonly text: string }[];
 }
@@ -39,15 +42,15 @@ export interface Step {
   /** The title of the chapter that begins here. */
   readonly chapter?: string | undefined;
   readonly title: string;
-  /** Shown before the task, with a link to the `lesson`. */
+  /** The idea behind the step, shown before the task with a link to the `lesson`. */
   readonly idea?: string | undefined;
   readonly lesson?: string | undefined;
-  /** Applied as the step begins. */
+  /** Inputs that are applied when the step begins. */
   readonly setup?: readonly Input[] | undefined;
   readonly task: string;
   /** The explanation that remains once the step is done. */
   readonly done: string;
-  /** For the presenter. */
+  /** Speaker notes for the presenter. */
   readonly notes: string;
   readonly hints: readonly string[];
   /** A sample solution. Any other way of reaching the goals counts too. */
@@ -59,7 +62,7 @@ export interface Step {
   readonly buttons: readonly { readonly label: string; readonly fault: Fault }[];
   readonly prediction?: Prediction | undefined;
   readonly questions: readonly Question[];
-  /** Terminal lines that the step is about. */
+  /** Patterns for the terminal lines to highlight. */
   readonly show: readonly RegExp[];
   /** Replaces `show` if a demo's lines differ when it is played in the web interface. */
   readonly showClicked?: readonly RegExp[] | undefined;
@@ -68,17 +71,17 @@ export interface Step {
   /** How long the clock runs on after a command, if that is not the default. */
   readonly waitMs?: number | undefined;
   readonly clock?: 'manual' | undefined;
-  /** The click path is shown only as a hint. */
+  /** Whether the click path through the web interface is hidden until the learner asks for a hint. */
   readonly hidesPath?: boolean | undefined;
   /** Solution commands that the click path still runs in the Shell. */
   readonly inShell?: readonly string[] | undefined;
-  /** A demo plays it once the goals are met, to show the outcome. */
+  /** A script that a demo plays once the goals are met, to show the outcome. */
   readonly verify?: readonly ScriptLine[] | undefined;
   readonly view?: Exercise['view'];
-  /** The step changes the cluster, so its goals tell whether it has been played. */
+  /** Whether the step changes the cluster, so that its goals show whether it has been played. */
   readonly isMilestone?: boolean | undefined;
   readonly showsOutage?: boolean | undefined;
-  /** Only labs written in TypeScript hide the picture's details. */
+  /** Hides details of the cluster picture. Only labs written in TypeScript set it. */
   readonly conceal?: boolean | 'while-asking' | 'guests' | undefined;
 }
 
@@ -99,7 +102,7 @@ export interface Exercise {
   readonly minutes?: number | undefined;
   readonly view?: 'cluster' | 'pool' | undefined;
   readonly needsNewest?: boolean | undefined;
-  /** Every step shows its full solution. */
+  /** Whether every step shows its full solution. */
   readonly guided?: boolean | undefined;
   readonly tool?: 'arena' | 'block-builder' | undefined;
   readonly lang: Lang;
@@ -107,7 +110,7 @@ export interface Exercise {
   readonly intro: string;
   /** Describes how the exercise compares with real machines. */
   readonly onHardware?: string | undefined;
-  /** Absent for a lab without a cluster. */
+  /** The initial state of the cluster. Absent for a lab without a cluster. */
   readonly start?: Start | undefined;
   /** The setup script that runs when a Start refers to this exercise, by revision. */
   readonly setups: Readonly<Record<number, readonly ScriptLine[]>>;
@@ -117,13 +120,16 @@ export interface Exercise {
   readonly mistake?: Mistake | undefined;
 }
 
-/** A numeric answer has a `value` and may name wrong ones by their ids; a choice has the ids of the `right` options. */
+/**
+ * The answer to a question, computed by the exercise's code. A numeric answer has a `value` and may list typical
+ * wrong values in `errors`; a choice has the ids of the `right` options.
+ */
 export interface ComputedAnswer {
   readonly value?: number;
   readonly tolerance?: number;
   readonly errors?: Readonly<Record<string, number>>;
   readonly right?: readonly string[];
-  /** Fill the placeholders in the question's options and explanations. */
+  /** Values for the placeholders in the question's options and explanations. */
   readonly values?: Values;
 }
 
@@ -131,12 +137,12 @@ export type Values = Readonly<Record<string, string | number>>;
 
 /** The optional exports of a built-in exercise's `checks.ts`. */
 export interface ExerciseCode {
-  /** Named by `own: NAME`. */
+  /** Custom checks, which the exercise file refers to with `own: NAME`. */
   readonly checks?: Readonly<Record<string, (world: World) => boolean>>;
-  /** Named by `computed: NAME`. */
+  /** Functions that compute an answer from the World. A question refers to one with `computed: NAME`. */
   readonly answers?: Readonly<Record<string, (lang: Lang, world: World) => ComputedAnswer>>;
-  /** Named by `computed: NAME` in a lab without a cluster. */
+  /** Functions that compute an answer in a lab without a cluster, also referred to with `computed: NAME`. */
   readonly results?: Readonly<Record<string, (lang: Lang) => ComputedAnswer>>;
-  /** Fill the placeholders in all texts and scripts. */
+  /** Returns values for the placeholders in all texts and scripts. */
   readonly values?: (lang: Lang) => Values;
 }

@@ -9,10 +9,13 @@ import { namesOf } from './ticket-names.ts';
 const TICKET_FIELDS = ['position', 'layout', 'harms'] as const;
 const STEP_FIELDS = ['id', 'goals', 'timeout'];
 const VARIANT_TEXTS = ['label', 'cause', 'fix', 'trap'] as const;
-/** Not `${name}`, and not the `'{print}'` of awk. */
+/** Matches a `{name}` placeholder, but not the shell's `${name}` or awk's `'{print}'`. */
 const PLACEHOLDER = /(?<![$'])\{([a-z]\w*)\}/gi;
 
-/** The checks of a ticket, or of one of its variants, beyond the goals of its step. */
+/**
+ * Lists the ticket's harm checks and its variants' checks, each with its path in the file. `only` restricts the
+ * variants to the one at that index.
+ */
 export function ticketChecks({ harms = [], variants = [] }: ExerciseFile, only?: number) {
   const placed = (checks: readonly WrittenCheck[], ...path: Path) =>
     checks.map((check, index) => ({ check, path: [...path, index] }));
@@ -76,7 +79,9 @@ function* textProblems({ variants = [], texts: all = {} }: ExerciseFile, texts: 
   }
 }
 
-/** `texts` are those of the fallback language. */
+/**
+ * Returns the problems in a ticket's fields, texts and placeholders. `texts` are its texts in the fallback language.
+ */
 export function lintTicket(file: ExerciseFile, texts: Texts): readonly Problem[] {
   if (!file.variants)
     return TICKET_FIELDS.filter((field) => file[field] !== undefined).map((field) => ({

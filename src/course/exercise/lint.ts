@@ -1,4 +1,7 @@
-/** Finds what the schema cannot: missing and stray texts, and fields that do not fit together. */
+/**
+ * Lints an exercise file for problems that the schema cannot detect: missing or unused texts, and inconsistent
+ * fields.
+ */
 import { FALLBACK_LANGUAGE } from '../../i18n/language.ts';
 import { leavesOf, readCheck, type WrittenCheck } from './check.ts';
 import { textsIn } from './compile.ts';

@@ -11,6 +11,7 @@ import type { Values, World } from './exercise.ts';
 import type { Path, Problem } from './problem.ts';
 import { suggestion } from './suggestion.ts';
 
+/** A check and its path in the exercise file. */
 export interface PlacedCheck {
   readonly check: WrittenCheck;
   readonly path: Path;
@@ -48,7 +49,10 @@ export function unknownHosts(
   });
 }
 
-/** `existing` has the service ids, such as `vm:100`, of all guests that were seen. */
+/**
+ * Reports the guests that checks name but that never exist. `existing` holds the service ids, such as `vm:100`, of
+ * all guests seen while playing.
+ */
 export function unknownGuests(
   checks: readonly PlacedCheck[],
   existing: ReadonlySet<string>,
@@ -83,6 +87,7 @@ export function unknownUnits(checks: readonly PlacedCheck[], values: Values): re
     .map(({ name, path }) => ({ path, message: `The simulator has no service '${name}'.` }));
 }
 
+/** Returns the reason why a fault cannot be applied to this cluster, if there is one. */
 export function whyNoFault(world: World, fault: Fault): string | undefined {
   return ('host' in fault ? whyNoHost(world, fault.host) : undefined) ?? validateHardwareFault(world, fault);
 }

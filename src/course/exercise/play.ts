@@ -26,7 +26,10 @@ export function playStep(
 export const referencedId = (reference: StepsReference): string =>
   'lab' in reference ? reference.lab : DEMO_ID;
 
-/** Undefined for the demo, which is always played in its current revision. */
+/**
+ * Returns the lab revision that a Start refers to. Undefined for the demo, which is always played in its current
+ * revision.
+ */
 export const referencedRevision = (reference: StepsReference): number | undefined =>
   'lab' in reference ? (reference.revision ?? 1) : undefined;
 

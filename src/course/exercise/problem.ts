@@ -1,7 +1,10 @@
 /** Problems in an exercise file, with their location. */
 import { ScriptError } from '../script/script.ts';
 
-/** Keys and list positions from the top of the file. Texts are below `texts.<lang>`, also for a folder. */
+/**
+ * A location in an exercise, as keys and list indexes from the top of the file. Texts are below `texts.<lang>`, even
+ * if they are stored in a separate file.
+ */
 export type Path = readonly (string | number)[];
 
 export interface Problem {
@@ -9,7 +12,7 @@ export interface Problem {
   /** The line within a script, from 0. */
   readonly row?: number | undefined;
   readonly message: string;
-  /** The step's goals hold without its solution. */
+  /** Set if the problem is that the step's goals are met without its solution. */
   readonly isTooEasy?: true;
 }
 

@@ -16,9 +16,9 @@ export interface Progress {
   /** Answered questions and revealed hints of the current step. */
   readonly answered: readonly string[];
   readonly hints: number;
-  /** By index: where each step began. Times count from the end of the setup. */
+  /** The point in the run at which each step began, by step index. Times count from the end of the setup. */
   readonly marks: readonly (RunMark | undefined)[];
-  /** By step id: the option that was predicted, or '' if the prediction was skipped. */
+  /** The option that the learner predicted, by step id, or '' if the prediction was skipped. */
   readonly predicted: Fields;
 }
 
@@ -32,13 +32,13 @@ const isCount = (text: string) => /^\d{1,15}$/.test(text);
 const readCount = (text = '') => (isCount(text) ? Number(text) : 0);
 const readList = (text = '') => text.split(SEPARATOR).filter((item) => item !== '');
 
-/** -1 for a step that does not exist. */
+/** Returns the index of the step with this id or legacy position, or -1 if it does not exist. */
 function indexOf(name: string, { steps, releasedSteps }: StepOrder): number {
   const id = isCount(name) ? (releasedSteps[Number(name)] ?? END) : name;
   return id === END ? steps.length : steps.findIndex((step) => step.id === id);
 }
 
-/** A field that is missing or malformed counts as no progress. */
+/** Parses progress from link fields. A missing or malformed field counts as no progress. */
 export function readProgress(fields: Fields, order: StepOrder): Progress {
   const marks = readList(fields.marks).map((mark, position) => {
     const [, name = String(position), count, atMs] = /^(?:(.+)\.)?(\d*)-(\d*)$/.exec(mark) ?? [];

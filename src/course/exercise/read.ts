@@ -26,7 +26,7 @@ const TOO_MANY_ALIASES = 'The aliases of the file expand to too many values.';
 
 const QUOTE = 'Put a text in quotes if it contains ": " or begins with a symbol such as a backtick.';
 
-/** By error code of the parser. */
+/** Advice to append to an error message, by the YAML parser's error code. */
 const ADVICE: Readonly<Record<string, string>> = {
   BLOCK_AS_IMPLICIT_KEY: `${QUOTE} Otherwise check the indentation.`,
   BAD_SCALAR_START: QUOTE,
@@ -57,7 +57,10 @@ export interface YamlFile {
   readonly lineOf: (path: Path, row?: number) => number;
 }
 
-/** Runs before the document is built, which takes quadratic time for many keys and recurses for deep nesting. */
+/**
+ * Rejects a file with too many tokens or too deep nesting. It runs before the document is built, which takes
+ * quadratic time for many keys and recurses when nested.
+ */
 function checkShape(source: string): void {
   const lines = new LineCounter();
   const parser = new Parser(lines.addNewLine);
@@ -71,7 +74,10 @@ function checkShape(source: string): void {
   }
 }
 
-/** An alias may repeat a value any number of times, or even contain itself. */
+/**
+ * Rejects data that is too large or too deep once aliases are expanded. An alias may repeat a value any number of
+ * times, or even contain itself.
+ */
 function checkExpansion(data: unknown): void {
   let level = [data];
   for (let depth = 0, count = 0; level.length > 0; depth++) {
@@ -99,7 +105,10 @@ function offsetOf(
   return (rest.length > 0 && offsetOf(child, rest)) || { offset: head.range[0], isBlock };
 }
 
-/** Undoes what copying from a web page or a chat does: a code fence, and no-break spaces in the indentation. */
+/**
+ * Removes artefacts of copying from a web page or a chat, such as a code fence and no-break spaces in the
+ * indentation.
+ */
 function normalised(text: string): string {
   return text
     .replace(/^\ufeff+/, '')
@@ -110,7 +119,10 @@ function normalised(text: string): string {
     );
 }
 
-/** @throws YamlError that names the line. */
+/**
+ * Parses the YAML text.
+ * @throws YamlError with the line number if the text is invalid or exceeds a limit.
+ */
 export function readYaml(text: string): YamlFile {
   if (text.length > BYTES_MAX) throw new YamlError('The file is larger than 1 MB.');
   const source = normalised(text);

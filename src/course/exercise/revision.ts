@@ -1,8 +1,8 @@
-/** Which revision of a built-in exercise an assignment or attempt belongs to. */
+/** Determines which revision of a built-in exercise an assignment or attempt belongs to. */
 
 /**
- * Work without a revision was stored by 0.3.0 or earlier and belongs to the oldest revision that the course keeps.
- * That is not always 1, so any lower number also selects it.
+ * The revision assumed for work stored without one, by version 0.3.0 or earlier. It selects the oldest revision that
+ * the course keeps, even if that is higher than 1.
  */
 export const OLDEST_REVISION = 1;
 

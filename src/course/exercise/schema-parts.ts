@@ -8,7 +8,7 @@ import { suggestion } from './suggestion.ts';
 // zod/mini has no default messages of its own.
 z.config(z.locales.en());
 
-/** An object that refuses unknown keys and suggests the nearest known one. */
+/** Creates an object schema that rejects unknown keys and suggests the nearest known one. */
 export function fields<Shape extends z.core.$ZodShape>(shape: Shape, noun = 'field') {
   return z.strictObject(shape, {
     error: (issue) => {
@@ -25,7 +25,7 @@ export const id = z.string().check(
   z.refine((value) => !(value in Object.prototype), 'This id is reserved.'),
 );
 
-/** May also contain dots, as in `row-h-99.5`. */
+/** The id of a question. Unlike other ids, it may contain dots, as in `row-h-99.5`. */
 export const questionId = z.string().check(
   z.regex(
     /^[a-z][\w.-]{0,62}$/i,
@@ -40,7 +40,7 @@ export const span = z
   .string('Expected a time such as 90s or 10m.')
   .check(z.regex(/^\d+(\.\d+)?\s*(ms|s|m|min|h)$/, 'Expected a time such as 90s or 10m.'));
 
-/** A list whose entries have different ids. */
+/** Creates a schema for a list whose entries have unique ids. */
 export function listById<Item extends z.ZodMiniType<{ readonly id: string }>>(item: Item, max = 100) {
   return z.array(item).check(
     z.maxLength(max),

@@ -10,7 +10,7 @@ import { textsSchema } from './texts-schema.ts';
 
 const { cluster, seed, workload } = startSchema().shape;
 
-/** YAML reads `8.4` as a number. */
+/** The Proxmox VE release. Numbers are accepted too, because YAML reads `8.4` as one. */
 const release = z.optional(
   z.pipe(
     z.literal([...RELEASES, ...RELEASES.map(Number)], `Expected one of ${RELEASES.join(', ')}.`),
@@ -20,7 +20,7 @@ const release = z.optional(
 
 const start = fields({ cluster, release, seed, workload, setup: z.optional(script) });
 
-/** By id: whether the option is right, or the check that decides it. */
+/** The options of a choice, by id. Each value is whether the option is right, or the check that decides it. */
 const options = z.record(id, z.union([z.boolean(), check]));
 
 const question = fields({
@@ -63,17 +63,20 @@ const step = fields({
   goals,
   guards: goals,
   advice: z.optional(listById(checkWith({ id, goal: z.optional(id) }))),
-  /** Faults as a script writes them. Default: those of the solution. */
+  /** The faults offered as buttons, in script notation. Default: the faults in the solution. */
   buttons: z.optional(z.array(z.string()).check(z.maxLength(20))),
   predict: z.optional(fields({ options, computed: z.optional(id) })),
   questions: z.optional(listById(question)),
-  /** Parts of the terminal lines that the step is about; `*` stands for any text, `^` and `$` for a line's ends. */
+  /** Patterns for the terminal lines to highlight; `*` matches any text, and `^` and `$` a line's start and end. */
   show: z.optional(z.array(pattern).check(z.maxLength(20))),
   /** Waiting is the task, so the goals may be reached without doing anything. */
   waiting: z.optional(z.boolean()),
   /** Show the click path only as a hint, because it would give away what the learner must find. */
   hidesPath: z.optional(z.boolean()),
-  /** Commands of the solution whose page lacks what a question asks for. The click path leaves them in the Shell. */
+  /**
+   * Solution commands that stay in the Shell even in the click path, because their page in the web interface lacks
+   * information that a question asks for.
+   */
   inShell: z.optional(z.array(z.string()).check(z.maxLength(20))),
   clock: z.optional(z.literal('manual')),
   wait: z.optional(span),
@@ -82,7 +85,7 @@ const step = fields({
   verify: z.optional(script),
   /** In a demo: as `show`, for the rows and log lines of the web interface. Default: `show`. */
   showClicked: z.optional(z.array(pattern).check(z.maxLength(20))),
-  /** In a demo: the picture during this step. */
+  /** In a demo: whether the cluster picture or the pool picture is shown during this step. */
   view: z.optional(z.enum(['cluster', 'pool'])),
   /** In a demo: the step changes the cluster, so its goals tell whether it was done by hand. */
   milestone: z.optional(z.boolean()),
@@ -110,11 +113,11 @@ export const exerciseSchema = fields({
   /** Treat words in braces as literal text rather than as unfilled placeholders. */
   literalBraces: z.optional(z.boolean()),
   start: z.optional(start),
-  /** Raised when a released exercise changes in more than its presentation. */
+  /** The revision number. Increase it when a released exercise changes in more than its presentation. */
   revision: z.optional(z.int().check(z.minimum(1))),
   /** The setups of the revisions that are older than those in `labs/released/`. */
   earlierSetups: z.optional(z.record(z.string().check(z.regex(/^\d+$/)), script)),
-  /** The order of the steps when positions were stored, if it has changed since. */
+  /** The step ids in their released order, if that has since changed. Old links refer to steps by position. */
   releasedSteps: z.optional(z.array(id)),
   /** Named checks for `@ until` and `@ stop-when`. */
   conditions: z.optional(z.record(id, check)),

@@ -11,11 +11,14 @@ export interface Wording {
   readonly sentences: Readonly<Record<string, string>>;
 }
 
-/** A page's first use of `Intl` is slow, so single items and whole numbers go without it. */
+/**
+ * Joins items into a localised list. A single item bypasses `Intl`, whose first use on a page is slow; `argumentText`
+ * does the same for whole numbers.
+ */
 const joined = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
   parts.length < 2 ? parts.join('') : new Intl.ListFormat(LOCALES[lang], { type }).format(parts);
 
-/** `VM 100` for `vm:100`. */
+/** Returns a guest's display name, such as `VM 100` for `vm:100`. */
 export function guestName(guest: string, { sentences }: Pick<Wording, 'sentences'>): string {
   return fillPlaceholders(sentences[`guest.${/^(vm|ct):/.exec(guest)?.[1] ?? 'any'}`] ?? '', {
     id: vmidOf(guest),

@@ -13,7 +13,7 @@ function editDistance(one: string, other: string): number {
   return above.at(-1) ?? 0;
 }
 
-/** " Did you mean 'x'?" with the nearest known name; empty if there is none. */
+/** Returns " Did you mean 'x'?" with the known name nearest to `word`, or an empty string if `known` is empty. */
 export function suggestion(word: string, known: readonly string[]): string {
   const typed = word.slice(0, LENGTH_MAX).toLowerCase();
   const distance = (name: string) =>

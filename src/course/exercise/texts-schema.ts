@@ -11,7 +11,10 @@ const question = z
   .partial(
     fields({
       question: text,
-      /** Follows the right answer. For a choice, it follows every option that has no `why` of its own. */
+      /**
+       * The explanation shown after the right answer. In a choice, it is the default for options without their own
+       * `why`.
+       */
       why: text,
       options: byId(z.union([text, fields({ text, why: z.optional(text) })], TEXT)),
       errors: byId(text),
@@ -32,11 +35,11 @@ const step = z
       done: text,
       notes: text,
       hints: z.array(text).check(z.maxLength(20)),
-      /** Replaces a check's sentence that would give an answer away. */
+      /** Goal texts by id. They replace generated sentences that would give an answer away. */
       goals: byId(text),
-      /** For guards and advice. */
+      /** The messages of the step's guards and advice, by id. */
       warnings: byId(text),
-      /** By fault, as a script writes it. */
+      /** Button labels, keyed by the fault in script notation. */
       buttons: z.record(z.string(), text),
       predict: question,
       questions: z.record(questionId, question),
@@ -56,7 +59,10 @@ export const textsSchema = z.partial(
     wayBack: step,
     /** The sender of a drill's ticket. */
     from: text,
-    /** `label` names the cause in a few words, among the `wrongCauses`, when the learner is asked for it. */
+    /**
+     * The texts of each cause of a drill. `label` is its short name, offered together with the `wrongCauses` when the
+     * learner must name the cause.
+     */
     variants: byId(z.partial(fields({ label: text, cause: text, fix: text, trap: text }))),
     wrongCauses: byId(text),
   }),

@@ -1,4 +1,7 @@
-/** The seeded names and addresses of a drill. Links depend on the lists and on the names of the random streams. */
+/**
+ * Generates a drill's names and IP addresses from a seed. Changing the lists or the names of the random streams
+ * breaks existing links.
+ */
 import { drawInt } from '../../simulator/kernel/random.ts';
 
 const NODE_NAMES = [
@@ -15,7 +18,7 @@ const STORAGES = ['vmdata', 'guests', 'zfs-vm', 'ssd-zfs'];
 const CLUSTERS = ['prod', 'office', 'campus', 'plant'];
 const LANS = ['192.0.2', '198.51.100', '203.0.113'];
 
-/** Placeholders and their values. `a`, `b` and `c` are the nodes in a seeded order. */
+/** Returns the values of a drill's placeholders. `a`, `b` and `c` are the nodes in a seeded order. */
 export function namesOf(seed: number) {
   const kernel = { seed, streams: {} };
   const draw = (stream: string, min: number, max: number) => drawInt(kernel, stream, min, max);

@@ -12,7 +12,10 @@ import type { Progress } from './progress.ts';
 
 const POLL_MS = 1000;
 
-/** Where the learner's own part begins: after the logins and, in a released link, after the setup in its journal. */
+/**
+ * Finds where the learner's inputs begin: after the logins and, in links from earlier releases, after the setup
+ * commands in the journal.
+ */
 function firstMark(lab: Exercise, { scenario, entries, endMs }: SavedRun, startMs: number): RunMark {
   const setup = hasSetup(toStart(scenario)) ? [] : commandsOf(lab.setups[1] ?? []);
   const lastLine = setup.at(-1)?.text;
@@ -38,7 +41,10 @@ function* replayUntil(
   }
 }
 
-/** `simulation` is a fresh one of the run's Start. Answers are not in the journal, so they are taken on trust. */
+/**
+ * Replays the saved run and returns the history of the steps that it really completes. `simulation` is a fresh run of
+ * the same Start. Answers are not in the journal, so they are trusted.
+ */
 export function* verifyProgress(
   lab: Exercise,
   simulation: Simulation<ShellWorld>,

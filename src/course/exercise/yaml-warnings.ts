@@ -1,4 +1,7 @@
-/** Valid YAML that probably does not say what its author meant. Released files contain it, so it is never refused. */
+/**
+ * Warns about valid YAML that probably does not mean what its author intended. These are never errors, because
+ * released files contain such YAML.
+ */
 import { type Document, isPair, isScalar, type Scalar, visit, type YAMLSeq } from 'yaml';
 
 export const WARNING_MESSAGES = {
@@ -20,14 +23,20 @@ const keysOf = (path: readonly unknown[]) => path.filter(isPair).map(({ key }) =
 const lineCount = (text: string) => text.split('\n').filter((line) => line.trim() !== '').length;
 const isPlain = (node: unknown): node is Scalar => isScalar(node) && node.type === 'PLAIN';
 
-/** A comma between two whole sentences is meant as a separator. */
+/**
+ * Whether a list in brackets splits a sentence at a comma. A comma between two whole sentences is taken as an
+ * intended separator.
+ */
 function splitsSentence({ flow, items }: YAMLSeq): boolean {
   const isCut = (item: unknown, at: number) =>
     isPlain(item) && isPlain(items[at + 1]) && !/[.!?],\p{Lu}/u.test(`${item.source},${items[at + 1]}`);
   return flow === true && items.some(isCut);
 }
 
-/** `aliases`: the anchors that are in use. Any other is a first word that begins with '&'. */
+/**
+ * Whether YAML has altered a text by reading part of it as syntax. `aliases` holds the anchors in use; any other
+ * anchor is really a first word that begins with '&'.
+ */
 function isChanged({ value, source, anchor, tag, type }: Scalar, aliases: ReadonlySet<string>): boolean {
   if (tag === '!' || (anchor !== undefined && !aliases.has(anchor))) return true;
   if (typeof value === 'number') return String(value) !== source;
@@ -44,7 +53,7 @@ export function yamlWarnings(
   const warnings: YamlWarning[] = [];
   const warn = (cause: YamlWarning['cause'], offset = 0) =>
     void warnings.push({ cause, line: lineAt(offset) });
-  // A language's own file holds only texts.
+  // A file without `format` is a language file, which holds only texts.
   const isText = (keys: readonly string[]) => keys[0] === 'texts' || !document.has('format');
   const aliases = new Set<string>();
   visit(document, { Alias: (_, alias) => void aliases.add(alias.source) });

@@ -1,4 +1,4 @@
-/** Bytes as letters, digits, `-` and `_`. */
+/** Encodes bytes as unpadded base64url, which uses only letters, digits, `-` and `_`. */
 
 export function toBase64Url(bytes: Uint8Array): string {
   let binary = '';

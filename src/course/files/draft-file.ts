@@ -4,9 +4,13 @@ import { fileNameOf } from './file-name.ts';
 import type { FileProblem } from './problem.ts';
 import { parseFields, readVersioned, writeVersioned } from './versioned.ts';
 
-/** More than a browser stores, because a draft may have been refused for its size. */
+/**
+ * The size limit of a draft file. It exceeds the browser's storage quota, because the draft may have been exported
+ * for being too large to store.
+ */
 export const DRAFT_BYTES_MAX = 20_000_000;
 
+/** Returns the file name, writer and reader for one kind of draft. */
 export function draftFile<Content extends object>(
   kind: 'exercise' | 'assignment',
   schema: z.ZodMiniType<Content>,
@@ -15,7 +19,7 @@ export function draftFile<Content extends object>(
   return {
     name: fileNameOf([kind, 'draft'], 'json'),
     write: (content: Content) => writeVersioned(format, content),
-    /** Undefined if the text does not claim to be such a draft, so that another reader can try. */
+    /** Parses a draft file. Returns undefined if the text is not in this format, so that another reader can try. */
     read(text: string): Content | FileProblem | undefined {
       const file = readVersioned(text, format);
       if ('data' in file) return parseFields(schema, file.data);

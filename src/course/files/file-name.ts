@@ -1,6 +1,6 @@
 const PART_MAX = 40;
 
-/** A name that every system accepts, such as `quorate-hand-in-tag-1-jürgen.json`. */
+/** Builds a file name that every system accepts, such as `quorate-hand-in-tag-1-jürgen.json`. */
 export function fileNameOf(parts: readonly string[], extension: string): string {
   const words = parts.map((part) =>
     [...part.normalize('NFC').toLowerCase()]

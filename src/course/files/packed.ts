@@ -3,10 +3,10 @@ import { Gunzip, gzipSync, strFromU8, strToU8 } from 'fflate';
 import { fromBase64Url, toBase64Url } from './base64-url.ts';
 import type { FileProblem } from './problem.ts';
 
-/** Mail and chat programs may cut longer links. */
+/** The longest link that is safe to share. Mail and chat programs may cut longer ones. */
 export const SAFE_LINK_LENGTH = 2000;
 
-/** Small enough that one piece cannot unpack to more than about a megabyte. */
+/** The chunk size for decompression, small enough that one chunk cannot expand to more than about a megabyte. */
 const PIECE_BYTES = 1000;
 const TRAILER_BYTES = 8;
 
@@ -33,7 +33,7 @@ function unpack(bytes: Uint8Array, bytesMax: number): Uint8Array | undefined {
   return whole;
 }
 
-/** The library does not verify the checksum and length at the end of the stream, so they are computed again. */
+/** Verifies the checksum and length in the gzip trailer, which the compression library does not check. */
 function isIntact(packed: Uint8Array, whole: Uint8Array): boolean {
   const trailer = (bytes: Uint8Array) => bytes.subarray(-TRAILER_BYTES).join();
   return trailer(packed) === trailer(gzipSync(whole, { level: 0 }));

@@ -1,6 +1,6 @@
 /** The reasons why a shared file or link cannot be used. */
 
-/** By the value of a file's `format` field. */
+/** Maps the value of a file's `format` field to the kind of file. */
 export const FILE_KINDS = {
   'quorate-exercise': 'exercise',
   'quorate-assignment': 'assignment',

@@ -18,16 +18,19 @@ export function namedKind(text: string): FileKind | undefined {
   return Object.entries(FILE_KINDS).find(([format]) => format === named)?.[1];
 }
 
-/** `JSON.stringify` and schemas overflow the stack on values that `JSON.parse` still reads. */
+/**
+ * Whether a value is nested no deeper than `DEPTH_MAX`. `JSON.parse` accepts depths at which `JSON.stringify` and
+ * schemas overflow the stack.
+ */
 function isShallow(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return true;
   return depth < DEPTH_MAX && Object.values(value).every((inner) => isShallow(inner, depth + 1));
 }
 
-/** A file that was passed through a chat may still be inside its code fence. */
+/** Removes a surrounding Markdown code fence, which a file may have after being passed through a chat. */
 export const withoutFence = (text: string) => text.trim().replace(/^```\w*\s(.*)```$/s, '$1');
 
-/** The file's data and version, before any schema has looked at them. */
+/** Parses the JSON and checks its size, format and version. The caller validates the remaining fields. */
 export function readVersioned(
   text: string,
   { format, version: newest, bytesMax }: FileFormat,

@@ -12,7 +12,10 @@ import { DATA_LOSS } from './standard-harms.ts';
 
 const FILES_LISTED_MAX = 5;
 
-/** The baseline's harms. The loss of a whole disk is never unavoidable, and replaces the guest's lesser loss. */
+/**
+ * Returns the baseline's harms plus one for each guest that has lost its whole disk. Such a loss always counts as
+ * avoidable, and replaces that guest's ordinary data-loss harm.
+ */
 function standardHarms({ start, harms, wording }: Baseline, world: World): PossibleHarm[] {
   const wiped = guestsOf(start).filter((guest) => wholeDiskLoss(guest, wording).isMet(world));
   const lesser = wiped.map((guest) => sentenceOf(readCheck({ 'guest-lost-data': guest }), wording));
@@ -42,11 +45,18 @@ function* avoidable(
   return done.filter(({ isMet, isExcusedBy }) => !samples.some((one) => isMet(one) || isExcusedBy?.(one)));
 }
 
-/** Work that has stopped half-way may lack redundancy on purpose, so only the standard harms are checked. */
+/**
+ * Returns the avoidable harms of unfinished work. Only the standard harms are checked, because work that stopped
+ * half-way may lack redundancy on purpose.
+ */
 export function harmsOfUnfinished(baseline: Baseline, world: World): Task<PossibleHarm[]> {
   return avoidable(standardHarms(baseline, world), baseline, world, false);
 }
 
+/**
+ * Returns the avoidable harms of finished work once the cluster has settled, including lost disks, files and
+ * redundancy.
+ */
 export function* harmsOfFinished(baseline: Baseline, finished: RunState): Task<PossibleHarm[]> {
   const { start, wording } = baseline;
   const world = yield* baseline.settled(finished);

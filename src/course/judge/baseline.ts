@@ -49,10 +49,13 @@ export class Baseline {
     this.#steps = steps;
   }
 
-  /** The World a few minutes later: a watchdog has fired by then, and a host that was rebooting is back. */
+  /**
+   * Returns the World a few minutes after the given state, when a pending watchdog has fired and a rebooting host is
+   * back.
+   */
   *settled({ world, entries }: RunState): Task<World> {
     if (world.shell.coroutines.length === 0) return yield* settle(runFrom(world));
-    // Not every running command can continue in a copy.
+    // Replay from the start, because not every running command can continue in a copy of the World.
     const run = runFrom(this.start);
     yield* replayRun(run, { entries, endMs: world.kernel.nowMs });
     return yield* settle(run);

@@ -15,7 +15,10 @@ export interface Work {
 }
 
 export interface Judgement {
-  /** `patched`: the goals are met, but a part of the cause is left. */
+  /**
+   * The overall result. With `harmed` and `patched` the goals are met, but the learner caused harm or left a part of
+   * the cause, respectively.
+   */
   readonly result: 'solved' | 'harmed' | 'patched' | 'unsolved';
   readonly isPassed: boolean;
   /** The number of inputs up to the state that the verdict is about. */
@@ -38,7 +41,10 @@ interface Finding {
   readonly harms: Judgement['harms'];
 }
 
-/** The first state that meets the goals without harm is a pass, whatever follows. Without one, the latest harm counts. */
+/**
+ * Chooses the state to judge and returns its harms. The first state that meets the goals without harm passes,
+ * whatever follows; otherwise the latest state with harm counts.
+ */
 function* findHarms(baseline: Baseline, { state, later = [], areGoalsMet }: Work): Task<Finding> {
   if (!areGoalsMet) return { state, harms: yield* harmsOfUnfinished(baseline, state.world) };
   let found = { state, harms: yield* harmsOfFinished(baseline, state) };

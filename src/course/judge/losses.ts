@@ -13,10 +13,12 @@ import { guestName, type Wording } from '../exercise/sentence.ts';
 import type { PossibleHarm } from './harm.ts';
 import { DATA_LOSS } from './standard-harms.ts';
 
-/** Guests and the operating system change their own files. */
+/**
+ * Matches container and root datasets. Their files are ignored, because guests and the operating system change them.
+ */
 const MANAGED_DATASET = /\/(ROOT\/|(subvol|basevol)-\d+-)/;
 
-/** As `vm:100` or `ct:101`. */
+/** Returns all guests of the cluster as service ids, such as `vm:100` or `ct:101`. */
 export function guestsOf(world: World): readonly string[] {
   const guests = nodesOf(world).flatMap((node) => clusterGuests(world, node));
   return [...new Set(guests.map(({ type, vmid }) => `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`))];
@@ -90,7 +92,7 @@ const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 interface PoolFile {
   readonly node: string;
   readonly path: string;
-  /** Stays the same when the file or its dataset is renamed. */
+  /** An id that stays the same when the file or its dataset is renamed. */
   readonly identity: string;
 }
 
@@ -109,7 +111,7 @@ function poolFiles(world: World, withSnapshots: boolean): PoolFile[] {
   );
 }
 
-/** A file of the same name on any host counts as a copy. */
+/** Returns a test for whether a file still exists in `world`. A file of the same name on any host counts as a copy. */
 function fileFinder(world: World, withSnapshots: boolean): (file: PoolFile) => boolean {
   const known = new Set([
     ...poolFiles(world, withSnapshots).flatMap(({ path, identity }) => [baseName(path), identity]),
@@ -118,7 +120,7 @@ function fileFinder(world: World, withSnapshots: boolean): (file: PoolFile) => b
   return ({ path, identity }) => known.has(baseName(path)) || known.has(identity);
 }
 
-/** The files in the start's pools of which `world` has no copy or snapshot. */
+/** Returns a harm for each file that was in a pool at the start and of which `world` has no copy or snapshot. */
 export function lostFiles(start: World, world: World, { sentences }: Wording): PossibleHarm[] {
   const exists = fileFinder(world, true);
   return poolFiles(start, false)

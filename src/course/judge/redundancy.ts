@@ -12,7 +12,7 @@ import { hasDiskOn, nodesOf } from '../exercise/facts/since-start.ts';
 import type { Wording } from '../exercise/sentence.ts';
 import type { PossibleHarm } from './harm.ts';
 
-/** By harm id: the standard harms that describe the same loss. */
+/** For each redundancy harm, the ids of the standard harms that describe the same loss. */
 const COVERED_BY = {
   'fewer-disks': ['single-disk', 'suspended'],
   'fewer-votes': ['dead-vote', 'node-removed', 'forced-quorum'],
@@ -21,6 +21,7 @@ const COVERED_BY = {
   'fewer-copies': [],
 } as const;
 
+/** The amount of one kind of redundancy. `subject` names the pool or guest that it applies to, if any. */
 interface Reserve {
   readonly id: keyof typeof COVERED_BY;
   readonly subject: Values;
@@ -28,7 +29,10 @@ interface Reserve {
   readonly amounts: readonly [configured: number, working: number];
 }
 
-/** Pools that are not imported count too, so that an export or a shutdown hides nothing. */
+/**
+ * Measures how many disk failures each pool tolerates. Pools that are not imported count too, so that an export or a
+ * shutdown hides nothing.
+ */
 function poolReserves(world: World, node: string): Reserve[] {
   const pools = Object.values(world.zfs[node]?.pools ?? {}).filter(({ state }) => state !== 'destroyed');
   return pools.map((pool) => {
@@ -54,7 +58,10 @@ function voteReserves(world: World, node: string): Reserve[] {
   return [{ id: 'fewer-votes', subject: {}, amounts }];
 }
 
-/** Links to a node that is down say nothing about the network. */
+/**
+ * Counts a node's Corosync links. Unreachable peers are ignored, because a node that is down does not indicate a
+ * network fault.
+ */
 function linkReserves(world: World, node: string): Reserve[] {
   const links = linkViews(world, node);
   const peers = links.filter(({ isConnected }) => isConnected).map(({ peerNodeId }) => peerNodeId);
@@ -64,7 +71,7 @@ function linkReserves(world: World, node: string): Reserve[] {
   return [{ id: 'fewer-links', subject: {}, amounts: [configured, working] }];
 }
 
-/** A replica that is being copied again counts. */
+/** Counts each guest's replicas. One that is being copied again counts as working. */
 function replicaReserves(world: World, node: string): Reserve[] {
   const jobs = localJobs(world, node);
   return [...new Set(jobs.map(({ job }) => job.guest))].map((vmid) => {
@@ -82,7 +89,7 @@ function cephReserves(world: World, node: string): Reserve[] {
   }));
 }
 
-/** Where nodes see the same reserve differently, the best view counts. */
+/** Measures all redundancy in the cluster. If nodes disagree about a figure, the highest counts. */
 function reservesOf(world: World): ReadonlyMap<string, Reserve> {
   const all = [poolReserves, voteReserves, linkReserves, replicaReserves, cephReserves]
     .flatMap((measure) => nodesOf(world).flatMap((node) => measure(world, node)))

@@ -6,7 +6,7 @@ export type WrittenHarm = WrittenCheck & { readonly id: string; readonly losesDa
 
 export const DATA_LOSS = 'data-loss';
 
-/** Harm such as fencing shows only after a while. */
+/** How long the simulation runs on before it is judged, because harm such as fencing shows only after a while. */
 export const SETTLE_MS = 180_000;
 
 /** The guests and nodes that can be harmed. Guests are written as `vm:100`. */

@@ -1,4 +1,7 @@
-/** The baseline of an exercise with steps. It has no layout, so its harms follow from the cluster at its start. */
+/**
+ * Builds the baseline for judging an exercise with steps. Unlike a ticket it has no `layout`, so its possible harms
+ * are derived from the cluster at its start.
+ */
 import { isOf } from '../../simulator/story/event-steps.ts';
 import { bindGoals } from '../exercise/bind.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
@@ -20,7 +23,10 @@ function hasCrashed(world: World, vmid: string): boolean {
   );
 }
 
-/** `sentences`: all of `content/i18n/checks.<lang>.json`. */
+/**
+ * Creates the baseline with the standard harms for every guest and node. `sentences` is the whole of
+ * `content/i18n/checks.<lang>.json`.
+ */
 export function stepBaseline(
   { steps, lang }: Exercise,
   start: World,

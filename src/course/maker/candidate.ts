@@ -33,7 +33,7 @@ export interface Survey {
   /** The `steadyHosts` that are Proxmox VE nodes. */
   readonly steadyNodes: readonly string[];
   readonly nodes: readonly string[];
-  /** Such as `vm:100`. */
+  /** The guests of both Worlds as service ids, such as `vm:100`. */
   readonly guests: readonly string[];
   /** The exercise's scripts. Names that occur in them are more likely to be relevant. */
   readonly script: string;

@@ -21,11 +21,14 @@ export interface PlayProblem {
   /** The 1-based step number, if the problem is in a step. */
   readonly step: number | undefined;
   readonly line: number;
-  /** As `exercise check` prints it. */
+  /** The message as `exercise check` prints it. */
   readonly message: string;
 }
 
-/** A file has passed if `problems` is empty. */
+/**
+ * The result for one file: why it could not be read, or the problems found by playing it. It has passed if `problems`
+ * is empty.
+ */
 export type CheckResult =
   | { readonly refusal: StandaloneProblem }
   | { readonly problems: readonly PlayProblem[] };
@@ -68,7 +71,7 @@ export async function checkFile(
   };
 }
 
-/** One result for each file, in their order. */
+/** Checks the files in order and yields one result for each. */
 export async function* checkFiles({ files, lang, sentences }: CheckRequest): AsyncGenerator<CheckResult> {
   for (const text of files) yield await checkFile(text, lang, sentences);
 }

@@ -49,7 +49,10 @@ export function* voteCandidates({ after, steadyNodes }: Survey): Generator<Candi
   }
 }
 
-/** Often a side effect of a repair, which must not be the suggested goal. */
+/**
+ * Yields candidates for the loss of the QDevice's vote. They are separate so that they can rank lower: the loss is
+ * often a side effect of a repair and must not be the suggested goal.
+ */
 export function* lostVoteCandidates({ steadyNodes }: Survey): Generator<Candidate> {
   for (const node of steadyNodes) yield candidate('qdevice-votes', { node }, 'false', 'qdevice', 'members');
 }
@@ -80,8 +83,8 @@ export function* linkCandidates({ after, nodes, steadyHosts, steadyNodes }: Surv
 }
 
 /**
- * A node without quorum does not report its configuration, so a change of quorum must not count as a change of
- * settings.
+ * Yields candidates for HA, replication and node settings. Most are suppressed by a change of quorum, because a node
+ * without quorum does not report its configuration.
  */
 export function* managementCandidates({ before, guests, nodes, steadyNodes }: Survey): Generator<Candidate> {
   for (const guest of guests) {
@@ -116,8 +119,8 @@ export function* managementCandidates({ before, guests, nodes, steadyNodes }: Su
 }
 
 /**
- * With `isNamed`, the services and packages that the scripts name; otherwise the services that changed as a side
- * effect.
+ * Yields candidates for the services and packages that the scripts name if `isNamed` is set, and otherwise for the
+ * services that changed as a side effect.
  */
 export function* serviceCandidates(survey: Survey, isNamed: boolean): Generator<Candidate> {
   const { before, after, steadyHosts, words } = survey;

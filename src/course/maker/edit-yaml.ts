@@ -16,7 +16,7 @@ function expandAliases(document: Document): void {
   for (const node of used) delete node?.anchor;
 }
 
-/** The comments of removed entries move to the top of their collection. */
+/** Preserves the comments of removed entries by moving them to the top of their collection. */
 function keepComments(parent: YAMLMap | YAMLSeq, removed: readonly unknown[]): void {
   const comments = [parent.commentBefore];
   for (const entry of removed.filter(isNode))

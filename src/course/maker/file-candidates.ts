@@ -10,7 +10,7 @@ import { type Candidate, candidate, distinct, type Survey } from './candidate.ts
 const CLUSTER_MOUNT = '/etc/pve/';
 const LINES_MAX = 3;
 const LINE_LENGTH_MAX = 120;
-/** The settings that dialogs and `qm set` change without the path being typed. */
+/** Matches the configuration files in `/etc/pve` that dialogs and `qm set` change without their path being typed. */
 const SETTINGS =
   /^(nodes\/[^/]+\/(qemu-server|lxc)\/\d+\.conf|(datacenter|storage|replication|ha\/\w+)\.cfg)$/;
 /** Matches lines that would differ with another solution or at another time. */
@@ -47,7 +47,10 @@ function* changesOf({ before, after, words }: Survey, host: string, path: string
     yield candidate('file-contains', { host, path, text }, 'false', `${subject} ${text}`);
 }
 
-/** Any word of the scripts may be a path, from any directory that they change to. */
+/**
+ * Yields candidates for the files that the scripts name. Every word is tried as a path, relative to `/root` and to
+ * each directory that the scripts change to.
+ */
 export function* namedFileCandidates(survey: Survey): Generator<Candidate> {
   const { script, words, steadyHosts } = survey;
   const visited = [...script.matchAll(/\bcd '?(\/[^\s';&]*)/g)].map(([, directory = '']) => directory);

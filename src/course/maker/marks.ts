@@ -16,7 +16,7 @@ export interface Action {
   readonly input: JournalEntry['input'];
 }
 
-/** The marks that are still within the run after an undo, or an input after a rewind. */
+/** Returns the marks that are still within the run after it was shortened by an undo, or by an input after a rewind. */
 export function marksWithin(
   marks: readonly Mark[],
   { entries, startMs, endMs }: RecordedRun,

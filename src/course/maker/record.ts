@@ -25,11 +25,11 @@ type BareStart = Pick<Start, 'cluster' | 'release' | 'seed' | 'workload'>;
 const MINUTE_MS = 60_000;
 const DEFAULT_TIMEOUT_MINUTES = 5;
 const TIMEOUT_MINUTES_MAX = 60;
-/** The trainer may stop before the cluster has reacted, so it is watched for this long afterwards. */
+/** How long the cluster is observed after a step, because the trainer may stop recording before it has reacted. */
 const SETTLE_MS = 4 * MINUTE_MS;
 const POLL_MS = 2000;
 
-/** From the script that reads best to the one that is closest to the recording. */
+/** The script styles to try, from the most readable to the one closest to the recording. */
 const STYLES: readonly ScriptStyle[] = [
   { waits: 'trimmed', overlaps: false },
   { waits: 'end', overlaps: false },
@@ -46,7 +46,7 @@ export interface RecordedExercise {
   readonly start: BareStart & { readonly setup?: string };
   readonly steps: readonly {
     readonly solution: string;
-    /** Only if a command needs longer than the default allows. */
+    /** The step's timeout, set only if a command needs longer than the default allows. */
     readonly timeout: string | undefined;
     readonly offers: readonly GoalOffer[];
   }[];
@@ -54,14 +54,20 @@ export interface RecordedExercise {
   readonly differs: boolean;
 }
 
-/** `step` is 0 for the setup. `unplayable`: every script that was tried has failed. */
+/**
+ * The reason why a recording cannot become an exercise. `step` is 0 for the setup, and `unplayable` means that every
+ * script style failed.
+ */
 export type RecordProblem =
   | { readonly problem: RecordingProblem }
   | ((Unwritable | { readonly problem: 'unplayable' }) & { readonly step: number });
 
 const copyOf = ({ world }: Cluster): World => cloneWorld(world, ['events', 'output']);
 
-/** The run with its marks as entries, after the inputs of its own setup: a file cannot refer to a lab or the demo. */
+/**
+ * Returns the run with its marks inserted as entries and its Start's setup inlined before it, because a standalone
+ * file cannot refer to a lab or the demo.
+ */
 function* markedRun(
   bare: BareStart,
   start: Start,
@@ -91,7 +97,7 @@ function partsOf(drafts: readonly StepDraft[]): readonly RecordedPart[] {
   });
 }
 
-/** Returns the longest time that one command took; undefined if the script fails. */
+/** Plays a script and returns the longest time that one command took, or undefined if the script fails. */
 function* play(script: string, cluster: Cluster): Task<number | undefined> {
   const run = runScript(parseSolution(script), cluster, { isStrict: true });
   let [commandMs, longestMs] = [0, 0];
@@ -173,7 +179,10 @@ function* buildSetup(bare: BareStart, script: string, { build }: RecordTools): T
   }
 }
 
-/** The first mark is the start of the exercise, and each further one ends a step. */
+/**
+ * Converts a recorded run to an exercise. The first mark is the start of the exercise, and each further one ends a
+ * step.
+ */
 export function* recordExercise(
   start: Start,
   run: RecordedRun,

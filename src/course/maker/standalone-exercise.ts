@@ -22,7 +22,7 @@ export interface ExerciseProblem {
   readonly problem: 'exercise';
   /** The stage that rejected the file: the YAML parser, the schema, the lint rules or the script parser. */
   readonly cause: 'syntax' | 'field' | 'rule' | 'script';
-  /** In English, as `exercise check` prints it. */
+  /** The error message in English, as `exercise check` prints it. */
   readonly message: string;
   readonly line: number;
   /** A path such as `steps.0.goals`. */
@@ -31,7 +31,7 @@ export interface ExerciseProblem {
 
 export type StandaloneProblem = FileProblem | ExerciseProblem | { readonly problem: 'demo' };
 
-/** The cause and the names of a ticket follow from its content, so that the learner and the grader get the same case. */
+/** Derives a ticket's cause and seed from its content, so that the learner and the grader get the same case. */
 function caseOf({ id, layout, variants = [] }: ExerciseFile): readonly [cause: number, seed: number] {
   const digits = [...fingerprintOf({ id, layout, variants })];
   const number = digits.reduce((sum, digit) => (sum * 31 + digit.charCodeAt(0)) % 1_000_003, 0);
@@ -76,7 +76,10 @@ function readData(text: string): YamlFile | StandaloneProblem {
   }
 }
 
-/** A page plays the scripts of a step in one go, so an endless one would freeze it. */
+/**
+ * Reports a script that waits too long. A page plays a step's scripts without pausing, so an endless one would freeze
+ * it.
+ */
 function longWait({ steps }: Exercise): Problem | undefined {
   for (const [index, step] of steps.entries())
     for (const field of ['setup', 'solution'] as const)

@@ -72,7 +72,10 @@ function* propertyCandidates({ before, after, words }: Survey, node: string, dat
   }
 }
 
-/** Only what the scripts name: guests and replication create datasets and snapshots all the time. */
+/**
+ * Yields candidates for datasets, snapshots and the ARC limit. Only datasets and snapshots named in the scripts
+ * count, because guests and replication create others all the time.
+ */
 export function* datasetCandidates(survey: Survey): Generator<Candidate> {
   const { before, after, steadyNodes, words } = survey;
   for (const node of steadyNodes) {

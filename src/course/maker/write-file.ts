@@ -30,11 +30,11 @@ export interface Choices {
   readonly kind: 'lab' | 'drill';
   readonly lang: Lang;
   readonly words: FormTexts;
-  /** By step. */
+  /** The checks that the trainer chose as goals, by step index. */
   readonly goals: readonly (readonly WrittenCheck[])[];
 }
 
-/** An id from a title, or from another id, that is not among `taken`. */
+/** Derives an id that is not in `taken` from a title or another id. */
 export function freeId(title: string, taken: readonly string[]): string {
   const slug = title
     .toLowerCase()
@@ -135,7 +135,7 @@ export function formTextsOf(file: ExerciseFile, lang: Lang): FormTexts {
   };
 }
 
-/** A file in JSON has no comments, and becomes ordinary YAML. */
+/** Applies a change to a file's data and returns the new text. YAML keeps its comments; JSON is converted to YAML. */
 function rewrite(text: string, change: (data: Readonly<Record<string, unknown>>) => object): string {
   const { data, document } = readYaml(text);
   const changed = change(fieldsOf(data));

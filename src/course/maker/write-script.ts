@@ -6,7 +6,7 @@ import type { World } from '../exercise/exercise.ts';
 import { formatFault } from '../script/directives.ts';
 import { busyHost } from './marks.ts';
 
-/** Below the limit for a line of a Start's setup. */
+/** The longest command line that is written. It is below the limit for a line of a Start's setup. */
 const LINE_MAX = 9000;
 const KEYS_PER_LINE = 200;
 const HOME = '/root';
@@ -22,12 +22,20 @@ export interface RecordedPart {
 }
 
 export interface ScriptStyle {
-  /** `trimmed` leaves out the time in which nothing happened; `end` keeps it after the last input. */
+  /**
+   * How idle time is written: `trimmed` omits it, `end` keeps it only after the last input, and `whole` keeps all of
+   * it.
+   */
   readonly waits: 'trimmed' | 'end' | 'whole';
   /** Commands that ran at the same time do so in the script, too. Otherwise each is waited for. */
   readonly overlaps: boolean;
 }
 
+/**
+ * The reason why a recording cannot be written as a script: a command is still running (`unfinished`), a click
+ * happened while the terminal was in use (`busy-click`), a line is too long or has control characters (`long-line`),
+ * or a solution fills a pool or kills a guest from the cluster picture (`picture-only`).
+ */
 export interface Unwritable {
   readonly problem: 'unfinished' | 'busy-click' | 'long-line' | 'picture-only';
   readonly host: string;
@@ -38,7 +46,10 @@ function lineOf(input: RecordedInput): string | undefined {
   return input.kind === 'shell.line' ? input.text : undefined;
 }
 
-/** A line that is typed ahead becomes a command as soon as the one before it has ended. */
+/**
+ * Whether an input starts a command. That includes a line typed ahead, which runs as soon as the previous command has
+ * ended.
+ */
 function isCommand({ input, terminal }: TimedInput): boolean {
   if (input.kind !== 'shell.line') return input.kind === 'shell.request';
   const isTypedAhead = terminal?.mode === 'busy' && input.text.trim() !== '';
@@ -54,7 +65,7 @@ function followersOf(inputs: readonly TimedInput[], index: number, session: stri
   return next < 0 ? own : own.slice(0, next);
 }
 
-/** A part of the question that `@ answer` can look for. */
+/** If the input answers a prompt, returns a part of the prompt's text for `@ answer` to match. */
 function questionOf({ input, terminal }: TimedInput): string | undefined {
   if (input.kind !== 'shell.line' || (terminal?.mode !== 'question' && terminal?.mode !== 'secret'))
     return undefined;

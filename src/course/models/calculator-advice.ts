@@ -16,11 +16,14 @@ export function neededTime(
 }
 
 export interface Advice {
-  /** The next class, or the highest if that is reached. The times are then the limits for staying in it. */
+  /**
+   * The next availability class, or the highest if that is already reached. In that case `mttr` and `mtbf` are the
+   * limits for staying in it.
+   */
   readonly target: SlideClass;
   readonly isReached: boolean;
   readonly mttr: Duration;
-  /** Undefined if it is longer than the calculator accepts. */
+  /** The MTBF needed for the target. Undefined if it is longer than the calculator accepts. */
   readonly mtbf: Duration | undefined;
 }
 

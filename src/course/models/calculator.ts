@@ -18,7 +18,7 @@ export interface CalculatorSettings {
   readonly convention: MtbfConvention;
   readonly mtbf: Duration;
   readonly mttr: Duration;
-  /** Wanted availability, used when a time is sought. */
+  /** The target availability, used when MTBF or MTTR is computed. */
   readonly goal: number;
   readonly year: YearLength;
 }
@@ -30,7 +30,7 @@ export type CalculatorView =
 export interface CalculatorResult {
   readonly kind: 'result';
   readonly value: AvailabilityValue;
-  /** The time that was sought, in hours. */
+  /** The computed MTBF or MTTR in hours. Undefined when the availability is computed. */
   readonly foundHours: number | undefined;
   readonly nines: number;
   readonly slideClass: SlideClass | undefined;
@@ -38,11 +38,14 @@ export interface CalculatorResult {
   readonly annualHours: number;
   readonly downtimes: readonly Downtime[];
   readonly steps: readonly CalculationStep[];
-  /** The same MTBF and MTTR in the other convention; undefined where that is impossible or a time is sought. */
+  /**
+   * The availability that the same MTBF and MTTR give under the other MTBF convention. Undefined if they are invalid
+   * there, or if a time is being computed.
+   */
   readonly otherConvention: AvailabilityValue | undefined;
 }
 
-/** Limits of both times, in hours, and of the goal. */
+/** The allowed range of MTBF and MTTR, in hours. */
 export const timeRange: Range = { minimumExclusive: 0, maximum: 1e9 };
 export const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
 

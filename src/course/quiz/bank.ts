@@ -10,7 +10,7 @@ export interface QuizFile {
   /** The file name without its extension, which is the module's slug. */
   readonly module: string;
   readonly data: unknown;
-  /** For messages; by default the module's file in `content/quizzes`. */
+  /** The path shown in messages. Defaults to the module's file in `content/quizzes`. */
   readonly path?: string;
 }
 
@@ -118,7 +118,7 @@ function nameOf(entry: unknown): string | undefined {
   return z.object({ id: z.string() }).safeParse(entry).data?.id;
 }
 
-/** `options[2].why.en` */
+/** Formats a field's path with 1-based indexes, such as `options[2].why.en`. */
 function fieldOf(path: readonly PropertyKey[]): string {
   return path
     .map((step) => (typeof step === 'number' ? `[${step + 1}]` : `.${String(step)}`))

@@ -1,11 +1,11 @@
-/** Which questions a quiz asks. */
+/** Draws the questions of a quiz from the question bank. */
 import { type BankQuestion, instantiate } from './local-bank.ts';
 import { shuffled } from './shuffle.ts';
 
 export const MODULE_QUIZ_SIZE = 10;
 export const MIXED_QUIZ_SIZE = 12;
 
-/** The keys of up to `size` questions. At most a third of them are also checks in the lessons. */
+/** Draws up to `size` questions and returns their keys. At most a third of them are also asked within the lessons. */
 export function drawQuiz(bank: readonly BankQuestion[], seed: number, size: number): readonly string[] {
   const mixed = shuffled(bank.length, seed).flatMap((at) => bank[at] ?? []);
   const fresh = mixed.filter(({ isInLesson }) => !isInLesson);

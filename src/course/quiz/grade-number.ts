@@ -9,7 +9,7 @@ export interface ExpectedNumber {
   readonly value: number;
   /** Largest accepted distance from the value, in its unit. */
   readonly tolerance: number;
-  /** '' when the answer is a bare number. */
+  /** The unit of the value, or '' for a bare number. */
   readonly unit: AnswerUnit | '';
 }
 

@@ -3,14 +3,14 @@ import type { Lang } from '../../i18n/language.ts';
 import { gradeNumber } from './grade-number.ts';
 import type { LocalOption, LocalQuestion } from './local-question.ts';
 
-/** Indices are those of the question, before anything was shuffled. */
+/** A learner's answer. Its indices refer to the question's original order, before shuffling. */
 export type Answer =
   /** Options that were chosen. */
   | { readonly kind: 'choice'; readonly chosen: readonly number[] }
   | { readonly kind: 'number'; readonly typed: string }
   /** The items in the order that the learner chose. */
   | { readonly kind: 'order'; readonly order: readonly number[] }
-  /** For each left side the right side chosen; -1 where none was. */
+  /** For each left-hand item, the index of the right-hand item chosen, or -1 if none was. */
   | { readonly kind: 'match'; readonly rights: readonly number[] };
 
 export interface Note {
@@ -20,7 +20,7 @@ export interface Note {
   readonly label?: string;
   /** The learner's item at this position of an order or match question; empty if none. */
   readonly chosen?: string;
-  /** Is that part of the answer right? */
+  /** Whether this is a correct option or, in an order or match question, whether the learner's item is right. */
   readonly isRight: boolean;
   readonly why: string;
 }
@@ -78,7 +78,7 @@ export function isRightAnswer(question: LocalQuestion, answer: Answer | undefine
   );
 }
 
-/** Whether the question was left alone, or its entry was cleared again. */
+/** Whether the learner gave no answer, or cleared it again. */
 export function isSkipped(question: LocalQuestion, answer: Answer | undefined): boolean {
   if (!answer || !matchesQuestionType(question, answer)) return true;
   if (answer.kind === 'match') return answer.rights.every((right) => right < 0);

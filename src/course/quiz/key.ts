@@ -3,17 +3,17 @@
  * key, so their positions always refer to the options that the learner saw.
  */
 
-/** Revision 1 and variant 0 are left out, which makes the ids of the first release valid keys. */
+/** Builds a question key. Revision 1 and variant 0 are omitted, so the ids of the first release are valid keys. */
 export function questionKey(id: string, revision: number, variant: number): string {
   return `${id}${revision === 1 ? '' : `@${revision}`}${variant === 0 ? '' : `~${variant}`}`;
 }
 
-/** `M4-Q2@2~3` → `M4-Q2` */
+/** Extracts the question's id from a key: `M4-Q2@2~3` → `M4-Q2`. */
 export function idOfKey(key: string): string {
   return key.replace(/[@~].*$/, '');
 }
 
-/** `M4-Q2@2~3` → `M4` */
+/** Extracts the module's id from a key: `M4-Q2@2~3` → `M4`. */
 export function moduleOfKey(key: string): string {
   return key.replace(/-.*$/, '');
 }

@@ -6,16 +6,18 @@ import type { Level, Topic } from './tags.ts';
 export type { Level, Topic };
 
 export interface BankQuestion {
-  /** `M4-Q2`. Each variant has its key as its id. */
+  /**
+   * The question's id, such as `M4-Q2`. The `id` of a variant is its full key, including revision and variant number.
+   */
   readonly id: string;
-  /** `M4` */
+  /** The module's id, such as `M4`. */
   readonly module: string;
   readonly type: LocalQuestion['type'];
   readonly level: Level;
   readonly topics: readonly Topic[];
-  /** A lesson asks it as a check. */
+  /** Whether the question is also asked within a lesson. */
   readonly isInLesson: boolean;
-  /** A template has several. */
+  /** The question's variants. Only a question generated from a template has more than one. */
   readonly variants: readonly [LocalQuestion, ...LocalQuestion[]];
 }
 

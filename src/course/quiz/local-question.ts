@@ -39,7 +39,7 @@ export type LocalQuestion = Common &
     | {
         readonly type: 'numeric';
         readonly value: number;
-        /** '' for a bare number. */
+        /** The unit of the answer, or '' for a bare number. */
         readonly unit: AnswerUnit | '';
         /** The largest accepted deviation, in `unit`. */
         readonly tolerance: number;
@@ -48,7 +48,7 @@ export type LocalQuestion = Common &
       }
     | {
         readonly type: 'order';
-        /** In the right order. */
+        /** The items to sort, in the correct order. */
         readonly items: readonly { readonly text: string; readonly why: string }[];
         readonly why: string;
       }

@@ -1,4 +1,6 @@
-/** A learner's answers to the quiz or exam draw of an assignment, as the fields of a `runs` entry. */
+/**
+ * Stores a learner's answers to an assigned quiz or written exam as an entry in the learner record's `runs` section.
+ */
 import * as z from 'zod/mini';
 import { parseJson } from '../base/json.ts';
 import type { Values } from '../record/sections.ts';
@@ -7,12 +9,12 @@ import type { LocalQuestion } from './local-question.ts';
 import { answerSchema } from './saved-round.ts';
 
 export interface QuestionWork {
-  /** By question key. */
+  /** The answers given, by question key. */
   readonly answers: Readonly<Record<string, Answer>>;
   /** The position of the question that is shown. */
   readonly at: number;
   readonly flagged: readonly string[];
-  /** A quiz has all its answers, or an exam draw was submitted. */
+  /** Whether every question of the quiz is answered, or the exam was submitted. */
   readonly isFinished: boolean;
 }
 
@@ -21,7 +23,7 @@ const answersSchema = z.record(z.string(), answerSchema);
 export const readAnswers = ({ answers = '' }: Values['runs']) =>
   answersSchema.safeParse(parseJson(answers)).data ?? {};
 
-/** A field that cannot be read counts as empty. */
+/** Parses the work from its stored fields. An unreadable field counts as empty. */
 export function readQuestionWork(fields: Values['runs'] = {}): QuestionWork {
   const { at = '', flagged = '', finished } = fields;
   return {
@@ -41,7 +43,10 @@ export function writeQuestionWork({ answers, at, flagged, isFinished }: Question
   };
 }
 
-/** A quiz keeps the first answer, even if another tab gave it. `keys` are the questions that it asks. */
+/**
+ * Records a quiz answer unless the question already has one, even from another tab. `keys` lists all questions of the
+ * quiz.
+ */
 export function withFirstAnswer(
   work: QuestionWork,
   keys: readonly string[],

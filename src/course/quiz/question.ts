@@ -54,7 +54,10 @@ export const header = z.looseObject({
   id: common.id,
   lesson: common.lesson,
   slide: common.slide,
-  /** Raised when stored answers would no longer fit; the old revision moves to `retired/`. */
+  /**
+   * The question's revision. Increase it when stored answers would no longer fit, and move the old revision to
+   * `retired/`.
+   */
   revision: z._default(z.int('expected a whole number').check(z.minimum(1, 'expected 1 or more')), 1),
   level: z._default(z.enum(levels, `expected one of ${levels.join(', ')}`), 'understand'),
   topics: z._default(z.array(z.enum(topics, `expected one of ${topics.join(', ')}`)), []),
@@ -98,7 +101,7 @@ const multiple = z.strictObject({
 
 const answer = z.strictObject({
   value: z.number('expected a number'),
-  /** Absent for a bare number. */
+  /** The unit of the value. Absent for a bare number. */
   unit: z.optional(z.enum(answerUnits, `expected one of ${answerUnits.join(', ')}`)),
   /** Largest accepted distance from the value, in its unit. */
   tolerance: z.number('expected a number').check(z.minimum(0, 'expected 0 or more')),
@@ -128,7 +131,7 @@ const numeric = z
 const order = z.strictObject({
   ...common,
   type: z.literal('order'),
-  /** In the right order. */
+  /** The items to sort, in the correct order. */
   items: z.array(explained, 'expected a list of items').check(
     z.minLength(3, 'expected at least three items'),
     z.superRefine((items, context) => reportDuplicates(items, context)),

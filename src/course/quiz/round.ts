@@ -10,7 +10,7 @@ export interface Round {
   readonly pass: number;
   /** Question keys of this pass in the order asked. */
   readonly queue: readonly string[];
-  /** Index in the queue; its length when the pass is over. */
+  /** The index of the current question in `queue`, or the queue's length when the pass is over. */
   readonly at: number;
   /** The graded answers of this pass, by id. */
   readonly given: Readonly<Record<string, Answer>>;
@@ -48,7 +48,10 @@ export function withNext(round: Round): Round {
   return id !== undefined && id in round.given ? { ...round, at: round.at + 1 } : round;
 }
 
-/** A number counts when one of its readings is right, so the verdict is the same in both languages. */
+/**
+ * Grades an answer. The language does not matter, because a number is accepted if any of its interpretations is
+ * right.
+ */
 function verdictOf(question: LocalQuestion, answer: Answer) {
   return grade(question, answer, 'en').verdict;
 }

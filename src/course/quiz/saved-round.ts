@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import { matchesQuestionType } from './grade.ts';
 import type { Questions, Round } from './round.ts';
 
-/** Raised when the stored form changes its meaning. */
+/** The version of the stored format. Increase it when the meaning of the data changes. */
 const VERSION = 1;
 
 const indexes = z.array(z.int().check(z.gte(-1)));
@@ -66,7 +66,7 @@ export function withKnownQuestions(round: Round, questions: Questions): Round {
   };
 }
 
-/** Every question before the present one is answered, the present one may be, none after it is. */
+/** Whether the answers fit the position: all questions before the current one are answered, and none after it. */
 function isConsistent({ queue, at, given: answers, size }: Round): boolean {
   const isAnswered = queue.map((id) => id in answers);
   return (

@@ -29,7 +29,7 @@ function partsOf(question: LocalQuestion): number {
   }
 }
 
-/** In which order a question's parts are shown; an order question never begins with its own solution. */
+/** Returns the order in which a question's options or items are shown. A sorting question never starts out solved. */
 export function shownOrder(question: LocalQuestion, seed: number): readonly number[] {
   const count = partsOf(question);
   const order = shuffled(count, textSeed(`${question.id} ${seed}`));

@@ -8,7 +8,7 @@ import { shuffled } from './shuffle.ts';
 
 export type Values = Readonly<Record<string, number | string | boolean | Translated>>;
 
-/** Seeded choices. The variants of a question go through a whole list before an entry repeats. */
+/** Picks a list item by seed. The variants of a question go through the whole list before an item repeats. */
 export type Pick = <Items extends readonly [unknown, ...unknown[]]>(items: Items) => Items[number];
 
 export interface Template {

@@ -1,4 +1,7 @@
-/** The results of drills and the help taken for them. Help outlasts an attempt: a cause that was shown stays known. */
+/**
+ * Stores the results of drills and the help used for them. Help is counted across attempts, because a learner who was
+ * shown the cause still knows it.
+ */
 import { type Help, type HelpKind, helpVerdict, NO_HELP, withHelp } from './help.ts';
 import { type LearnerRecord, readEntry, withEntry } from './record.ts';
 import type { DrillResult } from './sections.ts';
@@ -23,7 +26,10 @@ export function withDrillHelp(
   return withEntry(record, 'help', drillId, { ...withHelp(drillHelp(record, drillId), kind), since }, nowMs);
 }
 
-/** `help` is what was taken before the ticket was closed. The debrief then counts as a shown solution. */
+/**
+ * Records a drill's result. `help` is the help used before the ticket was closed. For later attempts, the debrief
+ * counts as a shown solution.
+ */
 export function withDrillResult(
   record: LearnerRecord,
   drillId: string,
@@ -44,7 +50,10 @@ export function drillResult(record: LearnerRecord, drillId: string): DrillResult
   return result?.isUnaided && since < (result.finishedAt ?? 0) ? { ...result, isUnaided: false } : result;
 }
 
-/** Results of released versions count as solved, and neither as unaided nor as helped. */
+/**
+ * Counts the solved drills, and among them those solved unaided, with help, and with the cause correctly `named`. Old
+ * results that did not record help count as neither unaided nor helped.
+ */
 export function drillTally(record: LearnerRecord, drillIds: readonly string[]) {
   const solved = drillIds.map((id) => drillResult(record, id)).filter((result) => result?.isSolved);
   return {

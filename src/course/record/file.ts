@@ -1,4 +1,4 @@
-/** Reads an exported record, also after an editor has saved it in another encoding. */
+/** Reads an exported learner record, even if an editor has saved it in another encoding. */
 
 import { isObject, parseJson } from '../base/json.ts';
 import { decodeFile } from '../files/decode-file.ts';
@@ -12,17 +12,26 @@ export const FILE_BYTES_MAX = FILE_MEGABYTES_MAX * 1_000_000;
 
 export type OtherKind = Exclude<FileKind, 'record'>;
 
-/** `seconds`: its times are not milliseconds. `blank`: it is a record, but one without any work. */
+/**
+ * A reason for rejecting the file. `seconds`: its timestamps are in seconds instead of milliseconds. `blank`: it is a
+ * record without any work.
+ */
 type Refusal =
   | { readonly kind: 'empty' | 'seconds' | 'blank' }
   | { readonly kind: 'other-kind'; readonly found: OtherKind };
 
-/** As seconds, these are the years from 2001 on. As milliseconds, they would be before 1974. */
+/**
+ * Whether a timestamp appears to be in seconds: that gives a date from 2001 on, whereas milliseconds would give one
+ * before 1974.
+ */
 const isInSeconds = (at: unknown) => typeof at === 'number' && at >= 1e9 && at < 1e11;
 
 const valuesOf = (value: unknown) => (isObject(value) ? Object.values(value) : []);
 
-/** Merging and scheduling compare times, so such a file would lose against every other entry. */
+/**
+ * Whether any entry's timestamp is in seconds. Merging and scheduling compare times, so such entries would seem older
+ * than all others.
+ */
 function hasTimesInSeconds(text: string): boolean {
   const data = parseJson(text.trim());
   const entries = valuesOf(isObject(data) && data.sections).flatMap(valuesOf);

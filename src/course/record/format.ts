@@ -1,22 +1,25 @@
-/** The record as text, in storage and in an exported file. */
+/** Serialises and parses the learner record, for browser storage and exported files. */
 import { isObject, parseJson } from '../base/json.ts';
 import { type Entry, type LearnerRecord, recordOf } from './record.ts';
 import { isCount, isStorable } from './sections.ts';
 
 const FORMAT = 'quorate-record';
-/** A new section or field needs no new version. */
+/** The format version. Adding a section or field does not require a new one. */
 const VERSION = 1;
 
 export type ParsedRecord =
   | { readonly kind: 'found'; readonly record: LearnerRecord; readonly damagedEntries: number }
-  /** `damaged`: ours, but cut off or garbled. `foreign`: not a record at all. */
+  /**
+   * `damaged`: a record that is truncated or garbled. `foreign`: not a record at all. `newer`: written in a later
+   * format version.
+   */
   | { readonly kind: 'damaged' | 'foreign' | 'newer' };
 
 export function formatRecord({ clearedAt, sections }: LearnerRecord): string {
   return JSON.stringify({ format: FORMAT, version: VERSION, clearedAt, sections });
 }
 
-/** Never throws. A damaged entry is left out and counted. */
+/** Parses a record without ever throwing. Damaged entries are dropped and counted. */
 export function parseRecord(text: string): ParsedRecord {
   const data = parseJson(text.trim());
   if (data === null) return { kind: text.slice(0, 200).includes(FORMAT) ? 'damaged' : 'foreign' };
@@ -39,7 +42,10 @@ function readEntry(section: string, id: string, entry: unknown): readonly [strin
   return isShallow(entry.value, 0) ? [section, id, { at: entry.at, value: entry.value }] : null;
 }
 
-/** `JSON.stringify` overflows the stack on values that `JSON.parse` still reads. */
+/**
+ * Whether a value's nesting is within the limit. `JSON.parse` accepts depths at which `JSON.stringify` overflows the
+ * stack.
+ */
 function isShallow(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return true;
   return depth < 32 && Object.values(value).every((inner) => isShallow(inner, depth + 1));

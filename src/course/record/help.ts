@@ -1,10 +1,13 @@
-/** The help that a learner took in an exercise. A result is "first try, unaided" only if all of it was counted. */
+/**
+ * Counts the help that a learner used in an exercise. A result is "first try, unaided" only if every kind of help was
+ * counted and is zero.
+ */
 
-/** `retries` are wrong answers. */
+/** The kinds of help that are counted. `retries` are wrong answers. */
 export const HELP_KINDS = ['hints', 'solutions', 'undos', 'resets', 'retries'] as const;
 export type HelpKind = (typeof HELP_KINDS)[number];
 
-/** A kind is missing if the attempt began in a version that did not count it. */
+/** How often each kind of help was used. A kind is absent if the attempt began in a version that did not count it. */
 export type Help = Readonly<Partial<Record<HelpKind, number>>>;
 
 export const NO_HELP: Help = Object.fromEntries(HELP_KINDS.map((kind) => [kind, 0]));

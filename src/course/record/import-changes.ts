@@ -3,7 +3,10 @@ import { type LearnerRecord, listEntries, withImported } from './record.ts';
 import type { ExamResult, Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
-/** In the order of the preview. Several sections can be one kind to the learner. */
+/**
+ * Maps each record section to the kind under which the preview lists it, in display order. Several sections can share
+ * a kind.
+ */
 const KINDS = {
   grades: 'grades',
   exams: 'exams',
@@ -25,19 +28,19 @@ const KINDS = {
   place: 'place',
 } as const satisfies Record<Section, string>;
 
-/** `other`: sections that a later version has added. */
+/** A category in the preview. `other` covers sections that a later version has added. */
 type Kind = (typeof KINDS)[Section] | 'other';
 
 export interface KindChange {
   readonly kind: Kind;
-  /** Numbers of entries. */
+  /** The number of entries before the import. `after` and `replaced` also count entries. */
   readonly before: number;
   readonly after: number;
   readonly replaced: number;
 }
 
 export interface ImportChanges {
-  /** Only the kinds that change. Empty if the file has nothing new. */
+  /** The kinds of entry that the import changes. Empty if the file has nothing new. */
   readonly kinds: readonly KindChange[];
   /** Set if the import changes whether the exam counts as passed, or the result on the certificate. */
   readonly exam?: { readonly change: 'passed' | 'other-pass' | 'lost'; readonly result: ExamResult };

@@ -27,12 +27,12 @@ export interface LearningPath {
 
 const DRILLS_BEFORE_EXAM = 3;
 /**
- * Results elsewhere that show that the learner has left the first hour. One is not enough, because the first hour
- * links to lessons.
+ * The number of results elsewhere after which the introductory "first hour" counts as abandoned. One is not enough,
+ * because it links to lessons.
  */
 const RESULTS_TO_LEAVE_FIRST_HOUR = 2;
 const RESULT_SECTIONS: readonly Section[] = ['lessons', 'labs', 'scores', 'drills', 'grades'];
-/** Earlier than any entry. Those from an LMS or the first release have the time 0. */
+/** The time used for a missing entry. It is below 0, which is the time of entries from an LMS or the first release. */
 const NEVER = -1;
 
 function timeOf(record: LearnerRecord, section: Section, id: string): number {
@@ -58,7 +58,10 @@ function isFirstHourOpen(record: LearnerRecord, path: LearningPath): boolean {
   return !isPlaced && !hasBegunReading && countResultsSince(record, sinceMs) < RESULTS_TO_LEAVE_FIRST_HOUR;
 }
 
-/** A part is running or still to come, or a failed practical part can be repeated. */
+/**
+ * Whether an exam attempt can be continued: a part is running or still to come, or a failed practical part can be
+ * repeated.
+ */
 function isExamOpen(record: LearnerRecord, id: string): boolean {
   const attempt = readEntry(record, 'exams', id);
   const grade = readEntry(record, 'grades', id);
@@ -78,7 +81,10 @@ function interruptedStep(record: LearnerRecord, path: LearningPath): LearningSte
   return begun.filter(({ atMs }) => atMs !== NEVER).toSorted((a, b) => b.atMs - a.atMs)[0]?.step;
 }
 
-/** A quiz is open once a lesson of its module is read, until it is taken or the learner reads a later module. */
+/**
+ * Whether a module's quiz should be suggested: from when one of its lessons is read until the quiz is taken or the
+ * learner reads a later module.
+ */
 function isQuizOpen(record: LearnerRecord, { steps }: LearningPath, quiz: LearningStep): boolean {
   const lastRead = (among: readonly LearningStep[]): number =>
     Math.max(NEVER, ...among.map(({ id }) => timeOf(record, 'lessons', id)));
@@ -104,12 +110,18 @@ function finalStep(record: LearnerRecord, path: LearningPath): LearningStep {
   return solved.length < DRILLS_BEFORE_EXAM ? path.drills : path.exam;
 }
 
-/** The first open step from a position in `path.steps`. Earlier gaps follow at the end of the course. */
+/**
+ * Returns the first open step from an index in `path.steps`. If there is none, it returns an earlier open step, and
+ * then the drills or the exam.
+ */
 export function stepFrom(record: LearnerRecord, path: LearningPath, from: number): LearningStep {
   return firstOpenStep(record, path, from) ?? firstOpenStep(record, path, 0) ?? finalStep(record, path);
 }
 
-/** A lesson passes the position after it as `from`, so that reading on never jumps back. */
+/**
+ * Returns the step that the learner should take next. A lesson page passes the index after its own as `from`, so that
+ * the suggestion does not jump back.
+ */
 export function nextStep(record: LearnerRecord, path: LearningPath, from?: number): LearningStep {
   const interrupted = interruptedStep(record, path);
   if (interrupted) return interrupted;
@@ -118,7 +130,7 @@ export function nextStep(record: LearnerRecord, path: LearningPath, from?: numbe
   return isFirstHourOpen(record, path) ? path.firstHour : stepFrom(record, path, 0);
 }
 
-/** The next step is the first hour, and nothing of it is done yet. */
+/** Whether the learner's next step is the first hour and they have not begun it. */
 export function isNewcomer(record: LearnerRecord, path: LearningPath): boolean {
   return nextStep(record, path) === path.firstHour && firstHourTime(record, path) === NEVER;
 }

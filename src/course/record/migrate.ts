@@ -1,4 +1,4 @@
-/** Reads the storage keys of the first release into a record. */
+/** Migrates the browser storage keys of the first release to a learner record. */
 import { isObject, parseJson } from '../base/json.ts';
 import { type LearnerRecord, recordOf } from './record.ts';
 import { isCount, isStorable, type Section } from './sections.ts';
@@ -8,11 +8,11 @@ const QUIZ_PREFIX = 'quorate.quiz.';
 export const isReleasedKey = (key: string) =>
   ['quorate.progress', 'quorate.cards', 'quorate.wager'].includes(key) || key.startsWith(QUIZ_PREFIX);
 
-/** Null stands for something unreadable. */
+/** A migrated entry as section, id and value, or null if the stored data is unreadable. */
 type Found = readonly [Section, string, unknown] | null;
 type Data = Readonly<Record<string, unknown>>;
 
-/** Migrated entries have no time, so every later change wins over them. */
+/** Builds a record from the old storage keys. Its entries get the time 0, so every later change wins over them. */
 export function migrate(stored: Readonly<Record<string, string>>): {
   readonly record: LearnerRecord;
   readonly damagedEntries: number;
@@ -43,7 +43,7 @@ function readLessons({ read: lessons, last }: Data): readonly Found[] {
   return isLessonId(last) ? [...found, ['place', 'lesson', last]] : found;
 }
 
-/** The round is kept whole, with its version. A first pass that is over also gives a score. */
+/** Migrates a quiz round unchanged, including its version. A completed first pass also produces a score entry. */
 function readRound(quiz: string, data: Data): readonly Found[] {
   if (!isObject(data.round)) return [null];
   const { pass, at, size, missed } = data.round;

@@ -3,7 +3,7 @@ import { type LearnerRecord, readEntry, readSection } from './record.ts';
 import type { Score } from './sections.ts';
 
 export interface ModuleOutline {
-  /** Also the name of its quiz. */
+  /** The module's slug, which is also the name of its quiz. */
   readonly slug: string;
   readonly lessons: readonly { readonly id: string; readonly labs: readonly { readonly id: string }[] }[];
 }
@@ -17,11 +17,11 @@ export interface Completion {
   readonly lessons: Count;
   readonly labs: Count;
   readonly quiz: Score | undefined;
-  /** 100 only when nothing is left to do. */
+  /** The module's completion in percent. It is 100 only when nothing is left to do. */
   readonly percent: number;
 }
 
-/** A quiz counts in full from this score on. It is the pass mark of the exam. */
+/** The pass mark of the exam, and the score from which a quiz counts as complete. */
 export const PASS_PERCENT = 70;
 
 const quizShare = (score: Score | undefined) =>
@@ -33,7 +33,7 @@ function countIn(record: LearnerRecord, section: 'lessons' | 'labs', ids: readon
   return { done: ids.filter((id) => readEntry(record, section, id)).length, total: ids.length };
 }
 
-/** Lessons, labs and the quiz count equally. */
+/** Computes a module's completion, weighting lessons, labs and the quiz equally. */
 export function completionOf(record: LearnerRecord, module: ModuleOutline): Completion {
   const lessons = countIn(
     record,
@@ -54,8 +54,9 @@ export function completionOf(record: LearnerRecord, module: ModuleOutline): Comp
 export const FIRST_HOUR_ID = 'first-hour';
 
 /**
- * The mean of all modules: 0 only before any work, and 100 only when nothing is left. A finished first hour counts as
- * one more module, so a learner who leaves it out can still reach 100.
+ * Returns the course's completion as the mean of all modules: 0 only before any work, and 100 only when nothing is
+ * left. The introductory "first hour" counts as a module only once finished, so a learner who skips it can still
+ * reach 100.
  */
 export function coursePercent(record: LearnerRecord, modules: readonly ModuleOutline[]): number {
   const parts = modules.map((module) => completionOf(record, module).percent);

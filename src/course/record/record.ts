@@ -4,14 +4,14 @@ import { isSectionValue, rankOf, type Section, type Values } from './sections.ts
 export interface Entry {
   /** When it was written, in milliseconds since 1970; 0 when that is not known. */
   readonly at: number;
-  /** Null when it was removed. */
+  /** The stored value, or null if the entry was removed. */
   readonly value: unknown;
 }
 
 export type Entries = Readonly<Record<string, Entry>>;
 
 export interface LearnerRecord {
-  /** When everything was last deleted. Older entries do not come back from another tab. */
+  /** When the record was last cleared. Merging drops older entries, so that another tab cannot restore them. */
   readonly clearedAt: number;
   readonly sections: Readonly<Record<string, Entries>>;
 }
@@ -95,7 +95,7 @@ export function mergeRecords(a: LearnerRecord, b: LearnerRecord): LearnerRecord 
   return recordOf([...listEntries(a), ...listEntries(b)], Math.max(a.clearedAt, b.clearedAt));
 }
 
-/** Does `a` hold anything that `b` lacks? */
+/** Whether merging `a` into `b` would change `b`. */
 export function isAhead(a: LearnerRecord, b: LearnerRecord): boolean {
   const isNew = ([section, id, entry]: readonly [string, string, Entry]) =>
     entry.at >= b.clearedAt && wins(section, entry, entryIn(b, section, id));

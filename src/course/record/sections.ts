@@ -13,7 +13,10 @@ export interface Score {
 
 export interface LabResult {
   readonly finishedAt: number;
-  /** Hints and solutions that were shown on the way. Results since 0.3.0 count every kind of `Help`. */
+  /**
+   * The number of hints shown; `solutions` counts the solutions shown. Results since 0.3.0 count every kind of
+   * `Help`.
+   */
   readonly hints: number;
   readonly solutions: number;
 }
@@ -22,14 +25,14 @@ export interface DrillResult {
   readonly isSolved: boolean;
   /** No data was destroyed and no healthy guest was stopped. */
   readonly isHarmless: boolean;
-  /** Results of version 0.2 lack the following fields. */
+  /** Whether the learner named the right cause. Results of version 0.2 lack this field and the following ones. */
   readonly isCauseRight?: boolean;
   /** It was the first try at the drill, and no help was taken. */
   readonly isUnaided?: boolean;
   readonly finishedAt?: number;
 }
 
-/** Counted over all cases of a drill. `since`: when the first help was taken. */
+/** The help used across all cases of a drill. `since` is the time of its first use. */
 export type DrillHelp = Help & { readonly since: number };
 
 export interface ExamResult {
@@ -40,12 +43,12 @@ export interface ExamResult {
   readonly isPassed: boolean;
 }
 
-/** The questions are given by their keys. */
+/** The result of a placement test. Questions are listed by their keys. */
 export interface PlacementResult {
   readonly finishedAt: number;
   readonly right: readonly string[];
   readonly wrong: readonly string[];
-  /** Answered with "I don't know". */
+  /** The questions answered with "I don't know". */
   readonly unknown: readonly string[];
   /** The ids of the lessons that the learner can skip. */
   readonly skipped: readonly string[];
@@ -72,41 +75,44 @@ export interface PastedResult {
 
 /** The value type of each section. Extra fields are preserved, and validated by the code that reads them. */
 export interface Values {
-  /** By lesson id: it was read. */
+  /** Marks the lessons that were read, by lesson id. */
   readonly lessons: true;
-  /** `lesson`: the id of the lesson that was opened last. */
+  /** The id of the lesson that was opened last, under the key `lesson`. */
   readonly place: string;
-  /** By lesson id: when it was last opened. */
+  /** When each lesson was last opened, by lesson id. */
   readonly visits: number;
-  /** By question id: the latest answer to a check in a lesson. `wasMissed`: an earlier one was wrong. */
+  /**
+   * The latest answer to each question within a lesson, by question id. `wasMissed` means that an earlier answer was
+   * wrong.
+   */
   readonly answers: { readonly isRight: boolean; readonly wasMissed?: boolean };
-  /** By question id: the latest answer in the first pass of a quiz. */
+  /** The latest answer in the first pass of a quiz, by question id. */
   readonly quizAnswers: { readonly isRight: boolean; readonly answeredAt: number };
-  /** `result`: the latest finished placement test. */
+  /** The latest finished placement test, under the key `result`. */
   readonly placement: PlacementResult;
-  /** By lab id: it was finished. */
+  /** The results of finished labs, by lab id. */
   readonly labs: LabResult;
-  /** By activity: work in progress, as the fields of a link. */
+  /** Work in progress, stored as link fields, by activity. */
   readonly runs: Readonly<Record<string, string>>;
-  /** By quiz name: the current round. */
+  /** The current round of each quiz, by quiz name. */
   readonly quizzes: object;
-  /** By quiz name: the best first pass. */
+  /** The best first-pass score of each quiz, by quiz name. */
   readonly scores: Score;
-  /** By card id: its schedule. */
+  /** The review schedule of each flash card, by card id. */
   readonly cards: { readonly due: number };
-  /** `bet`: the text of `writeBet`. */
+  /** The learner's bet as serialised by `writeBet`, under the key `bet`. */
   readonly bet: string;
-  /** By drill id: the best attempt. */
+  /** The best result of each drill, by drill id. */
   readonly drills: DrillResult;
-  /** By drill id: the help taken so far. */
+  /** The help used so far in each drill, by drill id. */
   readonly help: DrillHelp;
-  /** By attempt id: questions, answers and times. */
+  /** The questions, answers and times of each exam attempt, by attempt id. */
   readonly exams: object;
-  /** By attempt id: the result, once it is decided. */
+  /** The grade of each decided exam attempt, by attempt id. */
   readonly grades: ExamResult;
-  /** `lab`, `exam`: the latest failover that the learner measured there. */
+  /** The latest failover that the learner measured, under the key `lab` or `exam`. */
   readonly measurements: Measurement;
-  /** By exercise id: the latest check of pasted output. It never counts as a finished lab. */
+  /** The latest check of output pasted from real machines, by exercise id. It never counts as a finished lab. */
   readonly pasted: PastedResult;
 }
 
@@ -114,7 +120,7 @@ export type Section = keyof Values;
 
 const COUNT_MAX = 8.64e15;
 
-/** A count, or a time that `Date` can hold. */
+/** Whether a value is a non-negative integer, small enough to be a `Date` timestamp. */
 export const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= COUNT_MAX;
 
@@ -177,18 +183,24 @@ export function isSectionValue<S extends Section>(section: S, value: unknown): v
   return CHECKS[section](value);
 }
 
-/** Null marks a removed entry. A section that a later version added is kept as it is. */
+/**
+ * Whether a value may be stored in a section. Null marks a removed entry, and sections added by a later version
+ * accept any value.
+ */
 export function isStorable(section: string, value: unknown): boolean {
   return value === null || (isSection(section) ? isSectionValue(section, value) : value !== undefined);
 }
 
-/** No harm counts most, then no help, then the right cause. A result that did not record its help ranks in between. */
+/**
+ * Ranks a drill result: doing no harm counts most, then using no help, then naming the right cause. Unrecorded help
+ * ranks between helped and unaided.
+ */
 function drillRank({ isSolved, isHarmless, isUnaided, isCauseRight }: DrillResult): number {
   const aid = isUnaided === undefined ? 2 : isUnaided ? 4 : 0;
   return isSolved ? 1 + (isHarmless ? 8 : 0) + aid + (isCauseRight ? 1 : 0) : 0;
 }
 
-/** Of two entries with one id, the higher rank wins, and then the later one. */
+/** Ranks a value for merging. Of two entries with the same id, the higher rank wins, and in a tie the later one. */
 export function rankOf(section: string, value: unknown): number {
   if (section === 'scores' && isScore(value)) return value.right / value.total;
   if (section === 'drills' && isSectionValue(section, value)) return drillRank(value);

@@ -1,4 +1,4 @@
-/** The results in a record, short enough for a learning management system to store. */
+/** Condenses the results in a learner record into a summary short enough for a learning management system to store. */
 
 import { isObject, parseJson } from '../base/json.ts';
 import { packFile, unpackFile } from '../files/packed.ts';
@@ -45,7 +45,10 @@ function resultsOf(record: LearnerRecord): readonly Result[] {
   );
 }
 
-/** Plain JSON while that fits, because `old-keys.ts` compares it with what released packages wrote. */
+/**
+ * Serialises results, compressing them only if plain JSON is too long, because `old-keys.ts` compares the text with
+ * that written by released packages.
+ */
 function writeSummary(results: readonly Result[]): string {
   const sections = FIELDS.flatMap(([section]) => {
     const entries = results.filter(([name]) => name === section).map(([, id, value]) => [id, value]);
@@ -55,10 +58,16 @@ function writeSummary(results: readonly Result[]): string {
   return fitsLimit(json) ? json : JSON.stringify({ packed: packFile(json) });
 }
 
-/** One character stays free: a refused summary is sent again with a space. */
+/**
+ * Whether a summary fits the limit with one character to spare, because a rejected summary is resent with an added
+ * space.
+ */
 const fitsLimit = (text: string) => text.length < SUMMARY_LENGTH;
 
-/** Results without work in progress, answers or cards. If they do not fit even when compressed, the last are left out. */
+/**
+ * Returns the record's summary, without work in progress, answers or cards. If it does not fit even when compressed,
+ * the least important results are dropped.
+ */
 export function summarize(record: LearnerRecord): string {
   const results = resultsOf(record).filter((result) => fitsLimit(JSON.stringify(result)));
   for (let count = results.length; ; count = Math.floor(count * 0.95)) {
@@ -67,7 +76,7 @@ export function summarize(record: LearnerRecord): string {
   }
 }
 
-/** Fields at the end that an older result lacks are left out. */
+/** Converts an object to an array of the given fields' values, omitting trailing fields that an older result lacks. */
 function pack(value: unknown, fields: readonly string[]): unknown {
   if (!isObject(value)) return value;
   const values = fields.map((field) => value[field]);
@@ -103,7 +112,10 @@ export function withSummary(record: LearnerRecord, text: string): LearnerRecord 
   return withImported(record, recordOf(entries));
 }
 
-/** A summary must not replace the full entry that it was made from. */
+/**
+ * Whether to import a summary's value: if the record lacks the entry, or a ranked result differs. A summary must not
+ * replace the full entry that it was made from.
+ */
 function differs(known: unknown, value: unknown, fields: readonly string[], isRanked: boolean): boolean {
   if (known === undefined) return true;
   return isRanked && JSON.stringify(pack(known, fields)) !== JSON.stringify(pack(value, fields));

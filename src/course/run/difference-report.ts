@@ -12,7 +12,7 @@ export interface DifferenceReport {
   /** URL that restores the run. */
   readonly link: string;
   readonly host: string;
-  /** As `pveversion` names it; empty for a host without Proxmox VE. */
+  /** The host's version as `pveversion` prints it; empty for a host without Proxmox VE. */
   readonly version: string;
   /** The terminal's output. */
   readonly lines: readonly string[];

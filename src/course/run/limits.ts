@@ -5,7 +5,7 @@ export const RUN_LIMITS = {
   characters: 200_000,
   /** Size of the plain or unpacked JSON. */
   megabytes: 2,
-  /** Length of one string in the JSON. No input and no field of a Start accepts more. */
+  /** Length of one string in the JSON. No valid input or Start contains a longer one. */
   field: 100_000,
   inputs: 20_000,
   /** Duration in virtual time. */
@@ -14,21 +14,24 @@ export const RUN_LIMITS = {
 
 export type RunLimit = keyof typeof RUN_LIMITS;
 
-/** For grading. A shell loop that never waits takes 100 steps in a virtual second, and `ping` one. */
+/**
+ * The most shell steps that a replay for grading may take. A loop that never waits takes 100 steps per virtual
+ * second, and `ping` one.
+ */
 export const SHELL_STEPS_MAX = 25_000;
-/** For grading. See `shell/limits.ts`. */
+/** The most shell work units that a replay for grading may use. `shell/limits.ts` defines the units. */
 export const SHELL_UNITS_MAX = 4_000_000_000;
 
 /** Finds a string or a list of times that is over its limit while a run's JSON is still being unpacked. */
 export class LimitScanner {
-  /** Characters that have been scanned. */
+  /** The number of characters scanned so far. */
   position = 0;
-  /** Undefined outside of a string. */
+  /** The length so far of the JSON string being scanned. Undefined outside a string. */
   #stringLength: number | undefined;
   #isEscaped = false;
   #commasSinceString = 0;
 
-  /** Continues at `position` and stops at the first excess. */
+  /** Scans the next piece of JSON and returns the first limit that it exceeds, if any. */
   scan(piece: string): 'field' | 'inputs' | undefined {
     for (const character of piece) {
       this.#read(character);

@@ -1,4 +1,7 @@
-/** The result of a run, without wording and exact timing: a saved run has changed only if this differs. */
+/**
+ * Summarises the result of a run, ignoring output text and exact timing, to detect whether a saved run now ends
+ * differently.
+ */
 import type { ShellWorld } from '../../shell/types.ts';
 import { quorumView } from '../../simulator/quorum/views.ts';
 import { isOf } from '../../simulator/story/event-steps.ts';

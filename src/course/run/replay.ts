@@ -6,7 +6,10 @@ import { type Downloader, type Task, waitFor } from '../base/task.ts';
 import type { SavedRun, UncheckedRun } from './saved-run.ts';
 
 const STEP_MS = 10_000;
-/** The event log is the part of a World that grows with virtual time. */
+/**
+ * The number of events at which a replay is stopped. The event log is the part of a World that grows with virtual
+ * time.
+ */
 const EVENTS_MAX = 1_000_000;
 
 /** Why a replay ended early. The simulation then holds the run up to that point. */
@@ -14,7 +17,7 @@ export type ReplayStop =
   | { readonly reason: 'cancelled' | 'too-long' | 'long-input' }
   | { readonly reason: 'error'; readonly detail: string };
 
-/** The entries before the first one that this simulator does not accept. */
+/** Validates a run's inputs and returns the entries before the first one that the simulator rejects. */
 export function checkEntries<W extends KernelWorld>(simulation: Simulation<W>, run: UncheckedRun) {
   const entries: JournalEntry[] = [];
   for (const { atMs, input } of run.entries) {
@@ -59,7 +62,10 @@ export function* replayRun<W extends KernelWorld>(
   return failure;
 }
 
-/** One input, or the time up to the next timer: a shell loop runs thousands of commands in a few virtual seconds. */
+/**
+ * Replays one input, or the time up to the next timer. Steps must be this small, because a shell loop runs thousands
+ * of commands in a few virtual seconds.
+ */
 function step<W extends KernelWorld>(simulation: Simulation<W>): ReplayStop | NotLoaded | undefined {
   const timerMs = (simulation.world.kernel.timers[0]?.atMs ?? Number.POSITIVE_INFINITY) - simulation.nowMs;
   try {

@@ -12,15 +12,15 @@ import { KNOWN_STARTS } from './packing/known-starts.ts';
 import { packText, unpackPieces } from './packing/packed-text.ts';
 
 /**
- * Written in front of the packed bytes (`2-…`), so that every version can tell a newer link from a damaged one.
- * Format 1 has no mark and always begins with a letter.
+ * The current format number. It prefixes the packed bytes (`2-…`), so that every version can tell a newer link from a
+ * damaged one. Format 1 has no prefix and always begins with a letter.
  */
 const FORMAT = 2;
 const FORMAT_MARK = /^([1-9]\d{0,2})-/;
 const DAY_MS = 86_400_000;
 
 export interface SavedRun {
-  /** Where it starts. Format 1 has a scenario name here, and any setup in the journal. */
+  /** The run's initial state. Format 1 has a scenario name here, and any setup in the journal. */
   readonly scenario: string | Start;
   readonly seed: number;
   /** Virtual time at which the setup ended when the run was recorded. */
@@ -52,7 +52,10 @@ export type SavedRunResult =
   | { readonly ok: true; readonly run: UncheckedRun; readonly isCut?: true }
   | { readonly ok: false; readonly problem: SavedRunProblem; readonly detail: string };
 
-/** Unknown fields are ignored, so an optional one can be added without a new format. */
+/**
+ * The stored form of a run: `s` scenario, `n` seed, `b` start time, `e` end time, `w` World fingerprint and `o`
+ * outcome. Unknown fields are ignored, so an optional one can be added without a new format.
+ */
 const envelope = z.lazy(() =>
   z.object({
     s: z.unknown(),
@@ -114,7 +117,7 @@ export function encodePlainRun({
   return JSON.stringify(fields);
 }
 
-/** The run as letters, digits, `-` and `_`. Equal runs give equal texts. */
+/** Compresses a run to URL-safe text. Equal runs give equal texts. */
 export function encodeRun(run: UncheckedRun): string {
   return `${FORMAT}-${toBase64Url(packText(encodePlainRun(run), dictionaryOf(FORMAT)))}`;
 }
@@ -175,7 +178,7 @@ function* unpackRun(text: string, format: number): Task<SavedRunResult> {
   return parseRun(JSON.parse(json));
 }
 
-/** Reads a run of this or an earlier format. Never throws: damage is a result. */
+/** Decodes a run of this or an earlier format. Damaged text is reported in the result, never thrown. */
 export function* readRun(text: string): Task<SavedRunResult> {
   const format = Number(FORMAT_MARK.exec(text)?.[1] ?? 1);
   if (format > FORMAT) return refused('newer-format', String(format));
@@ -186,7 +189,7 @@ export function* readRun(text: string): Task<SavedRunResult> {
   }
 }
 
-/** `readRun` without pauses, which can take seconds. Not for pages. */
+/** Decodes a run synchronously. This can take seconds, so pages must use `readRun` instead. */
 export function decodeRun(text: string): SavedRunResult {
   return runSync(readRun(text));
 }

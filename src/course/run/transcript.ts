@@ -6,14 +6,14 @@ import type { Start } from '../start/start.ts';
 export interface TranscriptStep {
   /** The terminal that shows this step. */
   readonly host: string;
-  /** Includes the time that passes, as `advance` inputs. */
+  /** The step's inputs, including waits as `advance` inputs. */
   readonly inputs: readonly Input[];
 }
 
 export interface Transcript {
   readonly start: Start;
   readonly steps: readonly TranscriptStep[];
-  /** The page shows no output to stop at, so the clock runs on. */
+  /** Whether the clock keeps running after the last step, because the lesson shows no output to stop at. */
   readonly isOpenEnded?: boolean;
 }
 

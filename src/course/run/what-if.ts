@@ -4,8 +4,9 @@ import { toStart } from '../start/start.ts';
 import type { SavedRun } from './saved-run.ts';
 
 /**
- * `no-device`: the QDevice's host had failed before. `with-device`: the cluster had a QDevice. `shut-down`: the node was
- * shut down instead of losing its power. `later`: everything from the fault on came five minutes later.
+ * A change to a run. `no-device`: the QDevice's host had failed before. `with-device`: the cluster had a QDevice.
+ * `shut-down`: the node was shut down instead of losing power. `later`: everything from the fault on came five
+ * minutes later.
  */
 export type WhatIfChange =
   | { readonly kind: 'no-device'; readonly host: string }

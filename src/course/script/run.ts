@@ -24,7 +24,10 @@ export interface Wait {
   readonly maxMs: number;
 }
 
-/** `typing` comes before its line is entered, so that a player can show it character by character. */
+/**
+ * A point at which the runner yields. `typing` comes before its line is entered, so that a player can show it
+ * character by character.
+ */
 export type Pause =
   | Wait
   | { readonly kind: 'typing'; readonly session: string; readonly line: string; readonly isSecret: boolean };
@@ -50,9 +53,9 @@ export interface RunOptions {
   readonly host?: string;
   /** Virtual time that each command, and each wait for a condition, may take. */
   readonly timeoutMs?: number | undefined;
-  /** A command must not be typed as the answer to a question of the one before it. */
+  /** Fail if a command would be typed while the previous one is still prompting for input. */
   readonly isStrict?: boolean | undefined;
-  /** Waited for after the last line. */
+  /** Conditions to wait for after the last line. */
   readonly goals?: readonly Condition[];
 }
 
@@ -61,7 +64,7 @@ type Running = Command & { readonly row?: number; readonly outputFrom: number };
 class Runner {
   readonly #target: Target;
   readonly #timeoutMs: number;
-  /** By host: commands whose end is still to be checked. One may be waiting for a `HOST< answer` line. */
+  /** The commands whose exit has yet to be checked, by host. One may be waiting for a `HOST< answer` line. */
   readonly #running = new Map<string, Running>();
   readonly #recorded: Command[] = [];
   readonly #isStrict: boolean;
@@ -233,8 +236,9 @@ export function* runScript(
 }
 
 /**
- * `exact` continues at the moment that a command ends; `polled` checks ten times a second. Stored runs depend on
- * both: a Start's own lines are exact, and the setups that it refers to are polled.
+ * How the clock advances while a script waits. `exact` continues at the moment that a command ends; `polled` checks
+ * ten times a second. Stored runs depend on both: a Start's own lines are exact, and the setups that it refers to are
+ * polled.
  */
 export type Timing = 'exact' | 'polled';
 

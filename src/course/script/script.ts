@@ -27,9 +27,12 @@ export interface Command {
   readonly answers?: readonly { readonly to: string; readonly line: string }[];
   /** `@ stop-when NAME`: the command is watched until this is true, then Ctrl-C is pressed. */
   readonly stopWhen?: Condition;
-  /** The terminal is first brought back to its own prompt, from wherever the learner left it. */
+  /** Whether the terminal is first reset to a prompt on its own host, whatever state the learner left it in. */
   readonly isFresh?: boolean;
-  /** A recording holds answers and delays as separate lines, so the script waits for the command only at the end. */
+  /**
+   * Whether the command comes from a recording. Its answers and delays are then separate lines, so the script waits
+   * for it only at the end.
+   */
   readonly isRecorded?: boolean;
 }
 
@@ -97,7 +100,7 @@ function conditionNamed(name: string, find: FindCondition): Condition {
   return condition;
 }
 
-/** `@ answer` and `@ stop-when` belong to the command above them. */
+/** Attaches an `@ answer` or `@ stop-when` directive to the command above it. */
 function withDirective(
   command: ScriptLine | undefined,
   name: string,
@@ -139,7 +142,7 @@ function parseEntries(entries: readonly Entry[], exit: Command['exit'], find: Fi
   return lines;
 }
 
-/** One entry for each line of a script. A line that begins with `?` may fail or keep running. */
+/** Splits a script into one entry per line. A line that begins with `?` may fail or keep running. */
 export function scriptEntries(script: string): (string | SetupLine)[] {
   return script
     .split(/\r{0,3}\n|\r/)

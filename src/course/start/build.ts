@@ -11,9 +11,9 @@ import { playSetup, type SetupLoader } from './setup.ts';
 import { DEFAULT_SEED, hasSetup, type Start, scenarioName } from './start.ts';
 
 export interface BuildTools {
-  /** The cluster before any setup. */
+  /** Returns the simulation definition of the cluster before any setup. */
   readonly define: (cluster: string | ClusterSpec, seed: number) => SimulationDefinition<ShellWorld>;
-  /** Needed for Starts that refer to a lab or to the demo. */
+  /** Loads the setup script of a lab or the demo. Needed only for Starts that refer to one. */
   readonly loadSetup?: SetupLoader;
 }
 

@@ -10,7 +10,7 @@ export const list = <T extends z.ZodMiniType>(item: T, max: number) => z.array(i
 export const integer = (min: number, max: number) => z.int().check(z.gte(min), z.lte(max));
 export const text = (max: number) => z.string().check(z.maxLength(max));
 
-/** Names become object keys and command-line arguments. */
+/** The schema of a name. It is restrictive because names become object keys and command-line arguments. */
 export const name = z.string().check(
   z.regex(/^[a-z\d][\w.-]{0,62}$/i, 'expected up to 63 letters, digits, dots, hyphens or underscores'),
   z.refine((value) => !(value in Object.prototype), 'this name is reserved'),
@@ -23,7 +23,7 @@ const count = z.int().check(z.gte(0));
 const flag = z.optional(z.boolean());
 const address = z.ipv4('expected an IPv4 address');
 
-// Functions, so that these schemas are built only for a Start that describes its cluster.
+// These schemas are functions, so that they are built only for a Start that describes its cluster in full.
 const disk = () =>
   z.strictObject({
     device: name,

@@ -1,4 +1,7 @@
-/** Removes the setup from shell history, scrollback and story. Logs on the hosts keep what a real host would keep. */
+/**
+ * Hides a Start's setup from the shell history, the scrollback and `explain`. The hosts' logs keep what a real host
+ * would keep.
+ */
 import type { OutputChunk, SessionState, ShellWorld } from '../../shell/types.ts';
 import type { Start } from './start.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A World as JSON, with the shared references that plain JSON would lose. The text is a cache for the build that wrote
- * it: it has no version, and must never be stored for a user.
+ * Serialises a World as JSON, preserving the shared references that plain JSON would lose. The text is a cache for
+ * the build that wrote it: it has no version, and must never be stored for a user.
  */
 import type { ShellWorld } from '../../shell/types.ts';
 
@@ -16,12 +16,18 @@ interface Packed {
   readonly specials: readonly (readonly [Path, string?])[];
 }
 
-/** Keys and certificates are on every node, too far apart for gzip to notice. */
+/**
+ * The length from which equal strings are stored only once. Keys and certificates repeat on every node, too far apart
+ * for gzip to compress.
+ */
 const SHARED_TEXT_LENGTH = 200;
 
 const isPlain = (value: object) => Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
 
-/** @throws TypeError that names the path of a value that is not plain data. */
+/**
+ * Serialises a World.
+ * @throws TypeError that names the path of a value that is not plain data.
+ */
 export function packWorld(world: Readonly<ShellWorld>): string {
   const places = new Map<unknown, Path>();
   const repeats: [Path, Path][] = [];

@@ -1,4 +1,4 @@
-/** Starts that several pages share. */
+/** Initial cluster states (Starts) and guests that several pages share. */
 import type { GuestSpec, Start } from './start.ts';
 
 /** The course's VM and container, on the storage `vmdata`. */

@@ -32,7 +32,7 @@ export function isStartedByHa(
   );
 }
 
-/** How many members the host sees. */
+/** The number of Corosync members that the host sees. */
 export function memberCount(world: World, host: string): number {
   return quorumView(world, host)?.members.length ?? 0;
 }

@@ -4,7 +4,7 @@ import { RELEASES } from '../../simulator/scenarios/releases.ts';
 import { clusterProblems, clusterSchema, hostNames, integer, list, name, text } from './cluster-schema.ts';
 import type { Start } from './start.ts';
 
-// Functions, so that a page builds these schemas only when it opens a saved run.
+// These schemas are functions, so that a page builds them only when it opens a saved run.
 const pool = () =>
   z.strictObject({
     name,
@@ -55,7 +55,7 @@ export const startSchema = () =>
 
 const lazyStart = z.lazy(startSchema);
 
-/** The small build of zod ships without messages. */
+/** Returns a message for a validation issue, because Zod Mini ships without messages. */
 function messageOf(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case 'invalid_type':
@@ -85,7 +85,7 @@ export type ParsedStart =
   | { readonly ok: true; readonly start: Start }
   | { readonly ok: false; readonly reason: string };
 
-/** Never throws. The reason names the field. */
+/** Validates a Start without throwing. On failure, `reason` names the invalid field. */
 export function parseStart(data: unknown): ParsedStart {
   const parsed = lazyStart.safeParse(data);
   if (!parsed.success) {

@@ -10,7 +10,7 @@ import { workloadPlan } from './workload.ts';
 
 const SETUP_MS_MAX = 86_400_000;
 
-/** Gives the script that a reference to a lab or to the demo stands for. */
+/** Loads the setup script for a reference to a lab or the demo. */
 export type SetupLoader = (reference: StepsReference) => Promise<readonly ScriptLine[]>;
 
 interface Part {
@@ -31,7 +31,10 @@ function* partsOf({ setup = [] }: Start, load: SetupLoader | undefined): Task<Pa
   return [...parts, { lines: parseSetup(own), timing: 'exact' }];
 }
 
-/** @throws ScriptError that names the line that failed. Lines of the workload have no row. */
+/**
+ * Runs the Start's workload and setup scripts on the simulation.
+ * @throws ScriptError that names the line that failed. Lines of the workload have no row.
+ */
 export function* playSetup(
   simulation: Simulation<ShellWorld>,
   start: Start,

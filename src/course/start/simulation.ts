@@ -1,4 +1,4 @@
-/** Runs of a Start with all programs loaded: for tests, tools, workers and the site's build. */
+/** Creates simulations from a Start with all shell programs loaded, for tests, tools, workers and the site's build. */
 import { shellDefinition } from '../../shell/simulation.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
@@ -6,12 +6,15 @@ import { runAsync, runSync } from '../base/task.ts';
 import { type BuildTools, buildStart } from './build.ts';
 import type { Start } from './start.ts';
 
-/** For a Start whose setup consists of script lines. */
+/** Builds a simulation synchronously. The Start's setup must consist only of script lines. */
 export function simulationOf(start: Start): Simulation<ShellWorld> {
   return runSync(buildStart(start, { define: shellDefinition }));
 }
 
-/** For a Start that may refer to a lab or the demo; `loadSetup` is in `src/site/exercises/index.ts`. */
+/**
+ * Builds a simulation of a Start that may refer to a lab or the demo. `loadSetup` is in
+ * `src/site/exercises/index.ts`.
+ */
 export function loadSimulation(
   start: Start,
   loadSetup: BuildTools['loadSetup'],

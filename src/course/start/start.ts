@@ -13,9 +13,9 @@ export const DEFAULT_SEED = 1;
 
 export interface PoolSpec {
   readonly name: string;
-  /** As `zpool create` takes them: `mirror sda sdb`. */
+  /** The pool's vdevs as `zpool create` takes them: `mirror sda sdb`. */
   readonly vdevs: string;
-  /** Default: every Proxmox VE node. */
+  /** The hosts on which to create the pool. Default: every Proxmox VE node. */
   readonly hosts?: readonly string[];
   /** Id of the Proxmox VE storage to add for it. */
   readonly storage?: string;
@@ -25,12 +25,12 @@ export interface GuestSpec {
   readonly id: number;
   readonly type: 'vm' | 'ct';
   readonly name: string;
-  /** Default: the first node that has the storage. */
+  /** The node on which to create the guest. Default: the first node that has the storage. */
   readonly host?: string;
   readonly memoryMib: number;
   readonly storage: string;
   readonly diskGib: number;
-  /** `to` defaults to every other node that has the storage. */
+  /** The guest's replication schedule and targets. `to` defaults to every other node that has the storage. */
   readonly replication?: { readonly schedule: string; readonly to?: readonly string[] };
   readonly ha?: boolean;
 }
@@ -43,7 +43,7 @@ export interface Workload {
 /** Refers to the setup of a built-in lab (revision 1 by default), or to the demo steps before the named one. */
 export type StepsReference = { readonly lab: string; readonly revision?: number } | { readonly demo: string };
 
-/** A string is a script line (`PMX1# …`, `PMX1< …`, `@ …`) that must succeed. */
+/** An entry of a setup. A plain string is a script line (`PMX1# …`, `PMX1< …`, `@ …`) that must succeed. */
 export type SetupEntry = string | SetupLine | StepsReference;
 
 export interface Start {
@@ -52,9 +52,9 @@ export interface Start {
   readonly release?: PveRelease;
   readonly seed?: number;
   readonly workload?: Workload;
-  /** Runs after the workload is up. */
+  /** The script that runs once the workload is up. */
   readonly setup?: readonly SetupEntry[];
-  /** Leaves the setup's output in the terminals, for commands that the reader put together. */
+  /** Keeps the setup's output in the terminals, for commands that the user composed. */
   readonly showSetup?: boolean;
   /** Lets `explain` include the faults of the setup. */
   readonly explainSetup?: boolean;
@@ -62,7 +62,7 @@ export interface Start {
   readonly isExam?: boolean;
 }
 
-/** The Start in its normal form: the release is a field, and default values are left out. */
+/** Normalises a Start or scenario name: the release becomes a field, and default values are omitted. */
 export function toStart(source: string | Start, fallbackSeed = DEFAULT_SEED): Start {
   const start: Start = typeof source === 'string' ? { cluster: source } : source;
   const named = typeof start.cluster === 'string' ? splitRelease(start.cluster) : undefined;
@@ -76,7 +76,7 @@ export function toStart(source: string | Start, fallbackSeed = DEFAULT_SEED): St
   };
 }
 
-/** The scenario name of its cluster, including the release. */
+/** Returns the scenario name of a Start's cluster, including the release. */
 export function scenarioName(source: string | Start): string {
   const { cluster, release } = toStart(source);
   const name = typeof cluster === 'string' ? cluster : cluster.name;
@@ -84,7 +84,7 @@ export function scenarioName(source: string | Start): string {
   return release ? withRelease(lab, release) + name.slice(lab.length) : name;
 }
 
-/** Equal for Starts that describe the same state. */
+/** Returns a hash that is equal for Starts that describe the same state. */
 function startKey(source: string | Start): string {
   return fingerprintOf(toStart(source));
 }

@@ -33,7 +33,10 @@ function createCommands({ id, type, name, memoryMib, storage, diskGib }: GuestSp
       ];
 }
 
-/** `nodes`: those that have the guest's storage. */
+/**
+ * Returns the commands that create a guest, and the conditions under which it is ready. `nodes` are the nodes that
+ * have its storage.
+ */
 function guestPlan(guest: GuestSpec, nodes: readonly string[]) {
   const { id, type, replication, ha, host = nodes[0] ?? '' } = guest;
   const sid = `${type}:${id}`;

@@ -25,7 +25,7 @@ export interface Target {
 
 export interface Context extends Viewer {
   readonly resources: readonly ResourceRow[];
-  /** Undefined for the datacenter and for folders. */
+  /** The resource selected in the tree. Undefined for the datacenter and for folders. */
   readonly selected: ResourceRow | undefined;
   /** The node of the selected resource, or else `host`. */
   readonly node: string;
@@ -36,10 +36,10 @@ export interface Context extends Viewer {
 export interface Click extends Target {
   /** The node whose browser tab is used. */
   readonly host: string;
-  /** Absent for a button in the header or the title bar. */
+  /** The page to open. Absent for a button in the header or the title bar. */
   readonly page?: PageId | undefined;
   readonly action?: string | undefined;
-  /** Fields that are not named keep their defaults. */
+  /** The values to enter in the dialog. Other fields keep their defaults. */
   readonly values?: Values | undefined;
 }
 
@@ -55,21 +55,28 @@ export interface Action {
   /** The title of the button's table, if the page has several or the label alone is ambiguous. */
   readonly section?: Label;
   readonly needsRow?: boolean;
-  /** The task viewer opens when its request starts a task. */
+  /** Whether the task viewer opens when the request starts a task. */
   readonly showsTask?: boolean;
   readonly isEnabled?: (context: Context) => boolean;
-  /** `values` may lack fields. Without a form, the request is sent at once. */
+  /**
+   * Builds the dialog from the values entered so far, which may lack fields. Without a form, the request is sent at
+   * once.
+   */
   readonly form?: (context: Context, values: Values) => Form;
   /** Builds the request to send. `values` has every field of the form. */
   readonly request?: (context: Context, values: Values) => Request;
   /**
-   * The clicks that do what the command does, or undefined if it is another command or has an option without a field.
-   * The World may be from before earlier commands of the script, so only its hosts and releases can be relied on.
+   * Returns the clicks equivalent to a command, or undefined if it belongs to another action or has an option without
+   * a field. The World may be from before earlier commands of the script, so only its hosts and releases can be
+   * relied on.
    */
   readonly recognize?: (command: ParsedCommand, world: ShellWorld) => readonly Click[] | undefined;
-  /** Stands in for the `COPIED` text in a written click path, if further fields appear only once that is pasted. */
+  /**
+   * Returns sample text to use for `COPIED` when a click path is described, for dialogs whose further fields appear
+   * only after pasting.
+   */
   readonly copiedSample?: (context: Context, values: Values) => string;
-  /** Its request joins commands with `&&`, and `recognize` reads all of them. */
+  /** Whether the request joins commands with `&&`, all of which `recognize` reads. */
   readonly readsChain?: boolean;
   /**
    * The id of another action that this request includes. A click path omits that action if it follows on the same

@@ -19,7 +19,7 @@ export interface OpenDialog extends Target {
 
 export interface NodeTab extends Target {
   readonly view?: TreeView;
-  /** As in Proxmox VE, each kind of resource remembers its page. */
+  /** The page last opened for each kind of resource, which Proxmox VE also remembers. */
   readonly pages: Partial<Readonly<Record<ResourceKind, PageId>>>;
   /** The open drop-down button. */
   readonly menu?: string | undefined;
@@ -35,7 +35,7 @@ export interface NodeTab extends Target {
 }
 
 export interface Browser {
-  /** The node whose tab is in front; undefined while the terminal or the picture is. */
+  /** The node whose tab is in front; undefined while the terminal or the cluster picture is shown instead. */
   readonly front?: string | undefined;
   readonly tabs: Readonly<Record<string, NodeTab>>;
   readonly copied?: string;
@@ -65,7 +65,7 @@ export type Gesture =
   | { readonly kind: 'dialog-tab'; readonly tab: number }
   | { readonly kind: 'advanced' }
   | { readonly kind: 'field'; readonly name: string; readonly value: string }
-  /** The dialog's main button: Next in a wizard, before its last tab. */
+  /** Presses the dialog's main button, which in a wizard is Next until the last tab. */
   | { readonly kind: 'submit' }
   /** Closes the topmost window. */
   | { readonly kind: 'close' };

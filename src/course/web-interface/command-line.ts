@@ -13,7 +13,10 @@ export interface ParsedCommand {
   readonly answers: readonly { readonly to: string; readonly line: string }[];
 }
 
-/** `pvesr update 100-0 --comment 'a b'`. Every word is quoted as needed; options without a value are left out. */
+/**
+ * Builds a command line such as `pvesr update 100-0 --comment 'a b'`. Words are quoted as needed, and options without
+ * a value are omitted.
+ */
 export function commandLine(
   words: readonly string[],
   options: Readonly<Record<string, string | undefined>> = {},
@@ -31,7 +34,7 @@ export function changedOptions(before: Values, after: Values): Values {
 
 export interface Arguments {
   readonly positional: readonly string[];
-  /** A switch without a value is `1`. Options named by `--delete` are empty. */
+  /** The option values by name. A switch without a value is `1`, and options named by `--delete` are empty. */
   readonly options: Values;
 }
 
@@ -44,8 +47,8 @@ interface Syntax {
 const SWITCH_VALUES: Values = { 1: '1', on: '1', yes: '1', true: '1', 0: '0', off: '0', no: '0', false: '0' };
 
 /**
- * The arguments after `command` (`'pvesr update'`), as Proxmox VE's tools read them.
- * Undefined for another command, and for one with an option that is not listed.
+ * Parses the arguments after `command` (such as `'pvesr update'`) as Proxmox VE's tools do. Returns undefined for
+ * another command or an unlisted option.
  */
 export function readArguments(
   words: readonly string[],
@@ -72,10 +75,13 @@ export function readArguments(
   return { positional, options: { ...kept, ...Object.fromEntries(emptied.map((name) => [name, ''])) } };
 }
 
-/** A part of a line between `;`. */
+/** One of the `;`-separated statements of a command line. */
 export interface Statement {
   readonly source: string;
-  /** The commands joined by `&&`, each up to its first pipe. Undefined if one needs the shell itself. */
+  /**
+   * The commands joined by `&&`, each up to its first pipe. Undefined if one uses shell features such as variables or
+   * redirections.
+   */
   readonly commands: readonly (readonly string[])[] | undefined;
   /** The first word of each command that output is piped into. */
   readonly filters: readonly string[];
@@ -98,7 +104,10 @@ function splitAt(tokens: readonly Token[], operator: string): Token[][] {
 
 const COMPOUND = /^(for|while|until|if|case|select|function|\{|\(|<<-?)$/;
 
-/** A line with a loop, a condition or a syntax error is one statement that only the shell can run. */
+/**
+ * Splits a command line at `;`. A line with a loop, a condition or a syntax error stays one statement, without parsed
+ * commands.
+ */
 export function statementsOf(line: string): readonly Statement[] {
   const whole = [{ source: line, commands: undefined, filters: [] }];
   let tokens: Token[];

@@ -11,7 +11,7 @@ export interface Option {
   readonly label: string;
   /** A row of a grid: one text for each of the field's `columns`. */
   readonly cells?: readonly string[];
-  /** It is listed, but cannot be chosen. */
+  /** The option is listed to match the real dialog, but cannot be chosen. */
   readonly isNotSimulated?: boolean;
 }
 
@@ -35,7 +35,10 @@ interface FieldBase {
   readonly hint?: string | undefined;
   /** The index of its tab. Default: the first. */
   readonly tab?: number;
-  /** Default: the left one. Dialogs without a right column have only one. */
+  /**
+   * The dialog column that holds the field, by default the left one. If no field is on the right, the dialog has a
+   * single column.
+   */
   readonly column?: 'right' | 'wide';
   /** The parameter that the command's errors name, if that is not `name`. */
   readonly parameter?: string;
@@ -82,7 +85,7 @@ export interface Form {
   readonly title: string;
   readonly question?: string;
   readonly tabs?: readonly string[];
-  /** Has Back and Next, and is submitted on its last tab. */
+  /** Whether the dialog has Back and Next buttons and is submitted on its last tab. */
   readonly isWizard?: boolean;
   readonly fields: readonly Field[];
   /** A table of settings and their values on the last tab. */

@@ -12,7 +12,7 @@ export type PageId = IdOf<Label>;
 export interface MenuEntry {
   readonly id: PageId;
   readonly parent?: PageId;
-  /** The first release that has it, and the first that no longer does. */
+  /** The first release that has this entry. `until` is the first that no longer has it. */
   readonly since?: string;
   readonly until?: string;
 }

@@ -46,7 +46,7 @@ function inDialog(
   return { kind: 'submit' };
 }
 
-/** Returns undefined once the click's page or window is in view. */
+/** Returns the next gesture towards the click, or undefined once its page or read-only window is in view. */
 export function nextGesture(
   browser: Browser,
   click: Click,

@@ -10,7 +10,10 @@ import { type MissingInfo, type QueryClick, recognizeQuery } from './queries.ts'
 import { type ShellReason, shellReason } from './shell-reasons.ts';
 
 export type ClickPathMove =
-  /** `until`: the script watches the page until this is true. */
+  /**
+   * A click that replaces `command`. The script watches the page until `until` is true. `lacks` names output of the
+   * command that the page does not show.
+   */
   | {
       readonly kind: 'click';
       readonly click: Click;
@@ -20,10 +23,10 @@ export type ClickPathMove =
     }
   /** A command with no equivalent in the web interface. */
   | { readonly kind: 'shell'; readonly command: Command; readonly reason: ShellReason }
-  /** A fault, a wait or a key: the same in either form. */
+  /** A fault, a wait or a key press, which is played as in the typed script. */
   | { readonly kind: 'line'; readonly line: ScriptLine };
 
-/** These only shorten output, which a page does not need. */
+/** Pipe filters that only shorten output. A command that uses them can still be replaced by a page. */
 const DISPLAY_FILTERS = ['grep', 'head', 'tail', 'cut', 'less'];
 
 /** A statement with the host that executes it. */
@@ -31,7 +34,7 @@ interface HostStatement extends Statement {
   readonly host: string;
 }
 
-/** `ssh PMX1 qm start 100` is `qm start 100` on PMX1. */
+/** Finds the host that executes a statement: `ssh PMX1 qm start 100` becomes `qm start 100` on PMX1. */
 function resolveHost(statement: Statement, host: string, world: ShellWorld): HostStatement {
   const [[program, login = '', ...rest] = [], ...chain] = statement.commands ?? [];
   const target = login.replace(/^root@/, '');
@@ -90,7 +93,10 @@ function statementMoves(statement: Statement, whole: Command, world: ShellWorld)
   }));
 }
 
-/** A line without any click stays in one piece, with the reason of its last statement. */
+/**
+ * Converts a command line to moves. If none of its statements can be clicked, it stays one Shell command, with the
+ * reason of its last statement.
+ */
 function movesOf(command: Command, world: ShellWorld): ClickPathMove[] {
   const moves = statementsOf(command.text).flatMap((statement) => statementMoves(statement, command, world));
   const typed = moves.findLast((move) => move.kind === 'shell');
@@ -104,7 +110,7 @@ function isDoneBy(before: ClickPathMove | undefined, move: ClickPathMove): boole
   return included !== undefined && included === move.click.action;
 }
 
-/** `world` is the cluster before the script, or at any time during it. */
+/** Converts script lines to a click path. `world` is the cluster before the script, or at any time during it. */
 export function clickPath(lines: readonly ScriptLine[], world: ShellWorld): readonly ClickPathMove[] {
   const moves = lines.flatMap((line): ClickPathMove[] =>
     line.kind === 'command' ? movesOf(line, world) : [{ kind: 'line', line }],

@@ -30,7 +30,7 @@ export function isWebInterfaceUp(world: ShellWorld, host: string): boolean {
 export interface ShownDialog {
   readonly action: Action;
   readonly context: Context;
-  /** Undefined for a window that only shows something. */
+  /** The dialog's form with its current values. Undefined for a read-only window. */
   readonly filled: FilledForm | undefined;
 }
 
@@ -126,7 +126,10 @@ function changeOf(viewer: Viewer, tab: NodeTab, gesture: Exclude<Gesture, { kind
   }
 }
 
-/** The caller applies the request, if there is one, as a `shell.request` input. */
+/**
+ * Returns the browser's state after a gesture, and any request that it sends. The caller applies that as a
+ * `shell.request` input.
+ */
 export function press(
   browser: Browser,
   gesture: Gesture,

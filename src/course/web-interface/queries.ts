@@ -35,7 +35,7 @@ const storage = (host: string, id: string) => `storage/${host}/${id}`;
 const vm = (_: string, vmid: string) => `qemu/${vmid}`;
 const container = (_: string, vmid: string) => `lxc/${vmid}`;
 
-/** The first matching rule applies. */
+/** The page or window for each read-only command. The first matching rule applies. */
 const RULES: readonly Rule[] = [
   { command: /^(?:pveversion|uptime|free(?: -[hmg])?)$/, resource: node, page: 'summary' },
   { command: /^pvecm (?:status|nodes)$/, resource: datacenter, page: 'summary', lacks: 'votes' },

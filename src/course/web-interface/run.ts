@@ -10,7 +10,10 @@ import { nextGesture } from './next-gesture.ts';
 import type { ClickPathMove } from './path.ts';
 import { isWebInterfaceUp, withResponses } from './press.ts';
 
-/** `gesture` is yielded before a gesture is made, and `shown` after a page or window was opened for reading. */
+/**
+ * A point at which playback yields: `gesture` before a gesture is made, and `shown` after a page or window was opened
+ * for reading.
+ */
 export type ClickPause =
   | Pause
   | { readonly kind: 'gesture'; readonly gesture: Gesture }
@@ -19,14 +22,17 @@ export type ClickRun = Generator<ClickPause, ScriptFailure | undefined, void>;
 
 type ClickMove = ClickPathMove & { readonly kind: 'click' };
 
-/** More than the longest wizard takes. */
+/** The limit on gestures for one click, which is more than the longest wizard needs. */
 const GESTURES_MAX = 60;
 
 function waitFor(stage: ClickTarget, condition: Condition, options: RunOptions): ClickRun {
   return runScript([{ kind: 'until', conditions: [condition] }], stage, options);
 }
 
-/** The resource must be in the tree and the button enabled, which can take a moment after the click before. */
+/**
+ * Whether a click can be made: its resource is in the tree and its button is enabled. That can take a moment after
+ * the previous click.
+ */
 export function isReady({ world, text }: ClickTarget, { click }: ClickMove): boolean {
   if (!isWebInterfaceUp(world, click.host)) return false;
   const action = click.action === undefined ? undefined : findAction(click.action);
@@ -61,14 +67,17 @@ function* playClick(stage: ClickTarget, move: ClickMove, options: RunOptions): C
     const isCopy = gesture.kind === 'submit' && stage.browser.copied !== undefined;
     const { dialog, error } = tabOf(stage.browser, click.host);
     const earlier = tabOf(before, click.host);
-    // A new error window is a result, as a command that fails is.
+    // A new error window ends the click without failing the script, just as a failing command would.
     const hasFailed = error !== undefined && earlier.error === undefined;
     if (hasFailed || (isCopy && dialog === earlier.dialog)) return undefined;
   }
   return { kind: 'check', reasons: [`${line} (${last})`] };
 }
 
-/** Consecutive lines go to the script runner together, because an answer belongs to the command before it. */
+/**
+ * Plays the moves and waits for the goals. Consecutive script lines go to the script runner together, because an
+ * answer belongs to the command before it.
+ */
 export function* runClicks(
   moves: readonly ClickPathMove[],
   stage: ClickTarget,

@@ -1,4 +1,7 @@
-/** Why a command has no click path. The sentences are `reason.<id>` in `content/i18n/click-path.*.json`. */
+/**
+ * Determines why a command has no equivalent in the web interface. The explanations are `reason.<id>` in
+ * `content/i18n/click-path.*.json`.
+ */
 import type texts from '../../../content/i18n/click-path.en.json';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Statement } from './command-line.ts';
@@ -56,7 +59,7 @@ const ON_NODES: readonly Rule[] = [
   ],
 ];
 
-/** `host` is where the statement takes effect. */
+/** Returns the reason why a statement must be typed in the Shell. `host` is the host that executes it. */
 export function shellReason({ source, commands }: Statement, host: string, world: ShellWorld): ShellReason {
   const line = commands?.[0]?.join(' ') ?? source;
   const reasonIn = (rules: readonly Rule[]) => rules.find(([command]) => command.test(line))?.[1];

@@ -1,4 +1,6 @@
-/** Caches the runs of the eleven faults of lesson 3.2 in each architecture, because each takes up to a second. */
+/**
+ * Simulates the preset faults of lesson 3.2 on each architecture. Runs are cached, because each takes up to a second.
+ */
 import type { Architecture } from './architectures.ts';
 import { runTimeline, type TimelineRun } from './run.ts';
 import { type FaultPreset, faultPresets } from './timeline.ts';

@@ -40,7 +40,7 @@ function architectureStart(architecture: Architecture, cluster: ClusterSpec): St
   return { cluster, workload: { pools, guests }, setup: [startOnBoot, migrateOnShutdown] };
 }
 
-/** Twenty minutes past the hour: a replication has just begun. */
+/** The virtual time up to which a new cluster runs: twenty minutes past the hour, when a replication has just begun. */
 const SETTLED_MS = 1_200_000;
 const SEEDS_MAX = 64;
 
@@ -51,7 +51,7 @@ export function createShellEngine(world: ShellWorld): Engine<ShellWorld> {
   );
 }
 
-/** Types a line on a host, in a session that is opened when there is none. */
+/** Types a command line on a host, opening a session first if necessary. */
 export function typeLine(engine: Engine<ShellWorld>, host: string, text: string): void {
   const isOpen = (engine.world.shell.sessions[host]?.mode ?? 'closed') !== 'closed';
   if (!isOpen) engine.apply({ kind: 'shell.open', session: host, host });

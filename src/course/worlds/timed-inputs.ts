@@ -12,8 +12,8 @@ export type TimedInput = TimelineAction & { readonly atS: number };
 /** The time until a spare part has arrived and is installed. */
 export const REPAIR_S = 8 * 3600;
 /**
- * The time from the command until the node is back. Simulated servers boot faster than real ones, so they stay off
- * for the remainder.
+ * The duration of a planned restart, from the command until the node is back. Simulated servers boot faster than real
+ * ones, so they stay off for the remainder.
  */
 const RESTART_S = 360;
 const BOOT_S = 36;
@@ -84,7 +84,7 @@ const cluster: Readonly<Partial<Record<FaultKind, InputBuilder>>> = {
     on === undefined ? [] : [{ atS, on, line: 'pvecm expected 1' }],
 };
 
-/** A fault without an entry does not apply to that architecture. */
+/** The input builder for each architecture and fault. A fault without an entry does not apply to that architecture. */
 const table: Readonly<Record<Architecture, Readonly<Partial<Record<FaultKind, InputBuilder>>>>> = {
   'single-node': { ...shared, 'bit-rot': bitRot, ransomware: ransomware(false) },
   'dual-node': {

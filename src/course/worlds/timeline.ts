@@ -38,7 +38,7 @@ export const masterLocations = ['elsewhere', 'with-guest'] as const;
 export type MasterLocation = (typeof masterLocations)[number];
 
 export interface Timeline {
-  /** In chronological order. */
+  /** The faults in chronological order. */
   readonly faults: readonly TimedFault[];
   readonly master: MasterLocation;
 }

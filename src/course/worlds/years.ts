@@ -114,7 +114,7 @@ export function playEpisode(
 /** Number of batches in which a simulation reports its results. */
 const PARTS = 20;
 
-/** The downtime of each year in hours, a twentieth of the years at a time. */
+/** Simulates the years and yields the downtime of each in hours, in up to `PARTS` batches. */
 export function* simulateYears(
   architecture: Architecture,
   rates: FailureRates,

@@ -8,8 +8,8 @@ import { defaultAssumptions, type Guest, type Inventory, type Storage } from '..
 import { twinStart } from '../twin/start.ts';
 
 /**
- * Whether a node is offline or quorum is lost. HA and replication would then change the copy's state, so it gets no
- * guests.
+ * Whether a node is offline or quorum is lost. The copy then gets no guests, because HA and replication would change
+ * their state.
  */
 export function isDegraded({ nodes, lacksQuorum }: Inventory): boolean {
   return lacksQuorum === true || nodes.some(({ isOffline }) => isOffline);
@@ -31,7 +31,10 @@ function healthyGuest(inventory: Inventory, guest: Guest): Guest {
   return { id, type, name, node, isHa, ...SMALL_GUEST, storages: storage ? [storage.id] : [], replicas };
 }
 
-/** `guestIds`: the guests that the checks name. The others are left out. */
+/**
+ * Returns the Start that builds the simulated copy. It includes only the guests in `guestIds`, which are those that
+ * the checks refer to.
+ */
 export function copyStart(inventory: Inventory, guestIds: readonly string[]): Start {
   const { name, links, hasQdevice, qdeviceAddress, isLms, isQdeviceSilent, twoNode, autoTieBreaker } =
     inventory;

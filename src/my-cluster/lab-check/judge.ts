@@ -100,7 +100,10 @@ function buildCopy(inventory: Inventory, guestIds: readonly string[]): World {
   }
 }
 
-/** The tasks in the learner's names, with a verdict on each goal. Never throws. */
+/**
+ * Returns the exercise's tasks, filled in with the names used in the learner's cluster, with a verdict on each goal.
+ * Never throws.
+ */
 export function judgeLab({ exercise, inventory }: LabRequest): LabPart {
   try {
     const values = valuesOf(namesIn(inventory));

@@ -33,7 +33,7 @@ export const COURSE_NAMES: Names = {
 
 const ROOT_POOL = 'rpool';
 
-/** The placeholders of the exercise. */
+/** Converts the names to the values of the exercise's placeholders. */
 export function valuesOf({ type, job, ...names }: Names): Values {
   return { ...names, guest: `${type}:${names.vmid}`, job: job ?? `${names.vmid}-0` };
 }
@@ -59,7 +59,8 @@ export function namesIn({ nodes, guests, pools, storages, qdeviceAddress }: Inve
     each.isHa,
     !each.isStopped,
   ]);
-  // A system pool on a single disk is not meant as the mirror, unless the guest is on it.
+  // Ignore a root pool on a single disk: it is not the mirror that the exercise asks for. It is still chosen below if
+  // the guest is on it.
   const ownPools = pools.filter(
     ({ assumed, isRoot, vdevs }) => !assumed && !(isRoot && vdevs.some(({ type }) => type === 'disk')),
   );
@@ -81,7 +82,7 @@ export function namesIn({ nodes, guests, pools, storages, qdeviceAddress }: Inve
       (each) => [!each.isDisabled, each.nodes?.length !== 1],
     );
 
-  // Only a node that is online shows the votes.
+  // Prefer an online node as `first`, because only an online node shows the votes.
   const [first = COURSE_NAMES.first, other] = nodes
     .toSorted((one, next) => Number(one.isOffline ?? false) - Number(next.isOffline ?? false))
     .map(({ name }) => name);

@@ -1,4 +1,7 @@
-/** Rules for the checks that can be judged from pasted output. A check without a rule cannot be. */
+/**
+ * Rules that say how each exercise check is judged from pasted output: directly, on a simulated copy of the cluster
+ * (`'copy'`), or not at all. A check without a rule cannot be judged.
+ */
 import type { Guest, Inventory, Node, Pool, Replica, Storage } from '../inventory.ts';
 import { isDegraded, systemStorage } from './copy.ts';
 import {
@@ -15,12 +18,15 @@ import {
 export type Arguments = Readonly<Record<string, string | undefined>>;
 type Rule = (inventory: Inventory, args: Arguments) => CheckObservation;
 
-/** `pvecm status` is collected on one node, and shows only its side of a split. */
+/**
+ * The rule for checks on membership and votes. `pvecm status` is collected on one node, and shows only that node's
+ * side of a partition.
+ */
 const ofVotes: Rule = (inventory, { node = '' }) =>
   unread(inventory, 'corosync', 'quorum') ??
   withNode(inventory, node, ({ isOffline, addresses }) => {
     if (isOffline) return missing('quorum', node);
-    // The copy of a standalone node is a cluster of one.
+    // Fail the check for a standalone node, because its simulated copy would be a one-node cluster.
     return addresses.length > 0 && 'copy';
   });
 
@@ -53,7 +59,10 @@ function isActive(storage: Storage, { name }: Node, { pools }: Inventory): Check
   return isCopied ? 'copy' : true;
 }
 
-/** A guest counts as absent only when every node has listed its guests. */
+/**
+ * Creates a rule that looks up a guest and passes it to `observe`. A guest counts as absent only if every node has
+ * listed its guests.
+ */
 const ofGuest =
   (observe: (guest: Guest, inventory: Inventory, args: Arguments) => CheckObservation): Rule =>
   (inventory, args) => {
@@ -82,7 +91,10 @@ const ofReplicas = (observe: (replicas: readonly Replica[]) => CheckObservation)
     return guest.isConfigRead ? NEVER_OBSERVABLE : configOf(guest);
   });
 
-/** In the copy every job has just succeeded, so it can decide only if all real jobs did too. */
+/**
+ * Judges a check on the last replication runs. In the simulated copy every job has just succeeded, so the copy is
+ * used only if all real jobs did too.
+ */
 function ofLastRuns(replicas: readonly Replica[]): CheckObservation {
   const working = replicas.filter(({ state }) => state === 'ok');
   if (working.length === replicas.length) return 'copy';
@@ -100,13 +112,14 @@ const ofHa = (observe: (state: NonNullable<Guest['haState']>, args: Arguments) =
 
 const REQUESTED_STATES: readonly string[] = ['started', 'stopped', 'disabled', 'ignored'];
 
+/** Maps the name of each check that pasted output can show to the rule that judges it. */
 export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
   members: ofVotes,
   'qdevice-votes': ofVotes,
   'qdevice-silent': ofVotes,
   'links-configured': (inventory, { node = '', count }) =>
     unread(inventory, 'corosync') ??
-    // The copy of a single node has one link.
+    // Count a single node's links directly, because its simulated copy always has one.
     withNode(inventory, node, ({ addresses }) =>
       inventory.nodes.length > 1 ? 'copy' : addresses.length >= Number(count),
     ),

@@ -6,16 +6,17 @@ import { type ClusterTopic, isRead, type NodeTopic } from '../topics.ts';
 export type Blind =
   /** The output of this command is missing, or was not understood. */
   | { readonly kind: 'output'; readonly command: string; readonly node?: string }
-  /** The node is not in the cluster, so the collecting command does not reach it. */
+  /** The node is not in the cluster, so `COLLECT_COMMAND` does not reach it. */
   | { readonly kind: 'stranger'; readonly node: string }
   /** A node is offline or HA is not working, so the simulated copy would not stay in the pasted state. */
   | { readonly kind: 'failure' }
-  /** The collecting command never prints this information. */
+  /** `COLLECT_COMMAND` never prints this information. */
   | { readonly kind: 'never' };
 
 /**
- * `copy`: everything the check needs was read, so it is evaluated on the simulated copy. A boolean: the result, taken
- * directly from the output because the copy does not reproduce that state, such as a failed replication run.
+ * How a check is judged. `copy`: everything it needs was read, so it is evaluated on the simulated copy of the
+ * cluster. A boolean: the result, taken directly from the output because the copy does not reproduce that state, such
+ * as a failed replication run. Otherwise: the reason why it cannot be judged.
  */
 export type CheckObservation = 'copy' | boolean | Blind;
 
@@ -50,6 +51,7 @@ export function unreadOn(node: Node, topic: Needed & NodeTopic): Blind | undefin
   return isRead(node, topic) ? undefined : missing(topic, node.name);
 }
 
+/** Calls `observe` with the named node, or returns the reason why the pasted output does not contain that node. */
 export function withNode(
   inventory: Inventory,
   name: string,

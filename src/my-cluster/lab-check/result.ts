@@ -4,17 +4,24 @@ import type { PastedResult } from '../../course/record/sections.ts';
 import type { Blind } from './observation.ts';
 
 export const VERDICTS = ['met', 'unmet', 'unseen', 'byHand'] as const;
+/**
+ * A goal's result. `unseen`: this output was not enough to judge it. `byHand`: no pasted output can show it, so the
+ * learner must check it manually.
+ */
 export type Verdict = (typeof VERDICTS)[number];
 
 export interface TaskGoal {
-  /** `step/goal` */
+  /** The goal's id, in the form `step/goal`. */
   readonly key: string;
   readonly text: string;
-  /** Absent until output has been checked. */
+  /** The goal's result; absent until output has been checked. */
   readonly verdict?: Verdict | undefined;
-  /** For a goal that is not met. */
+  /** Advice for a goal that is not met. */
   readonly advice?: readonly string[];
-  /** For a goal that cannot be seen: why, and the commands that show it on the real cluster. */
+  /**
+   * The reasons why the goal could not be judged. `evidence` then lists the commands that show it on the real
+   * cluster.
+   */
   readonly blind?: readonly Blind[];
   readonly evidence?: readonly string[];
 }
@@ -28,7 +35,10 @@ export interface Task {
   readonly goals: readonly TaskGoal[];
 }
 
-/** Holds only ids of the exercise, so no name or address from the paste is stored. */
+/**
+ * Returns the result to save in the learner record. It holds only goal ids, so no name or address from the pasted
+ * output is stored.
+ */
 export function storedResult(tasks: readonly Task[], checkedAt: number): PastedResult {
   const goals = tasks.flatMap((task) => task.goals);
   const keysOf = (wanted: Verdict) => goals.filter(({ verdict }) => verdict === wanted).map(({ key }) => key);

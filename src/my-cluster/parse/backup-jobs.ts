@@ -1,4 +1,4 @@
-/** Backup jobs: the `vzdump` sections of `jobs.cfg`, and the older `vzdump.cron`. */
+/** Parses backup jobs from the `vzdump` sections of `jobs.cfg`, and from the older `vzdump.cron`. */
 import { addFlaw, type Context, type Reader } from './context.ts';
 import type { Format } from './paste.ts';
 import { isSet, listOf, type Section } from './section.ts';
@@ -32,7 +32,7 @@ export const readBackupCron: Reader = (context, { text, number: line }) => {
   if (text.startsWith('PATH=') && context.command.includes('vzdump.cron')) return read;
   const [, comment, words] = CRON_JOB.exec(text) ?? [];
   if (words === undefined) return undefined;
-  // A disabled job is a comment.
+  // Skip a disabled job, which `vzdump.cron` stores as a comment.
   if (comment) return read;
   const [ids = '', ...options] = words.replace(/['"]/g, '').split(/ --?(?=[a-z])/);
   const values = new Map(

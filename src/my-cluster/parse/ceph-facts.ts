@@ -28,9 +28,9 @@ export interface PastedCeph {
   readonly messages: Set<string>;
   readonly flags: Set<string>;
   monitorCount?: number;
-  /** By name: whether it is down. */
+  /** Maps each monitor's name to whether it is down. */
   readonly monitors: Map<string, boolean>;
-  /** From the `[mon.NAME]` sections of `ceph.conf`. */
+  /** The monitors listed in the `[mon.NAME]` sections of `ceph.conf`, by name. */
   readonly configuredMonitors: Map<string, { host?: string }>;
   counts?: { readonly osds: number; readonly up: number; readonly in: number };
   readonly osds: Map<number, PastedOsd>;
@@ -92,7 +92,7 @@ export function addGroupState({ groupStates }: PastedCeph, state: string): void 
 }
 
 export function setHealth(ceph: PastedCeph, word: string | undefined): void {
-  // Of two outputs, the worse one counts, because the messages of both are kept.
+  // If several outputs were pasted, keep the worst health, because the messages of all are kept.
   if (word === 'ERR' || (word === 'WARN' && ceph.health !== 'ERR')) ceph.health = word;
   ceph.health ??= 'OK';
 }

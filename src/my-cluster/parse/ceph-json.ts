@@ -1,4 +1,7 @@
-/** Ceph's JSON: `ceph osd crush rule dump`, `ceph status`, and `pvesh get /nodes/NODE/ceph/{status,osd,pool}`. */
+/**
+ * Parses Ceph's JSON output: `ceph osd crush rule dump`, `ceph status`, and
+ * `pvesh get /nodes/NODE/ceph/{status,osd,pool}`.
+ */
 import * as z from 'zod/mini';
 import {
   addGroupState,
@@ -54,7 +57,7 @@ const bucket = z.object({
   children: z.optional(z.array(z.unknown())),
 });
 
-/** A rule keeps copies on different hosts only if it picks one OSD from each. */
+/** Returns a CRUSH rule's failure domain. A rule keeps copies on different hosts only if it picks one OSD from each. */
 function domainOf(steps: readonly z.infer<typeof step>[]): CrushRule['domain'] {
   const choices = steps.filter(({ op }) => /^choose/.test(op));
   const last = choices.at(-1);
@@ -105,7 +108,7 @@ function addTree(ceph: PastedCeph, json: unknown): void {
   }
 }
 
-/** Each output is recognised by its first key. */
+/** The supported JSON outputs, each recognised by its first key. */
 const OUTPUTS = [
   { start: /^\[?\{"rule_id":/, format: 'ceph osd crush rule dump', add: addRules },
   { start: /^\{"(?:fsid|election_epoch)":/, format: 'ceph status', add: addStatus },
@@ -117,7 +120,10 @@ const OUTPUTS = [
   },
 ] as const;
 
-/** The lines up to the bracket that closes the first one, or as far as they look like JSON. */
+/**
+ * Returns the lines of the JSON value that starts at index `at`: up to its closing bracket, or as far as they look
+ * like JSON.
+ */
 function jsonLines(lines: readonly Line[], at: number): string[] {
   const taken: string[] = [];
   let depth = 0;

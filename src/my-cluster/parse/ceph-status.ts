@@ -1,4 +1,4 @@
-/** `ceph status`, which `pveceph status` prints too, and `ceph health detail`. */
+/** Parses the text output of `ceph status`, which `pveceph status` prints too, and of `ceph health detail`. */
 import { addGroupState, addMessage, addOsd, cephOf, type PastedCeph, setHealth } from './ceph-facts.ts';
 import { addFlaw, type Reader } from './context.ts';
 import type { Line } from './lines.ts';
@@ -12,7 +12,7 @@ const GROUP_STATE = /^(?:pgs: )?\d+ ([a-z_]+(?:\+[a-z_]+)*)$/;
 const DETAIL =
   /^(?:(?:id|mgr|mds|rgw|rbd-mirror|cephfs-mirror|volumes|objects|usage|client|recovery|cache):(?: |$)|pgs:$|(?:pgs: )?[\d./]+%? (?:pgs|objects) )/;
 
-/** Reads a line of the sections `services` and `data`. Returns whether it is one. */
+/** Parses a line of the `services` or `data` section. Returns whether it was recognised. */
 function addStatusLine(ceph: PastedCeph, text: string): boolean {
   const [monitors, osds] = [MONITORS.exec(text), OSDS.exec(text)];
   const [flags, pools] = [/^flags ([a-z_,-]+)$/.exec(text)?.[1], /^pools: (\d+) pools/.exec(text)?.[1]];

@@ -1,4 +1,4 @@
-/** Ceph's lists of OSDs and pools, and `ceph.conf`. */
+/** Parses Ceph's OSD and pool listings, and `ceph.conf`. */
 import { addOsd, cephOf, type PastedCeph } from './ceph-facts.ts';
 import { addFlaw, type Context, type Reader, wholeNumber } from './context.ts';
 import type { Line } from './lines.ts';
@@ -18,7 +18,7 @@ const TREE_ROW =
 const USAGE_ROW =
   /^(?<id>\d{1,5}) (?:(?<type>[a-z][\w-]*) )?(?<weight>[\d.]+) (?<reweight>[\d.]+) .* (?<status>[a-z]+)(?: osd\.\d+)?$/i;
 
-/** `ceph osd tree` and `ceph osd df`, with or without `tree`. An OSD belongs to the host above it. */
+/** Reads `ceph osd tree`, and `ceph osd df` with or without `tree`. An OSD belongs to the host listed above it. */
 export const readOsdTree: Reader = (context, head, at) => {
   const hasHead = TREE_HEAD.test(head.text);
   if (!hasHead && !ROOT_ROW.test(head.text)) return undefined;
@@ -33,7 +33,7 @@ export const readOsdTree: Reader = (context, head, at) => {
       if (kind === 'root') ceph.roots.add(name);
     } else if (osd?.status === 'DNE') continue;
     else if (osd && /^(?:up|down|destroyed)$/.test(osd.status ?? '')) {
-      // Without CRUSH weight it gets no data, like one that is out.
+      // An OSD with no CRUSH weight gets no data, so treat it as out.
       const isOut = Number(osd.reweight) === 0 || Number(osd.weight) === 0;
       addOsd(ceph, Number(osd.id), { host, class: osd.type, isDown: osd.status !== 'up', isOut });
     } else if (/^-?\d+ .*\b(?:osd\.|host )/.test(line.text)) addUnclear(context, line);
@@ -42,7 +42,9 @@ export const readOsdTree: Reader = (context, head, at) => {
   return { format: 'ceph osd tree', count };
 };
 
-/** `ceph osd status`, which has no host for an OSD that has been down for long, and does not show which are out. */
+/**
+ * Reads `ceph osd status`, which has no host for an OSD that has been down for long, and does not show which are out.
+ */
 export const readOsdStatus: Reader = (context, head, at) => {
   if (!head.text.startsWith('ID HOST USED AVAIL ')) return undefined;
   const ceph = cephOf(context, head.number);
@@ -58,7 +60,10 @@ export const readOsdStatus: Reader = (context, head, at) => {
   return { format: 'ceph osd status', count };
 };
 
-/** An OSD's line in `ceph osd dump`, whose pools look like those of `ceph osd pool ls detail`. */
+/**
+ * Reads an OSD's line in `ceph osd dump`. Its pool lines look like those of `ceph osd pool ls detail`, so
+ * `readPoolDetail` reads them.
+ */
 export const readOsdDump: Reader = (context, { text, number }) => {
   const [, id, status, place] = /^osd\.(\d{1,5}) (up|down) (in|out) weight /.exec(text) ?? [];
   if (id === undefined) return undefined;
@@ -66,7 +71,7 @@ export const readOsdDump: Reader = (context, { text, number }) => {
   return { format: 'ceph osd dump', count: 1 };
 };
 
-/** `ceph osd pool ls detail` */
+/** Reads `ceph osd pool ls detail`. */
 export const readPoolDetail: Reader = (context, line, at) => {
   const [, name, type, rest = ''] = /^pool \d+ '(.+?)' (\w+) (.*)/.exec(line.text) ?? [];
   if (name === undefined) return undefined;
@@ -80,7 +85,10 @@ export const readPoolDetail: Reader = (context, line, at) => {
   return { format: 'ceph osd pool ls detail', count };
 };
 
-/** `ceph osd pool get POOL all`, or one setting at a time. Only the command names the pool. */
+/**
+ * Reads `ceph osd pool get POOL all`, or a single setting. The pool's name is taken from the command, because the
+ * output lacks it.
+ */
 export const readPoolSetting: Reader = (context, { text, number }) => {
   const name = /^(?:sudo )?ceph osd pool get (\S+) /.exec(context.command)?.[1];
   if (name === undefined) return undefined;
@@ -101,7 +109,7 @@ export const readPoolSetting: Reader = (context, { text, number }) => {
 const BORDER = /^[┌├╞└+][─═┬┼╪┴┐┤╡┘+=-]+$/;
 const cellsOf = (text: string) => text.split(/ ?[│|] ?/).slice(1);
 
-/** `pveceph pool ls`. A narrow terminal cuts off its last columns. */
+/** Reads the table of `pveceph pool ls`, whose last columns a narrow terminal may have cut off. */
 export const readPoolTable: Reader = (context, first, at) => {
   const { lines } = context;
   const start = BORDER.test(first.text) ? 1 : 0;
@@ -122,7 +130,10 @@ export const readPoolTable: Reader = (context, first, at) => {
   return { format: 'pveceph pool ls', count };
 };
 
-/** With `--noborder`, empty cells leave no trace, so only the first columns can be told apart. */
+/**
+ * Reads `pveceph pool ls --noborder`. Empty cells cannot be detected without borders, so only the first columns are
+ * reliable.
+ */
 export const readPlainPoolTable: Reader = (context, head, at) => {
   if (!head.text.startsWith('Name Size Min Size PG Num')) return undefined;
   const { pools } = cephOf(context, head.number);
@@ -155,7 +166,7 @@ function addSetting(ceph: PastedCeph, key: string, value: string): void {
 export const readCephConf: Reader = (context, first, at) => {
   const isNetwork = /^(?:(?:public|cluster)[_ ]network|mon[_ ]host) ?=/.test(first.text);
   const next = context.lines[at + 1]?.text ?? '';
-  // `[global]` also begins the configuration of other programs.
+  // Other programs' configuration files also begin with `[global]`, so require a Ceph setting or the file name.
   const isCephSetting = /^(?:auth|cluster|fsid|mon|ms|osd|public)[_ ]/.test(next);
   const isOwnSection = isCephSetting || context.command.includes('ceph.conf');
   if (!isNetwork && !(CONF_SECTION.test(first.text) && isOwnSection)) return undefined;

@@ -1,11 +1,11 @@
-/** The commands whose output affects the verdict, and the topic that each covers. */
+/** The commands whose pasted output affects the verdict about a cluster, and the topic that each covers. */
 import type { Topic } from '../topics.ts';
 
 export interface KnownCommand {
-  /** Commands with the same id print the same thing, so one can replace another. */
+  /** Identifies the output. Commands with the same id print the same information, so one can replace another. */
   readonly id: string;
   readonly topic: Topic;
-  /** Matches the command if its output is complete. */
+  /** Matches the forms of the command that print its complete, unfiltered output. */
   readonly whole: RegExp;
   /** Matches the command with any arguments. */
   readonly any: RegExp;
@@ -17,7 +17,7 @@ export interface KnownCommand {
    * of the topic.
    */
   readonly shows: 'always' | 'ifEmpty' | 'never';
-  /** A message that means "there are none". */
+  /** Matches a message that reports an empty result, such as "no pools available". */
   readonly none?: RegExp;
 }
 

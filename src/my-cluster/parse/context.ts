@@ -45,14 +45,17 @@ export interface Context {
   readonly knownCommands: Map<string, KnownCommand | undefined>;
   /** The line of the last complete output of each command. */
   readonly shown: Map<string, number>;
-  /** The line of the collecting command's start mark, until its end mark follows. */
+  /** The line of the start marker printed by `COLLECT_COMMAND`; cleared when its end marker follows. */
   startedAt?: number;
-  /** The line on which the last complete run of the collecting command starts. */
+  /** The line on which the last complete output of `COLLECT_COMMAND` starts. */
   completeFrom?: number;
   hasBrokenJson?: boolean;
 }
 
-/** Reads the output that begins at an index. Without a format, its lines count as ignored. */
+/**
+ * Tries to parse the output that begins at line index `at`. Returns the number of lines consumed, or undefined if it
+ * does not recognise them. Without a `format`, those lines count as ignored.
+ */
 export type Reader = (
   context: Context,
   line: Line,
@@ -98,14 +101,17 @@ export function isAddress(text: string): boolean {
   return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(text) || /^[\da-f]{0,4}:[\da-f:.]+(?:%\w+)?$/i.test(text);
 }
 
-/** Bytes of `3.89T`, `1,54T` or `32G`. */
+/** Parses a size such as `3.89T`, `1,54T` or `32G` into bytes. */
 export function parseSize(text: string | undefined): number | undefined {
   const [, digits, unit = ''] = /^(\d{1,18}(?:[.,]\d+)?)([KMGTP]?)B?$/.exec(text ?? '') ?? [];
   if (digits === undefined) return undefined;
   return Math.round(Number(digits.replace(',', '.')) * 2 ** (unit ? 10 * ('KMGTP'.indexOf(unit) + 1) : 0));
 }
 
-/** Later values win. A different value for one of the `watched` keys is a contradiction. */
+/**
+ * Merges `update` into `target`; later values win. Adds a conflict note if one of the `watched` keys changes its
+ * value.
+ */
 function merge<T extends object>(
   context: Context,
   { subject, line }: { readonly subject: string; readonly line: number },
@@ -151,18 +157,20 @@ export function addNode(context: Context, node: PastedNode): void {
   const matches = nodes.filter((each) => isSameNode(each, node));
   const known = matches.find(({ id }) => id !== undefined) ?? matches[0];
   if (!known) nodes.push(node);
-  // Names without an id and ids without a name are paired at the end.
+  // Allow twice the limit, because entries with only a name and entries with only an id are paired only after
+  // parsing.
   if (nodes.length > 2 * LIMITS.nodes) throw new LimitError('nodes');
   const target = known ?? node;
   const update = { ...node, line: target.line };
-  // The member list shows one address, or the name that a link's address resolves to.
+  // Keep the known addresses and name: the member list shows only one address, or the name that a link's address
+  // resolves to.
   if (node.addresses?.every((address) => known?.addresses?.includes(address))) update.addresses = undefined;
   if (known?.name !== undefined && known.addresses?.includes(node.name ?? '')) update.name = undefined;
   merge(context, { subject: `node ${target.id ?? target.name}:`, line: node.line }, target, update, [
     'name',
     'votes',
   ]);
-  // An entry with both id and name joins two that had one each.
+  // An entry with both id and name merges two earlier entries that had only one of them each.
   if (matches.length > 1)
     context.paste.nodes = nodes.filter(
       (each) => each === known || each.id !== undefined || !matches.includes(each),

@@ -1,4 +1,4 @@
-/** `corosync.conf`. Unlike corosync's own parser, this one accepts excerpts and comments after a value. */
+/** Parses `corosync.conf`. Unlike corosync's own parser, this one accepts excerpts and comments after a value. */
 import {
   addFlaw,
   addNode,
@@ -16,7 +16,10 @@ const TOP_LEVEL = /^(?:logging|nodelist|quorum|totem) ?\{/;
 const CONTENT = /^(?:[#}]|\.{3}|…|[a-z_]+ ?\{|(?!pool:|dir:|local:)[a-z][\w.]* ?:)/;
 const TOKEN = /\b([a-z_]{1,40}) ?\{|\}|\b(\w{1,40}) ?: ?([^\s{}]*[^\s{};,])/g;
 
-/** The values that the simulation models or that change no outcome, for every key that the `quorum` section may have. */
+/**
+ * Matches the settings of the `quorum` section, as `key value`, that the simulator models or that do not affect any
+ * outcome.
+ */
 const QUORUM_SETTING = new RegExp(
   `^(?:${[
     'provider corosync_votequorum',
@@ -32,7 +35,7 @@ const QUORUM_SETTING = new RegExp(
 
 interface Section {
   readonly name: string;
-  /** With the sections around it: `quorum.device.net`. */
+  /** The section's name prefixed with those of its parents, such as `quorum.device.net`. */
   readonly path: string;
   readonly line: number;
   readonly values: Map<string, string>;
@@ -42,7 +45,7 @@ interface Section {
 function closeNode(context: Context, { path, values, line }: Section): void {
   const addresses = [...'01234567'].flatMap((link) => values.get(`ring${link}_addr`) ?? []);
   const [name, id] = [values.get('name'), wholeNumber(values.get('nodeid'))];
-  // Other programs have sections called `node` too.
+  // Other programs have sections called `node` too, so a name alone is not enough.
   const isNamed = name !== undefined && (path === 'nodelist.node' || values.has('quorum_votes'));
   if (!isNamed && id === undefined && addresses.length === 0) return;
   const votes = wholeNumber(values.get('quorum_votes'));
@@ -62,7 +65,10 @@ function checkQuorumSettings(context: Context, { name, values, line }: Section):
     addFlaw(context, { kind: 'unclear', topic: 'corosync', line, text: `${name}: ${other.join(': ')}` });
 }
 
-/** The file counts as read once both sections that decide the votes are there. */
+/**
+ * Records a complete section. The file counts as read once both `nodelist` and `quorum`, which determine the votes,
+ * are complete.
+ */
 function noteWhole(context: Context, { path, line }: Section): void {
   if (path !== 'nodelist' && path !== 'quorum') return;
   context.seenAt.set(`section ${path}`, line);

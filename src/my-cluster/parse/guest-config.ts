@@ -1,4 +1,4 @@
-/** Guest configurations: `qm config`, `pct config`, the files themselves, or `grep` over them. */
+/** Parses guest configurations from `qm config`, `pct config`, the files themselves, or `grep` over them. */
 
 import {
   addFlaw,
@@ -20,7 +20,7 @@ const PATH = /(?:nodes\/([\w.-]+)\/)?(qemu-server|lxc)\/(\d{3,9})\.conf/;
 const GREP_PREFIX = /^(?:\S{0,120}\/)?\d{3,9}\.conf:/;
 const SETTING =
   /^(?!(?:pool|local|vm|ct|group|vzdump|(?:node|resource)-affinity):)([a-z][\w.-]*)(?::|(?= ?=)(?<=^lxc\.\S+) ?=)(?: (.*)|(?<=\d:|rootfs:)(\S.*))?$/;
-/** Keys that can begin a configuration, which is sorted, or an excerpt of one. */
+/** Matches the keys with which a configuration or an excerpt can begin, given that its keys are sorted. */
 const FIRST_KEY =
   /^(?:acpi|affinity|agent|arch|args|audio0|balloon|bios|boot|bootdisk|cores|hostname|name): /;
 const SETTINGS_MAX = 1000;
@@ -35,14 +35,14 @@ function identityIn(text: string, host: string | undefined): Identity | undefine
   return number ? { id: Number(number), type: tool === 'pct' ? 'ct' : 'vm', seenOn: host } : undefined;
 }
 
-/** Whether a disk is missing that the other settings imply, as in a text that was cut off. */
+/** Whether a disk that the other settings imply is missing, which suggests that the output was cut off. */
 function lacksDisk(values: ReadonlyMap<string, string>, type: Identity['type']): boolean {
   if (type === 'ct') return !values.has('rootfs');
   const order = /order=([^,]*)/.exec(values.get('boot') ?? '')?.[1]?.split(';') ?? [];
   return order.some((key) => /^(?:scsi|virtio|sata)\d/.test(key) && !values.has(key));
 }
 
-/** Merges an excerpt into the known needs without removing any. */
+/** Merges the disks, files, devices and bridges of an excerpt into those already known, without removing any. */
 function joined(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
   const join = <T extends { key: string }>(before: T[], after: T[]) =>
     [...before.filter(({ key }) => !after.some((each) => each.key === key)), ...after].slice(0, SETTINGS_MAX);
@@ -54,7 +54,7 @@ function joined(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
   };
 }
 
-/** `isWhole`: nothing was filtered or left out. */
+/** Records a guest from its settings. `isWhole` says that none of them were filtered out or cut off. */
 export function addGuestConfig(
   context: Context,
   identity: Identity & { readonly line: number },
@@ -63,7 +63,7 @@ export function addGuestConfig(
 ): void {
   const values = new Map(settings);
   const { needs, unclear } = needsOf(settings);
-  // Only the key, because `args` can hold a password.
+  // Report only the setting's key, because the value of `args` can hold a password.
   for (const text of unclear)
     addFlaw(context, { kind: 'unclear', guest: identity.id, line: identity.line, text });
   const isConfigWhole = isWhole && !lacksDisk(values, identity.type);
@@ -84,7 +84,10 @@ export function addGuestConfig(
   });
 }
 
-/** A guest that starts on another node gets its pending changes. */
+/**
+ * Applies the pending changes to the current settings, because they take effect when the guest starts on another
+ * node.
+ */
 function withPending(current: readonly Setting[], pending: readonly Setting[]): Setting[] {
   const changes = new Map(pending);
   const deleted = new Set(changes.get('delete')?.replaceAll('!', '').split(/[,; ]/));
@@ -101,7 +104,10 @@ function isInside(text: string, next: Line | undefined): boolean {
   return key !== undefined && !STORAGE_TYPE.test(key);
 }
 
-/** The settings without those of snapshots. */
+/**
+ * Reads one configuration's settings, starting at line index `at`. Pending changes are applied, and snapshots are
+ * skipped.
+ */
 function readSettings({ lines }: Context, at: number, prefix: string, isNamed: boolean) {
   const [current, pending]: [Setting[], Setting[]] = [[], []];
   let section: Setting[] | undefined = current;

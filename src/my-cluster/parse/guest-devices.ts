@@ -7,14 +7,14 @@ const VOLUME = /^([a-z][\w.-]*):(?!\/\/)\S/i;
 /** Keys that look like a disk or a device, or that can add one. */
 const DEVICE_LIKE =
   /^(?:args$|rootfs|(?:scsi|virtio|sata|ide|mp|dev|usb|serial|parallel)\d|efidisk|tpmstate|host(?:pci|usb)|virtiofs|nvme|lxc\.(?:hook|include|mount\.fstab|rootfs|net))/;
-/** Settings that no version has had so far, and that name a volume or a host path. */
+/** Matches a value that names a volume or a host path, to detect unknown settings that depend on such a resource. */
 const UNKNOWN_RESOURCE = /^(?:\w+=)?(?:\/(?:dev|mnt)\/|[\w.-]+:(?:\d+\/)?(?:vm|base|subvol)-\d+-)/;
 const UNUSED_AT_START = /^(?:unused\d+|description|lxc\..*)$/;
 /** Devices that every host has. */
 const COMMON_PATH = /^\/(?:dev\/(?:net|fuse|kmsg|u?random|null|zero)|proc|sys|lib\/modules)\b/;
 const COMMON_NUMBERS = /^(?:a\b|c (?:10:2(?:00|29)|1:\d+) )/;
 
-/** The value of the option that may be given without its name. */
+/** Returns the main option of a property string: the one with a key in `names`, or else the one without a key. */
 function mainOption(value: string, names: string): string {
   const named = new RegExp(`(?:^|,)(?:${names})=([^,]*)`).exec(value)?.[1];
   return named ?? value.split(',').find((option) => !option.includes('=')) ?? '';
@@ -24,13 +24,13 @@ export function isDeviceLike(text: string): boolean {
   return DEVICE_LIKE.test(text);
 }
 
-/** The system disk comes first, firmware disks last. */
+/** Returns a setting's sort rank: the system disk first; firmware disks, mount points and cloud-init drives last. */
 function rank([key, value]: readonly [string, string]): number {
   if (/^(?:efidisk|tpmstate|mp)/.test(key) || value.includes('cloudinit')) return 2;
   return /^(?:rootfs|[a-z]+0)$/.test(key) ? 0 : 1;
 }
 
-/** Adds a drive's needs. Returns whether the setting was understood. */
+/** Records the storage, file or device that a drive needs. Returns whether the setting was understood. */
 function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
   const source = mainOption(value, 'file|volume');
   const storage = VOLUME.exec(source)?.[1];
@@ -96,7 +96,10 @@ function addSetting(needs: GuestNeeds, key: string, value: string): boolean {
   return true;
 }
 
-/** `unclear` lists the keys that could matter and were not understood. */
+/**
+ * Returns the resources that a guest's settings need. `unclear` lists the keys that could matter but were not
+ * understood.
+ */
 export function needsOf(settings: readonly (readonly [string, string])[]): {
   needs: GuestNeeds;
   unclear: string[];
@@ -105,7 +108,7 @@ export function needsOf(settings: readonly (readonly [string, string])[]): {
   const unclear = settings
     .toSorted((one, other) => rank(one) - rank(other))
     .flatMap(([key, value]) => (addSetting(needs, key, value) ? [] : [key]));
-  // A permission only repeats the line that mounts the device.
+  // Drop the `lxc.cgroup` permissions if a device is also mounted, because they only repeat that device.
   const mounts = needs.ties.filter(({ key }) => !key.startsWith('lxc.cgroup'));
   if (mounts.some(({ kind }) => kind === 'device')) needs.ties = mounts;
   return { needs, unclear };

@@ -1,4 +1,4 @@
-/** HA resources, groups and rules, and the scheduler in `datacenter.cfg`. */
+/** Parses HA resources, groups and rules, and the scheduler setting in `datacenter.cfg`. */
 
 import { LIMITS } from '../limits.ts';
 import { addFlaw, addGuest, type Context, type Reader } from './context.ts';
@@ -71,7 +71,7 @@ export const readDatacenterConfig: Reader = (context, { text, number: line }) =>
   return { format: 'datacenter.cfg', count: 1 };
 };
 
-/** A row of `ha-manager rules config`, which names a rule's resources but not what it demands. */
+/** Reads a row of `ha-manager rules config`, which lists a rule's resources but not its constraints. */
 export const readRuleTable: Reader = (context, { text }) => {
   if (!context.command.includes('ha-manager rules') || !/^[│|]/.test(text)) return undefined;
   const isDisabled = /^. ?0 /.test(text);

@@ -1,4 +1,7 @@
-/** `ha-manager status`. Its lines are judged together, because a missing line means something only in a complete output. */
+/**
+ * Parses `ha-manager status`. Its lines are evaluated together, because a missing line is meaningful only in a
+ * complete output.
+ */
 
 import type { Node } from '../inventory.ts';
 import { addFlaw, addGuest, addNode, addSettings, type Context, markRead, type Reader } from './context.ts';
@@ -11,9 +14,9 @@ const QUORUM = /^quorum (?:OK|No quorum)/;
 const DAEMON = /^(master|lrm) (\S+) \(([^,)]*)/;
 const FENCING = /^fencing (\w+)(?:,| \()/;
 const SERVICE = /^service (vm|ct):(\d{1,9}) \(([^\s,]+), ?([\w -]*\w)/;
-/** Proxmox VE calls a status old after 30 seconds. */
+/** The age from which an LRM's timestamp is treated as stale. Proxmox VE itself calls it old after 30 seconds. */
 const OLD_S = 60;
-/** By then, a master has begun to fence a node that went offline with a started resource. */
+/** The time after which a master has begun to fence a node that went offline with a started resource. */
 const FENCED_S = 300;
 
 const LRM_STATES: ReadonlyMap<string, Node['lrm']> = new Map([
@@ -68,7 +71,10 @@ function fencingOf(context: Context, lines: readonly StatusLine[]): 'armed' | 'd
   return 'unknown';
 }
 
-/** The lines of one output, also when they come from the API. `isWhole`: a command shows that nothing was filtered. */
+/**
+ * Records the facts of one HA status, from the command or the API. `isWhole` is true if the command shows that
+ * nothing was filtered, false if something was, and undefined if that is unknown.
+ */
 export function addHaStatus(
   context: Context,
   lines: readonly StatusLine[],
@@ -88,7 +94,7 @@ export function addHaStatus(
   for (const { line, name, state, seconds = nowS } of lrms) {
     const isLeftDisarmed = state === 'disarm mode' && fencing === 'armed';
     const lrm = isLeftDisarmed ? 'stopped' : (LRM_STATES.get(state) ?? 'unknown');
-    // The maintenance and disarm modes are shown however old they are.
+    // Check the timestamp too, because a stale LRM in maintenance or disarm mode is not marked as dead.
     const isOld = state.includes('dead?') || nowS - seconds > OLD_S;
     const isUnfenced = fencing === 'armed' && startedOn.has(name) && nowS - seconds > FENCED_S;
     const isUp =
@@ -111,7 +117,7 @@ export function addHaStatus(
 
   if (master) {
     settings.master = master.name;
-    // A node without quorum does not see what the master writes.
+    // An old timestamp proves nothing on a node without quorum, which does not see the master's updates.
     const isGone = master.state === 'idle' || (master.state.includes('dead?') && quorate !== false);
     settings.masterState = master.state === 'active' ? 'active' : isGone ? 'gone' : 'unknown';
     if (settings.masterState === 'unknown') addUnclear(context, master.line);
@@ -120,12 +126,12 @@ export function addHaStatus(
   if (master || fencing !== 'armed' || isComplete) settings.fencing = fencing;
 }
 
-/** A line of the status in a form that is not known, such as another type of resource. */
+/** Whether this looks like a status line but has an unknown form, such as another type of resource. */
 function isUnknownStatusLine(text: string): boolean {
   return /^(?:(?:master|lrm|fencing) \S+|service [\w-]+:\S+) ?\(/.test(text) && !isStatusLine(text);
 }
 
-/** `--verbose` appends the same state as JSON. */
+/** Returns the number of lines to skip for `--verbose`, which repeats the state as JSON. */
 function verboseLines({ lines }: Context, at: number): number {
   const json = lines[at + 1];
   if (lines[at]?.text !== 'full cluster state:' || !json) return 0;

@@ -1,4 +1,4 @@
-/** `/etc/network/interfaces` with the files that it sources, and the names in `/etc/hosts`. */
+/** Parses `/etc/network/interfaces` with the files that it sources, and the names in `/etc/hosts`. */
 import { type Context, isAddress, type Reader } from './context.ts';
 import type { Line } from './lines.ts';
 import type { PastedInterface, PastedNetwork } from './network-facts.ts';
@@ -13,7 +13,7 @@ const STRUCTURE =
   /^(?:address6?|netmask6?|gateway6?|pointopoint|bridge-ports|(?:bond-)?slaves|bond-(?:master|mode|miimon|arp-interval)|vlan-raw-device|ovs-(?:type|bridge|ports|bonds)|link-type|veth-peer-name|vxlan-[\w-]+)$/;
 const HARMLESS =
   /^(?:(?:bridge|bond|vlan|ovs|mstpctl|dns|link|offload|hardware|ethernet|wpa|wireless|ip6?|mpls|accept|arp)-[\w-]+|\w+-offload|(?:pre-|post-)?down|mtu|hwaddress|alias|network|broadcast|metric|scope|autoconf|privext|dad-\w+|dhcp6?(?:-\w+)?|hostname|vrf(?:-table)?|address-(?:virtual|purge)|uplink-id)$/;
-/** A network has a few dozen interfaces, or a few hundred with SDN. */
+/** The maximum number of interfaces read per host. Real hosts have a few dozen, or a few hundred with SDN. */
 const INTERFACES_MAX = 2000;
 const NETWORKS_MAX = 100;
 const HOST_NAMES_MAX = 2000;
@@ -21,7 +21,10 @@ const HOST_NAMES_MAX = 2000;
 const isOptionKey = (key: string) => [STRUCTURE, HOOK, HARMLESS].some((pattern) => pattern.test(key));
 const isComment = ({ text }: Line) => text.startsWith('#');
 
-/** A comment such as `# ceph network` looks like a command, but the file goes on below it. */
+/**
+ * Whether this line is a command that ends the file. A comment such as `# ceph network` looks like one, so the next
+ * line decides.
+ */
 function endsFile(line: Line, next: Line | undefined): boolean {
   if (line.command === undefined) return false;
   if (!isComment(line) || line.command.includes('/') || next === undefined) return true;
@@ -66,7 +69,7 @@ function addStanza(network: PastedNetwork, line: Line, name: string, method = ''
   return stanza;
 }
 
-/** Returns whether the option is known. */
+/** Adds an option line to an interface. Returns whether the option is known. */
 function addOption({ options, hooks }: PastedInterface, line: Line): boolean {
   const [, written = '', value = ''] = OPTION.exec(line.text) ?? [];
   const key = written.replaceAll('_', '-');
@@ -117,7 +120,10 @@ export const readInterfaces: Reader = (context, first, at) => {
   return { format: '/etc/network/interfaces', count: Math.max(count, 1) };
 };
 
-/** Also reads `getent hosts`. Other outputs have lines of the same shape, so the command must be there. */
+/**
+ * Reads a line of `/etc/hosts` or `getent hosts`. Other outputs have lines of the same shape, so the command must
+ * have been pasted too.
+ */
 export const readHosts: Reader = ({ paste, command }, { text }) => {
   if (!/\/etc\/hosts\b|^getent a?hosts/.test(command)) return undefined;
   const [address = '', ...names] = text.replace(/ ?#.*/, '').split(' ');

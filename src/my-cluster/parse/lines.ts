@@ -1,28 +1,31 @@
 /** Splits pasted text into lines and removes what terminals, forums and mail programs add. */
 
 export interface Line {
-  /** From 1, as in the user's editor. */
+  /** The line number, counted from 1 as in the user's editor. */
   readonly number: number;
   readonly indent: number;
-  /** Trimmed, with single spaces. */
+  /** The line's content, trimmed and with runs of spaces collapsed. */
   readonly text: string;
-  /** Present if the line is a prompt, or a heading that names a command or file. */
+  /** The command, if the line is a prompt, or a heading that names a command or file. */
   readonly command?: string;
   readonly host?: string;
-  /** A command without a prompt sign. */
+  /** Whether the command has no prompt sign before it. */
   readonly isBare?: boolean;
-  /** The first line after the start or the end of a code block. */
+  /** Whether this is the first line after the start or the end of a code block. */
   readonly isAfterFence?: boolean;
-  /** Present if `text` is cut: the whole line. */
+  /** The complete line, present only if `text` was truncated. */
   readonly whole?: string;
 }
 
-/** Lines that the author has left out. */
+/** Matches a marker for omitted lines, such as `...` or `[snip]`. */
 export const ELLIPSIS = /^[[(<]?(?:\.{3}|…|snip)/;
 
-/** Cutting bounds the work of every pattern. */
+/** The length at which lines are truncated, to bound the time that any regular expression takes. */
 const LINE_LENGTH_MAX = 600;
-/** A list of all guests or nodes is longer, and too plain to slow a pattern down. */
+/**
+ * Matches a list of guests or nodes, which is not truncated: it can be longer, and is too simple to slow a regular
+ * expression down.
+ */
 const LONG_LIST = /^[\s>]{0,16}(?:resources|vmid|exclude|nodes) [\w:,;.-]{1,20000}$/;
 const TAB_WIDTH = 8;
 
@@ -37,7 +40,9 @@ const QUOTE = /^ {0,8}(?:> ?)+/;
 const PROMPT = /^(?:\(\w+\) )?\[?[\w.-]+ ?@ ?([\w.-]+)(?:[: [][^#$%]{0,120})?\]? ?[#$%](?: ?(.*))?$/;
 const BARE_PROMPT =
   /^(?:[\w.-]{0,63}:?~? ?[#$%❯➜] ?)?((?:sudo )?(?:(?:pvecm|pvesr|ha-manager|qm|pct|zpool) [a-z]+(?: [\w.-]+){0,4}|cat \/\S+|pvesh get \/.*|corosync-quorumtool\b.*|hostname|pvereport)(?: [|2].*)?)$/;
-/** The other commands of `pvereport`, and those that are only known by their prompt. */
+/**
+ * Matches further commands, including the rest of those in `pvereport`. They are recognised only after a prompt sign.
+ */
 const OTHER_PROMPT =
   /^(?:[\w.-]{0,63}:?~? ?)?[#$%❯➜] ((?:sudo )?(?:(?:pve(?:version|sh|sm|ceph|subscription)|ceph|lscpu|lspci|lsblk|findmnt|dmidecode|iscsiadm|iptables-save|multipath|proxmox-boot-tool|apt-cache|arcstat|zarcstat|zfs list|rbd ls)(?: .*)?|(?:top|ip|df|ls|free|date|grep|pvs|lvs|vgs)(?: -.*)?))$/;
 const REPORT_HEADING = /^==== .* ====$/;
@@ -62,7 +67,7 @@ function commandOf(text: string): Pick<Line, 'command' | 'host' | 'isBare'> | un
   return command === undefined ? undefined : { command, isBare: command === text || undefined };
 }
 
-/** A terminal shows the collecting command above its output. */
+/** Removes the lines of `COLLECT_COMMAND` itself, which a terminal echoes above its output. */
 function withoutEcho(lines: Line[]): Line[] {
   let isEcho = false;
   return lines.filter(({ text }) => {
@@ -72,7 +77,7 @@ function withoutEcho(lines: Line[]): Line[] {
   });
 }
 
-/** The lines that have content. */
+/** Returns the cleaned, non-empty lines of the pasted text. */
 export function splitLines(pasted: string): Line[] {
   const lines: Line[] = [];
   const rawLines = pasted

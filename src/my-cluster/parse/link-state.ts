@@ -1,4 +1,7 @@
-/** Whether links and ports are connected now: `corosync-cfgtool -s` and `-n`, `corosync-qdevice-tool -s`, and `ip link` or `ip address`. */
+/**
+ * Parses the connection state of corosync links, the QDevice and network ports from `corosync-cfgtool -s` and `-n`,
+ * `corosync-qdevice-tool -s`, and `ip link` or `ip address`.
+ */
 import type { Reader } from './context.ts';
 import type { LinkView } from './network-facts.ts';
 

@@ -1,4 +1,7 @@
-/** Timestamps as seconds on the node's wall clock. Time zones are left out, because most outputs do not name one. */
+/**
+ * Parses timestamps into seconds on the node's wall clock. Time zones are ignored, because most outputs do not name
+ * one.
+ */
 import type { Context } from './context.ts';
 import type { Line } from './lines.ts';
 import type { Format } from './paste.ts';
@@ -31,7 +34,7 @@ export function localSeconds(text: string): number | undefined {
   return Date.UTC(Number(year), monthIndex, Number(day), hour, minute, second) / 1000;
 }
 
-/** Takes the present time from an output that shows it. Of HA's timestamps, the newest counts. */
+/** Records the node's current time if the output shows it. Of several HA timestamps, the newest is used. */
 export function noteClock(
   { paste, host }: Context,
   format: Format | undefined,

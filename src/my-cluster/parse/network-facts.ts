@@ -8,9 +8,9 @@ export interface PastedInterface {
   readonly options: Map<string, string[]>;
   /** Commands that run when the interface comes up. */
   readonly hooks: Line[];
-  /** It gets its address from DHCP or a router. */
+  /** The interface gets its address from DHCP or a router. */
   isDynamic?: boolean;
-  /** It is defined in a sourced file, as SDN networks are. */
+  /** The interface is defined in a sourced file, as SDN networks are. */
   readonly isSourced: boolean;
 }
 
@@ -19,7 +19,7 @@ export interface PastedNetwork {
   readonly line: number;
   readonly host?: string;
   readonly interfaces: Map<string, PastedInterface>;
-  /** `hidden`: it has a `source` line, but the text does not show these files. */
+  /** Whether the files included by a `source` line are in the pasted output (`shown`) or not (`hidden`). */
   sources?: 'hidden' | 'shown';
   /** The first line that could matter and was not understood. */
   unclear?: Line;

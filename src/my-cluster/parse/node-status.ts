@@ -3,7 +3,10 @@ import { plainCommand } from './commands.ts';
 import { addHost, type Context, markRead, parseSize, type Reader } from './context.ts';
 import { localSeconds } from './local-time.ts';
 
-/** Takes the day from a line that shows the present time. The newest one counts. */
+/**
+ * Records the date from a line that shows the current time, keeping the newest. Returns whether the line has a
+ * timestamp.
+ */
 export function noteDate({ paste: { settings } }: Context, text: string): boolean {
   const seconds = localSeconds(text);
   if (seconds === undefined) return false;
@@ -12,7 +15,7 @@ export function noteDate({ paste: { settings } }: Context, text: string): boolea
   return true;
 }
 
-/** The bytes of a number that `free` prints. Without a suffix, only the command tells the unit. */
+/** Converts a number printed by `free` to bytes. If it has no suffix, the unit comes from the command's options. */
 function bytesOf(word: string | undefined, command: string): number | undefined {
   if (word === undefined || /[A-Z]i?$/.test(word)) return parseSize(word?.replace(/i$/, ''));
   const [isFree, unit = 'k'] = /^free(?: -[tw]*([bkmg])[tw]*)?(?: -[tw]+)*$/.exec(command) ?? [];

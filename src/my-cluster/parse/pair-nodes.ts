@@ -1,4 +1,7 @@
-/** `pvecm status` lists nodes by id and address, `ha-manager status` by name. This joins the two lists. */
+/**
+ * Merges the node entries from `pvecm status`, which has ids and addresses, with those from `ha-manager status`,
+ * which has names.
+ */
 import { addNote } from './context.ts';
 import type { Paste, PastedNode } from './paste.ts';
 

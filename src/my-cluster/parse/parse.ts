@@ -1,4 +1,7 @@
-/** Reads any mix of the supported outputs. Formats are recognised by their content, so prompts are optional. */
+/**
+ * Parses pasted text with any mix of the supported command outputs. Formats are recognised by their content, so
+ * prompts are optional.
+ */
 
 import { LIMITS } from '../limits.ts';
 import { readBackupCron } from './backup-jobs.ts';
@@ -94,7 +97,7 @@ function sshTarget({ paste }: Context, command: string): string | undefined {
 
 function followCommand(context: Context, { command = '', host }: Line, next: Line | undefined): void {
   context.command = command;
-  // A report names its host in the output of `hostname`.
+  // `pvereport` has no prompts with a host name, so take it from the output of `hostname`.
   const reported = command === 'hostname' ? /^([\w-]+)[\w.-]*$/.exec(next?.text ?? '')?.[1] : undefined;
   context.host = SSH.test(command) ? sshTarget(context, command) : (reported ?? host ?? context.host);
 }
@@ -111,7 +114,7 @@ function record({ paste, lines }: Context, at: number, count: number, format: Fo
   else paste.ignored.push({ ...range, text: first.text.slice(0, EXCERPT_LENGTH) });
 }
 
-/** Returns the number of lines consumed. */
+/** Parses the prompt or output that starts at line index `at`. Returns the number of lines consumed. */
 function readAt(context: Context, line: Line, at: number): number {
   if (line.command !== undefined) {
     followMarker(context, line, at);
@@ -194,20 +197,21 @@ function parseLines(lines: readonly Line[]): ParseResult {
   return { ok: false, refusal: lines.length > 0 ? 'unrecognised' : 'empty' };
 }
 
-/** The text has the collecting command, but not the first line that it prints. */
+/** Whether the user pasted `COLLECT_COMMAND` itself instead of its output. */
 function isOnlyCommand(text: string, lines: readonly Line[]): boolean {
   const mark = '==== Quorate: start ====';
   return text.includes(`echo '${mark}'`) && !lines.some((line) => line.text === mark);
 }
 
-/** Never throws, and takes time in proportion to the text. */
+/** Parses pasted text into facts, or returns the reason for rejecting it. Never throws, and runs in linear time. */
 export function parsePaste(text: string): ParseResult {
   if (text.length > LIMITS.bytes) return { ok: false, refusal: 'bytes' };
   const lines = splitLines(text);
   const result = parseLines(lines);
   if (!result.ok && isOnlyCommand(text, lines)) return { ok: false, refusal: 'command' };
   if (result.ok || result.refusal !== 'unrecognised') return result;
-  // Notes and scripts quote output as comments. Next to real output, a comment is a disabled setting.
+  // If most lines are comments, retry without the `#`, because notes and scripts quote output that way. This is only
+  // a fallback: next to real output, a comment is a disabled setting.
   const comments = lines.filter((line) => line.text.startsWith('#')).length;
   if (2 * comments <= lines.length) return result;
   const uncommented = parseLines(splitLines(text.replace(/^[ \t]*#/gm, '')));

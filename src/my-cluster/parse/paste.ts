@@ -6,7 +6,7 @@ import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
 import type { LinkView, PastedNetwork } from './network-facts.ts';
 
-/** `pvecm nodes` and `corosync-quorumtool` print the same tables as `pvecm status`. */
+/** The recognised kinds of output. `pvecm nodes` and `corosync-quorumtool` print the same tables as `pvecm status`. */
 export type Format =
   | 'pvecm status'
   | 'corosync.conf'
@@ -57,13 +57,16 @@ export interface PastedNode {
   addresses?: string[];
   /** The prompt's host, for the member that is marked `(local)`. */
   promptHost?: string;
-  /** Listed by `pvecm status`, so it is online. */
+  /** The node is listed by `pvecm status`, so it is online. */
   isMember?: boolean;
-  /** The member list is this node's view. */
+  /** The member list was printed on this node. */
   isLocal?: boolean;
-  /** From the member list's column `Qdevice`. */
+  /** Whether the node gets the QDevice's vote, from the member list's `Qdevice` column. */
   hasQdeviceVote?: boolean;
-  /** `ha-manager status` shows an old timestamp for it, or `pvecm nodes` of Proxmox VE 3 an `X`. */
+  /**
+   * The node appears to be down: `ha-manager status` shows an old timestamp for it, or `pvecm nodes` of Proxmox VE 3
+   * marks it with `X`.
+   */
   isDead?: boolean;
 }
 
@@ -110,7 +113,7 @@ export interface PastedStorage {
   isShared: boolean;
   isDisabled?: boolean;
   monitors?: string[];
-  /** Its server or portal. */
+  /** The storage's server or iSCSI portal. */
   server?: string;
   /** The iSCSI storage below a shared LVM. */
   base?: string;
@@ -119,7 +122,7 @@ export interface PastedStorage {
 
 /** The resources that a guest depends on, from its configuration. */
 export interface GuestNeeds {
-  /** The system disk comes first. */
+  /** The guest's disks, starting with the system disk. */
   disks: {
     key: string;
     value: string;
@@ -139,17 +142,17 @@ export interface PastedGuest {
   id: number;
   type?: 'vm' | 'ct';
   name?: string;
-  /** From `ha-manager status`. */
+  /** The guest's node according to `ha-manager status`. */
   node?: string;
-  /** From a prompt or the path of its configuration. */
+  /** The guest's node as inferred from a prompt or the path of its configuration. */
   seenOn?: string;
-  /** Present for an HA resource. */
+  /** The HA state; present only for an HA resource. */
   haState?: string;
   /** The state that `resources.cfg` asks for. */
   haRequest?: string;
   haGroup?: string;
   isNeverRelocated?: boolean;
-  /** Empty if the guest is in no resource pool. */
+  /** The guest's resource pool; empty if it is in none. */
   resourcePool?: string;
   isRunning?: boolean;
   isTemplate?: boolean;
@@ -158,7 +161,7 @@ export interface PastedGuest {
   diskGib?: number;
   lock?: string;
   needs?: GuestNeeds;
-  /** Nothing of its configuration was filtered or left out. */
+  /** The guest's complete configuration was pasted. */
   isConfigWhole?: boolean;
 }
 
@@ -166,12 +169,12 @@ export interface PastedGuest {
 export interface PastedSync {
   readonly line: number;
   readonly host?: string;
-  /** Absent if the job has never succeeded. */
+  /** The time of the last successful run; absent if there was none. */
   readonly lastS?: number;
   readonly nextS?: number;
   readonly durationS?: number;
   readonly isFailing: boolean;
-  /** From the API, whose times are seconds since 1970. */
+  /** The times are Unix timestamps instead, because they come from the API. */
   readonly isEpoch?: boolean;
 }
 
@@ -181,10 +184,10 @@ export interface PastedJob {
   target: string;
   source?: string;
   schedule?: string;
-  /** Seen in `replication.cfg`, where a missing schedule means the default. */
+  /** The job appears in `replication.cfg`, where a missing schedule means the default. */
   isConfigured?: boolean;
   isDisabled?: boolean;
-  /** Marked for removal. */
+  /** The job is marked for removal. */
   isRemoved?: boolean;
   sync?: PastedSync;
 }
@@ -203,9 +206,9 @@ export interface PastedBackupJob {
 /** An HA group or a node affinity rule. */
 export interface PastedRule {
   id: string;
-  /** Its nodes are the ones to avoid. */
+  /** The rule lists the nodes to avoid. */
   isNegative?: boolean;
-  /** `node` or `node:priority`. */
+  /** The rule's nodes, each as `node` or `node:priority`. */
   nodes: string[];
   isStrict: boolean;
 }
@@ -228,14 +231,14 @@ export interface PastedSettings {
   isQdeviceSilent?: boolean;
   /** The votes that the member list shows as configured for the QDevice. */
   qdeviceVotes?: number;
-  /** Read from `corosync.conf`, which lists all links. */
+  /** The number of corosync links, from `corosync.conf`, which lists them all. */
   links?: number;
   tokenMs?: number;
   tokenCoefficientMs?: number;
   twoNode?: boolean;
   autoTieBreaker?: boolean;
   master?: string;
-  /** `gone`: there is no master line, or it is idle or old. */
+  /** The state of the HA master. `gone`: there is no master line, or it is idle or has an old timestamp. */
   masterState?: 'active' | 'gone' | 'unknown';
   fencing?: 'armed' | 'disarmed' | 'unknown';
   scheduler?: string;
@@ -269,7 +272,10 @@ export interface LineRange {
   to: number;
 }
 
-/** The text shows a topic completely, even if as an empty list. A node's topic without a host is on an unknown node; `*` is every node. */
+/**
+ * A topic that the pasted output covers completely, even if only as an empty list. For a per-node topic, `host` is
+ * the node: absent if unknown, `*` for all.
+ */
 export interface PastedTopic {
   readonly topic: Topic;
   readonly host?: string;
@@ -290,33 +296,33 @@ export interface PastedInputIssue {
 export interface Paste {
   readonly topics: PastedTopic[];
   flaws: PastedInputIssue[];
-  /** By host name. Output without a prompt is filed under the empty name. */
+  /** Facts about each host, by name. Output without a prompt is filed under the empty name. */
   readonly hosts: Map<string, PastedHost>;
   readonly settings: PastedSettings;
   nodes: PastedNode[];
-  /** By host and name. */
+  /** ZFS pools, keyed by host and pool name. */
   readonly pools: Map<string, PastedPool>;
   readonly storages: Map<string, PastedStorage>;
   readonly guests: Map<number, PastedGuest>;
   readonly jobs: Map<string, PastedJob>;
   readonly groups: Map<string, PastedRule>;
-  /** By guest. */
+  /** Node affinity rules, by guest id. */
   readonly rules: Map<number, PastedRule>;
   networks?: PastedNetwork[];
-  /** By host name, in lower case. */
+  /** IP addresses, by lower-case host name. */
   hostAddresses?: Map<string, string>;
-  /** By node id. */
+  /** The state of each node's corosync links, by node id. */
   linkViews?: Map<number, LinkView>;
   deadPorts?: { readonly host?: string; readonly port: string }[];
   ceph?: PastedCeph;
-  /** By node. */
+  /** The state of each local resource manager, by node name. */
   readonly lrms: Map<string, Node['lrm']>;
   /** Resource affinity rules, by name. */
   readonly affinities: Map<string, { readonly isApart: boolean; readonly guests: readonly number[] }>;
-  /** From `ha-manager rules config`. */
+  /** The ids of the guests that `ha-manager rules config` lists in an enabled rule. */
   readonly guestsWithRules: Set<number>;
   readonly backupJobs: PastedBackupJob[];
-  /** From `pvesm status`. */
+  /** The nodes on which each storage is active or inactive, from `pvesm status`. */
   readonly storageStates: Map<
     string,
     {

@@ -1,4 +1,4 @@
-/** `pvecm status`, `pvecm nodes` and `corosync-quorumtool`, line by line. */
+/** Parses `pvecm status`, `pvecm nodes` and `corosync-quorumtool`, line by line. */
 
 import {
   addFlaw,
@@ -32,7 +32,8 @@ function readMember(context: Context, { text, number }: Line): boolean {
   const { settings } = context.paste;
   if (Number(id) === 0 || /^Qdevice$/i.test(name)) {
     const configured = /\(votes (\d{1,5})\)/.exec(text)?.[1] ?? (votes === '0' ? undefined : votes);
-    // The flag `Qdevice` is absent while the daemon is stopped, so this is no contradiction.
+    // Set this directly, without a conflict note: the `Qdevice` flag may have been absent only because the daemon is
+    // stopped.
     settings.qdevice = true;
     addSettings(context, number, { isQdeviceSilent: votes === '0', qdeviceVotes: wholeNumber(configured) });
     return true;
@@ -90,7 +91,7 @@ function readFlags(context: Context, { text, number }: Line): void {
   });
 }
 
-/** Proxmox VE 3 and older print the output of `cman_tool`. */
+/** Reads a line in the format of `cman_tool`, which Proxmox VE 3 and older print. Returns whether it was recognised. */
 function readCman(context: Context, { text, number: line }: Line, previous: Line | undefined): boolean {
   if (CMAN_DETAIL.test(text)) return true;
   const [, id, status, name] = CMAN_MEMBER.exec(text) ?? [];
@@ -123,7 +124,7 @@ function readLine(context: Context, line: Line, at: number, isInside: boolean): 
   return canBeMember && !/^\d+ \d+ \d+(?: |$)/.test(text) && readMember(context, line);
 }
 
-/** `pvecm status` prints node ids in hexadecimal, `corosync-quorumtool` by default in decimal. */
+/** Whether the node id is decimal, which identifies `corosync-quorumtool`. `pvecm status` prints it in hexadecimal. */
 function showsDecimalId({ lines, command }: Context, { text }: Line, at: number): boolean {
   return (
     /^Node ID: \d+$/.test(text) &&

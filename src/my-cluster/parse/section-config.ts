@@ -1,4 +1,7 @@
-/** Files of `type: id` sections: storages, replication jobs, backup jobs, and HA resources, groups and rules. */
+/**
+ * Parses configuration files made of `type: id` sections: storages, replication jobs, backup jobs, and HA resources,
+ * groups and rules.
+ */
 import { addBackupJob } from './backup-jobs.ts';
 import { addJob, type Context, type Reader } from './context.ts';
 import { addGroup, addResource, addRule } from './ha-config.ts';
@@ -10,7 +13,7 @@ export const STORAGE_TYPE =
   /^(?:dir|lvm|lvmthin|zfspool|zfs|btrfs|nfs|cifs|pbs|rbd|cephfs|glusterfs|iscsi|iscsidirect|drbd|sheepdog|esxi)$/;
 const HEAD = /^([a-z][a-z\d_-]*): ?([\w.-]+)(?: #.*)?$/;
 const PROPERTY = /^([a-z][\w-]*)(?: #.*| (.*?)(?: #.*)?)?$/;
-/** Recognised even when the indentation is lost. */
+/** Property keys that are recognised even if their indentation was lost. */
 const KNOWN_KEY =
   /^(?:path|content|pool|nodes|shared|disable|sparse|mountpoint|blocksize|thinpool|vgname|base|server|export|share|options|portal|target|datastore|fingerprint|username|domain|namespace|encryption-key|maxfiles|prune-backups|is_mountpoint|mkdir|krbd|monhost|fs-name|preallocation|saferemove|comment|rate|schedule|source|remove_job|state|group|max_restart|max_relocate|failback|nofailback|restricted|resources|strict|affinity|enabled|all|exclude|vmid|node|storage|mode|compress|mailto|mailnotification|notes-template|notification-mode|repeat-missed|fleecing|bwlimit)$/;
 

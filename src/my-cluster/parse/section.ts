@@ -11,7 +11,7 @@ export function listOf(text: string | undefined): string[] | undefined {
   return text?.split(/[,; ]+/).filter(Boolean);
 }
 
-/** A key without a value is true. */
+/** Whether a boolean property is enabled. A key without a value counts as true. */
 export function isSet({ values }: Pick<Section, 'values'>, key: string): boolean {
   return /^(?:|1|yes|on|true)$/i.test(values.get(key) ?? '0');
 }

@@ -23,7 +23,7 @@ function sourceOf(id: string, topic: Topic | undefined, host: string | undefined
 export function markShown(context: Context, id: string, topic: Topic, line: number): void {
   context.shown.set(sourceOf(id, topic, context.host), line);
   context.paste.shownCommands.add(id);
-  // Neither list shows all guests of a node.
+  // A node's guests count as read only once both `qm list` and `pct list` are complete.
   if (topic === 'guests' && ['qm', 'pct'].every((tool) => isShown(context, `${tool} list`, topic)))
     markRead(context, topic);
 }
@@ -36,7 +36,8 @@ export function closeSection(context: Context, next?: Line): void {
   const { section } = context;
   if (!section) return;
   const { known, line, isWhole, hasOutput, saysNone, hasFlaw } = section;
-  // A command without a prompt may be an instruction that was never run, or one of several typed ahead.
+  // Do not treat missing output as an empty result for a command without a prompt: it may never have run, or may have
+  // been typed ahead.
   if (isWhole && !hasFlaw && (hasOutput || saysNone || !(line.isBare || next?.isBare))) {
     const { id, topic, shows } = known;
     const isEmpty = !hasOutput && (saysNone || shows !== 'never');
@@ -72,7 +73,8 @@ function addSectionIssue(
   kind: 'failed' | 'cutOff' | 'unclear',
   line: Line,
 ) {
-  // Input issues become part of share links, and a line of these files can hold a password.
+  // Quote only the key, because input issues become part of share links and a line of these files can hold a
+  // password.
   const isSensitive = /^(?:storages|backups|network)$/.test(known.topic) && kind !== 'failed';
   const text = isSensitive ? line.text.split(/[ =]/)[0] : line.text;
   addFlaw(context, { kind, topic: known.topic, line: line.number, text });
@@ -95,18 +97,21 @@ export function followLongLine(context: Context, format: Format, { text, number:
   addFlaw(context, { kind: 'cutOff', topic: context.section?.known.topic, guest, line, text: key });
 }
 
-/** The text breaks off at this line, so the output that it belongs to is incomplete. */
+/** Records that the output is incomplete, because it was cut off or its command failed at this line. */
 function addCut(context: Context, line: Line, kind: 'cutOff' | 'failed'): void {
   const guest = GUEST_FILE.exec(line.text)?.[1];
   if (guest) addFlaw(context, { kind, line: line.number, guest: Number(guest) });
   const topic = context.section?.known.topic ?? (guest ? 'guests' : undefined);
   const host = guest ? '*' : context.host;
-  // The status also lists the resources.
+  // The HA status also lists the resources, so that topic is incomplete too.
   if (topic === 'haStatus') addFlaw(context, { kind, topic: 'haResources', line: line.number });
   addFlaw(context, { kind, topic, host, line: line.number, text: context.command || undefined });
 }
 
-/** The collecting command marks its start, its end, each command that fails and each node that it cannot reach. */
+/**
+ * Handles the marker lines that `COLLECT_COMMAND` prints at its start and end, for each failed command and for each
+ * unreachable node.
+ */
 export function followMarker(context: Context, line: Line, at: number): void {
   const [, marker = ''] = /^==== Quorate: (.+) ====$/.exec(line.text) ?? [];
   const { section, lines, startedAt } = context;
@@ -135,7 +140,7 @@ export function finishSections(context: Context): void {
   if (last && context.startedAt !== undefined) addCut(context, last, 'cutOff');
   closeSection(context);
   paste.flaws = paste.flaws.filter(({ kind, source, topic, host, line, guest }) => {
-    // A whole run of the collecting command replaces what an earlier one left incomplete.
+    // A complete run of `COLLECT_COMMAND` resolves the issues of an earlier, incomplete one.
     if (line < completeFrom && kind !== 'unclear' && (topic === undefined || host === '*')) return false;
     const id = kind === 'unreachable' ? 'pools' : (source ?? topic);
     return id === undefined || guest !== undefined || (shown.get(sourceOf(id, topic, host)) ?? 0) <= line;

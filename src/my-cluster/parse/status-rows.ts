@@ -5,9 +5,9 @@ import { addFlaw, addGuest, addJob, type Reader } from './context.ts';
 import { localSeconds } from './local-time.ts';
 
 const JOB_ROW = /^(\d{3,9}-\d{1,9}) (?:(Yes|No) )?local\/(\S+)(?: (.*))?$/;
-/** LastSync, NextSync, Duration, FailCount and State. */
+/** Matches the columns LastSync, NextSync, Duration, FailCount and State of `pvesr status`. */
 const SYNC_COLUMNS = /^(-|\d{4}-\d\d-\d\d_[\d:]{8}) (\S+) (-|[\d.,]+) (\d+)(?: (.*))?$/;
-/** Schedule, Rate and Enabled of `pvesr list`. */
+/** Matches the columns Schedule, Rate and Enabled of `pvesr list`. */
 const LIST_COLUMNS = /^(.+) \S+ (yes|no)$/i;
 
 export const readReplicationStatus: Reader = (context, { text, number: line }) => {

@@ -8,7 +8,7 @@ export interface Row {
   readonly name: string;
   readonly state?: string;
   readonly sizeBytes?: number;
-  /** Only top-level vdevs show allocated space. */
+  /** Whether the row is known to be a top-level vdev, because only those show allocated space. */
   readonly isTopLevel?: boolean;
   readonly isResilvering?: boolean;
   readonly hasErrors?: boolean;
@@ -72,19 +72,22 @@ interface OpenGroup {
   readonly resilvering: PastedDisk[];
 }
 
-/** Old releases also mark the disks that a resilver only repairs, so the mark counts only within the redundancy. */
+/**
+ * Marks a vdev's resilvering disks as failed, unless that would exceed its redundancy. Old releases also flag disks
+ * that a resilver only repairs.
+ */
 function markResilvering({ vdev: { type, disks }, resilvering }: OpenGroup): void {
   const redundancy = type === 'mirror' ? disks.length - 1 : Number(type.at(-1));
   if (disks.filter(({ isFailed }) => isFailed).length + resilvering.length > redundancy) return;
   for (const disk of resilvering) disk.isFailed = true;
 }
 
-/** `zpool status -g` prints a GUID in place of `mirror-0`, which hides the type of the vdev. */
+/** Whether the rows lack the vdev types, because `zpool status -g` prints a GUID in place of `mirror-0`. */
 function hidesTypes(rows: readonly Row[]): boolean {
   return rows.some(({ name, indent }, at) => (rows[at + 1]?.indent ?? 0) > indent && /^\d+$/.test(name));
 }
 
-/** Older versions print the size of a vdev but not of its disks. */
+/** Derives missing disk sizes from the vdev's size, which is all that older versions print. */
 function deriveSizes({ vdev, row }: OpenGroup): void {
   if (row.sizeBytes === undefined) return;
   const each = vdev.type === 'mirror' ? row.sizeBytes : Math.round(row.sizeBytes / vdev.disks.length);
@@ -99,7 +102,10 @@ function headingOf(row: Row, group: OpenGroup | undefined): PastedVdev['class'] 
     : undefined;
 }
 
-/** `flatLine`: the first group whose members had to be guessed because the indentation is lost. */
+/**
+ * Builds a pool's vdevs from its rows. `flatLine` is the line of the first vdev whose members had to be guessed
+ * because the indentation was lost.
+ */
 export function buildVdevs(rows: readonly Row[]): { vdevs: PastedVdev[]; flatLine?: number } {
   if (hidesTypes(rows)) return { vdevs: [] };
   const vdevs: PastedVdev[] = [];

@@ -22,7 +22,7 @@ export function printsWholeConfigs(command: string): boolean {
   );
 }
 
-/** Whether it prints every VM and every container of the cluster. */
+/** Whether the command prints the configuration of every VM and container in the cluster. */
 export function printsAllGuests(command: string): boolean {
   const folders = printedFiles(command).map(
     (path) => /^\/etc\/pve\/nodes\/\*\/([^/]+)\/\*(?:\.conf)?$/.exec(path)?.[1],

@@ -1,4 +1,4 @@
-/** `zpool status` and `zpool list`, with or without their headings. */
+/** Parses `zpool status` and `zpool list`, with or without their headings. */
 import { addFlaw, addNote, type Context, parseSize, type Reader } from './context.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import type { PastedPool, PastedVdev } from './paste.ts';
@@ -15,7 +15,7 @@ const LIST_HEADER = /^NAME SIZE (?:ALLOC|USED) (?:FREE|AVAIL)\b/;
 const LIST_ROW = /^\S+(?: (?:-|[\d.,]+[BKMGTPE]?)){3}(?: |$)/;
 const DEVICE_NAME =
   /^(?:(?:ata|scsi|wwn|usb)-\w|nvme-(?:eui\.|\w+_)|(?:sd[a-z]|nvme\d+n\d+p?|a?da\d+p?|c\d+t\w+d\d+s?)\d*$|(?:replacing|spare)-\d+$|\d+$)|\//;
-/** The scan, status and action texts between `pool:` and the table are no longer than this. */
+/** The maximum number of lines of scan, status and action text between `pool:` and the device table. */
 const HEAD_LINES_MAX = 40;
 
 function layoutOf(vdevs: readonly PastedVdev[]): string {
@@ -32,7 +32,7 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
   const known = paste.pools.get(key);
   if (flatLine !== undefined) {
     addNote(paste, { code: 'flatPool', line: flatLine, values: { pool: head.name } });
-    // Only `zpool list -v` tells a single disk from a member of the vdev above it.
+    // Without indentation, only `zpool list -v` distinguishes a single-disk vdev from a member of the vdev above it.
     if (!rows.some(({ isTopLevel }) => isTopLevel))
       addFlaw(context, { kind: 'flat', topic: 'pools', line: flatLine, text: head.name });
   }
@@ -52,7 +52,7 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
   const stateless = new Set(rows.filter(({ state }) => state === undefined).map(({ name }) => name));
   for (const disk of vdevs.flatMap(({ disks }) => disks)) {
     disk.sizeBytes ??= earlier.get(disk.name)?.sizeBytes;
-    // `zpool list` shows a disk that is still resilvering as ONLINE.
+    // Keep the disk's earlier state, because `zpool list` shows a disk that is still resilvering as ONLINE.
     if (
       stateless.has(disk.name) ||
       (known?.isResilvering && head.isResilvering === undefined && !disk.isFailed)
@@ -83,7 +83,7 @@ function statusRow({ text, indent, number }: Line): Row | undefined {
       };
 }
 
-/** A wrapped line or a remark between two rows of `zpool status`. */
+/** Whether a line is only a wrapped line or a remark between two rows of `zpool status`. */
 function isInterruption({ text }: Line, next: Line | undefined, root: Row | undefined): boolean {
   if (!next || !root || STATUS_HEADER.test(text) || /^(?:errors|pool|config):/.test(text)) return false;
   return CLASS_HEADINGS.has(next.text) || (next.indent > root.indent && COUNTED_ROW.test(next.text));
@@ -107,7 +107,10 @@ function readRows(context: Context, from: number, parse: (line: Line) => Row | u
   return { rows, end };
 }
 
-/** The lines from `pool:` to `config:`. */
+/**
+ * Reads the lines from `pool:` to `config:`. Returns the pool's name and state, and the index at which its table
+ * starts.
+ */
 function readHead({ lines }: Context, at: number) {
   const name = /^pool: (.+)$/.exec(lines[at]?.text ?? '')?.[1];
   const stateLine = lines.slice(at + 1, at + 3).find(({ text }) => text.startsWith('state: '));
@@ -122,7 +125,10 @@ function readHead({ lines }: Context, at: number) {
   return { name, state, end: at + 2 };
 }
 
-/** An excerpt can begin in the middle of the table. */
+/**
+ * Whether the first row is the pool itself. It may be a vdev or disk, because an excerpt can begin in the middle of
+ * the table.
+ */
 function isRoot({ name }: Row, poolName: string | undefined, hasHeader: boolean): boolean {
   if (isGroupName(name) || CLASS_HEADINGS.has(name)) return false;
   return hasHeader || name === poolName || !DEVICE_NAME.test(name);
@@ -139,7 +145,7 @@ export const readZpoolStatus: Reader = (context, line, at) => {
   if (footer === undefined && end >= context.lines.length && context.section?.known.topic === 'pools')
     addFlaw(context, { kind: 'cutOff', topic: 'pools', line: line.number });
   const [first] = rows;
-  // `zpool import` lists pools that are not in use, each with its id.
+  // Ignore the output of `zpool import`, recognised by its `id:` line, because those pools are not in use.
   if (head && context.lines[at + 1]?.text.startsWith('id: ')) return { count };
   const root = first && isRoot(first, head?.name, hasHeader) ? first : undefined;
   const [name, state] = [head?.name ?? root?.name, head?.state ?? root?.state];
@@ -157,7 +163,9 @@ export const readZpoolStatus: Reader = (context, line, at) => {
   return { format: 'zpool status', count };
 };
 
-/** Only a pool has a deduplication ratio, which is `1.00x`, or `1.00` with `-p`. */
+/**
+ * Whether a `zpool list` row is a pool. Only a pool has a deduplication ratio, such as `1.00x`, or `1.00` with `-p`.
+ */
 function isPoolRow(text: string): boolean {
   return LIST_ROW.test(text) && / (?:\d+[.,]\d\dx|\d+\.\d\d [A-Z]+ \S+$)/.test(text);
 }

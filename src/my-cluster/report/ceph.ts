@@ -16,24 +16,24 @@ import {
 import type { StorageImpact } from './types.ts';
 
 export interface CephLoss {
-  /** Failed, fenced or cut off from Ceph. */
+  /** The nodes that have failed, are fenced or are cut off from Ceph. */
   readonly nodes: readonly string[];
   readonly osds: readonly number[];
   /** The nodes keep their disks, because they are only fenced or cut off. */
   readonly areNodesIntact?: boolean;
 }
 
-/** From best to worst. */
+/** The possible states of a Ceph storage after a failure, from best to worst. */
 const STATES = ['works', 'paused', 'unknown', 'stalled', 'lost'] as const;
 type State = (typeof STATES)[number];
 
-/** With one of these flags, clients cannot write even now. */
+/** Ceph flags that block clients even without any failure. */
 const BLOCKING_FLAGS = ['pause', 'pauserd', 'pausewr', 'full'];
 
 const worstOf = (states: readonly State[]): State =>
   STATES.findLast((state) => states.includes(state)) ?? 'works';
 
-/** Ceph as it is now, and what the failure takes away. */
+/** Combines Ceph's current state with the nodes and OSDs that the failure removes. */
 function situationOf(inventory: Inventory, loss: CephLoss) {
   const offline = inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);
   const osds = osdsOf(inventory).map((osd) => (offline.includes(osd.node) ? { ...osd, isDown: true } : osd));
@@ -57,7 +57,10 @@ function domainsOf(pool: CephPool, osds: readonly PlacedOsd[]): Set<string | num
   return new Set(osds.map((osd) => (pool.domain === 'osd' ? osd.id : osd.node)));
 }
 
-/** The OSDs that have copies. One that is out keeps its own while it runs and no other host can take them. */
+/**
+ * Returns the OSDs that hold a pool's copies. An OSD that is out keeps its copies while it runs and no other host can
+ * take them.
+ */
 function holdersOf(pool: CephPool, osds: readonly PlacedOsd[]): PlacedOsd[] {
   const eligible = osds.filter((osd) => pool.class === undefined || (osd.class ?? pool.class) === pool.class);
   const inside = eligible.filter(({ isOut }) => !isOut);
@@ -69,7 +72,10 @@ function holdersOf(pool: CephPool, osds: readonly PlacedOsd[]): PlacedOsd[] {
   return [...inside, ...standIns];
 }
 
-/** `lacking`: copies that are missing although their OSDs run. */
+/**
+ * Returns a pool's state after the failure if `holders` have its copies. `lacking` is the number of copies that are
+ * missing although their OSDs run.
+ */
 function stateWith(situation: Situation, pool: CephPool, holders: readonly PlacedOsd[], lacking = 0): State {
   const { inventory, loss, isGone, isDestroyed } = situation;
   const copies = Math.min(pool.size, domainsOf(pool, holders).size) - lacking;
@@ -129,7 +135,10 @@ function isUndecided({ inventory, osds }: Situation, storage: Storage): boolean 
   return (isBroken && !isKnown) || (pools.length === 0 && ceph?.hasOtherDefaults === true);
 }
 
-/** Wherever the other OSDs are, too few nodes are left for the groups of an OSD that is down. */
+/**
+ * Whether fewer than `min_size` nodes remain after excluding those with a down OSD. Some placement groups then stall,
+ * wherever the other OSDs are.
+ */
 function lacksNodes({ inventory, goneNodes }: Situation, pool: CephPool): boolean {
   const down = (inventory.ceph?.osds ?? []).filter(({ isDown, isOut }) => isDown && !isOut);
   const left = inventory.nodes.filter(
@@ -146,7 +155,8 @@ function storageState(situation: Situation, storage: Storage): State {
     if (!isUndecided(situation, storage)) return poolState(situation, pool);
     return lacksNodes(situation, pool) ? 'stalled' : 'unknown';
   });
-  // The text does not say whose data an erasure-coded pool with another name holds.
+  // An erasure-coded pool that is not linked to any storage may hold this storage's data; the pasted output does not
+  // say.
   const mayNeedMore = ceph?.pools.some(
     (pool) =>
       pool.isErasure &&
@@ -170,7 +180,7 @@ function pauseOf({ osds, isGone }: Situation): number {
   return (reporters.size >= MIN_REPORTERS ? DETECTION_MS : REPORT_TIMEOUT_MS) / 1000;
 }
 
-/** The Ceph storages that do not simply keep working, as the remaining nodes see them. */
+/** Returns the impact on each Ceph storage that the failure affects, as seen from the remaining nodes. */
 export function cephImpact({ inventory }: Cluster, loss: CephLoss): StorageImpact[] {
   const storages = inventory.storages.filter(({ kind, isDisabled }) => kind === 'ceph' && !isDisabled);
   if (storages.length === 0) return [];

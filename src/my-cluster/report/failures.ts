@@ -1,4 +1,7 @@
-/** The single failures that the report tries. The page uses this, so it imports no simulator code. */
+/**
+ * Lists the single failures that the report simulates. The page imports this module, so it must not import simulator
+ * code.
+ */
 import type { Cluster, Inventory, Storage } from '../inventory.ts';
 import { physicalName, uniqueName } from '../resolve/names.ts';
 import { type Cable, cablesOf, labelOf, switchesOf } from '../twin/cabling.ts';
@@ -63,7 +66,10 @@ function networkFailures(cluster: Cluster): Failure[] {
   ];
 }
 
-/** Disks are interchangeable if their partitions are in the same vdevs. */
+/**
+ * Returns a node's disk failures, one per group of equivalent disks. Disks are equivalent if their partitions are in
+ * the same vdevs.
+ */
 function diskFailures({ pools }: Inventory, node: string): Failure[] {
   const members = pools
     .filter((pool) => pool.node === node)

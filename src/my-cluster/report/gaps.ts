@@ -5,24 +5,27 @@ import type { Doubt, Row } from './types.ts';
 
 export type Gap =
   | { readonly kind: 'cluster'; readonly topic: ClusterTopic }
-  /** Nodes that lack the same topics. */
+  /** A group of nodes for which the same topics were not read. */
   | { readonly kind: 'nodes'; readonly nodes: readonly string[]; readonly topics: readonly NodeTopic[] }
   | { readonly kind: 'ambiguous'; readonly lines: readonly number[] }
   | { readonly kind: 'flaw'; readonly flaw: InputIssue }
   | { readonly kind: 'config' | 'backups' | 'replicas'; readonly guests: readonly Guest[] }
-  /** Local storage whose disks the text does not show. */
+  /** Local storage whose underlying disks the pasted output does not show. */
   | { readonly kind: 'raid'; readonly storages: readonly string[]; readonly nodes: readonly string[] }
-  /** Nodes of which the HA status does not tell whether they can take over. */
+  /** Nodes for which the HA status does not show whether they can take over guests. */
   | { readonly kind: 'lrm'; readonly nodes: readonly string[] }
   /** Storages that the network configuration does not tie to a port. */
   | { readonly kind: 'unplaced'; readonly storages: readonly string[] }
   | { readonly kind: 'doubt'; readonly doubt: Doubt; readonly guests: readonly Guest[] }
-  /** Rows whose quorum, pool or storage is unknown. */
+  /** The number of failures whose effect on quorum, a pool or a storage is unknown. */
   | { readonly kind: 'rows'; readonly count: number }
   /** The user's assumptions override what was read. */
   | { readonly kind: 'whatIf' };
 
-/** A topic is left out only where the text shows that it cannot matter. */
+/**
+ * Returns which topics the verdict needs, for the cluster and per node. A topic is unnecessary only if the pasted
+ * output shows that it cannot matter.
+ */
 function neededTopics(inventory: Inventory) {
   const { nodes, guests, storages, pools } = inventory;
   const isCluster = nodes.length > 1;
@@ -96,7 +99,7 @@ function lrmGaps({ nodes, guests }: Inventory): Gap[] {
 
 const isLocalStorage = ({ failure }: Row) => failure.kind === 'storage' && failure.node !== undefined;
 
-/** Every "cannot tell" in the table. */
+/** Returns the gaps for all outcomes that the failure table reports as unknown. */
 function rowGaps({ guests }: Inventory, rows: readonly Row[]): Gap[] {
   const local = rows.filter(isLocalStorage).map(({ failure }) => failure);
   const others = rows.filter((row) => !isLocalStorage(row));

@@ -56,7 +56,10 @@ function playerOf(cluster: Cluster, copy: LeanCopy) {
   };
 }
 
-/** Bridges are named only where the node has others that keep working. */
+/**
+ * Returns the nodes whose guests lose their network when the cables in `down` fail. The affected bridges are listed
+ * only if the node has others that keep working.
+ */
 function cutOffOf(cables: readonly Cable[], down: readonly Cable[]): Impact['cutOff'] {
   const servesGuests = ({ isLan, bridges }: Cable) => isLan || bridges.length > 0;
   const lost = down.filter(servesGuests);

@@ -8,7 +8,7 @@ import type { Impact, Outcome } from './types.ts';
 
 export type Obstacle = Extract<Outcome, { kind: 'down' | 'unknown' }>;
 
-/** A certain obstacle outweighs a doubt. */
+/** Returns the most serious obstacle: the first that is certain (`down`), or else the first doubt (`unknown`). */
 export function worstOf(obstacles: readonly (Obstacle | false | undefined)[]): Obstacle | undefined {
   const found = obstacles.filter((each) => !!each);
   return found.find(({ kind }) => kind === 'down') ?? found[0];
@@ -29,7 +29,10 @@ export function storageObstacle({ storages }: Impact, guest: Guest, node: string
   );
 }
 
-/** A guest whose bridges are unknown is taken to be on the one that is cut off. */
+/**
+ * Returns an obstacle if the failure cuts the guest's network on this node. A guest whose bridges are unknown is
+ * assumed to use the affected one.
+ */
 export function networkObstacle({ cutOff }: Impact, guest: Guest, node: string): Obstacle | undefined {
   const isCutOff = cutOff.some(
     (each) =>
@@ -68,7 +71,8 @@ function diskObstacle(
 
 function configObstacles(setting: ReportContext, guest: Guest, node: Node): (Obstacle | false)[] {
   const home = setting.nodes.get(guest.node);
-  // A bridge that its own node does not list comes from elsewhere, such as the SDN.
+  // Ignore bridges that the guest's current node does not list either; they are defined elsewhere, such as in the
+  // SDN.
   const bridge = guest.bridges?.find(
     (each) => home?.bridges?.includes(each) && node.bridges?.includes(each) === false,
   );

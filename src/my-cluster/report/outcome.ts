@@ -37,7 +37,10 @@ function poolObstacle(
   );
 }
 
-/** A node without quorum is reset only if its watchdog is armed, and only `ha-manager status` shows that for certain. */
+/**
+ * Returns a doubt if it is unknown whether the node is fenced. A node without quorum is reset only if its watchdog is
+ * armed, and only `ha-manager status` shows that for certain.
+ */
 function fencingDoubt(setting: ReportContext, impact: Impact, node: string): Obstacle | undefined {
   const { inventory, listsHaResources } = setting;
   if (impact.quorum !== 'unknown' && !impact.withoutQuorum.includes(node)) return undefined;

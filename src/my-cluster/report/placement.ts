@@ -1,4 +1,4 @@
-/** Where HA recovers a guest, decided by the simulator's own rules and scheduler. */
+/** Determines the node on which HA recovers each guest, using the simulator's HA rules and scheduler. */
 import { affineNodes, chooseNode, nodesToAvoid } from '../../simulator/ha/placement/choose.ts';
 import { countServices } from '../../simulator/ha/placement/costs.ts';
 import { compileRules } from '../../simulator/ha/rules/compile.ts';
@@ -7,9 +7,9 @@ import type { ServiceStatus, Sid } from '../../simulator/ha/types.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 
 export interface Placement {
-  /** Absent if the rules leave no node. */
+  /** The node that HA picks; absent if the rules allow none. */
   readonly target?: string;
-  /** Where HA moves it if it does not start on the target. */
+  /** The node that HA tries next if the guest does not start on the target. */
   readonly fallback?: string;
   /** The nodes that HA may pick when the load is different. */
   readonly candidates: readonly string[];
@@ -53,7 +53,7 @@ function isRecovered({ haState }: Guest): boolean {
   return haState !== 'disabled' && haState !== 'error' && haState !== 'freeze' && haState !== 'queued';
 }
 
-/** The HA resources of the lost nodes, in the order in which the manager recovers them. */
+/** Returns a placement for each HA resource of the lost nodes, in the order in which the HA manager recovers them. */
 export function placeGuests(
   guests: readonly Guest[],
   rules: CompiledRules,

@@ -20,7 +20,7 @@ function stateAfter({ vdevs, state, assumed, isResilvering }: Pool, disk: string
     })
     .filter(({ lost }) => lost > 0);
   if (members.some(({ margin }) => margin < 0)) return 'SUSPENDED';
-  // Redundancy is missing already, but the text does not show in which vdev.
+  // The pool may already lack redundancy without the pasted output showing in which vdev.
   const all = vdevs.flatMap(({ disks }) => disks);
   const isUnexplained = state === 'DEGRADED' && !all.some(({ replaces }) => replaces !== undefined);
   const hasHiddenLoss = (isUnexplained || isResilvering) && !all.some(({ isFailed }) => isFailed);

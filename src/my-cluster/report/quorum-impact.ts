@@ -8,7 +8,10 @@ function votesOf({ nodes }: Inventory, names?: readonly string[]): number {
   return nodes.reduce((sum, { name, votes }) => sum + (!names || names.includes(name) ? votes : 0), 0);
 }
 
-/** Only corosync's configuration and status show the links and whether there is a QDevice. */
+/**
+ * Whether the inventory is known to list every node, because corosync's configuration or status was pasted. A known
+ * link count or QDevice implies that, since only those outputs show them.
+ */
 function showsAllNodes(inventory: Inventory): boolean {
   const { links, hasQdevice } = inventory;
   return (
@@ -19,7 +22,7 @@ function showsAllNodes(inventory: Inventory): boolean {
   );
 }
 
-/** Votes are missing that belong to no offline node and no silent QDevice. */
+/** Whether more votes are missing than the offline nodes and a non-voting QDevice account for. */
 function hasUnplacedVotes(inventory: Inventory): boolean {
   const { nodes, missingVotes = 0, isQdeviceSilent, isLms } = inventory;
   const offline = nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);

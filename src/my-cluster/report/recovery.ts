@@ -9,14 +9,14 @@ import { hasData } from './running.ts';
 import { longestGap } from './schedule-gap.ts';
 import type { Failure, Impact, Outcome } from './types.ts';
 
-/** Two failed starts and a relocation, with HA's default `max_restart` and `max_relocate`. */
+/** The extra downtime for two failed starts and a relocation, with HA's default `max_restart` and `max_relocate`. */
 const RELOCATION_S = 60;
 
 interface Recovery {
   readonly setting: ReportContext;
   readonly failure: Failure;
   readonly impact: Impact;
-  /** By node; absent where the RAM is unknown. */
+  /** The free RAM of each node; no entry if it is unknown. */
   readonly freeMib: Map<string, number>;
 }
 
@@ -38,12 +38,15 @@ function lossOn(setting: ReportContext, guest: Guest, node: string): { lossS?: n
   return { lossS: replica.isScheduleAssumed ? undefined : longestGap(replica.schedule) };
 }
 
-/** With another scheduler, or without the rules and the other resources, HA may pick any candidate. */
+/**
+ * Whether HA's choice of node is predictable. It is not with a non-default scheduler, or if the rules or the other
+ * resources were not read.
+ */
 function isTargetKnown({ inventory }: ReportContext): boolean {
   return inventory.scheduler === undefined && isRead(inventory, 'haRules') && isRead(inventory, 'haStatus');
 }
 
-/** The node that the guest runs on in the end, or what stops it. */
+/** Returns the outcome of restarting a guest: the node on which it ends up running, or the obstacle that stops it. */
 function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement: Placement): Outcome {
   const { target, fallback, candidates } = placement;
   const obstacles = new Map(candidates.map((node) => [node, obstacleOn(setting, impact, guest, node)]));
@@ -103,7 +106,7 @@ function haObstacle({ setting, impact }: Recovery, guest: Guest): Obstacle | und
 function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | undefined): Outcome {
   const { setting, failure, impact } = recovery;
   const isFenced = failure.kind !== 'node' || failure.node !== guest.node;
-  // Where quorum is unknown, there may be nodes that the text does not show.
+  // If quorum is unknown, there may be nodes that the pasted output does not show.
   const showsAllNodes = impact.quorum !== 'unknown';
   if (setting.inventory.nodes.length === 1 && showsAllNodes) return { kind: 'down', reason: 'noNode' };
   if (isFenced && impact.quorum === 'unknown') return { kind: 'unknown', doubt: 'quorum' };
@@ -114,7 +117,7 @@ function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | unde
   }
   const obstacle = haObstacle(recovery, guest);
   if (!placement) return obstacle ?? { kind: 'down', reason: 'noNode' };
-  // A fault of the guest's own remains after quorum or HA is repaired, so it comes first.
+  // An obstacle specific to the guest remains after quorum or HA is repaired, so it takes precedence.
   const outcome = restart(recovery, guest, placement);
   const isCertain = outcome.kind === 'down' && (showsAllNodes || outcome.reason !== 'rule');
   // A RAM shortage comes from pasted data, so it takes precedence over doubts about missing input.
@@ -142,7 +145,7 @@ export function recoverGuests(
   lostNodes: ReadonlySet<string>,
 ): Map<Guest, Outcome> {
   const { guests, nodes } = setting.inventory;
-  // Without quorum, the nodes that would take over once it is back.
+  // If quorum is lost, consider the nodes that would take over once it is restored.
   const canTakeOver = (name: string) =>
     impact.quorum === 'holds'
       ? !lostNodes.has(name) && !impact.withoutQuorum.includes(name)

@@ -1,4 +1,4 @@
-/** Which guests run at the time of the paste. */
+/** Determines which guests were running when the cluster's output was collected. */
 import type { Guest, Inventory, Pool, Replica, Storage } from '../inventory.ts';
 
 export function storagesById({ storages }: Inventory): ReadonlyMap<string, Storage> {
@@ -9,6 +9,7 @@ export function hasUnknownStorage({ storages, isConfigRead }: Guest): boolean {
   return storages.length === 0 && !isConfigRead;
 }
 
+/** Whether a replica is assumed to hold data: false only if its job has never succeeded. */
 export function hasData({ state, isEmpty }: Replica): boolean {
   return state === 'ok' || (state !== 'neverRun' && !isEmpty);
 }
@@ -17,7 +18,10 @@ export function isPoolDown({ state }: Pool): boolean {
   return state !== undefined && state !== 'DEGRADED';
 }
 
-/** Leaves out stopped guests, and those that are already down because of their node, their storage or their HA state. */
+/**
+ * Returns the running guests: those that are neither stopped nor already down because of their node, their storage or
+ * their HA state.
+ */
 export function runningGuests(inventory: Inventory): Guest[] {
   const offline = new Set(inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name));
   const downPools = inventory.pools.filter(isPoolDown);

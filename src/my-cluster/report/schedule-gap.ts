@@ -1,12 +1,12 @@
-/** The longest time between two runs of a replication job, which is the most that a failover loses. */
+/** Computes the longest time between two runs of a replication job, which is the most data that a failover loses. */
 import { nextEvent, readCalendarEvent } from '../../simulator/replication/calendar.ts';
 
-/** Any fixed day will do. */
+/** The time from which a schedule is evaluated. Any fixed day works. */
 const START_S = Date.UTC(2026, 0, 5) / 1000;
-/** Weekdays repeat within this time. */
+/** The period over which a schedule is evaluated, long enough for every weekday to recur. */
 const SPAN_S = 8 * 86_400;
 const RUNS_MAX = 12_000;
-/** The scheduler looks for due jobs once a minute. */
+/** The shortest possible gap, because the scheduler checks for due jobs once a minute. */
 const GAP_S_MIN = 60;
 
 const gaps = new Map<string, number | undefined>();
@@ -26,7 +26,9 @@ function measure(schedule: string): number | undefined {
   return longest;
 }
 
-/** In seconds. Undefined for a schedule that does not repeat. */
+/**
+ * Returns the longest gap between two runs, in seconds; undefined for a schedule that is invalid or does not repeat.
+ */
 export function longestGap(schedule: string): number | undefined {
   if (!gaps.has(schedule)) gaps.set(schedule, measure(schedule));
   return gaps.get(schedule);

@@ -1,4 +1,4 @@
-/** Computes the failure table. */
+/** Simulates each single failure of a pasted cluster, for the report's failure table. */
 import type { Cluster } from '../inventory.ts';
 import { reportContextOf } from './context.ts';
 import { failuresOf } from './failures.ts';

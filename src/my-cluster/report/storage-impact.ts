@@ -1,4 +1,4 @@
-/** What a failure does to Ceph, external storage and local storage other than ZFS. */
+/** Computes the impact of a failure on Ceph, external storage and local storage other than ZFS. */
 import { type Cluster, hasOneServer, type Inventory, type Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import type { Cable } from '../twin/cabling.ts';
@@ -6,10 +6,10 @@ import { failedOsd } from '../twin/ceph-layout.ts';
 import { cephImpact } from './ceph.ts';
 import type { Failure, StorageImpact } from './types.ts';
 
-/** Block storage that may have a second path, which the text does not show. */
+/** Block storage types that may have a second path (multipath), which the pasted output does not show. */
 const MULTIPATH_TYPES = ['iscsi', 'iscsidirect', 'lvm', 'zfs'];
 
-/** The nodes that lose their cable to the storage, and those that may. */
+/** Returns the nodes that certainly lose their cable to the storage, and the nodes that possibly do. */
 function cutOffFrom({ id, type, nodes }: Storage, down: readonly Cable[]) {
   const own = down.filter(({ node }) => nodes?.includes(node) ?? true);
   const carrying = own.filter(({ storages, unplaced }) => storages.includes(id) && !unplaced?.includes(id));
@@ -20,7 +20,10 @@ function cutOffFrom({ id, type, nodes }: Storage, down: readonly Cable[]) {
   return { certain: [...certain], possible: [...new Set(possible)].filter((node) => !certain.has(node)) };
 }
 
-/** Backup targets and other storages without guests do not count, as far as the text shows all guests' storages. */
+/**
+ * Returns the Ceph and external storages that guests use. If the pasted output does not show every guest's storages,
+ * all enabled ones are included, except Proxmox Backup Server.
+ */
 function networkStorages({ nodes, guests, storages }: Inventory): Storage[] {
   const used = new Set(guests.flatMap((guest) => [...guest.storages, ...(guest.fileStorages ?? [])]));
   const mayHaveMore =
@@ -39,7 +42,10 @@ function clientsOf(inventory: Inventory, { nodes, serverNode }: Storage): string
     .map(({ name }) => name);
 }
 
-/** Storages that a node serves stop with it. Nothing shows how soon a node that is only reset serves them again. */
+/**
+ * Returns the impact on storages whose server is a failed or fenced cluster node. For a fenced node the state is
+ * unknown, because the pasted output does not show how soon it serves the storage again.
+ */
 function servedImpacts(
   inventory: Inventory,
   { kind, node }: Failure,
@@ -68,7 +74,7 @@ function cableImpacts(inventory: Inventory, down: readonly Cable[]): StorageImpa
   });
 }
 
-/** For the nodes that still reach Ceph. */
+/** Returns the impact of lost OSDs and nodes on Ceph storages, as seen by the nodes that still reach Ceph. */
 function cephImpacts(
   cluster: Cluster,
   failure: Failure,
@@ -89,7 +95,7 @@ function cephImpacts(
       : [];
   const gone = kind === 'node' ? [node] : cuts.flatMap(({ certain }) => certain);
   const lasting = without(gone, kind !== 'node');
-  // A node that is only reset brings its OSDs back, but nothing shows how long its boot takes.
+  // A fenced node's OSDs return after its reboot, but the boot time is unknown.
   const possible = cuts.flatMap((cut) => cut.possible);
   const doubtful = [...fenced, ...possible];
   const passing = (doubtful.length > 0 ? without([...gone, ...doubtful], true) : [])
@@ -111,7 +117,11 @@ function failedStorages({ inventory }: Cluster, { kind, node, storages = [] }: F
   return storages.map((id) => ({ id, nodes, state: isCluster(id) ? 'unknown' : 'stalled' }));
 }
 
-/** `down`: the cables that stop working. `fenced`: the nodes that are reset while others keep quorum. */
+/**
+ * Returns the storages that a failure affects, with one entry per storage and resulting state.
+ * @param down The cables that stop working.
+ * @param fenced The nodes that are reset while others keep quorum.
+ */
 export function storageImpact(
   cluster: Cluster,
   failure: Failure,

@@ -1,25 +1,30 @@
-/** The failure table. A failure has an impact on nodes, networks and storage, from which each guest's outcome follows. */
+/**
+ * Types of the report's failure table. A failure has an impact on nodes, networks and storage, from which each
+ * guest's outcome follows.
+ */
 import type { LocalResource } from '../inventory.ts';
 
 export interface Failure {
-  /** Unique, and the same before and after a fix: `node:pve1`, `cable:pve1:eno1`. */
+  /** A unique id that stays the same after a fix is applied, such as `node:pve1` or `cable:pve1:eno1`. */
   readonly id: string;
-  /** `storage`: an external storage, or the disks below a node's LVM or directory storage. */
+  /**
+   * The component that fails. `storage` is an external storage, or the disks below a node's LVM or directory storage.
+   */
   readonly kind: 'node' | 'qdevice' | 'cable' | 'switch' | 'sharedSwitch' | 'disk' | 'osd' | 'storage';
   readonly node?: string;
-  /** What a cable or switch carries: `LAN + Link 0`. */
+  /** The networks that the cable or switch carries, such as `LAN + Link 0`. */
   readonly network?: string;
   /** The port or bond of a cable, if the node's network configuration was read. */
   readonly port?: string;
-  /** The corosync links that go down with it. */
+  /** The corosync links that the failure takes down. */
   readonly links?: readonly number[];
-  /** A bond has another cable. */
+  /** Whether the cable is part of a bond that has another cable. */
   readonly isBonded?: boolean;
   /** Interchangeable disks or OSDs. The first one fails. */
   readonly disks?: readonly string[];
   readonly pools?: readonly string[];
   readonly storages?: readonly string[];
-  /** The cabling, layout or OSD is assumed, not read. */
+  /** Whether the cabling, pool layout or OSD is assumed because the pasted output does not show it. */
   readonly isAssumed?: boolean;
 }
 
@@ -27,13 +32,19 @@ export interface StorageImpact {
   readonly id: string;
   /** The affected nodes. */
   readonly nodes: readonly string[];
-  /** `paused`: I/O resumes by itself. `stalled`: I/O hangs until the repair. `lost`: data is gone. */
+  /**
+   * The storage's state. `paused`: I/O resumes by itself. `stalled`: I/O hangs until the repair. `lost`: data is
+   * gone.
+   */
   readonly state: 'paused' | 'stalled' | 'lost' | 'unknown';
   readonly pauseS?: number;
 }
 
 export interface Impact {
-  /** `holds` if any node keeps quorum. `unknown` if that depends on votes or links that were not read. */
+  /**
+   * The quorum after the failure: `holds` if any node keeps it, `unknown` if that depends on votes or links that were
+   * not pasted.
+   */
   readonly quorum: 'holds' | 'lost' | 'unknown';
   /** Nodes that are on but have no quorum in the end. */
   readonly withoutQuorum: readonly string[];
@@ -42,15 +53,18 @@ export interface Impact {
   readonly wasMaster: boolean;
   /** The ZFS pools of the failure's node. The state is `UNKNOWN` if the layout is unknown. */
   readonly pools: readonly { readonly name: string; readonly state: string }[];
-  /** Nodes that clients no longer reach; with `bridges`, only the guests on those. */
+  /** Nodes that clients no longer reach. If `bridges` is set, only the guests on those bridges are unreachable. */
   readonly cutOff: readonly { readonly node: string; readonly bridges?: readonly string[] }[];
-  /** Storages other than ZFS. */
+  /** The affected storages, other than ZFS. */
   readonly storages: readonly StorageImpact[];
-  /** From the failure until HA starts the first guest of a failed or fenced node elsewhere; absent if it does not. */
+  /**
+   * Seconds from the failure until HA starts the first guest of a failed or fenced node elsewhere. Absent if HA
+   * starts none.
+   */
   readonly failoverS?: number;
 }
 
-/** The reason why a guest stays down. */
+/** The reason why a guest stays down. `tie` means that it depends on a local file or device of its node. */
 export type DownReason =
   | 'notHa'
   | 'noQuorum'
@@ -72,33 +86,33 @@ export type DownReason =
   | 'haState'
   /** The LRM of the node that HA picks is stopped. */
   | 'noLrm'
-  /** It runs, but clients do not reach it. */
+  /** The guest runs, but clients do not reach it. */
   | 'unreachable'
   | 'poolLost'
-  /** Its Ceph or external storage hangs or has lost data. */
+  /** The guest's Ceph or external storage hangs or has lost data. */
   | 'storage';
 
 /** The uncertainty that makes a guest's outcome unknown. */
 export type Doubt =
   | 'quorum'
-  /** Whether it is an HA resource, or whether HA works. */
+  /** It is unknown whether the guest is an HA resource, or whether HA works. */
   | 'ha'
-  /** Its configuration has a line that was not understood. */
+  /** The guest's configuration has a line that was not understood. */
   | 'config'
-  /** Which storage it is on. */
+  /** The guest's storage is unknown. */
   | 'storage'
-  /** Whether that storage keeps working. */
+  /** It is unknown whether the guest's storage keeps working. */
   | 'storageState'
-  /** Whether it has a replica. */
+  /** It is unknown whether the guest has a replica. */
   | 'replication'
-  /** It starts on only some of the nodes that HA may pick. */
+  /** The guest starts on only some of the nodes that HA may pick. */
   | 'target'
   | 'group'
-  /** Another node may have the same file or device. */
+  /** The guest needs a local file or device, which another node may or may not have. */
   | 'tie'
-  /** It starts, but needs more RAM than is free. */
+  /** The guest starts, but needs more RAM than is free. */
   | 'memory'
-  /** Which node it is on. */
+  /** The guest's node is unknown. */
   | 'node'
   | 'layout'
   | 'rootPool'
@@ -112,8 +126,9 @@ interface Cause {
   readonly tie?: LocalResource;
 }
 
+/** The effect of a failure on one guest. `back` means that the guest runs again on `node` after `downtimeS`. */
 export type Outcome =
-  /** It keeps running, but its disk I/O pauses. */
+  /** The guest keeps running, but its disk I/O pauses. */
   | { readonly kind: 'paused'; readonly downtimeS: number }
   | {
       readonly kind: 'back';
@@ -126,20 +141,25 @@ export type Outcome =
       /** Other nodes that HA might pick instead, and on which the guest would not start. */
       readonly badTargets?: readonly string[];
     }
-  /** `isOnlyCopy`: no other node or storage has its disks, so they are lost unless the failed part can be repaired. */
+  /**
+   * The guest stays down. With `isOnlyCopy`, no other node or storage has its disks, so they are lost unless the
+   * failed component can be repaired.
+   */
   | ({ readonly kind: 'down'; readonly reason: DownReason; readonly isOnlyCopy?: boolean } & Cause)
-  /** `downtimeS`: in the best case. */
+  /** The outcome cannot be determined. `downtimeS` is the best case. */
   | ({ readonly kind: 'unknown'; readonly doubt: Doubt; readonly downtimeS?: number } & Cause);
 
+/** One row of the failure table: a failure and its consequences. */
 export interface Row {
   readonly failure: Failure;
   readonly impact: Impact;
   /** The affected guests. All other running guests are unaffected. */
   readonly guests: readonly { readonly id: number; readonly outcome: Outcome }[];
-  /** Affected nodes that may have guests which the text does not show. */
+  /** Affected nodes that may have guests which the pasted output does not show. */
   readonly unseen: readonly string[];
 }
 
+/** A progress message while the report is computed: the number of rows, a finished row, or an error. */
 export type ReportPart =
   | { readonly kind: 'started'; readonly rows: number }
   | { readonly kind: 'row'; readonly row: Row }

@@ -1,4 +1,4 @@
-/** Which backup jobs cover a guest. */
+/** Determines which backup jobs cover a guest. */
 import type { Guest } from '../inventory.ts';
 import type { Paste, PastedBackupJob, PastedGuest } from '../parse/paste.ts';
 import type { Topic } from '../topics.ts';
@@ -10,7 +10,10 @@ function showsAll({ topics, flaws }: Paste, wanted: Topic): boolean {
   return topics.some(({ topic }) => topic === wanted) && !flaws.some(({ topic }) => topic === wanted);
 }
 
-/** A job selects by pool, by list or all guests, in this order. Undefined if the guest's pool is unknown. */
+/**
+ * Whether a job selects the guest: by pool, by id list or as one of all guests, in this order of precedence.
+ * Undefined if the job selects by pool and the guest's pool is unknown.
+ */
 function selects({ pool, ids, isAll, excluded }: PastedBackupJob, { id, resourcePool }: PastedGuest) {
   if (pool) return resourcePool === undefined ? undefined : resourcePool === pool;
   return ids ? ids.includes(id) : isAll && !excluded.includes(id);
@@ -22,7 +25,7 @@ function covers(job: PastedBackupJob, guest: PastedGuest, home: Home, nodes: Nod
   return home.isNodeAssumed ? undefined : nodes.find(job.node) === home.node && isSelected;
 }
 
-/** A job fails if its storage is missing, disabled or kept from the guest's node. */
+/** Whether the job can write to its storage, which must exist, be enabled and be available on the guest's node. */
 function canWrite(paste: Paste, job: PastedBackupJob, home: Home, nodes: Nodes): boolean {
   const { storages } = paste;
   const isListed = showsAll(paste, 'storages');
@@ -32,7 +35,7 @@ function canWrite(paste: Paste, job: PastedBackupJob, home: Home, nodes: Nodes):
   return !isDisabled && (allowed?.some((name) => nodes.find(name) === home.node) ?? true);
 }
 
-/** The jobs that cover a guest. Undefined if none is known to, but one could. */
+/** Returns the jobs that back up a guest. Undefined if none was found but the pasted output cannot rule one out. */
 export function backupJobsOf(
   paste: Paste,
   nodes: Nodes,

@@ -1,4 +1,4 @@
-/** The cluster's own Ceph, as far as the text shows it. */
+/** Builds the inventory's description of the cluster's own Ceph from the pasted output. */
 import { type Ceph, POOLS_MAX } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import {
@@ -24,7 +24,10 @@ export function runsCeph({ ceph }: Paste, nodes: Nodes): boolean {
   );
 }
 
-/** Empty unless every monitor has a name. One on a host outside the cluster keeps that host's name. */
+/**
+ * Returns the monitors with their nodes, or an empty list unless every monitor's name is known. A monitor on a host
+ * outside the cluster keeps that host's name.
+ */
 function monitorsOf(
   { monitors, configuredMonitors, monitorCount }: PastedCeph,
   nodes: Nodes,
@@ -34,7 +37,8 @@ function monitorsOf(
   const isComplete = names.length === (monitorCount ?? names.length) && names.length <= LIMITS.nodes;
   const hosts = names.map((name) => configuredMonitors.get(name)?.host ?? name);
   const outside = hosts.filter((host) => nodes.find(host) === undefined);
-  // A single monitor elsewhere is a tiebreaker. More than that are names which do not say where they run.
+  // One monitor outside the cluster is a tiebreaker. If several match no node, their names do not identify their
+  // hosts.
   const isPlaced = outside.length === 0 || (outside.length === 1 && hosts.length > 2);
   if (!isComplete || !isPlaced || [...monitors.keys()].some((name) => !names.includes(name))) return [];
   return names.map((name, at) => ({
@@ -43,7 +47,10 @@ function monitorsOf(
   }));
 }
 
-/** Adds the OSDs of which only the number is known, and gives them the states that the counts ask for. */
+/**
+ * Returns the listed OSDs, padded to the reported OSD count. OSDs of unknown state are marked down or out until the
+ * reported up and in counts match.
+ */
 function countedOsds({ osds, counts }: PastedCeph): [number, PastedOsd][] {
   const all = new Map([...osds].map(([id, osd]) => [id, { ...osd }]));
   if (!counts) return [...all];
@@ -80,7 +87,7 @@ function poolOf(ceph: PastedCeph, name: string, pool: PastedCephPool): Ceph['poo
   const rule = ceph.rules.findLast(({ id, name: ruleName }) => pool.rule === id || pool.rule === ruleName);
   const isDefault = !pool.isErasure && (pool.rule === 0 || pool.rule === 'replicated_rule');
   const domain = rule?.domain ?? (isDefault ? 'host' : undefined);
-  // These are the names that `pveceph` gives to the second pool.
+  // `pveceph` names the two pools of a data and metadata pair with these suffixes.
   const other = name.replace(/-metadata$/, '-data').replace(/_data$/, '_metadata');
   return {
     name: safeName('storage', name),
@@ -107,7 +114,10 @@ function isComplete(pasted: PastedCeph, { health, monitors, osds, pools }: Ceph)
   return health !== undefined && monitors.length === monitorCount && hasOsds && hasPools;
 }
 
-/** Also notes whether the topic is read. */
+/**
+ * Returns the Ceph configuration and state, if any was pasted. Also records in `paste` whether the Ceph output is
+ * complete or names an unknown host.
+ */
 export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
   const pasted = paste.ceph;
   if (pasted === undefined) return undefined;

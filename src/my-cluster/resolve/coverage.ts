@@ -61,12 +61,16 @@ function distinct(flaws: readonly InputIssue[]): InputIssue[] {
   return [...bySubject.values()].sort((one, other) => rank(one) - rank(other));
 }
 
-/** The lines of all parser notes except renamings, since each leaves a fact in doubt. */
+/**
+ * Returns the numbers of the pasted lines that left a fact in doubt: those with any parser note other than a
+ * renaming.
+ */
 export function ambiguousLines({ notes }: Paste): number[] | undefined {
   const lines = notes.flatMap(({ code, line }) => (code === 'renamed' ? [] : Math.max(line, 1)));
   return lines.length > 0 ? [...new Set(lines)].sort((one, other) => one - other) : undefined;
 }
 
+/** Returns the inventory with its completely read topics and its input issues filled in. */
 export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): Inventory {
   // The prompt of a machine outside the cluster, such as the QDevice's host, says nothing about a node.
   const isForeign = ({ kind, topic, host, guest }: PastedInputIssue) =>

@@ -41,7 +41,8 @@ export function guestNeeds(
 ): Needs {
   const { id, line, isConfigWhole, needs } = guest;
   const { disks = [], files = [], ties = [], bridges = [] } = needs ?? {};
-  // A missing cloud-init drive is created at the start, so a local storage that every node has is enough for it.
+  // A missing cloud-init drive is created when the guest starts, so a local storage that every node has is enough for
+  // it.
   const lasting = disks.filter(
     ({ value, storage }) => !/[:-]cloudinit\b/.test(value) || !isOnEveryNode(storages.use(storage, line)),
   );

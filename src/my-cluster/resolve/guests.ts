@@ -1,4 +1,4 @@
-/** Guests with their node, storages, replicas and HA settings. */
+/** Resolves the pasted guests with their node, storages, replicas and HA settings. */
 import type { Guest } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import { LimitError, type Paste, type PastedGuest, type PastedJob } from '../parse/paste.ts';
@@ -17,12 +17,18 @@ function homeOf(nodes: Nodes, guest: PastedGuest, jobs: readonly PastedJob[]) {
   return { node: (free ?? nodes.list[0])?.name ?? '', isNodeAssumed: nodes.list.length > 1 || undefined };
 }
 
-/** An HA resource that is `not found` has outlived its guest. */
+/**
+ * Whether the entry is an existing guest and not a template. The HA state `not found` marks a resource whose guest no
+ * longer exists.
+ */
 function isGuest({ id, isTemplate, haState }: PastedGuest): boolean {
   return id >= 100 && id < 1e9 && !isTemplate && haState !== 'not found';
 }
 
-/** @throws LimitError */
+/**
+ * Returns the inventory's guests in id order, including those that only a replication job mentions.
+ * @throws LimitError if there are too many guests.
+ */
 export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): Guest[] {
   const pasted = new Map(paste.guests);
   const jobs = new Map<number, PastedJob[]>();

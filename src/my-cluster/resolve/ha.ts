@@ -1,4 +1,4 @@
-/** The state of HA, and its groups and rules. */
+/** Resolves the HA state, groups and rules from the pasted output. */
 import type { Guest, Inventory, Node } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import { haStateOf } from '../parse/ha-states.ts';
@@ -50,11 +50,11 @@ export function guestHa(paste: Paste, nodes: Nodes, guest: PastedGuest) {
   const { haState: shown, haRequest, isRunning } = guest;
   const word = shown === 'ignore' ? (haRequest ?? shown) : shown;
   const haState = word === undefined ? undefined : haStateOf(word);
-  // These states hide what HA was asked to do.
+  // `freeze` and `queued` do not show the requested state, so use the configured one.
   const wanted = haRequest && (haState === 'freeze' || haState === 'queued') ? haStateOf(haRequest) : haState;
   const isHa = haState !== undefined && haState !== 'ignored';
   const isOff = wanted === 'stopped' || wanted === 'disabled';
-  // A working HA starts what a guest list has just shown as stopped.
+  // If HA is working, it restarts a `started` resource even though the guest list shows it as stopped.
   const { masterState, fencing } = paste.settings;
   const isRestarted = word === 'started' && masterState === 'active' && fencing === 'armed';
   const isStarting = isRestarted || word === 'starting' || haState === 'busy' || haState === 'recovery';
@@ -68,7 +68,10 @@ export function guestHa(paste: Paste, nodes: Nodes, guest: PastedGuest) {
   };
 }
 
-/** Rules took the place of groups in Proxmox VE 9. Only `resources.cfg` shows which guests are in a group. */
+/**
+ * Whether the pasted output shows all HA rules or groups. Rules replaced groups in Proxmox VE 9. Only `resources.cfg`
+ * shows which guests are in a group.
+ */
 function showsRules({ shownCommands, groups, guests, settings }: Paste, nodes: readonly Node[]): boolean {
   const versions = nodes.flatMap(({ version }) => version ?? []);
   const [hasOld, hasNew] = [
@@ -96,14 +99,20 @@ function faultOf(
   return masterState === 'gone' ? 'noMaster' : 'unknown';
 }
 
-/** The manager lists every node that it has seen online, so it cannot use a node that a whole status leaves out. */
+/**
+ * Sets the LRM state to `unknown` for online nodes that a complete HA status omits. The HA manager lists every node
+ * that it has seen online, so it cannot use these.
+ */
 function markUnlistedNodes(paste: Paste, nodes: readonly Node[]): void {
   const isListed = paste.lrms.size > 0 && paste.topics.some(({ topic }) => topic === 'haStatus');
   const unlisted = nodes.filter(({ lrm, isOffline, isAssumed }) => !lrm && !isOffline && !isAssumed);
   if (isListed) for (const node of unlisted) node.lrm = 'unknown';
 }
 
-/** Also sets each node's `lrm` and marks the rules as read, so it runs before the topics are resolved. */
+/**
+ * Returns the cluster-wide HA state. Also sets each node's `lrm` and records whether the rules were pasted, so call
+ * it before `withCoverage`.
+ */
 export function resolveHa(
   paste: Paste,
   nodes: Nodes,

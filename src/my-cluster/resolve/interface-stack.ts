@@ -24,7 +24,7 @@ export function isBridge(stanza: PastedInterface): boolean {
   return stanza.options.has('bridge-ports') || optionValues(stanza, 'ovs-type').includes('OVSBridge');
 }
 
-/** For each interface, those that it sends its packets to. */
+/** Maps each interface to the interfaces directly below it, through which it sends packets. */
 function lowerInterfaces({ interfaces }: PastedNetwork): Map<string, Set<string>> {
   const lower = new Map<string, Set<string>>();
   const add = (upper: string, name: string) => lower.set(upper, (lower.get(upper) ?? new Set()).add(name));
@@ -52,7 +52,7 @@ function isBond(stanza: PastedInterface | undefined): boolean {
   return ['bond-slaves', 'slaves', 'ovs-bonds', 'bond-mode'].some((key) => stanza?.options.has(key));
 }
 
-/** Without link monitoring, a bond keeps sending on a dead cable. */
+/** Whether link monitoring is enabled. Without it, a bond keeps sending on a dead cable. */
 function isMonitored(stanza: PastedInterface | undefined): boolean {
   return (
     optionValues(stanza, 'bond-miimon')[0] !== '0' || Number(optionValues(stanza, 'bond-arp-interval')[0]) > 0

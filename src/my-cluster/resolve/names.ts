@@ -29,7 +29,7 @@ export function uniqueName(wanted: string, taken: Set<string>): string {
   return name;
 }
 
-/** Gives each pasted name one safe name of its own, and notes the changes. */
+/** Returns a function that maps each pasted name to a unique safe name and adds a parser note if the name changed. */
 export function renamer(kind: keyof typeof RULES, notes: Notes): (text: string, line: number) => string {
   const names = new Map<string, string>();
   const taken = new Set<string>();
@@ -44,6 +44,7 @@ export function renamer(kind: keyof typeof RULES, notes: Notes): (text: string, 
   };
 }
 
+/** Returns the new names of everything that had to be renamed, or undefined if nothing was. */
 export function renamedIn({ notes }: Notes): string[] | undefined {
   const names = notes.filter(({ code }) => code === 'renamed').map(({ values }) => String(values?.after));
   return names.length > 0 ? names : undefined;
@@ -53,7 +54,7 @@ export function clamp(value: number, minimum: number, maximum: number): number {
   return Math.min(maximum, Math.max(minimum, value));
 }
 
-/** The disk that a partition is on. */
+/** Strips the partition suffix from a device name, which leaves the name of the disk. */
 export function physicalName(name: string): string {
   return name
     .replace(/-part\d+$/, '')

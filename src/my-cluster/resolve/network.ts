@@ -14,7 +14,10 @@ const BRIDGES_MAX = 256;
 const bridgesOf = ({ interfaces }: PastedNetwork) => [...interfaces.values()].filter(isBridge);
 const isName = (text: string) => nameSchema.safeParse(text).success;
 
-/** Addresses come first, because a file is often pasted below the prompt of another node. */
+/**
+ * Finds the node that a network configuration belongs to. Addresses take precedence over the prompt's host name,
+ * because a file is often pasted below the prompt of another node.
+ */
 function ownerOf(paste: Paste, { list, find }: Nodes, network: PastedNetwork): Node | undefined {
   const own = routingOf(network).addresses;
   const [owner, other] = list.filter(({ addresses }) =>
@@ -48,7 +51,10 @@ export function nodeFinder(paste: Paste, nodes: Nodes): (host: string | undefine
   };
 }
 
-/** A bridge that guests use and that may be defined in a sourced file which the text does not show. */
+/**
+ * Finds a bridge that guests use but the node's pasted configuration lacks. It may be defined in a sourced file that
+ * was not pasted.
+ */
 function hiddenBridge(paste: Paste, { guests }: NetworkFacts, node: Node, network: PastedNetwork) {
   const inMainFiles = new Set(
     (paste.networks ?? []).flatMap(bridgesOf).flatMap(({ name, isSourced }) => (isSourced ? [] : name)),
@@ -65,7 +71,7 @@ function hiddenBridge(paste: Paste, { guests }: NetworkFacts, node: Node, networ
   return undefined;
 }
 
-/** Sets the nodes' network fields, and notes for each whether the topic is read. */
+/** Sets the nodes' network fields, and records in `paste` whether each node's configuration was fully understood. */
 export function addNetworks(paste: Paste, nodes: Nodes, facts: NetworkFacts): void {
   const latest = new Map((paste.networks ?? []).map((network) => [ownerOf(paste, nodes, network), network]));
   for (const [node, network] of latest) {

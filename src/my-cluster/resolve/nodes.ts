@@ -14,7 +14,10 @@ export interface Nodes {
 
 const shortName = (name: string) => name.split('.')[0] ?? name;
 
-/** Names in guest, job and storage lines, which must be nodes, and in prompts, which may be. */
+/**
+ * Collects candidate node names: those in guest, job and storage lines, which must be nodes, and those in shell
+ * prompts, which may be.
+ */
 function mentions({ nodes, guests, jobs, storages, pools, settings, topics, ceph }: Paste) {
   const all = (line: number, ...names: (string | undefined)[]) =>
     names.flatMap((name) => (name === undefined ? [] : [{ name: shortName(name), line }]));
@@ -36,7 +39,10 @@ function votesOf(nodes: readonly PastedNode[]): number {
   return nodes.reduce((sum, { votes = 1 }) => sum + votes, 0);
 }
 
-/** A QDevice that was removed or only half set up stays in the member list, but has no vote to give. */
+/**
+ * Whether the cluster has a QDevice. One that was removed or only half set up stays in the member list without a vote
+ * and does not count.
+ */
 export function hasQdevice({ nodes, settings }: Paste): boolean | undefined {
   const { qdevice, qdeviceVotes, isQdeviceSilent, expectedVotes } = settings;
   if (!qdevice || !isQdeviceSilent) return qdevice;
@@ -45,7 +51,10 @@ export function hasQdevice({ nodes, settings }: Paste): boolean | undefined {
   return members.length < 2 || votesOf(members) !== expectedVotes;
 }
 
-/** The QDevice's own row shows only the local node's view. Another node's vote counts if that view explains the row. */
+/**
+ * Whether the QDevice votes for any node. Its row in the member list shows only the local node's view, so a row
+ * without a vote is disregarded if the local node lacks the vote and another node has it.
+ */
 function isQdeviceVoting({ nodes, settings }: Paste): boolean {
   const lacksLocally = nodes.some(({ isLocal, hasQdeviceVote }) => isLocal && hasQdeviceVote === false);
   return nodes.some(({ hasQdeviceVote }) => hasQdeviceVote) && (!settings.isQdeviceSilent || lacksLocally);
@@ -80,6 +89,7 @@ function lacksSource({ jobs }: Paste, nodes: readonly PastedNode[]): boolean {
   return [...targets.values()].some((names) => nodes.every(({ name = '' }) => names.has(name)));
 }
 
+/** Returns the pasted nodes plus those implied by other lines or by the expected votes. */
 function completeNodes(paste: Paste): PastedNode[] {
   const nodes = paste.nodes.map((node) => {
     const name = node.name ?? node.promptHost;
@@ -156,7 +166,10 @@ function hostFacts({ version, memoryBytes, usedMemoryBytes }: PastedHost = {}) {
   };
 }
 
-/** @throws LimitError */
+/**
+ * Builds the node list, giving each node a safe, unique name and an id.
+ * @throws LimitError if there are too many nodes.
+ */
 export function resolveNodes(paste: Paste): Nodes {
   const pasted = completeNodes(paste);
   const offline = offlineNodes(paste, pasted);

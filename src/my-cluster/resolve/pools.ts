@@ -1,4 +1,4 @@
-/** Pools per node. A node whose pools were not pasted gets copies of those that its guests need. */
+/** Resolves each node's ZFS pools. A node whose pools were not pasted gets copies of those that its guests need. */
 import {
   DISKS_PER_NODE_MAX,
   type Guest,
@@ -29,7 +29,10 @@ function withoutUsedSpares(vdevs: readonly PastedVdev[]): PastedVdev[] {
   return vdevs.filter((vdev) => vdev.class !== 'spare' || !vdev.disks.some(isUsed));
 }
 
-/** Masked serial numbers make different disks look alike. Only a spare can really be listed twice. */
+/**
+ * Converts a pasted vdev and makes its disk names unique, because masked serial numbers make different disks look
+ * alike. Spares keep their names, as only they can really be listed twice.
+ */
 function toVdev({ disks, ...vdev }: PastedVdev, taken: Set<string>): Vdev {
   const baseName = (path: string) => safeName('disk', path.split('/').at(-1) ?? '');
   const nameOf = (path: string) =>

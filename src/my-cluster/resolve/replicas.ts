@@ -9,10 +9,13 @@ import type { Nodes } from './nodes.ts';
 
 export const DEFAULT_SCHEDULE = '*/15';
 
-/** Jobs run one after the other, and the commands of a paste do not run at the same moment. */
+/**
+ * Tolerance before a replica counts as overdue: jobs run one after the other, and the pasted commands did not run at
+ * the same moment.
+ */
 const SLACK_S = 15 * 60;
 const DAY_S = 86_400;
-/** For a schedule that the text does not show. */
+/** The replication interval assumed when the pasted output does not show the schedule. */
 const WEEK_S = 7 * DAY_S;
 
 function scheduleOf(paste: Paste, { schedule, isConfigured, line }: PastedJob) {
@@ -23,7 +26,10 @@ function scheduleOf(paste: Paste, { schedule, isConfigured, line }: PastedJob) {
   return { schedule: DEFAULT_SCHEDULE, isScheduleAssumed: true };
 }
 
-/** The nearest clock in the text. The node's own comes first, because nodes can be in different time zones. */
+/**
+ * Returns the time from the pasted timestamp nearest to the job's status line. Timestamps of the same node are
+ * preferred, because nodes can be in different time zones.
+ */
 function clockAt({ clocks }: Paste, { line, host }: PastedSync): number | undefined {
   const own = clocks.filter((clock) => clock.host === host);
   const distance = (clock: { line: number }) => Math.abs(clock.line - line);

@@ -71,7 +71,10 @@ function inventoryOf(paste: Paste): Inventory {
   return conformToSchema({ ...withCoverage(inventory, paste, nodes), ambiguousLines: ambiguousLines(paste) });
 }
 
-/** Never throws. */
+/**
+ * Parses the pasted output and builds the inventory. Unusable or oversized input yields a refusal instead of an
+ * exception.
+ */
 export function importCluster(text: string): ImportResult {
   const parsed = parsePaste(text);
   if (!parsed.ok) return parsed;

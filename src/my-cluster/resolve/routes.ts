@@ -12,7 +12,7 @@ interface Route {
 export interface Routing {
   /** The host's own addresses. */
   readonly addresses: readonly Route[];
-  /** The interfaces that have an address, or get one. */
+  /** The interfaces that have a static or dynamically assigned address. */
   readonly addressed: readonly string[];
   /** The first setting that could change the routes and was not understood. */
   readonly unclear?: { readonly number: number; readonly text: string };

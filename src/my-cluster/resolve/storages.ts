@@ -1,4 +1,4 @@
-/** The storages that matter to guests, and how each of them can fail. */
+/** Resolves the storages that guests depend on and classifies them by how they can fail. */
 import type { Pool, Storage } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { Paste, PastedStorage } from '../parse/paste.ts';
@@ -15,15 +15,21 @@ const INSTALLED: ReadonlyMap<string, Known> = new Map([
   ['local-btrfs', { type: 'btrfs' }],
   ['local-zfs', { type: 'zfspool', pool: 'rpool' }],
 ]);
-/** Types that say by themselves whether a storage is shared, so that `pvesm status` is enough. */
+/**
+ * Storage types that are either always or never shared, so the type shown by `pvesm status` is enough to classify
+ * them.
+ */
 const PLAIN_TYPE = /^(?:zfspool|lvmthin|nfs|cifs|iscsi|iscsidirect|zfs|pbs)$/;
 const SERVER_TYPE = /^(?:nfs|cifs|glusterfs|iscsi|iscsidirect|zfs|pbs)$/;
-/** These keep their copies on the nodes, by rules that the text does not show. */
+/** Distributed storage types, which keep copies on the nodes by rules that the pasted output does not show. */
 const DISTRIBUTED_TYPE = /^(?:drbd|linstor|sheepdog|moosefs|vitastor|storpool)$/;
 const LOCAL_TYPE = /^(?:dir|lvm|lvmthin|btrfs)$/;
 const CEPH_TYPE = /^(?:rbd|cephfs)$/;
 
-/** A Ceph storage names its monitors if they are outside the cluster. Old versions always did. */
+/**
+ * Whether the storage is on the cluster's own Ceph, that is, lists no monitors other than cluster nodes. Current
+ * versions list only external monitors; old versions always listed them.
+ */
 function isOwnCeph(paste: Paste, { type = '', monitors = [] }: Known, nodes: Nodes): boolean {
   const isNode = (monitor: string) => {
     const host = monitor.replace(/^\[(.*)\].*$|^([^:]*):\d+$/, '$1$2');
@@ -36,12 +42,15 @@ function isOwnCeph(paste: Paste, { type = '', monitors = [] }: Known, nodes: Nod
 function kindOf(paste: Paste, storage: Known, nodes: Nodes): Storage['kind'] {
   const { type = '', isShared } = storage;
   if (type === 'zfspool') return 'zfs';
-  // Fewer than three nodes are clients of another Ceph cluster, unless its output names them.
+  // With fewer than three nodes, assume an external Ceph cluster unless Ceph's output names one of the nodes.
   if (isOwnCeph(paste, storage, nodes) && (nodes.list.length >= 3 || runsCeph(paste, nodes))) return 'ceph';
   return LOCAL_TYPE.test(type) && !isShared ? 'local' : 'external';
 }
 
-/** Whether its kind really describes how it fails. */
+/**
+ * Whether the storage's failure behaviour is known. False if `kindOf` returns `external` only as a fallback, as for
+ * distributed types.
+ */
 function isUnderstood(paste: Paste, storage: Known, nodes: Nodes): boolean {
   const { type = '', isShared = false } = storage;
   if (kindOf(paste, storage, nodes) !== 'external') return true;
@@ -55,14 +64,15 @@ function serverOf({ storages }: Paste, { server, base, monitors }: Known): strin
   return host !== undefined && /^[\w.:%-]{1,100}$/.test(host) ? host : undefined;
 }
 
+/** Collects the inventory's storages as guests refer to them. */
 export interface Storages {
   readonly list: () => Storage[];
   /**
-   * Adds a storage to the list, unless the paste does not show its type. `isZfs` is set for a replicated guest, since
-   * only ZFS can be replicated.
+   * Adds a storage to the list and returns it, or returns undefined if the paste does not show its type. `isZfs` is
+   * set for a replicated guest, since only ZFS can be replicated.
    */
   use(pastedId: string, line: number, isZfs?: boolean): Storage | undefined;
-  /** The name in the inventory, also of a storage that is not listed. */
+  /** Returns the storage's sanitised name in the inventory, even if it is not in the list. */
   nameOf(pastedId: string, line: number): string;
   /** The storages assumed for a guest whose disks the paste does not show. */
   implied(isReplicated: boolean): string[];

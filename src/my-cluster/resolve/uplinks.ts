@@ -21,7 +21,7 @@ export interface Cabling extends Pick<Node, 'uplinks' | 'unplacedStorages'> {
 
 const UPLINKS_MAX = 64;
 
-/** An address, or a host name that the text resolves. */
+/** Parses an IP address, or looks up a host name among the pasted host addresses. */
 export function addressOf({ hostAddresses }: Paste, text: string): Subnet | undefined {
   return parseSubnet(text) ?? parseSubnet(hostAddresses?.get(text.toLowerCase()) ?? '');
 }
@@ -81,7 +81,10 @@ function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
 
 type Paths = ReturnType<typeof pathsOf>;
 
-/** Ceph needs its public network, and its cluster network on the nodes that have an address there. */
+/**
+ * Returns the ports or bonds through which a node reaches a storage; an undefined entry is an unknown route. Ceph
+ * needs its public network, and its cluster network on the nodes that have an address there.
+ */
 function storageCarriers({ ceph }: Paste, paths: Paths, { kind, server }: Storage): (Carrier | undefined)[] {
   if (kind === 'external') return server === undefined ? [] : [paths.server(server)];
   if (kind !== 'ceph') return [];
@@ -96,7 +99,10 @@ function storageCarriers({ ceph }: Paste, paths: Paths, { kind, server }: Storag
   return [isSplit ? undefined : front.length > 0 ? front[0] : paths.server(), ...back];
 }
 
-/** A bridge without ports that masquerades its guests depends on the default route. */
+/**
+ * Returns the ports or bonds that a bridge depends on. A bridge without ports that masquerades its guests depends on
+ * the default route.
+ */
 function bridgeCarriers(paths: Paths, bridge: PastedInterface): Carrier[] | undefined {
   const carriers = paths.carriersOf(bridge.name);
   if (carriers?.length !== 0 || !bridge.hooks.some(({ text }) => /MASQUERADE|SNAT/i.test(text)))
@@ -105,6 +111,7 @@ function bridgeCarriers(paths: Paths, bridge: PastedInterface): Carrier[] | unde
   return gateway && [gateway];
 }
 
+/** Returns the node's uplinks, each with the corosync links, bridges and storages that it carries. */
 export function cablingOf(paste: Paste, facts: NetworkFacts, node: Node, network: PastedNetwork): Cabling {
   const paths = pathsOf(paste, network, facts.nodes.length);
   const fatal = network.unclear ?? paths.unclear;

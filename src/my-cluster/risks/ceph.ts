@@ -1,4 +1,4 @@
-/** Findings about Ceph. */
+/** Finds risks in Ceph's health, daemons and pool settings for the cluster report. */
 import type { Ceph, Cluster } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
 import type { Finding } from './finding.ts';

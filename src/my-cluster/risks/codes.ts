@@ -72,7 +72,8 @@ export const RISK_KINDS = {
   outage: { severity: 'warning', page: 'live-demo/failure' },
   sharedBond: { severity: 'note', page: 'dual-node/architecture' },
   evenVotes: { severity: 'note', page: 'clustering/quorum' },
-  // Like a client cable, this blocks the guests only until it is plugged in again; they keep running and lose nothing.
+  // Like a failed client cable, a failed storage cable blocks the guests only until it is reconnected; they keep
+  // running and lose nothing.
   storageNetwork: { severity: 'note', page: 'availability/series-parallel' },
   clientNetwork: { severity: 'note', page: 'dual-node/architecture' },
 } as const satisfies Record<string, { severity: Severity; page: string }>;

@@ -3,7 +3,9 @@ import type { Cluster } from '../inventory.ts';
 import { remedyOf } from './remedies/remedies.ts';
 import type { Risk } from './risks.ts';
 
-/** Undefined where the fix changes nothing that the report can show. */
+/**
+ * Returns the cluster with the risk's fix applied, or undefined if the fix changes nothing that the report can show.
+ */
 export function withFix(cluster: Cluster, risk: Risk): Cluster | undefined {
   const { fixed } = remedyOf(cluster, risk);
   return JSON.stringify(fixed) === JSON.stringify(cluster) ? undefined : fixed;

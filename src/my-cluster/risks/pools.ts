@@ -1,4 +1,4 @@
-/** Findings about ZFS pools. */
+/** Finds risks in the health, usage and redundancy of ZFS pools for the cluster report. */
 import type { Pool, Vdev } from '../inventory.ts';
 import type { RiskCode } from './codes.ts';
 import type { Finding } from './finding.ts';
@@ -11,6 +11,7 @@ function isVital(vdev: Vdev): boolean {
   return /data|special|dedup/.test(vdev.class);
 }
 
+/** Whether the vdev is a single disk without redundancy whose loss destroys the pool. */
 export function isLoneDisk(vdev: Vdev): boolean {
   return isVital(vdev) && vdev.type === 'disk';
 }
@@ -48,7 +49,7 @@ export function poolFindings(pool: Pool): Finding[] {
   return findings;
 }
 
-/** Why the pool does not survive the loss of one of these disks. */
+/** Returns the finding that explains why the pool does not survive the loss of one of the `lost` disks. */
 export function poolLossCause(pool: Pool, lost: readonly string[]): Finding {
   const place = { node: pool.node, name: pool.name, isAssumed: pool.assumed !== undefined };
   const health = healthCode(pool);

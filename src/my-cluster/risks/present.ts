@@ -26,7 +26,10 @@ export function haFaultFindings({ inventory: { haFault } }: ClusterIndex): Findi
   return haFault === 'noMaster' ? [{ code: 'haNoMaster' }] : [];
 }
 
-/** A guest that is frozen or queued because an HA service is off belongs to that service's risk. */
+/**
+ * Returns the findings for a guest's HA state. If the guest is frozen or queued because an HA service is off, that
+ * service is reported as the cause.
+ */
 export function haStateFindings(lookup: ClusterIndex, { id: guest, node, haState }: Guest): Finding[] {
   if (haState === 'error') return [{ code: 'haError', guest }];
   if (haState === 'recovery') return [{ code: 'haRecovery', guest }];

@@ -7,13 +7,13 @@ import { presentFindings } from './present.ts';
 import { rowFindings } from './table.ts';
 
 export interface Risk {
-  /** Unique in a report, and the same for the same cause in the next one. */
+  /** An id that is unique within a report and stable across reports. */
   readonly id: string;
   readonly code: RiskCode;
   readonly severity: Severity;
-  /** The ids of the failures that show it. */
+  /** The ids of the failure table's rows that reveal this risk. */
   readonly rows: readonly string[];
-  /** Every guest, node and other name that it concerns. */
+  /** One finding for each guest, node or other object that the risk concerns. */
   readonly findings: readonly Finding[];
   /** The risk rests only on assumptions, not on pasted data. */
   readonly isAssumed: boolean;
@@ -28,12 +28,18 @@ interface Group {
 
 const ORDER = Object.keys(RISK_KINDS);
 
-/** An assumption is never enough for a critical risk. */
+/**
+ * Returns the finding's index in `SEVERITIES`. A critical finding that rests on an assumption is downgraded to a
+ * warning.
+ */
 function rankOf({ code, severity = RISK_KINDS[code].severity, isAssumed }: Finding): number {
   return SEVERITIES.indexOf(isAssumed && severity === 'critical' ? 'warning' : severity);
 }
 
-/** Sorted by severity. Without rows, these are the risks of the present state. */
+/**
+ * Returns the cluster's risks, most severe first. Without the failure table's `rows`, only the present state is
+ * assessed.
+ */
 export function risksOf(cluster: Cluster, rows: readonly Row[] = []): Risk[] {
   const lookup = indexCluster(cluster);
   const groups = new Map<RiskCode, Group>();

@@ -73,11 +73,15 @@ function isConfined(lookup: ClusterIndex, guest: Guest): boolean {
   return guest.rule?.isStrict === true && failoverNodes(lookup, guest).length === 0;
 }
 
+/** Whether the failure is that of the guest's own node. */
 function isHome({ row: { failure }, guest }: Case): boolean {
   return failure.kind === 'node' && failure.node === guest.node;
 }
 
-/** Lists all known causes, not only the outcome's single reason, so that one fix does not merely reveal the next. */
+/**
+ * Lists everything known to prevent the guest's failover, not only the outcome's single reason, so that one fix does
+ * not merely reveal the next obstacle.
+ */
 function ownCauses(each: Case): Finding[] {
   const { lookup, guest } = each;
   const { inventory } = lookup;
@@ -108,7 +112,8 @@ function storageCauses(lookup: ClusterIndex, row: Row, id: string | undefined, g
   const { failure } = row;
   const storage = lookup.storages.get(id ?? '');
   const place = { name: id, guest: guest?.id };
-  // Without a guest that hangs, such as on a node that is fenced, the lost path does no harm of its own.
+  // A lost storage path is reported only if a guest hangs because of it, which is not the case on a fenced node, for
+  // example.
   if (/cable|switch/i.test(failure.kind)) return guest ? [{ code: 'storageNetwork', ...place }] : [];
   if (storage?.kind === 'ceph') return cephStopCauses(lookup, row, storage.pool);
   if (storage?.kind !== 'external') return [{ code: 'outage', ...place, node: failure.node }];
@@ -189,7 +194,8 @@ function guestCauses(lookup: ClusterIndex, row: Row, guest: Guest, outcome: Outc
       ...unsaved.map((finding): Finding => ({ ...finding, severity: 'critical' })),
     ];
   }
-  // These three doubts come from facts that were read. The others only mean that something is missing from the text.
+  // The doubts `memory`, `tie` and `target` come from pasted facts. The others only mean that the pasted output is
+  // incomplete.
   if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
   if (outcome.doubt === 'tie') return [...localResourceCauses(each), ...ownCauses(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];

@@ -14,7 +14,10 @@ export function failoverNodes({ inventory }: ClusterIndex, { node, rule }: Guest
   );
 }
 
-/** The storages, bridges and RAM of the guest that the text shows to be missing on the node. */
+/**
+ * Returns a finding for each storage or bridge that the guest needs and the target node lacks, and one if the node
+ * has too little RAM.
+ */
 export function missingOn(lookup: ClusterIndex, guest: Guest, target: Node): Finding[] {
   const place = { guest: guest.id, node: target.name };
   const lacksPool = (pool?: string) =>
@@ -30,7 +33,7 @@ export function missingOn(lookup: ClusterIndex, guest: Guest, target: Node): Fin
         inactiveOn?.includes(target.name) ||
         (kind === 'zfs' && lacksPool(pool)),
     );
-  // A bridge that its own node does not list comes from elsewhere, such as the SDN.
+  // A bridge that the guest's current node does not list is defined elsewhere, such as in the SDN.
   const home = lookup.inventory.nodes.find(({ name }) => name === guest.node);
   const isTooLarge = guest.type === 'vm' && guest.memoryMib > (target.memoryMib ?? guest.memoryMib);
   const bridges = (guest.bridges ?? []).filter(

@@ -1,4 +1,4 @@
-/** Findings about votes and corosync links. */
+/** Finds risks in the quorum votes and corosync links for the cluster report. */
 import type { Cluster } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
 import type { Finding } from './finding.ts';
@@ -49,14 +49,15 @@ export function voteFindings(cluster: Cluster): Finding[] {
   return [...findings, ...deadLinkFindings(cluster), ...bondFindings(cluster)];
 }
 
-/** Why the failure separates nodes, if it takes all their corosync links. */
+/** Returns the findings that explain why a single failure takes down all corosync links. Empty if a link survives. */
 function linkCauses({ inventory, assumptions }: Cluster, { failure, impact }: Row): Finding[] {
   const { kind, node, port, links = [] } = failure;
   const takesAll =
     kind === 'sharedSwitch' || (/cable|switch/.test(kind) && links.length >= assumptions.links);
   if (!takesAll) return [];
   const severity = impact.quorum === 'lost' ? 'critical' : 'warning';
-  // A guess must not raise an alarm. The missing corosync.conf already rules out an all-clear.
+  // The single link is only assumed, so report just a note. The missing corosync.conf already prevents the verdict
+  // `ok`.
   if (assumptions.links === 1 && inventory.links === undefined)
     return [{ code: 'oneLink', severity: 'note', isAssumed: true }];
   if (assumptions.links === 1) return [{ code: 'oneLink', severity, isAssumed: inventory.links !== 1 }];
@@ -69,7 +70,7 @@ function linkCauses({ inventory, assumptions }: Cluster, { failure, impact }: Ro
   return kind === 'switch' && shared.length > 0 ? shared : [{ code: 'sharedSwitch', severity }];
 }
 
-/** Why nodes lose quorum in this row. Never empty. */
+/** Returns at least one finding that explains why nodes lose quorum in this row of the failure table. */
 export function quorumCauses(cluster: Cluster, row: Row): Finding[] {
   const { inventory, assumptions } = cluster;
   const dead = /cable|switch/.test(row.failure.kind) ? deadLinkFindings(cluster) : [];

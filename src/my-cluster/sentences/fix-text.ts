@@ -11,7 +11,10 @@ export interface FailureTable {
   readonly rows: readonly Row[];
 }
 
-/** A fix can add or remove a part that fails, so one side may be absent. */
+/**
+ * A row of the failure table before and after a fix. One side is absent if the fix adds or removes the failing
+ * component.
+ */
 export interface Change {
   readonly id: string;
   readonly before?: RowText;
@@ -20,7 +23,7 @@ export interface Change {
   readonly harm?: 'unfenced' | 'other';
 }
 
-/** An unknown outcome cannot be compared. */
+/** Ranks guest outcomes from best to worst. `unknown` is NaN, so that it never compares as better or worse. */
 const OUTAGE_RANKS = { runs: 0, paused: 1, back: 2, down: 3, unknown: Number.NaN } as const;
 
 function harmOf(old: Row, now: Row): Change['harm'] {
@@ -40,7 +43,10 @@ function outcomeKey(outcome: Outcome): unknown[] {
   return [outcome.kind, outcome.lossS, !outcome.isStale, outcome.badTargets?.length ?? 0];
 }
 
-/** Times and target nodes vary from run to run, so they do not count as a change. */
+/**
+ * Returns a key for comparing a row before and after a fix. It omits times and target nodes, which vary from run to
+ * run.
+ */
 function resultKey({ impact, guests }: Row): string {
   const { quorum, withoutQuorum, fenced, pools, storages } = impact;
   return JSON.stringify([
@@ -54,7 +60,10 @@ function isHarmless({ impact: { quorum, fenced, pools }, guests }: Row): boolean
   return quorum === 'holds' && fenced.length === 0 && guests.length === 0 && keepsPools;
 }
 
-/** The rows that differ, with equal changes on several nodes merged. New parts whose failure is harmless come last. */
+/**
+ * Returns the rows that a fix changes, merging equal changes on several nodes. Harmless failures of newly added
+ * components come last.
+ */
 export function changesOf(text: ClusterTexts, before: FailureTable, after: FailureTable): Change[] {
   const byId = ({ rows }: FailureTable) => new Map(rows.map((row) => [row.failure.id, row]));
   const [oldRows, newRows] = [byId(before), byId(after)];
@@ -93,7 +102,7 @@ export function harmText(text: ClusterTexts, changes: readonly Change[]): string
   return changes.some(({ harm }) => harm === 'unfenced') ? `${worse} ${text('trial.unfenced')}` : worse;
 }
 
-/** Whether the fix removes its risk, and which others it removes or adds. */
+/** Describes whether the fix removes its risk, and which other risks it removes or adds. */
 export function riskChangeText(
   text: ClusterTexts,
   fixed: Finding,

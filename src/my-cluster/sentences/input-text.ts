@@ -18,7 +18,7 @@ function vdevText(text: ClusterTexts, vdev: Vdev): string {
   return vdev.class === 'data' ? layout : `${vdev.class}: ${layout}`;
 }
 
-/** `2 × mirror (2) + log: single disk, 40% full` */
+/** Describes a pool's layout, state and usage, such as `2 × mirror (2) + log: single disk, 40% full`. */
 export function poolText(text: ClusterTexts, { vdevs, usedPercent, assumed, state }: Pool): string {
   const all = vdevs.map((vdev) => vdevText(text, vdev));
   const layout = [...new Set(all)].map((word) => {

@@ -13,7 +13,7 @@ export function guestLabel({ id, type, name }: Guest): string {
   return name === `${type}${id}` ? `${type.toUpperCase()}\u00A0${id}` : `${name}\u00A0(${id})`;
 }
 
-/** `managed by HA, stored on vmdata, replicated to node2` */
+/** Summarises a guest's settings, such as `managed by HA, stored on vmdata, replicated to node2`. */
 export function guestMarks(text: ClusterTexts, { isHa, isStopped, storages, replicas }: Guest): string {
   const targets = replicas.map(({ node }) => node);
   return [

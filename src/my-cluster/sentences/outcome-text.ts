@@ -37,7 +37,7 @@ export function affectedGuestsOf(inventory: Inventory, { guests, failure }: Row)
   });
 }
 
-/** The guest's pool is lost, but another node has its disks. */
+/** Whether the guest's pool is lost but another node has a replica of its disks. */
 export function isSavedByReplica({ guest, outcome }: Pick<AffectedGuest, 'guest' | 'outcome'>): boolean {
   return (
     outcome.kind === 'down' &&
@@ -47,7 +47,7 @@ export function isSavedByReplica({ guest, outcome }: Pick<AffectedGuest, 'guest'
   );
 }
 
-/** Equal for guests that can share a statement. Times may differ. */
+/** Returns a grouping key that is equal for guests whose outcomes can share one statement. Downtimes are ignored. */
 export function outcomeKeyOf({ guest, outcome }: AffectedGuest, isBrief: boolean): string {
   if (outcome.kind === 'paused') return outcome.kind;
   if (outcome.kind === 'back') {
@@ -94,7 +94,7 @@ function backText(text: ClusterTexts, group: Group, isBrief: boolean): string {
   });
 }
 
-/** Adds to an effect what the guests lack, and where. */
+/** Appends the storage, bridge or local resource that the guests lack, and the target node, to a sentence. */
 function withCause(text: ClusterTexts, sentence: string, group: Group, isBrief: boolean): string {
   const outcomes = group.flatMap(({ outcome }) =>
     outcome.kind === 'down' || outcome.kind === 'unknown' ? [outcome] : [],
@@ -143,7 +143,7 @@ function namesOf(text: ClusterTexts, group: readonly AffectedGuest[]): string {
   return nameList(text, [...guests].map(guestLabel), GUEST_NAMES_MAX);
 }
 
-/** `Only on the affected node: erp (100) on atlas; mail (102) on boreas` */
+/** Lists the guests by node, such as `Only on the affected node: erp (100) on atlas; mail (102) on boreas`. */
 function ownGuestsText(text: ClusterTexts, group: Group): string {
   const affectedGuests = [...new Map(group.map((affected) => [affected.guest, affected])).values()];
   const byNode = groupsOf(affectedGuests, ({ guest }) => guest.node);
@@ -187,7 +187,7 @@ export function mergedGuestStatements(
   );
 }
 
-/** The worst case among the guests. */
+/** Describes the longest downtime among the guests. */
 export function downtimeText(
   text: ClusterTexts,
   affectedGuests: readonly AffectedGuest[],
@@ -206,7 +206,7 @@ export function downtimeText(
     : text('none');
 }
 
-/** The worst loss among the guests; undefined if none is known to lose data. */
+/** Describes the worst data loss among the guests; undefined if none is known to lose data. */
 export function guestLossText(
   text: ClusterTexts,
   affectedGuests: readonly AffectedGuest[],

@@ -15,7 +15,7 @@ import { verdictText } from './verdict-text.ts';
 export type Finding = ReturnType<typeof riskText> & { readonly risk: Risk };
 
 export interface Assessment {
-  /** `provisional` until every failure has been simulated. */
+  /** The overall verdict, which is `provisional` until every failure has been simulated. */
   readonly verdict: ReturnType<typeof verdictOf> | 'provisional';
   readonly summary: string;
   readonly findings: readonly Finding[];
@@ -24,11 +24,14 @@ export interface Assessment {
 
 export interface TableRow extends RowText {
   readonly rows: RowGroup;
-  /** The risks that it belongs to. */
+  /** The risks that this row reveals. */
   readonly findings: readonly Finding[];
 }
 
-/** @param rows The whole failure table. Without it, only the present state is judged. */
+/**
+ * Returns the report's verdict, summary, risks and unchecked topics as text.
+ * @param rows The whole failure table. Without it, only the present state is assessed.
+ */
 export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row[]): Assessment {
   const risks = risksOf(cluster, rows ?? []);
   const gaps = gapsOf(cluster, rows ?? []);
@@ -84,7 +87,7 @@ export function isoDay(date: Date): string {
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
 
-/** When the report was made, and how old its data is. Both days are in ISO format. */
+/** Describes when the report was made and when its data was collected. Both days are passed in ISO format. */
 export function dateText(text: ClusterTexts, lang: Lang, today: string, dataDay?: string): string {
   const format = (day: string) => {
     const date = new Date(day);

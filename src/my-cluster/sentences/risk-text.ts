@@ -28,7 +28,7 @@ interface RiskText {
   readonly page: string;
 }
 
-/** As many as a cluster can have nodes, so that no node goes unnamed. */
+/** The maximum number of locations to list. It equals the node limit, so that every node can be named. */
 const PLACES_MAX = 32;
 
 function ageText(text: ClusterTexts, seconds: number): string {
@@ -48,7 +48,7 @@ function poolLabel(text: ClusterTexts, { code }: Risk, pool: Pool): string {
   return details.length > 0 ? `${label} (${nameList(text, details)})` : label;
 }
 
-/** `eno1 on pve1, pve2; eno2 on pve3` */
+/** Lists the affected objects with their nodes, such as `eno1 on pve1, pve2; eno2 on pve3`. */
 function placesText(text: ClusterTexts, { findings }: Risk): string {
   const places = distinct(findings.map(({ name = '' }) => name)).map((name) => {
     const own = findings.filter((finding) => (finding.name ?? '') === name);
@@ -84,7 +84,7 @@ function valuesOf(
       pools.map((pool) => poolLabel(text, risk, pool)),
       PLACES_MAX,
     ),
-    // These are empty where the text does not show them, and bring their own punctuation.
+    // The following values include their own punctuation, and are empty if the pasted output lacks the detail.
     namesDetail: detail(nameList(text, names)),
     placesDetail: detail(places),
     cephDetail: detail(nameList(text, [...(health ? [`HEALTH_${health}`] : []), ...messages])),

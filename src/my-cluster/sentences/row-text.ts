@@ -18,7 +18,7 @@ import type { ClusterTexts } from './texts.ts';
 export interface RowText {
   readonly title: string;
   readonly detail: string;
-  /** Absent for a single node. */
+  /** The effect on quorum. Absent for a standalone node. */
   readonly quorum?: Statement;
   readonly effects: readonly Statement[];
   readonly downtime: string;
@@ -33,9 +33,9 @@ export type RowGroup = readonly [Row, ...Row[]];
 type Naming = (nodes: readonly string[]) => string;
 
 const DISK_NAMES_MAX = 2;
-/** More nodes are counted in the title and named in the detail. */
+/** With more nodes than this, the title gives only their number and the detail line names them. */
 const TITLE_NODES_MAX = 5;
-/** Up to this size, each node that has guests keeps its own row, which names their targets. */
+/** In clusters up to this size, each node that has guests keeps its own row, which names their failover targets. */
 const SMALL_CLUSTER_NODES = 3;
 const NOT_APPLICABLE = '–';
 const STORAGE_TONES = { lost: 'failed', stalled: 'failed', unknown: 'unknown', paused: 'degraded' } as const;
@@ -109,7 +109,7 @@ function impactStatements(text: ClusterTexts, inventory: Inventory, row: Row, na
   return statements;
 }
 
-/** Says that the guests are unaffected only as far as the text shows them. */
+/** Returns statements on whether guests are unaffected, with a caveat if the pasted output may not show all guests. */
 function coverageStatements(text: ClusterTexts, inventory: Inventory, row: Row, naming: Naming): Statement[] {
   const isUnaffected = row.guests.length === 0 && !lacksLayout(row.impact);
   const hasGuests = inventory.guests.some(({ isStopped }) => !isStopped);
@@ -216,7 +216,10 @@ export function rowText(text: ClusterTexts, inventory: Inventory, row: Row): Row
   return groupText(text, inventory, [row]);
 }
 
-/** Equal for rows that differ only in their own node, its guests, and times. */
+/**
+ * Returns the key by which rows are merged. It is equal for rows that differ only in the failed node, its guests and
+ * times.
+ */
 export function mergeKey(text: ClusterTexts, inventory: Inventory, row: Row): string {
   const { id, kind, node, network, isBonded, isAssumed, pools, storages } = row.failure;
   const isSmall = inventory.nodes.length <= SMALL_CLUSTER_NODES;

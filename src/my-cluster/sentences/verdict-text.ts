@@ -1,4 +1,4 @@
-/** The verdict in one sentence. */
+/** Summarises the cluster report's verdict in one sentence. */
 import type { Gap } from '../report/gaps.ts';
 import { verdictOf } from '../report/verdict.ts';
 import type { Risk } from '../risks/risks.ts';
@@ -11,14 +11,14 @@ interface TitledRisk {
 }
 
 interface Result {
-  /** The worst comes first. */
+  /** The risks, most severe first. */
   readonly findings: readonly TitledRisk[];
   readonly gaps: readonly Gap[];
   /** All failures have been simulated. */
   readonly isFinished: boolean;
 }
 
-/** Notes that mean an outage until the repair. The sentence spells them out. */
+/** Risks of severity `note` that still cause an outage until the repair. The verdict describes them explicitly. */
 const OUTAGE_NOTES = ['clientNetwork', 'storageNetwork'] as const;
 const NOTE_TITLES_MAX = 3;
 

@@ -1,5 +1,6 @@
 /**
- * Assigns traffic to each node's cables, as read or as assumed. The page uses this, so it imports no simulator code.
+ * Assigns traffic to each node's cables, from its pasted network configuration or by assumption. The report page uses
+ * this module, so it imports no simulator code.
  */
 import type { Cluster, Inventory, Node, Uplink } from '../inventory.ts';
 
@@ -7,7 +8,7 @@ import type { Cluster, Inventory, Node, Uplink } from '../inventory.ts';
 export interface Cable extends Pick<Uplink, 'name' | 'links' | 'bridges' | 'storages'> {
   readonly node: string;
   readonly isBonded: boolean;
-  /** Clients reach most of the node's guests through it. Each node has exactly one such cable. */
+  /** Whether clients reach most of the node's guests through this cable. Each node has exactly one such cable. */
   readonly isLan: boolean;
   readonly reachesQdevice: boolean;
   readonly isAssumed: boolean;
@@ -34,7 +35,7 @@ function lanOf({ guests }: Inventory, uplinks: readonly Uplink[]): Uplink | unde
   return bridged.sort((one, other) => users(other) - users(one))[0] ?? uplinks[0];
 }
 
-/** The node's own uplinks, or else those of another node. Empty if no node shows any. */
+/** Returns cables for the node's pasted uplinks, falling back to those of another node. Empty if none were pasted. */
 function shownCables(cluster: Cluster, node: Node): Cable[] {
   const { inventory } = cluster;
   const source = [node, ...inventory.nodes].find(({ uplinks }) => uplinks?.length);
@@ -54,7 +55,10 @@ function shownCables(cluster: Cluster, node: Node): Cable[] {
   }));
 }
 
-/** A link that no uplink shows gets a port of its own. The QDevice and storages that none shows are on the LAN. */
+/**
+ * Returns a node's cables, completed by assumptions: a corosync link without a known uplink gets its own port, and
+ * the QDevice and storages without one use the LAN.
+ */
 function cablesOfNode(cluster: Cluster, node: Node): Cable[] {
   const { inventory, assumptions } = cluster;
   const shown = shownCables(cluster, node);
@@ -89,7 +93,7 @@ function isInUse({ isLan, links, bridges, storages, reachesQdevice }: Cable): bo
   return isLan || reachesQdevice || links.length + bridges.length + storages.length > 0;
 }
 
-/** By node, in the order of the inventory. */
+/** Returns all cables that carry traffic, in the inventory's node order. */
 export function cablesOf(cluster: Cluster): Cable[] {
   return cluster.inventory.nodes.flatMap((node) => cablesOfNode(cluster, node).filter(isInUse));
 }
@@ -117,7 +121,10 @@ interface Switch {
   readonly cables: readonly Cable[];
 }
 
-/** Each network is assumed to have a switch of its own, unless it runs over the cables of another. */
+/**
+ * Groups cables into switches. Each network is assumed to have its own switch, unless it runs over the cables of
+ * another network.
+ */
 export function switchesOf(cables: readonly Cable[]): Switch[] {
   const switches: Switch[] = [];
   const add = (name: string, own: readonly Cable[]) => {
@@ -133,7 +140,8 @@ export function switchesOf(cables: readonly Cable[]): Switch[] {
       `link${link}`,
       cables.filter(({ links }) => links.includes(link)),
     );
-  // Ceph's public and cluster network carry the same storage, so it must not join the switches above.
+  // Group only the remaining cables by storage. Ceph's public and cluster networks carry the same storage, which must
+  // not merge the switches above.
   const rest = cables.filter((cable) => !switches.some((each) => each.cables.includes(cable)));
   const roleOf = ({ storages: [storage], bridges: [bridge] }: Cable) => {
     if (storage !== undefined) return `storage:${storage}`;

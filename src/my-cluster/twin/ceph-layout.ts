@@ -1,4 +1,7 @@
-/** The cluster's Ceph with its gaps filled by Proxmox VE's defaults. The page uses it too, so this imports no simulator code. */
+/**
+ * The cluster's Ceph layout, with Proxmox VE's defaults for anything that was not pasted. The report page uses this
+ * module too, so it imports no simulator code.
+ */
 import type { Ceph, Inventory, Storage } from '../inventory.ts';
 import type { Failure } from '../report/types.ts';
 
@@ -27,7 +30,7 @@ export function osdsOf({ ceph, nodes }: Inventory): PlacedOsd[] {
   });
 }
 
-/** The pasted pools that a storage needs; none if the text does not show them. */
+/** Returns the Ceph pools that a storage needs, or an empty list if they were not pasted. */
 export function pastedPoolsOf({ ceph }: Inventory, { pool = 'rbd' }: Storage): CephPool[] {
   const own = ceph?.pools.find(({ name }) => name === pool);
   return own ? [own, ...(ceph?.pools.filter(({ name }) => name === own.needs) ?? [])] : [];
@@ -38,7 +41,10 @@ export function poolsOf(inventory: Inventory, storage: Storage): CephPool[] {
   return pasted.length > 0 ? pasted : [{ name: storage.pool ?? 'rbd', size: 3, minSize: 2 }];
 }
 
-/** The OSD of a failure of kind `osd`. An assumed one is the first that works on its node. */
+/**
+ * Returns the id of the OSD that fails in a failure of kind `osd`. If the failure names none, it is the node's first
+ * working OSD.
+ */
 export function failedOsd(inventory: Inventory, { node, disks }: Failure): number | undefined {
   const isFailed = (osd: PlacedOsd) =>
     disks ? disks[0] === `osd.${osd.id}` : osd.node === node && !osd.isDown && !osd.isOut;

@@ -1,4 +1,7 @@
-/** Ceph in the simulated copy: the pasted monitors, OSDs and pools, or Proxmox VE's defaults. */
+/**
+ * Sets up Ceph in the simulated copy of the user's cluster, with the pasted monitors, OSDs and pools or Proxmox VE's
+ * defaults.
+ */
 import type { CephSpec } from '../../simulator/ceph/spec.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
@@ -9,11 +12,14 @@ import { failedOsd, monitorsOf, osdsOf, type PlacedOsd, poolsOf } from './ceph-l
 import { networksOf } from './networks.ts';
 
 const OSD_BYTES = 2 ** 46;
-/** A Start allows at most 500 OSDs, and 32 pools of up to ten copies. */
+/**
+ * This limit and the next two keep within the simulator's `Start` schema: at most 500 OSDs, and 32 pools of up to ten
+ * copies.
+ */
 const OSDS_PER_NODE_MAX = 15;
 const POOLS_MAX = 32;
 const COPIES_MAX = 10;
-/** Few, so that recovery in the setup is short. */
+/** Objects per pool. Kept low, so that recovery during the setup is short. */
 const OBJECTS = 128;
 const OBJECT_BYTES = 4 * 2 ** 20;
 const GROUPS_PER_OSD = 8;
@@ -22,7 +28,10 @@ const GROUPS_MAX = 256;
 const deviceOf = ({ id }: PlacedOsd) => `nvme${100 + id}n1`;
 const cephStorages = ({ storages }: Inventory) => storages.filter(({ kind }) => kind === 'ceph');
 
-/** Where a node has too many, it keeps those that are down or out, and one of each class. */
+/**
+ * Selects the OSDs to simulate. If a node has too many, one working OSD of each class and those that are down or out
+ * take priority.
+ */
 function simulatedOsds(inventory: Inventory): PlacedOsd[] {
   const byNode = Map.groupBy(osdsOf(inventory), ({ node }) => node);
   const kept = [...byNode.values()].flatMap((own) => {
@@ -52,7 +61,10 @@ function simulatedPools(inventory: Inventory, osdCount: number): CephSpec['pools
     }));
 }
 
-/** The pool that a storage has in the copy. Of several, the one that tolerates the fewest failures. */
+/**
+ * Returns the name of the storage's simulated pool. If the storage needs several, it is the one that tolerates the
+ * fewest failures.
+ */
 export function cephPoolOf({ inventory }: Cluster, storage: Storage): string {
   const [weakest] = poolsOf(inventory, storage).toSorted(
     (one, other) => one.size - one.minSize - (other.size - other.minSize),
@@ -61,7 +73,10 @@ export function cephPoolOf({ inventory }: Cluster, storage: Storage): string {
   return names.find((name) => name === weakest?.name) ?? names[0] ?? '';
 }
 
-/** The simulator cannot stop a single monitor, so one that is down gets an address that no host has. */
+/**
+ * Returns the monitors to simulate. The simulator cannot stop a single monitor, so one that is down gets an address
+ * that no host has.
+ */
 function simulatedMonitors(inventory: Inventory, spec: ClusterSpec, network: string): CephSpec['monitors'] {
   const witness = spec.hosts.find(({ role }) => role === 'witness');
   const monitors = monitorsOf(inventory).flatMap(({ node, isDown = false }, at) => {
@@ -121,7 +136,10 @@ export function withCeph(spec: ClusterSpec, cluster: Cluster): ClusterSpec {
   };
 }
 
-/** The setup lines that bring the copy's Ceph into the pasted state. OSDs that are out have been replaced by then. */
+/**
+ * Returns the setup lines that bring the simulated Ceph into the pasted state. They wait for the data of OSDs that
+ * are out to be recovered elsewhere.
+ */
 export function cephLines({ inventory }: Cluster): string[] {
   const osds = simulatedOsds(inventory);
   const offline = inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);

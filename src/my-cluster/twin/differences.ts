@@ -1,4 +1,4 @@
-/** Lists the ways in which the simulated copy cannot reproduce a row of the report. */
+/** Lists the ways in which the simulated copy of the user's cluster cannot reproduce a row of the failure report. */
 import type { Cluster, Guest } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
 import { faultsOf } from './faults.ts';
@@ -9,6 +9,14 @@ import { serverOf } from './servers.ts';
 const GUEST_CODES = ['omitted', 'unknown', 'tie', 'storage', 'memory', 'replica', 'haState'] as const;
 type GuestCode = (typeof GUEST_CODES)[number];
 
+/**
+ * One deviation of the simulation from the report, with the guests concerned. The less obvious codes are:
+ * - `omitted`: the guests are not simulated.
+ * - `tie`: they depend on a local resource, lock or bridge.
+ * - `bond`, `noFault`: the failure has no simulated fault.
+ * - `external`: NFS stands in for another storage type.
+ * - `crush`: custom CRUSH rules are not simulated.
+ */
 export interface Difference {
   readonly code: GuestCode | 'bond' | 'noFault' | 'bridges' | 'assumed' | 'external' | 'crush';
   readonly guests: readonly Guest[];

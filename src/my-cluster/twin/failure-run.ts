@@ -5,7 +5,10 @@ import type { Failure } from '../report/types.ts';
 import { faultsOf } from './faults.ts';
 import { twinStart } from './start.ts';
 
-/** The run in which the failure has just happened. Replaying shifts its times to the end of the setup. */
+/**
+ * Builds a saved run of the user's cluster in which the failure has just happened. All its times are 0; replaying
+ * shifts them to the end of the setup.
+ */
 export function failureRun(cluster: Cluster, failure: Failure): SavedRun {
   const entries = faultsOf(cluster, failure).map((fault) => ({
     atMs: 0,

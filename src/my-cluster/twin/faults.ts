@@ -9,7 +9,10 @@ import { disksOf } from './hardware.ts';
 import { networksOf, type TwinNetwork } from './networks.ts';
 import { serverOf, serversOf } from './servers.ts';
 
-/** The faults of a cable or switch on these networks. */
+/**
+ * Returns the faults that take down the given cables: a switch failure if a network loses all of its cables,
+ * otherwise unplugged NICs.
+ */
 export function networkFaults(networks: readonly TwinNetwork[], down: readonly Cable[]): Fault[] {
   return networks.flatMap(({ name, nic, cables }): Fault[] => {
     const hit = cables.filter((cable) =>
@@ -20,13 +23,16 @@ export function networkFaults(networks: readonly TwinNetwork[], down: readonly C
   });
 }
 
-/** In the copy, the QDevice is a machine of its own even if it really runs on a node. */
+/**
+ * Returns the faults that power off a node. A QDevice that runs on the node is simulated as a separate machine, so it
+ * is powered off too.
+ */
 export function nodeFaults({ inventory, assumptions }: Cluster, node: string): Fault[] {
   const hasQdevice = assumptions.hasQdevice && inventory.qdeviceNode === node;
   return [node, ...(hasQdevice ? [qdeviceName(inventory)] : [])].map((host) => ({ kind: 'power-off', host }));
 }
 
-/** Empty where the copy cannot show the failure. */
+/** Returns the faults that reproduce a failure, or an empty list if it cannot be simulated. */
 export function faultsOf(cluster: Cluster, failure: Failure): Fault[] {
   const { kind, node: host = '', disks = [] } = failure;
   if (kind === 'qdevice') return [{ kind: 'power-off', host }];

@@ -1,14 +1,14 @@
-/** Which guests are simulated, and on which storage. */
+/** Selects which of the user's guests are simulated, and on which storage. */
 import type { Cluster, Guest, Inventory, Storage } from '../inventory.ts';
 import { uniqueName } from '../resolve/names.ts';
 import { withNeededPools } from '../resolve/pools.ts';
 import { DEFAULT_SCHEDULE } from '../resolve/replicas.ts';
 import { serverOf } from './servers.ts';
 
-/** More would take too long to set up. */
+/** The maximum number of simulated guests. More would take too long to set up. */
 export const SIMULATED_GUESTS_MAX = 60;
 
-/** The storage that limits a failover most comes first. */
+/** Storage kinds, ordered from the most to the least restrictive for a failover. */
 const LIMITING: readonly Storage['kind'][] = ['local', 'zfs', 'external', 'ceph'];
 
 const GUESSES = {
@@ -56,7 +56,10 @@ export function withAssumedStorage(cluster: Cluster): Cluster {
   };
 }
 
-/** The guests of the copy: first one of each kind, then the other running guests, then the stopped ones. */
+/**
+ * Selects the guests to simulate, up to the limit. One running guest of each distinct configuration has priority,
+ * then the other running guests, then the stopped ones.
+ */
 export function simulatedGuests({ guests }: Inventory): Guest[] {
   const running = guests.filter(({ isStopped }) => !isStopped);
   const keyOf = ({ node, type, storages, haState, isHa, replicas, rule }: Guest) =>

@@ -3,10 +3,11 @@ import type { SetupEntry } from '../../course/start/start.ts';
 import type { Guest, Inventory } from '../inventory.ts';
 import { uniqueName } from '../resolve/names.ts';
 
-/** Several rounds of the HA services. */
+/** A setup line that waits for several rounds of the HA services. */
 const SETTLE = '@ advance 1m';
 const RULE_ID = /^[a-z][\w-]+$/i;
 
+/** A guest in the simulated copy of the user's cluster. */
 export interface CopiedGuest extends Guest {
   readonly isRunning: boolean;
 }
@@ -33,13 +34,19 @@ function resourceLines(inventory: Inventory, guest: CopiedGuest): string[] {
   return [`${add} --state ${isRunning ? 'started' : stopped}`];
 }
 
-/** The guest's rule. A strict one gets the guest's own node too, so that the guest stays where the paste shows it. */
+/**
+ * Returns the nodes of the guest's rule with their priorities. A strict rule also gets the guest's current node, so
+ * that the guest stays where the paste shows it.
+ */
 function allowedNodes({ rule, node }: Guest): Map<string, number> {
   const nodes = new Map(rule?.nodes.map(({ name, priority }) => [name, priority]));
   return rule?.isStrict && !nodes.has(node) ? nodes.set(node, 0) : nodes;
 }
 
-/** Rules that HA would ignore are refused by the command, so these lines may fail. */
+/**
+ * Returns the setup lines that create the HA rules. They are allowed to fail, because `ha-manager` refuses rules that
+ * HA would ignore.
+ */
 function ruleLines({ affinities = [] }: Inventory, managed: readonly Guest[], host: string): SetupEntry[] {
   const ruled = managed.filter(({ rule }) => rule);
   const pinned = ruled.filter((guest) => {
@@ -78,7 +85,10 @@ function masterLines({ nodes, master = nodes[0]?.name }: Inventory): string[] {
   return [...each('stop'), '@ advance 30s', ...each('start')];
 }
 
-/** A node's resources are frozen while its LRM is stopped. */
+/**
+ * Returns the online nodes whose LRM is stopped, either as pasted or as inferred from all their resources being
+ * frozen.
+ */
 export function stoppedLrms({ nodes, guests, haFault }: Inventory): string[] {
   const isFrozen = (name: string) => {
     const own = guests.filter(({ node, isHa }) => node === name && isHa);

@@ -13,14 +13,15 @@ import { networksOf } from './networks.ts';
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
 const SPARE_MEMORY_BYTES = 16 * GIB;
-/** A simulated guest writes half of this, however small the real one is. */
+/** Disk space reserved per guest. A simulated guest writes half of this, however small the real one is. */
 const GUEST_BYTES = 4 * GIB;
 
+/** A ZFS pool member and the simulated disk that represents it. */
 export interface TwinDisk {
   readonly pool: Pool;
   readonly vdev: Vdev;
   readonly isFailed: boolean;
-  /** Partitions of one disk have the same name here, and fail together. */
+  /** The name of the physical disk. Partitions of one disk share it and fail together. */
   readonly physical: string;
   readonly disk: Disk;
 }
@@ -67,7 +68,10 @@ function isIpv4(text: string): boolean {
 
 const subnetOf = (address: string) => address.slice(0, address.lastIndexOf('.'));
 
-/** The pasted addresses of a link if they form a /24 of their own, or else substitutes. One more for the QDevice. */
+/**
+ * Returns an address on the link for each node, followed by one for the QDevice. The pasted addresses are used if
+ * they form a /24 of their own; otherwise substitutes are generated.
+ */
 function addressesOf({ inventory }: Cluster, link: number | undefined, subnets: Set<string>): string[] {
   const pasted = inventory.nodes.map(({ addresses }) => (link === undefined ? '' : (addresses[link] ?? '')));
   let subnet = subnetOf(pasted[0] ?? '');

@@ -20,7 +20,7 @@ export interface LeanCopy {
   /** The nodes with a probe: an HA guest without a disk, which arms the watchdog and which any node can start. */
   readonly armed: readonly string[];
   readonly master?: string;
-  /** Long enough for corosync and the QDevice to agree on a new membership. */
+  /** The time to allow for corosync and the QDevice to agree on a new membership. */
   readonly regroupMs: number;
 }
 
@@ -33,12 +33,12 @@ export interface FaultOutcome {
 
 const CRM = 'pve-ha-crm';
 const FIRST_PROBE = 100;
-/** From power-on until the probes run. */
+/** The time from power-on until the probe guests run. */
 const BOOT_MS = 150_000;
 const STEP_MS = 5000;
 /** Two rounds of the HA services, in which an armed node with quorum resets its watchdog. */
 const ROUNDS_MS = 20_000;
-/** Longer than a failover from the HA master's node. */
+/** The time limit for a failover. It exceeds the duration of a failover from the HA master's node. */
 const FAILOVER_TIMEOUT_MS = 330_000;
 
 function isActive({ isHa, isStopped, haState = isStopped ? 'stopped' : 'started' }: Guest): boolean {
@@ -79,7 +79,7 @@ function engineOf(world: World, ...more: Subsystem<World>[]): Engine<World> {
   return createEngine(world, [...clusterSubsystems.map((make) => make()), ...more]);
 }
 
-/** Only the master's CRM starts at boot, so that it gets the lock. This starts the others. */
+/** Starts the CRM on the remaining nodes. Only the master's CRM starts at boot, so that it gets the manager lock. */
 const startManagers: Subsystem<World> = {
   name: 'managers',
   resume(ctx) {
@@ -96,7 +96,7 @@ function runningNodes({ hardware }: World): string[] {
     .map(({ name }) => name);
 }
 
-/** The node has its membership, and its watchdog is either closed or was reset in the last rounds. */
+/** Whether the node's corosync membership has settled and its watchdog is either closed or was reset recently. */
 function isStable(world: World, node: string): boolean {
   if (isRegrouping(world, node)) return false;
   const { watchdogs, isResetDue } = world.ha.hosts[node] ?? {};
@@ -156,6 +156,7 @@ function presentFaults(cluster: Cluster): Fault[] {
   ];
 }
 
+/** Builds and boots the minimal simulated cluster, including the faults that the real one already has. */
 export function leanCopy(cluster: Cluster): LeanCopy {
   const { armed, master } = haOf(cluster.inventory);
   const hardware = hardwareOf(cluster);

@@ -1,4 +1,7 @@
-/** The networks of the simulated copy. The page lists them too, so this imports no simulator code. */
+/**
+ * The networks in the simulated copy of the user's cluster. The report page lists them too, so this module imports no
+ * simulator code.
+ */
 import type { NetworkSpec } from '../../simulator/scenario.ts';
 import type { Cluster } from '../inventory.ts';
 import { type Cable, cablesOf } from './cabling.ts';
@@ -6,18 +9,21 @@ import { type Cable, cablesOf } from './cabling.ts';
 export interface TwinNetwork extends NetworkSpec {
   readonly link?: number;
   readonly hasQdevice: boolean;
-  /** The Ceph and external storages that are reached through it. */
+  /** The Ceph and external storages that are reached through this network. */
   readonly storages: readonly string[];
-  /** One for each node. Networks that share a cable have a card each in the copy, and fail together. */
+  /**
+   * The cable that carries this network on each node. Networks that share a cable get separate simulated NICs, which
+   * fail together.
+   */
   readonly cables: readonly Cable[];
 }
 
 type Draft = Pick<TwinNetwork, 'name' | 'label' | 'link' | 'cables'>;
 
-/** Further storage networks are merged into the LAN. */
+/** The maximum number of simulated networks. Further storage networks are merged into the LAN. */
 const NETWORKS_MAX = 12;
 
-/** The network of the clients comes first, because host names resolve to it. */
+/** Returns the LAN and the corosync link networks. The LAN comes first, because host names resolve to it. */
 function lanAndLinks(cables: readonly Cable[]): [Draft, ...Draft[]] {
   const rings = [...new Set(cables.flatMap(({ links }) => links))].sort().map((link) => ({
     name: `link${link}`,
@@ -32,7 +38,7 @@ function lanAndLinks(cables: readonly Cable[]): [Draft, ...Draft[]] {
   return [lan, ...rings.filter((ring) => ring !== shared)];
 }
 
-/** The cards of the copy whose corosync link is already down. */
+/** Returns the simulated NICs whose corosync link is already down in the pasted output. */
 export function deadCards(cluster: Cluster): { host: string; nic: string }[] {
   const nodes = cluster.inventory.nodes.filter(({ deadLinks }) => deadLinks);
   return (nodes.length > 0 ? networksOf(cluster) : []).flatMap(({ link = -1, nic }) =>

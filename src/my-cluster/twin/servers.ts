@@ -5,7 +5,7 @@ import { qdeviceName } from '../report/failures.ts';
 import { uniqueName } from '../resolve/names.ts';
 import { networksOf } from './networks.ts';
 
-/** More would not fit into the picture. */
+/** The maximum number of simulated storage servers. More would not fit into the cluster picture. */
 const SERVERS_MAX = 8;
 const HOST_NAME = /^[a-z][a-z\d-]{0,30}$/i;
 

@@ -1,4 +1,7 @@
-/** The `Start` of the simulated copy. Every name in its commands has passed the inventory's patterns. */
+/**
+ * Builds the simulator's `Start` (hardware, workload and setup commands) for a copy of the user's cluster. Every name
+ * in the commands has been validated by the inventory's schema.
+ */
 
 import type { GuestSpec, Start } from '../../course/start/start.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
@@ -12,7 +15,10 @@ import { disksOf, hardwareOf, type TwinDisk } from './hardware.ts';
 import { deadCards } from './networks.ts';
 import { exportOf, withServers } from './servers.ts';
 
-/** Directory storages share the 32 GiB system disk of a simulated node. */
+/**
+ * The size of a guest disk on a directory storage. It is small because these storages share a simulated node's 32 GiB
+ * system disk.
+ */
 const DIRECTORY_DISK_GIB = 4;
 const VDEVS_LENGTH_MAX = 4000;
 
@@ -61,7 +67,10 @@ function storageSection(cluster: Cluster, { hosts }: ClusterSpec, storage: Stora
   return kind === 'local' && id !== 'local' ? [`dir: ${id}\n\tpath /var/lib/vz\n${content}`] : [];
 }
 
-/** Comes after the guests are created. A storage that is inactive on a node is not available there. */
+/**
+ * Returns the setup lines that restrict a storage to the nodes on which it is allowed and active. They must run after
+ * the guests are created.
+ */
 function restrictionLines({ nodes, pools }: Inventory, storage: Storage): string[] {
   const { id, kind, isDisabled, inactiveOn = [] } = storage;
   const hasIt = (node: string) =>
@@ -95,7 +104,7 @@ function guestSpec(inventory: Inventory, guest: CopiedGuest, storage: Storage): 
   };
 }
 
-/** A guest whose storage is unknown is a VM without a disk, which any node can start. */
+/** Returns the commands that create a guest whose storage is unknown, as a diskless VM that any node can start. */
 function disklessCommands(inventory: Inventory, guest: CopiedGuest): string[] {
   const { id, name, memoryMib } = guest;
   return [
@@ -105,7 +114,10 @@ function disklessCommands(inventory: Inventory, guest: CopiedGuest): string[] {
   ];
 }
 
-/** A job that does not keep its replica up to date is disabled. */
+/**
+ * Returns the commands that match the guest's replication jobs to the pasted ones. A job that does not keep its
+ * replica up to date is simulated as disabled.
+ */
 function replicationCommands(guest: Guest): string[] {
   const synced = syncedReplicas(guest);
   const unsynced = guest.replicas.filter((replica) => !synced.includes(replica));
@@ -131,7 +143,10 @@ function guestLines(inventory: Inventory, guest: CopiedGuest, storage: Storage |
   return commands.map((command) => `${node}# ${command}`);
 }
 
-/** The guests of offline nodes run until their node is switched off. */
+/**
+ * Returns the guests to simulate, each with its storage. Guests of offline nodes count as running, because the setup
+ * powers those nodes off later.
+ */
 function copiedGuests(cluster: Cluster): { guest: CopiedGuest; storage: Storage | undefined }[] {
   const { inventory } = cluster;
   const nodes = inventory.nodes.map((node) => ({ ...node, isOffline: false }));
@@ -142,7 +157,7 @@ function copiedGuests(cluster: Cluster): { guest: CopiedGuest; storage: Storage 
   });
 }
 
-/** Waits until HA has dealt with the nodes that are already missing. */
+/** Returns the setup lines that power off the offline nodes and wait until HA has reacted. */
 function offlineLines({ inventory }: Cluster): string[] {
   const offline = inventory.nodes.filter(({ isOffline }) => isOffline);
   return offline.length === 0

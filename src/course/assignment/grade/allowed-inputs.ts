@@ -11,13 +11,19 @@ import type { Start } from '../../start/start.ts';
 
 export type InputRule = (input: Input) => boolean;
 
-/** Scripts write `reset` for switching a host off and on again, which every page can do. */
+/**
+ * The fault kinds that a drill offers as jobs for the on-site technician. `reset` is added because scripts use it for
+ * switching a host off and on again, which every page can do.
+ */
 const JOB_NAMES: readonly string[] = [...Object.values(JOBS).flat(), 'reset'];
 
 /** Faults that need a button in the exercise. The cluster picture's menus offer all other kinds. */
 const ONLY_BY_BUTTON: readonly Fault['kind'][] = ['partition', 'heal'];
 
-/** Allows terminal and web interface input and the technician's jobs. */
+/**
+ * Returns the rule for a ticket drill: it allows terminal and web interface input and the technician's jobs, except
+ * starting the dead node.
+ */
 export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule {
   return (input) => {
     if (input.kind !== 'hardware.fault') return input.kind.startsWith('shell.');
@@ -40,7 +46,10 @@ function labInputs({ steps }: Exercise): InputRule {
     named.includes(formatFault(input.fault));
 }
 
-/** Returns the rule for an exercise with steps. A drill has no cluster picture, but offers `otherJobs`. */
+/**
+ * Returns the rule for an exercise with steps. A drill has no cluster picture, so it allows only the usual drill
+ * inputs and the faults from `otherJobs`.
+ */
 export function stepInputs(exercise: Exercise, { cluster }: Start): InputRule {
   if (exercise.kind === 'lab') return labInputs(exercise);
   const isUsual = drillInputs({ deadNode: undefined });

@@ -7,7 +7,10 @@ import type { TaskWork } from '../hand-in.ts';
 import type { GradedItem } from '../result.ts';
 import type { MaterialOf, PaperStep, TaskVerdict } from './material.ts';
 
-/** A number with its unit. The text is shown as Markdown, so other input could become a link. */
+/**
+ * Matches a number with its unit. Only such answers are quoted, because they are shown as Markdown, where other input
+ * could become a link.
+ */
 const PLAIN_NUMBER = /^[\p{L}\d\s.,%/+-]{1,40}$/u;
 
 function answerText(question: LocalQuestion, answer: Answer): string | undefined {
@@ -45,6 +48,7 @@ export function gradeDraw(
   return { status: statusOf(items, isPassed), items, note };
 }
 
+/** Grades a paper lab, which consists only of questions. Every answer must be right. */
 export function gradePaper(steps: readonly PaperStep[], work: TaskWork): TaskVerdict {
   const items = steps.flatMap(({ id, questions }) =>
     questions.map((question) => itemOf(`${id}/${question.id}`, question, work)),

@@ -19,15 +19,24 @@ import { StepJudge } from './step-judge.ts';
 
 export type PlayedWork = TaskWork & { readonly journal: Journal };
 
-/** After the last step, a repair is looked for before each of this many inputs, and at the end of the journal. */
+/**
+ * After the last step, the learner may still repair harm. The cluster is checked for that before each of at most this
+ * many further inputs, and at the end of the journal.
+ */
 const REPAIR_INPUTS_MAX = 20;
 
-/** Only a journal that was replayed in full can be compared with its recorded end. */
+/**
+ * Returns a note if the replay ended in a different state than the journal recorded. Call it only after a complete
+ * replay.
+ */
 function changedOutcome({ outcome }: Journal, { world }: GradedSimulation): GradingNote | undefined {
   return outcome === undefined || outcome === outcomeOf(world) ? undefined : { reason: 'other-outcome' };
 }
 
-/** The page finished a step within the journal, and the replay does not. Hand-ins of 0.3.0 record no other result. */
+/**
+ * Returns a note if the learner's page finished a step that the replay did not. Hand-ins from version 0.3.0 record
+ * nothing else to compare the replay with.
+ */
 function changedSteps(
   { steps }: Exercise,
   reached: number,
@@ -110,7 +119,7 @@ export function* gradeSteps(
   };
 }
 
-/** The ticket's goals, and one for each part of the cause that must be gone. */
+/** Returns the ticket's goals, plus one for each remnant of the cause that the learner must remove. */
 export function ticketGoals({ compiled, code }: Ticket, incident: Incident): readonly Goal[] {
   const named = fillStrings(compiled, incident.names);
   const { remains = [] } = named.variants?.find(({ id }) => id === incident.cause.id) ?? {};
@@ -122,7 +131,10 @@ export function ticketGoals({ compiled, code }: Ticket, incident: Incident): rea
   return [...incident.step.goals, ...bindGoals(gone, {}, scope)];
 }
 
-/** A ticket is judged where its journal ends. `goals` are its `ticketGoals`. */
+/**
+ * Grades a troubleshooting ticket by the cluster's state at the end of the journal. `goals` is the result of
+ * `ticketGoals`.
+ */
 export function* gradeTicket(
   incident: Incident,
   goals: readonly Goal[],

@@ -1,4 +1,4 @@
-/** Grades hand-ins. It trusts the material, and takes nothing from a hand-in but inputs and answers. */
+/** Grades hand-ins. The task definitions (the material) are trusted; a hand-in supplies only inputs and answers. */
 
 import { runAsync, type Task, waitFor } from '../../base/task.ts';
 import { type Incident, incidentOf, type Ticket } from '../../drill/incident.ts';
@@ -38,7 +38,7 @@ function clusterGrader(steps: readonly Step[], grade: (work: PlayedWork) => Task
       : { status: journal ? 'not-passed' : 'not-begun', items: steps.flatMap(unreachedItems) };
 }
 
-/** Builds the Start once, when the first journal needs it. */
+/** Creates the grader for an exercise with steps. It builds the Start once, when the first journal needs it. */
 function stepsGrader(exercise: Exercise, start: Start, sentences: Wording['sentences']): Grader {
   const loadSetup: SetupLoader = async (reference) => {
     if (referencedId(reference) !== exercise.id) throw new RangeError('The Start belongs to another lab.');

@@ -9,6 +9,7 @@ import type { Start } from '../../start/start.ts';
 import type { HandIn } from '../hand-in.ts';
 import type { TaskResult } from '../result.ts';
 
+/** A step of a paper lab, which has only questions and no cluster. */
 export interface PaperStep {
   readonly id: string;
   readonly questions: readonly LocalQuestion[];
@@ -24,7 +25,7 @@ export function paperSteps({ steps }: Pick<Exercise, 'steps'>): readonly PaperSt
 
 export type TaskMaterial =
   | { readonly kind: 'lesson' }
-  /** This version of the course cannot grade it. */
+  /** A task that this version of the course cannot grade. */
   | { readonly kind: 'unknown' }
   | {
       readonly kind: 'lab';
@@ -56,7 +57,7 @@ export type TaskMaterial =
 
 export type MaterialOf<Kind extends TaskMaterial['kind']> = TaskMaterial & { readonly kind: Kind };
 
-/** In the order of the assignment. */
+/** The material for every task, in the order of the assignment. */
 export type GradingMaterial = readonly (TaskMaterial & { readonly id: string })[];
 
 export interface GradeRequest {
@@ -64,8 +65,9 @@ export interface GradeRequest {
   readonly handIns: readonly HandIn[];
 }
 
+/** One result from the grading worker: one task of one hand-in. */
 export interface GradePart {
-  /** The index in the request. */
+  /** The hand-in's index in `GradeRequest.handIns`. */
   readonly handIn: number;
   readonly result: TaskResult;
 }

@@ -13,9 +13,12 @@ import type { InputRule } from './allowed-inputs.ts';
 
 export type GradedSimulation = Simulation<ShellWorld>;
 
-/** A moment is an input, or an instant with timers. An idle cluster with HA has about 2,200 in an hour. */
+/**
+ * The maximum number of moments to replay. A moment is an input, or an instant at which timers fire. An idle cluster
+ * with HA has about 2,200 in an hour.
+ */
 const MOMENTS_MAX = 100_000;
-/** A longer wait ends the replay early, so that it does not use up the limits first. */
+/** The longest allowed wait between inputs. A longer one ends the replay early, before it uses up the work limits. */
 const WAIT_MS_MAX = 48 * 3_600_000;
 /** The part of an overlong wait that is still replayed, so that goals the learner waited for can be met. */
 const WAIT_MS_REPLAYED = 3_600_000;
@@ -28,7 +31,7 @@ interface Replay {
   readonly onMoment?: () => void;
 }
 
-/** The journal before its first entry that cannot be played. */
+/** Cuts the journal before its first invalid or forbidden entry, with a note that gives the reason. */
 function playablePart(run: GradedSimulation, { start, journal, isAllowed }: Replay) {
   const checked = checkEntries(run, runOf(start, journal));
   const forbidden = checked.entries.find(({ input }) => !isAllowed(input));
@@ -41,7 +44,7 @@ function playablePart(run: GradedSimulation, { start, journal, isAllowed }: Repl
   };
 }
 
-/** The journal, ending early in its first overlong wait; undefined if it has none. */
+/** Cuts the journal short within its first overlong wait. Returns undefined if it has no such wait. */
 function beforeLongWait({ entries, endMs }: GradedSimulation['journal']) {
   const times = [0, ...entries.map(({ atMs }) => atMs), endMs];
   const position = times.findIndex((atMs, index) => (times[index + 1] ?? atMs) - atMs > WAIT_MS_MAX);

@@ -11,7 +11,7 @@ import type { GradedItem } from '../result.ts';
 import type { GradedSimulation } from './replay-journal.ts';
 import { endOfSetup } from './step-setup.ts';
 
-/** The goals and questions of a step. */
+/** Builds a graded item for each goal and question of a step. */
 function itemsOf(step: Step, verdictOf: (part: Goal | Question) => Omit<GradedItem, 'id' | 'text'>) {
   return [...step.goals, ...step.questions].map(
     (part): GradedItem => ({ id: `${step.id}/${part.id}`, text: part.text, ...verdictOf(part) }),
@@ -35,7 +35,7 @@ export class StepJudge {
   #hasAsked = false;
   /** Whether each answer is right. A verdict reached at the moment of answering is final. */
   readonly #verdicts = new Map<Question, boolean>();
-  /** The goals of the current step that held when it opened. */
+  /** The goals of the current step that were already met when it began. */
   #given: readonly Goal[] | undefined;
   readonly #setups: { readonly from: number; readonly to: number }[] = [];
   #foundMoments: ReadonlyMap<Question, RunMark> | undefined;
@@ -61,12 +61,15 @@ export class StepJudge {
     return this.#isOpen && !this.#isAwaitingSetup ? this.#attempt.evaluate().warnings : [];
   }
 
-  /** Whether the page made this entry of the journal, to set up a step. */
+  /** Whether the journal entry at this position belongs to a step's setup rather than to the learner. */
   isSetup(position: number): boolean {
     return this.#setups.some(({ from, to }) => from <= position && position < to);
   }
 
-  /** Call it at every moment of the replay. It may let time pass up to an answer, but never as far as a timer. */
+  /**
+   * Updates the progress; call it at every moment of the replay. It may advance the clock to the time of an answer,
+   * but never as far as the next timer.
+   */
   observe(): void {
     do {
       this.#judgeAnswersOfNow();
@@ -74,7 +77,10 @@ export class StepJudge {
     } while (this.#goToAnswer());
   }
 
-  /** In the step where the work ends, the goals are as the page showed them last. */
+  /**
+   * The result for every goal and question. In the unfinished step, the goals are as the learner's page last showed
+   * them.
+   */
   get items(): readonly GradedItem[] {
     const { exercise, stepIndex } = this.#attempt;
     return exercise.steps.flatMap((step, index) => {
@@ -174,8 +180,8 @@ export class StepJudge {
   }
 
   /**
-   * Called while the goals hold. If they did not hold when the answer was given, it may be right at any moment of the
-   * step at which they do.
+   * Marks a question as answered if its answer is right. Called while the step's goals are met. An answer given while
+   * they were not met is accepted if it is right at any moment of the step at which they are.
    */
   #settle(step: Step, question: Question): void {
     if (!this.#verdicts.has(question) && this.#isRight(step, question)) this.#verdicts.set(question, true);
@@ -184,7 +190,10 @@ export class StepJudge {
       this.#attempt.markAnswered(question.id);
   }
 
-  /** An answer may depend on the clock, so the replay stops at its moment even if nothing happens then. */
+  /**
+   * Advances the clock to the next answer, if that comes before the next timer, and returns whether it did. The right
+   * answer may depend on the clock.
+   */
   #goToAnswer(): boolean {
     const { position, nowMs, world } = this.#run;
     const times = [...this.#moments.values()].flatMap((moment) =>

@@ -13,7 +13,7 @@ export function endOfSetup(
   entries: readonly JournalEntry[],
   from: RunMark,
 ): RunMark | undefined {
-  // The page leaves out a setup that only waits.
+  // The page skips a setup that only waits.
   if (setup.every(({ kind }) => kind === 'advance')) return from;
   let { position, atMs } = from;
   for (const input of setup) {

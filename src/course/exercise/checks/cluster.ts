@@ -102,7 +102,7 @@ export const CLUSTER_CHECKS = {
   }),
   'qdevice-setup-aborted': defineCheck({
     parameters: { node: 'host' },
-    // A setup that is still running has also written certificates and no configuration yet.
+    // Require idle terminals: a setup that is still running also has certificates but no configuration yet.
     holds: (world, { node }) =>
       world.os[node]?.files[CERTIFICATES.trusted] !== undefined &&
       corosyncConfig(world, node)?.device === undefined &&

@@ -14,7 +14,7 @@ import {
 import { bytesSinceFirstSend, snapshotsOf } from '../facts/snapshots.ts';
 import { defineCheck } from './define.ts';
 
-/** Undefined when the dataset does not exist. */
+/** Returns the value of a ZFS property, or undefined if the dataset does not exist. */
 function propertyOf(world: World, node: string, dataset: string, property: string): string | undefined {
   const pool = poolByName(world, node, poolNameOf(dataset));
   return pool?.content.datasets[dataset] && propertyValue(pool, dataset, property);
@@ -23,7 +23,7 @@ function propertyOf(world: World, node: string, dataset: string, property: strin
 const exists = (world: World, node: string, dataset: string): boolean =>
   poolByName(world, node, poolNameOf(dataset))?.content.datasets[dataset] !== undefined;
 
-/** In bytes. `needed` is what the volume takes when it is full, with parity and padding. */
+/** Returns a volume's sizes in bytes. `needed` is the space that it takes when full, including parity and padding. */
 function volumeOf(world: World, node: string, volume: string) {
   const pool = poolByName(world, node, poolNameOf(volume));
   if (pool?.content.datasets[volume]?.type !== 'volume') return undefined;

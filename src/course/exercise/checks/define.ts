@@ -21,7 +21,7 @@ interface Kinds {
 
 export type ArgumentKind = keyof Kinds;
 
-/** A kind with `?` is optional. */
+/** The argument kind of each parameter of a check. A trailing `?` makes the parameter optional. */
 type Parameters = Readonly<Record<string, ArgumentKind | `${ArgumentKind}?`>>;
 
 type Arguments<P extends Parameters> = {
@@ -31,7 +31,7 @@ type Arguments<P extends Parameters> = {
 };
 
 export interface CheckDefinition<P extends Parameters = Parameters> {
-  /** The first can be given alone: `quorate: PMX1`. */
+  /** The check's parameters. In a file, the first can be given without its name: `quorate: PMX1`. */
   readonly parameters: P;
   readonly holds: (world: World, args: Arguments<P>) => boolean;
   /** Commands whose output on a real cluster decides the check. Without any, only the simulator can judge it. */

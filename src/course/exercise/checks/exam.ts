@@ -14,7 +14,7 @@ import { dataVdevs, survivesAnyDisk } from '../facts/pools.ts';
 import { longestPauseS } from '../facts/schedules.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
-/** A guest writes a heartbeat once a second, so the last one may be this much older than the power cut. */
+/** The longest time between a guest's last heartbeat and the power cut. A simulated guest writes one every second. */
 const HEARTBEAT_GAP_MS = 1000;
 
 /** The dataset that holds the volumes of a ZFS storage. */

@@ -22,7 +22,7 @@ import {
 import { defineCheck } from './define.ts';
 import { disksOf } from './service.ts';
 
-/** The pause of a live migration is shorter. */
+/** The length above which an interruption counts as an outage. The pause of a live migration is shorter. */
 const NOTICEABLE_MS = 5000;
 const SSH_CONFIGS = ['/root/.ssh/config', '/etc/ssh/ssh_config'];
 const VDEV_CHANGES = ['zfs.vdevs-added', 'zfs.device-detached', 'zfs.pool-created'] as const;
@@ -69,6 +69,7 @@ function isRemoved(world: World, node: string): boolean {
   );
 }
 
+/** Whether the guest's configuration was moved to a node that does not have its disk. */
 function isStranded(world: World, vmid: string): boolean {
   const node = locateGuest(world, vmid)?.node;
   const paths = eventsSinceStart(world).flatMap((event) =>

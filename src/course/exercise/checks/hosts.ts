@@ -18,7 +18,7 @@ import { defineCheck } from './define.ts';
 const CLUSTER_MOUNT = '/etc/pve/';
 const LINKS_MAX = 8;
 
-/** Reads without the side effects of a real read, such as ZFS repairing a block. */
+/** Returns a file's content, without the side effects of a normal read, such as ZFS repairing a block. */
 export function fileContent(
   world: World,
   host: string,

@@ -10,7 +10,10 @@ import { damagedNames } from '../facts/datasets.ts';
 import { errorCounts } from '../facts/pools.ts';
 import { defineCheck } from './define.ts';
 
-/** Damage in free space does not count: no scrub would find it. */
+/**
+ * Whether a disk of the pool has corrupt blocks that are in use. Damage in free space is ignored, because no scrub
+ * would find it.
+ */
 function hasCorruptBlocks(world: World, node: string, name: string, disk: string): boolean {
   const pool = poolByName(world, node, name);
   const leaf = pool && poolLeaves(pool).find((one) => pathName(one) === disk);

@@ -15,7 +15,7 @@ import {
 import { defineCheck } from './define.ts';
 import { disksOf } from './service.ts';
 
-/** As `zpool create` spells it: `mirror`, `raidz2`. */
+/** Returns a vdev's type as `zpool create` spells it: `mirror`, `raidz2`. */
 const typeOf = (layout: Layout): string => ('parity' in layout ? layout.type + layout.parity : layout.type);
 
 export const POOL_CHECKS = {

@@ -8,7 +8,10 @@ import { isQuorate, isUp, replicationIntervalS, secondsSinceSync } from '../fact
 import { availableBytes, hasPool } from '../facts/pools.ts';
 import { defineCheck, hostsOf } from './define.ts';
 
-/** Each job with the node that runs it. A node that is booting or cut off may still list jobs that it has lost. */
+/**
+ * Returns a guest's replication jobs, each with the node that runs it. Quorate nodes are preferred, because one that
+ * is booting or cut off may still list jobs that have moved away.
+ */
 function jobsOf(world: World, guest: string, to?: string) {
   const quorate = hostsOf(world).filter((host) => isUp(world, host) && isQuorate(world, host));
   return (quorate.length > 0 ? quorate : hostsOf(world))

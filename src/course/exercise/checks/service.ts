@@ -14,6 +14,7 @@ import { availableBytes, hasPool, survivesAnyDisk } from '../facts/pools.ts';
 import { hasBlankDisk, nodesOf, takeoverMs } from '../facts/since-start.ts';
 import { defineCheck } from './define.ts';
 
+/** Returns the host's physical disks that belong to the pool. */
 export function disksOf(world: World, host: string, pool: Pool) {
   const leaves = poolLeaves(pool);
   return (world.hardware.hosts[host]?.disks ?? []).filter(({ device }) =>

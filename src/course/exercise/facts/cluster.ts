@@ -24,7 +24,7 @@ export { answersOn, isReplicated, isStartedByHa, memberCount } from '../../start
 
 type World = Readonly<ShellWorld>;
 
-/** Is the operating system of this host up? */
+/** Whether the host's operating system has finished booting. */
 export function isUp(world: World, host: string): boolean {
   return world.os[host]?.boot === 'up';
 }
@@ -34,7 +34,7 @@ export function isOff(world: World, host: string): boolean {
   return world.hardware.hosts[host]?.power === 'off';
 }
 
-/** Do these hosts run the same version of Proxmox VE? */
+/** Whether these hosts run the same version of Proxmox VE. */
 export function haveSameVersion(world: World, ...hosts: readonly string[]): boolean {
   const versions = new Set(hosts.map((host) => world.os[host]?.pveVersion));
   return versions.size === 1 && !versions.has(undefined);
@@ -68,7 +68,7 @@ export function isRunning(world: World, host: string, unit: string): boolean {
   return isUnitActive(world, host, unit);
 }
 
-/** Is the host a node of the cluster of this name, by its own configuration? */
+/** Whether the host runs Corosync and is configured for the cluster of this name. */
 export function isInCluster(world: World, host: string, cluster: string): boolean {
   return isUnitActive(world, host, 'corosync') && corosyncConfig(world, host)?.clusterName === cluster;
 }
@@ -113,7 +113,7 @@ export function connectedLinks(world: World, host: string): number {
   return linkViews(world, host).filter((link) => link.isConnected).length;
 }
 
-/** Does every member the host sees have the vote of the QDevice? */
+/** Whether every member that the host sees has the QDevice's vote. */
 export function hasDeviceVote(world: World, host: string): boolean {
   const members = quorumView(world, host)?.members ?? [];
   return members.length > 0 && members.every((member) => member.device?.isAlive && member.device.hasVote);
@@ -125,28 +125,27 @@ export function isPoolHealthy(world: World, host: string, name: string): boolean
   return pool !== undefined && poolStateName(pool) === 'ONLINE';
 }
 
-/** Can the host use this storage? */
 export function isStorageActive(world: World, host: string, id: string): boolean {
   return storageStatuses(world, host).some(({ storage, state }) => storage.id === id && state === 'active');
 }
 
-/** Is there a process of this guest on the host? */
+/** Whether the guest's process is running on the host. */
 export function runsOn(world: World, host: string, vmid: string): boolean {
   return world.guests.running[host]?.[vmid] !== undefined;
 }
 
-/** How many runs of a job of this host have failed in a row. */
+/** The number of consecutive failed runs of a replication job on this host. */
 export function failedRuns(world: World, host: string, id: string): number {
   return localJobs(world, host).find(({ job }) => job.id === id)?.state.fail_count ?? 0;
 }
 
-/** Seconds since the beginning of the last run that succeeded; undefined when there is none. */
+/** Seconds since a replication job's last successful run began; undefined if there was none. */
 export function secondsSinceSync(world: World, host: string, id: string): number | undefined {
   const lastSync = localJobs(world, host).find(({ job }) => job.id === id)?.state.last_sync;
   return lastSync ? epochSecondsOf(world, world.kernel.nowMs) - lastSync : undefined;
 }
 
-/** Seconds between two runs of a job of this host, by its schedule; undefined when there is no such job. */
+/** The scheduled interval of a replication job on this host, in seconds; undefined if there is no such job. */
 export function replicationIntervalS(world: World, host: string, id: string): number | undefined {
   const job = localJobs(world, host).find((local) => local.job.id === id)?.job;
   const event = job && readCalendarEvent(job.schedule ?? DEFAULT_SCHEDULE);
@@ -166,13 +165,13 @@ export function areJobsOff(world: World, host: string, ...jobs: readonly string[
   return jobs.every((id) => local.some(({ job }) => job.id === id && job.isDisabled));
 }
 
-/** Do both hosts have the same newest snapshot of a volume? */
+/** Whether all these hosts have the same newest snapshot of a volume. */
 export function haveSameSnapshot(world: World, volume: string, ...hosts: readonly string[]): boolean {
   const newest = new Set(hosts.map((host) => volumeSnapshots(world, host, volume).at(-1)?.guid));
   return newest.size === 1 && !newest.has(undefined);
 }
 
-/** Does the host's local resource manager hold its lock? Only then is its watchdog armed. */
+/** Whether the host's local resource manager holds its lock. Only then is its watchdog armed. */
 export function isLrmActive(world: World, host: string): boolean {
   return readLrmStatus(world, host, host)?.state === 'active';
 }

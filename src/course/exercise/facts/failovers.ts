@@ -10,12 +10,12 @@ type World = Readonly<ShellWorld>;
 
 /** The moments of a failover, in seconds since 1970. */
 export interface FailoverTimes {
-  /** The first write that was lost; the power cut if none was. */
+  /** The time of the first lost write, or of the power cut if nothing was lost. */
   readonly lostFromS: number;
   readonly cutS: number;
-  /** The VM's process runs, and its operating system begins to boot. */
+  /** When the VM's process started on the new node and its operating system began to boot. */
   readonly startedS: number;
-  /** The guest's first response. */
+  /** When the guest responded again. */
   readonly backS: number;
 }
 
@@ -49,7 +49,7 @@ function replicatedAtMs({ events }: World, vmid: string, untilMs: number): numbe
   )?.atMs;
 }
 
-/** The last replication ran before the guest had written anything. */
+/** Whether the last replication before the power cut ran before the guest had written anything. */
 function hasEmptyReplica(world: World, vmid: string, cutMs: number): boolean {
   const atMs = replicatedAtMs(world, vmid, cutMs);
   return (

@@ -48,7 +48,7 @@ export function canWidenRaidz(world: World, host: string, name: string): boolean
   return isEnabled(features, 'raidz_expansion');
 }
 
-/** Would the pool survive the loss of any one of its disks? */
+/** Whether the pool would survive the loss of any one of its data disks. */
 export function survivesAnyDisk(world: World, host: string, name: string): boolean {
   const vdevs = dataVdevs(world, host, name);
   return vdevs.length > 0 && vdevs.every(({ layout, disks }) => toleratedFailures(layout, disks) > 0);
@@ -154,7 +154,7 @@ export function poolStateOf(world: World, host: string, name: string): string | 
   return pool && poolStateName(pool);
 }
 
-/** Is this disk or file a member of the pool? */
+/** Whether this disk or file is a member of the pool. */
 export function hasMember(world: World, host: string, name: string, path: string): boolean {
   const pool = poolByName(world, host, name);
   return pool !== undefined && poolLeaves(pool).some((leaf) => pathName(leaf) === path);

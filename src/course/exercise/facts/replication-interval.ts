@@ -34,7 +34,10 @@ const searchFrom = memoize((midnightS: string) =>
   memoize((schedule: string) => ({ ms: search(schedule, Number(midnightS)) })),
 );
 
-/** Looks a year ahead of `fromS` (seconds since 1970). Undefined if the schedule is invalid or ends. */
+/**
+ * Returns the longest interval between runs in the year after `fromS` (seconds since 1970). Undefined if the schedule
+ * is invalid or ends.
+ */
 export function longestIntervalMs(schedule: string, fromS: number): number | undefined {
   return searchFrom(String(fromS - (fromS % DAY_S)))(schedule).ms;
 }

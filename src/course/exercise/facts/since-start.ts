@@ -9,6 +9,7 @@ import type { Pool } from '../../../simulator/zfs/types.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { World } from '../exercise.ts';
 
+/** The virtual time at which the setup ended and the learner took over. */
 export const takeoverMs = (world: World): number => world.firstRunAtMs ?? 0;
 
 export function eventsSinceStart({ events, firstRunSeq = 0 }: World): readonly SimEvent[] {
@@ -84,7 +85,7 @@ export function hasBlankDisk(world: World, vmid: string): boolean {
   return !losses.some(({ foundAtMs, fromMs }) => foundAtMs > blank.foundAtMs && fromMs <= blank.foundAtMs);
 }
 
-/** The learner has created a guest with this id, which rightly begins with an empty disk. */
+/** Whether the learner created the guest, in which case an empty disk is not a data loss. */
 export function isNewGuest(world: World, vmid: string): boolean {
   return eventsSinceStart(world).some(
     ({ data }) =>

@@ -3,12 +3,15 @@ import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { snapshotBytes } from './pools.ts';
 
-/** Oldest first. */
+/** Returns a dataset's snapshots, oldest first. */
 export function snapshotsOf(world: World, host: string, dataset: string) {
   return poolByName(world, host, poolNameOf(dataset))?.content.datasets[dataset]?.snapshots ?? [];
 }
 
-/** How much more the largest later snapshot holds than the oldest one that the copy has too; 0 if it has none. */
+/**
+ * Returns how much a dataset has grown since it was first sent to `copy`: the size of its largest later snapshot
+ * minus that of the oldest shared one. 0 if they share no snapshot.
+ */
 export function bytesSinceFirstSend(world: World, host: string, dataset: string, copy: string): number {
   const sent = new Set(snapshotsOf(world, host, copy).map(({ guid }) => guid));
   const first = snapshotsOf(world, host, dataset).findIndex(({ guid }) => sent.has(guid));

@@ -11,7 +11,7 @@ export const POOL_SIZE = 3;
 const MONITORS = 3;
 /** Placement depends on the pool's ID. This one spreads the few PGs evenly. */
 const POOL_ID = 7;
-/** Long enough for the monitors to mark a silent OSD down. */
+/** The time that the model allows for the monitors to mark an unresponsive OSD down. */
 export const GRACE_SECONDS = 30;
 /** Ceph's defaults: `mon_osd_down_out_interval` and `mon_osd_min_in_ratio`. */
 export const OUT_SECONDS = 600;
@@ -26,7 +26,10 @@ export interface CephLayout {
 /** A host or the disk of an OSD. */
 export type CephPart = `PMX${number}` | `osd${number}`;
 
-/** A part fails or returns, the heartbeat grace period passes, or the down-out interval does. */
+/**
+ * An event in the model: a host or OSD fails or returns, the heartbeat grace period passes (`grace`), or the down-out
+ * interval passes (`wait`).
+ */
 export type CephEvent = CephPart | 'grace' | 'wait';
 
 export interface CephState {
@@ -64,7 +67,7 @@ function build({ nodes, osdsPerNode, minSize }: CephLayout): CephCluster {
 
 const isSilent = (osd: Osd) => osd.silentSinceMs !== undefined;
 
-/** Peers until no recovery is left. The model's clock ignores the time that this takes. */
+/** Runs peering until recovery is complete. The model's clock ignores the time that this takes. */
 function recover(cluster: CephCluster): void {
   let nextMs: number | undefined = cluster.peeredAtMs + 1;
   while (nextMs !== undefined) nextMs = peer(cluster, nextMs);
@@ -99,7 +102,7 @@ function markOut(cluster: CephCluster): void {
   recover(cluster);
 }
 
-/** Consecutive failures are at least the grace period apart. */
+/** Returns the cluster's state after the events. Consecutive failures are at least the grace period apart. */
 export function cephAfter(layout: CephLayout, events: readonly CephEvent[]): CephState {
   const cluster = build(layout);
   const failed = new Set<CephPart>();

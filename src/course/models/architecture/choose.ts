@@ -1,15 +1,15 @@
-/** Which architecture meets given recovery targets with the hardware and skills at hand. */
+/** Assesses which architecture meets given recovery targets with the available hardware and skills. */
 
 import type { Architecture } from '../../worlds/architectures.ts';
 import { BOOT_SECONDS, FAILOVER_SECONDS } from '../cluster/failover-seconds.ts';
 
-/** The course's assumptions. */
+/** The duration of a replication run. This and the following times are assumptions of the course. */
 const TRANSFER_MINUTES = 0.5;
 const REPAIR_MINUTES = 8 * 60;
 const RESTORE_TO_SPARE_MINUTES = 60;
 const BACKUP_INTERVAL_MINUTES = 60;
 const REPLICATION_INTERVALS = [1, 2, 5, 10, 15];
-/** Four SSDs of 3.84 TB. */
+/** The raw capacity of one server: four SSDs of 3.84 TB. */
 export const SERVER_BYTES = 4 * 3.84e12;
 
 export const SKILLS = ['basic', 'cluster', 'ceph'] as const;
@@ -46,7 +46,10 @@ export interface Assessment {
 export const intervalFor = (rpoMinutes: number): number =>
   REPLICATION_INTERVALS.findLast((interval) => interval + TRANSFER_MINUTES <= rpoMinutes) ?? 1;
 
-/** ZFS mirrors its disks, the dual node replicates every guest, and Ceph keeps three copies. */
+/**
+ * Returns an architecture's usable capacity: ZFS mirrors its disks, the dual node replicates every guest, and Ceph
+ * keeps three copies.
+ */
 export function usableBytes(architecture: Architecture, servers: number): number {
   return architecture === 'ceph'
     ? (Math.max(MINIMUMS.ceph.servers, servers) * SERVER_BYTES) / 3

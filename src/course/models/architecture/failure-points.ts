@@ -1,4 +1,4 @@
-/** Which guests stay available once power, network, nodes or disks have failed and HA has reacted. */
+/** Computes which guests stay available once power, network, nodes or disks have failed and HA has reacted. */
 import { steadyState } from '../../../simulator/quorum/steady-state.ts';
 import type { Architecture } from '../../worlds/architectures.ts';
 
@@ -6,10 +6,10 @@ export const QDEVICE_PLACES = ['none', 'guest', 'external'] as const;
 
 export interface Setup {
   readonly architecture: Architecture;
-  /** Every device is connected to each switch and each UPS. */
+  /** Whether the switch is redundant. Every device is connected to each switch and each UPS. */
   readonly hasSecondSwitch: boolean;
   readonly hasSecondUps: boolean;
-  /** Dual node only. `guest` is a VM on PMX1. */
+  /** Dual node only: where the QDevice runs. `guest` is a VM on PMX1. */
   readonly qdevice: (typeof QDEVICE_PLACES)[number];
   /** Dual node only: Corosync uses two direct cables instead of the LAN. */
   readonly hasLinks: boolean;
@@ -17,7 +17,7 @@ export interface Setup {
   readonly isLanBusy: boolean;
 }
 
-/** `disk1a` is the first disk of node 1. */
+/** A component that can fail. For example, `disk1a` is the first disk of node 1. */
 export type Part = `${'switch' | 'ups' | 'node' | 'link'}${number}` | `disk${number}${'a' | 'b'}` | 'qdevice';
 
 export type Cause = 'power' | 'network' | 'server' | 'quorum' | 'disks' | 'minSize';
@@ -25,7 +25,7 @@ export type Cause = 'power' | 'network' | 'server' | 'quorum' | 'disks' | 'minSi
 export interface GuestState {
   readonly name: string;
   readonly home: number;
-  /** Where it ends up. */
+  /** The node that the guest is on after HA has reacted. `home` is its original node. */
   readonly node: number;
   /** Why clients cannot use it. Absent when they can. */
   readonly cause?: Cause;
@@ -45,7 +45,7 @@ const CEPH_MIN_SIZE = 2;
 
 export const nodeIdsOf = (architecture: Architecture): readonly number[] => NODE_IDS[architecture];
 
-/** A ZFS mirror, or the one OSD that each node of the Ceph lab has. */
+/** Returns a node's disks: the two of a ZFS mirror, or the one OSD that each node of the Ceph lab has. */
 export const disksOf = (architecture: Architecture, id: number): readonly Part[] =>
   architecture === 'ceph' ? [`disk${id}a`] : [`disk${id}a`, `disk${id}b`];
 

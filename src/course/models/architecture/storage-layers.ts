@@ -1,4 +1,4 @@
-/** Which layer of a storage stack notices a fault, and what the application reads in the end. */
+/** Models which layer of a storage stack detects a fault, and what the application finally reads. */
 export const LAYERS = [
   'application',
   'memory',
@@ -26,7 +26,10 @@ export const ORIGINS: Readonly<Record<Fault, Layer>> = {
   lostWrite: 'disk',
 };
 
-/** Faults that the layer they occur in notices by itself: journal or copy-on-write, link CRC, sector ECC. */
+/**
+ * Faults that are detected in the layer where they occur: by the journal or copy-on-write, the link CRC or the sector
+ * ECC.
+ */
 const SELF_DETECTED: readonly Fault[] = ['crash', 'transfer', 'unreadable'];
 
 export interface Trace {
@@ -36,7 +39,10 @@ export interface Trace {
   readonly passed: readonly Layer[];
 }
 
-/** Each stack mirrors two disks, and the read goes to the affected one. */
+/**
+ * Traces a fault through the layers of a stack. Assumes a mirror of two disks and that the read goes to the affected
+ * one.
+ */
 export function traceFault(stack: Stack, fault: Fault): Trace {
   const origin = ORIGINS[fault];
   const depth = LAYERS.indexOf(origin);

@@ -10,7 +10,7 @@ import { findNode, type Group, nameOf } from './tree.ts';
 export interface BuilderView {
   readonly result: DiagramResult;
   readonly downtimeHours: number;
-  /** Formulas of the groups, from the innermost out; the service last. */
+  /** The formulas of the groups, from the innermost outwards. That of the whole service comes last. */
   readonly steps: readonly NamedStep[];
   readonly importance: readonly Importance[];
   /** The block whose improvement saves the most downtime; undefined if none saves any. */

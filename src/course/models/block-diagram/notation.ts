@@ -7,7 +7,10 @@ import { blockLimit } from './edit.ts';
 import { blockCount, type Group, renumbered } from './tree.ts';
 
 export const nameLimit = 24;
-/** Far more than the builder makes, and few enough for the recursion of reading and drawing. */
+/**
+ * The limit on groups in a parsed diagram. It is far more than the builder creates, but keeps the recursion of
+ * parsing and drawing shallow.
+ */
 const GROUPS_MAX = 200;
 
 export function writeDiagram(node: Diagram): string {
@@ -51,7 +54,7 @@ function readNode(text: string, start: number): Read | null {
   return { node, end };
 }
 
-/** Members up to the closing bracket, which is read as well. */
+/** Parses a group's members, up to and including the closing bracket. */
 function readMembers(text: string, start: number): { members: Diagram[]; end: number } | null {
   const members: Diagram[] = [];
   let at = start;

@@ -64,7 +64,6 @@ function shortened(name: string): string {
   return name.length > 26 ? `${name.slice(0, 25).trimEnd()}…` : name;
 }
 
-/** How many blocks a tree has. */
 export function blockCount(diagram: Diagram): number {
   return blocksOf(diagram).length;
 }

@@ -1,9 +1,12 @@
 /**
- * When each step of an HA failover happens in a two-node cluster with a QDevice. Unlike a full run, it accepts other
- * timeouts than the real ones. A test compares the two.
+ * Computes when each step of an HA failover happens in a two-node cluster with a QDevice. Unlike the simulator, this
+ * model accepts timeouts other than the real ones. A test compares the two.
  */
 
-/** In seconds. The page passes them in, because the simulator's constants come with the whole HA stack. */
+/**
+ * The HA timeouts in seconds. The page passes them in, because importing the simulator's constants would load the
+ * whole HA stack.
+ */
 export interface HaTimeouts {
   readonly roundS: number;
   readonly watchdogS: number;
@@ -15,11 +18,11 @@ export interface HaTimeouts {
 export interface Outage {
   /** How long before the outage the node's LRM last renewed its lock and watchdog. */
   readonly lockAgeS: number;
-  /** The same for the manager lock, if the node was the master. */
+  /** How long before the outage the node last renewed the manager lock, if it was the master. */
   readonly masterLockAgeS?: number | undefined;
 }
 
-/** Seconds after the outage. */
+/** The time of each step of the failover, in seconds after the outage. */
 export interface FailoverTimes {
   /** The watchdog resets the node, if it is still running. */
   readonly resetS: number;

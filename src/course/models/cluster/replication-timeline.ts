@@ -1,8 +1,11 @@
-/** The runs of one replication job, and what a crash would lose. A test compares the schedule with a full run. */
+/**
+ * Models the runs of one replication job and the data that a crash would lose. A test compares the schedule with the
+ * simulator's.
+ */
 
 /** Pauses after failed runs of pvesr, in minutes. The last one repeats. */
 export const RETRY_MINUTES = [5, 10, 15, 30] as const;
-/** A link of 1 Gbit/s. */
+/** The throughput of a 1 Gbit/s link. */
 const LINK_MB_PER_S = 125;
 /** The duration of a run that transfers no data. */
 const OVERHEAD_S = 2;
@@ -31,7 +34,7 @@ function nextStartS({ startS, endS, failCount }: Run, intervalS: number): number
   return Math.max(dueS, Math.ceil(endS / MINUTE_S) * MINUTE_S);
 }
 
-/** The runs that start before `untilS`. The first one has succeeded an interval before second 0. */
+/** Returns the runs that start before `untilS`. The list begins with a successful run one interval before second 0. */
 export function replicationRuns(setup: JobSetup, untilS: number): readonly Run[] {
   const intervalS = setup.intervalMin * MINUTE_S;
   const runs: Run[] = [{ startS: -intervalS, endS: -intervalS, failCount: 0 }];

@@ -1,4 +1,4 @@
-/** Converts between a game and the pool that the tools share. */
+/** Converts between the state of the pool expansion game and the pool description that the ZFS tools share. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { versions } from '../pool-design/design.ts';
 import type { PoolAdapter } from '../pool-design/handover.ts';
@@ -6,7 +6,7 @@ import { type Game, replayGame } from './game.ts';
 import { MAX_DISKS, setupOf, setupProblem } from './own-pool.ts';
 import { isWidened } from './pool.ts';
 
-/** RAIDZ expansion came with 2.3. */
+/** Maps an OpenZFS version to one of the game's two: with or without RAIDZ expansion, which came with 2.3. */
 const gameVersion = (version: OpenZfsVersion): Game['version'] =>
   versions.indexOf(version) < versions.indexOf('2.3') ? '2.1' : '2.4';
 

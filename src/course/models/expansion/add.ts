@@ -1,4 +1,4 @@
-/** `zpool add` in the game, with the checks in the order of the real command. */
+/** Implements `zpool add` for the pool expansion game, with the checks in the same order as the real command. */
 
 import { addErrorText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
 import { overridableText, poolMismatchText, specText } from '../../../shell/programs/zpool/spec-text.ts';

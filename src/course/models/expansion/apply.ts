@@ -1,4 +1,7 @@
-/** Applies a move to the planner's model of a pool. A unit test compares results and messages with the shell's zpool. */
+/**
+ * Applies a move (a `zpool` command) to the pool of the expansion game. A unit test compares results and messages
+ * with the simulated shell's `zpool`.
+ */
 
 import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
 import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
@@ -19,7 +22,7 @@ export type Conditions = Pick<PlanTask, 'version' | 'usedBytes'>;
 interface Target extends Conditions {
   readonly pool: Pool;
   readonly vdev: PoolVdev;
-  /** Undefined if the command names a mirror or RAIDZ as a whole. */
+  /** The disk that the command names. Undefined if it names a mirror or RAIDZ as a whole. */
   readonly member: PlanDisk | undefined;
   readonly refuse: (rule: Rule, reason: PoolRefusal['rule']) => MoveResult;
 }
@@ -90,7 +93,10 @@ function errorPrefix(move: Extract<Move, { target: string }>): string {
   return `cannot ${move.verb} ${move.target}`;
 }
 
-/** Undefined if the move names a target that is not in the pool or a disk that is not free. */
+/**
+ * Returns the new pool, or the reason why ZFS rejects the move. Undefined if the move names a target that is not in
+ * the pool or a disk that is not free.
+ */
 export function applyMove(pool: Pool, move: Move, conditions: Conditions): MoveResult | undefined {
   if (move.verb === 'add') return applyAdd(pool, move);
   const isNamed = ({ name }: PlanDisk) => name === move.target;

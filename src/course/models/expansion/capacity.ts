@@ -12,7 +12,7 @@ import { spaceOfVdevs } from '../../../simulator/zfs/space/pool-space.ts';
 import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import { geometryOf, type PoolVdev } from './pool.ts';
 
-/** A vdev grows by more metaslabs of its original size. */
+/** Returns a vdev's metaslabs. Their size is fixed at creation, so a vdev grows by getting more of them. */
 function metaslabsOf(vdev: PoolVdev): Metaslabs {
   const bytes = metaslabBytes(topLevelBytes(vdev.created));
   return metaslabSpace(vdev.created, Math.floor(topLevelBytes(geometryOf(vdev)) / bytes), bytes);
@@ -40,13 +40,19 @@ export function usableBytes(vdevs: readonly PoolVdev[]): number {
   return vdevs.reduce((bytes, vdev) => bytes - extraParity(vdev), rewrittenBytes(vdevs));
 }
 
-/** A new member must hold its share of the metaslabs, so it may be very slightly smaller than the others. */
+/**
+ * Whether a disk is large enough to join a vdev. It must hold its share of the metaslabs, so it may be very slightly
+ * smaller than the others.
+ */
 export function isLargeEnough(vdev: PoolVdev, { sizeBytes }: PlanDisk): boolean {
   const shares = vdev.layout.type === 'raidz' ? vdev.disks.length : 1;
   return leafBytes(wholeDiskBytes(sizeBytes)) * shares >= metaslabsOf(vdev).totalBytes;
 }
 
-/** OpenZFS removes a vdev only if the pool has as much space available as the whole vdev provides. */
+/**
+ * Whether the pool has enough space to remove a vdev. OpenZFS requires as much available space as the whole vdev
+ * provides.
+ */
 export function hasSpaceToRemove(vdevs: readonly PoolVdev[], vdev: PoolVdev, usedBytes: number): boolean {
   return listedBytes(vdevs) - usedBytes >= vdevBytes(vdev);
 }

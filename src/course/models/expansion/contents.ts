@@ -18,7 +18,7 @@ const ROWS = 8;
 
 export const poolScale = (pool: Pick<PlanState, 'vdevs' | 'free'>): Scale => scaleOf(allDisks(pool), ROWS);
 
-/** All vdevs start equally full. */
+/** Creates a pool whose vdevs are all filled to the same share with sample blocks. */
 export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[], usedBytes: number): Pool {
   const empty = vdevs.map(emptyVdev);
   const share = usedBytes / empty.reduce((sum, vdev) => sum + vdevBytes(vdev), 0);
@@ -34,7 +34,7 @@ export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[]
   };
 }
 
-/** Each block of a removed vdev goes to the emptiest of the others. */
+/** Distributes the blocks of a removed vdev, each to the emptiest remaining vdev. */
 export function spreadBlocks(vdevs: readonly PoolVdev[], blocks: readonly Block[]): PoolVdev[] {
   const filled = vdevs.map((vdev) => ({ ...vdev, blocks: [...vdev.blocks] }));
   const fillOf = (vdev: PoolVdev): number => (vdev.blocks.length + 1) / smallestOf(vdev);

@@ -8,12 +8,15 @@ export function poolSurvival(vdevs: readonly PlanVdev[]): Survival {
   return survivalOf(vdevs.map((vdev) => ({ disks: vdev.disks.length, tolerated: toleranceOf(vdev) })));
 }
 
-/** One lost vdev loses the pool. */
+/** Whether more disks of a vdev have failed than it tolerates, which loses the whole pool. */
 export function isLost(vdev: PlanVdev, failed: readonly string[]): boolean {
   return vdev.disks.filter(({ name }) => failed.includes(name)).length > toleranceOf(vdev);
 }
 
-/** Up to `count` disks of the weakest vdev. Among equals, it takes the newest vdev and its newest disks. */
+/**
+ * Picks the worst disks to fail: up to `count` disks of the vdev with the least redundancy. In a tie, it takes the
+ * newest vdev and its newest disks.
+ */
 export function worstDisks(vdevs: readonly PlanVdev[], count: number): string[] {
   const vdev = vdevs.reduce((weakest, next) => (toleranceOf(next) <= toleranceOf(weakest) ? next : weakest));
   return vdev.disks.slice(-count).map(({ name }) => name);

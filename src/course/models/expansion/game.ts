@@ -1,4 +1,7 @@
-/** A game is a level or a pool for free play, an OpenZFS version and a list of moves. The rest is computed. */
+/**
+ * The state of the pool expansion game: a level or a free-play pool, an OpenZFS version and a list of moves.
+ * Everything else is computed by replaying the moves.
+ */
 import { poolKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { applyMove, type Conditions } from './apply.ts';
@@ -17,7 +20,7 @@ export const GAME_VERSIONS = ['2.1', '2.4'] as const;
 
 export interface Game {
   readonly level: LevelId | 'free';
-  /** Where free play starts. */
+  /** The initial pool in free play. */
   readonly setup: PoolSetup;
   readonly version: (typeof GAME_VERSIONS)[number];
   readonly moves: readonly Move[];
@@ -38,17 +41,27 @@ interface Replay {
   readonly isValid: boolean;
 }
 
+/**
+ * The state of a game after its moves. `par` is the length of the level's shortest solution, and `hint` the best next
+ * move.
+ */
 export interface Position extends Replay {
   /** `unsolvable`: the level has no solution in this version. `dead-end`: it had one before the player's moves. */
   readonly status: 'free' | 'playing' | 'solved' | 'dead-end' | 'unsolvable';
   readonly goal?: Goal;
   readonly par?: number | undefined;
   readonly hint?: Move | undefined;
-  /** A detour has just grown a pool that lacks redundancy. A failure test shows what that costs. */
+  /**
+   * Whether the last move added capacity while the pool lacks the required redundancy, and is not part of a shortest
+   * solution. A failure test then shows the consequence.
+   */
   readonly isMistake?: boolean;
 }
 
-/** Stops at the first refusal, so the same moves can be compared between versions. */
+/**
+ * Applies the game's moves to its initial pool. It stops at the first rejected move, so the same moves can be
+ * compared between versions.
+ */
 export function replayGame({ level, setup, version, moves }: Game): Replay {
   const start = level === 'free' ? startOf(setup) : { ...LEVELS[level], pool: initialPool(LEVELS[level]) };
   const conditions = { version, usedBytes: start.usedBytes };

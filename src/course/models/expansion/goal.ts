@@ -1,4 +1,4 @@
-/** The goal of a level. Any layout that meets every requirement solves it. */
+/** The goal of a level in the pool expansion game. Any layout that meets every requirement solves the level. */
 
 import { usableBytes } from './capacity.ts';
 import { poolSurvival } from './failure.ts';

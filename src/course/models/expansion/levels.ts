@@ -116,7 +116,7 @@ export const LEVELS: Readonly<Record<LevelId, Level>> = {
   },
 };
 
-/** Disks are named sda, sdb, … in order, with the spares last. */
+/** Builds a level's initial pool. Disks are named sda, sdb, … in order, with the spares last. */
 export function initialPool({ start, spares, usedBytes }: Level): Pool {
   let count = 0;
   const toDisk = (sizeBytes: number) => ({ name: diskName(count++), sizeBytes });

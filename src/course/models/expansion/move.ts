@@ -1,4 +1,4 @@
-/** A move of the game is one zpool command. */
+/** Formats and parses the moves of the pool expansion game. Each move is one `zpool` command. */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { POOL } from './levels.ts';
 

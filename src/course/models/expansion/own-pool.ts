@@ -1,4 +1,4 @@
-/** The pools of free play: two examples, or the reader's own. */
+/** The pools for free play in the expansion game: two examples, or one that the user defines. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { diskCatalogue, maxRackSlots, unassignedSlots } from '../pool-design/design.ts';
@@ -32,11 +32,12 @@ export const EXAMPLES: Readonly<Record<ExampleId, PoolSetup>> = {
   },
 };
 
-/** Why free play cannot start from this pool. */
+/** Returns the reason why free play cannot start from this pool, if there is one. */
 export function setupProblem(setup: PoolSetup): SetupProblem | undefined {
   return sizeProblem(setup, MAX_DISKS) ?? (hasDraid(setup) ? 'draid' : undefined);
 }
 
+/** Builds the game's initial pool and its amount of data from a setup. */
 export function startOf(setup: PoolSetup): { readonly pool: Pool; readonly usedBytes: number } {
   const toDisk = (place: number): PlanDisk => ({ name: diskName(place), sizeBytes: setup.rack[place] ?? 0 });
   const vdevs = setup.vdevs
@@ -48,7 +49,7 @@ export function startOf(setup: PoolSetup): { readonly pool: Pool; readonly usedB
   return { pool: createPool(vdevs, unassignedSlots(setup).map(toDisk), usedBytes), usedBytes };
 }
 
-/** The pool after its moves, for another tool. Disks keep their names. */
+/** Converts the game's current pool to a setup that another pool tool can open. Disks keep their names. */
 export function setupOf(pool: Pool, usedBytes: number): PoolSetup {
   const names = Array.from({ length: maxRackSlots }, (_, place) => diskName(place));
   const disks = allDisks(pool);

@@ -7,7 +7,7 @@ import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Block } from '../pool-design/blocks.ts';
 
 export interface PoolVdev extends PlanVdev {
-  /** Fixes the size of its metaslabs and the parity share that `zfs list` assumes. */
+  /** The vdev's geometry at creation, which fixes its metaslab size and the parity share that `zfs list` assumes. */
   readonly created: TopLevelVdev;
   /** The data that it held before the first move. */
   readonly initialBytes: number;
@@ -40,6 +40,6 @@ export function allDisks({ vdevs, free }: Pick<PlanState, 'vdevs' | 'free'>): Pl
   return [...vdevs.flatMap(({ disks }) => disks), ...free];
 }
 
-/** sdz comes before sdaa. */
+/** Compares disks by device name, so that sdz sorts before sdaa. */
 export const byName = (a: PlanDisk, b: PlanDisk): number =>
   a.name.length - b.name.length || (a.name < b.name ? -1 : 1);

@@ -1,4 +1,7 @@
-/** The result of a move. Each effect and rule has an explanation in the widget's texts. */
+/**
+ * The result of a move in the pool expansion game: its effect, or the ZFS rule that rejects it. The widget's texts
+ * explain each effect and rule.
+ */
 import type { Pool } from './pool.ts';
 
 export type Effect =

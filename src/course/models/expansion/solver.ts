@@ -23,7 +23,7 @@ function selectionsOf(free: readonly PlanDisk[]): string[][] {
   return selections.slice(1).sort((a, b) => b.length - a.length);
 }
 
-/** Safe moves come first, so that a hint prefers them among equally short solutions. */
+/** Lists the moves to try. Safe ones come first, so that a hint prefers them among equally short solutions. */
 function candidatesOf({ vdevs, free }: Pool): Move[] {
   const members = vdevs.flatMap(({ disks }) => onePerSize(disks).map(({ name }) => name));
   const names = vdevs.map(vdevName);
@@ -45,7 +45,7 @@ function candidatesOf({ vdevs, free }: Pool): Move[] {
   ];
 }
 
-/** A breadth-first search. Undefined if no moves reach the goal. */
+/** Returns a shortest solution by breadth-first search, or undefined if the goal cannot be reached. */
 export function solve(level: Level, version: OpenZfsVersion, start: Pool): readonly Move[] | undefined {
   if (meetsGoal(level.goal, start)) return [];
   const conditions = { version, usedBytes: level.usedBytes };

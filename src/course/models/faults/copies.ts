@@ -63,7 +63,10 @@ export function newestDataMs(world: World, host: string, vmid: string): number |
   return volume && lastWriteMs(world, host, volume.id);
 }
 
-/** After a live migration, the disk that stays behind is newer than the job's last run. */
+/**
+ * Returns the age of a replica's data. It also inspects the disk, because the one left behind by a live migration is
+ * newer than the job's last run.
+ */
 function replicaAgeMs(world: World, host: string, vmid: string, lastSyncS: number): number {
   const { nowMs, startEpochMs } = world.kernel;
   const syncedAtMs = lastSyncS * 1000 - startEpochMs;

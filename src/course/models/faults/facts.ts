@@ -35,7 +35,7 @@ export type Fact =
       readonly copy: DrawnCopy;
     }
   | { readonly code: 'cephBlocked' | 'cephPauses' }
-  /** `1021/3063 objects degraded (33.333%)` */
+  /** Ceph has degraded objects. `copies` is a text such as `1021/3063 objects degraded (33.333%)`. */
   | { readonly code: 'cephDegraded'; readonly copies: string };
 
 function membership(world: World, { name: host, state, count }: HostMembership): Fact {
@@ -97,7 +97,7 @@ function forecastFact(world: World, vmid: string, guest: string, forecast: Forec
 
 /** How long a guest's recovery is still reported. */
 const BACK_MS = 600_000;
-/** Shorter gaps are those of a live migration. */
+/** The shortest outage that is reported. Shorter gaps come from live migrations. */
 const GAP_MS = 1000;
 
 const isFresh = (world: World, sinceMs: number, untilAtMs: number) =>

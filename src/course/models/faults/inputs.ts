@@ -55,7 +55,7 @@ function faultsFor(world: World, host: string, harm: FailureMode): readonly Faul
   }
 }
 
-/** Faults that can happen now, as inputs. */
+/** Converts faults to inputs, dropping those that cannot be applied in the current state. */
 function applicableInputs(world: World, faults: readonly Fault[]): readonly Input[] {
   return faults
     .filter((fault) => faultRefusal(world, fault) === undefined)

@@ -16,7 +16,7 @@ export interface VoteCount {
 export interface HostMembership {
   readonly name: string;
   readonly state: HostState;
-  /** Absent while corosync does not run there. */
+  /** The host's vote counts. Absent while Corosync is not running on it. */
   readonly count?: VoteCount;
   /** Whether the QDevice's vote counts for this host. */
   readonly hasDeviceVote: boolean;

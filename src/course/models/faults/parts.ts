@@ -27,10 +27,10 @@ export interface FailureMode {
 
 export type PartKind = 'host' | 'port' | 'disk' | 'pool' | 'guest' | 'switch' | 'feed';
 
-/** A component that the user can select, break and repair. */
+/** A component that the user can select, break and repair. `harms` lists the ways in which it can fail. */
 export interface Part {
   readonly kind: PartKind;
-  /** Absent for shared parts, such as switches and power feeds. */
+  /** The host that the part belongs to. Absent for shared parts, such as switches and power feeds. */
   readonly host?: string;
   /** The name of the device, pool, network, feed or host, or a guest's VMID. */
   readonly name: string;
@@ -58,11 +58,11 @@ export interface DrawnGuest extends Part {
 
 /** A replica of a guest's disks on another node. */
 export interface DrawnCopy {
-  /** `VM 100` */
+  /** The guest's label, such as `VM 100`. */
   readonly guest: string;
   readonly from: string;
   readonly to: string;
-  /** Absent before the first run from the guest's current node. */
+  /** The age of the replica's data. Absent before the first replication from the guest's current node. */
   readonly ageMs?: number;
   /**
    * `late`: a run is overdue. `frozen`: the source node is down. `failed`: the last run failed. `blocked`: the source
@@ -127,7 +127,6 @@ export function keyOf({ kind, host = '', name }: Pick<Part, 'kind' | 'host' | 'n
   return `${kind} ${host} ${name}`;
 }
 
-/** The parts of a unit. */
 export function partsOf(unit: Unit): readonly Part[] {
   if (!isHostUnit(unit)) return [unit.part];
   const { part, guests, pools, disks, ports } = unit;

@@ -84,7 +84,7 @@ function resetOf(world: World, host: string, isQuorate: boolean): HostUnit['rese
   return { inMs: due.atMs - world.kernel.nowMs, isCertain: due.isCertain };
 }
 
-/** A node outside the cluster has its own list of guests. */
+/** Returns the guests of a node that is not in the cluster, or undefined for a cluster member. */
 function standaloneGuests(world: World, host: string): readonly GuestFile[] | undefined {
   const database = world.pmxcfs.hosts[host]?.database;
   return database && isStandalone(world, host) ? guestsOf(database) : undefined;

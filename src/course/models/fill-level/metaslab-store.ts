@@ -112,7 +112,6 @@ export function write(
   return { store: { ...store, metaslabs, ...(active ? { active } : {}) }, extents };
 }
 
-/** Frees the extents. */
 export function release(store: Store, extents: readonly Extent[]): Store {
   const metaslabs = [...store.metaslabs];
   for (const { metaslab: at, from, to } of extents) {

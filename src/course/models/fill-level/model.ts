@@ -17,7 +17,7 @@ import {
 } from './workload.ts';
 
 export interface FillSettings {
-  /** Percent of SIZE. */
+  /** The fill level, as a percentage of SIZE in `zpool list`. */
   readonly level: number;
   /** Percent of the files that are deleted afterwards. */
   readonly deleted: number;
@@ -28,6 +28,7 @@ export interface FillSettings {
   readonly seed: number;
 }
 
+/** One metaslab as it is drawn. `isBySize` means that it allocates by best fit. */
 export interface MetaslabView {
   /** The shares of the metaslab used by live files (`live`) and by deleted files that a snapshot holds (`held`). */
   readonly live: number;
@@ -38,17 +39,18 @@ export interface MetaslabView {
   readonly longestFreeBytes: number;
 }
 
+/** The figures that the widget shows. `bySize` is the number of metaslabs that allocate by best fit. */
 export interface FillView {
   readonly sizeBytes: number;
   readonly allocatedBytes: number;
   readonly freeBytes: number;
-  /** Both in percent, as `zpool list` rounds them. */
+  /** FRAG in percent, rounded as in `zpool list`. `capacity` is CAP in the same form. */
   readonly fragmentation: number;
   readonly capacity: number;
   readonly availableBytes: number;
   readonly snapshotBytes: number;
   readonly datasetBytes: number;
-  /** The level at which writing ends, in percent of SIZE. */
+  /** The fill level at which writes start to fail, as a percentage of SIZE. */
   readonly endPercent: number;
   /** A write was refused, and nothing has been freed since. */
   readonly isFull: boolean;
@@ -70,7 +72,7 @@ const vdev: TopLevelVdev = {
 };
 const pool = poolSpace([vdev]);
 const divided = metaslabsOf(vdev);
-/** One metaslab is set aside for the intent log. */
+/** The space available to the workload. One metaslab is set aside for the intent log. */
 const space: Space = {
   metaslabs: divided.count - 1,
   metaslabBytes: divided.bytes,

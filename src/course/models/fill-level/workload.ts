@@ -2,7 +2,7 @@
 import { drawInt } from '../../../simulator/kernel/random.ts';
 import { type Extent, emptyStore, release, type Search, type Store, write } from './metaslab-store.ts';
 
-/** Sizes of the files, in powers of two of a block: each power is equally likely. */
+/** The range of file sizes in blocks, as exponents of two. Each exponent is equally likely. */
 const fileKinds = {
   small: { least: 5, most: 8 },
   mixed: { least: 3, most: 11 },

@@ -28,8 +28,8 @@ export function changeOutage(
 }
 
 /**
- * The longest outage becomes two of half its length, the second one in the middle of the longest uptime: the same
- * downtime in more failures. Unchanged without an outage or when the list is full.
+ * Splits the longest outage in half and moves one half to the middle of the longest uptime, giving the same downtime
+ * with more failures. Does nothing if there is no outage or the list is full.
  */
 export function splitLongest(settings: TimelineSettings): TimelineSettings {
   const { outages } = settings;

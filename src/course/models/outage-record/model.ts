@@ -32,7 +32,7 @@ export interface TimelineView {
   /** The outages, merged and clipped to the recorded period. */
   readonly outages: readonly Outage[];
   readonly observed: ObservedResult;
-  /** Undefined without an outage. */
+  /** The results under both MTBF conventions. Undefined if there is no outage. */
   readonly readings: Readings | undefined;
 }
 
@@ -40,7 +40,10 @@ export interface TimelineView {
 export interface Readings {
   readonly statedMtbfHours: number;
   readonly asMeant: RepairResult;
-  /** Undefined if the other reading is impossible, because the repair takes longer than the MTBF. */
+  /**
+   * The result of interpreting the MTBF in the wrong convention. Undefined if that is impossible because the repair
+   * takes longer than the MTBF.
+   */
   readonly misread: RepairResult | undefined;
 }
 
@@ -85,7 +88,7 @@ export function snapHours(recordHours: number): number {
   return Number((factor * magnitude).toPrecision(1));
 }
 
-/** Hours as a field's value in the unit of the record, without noise of the conversion. */
+/** Converts hours to the unit of the given duration, rounded to six digits for a form field. */
 export function asField(hours: number, { unit }: Duration): Duration {
   return { value: Number(durationIn(unit, hours).value.toPrecision(6)), unit };
 }

@@ -1,11 +1,11 @@
-/** Converts between the builder's design and the pool that the tools share. */
+/** Converts between the pool builder's design and the pool description that the ZFS tools share. */
 import { type Design, maxRackSlots } from './design.ts';
 import { normalizeVdevs } from './edit.ts';
 import type { PoolAdapter } from './handover.ts';
 import { presetDesigns } from './presets.ts';
 import { problemsOf } from './problems.ts';
 
-/** The builder has no setting for the fill level. In percent. */
+/** The fill level in percent that is passed to other tools by default, because the builder has no such setting. */
 const SAMPLE_USED = 40;
 
 export const builderAdapter: PoolAdapter<Design> = {

@@ -8,9 +8,9 @@ type Vdev = Pick<PlanVdev, 'layout' | 'disks'>;
 
 export interface Block {
   readonly name: string;
-  /** Fixed when the block is written. Widening a RAIDZ does not change it. */
+  /** The number of data sectors. It is fixed when the block is written; widening a RAIDZ does not change it. */
   readonly dataSectors: number;
-  /** Shows how data would be written from now on. */
+  /** Marks a preview block, which shows how data would be written from now on. */
   readonly isNew?: boolean;
 }
 
@@ -22,9 +22,9 @@ export interface Sector {
 }
 
 export interface FilledDisk extends PlanDisk {
-  /** From the bottom up. */
+  /** The disk's sectors, from the bottom of the drawing upwards. */
   readonly sectors: readonly Sector[];
-  /** A vdev uses only as much of a disk as its smallest disk has. */
+  /** The part of the disk that its vdev uses, which is limited by the vdev's smallest disk. */
   readonly usableBytes: number;
 }
 
@@ -68,7 +68,10 @@ export function sampleBlocks(vdevs: readonly Vdev[], share: number, scale: Scale
   });
 }
 
-/** Real blocks vary in size, which spreads parity over all disks. Rotating each block has the same effect. */
+/**
+ * Returns a block's parity and data sectors, rotated to spread parity over all disks. In a real pool, varying block
+ * sizes have that effect.
+ */
 function stripeOf(block: Block, parity: number, rotation: number): Sector[] {
   const { name, dataSectors } = block;
   const data = Array.from({ length: dataSectors }, (_, at) => `${name}${at + 1}`);
@@ -84,7 +87,10 @@ function stripeOf(block: Block, parity: number, rotation: number): Sector[] {
   return [...sectors.slice(start), ...sectors.slice(0, start)];
 }
 
-/** A mirror has every block on every disk. RAIDZ deals the sectors out row by row, so they reflow when it widens. */
+/**
+ * Places the blocks' sectors on a vdev's disks. A mirror has every block on every disk. RAIDZ fills the disks row by
+ * row, so the sectors reflow when it widens.
+ */
 export function fillDisks(vdev: Vdev, blocks: readonly Block[]): FilledDisk[] {
   const parity = parityOf(vdev.layout);
   const sectors = blocks.flatMap((block, at) =>

@@ -26,7 +26,7 @@ export interface MeasuredVdev extends TopLevelVdev {
   readonly leafBytes: number;
   readonly topLevelBytes: number;
   readonly metaslabs: Metaslabs;
-  /** In 512ths. */
+  /** The ratio of usable to raw space that ZFS assumes for the vdev, in 512ths. */
   readonly deflateRatio: number;
 }
 
@@ -34,7 +34,7 @@ export interface MeasuredVdev extends TopLevelVdev {
 export interface BlockFacts {
   readonly vdev: TopLevelVdev;
   readonly logicalBytes: number;
-  /** After compression. */
+  /** The block's size after compression. */
   readonly physicalBytes: number;
   readonly allocation: BlockAllocation;
   readonly allocatedBytes: number;
@@ -45,9 +45,12 @@ export interface BlockFacts {
 export interface Capacity {
   readonly vdevs: readonly MeasuredVdev[];
   readonly space: PoolSpace;
-  /** Uncompressed data of the design's kind that fits, without metadata. */
+  /**
+   * The amount of data that fits with the design's block size and compression ratio, measured before compression and
+   * ignoring metadata.
+   */
   readonly dataBytes: number;
-  /** One for each shape of vdev. */
+  /** The space used by one block, for each distinct vdev layout and width. */
   readonly blocks: readonly BlockFacts[];
 }
 

@@ -9,11 +9,14 @@ import { type LineIssue, type LineNote, refused } from './line-issue.ts';
 
 const MAX_LENGTH = 20_000;
 const MAX_WORDS = 1000;
-/** `sd[a-f]`, `nvme[013]n1` */
+/** Matches the brackets in a glob such as `sd[a-f]` or `nvme[013]n1`. */
 const BRACKETS = /\[((?:[a-z\d](?:-[a-z\d])?)+)\]/gi;
 const COMMAND = /^\s*(?:sudo\s+)?(?:\/usr)?(?:\/s?bin\/)?(?=zpool\b)/;
 
-/** A leading `#` is a prompt before `zpool`, and a comment before anything else. */
+/**
+ * Strips the shell prompt, `sudo` and the program's directory from a line. A leading `#` counts as a prompt before
+ * `zpool`, and as a comment otherwise.
+ */
 function withoutPrompt(line: string): string {
   const rest = line.replace(PROMPT, '');
   return COMMAND.test(rest) ? rest.replace(COMMAND, '') : line.replace(/^> /, '');

@@ -1,4 +1,4 @@
-/** Finds the disks of the rack for the device names in a command. */
+/** Maps the device names in a `zpool create` command to the disks in the pool builder's rack. */
 import { matchesGlob } from '../../../shell/language/patterns.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { type Design, slotOfDisk, unassignedSlots } from './design.ts';

@@ -7,7 +7,7 @@ import { ashiftRange, blockSizes } from './design.ts';
 import { type LineIssue, refused } from './line-issue.ts';
 
 const defaultAshift = 12;
-/** Flags, then at most one option with a value. */
+/** Matches a group of short options: any flags, then at most one option with a value. */
 const OPTION = /^-(?=.)([fnd]*)(?:([oOmRt])(.*))?$/;
 
 interface Options {

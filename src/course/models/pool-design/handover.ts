@@ -17,13 +17,20 @@ export type SetupProblem = 'empty' | 'too-large' | 'draid' | 'impossible';
 export interface PoolAdapter<Settings extends object> {
   readonly maxDisks: number;
   readonly fromPool: (pool: SharedPool) => Settings | SetupProblem;
-  /** `received` supplies what the tool has no setting for. */
+  /**
+   * Converts the tool's settings to a shared pool. Values that the tool has no setting for come from `received`, the
+   * pool that it was given.
+   */
   readonly toPool: (settings: Settings, received?: SharedPool) => SharedPool;
 }
 
 export const hasDraid = ({ vdevs }: PoolSetup): boolean =>
   vdevs.some(({ layout }) => layout.type === 'draid');
 
+/**
+ * Reports a pool that has no vdevs, too many disks for the tool, or a vdev with an invalid number of disks
+ * (`impossible`).
+ */
 export function sizeProblem({ rack, vdevs }: PoolSetup, maxDisks: number): SetupProblem | undefined {
   if (vdevs.length === 0) return 'empty';
   if (rack.filter((bytes) => bytes > 0).length > maxDisks) return 'too-large';

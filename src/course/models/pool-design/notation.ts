@@ -40,7 +40,7 @@ function kindToken(layout: Layout): string {
   return layout.type === 'draid' ? `${word}_${layout.data}_${layout.spares}` : word;
 }
 
-/** Formats slots, merging consecutive ones into ranges: `0-5.8`. */
+/** Formats slots, merging consecutive ones into ranges: `0-5.8` is slots 0 to 5 and slot 8. */
 function runsOf(places: readonly number[]): string {
   const runs: { from: number; to: number }[] = [];
   for (const place of places) {

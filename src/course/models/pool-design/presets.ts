@@ -1,4 +1,4 @@
-/** Ready-made designs: those that the lesson works through, and some that surprise. */
+/** The pool builder's presets: the lesson's worked examples, and some designs with surprising results. */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { type CatalogueDisk, type Design, diskCatalogue } from './design.ts';
 

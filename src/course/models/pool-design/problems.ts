@@ -19,7 +19,7 @@ export interface Problems {
   readonly overridable: readonly ReplicationRefusal[];
 }
 
-/** Each disk of a stripe is a top-level vdev of its own. */
+/** Returns the design's top-level vdevs, with each disk of a stripe as a separate vdev. */
 export function topLevelsOf({ vdevs }: Pick<Design, 'vdevs'>): readonly DesignVdev[] {
   return vdevs.flatMap(({ layout, disks }): readonly DesignVdev[] =>
     layout.type === 'disk' ? disks.map((disk) => ({ layout, disks: [disk] })) : [{ layout, disks }],

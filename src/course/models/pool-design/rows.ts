@@ -8,11 +8,11 @@ import type { PoolSetup } from './setup.ts';
 
 export interface DiskRow {
   readonly count: number;
-  /** In bytes. The last size applies to all remaining disks. */
+  /** The disk sizes in bytes. The last size applies to all remaining disks. */
   readonly sizes: readonly number[];
 }
 
-/** A stripe row stands for one vdev per disk. */
+/** A row that describes one vdev or, for a stripe, one vdev per disk. */
 export interface VdevRow extends DiskRow {
   readonly kind: VdevKind;
 }
@@ -26,7 +26,7 @@ export interface PoolRows {
 
 type Disks = Pick<PoolSetup, 'rack' | 'vdevs'>;
 
-/** In percent. */
+/** The highest fill level that can be set, in percent. */
 export const MAX_USED = 95;
 
 export const KINDS_WITHOUT_DRAID = ['stripe', 'mirror', 'raidz1', 'raidz2', 'raidz3'] as const;

@@ -1,4 +1,4 @@
-/** Converts between the planner's task and the pool that the tools share. */
+/** Converts between the pool planner's request and the pool description that the ZFS tools share. */
 import { type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
 import { writeVdevs } from '../pool-design/notation.ts';
 import { fromRows, toRows } from '../pool-design/rows.ts';

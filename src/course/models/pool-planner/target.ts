@@ -4,7 +4,10 @@ import { limits } from './plan-request.ts';
 
 type Target = readonly VdevRow[];
 
-/** `free` has the sizes of the free disks in ascending order. */
+/**
+ * A way to improve the pool with free disks, whose sizes `free` lists in ascending order. Returns undefined if it
+ * does not apply.
+ */
 type Strategy = (vdevs: Target, free: readonly number[]) => Target | undefined;
 
 const smallest = (row: VdevRow): number => Math.min(...sizesOf(row));
@@ -38,8 +41,8 @@ const widenRaidz: Strategy = (vdevs, free) => {
 };
 
 /**
- * Prefers a target that the free disks allow. Otherwise assumes more disks like the pool's own, which the planner
- * then reports as missing.
+ * Suggests a target layout, preferably one that the free disks allow. Otherwise it assumes more disks like those in
+ * the pool, which the planner then reports as missing.
  */
 export function suggestTarget({ vdevs, free }: PoolRows): Target {
   const assumed = vdevs.map((row) => (row.kind === 'stripe' ? row : { ...row, sizes: [smallest(row)] }));

@@ -1,4 +1,4 @@
-/** Converts between the removal check's case and the pool that the tools share. */
+/** Converts between the input of the `zpool remove` check and the pool description that the ZFS tools share. */
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { unassignedSlots } from '../pool-design/design.ts';
 import { hasDraid, type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';

@@ -1,4 +1,7 @@
-/** The vdevs of a case with their disks, in the order in which ZFS lists them. */
+/**
+ * Expands the form rows of the `zpool remove` check into vdevs with their disks, in the order in which ZFS lists
+ * them.
+ */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
@@ -10,7 +13,10 @@ export interface CaseVdev extends Omit<PlanVdev, 'id'> {
   readonly disks: readonly (PlanDisk & { readonly place: number })[];
 }
 
-/** Cache devices and spares are single disks without an ashift, whatever their row says. */
+/**
+ * Whether a row holds cache devices or spares. These are always single disks without an ashift, regardless of the
+ * row's settings.
+ */
 export function isAuxiliary({ purpose }: Pick<CaseRow, 'purpose'>): boolean {
   return purpose === 'cache' || purpose === 'spare';
 }

@@ -1,4 +1,4 @@
-/** Real checksums for the small blocks of the explorables. */
+/** Computes real Fletcher-4 checksums for the small sample blocks in the interactive storage figures. */
 
 const BLOCK_BYTES = 4096;
 /** The largest prime with four digits. */
@@ -30,11 +30,11 @@ export function blockChecksum(content: string): bigint {
   return checksum;
 }
 
-/** Four digits for display. Comparisons use all 256 bits. */
+/** Shortens a block's checksum to four digits for display. Comparisons use all 256 bits. */
 export const shortChecksum = (content: string): string =>
   `#${String(blockChecksum(content) % SHORT_MODULUS).padStart(4, '0')}`;
 
-/** Bit 0 is the most significant bit of the first byte. */
+/** Returns one bit of the content. Bit 0 is the most significant bit of the first byte. */
 export const bitOf = (content: string, bit: number): number =>
   (content.charCodeAt(bit >> 3) >> (7 - (bit & 7))) & 1;
 

@@ -37,7 +37,10 @@ export interface ChecksumTree {
 
 const isPointerBlock = (block: TreeBlock): block is PointerBlock => block in CHILDREN;
 
-/** A pointer block contains the checksums of its children. Version 1 is what a lost write leaves behind. */
+/**
+ * Returns a block's content; a pointer block contains the checksums of its children. Version 1 is the old content
+ * that a lost write leaves behind.
+ */
 export function contentOf(block: TreeBlock, version = 2): string {
   if (!isPointerBlock(block)) return `${block} version ${version}`;
   return CHILDREN[block].map((child) => blockChecksum(contentOf(child, version)).toString(16)).join(' ');
@@ -58,7 +61,10 @@ function damaged(block: TreeBlock, damage: Damage): string {
 export const versionOf = (block: TreeBlock, content: string) =>
   DAMAGES.find((damage) => content === damaged(block, damage)) ?? 'current';
 
-/** A checksum beside the block is lost or misdirected along with it, so it only reveals a flipped bit. */
+/**
+ * Returns the checksum test for a block. A checksum stored beside the block is lost or misdirected along with it, so
+ * it reveals only a flipped bit.
+ */
 function validator(place: ChecksumLocation, block: TreeBlock): (content: string) => boolean {
   const writtenWith = (content: string) =>
     place === 'beside' && content !== damaged(block, 'flip') ? content : contentOf(block);

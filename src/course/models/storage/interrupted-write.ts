@@ -3,7 +3,10 @@
 const sum = (blocks: readonly number[]) => blocks.reduce((total, block) => total + block, 0);
 const withParity = (data: readonly number[]): readonly number[] => [...data, sum(data)];
 
-/** One number per disk: three of data, then the parity. A sum behaves like XOR here, and a reader can check it. */
+/**
+ * The stripe before the write, with one number per disk: three of data, then the parity. A sum replaces XOR, so that
+ * learners can check it.
+ */
 export const OLD_STRIPE = withParity([3, 5, 8]);
 export const NEW_STRIPE = withParity([7, 5, 8]);
 export const PARITY_DISK = 3;
@@ -17,7 +20,7 @@ export interface StripeFailure {
   readonly isPowered: boolean;
   readonly failedDisk: number | undefined;
   readonly isParityFirst: boolean;
-  /** Does the RAID keep a partial parity log? */
+  /** Whether the RAID keeps a partial parity log. */
   readonly hasPpl: boolean;
 }
 
@@ -47,6 +50,7 @@ function readStripe(stripe: readonly number[], failedDisk: number | undefined): 
   return { stripe, data, outcome: equals(NEW_STRIPE) ? 'new' : 'old' };
 }
 
+/** Returns the state of the RAID-5 stripe after the failure, and the data that is read from it. */
 export function raidAfter(
   failure: StripeFailure,
 ): StripeRead & { readonly partialParity: number | undefined } {
@@ -64,6 +68,10 @@ export function raidAfter(
   return { ...readStripe(stripe, failedDisk), partialParity };
 }
 
+/**
+ * Returns the state of the RAIDZ after the failure. `newPlace` holds the blocks written so far to the stripe's new
+ * location.
+ */
 export function raidzAfter(
   failure: StripeFailure,
 ): StripeRead & { readonly newPlace: readonly (number | undefined)[]; readonly isCommitted: boolean } {

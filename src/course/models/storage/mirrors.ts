@@ -2,7 +2,7 @@
 import { bitOf, blockChecksum, flipBit } from './block-checksum.ts';
 import { type CheckedCopy, isMismatch, unread, verifiedRead } from './self-healing.ts';
 
-/** An account balance. */
+/** The block's correct content, which represents an account balance. */
 export const WRITTEN = '1000';
 
 export type MirrorAction =
@@ -14,14 +14,14 @@ export interface Mirrors {
   readonly raid: readonly string[];
   readonly zfs: readonly CheckedCopy[];
   readonly cksum: readonly number[];
-  /** Reads alternate between the disks, which stands in for load balancing. */
+  /** The disk that serves the next read. Reads alternate between the disks to model load balancing. */
   readonly nextDisk: number;
   /** The result of the last action, unless that was a bit flip. */
   readonly result?: {
     readonly kind: 'read' | 'scrub';
     readonly disk: number;
     readonly raid: string;
-    /** Did `repair` overwrite the second disk? */
+    /** Whether md's `repair` overwrote the second disk. */
     readonly wasCopied: boolean;
     readonly zfs: string | undefined;
   };

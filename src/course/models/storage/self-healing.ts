@@ -1,21 +1,24 @@
-/** How ZFS reads a block that has several copies. */
+/** Models how ZFS reads, verifies and repairs a block that has several copies. */
 
 export type CopyStatus = 'unread' | 'valid' | 'repaired' | 'invalid';
 
 export interface CheckedCopy {
-  /** The content before and after the read. */
+  /** The copy's content before the read. `content` is its content after any repair. */
   readonly found: string;
   readonly content: string;
   readonly status: CopyStatus;
 }
 
 export interface VerifiedRead {
-  /** Undefined if no copy is valid: the application gets EIO. */
+  /** The data returned to the application. Undefined if no copy is valid, which means EIO. */
   readonly content: string | undefined;
   readonly copies: readonly CheckedCopy[];
 }
 
-/** A read starts at copy `first` and stops at a valid one; a scrub reads all. Bad copies that were read get repaired. */
+/**
+ * Reads a block and repairs the bad copies that it encounters. A normal read starts at copy `first` and stops at a
+ * valid one; a scrub reads all.
+ */
 export function verifiedRead(
   copies: readonly string[],
   isValid: (content: string) => boolean,

@@ -27,10 +27,10 @@ export type BlockEvent =
 export interface BlockPool {
   readonly txg: number;
   readonly dataset: Births;
-  /** Oldest first. */
+  /** The dataset's snapshots, oldest first. */
   readonly snapshots: readonly Snapshot[];
   readonly snapshotsTaken: number;
-  /** Its origin is the oldest snapshot. */
+  /** The blocks of the clone, if there is one. Its origin is the oldest snapshot. */
   readonly clone: Births | undefined;
   readonly replica: Snapshot | undefined;
   readonly event: BlockEvent;
@@ -70,7 +70,10 @@ export function spaceOf({ dataset, snapshots, clone }: BlockPool) {
   };
 }
 
-/** `zfs send -i` selects blocks by birth TXG alone. Without a common snapshot it has to send all of them. */
+/**
+ * Sends the newest snapshot to the replica. Like `zfs send -i`, it selects blocks by birth TXG alone; without a
+ * common snapshot it sends all of them.
+ */
 function send({ snapshots }: BlockPool, newest: Snapshot): Partial<BlockPool> {
   if (newest.isSent) return { event: { kind: 'up-to-date' } };
   const base = snapshots.findLast(({ isSent }) => isSent);

@@ -14,11 +14,13 @@ export interface SpaceDemand extends Readonly<Record<FileSystem, number>> {
 
 export type Stored = Readonly<Record<FileSystem, number>>;
 
+/** Returns how many blocks each file system can store on its own partition. */
 export function onPartitions(demand: SpaceDemand): Stored {
   const stored = (name: FileSystem) => Math.min(demand[name], PARTITION_BLOCKS);
   return { home: stored('home'), var: stored('var'), db: stored('db') };
 }
 
+/** Returns how many blocks each file system can store in the shared pool, given the quota and reservation. */
 export function inPool(demand: SpaceDemand): Stored {
   const unreserved = TOTAL_BLOCKS - (demand.hasReservation ? DB_RESERVATION : 0);
   const home = Math.min(demand.home, unreserved);

@@ -19,9 +19,9 @@ export interface Stripe {
 
 export const stripeBefore: Stripe = { data: [d1, d2, d3], parity: p };
 export const stripeUpdated: Stripe = { data: [d1New, d2, d3], parity: pNew };
-/** Power failed after the data and before the parity. */
+/** The stripe if power fails after the data is written and before the parity. */
 export const stripeTorn: Stripe = { data: [d1New, d2, d3], parity: p };
-/** Power failed after the parity and before the data. */
+/** The stripe if power fails after the parity is written and before the data. */
 export const stripeTornOtherWay: Stripe = { data: [d1, d2, d3], parity: pNew };
 
 /** Reconstructs the data block of a failed disk. `lost` is its 0-based index. */
@@ -29,7 +29,7 @@ export function reconstructed({ data, parity }: Stripe, lost: number): number {
   return xor(parity, ...data.filter((_, at) => at !== lost));
 }
 
-/** 0 where parity and data agree; otherwise the bits in which they do not. */
+/** Returns the bits in which parity and data disagree; 0 for a consistent stripe. */
 export function mismatch({ data, parity }: Stripe): number {
   return xor(parity, ...data);
 }

@@ -1,4 +1,7 @@
-/** Templates that use the availability formulas. Percentages are in per cent, as the questions ask for them. */
+/**
+ * Quiz question templates that use the availability formulas. Availabilities are in per cent. `slip` is the result of
+ * a typical mistake.
+ */
 import { interruptionsInBudget } from '../../../availability/budget.ts';
 import {
   parallelUnavailability,

@@ -1,4 +1,4 @@
-/** Templates in which the simulated cluster supplies the output or the outcome. */
+/** Quiz question templates whose terminal output or correct answer comes from running the simulated cluster. */
 import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
 import { DUAL_NODE } from '../../start/presets.ts';
 import type { GuestSpec, Start } from '../../start/start.ts';
@@ -11,7 +11,7 @@ const nodeNames = (from: number, to: number) =>
 const fault = (words: string) => `@ fault ${words}`;
 const unplugCorosync = (host: string) => [fault(`unplug ${host} eno2`), fault(`unplug ${host} eno3`)];
 
-/** Exactly one of the four is true. */
+/** Converts a result for each of two sides into flags for the four answer options, of which exactly one is true. */
 const sides = (first: boolean, second: boolean) => ({
   isFirst: first && !second,
   isSecond: second && !first,

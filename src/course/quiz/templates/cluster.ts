@@ -1,4 +1,7 @@
-/** Templates on votes, migration, replication and cluster sizing. */
+/**
+ * Quiz question templates on votes, migration, replication and cluster sizing. `slip` is the result of a typical
+ * mistake.
+ */
 import { LOCK_LIFETIME_S } from '../../../simulator/ha/types.ts';
 import { majorityOf } from '../../../simulator/quorum/votequorum.ts';
 import { FAILOVER_SECONDS } from '../../models/cluster/failover-seconds.ts';

@@ -1,4 +1,7 @@
-/** The templates by the name that a question gives under `template:`. Only the build, tools and tests load them. */
+/**
+ * All quiz question templates, by the name that a question gives under `template:`. Only the build, tools and tests
+ * load them.
+ */
 import type { Template } from '../template.ts';
 import { availabilityTemplates } from './availability.ts';
 import { clusterTemplates } from './cluster.ts';

@@ -1,4 +1,4 @@
-/** Small helpers for the values of templates. */
+/** Rounding and formatting helpers for quiz question templates. */
 
 export function round(value: number, decimals: number): number {
   return Number(value.toFixed(decimals));

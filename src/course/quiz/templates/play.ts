@@ -1,4 +1,4 @@
-/** Runs a template's situation on the simulator. */
+/** Runs the scenario of a quiz question template on the simulator. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { quorumView } from '../../../simulator/quorum/views.ts';
 import { encodeRun } from '../../run/saved-run.ts';
@@ -26,7 +26,10 @@ export function begin(start: Start) {
   return { simulation, play };
 }
 
-/** Injects the faults and waits. `watch` opens the sandbox right after the last fault, before anything has reacted. */
+/**
+ * Injects the faults, waits and returns the World. `watch` is a link fragment that opens the sandbox right after the
+ * last fault, before anything has reacted.
+ */
 export function predict(
   start: Start,
   faults: readonly string[],

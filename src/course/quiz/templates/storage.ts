@@ -1,4 +1,6 @@
-/** Templates on parity, rebuilds and the space of ZFS pools. */
+/**
+ * Quiz question templates on parity, rebuilds and the space of ZFS pools. `slip` is the result of a typical mistake.
+ */
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../availability/read-errors.ts';
 import { slopBytes } from '../../../simulator/zfs/space/pool-space.ts';
 import { raidzAllocation } from '../../../simulator/zfs/vdev/raidz.ts';

@@ -1,8 +1,11 @@
-/** Templates in which a simulated pool supplies the output or the outcome. */
+/** Quiz question templates whose terminal output or correct answer comes from a simulated ZFS pool. */
 import { template } from '../template.ts';
 import { begin, read } from './play.ts';
 
-/** PMX1 after these commands. The returned function runs more and gives their transcript. */
+/**
+ * Starts a simulation and runs the commands on PMX1. Returns a function that runs further commands and gives their
+ * transcript.
+ */
 function pool(commands: readonly string[], release: '8.4' | '9.1' = '9.1') {
   const onNode = (line: string) => (line.startsWith('@') ? line : `PMX1# ${line}`);
   const { play } = begin({ cluster: 'pair', release, setup: commands.map(onNode) });

@@ -166,7 +166,10 @@ const inputs: readonly Input[] = [
   ...FAULTS.map((fault) => ({ kind: 'hardware.fault', fault }) as const),
 ];
 
-/** Uses typical times: up to a minute between two inputs, in the page clock's steps of 50 ms. */
+/**
+ * The journal of the dictionary run. Its times are typical: up to a minute between inputs, in the page clock's steps
+ * of 50 ms.
+ */
 export const knownEntries: readonly JournalEntry[] = inputs.map((input, at) => ({
   atMs: at * 30_000 + ((at * 7919) % 590) * 50,
   input,

@@ -2,7 +2,7 @@
 import { ContextModel } from './context-model.ts';
 
 const RANGE_SIZE = 2 ** 32;
-/** Ends the text. Texts may not contain it. */
+/** The byte that marks the end of a text, which therefore must not contain it. */
 const END = 0;
 /** Clamps probabilities: more certainty would save almost nothing, and a wrong prediction would cost many bits. */
 const CHANCE_MIN = 1 / 65_536;

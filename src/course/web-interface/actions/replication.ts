@@ -1,4 +1,4 @@
-/** Replication jobs: Add, Edit, Remove, Log and Schedule now. */
+/** The web interface's buttons for replication jobs: Add, Edit, Remove, Log and Schedule now. */
 import { replicationJobRows } from '../../../shell/api/replication.ts';
 import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
 import { DEFAULT_SCHEDULE } from '../../../simulator/replication/jobs.ts';
@@ -43,7 +43,10 @@ function suggestions(text: LabelText): Option[] {
   }).map(([value, label]) => ({ value, label }));
 }
 
-/** On the datacenter's page the guest's own node is offered too, and only the API refuses it. */
+/**
+ * Builds the drop-down for the target node. On the datacenter's page it also accepts the guest's own node, which only
+ * the API rejects.
+ */
 function targetField({ text, resources, selected, node: own }: Context): Field {
   const nodes = resources.filter((row) => row.type === 'node');
   // Proxmox VE does not translate these messages.

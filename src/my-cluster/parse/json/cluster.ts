@@ -13,7 +13,7 @@ function addMemory({ context }: ApiResponse, node: string | undefined, total?: n
   markRead(context, 'memory', node);
 }
 
-/** Returns whether the row was understood. */
+/** Records the guest in a row. Returns whether the row was understood. */
 function addGuestRow(
   { context, line }: ApiResponse,
   row: Row,
@@ -40,7 +40,7 @@ function addGuestRow(
   return true;
 }
 
-/** A node that reports its own state, but none for a storage, cannot activate that storage. */
+/** Marks a storage as inactive on each node that is online but reports the storage's status as unknown. */
 function addInactiveStorages({ context: { paste }, rows }: ApiResponse): void {
   const having = (type: string, status: string) =>
     rows.filter((row) => row.get('type') === type && row.get('status') === status);
@@ -54,7 +54,7 @@ function addInactiveStorages({ context: { paste }, rows }: ApiResponse): void {
   }
 }
 
-/** `/cluster/resources` and `/nodes`. */
+/** Reads `/cluster/resources` and `/nodes`. */
 export function readResources(response: ApiResponse): boolean {
   const { context, line, rows, path, type, isWhole } = response;
   let isClear = true;
@@ -73,7 +73,7 @@ export function readResources(response: ApiResponse): boolean {
     else isClear &&= /^(?:storage|pool|sdn|network)$/.test(kind);
   }
   addInactiveStorages(response);
-  // Without its command, only a list with storages is known not to be filtered by type.
+  // If the command was not pasted, only a list with both nodes and storages is known not to be filtered by type.
   const hasGuests =
     path === ''
       ? ['node', 'storage'].every((kind) => rows.some((row) => row.get('type') === kind))
@@ -85,13 +85,13 @@ export function readResources(response: ApiResponse): boolean {
   return isClear;
 }
 
-/** `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Only containers name their type. */
+/** Reads `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Only the rows of containers have a `type`. */
 export function readGuestRows(response: ApiResponse): boolean {
   const { rows, node, path } = response;
   return rows.every((row) => addGuestRow(response, row, row.get('type') ?? (path.slice(1) || 'qemu'), node));
 }
 
-/** `/cluster/status`, which does not show the votes. */
+/** Reads `/cluster/status`, which does not show the votes. */
 export function readClusterStatus({ context, line, rows }: ApiResponse): boolean {
   return rows.every((row) => {
     const [name, ip] = [row.get('name'), row.get('ip')];
@@ -100,7 +100,7 @@ export function readClusterStatus({ context, line, rows }: ApiResponse): boolean
     else if (name === undefined) return false;
     else {
       const id = wholeNumber(row.get('nodeid')) || undefined;
-      // Its address is that of the host name, which need not be on a corosync link.
+      // `ip` is the host name's address and need not be on a corosync link, so use it only if the links are unknown.
       const isKnown = context.paste.settings.links !== undefined;
       const addresses = ip && !isKnown ? [ip] : undefined;
       addNode(context, { line, id, name, addresses, isDead: row.get('online') === '0' || undefined });
@@ -109,7 +109,7 @@ export function readClusterStatus({ context, line, rows }: ApiResponse): boolean
   });
 }
 
-/** `/cluster/config/nodes`: the node list of `corosync.conf`, without its `quorum` section. */
+/** Reads `/cluster/config/nodes`: the node list of `corosync.conf`, without its `quorum` section. */
 export function readConfiguredNodes({ context, line, rows }: ApiResponse): boolean {
   const { settings } = context.paste;
   return rows.every((row) => {
@@ -122,7 +122,7 @@ export function readConfiguredNodes({ context, line, rows }: ApiResponse): boole
   });
 }
 
-/** `/nodes/NODE/status` */
+/** Reads the version and memory from `/nodes/NODE/status`. */
 export function readNodeSummary(response: ApiResponse): boolean {
   const { context, node, rows } = response;
   return rows.every((row) => {

@@ -1,17 +1,20 @@
-/** Finds and parses one JSON or YAML document in the lines. API responses are a flat object or a list of them. */
+/** Finds and parses one JSON or YAML document in pasted lines. API responses are a flat object or a list of them. */
 import type { Line } from '../lines.ts';
 
-/** Every value as text. The keys of a nested object are joined with a dot, and the entries of a list with line breaks. */
+/**
+ * One object of a document, with every value as text. The keys of a nested object are joined with a dot, and the
+ * entries of a list with line breaks.
+ */
 export type Row = ReadonlyMap<string, string>;
 
 export interface Document {
   readonly count: number;
-  /** Absent if it cannot be parsed. */
+  /** The document's objects; absent if it cannot be parsed. */
   readonly rows?: readonly Row[];
   readonly isList?: boolean;
-  /** A closing bracket shows that nothing is missing. YAML has none. */
+  /** Whether the document ends with a closing bracket, which proves that it is complete. Block-style YAML has none. */
   readonly isClosed?: boolean;
-  /** Where JSON breaks off. */
+  /** The line number at which incomplete JSON ends. */
   readonly cutAt?: number;
 }
 
@@ -81,7 +84,7 @@ function yamlScalar(text: string): string {
   return /^(['"]).*\1$/.test(text) ? text.slice(1, -1) : text;
 }
 
-/** The YAML that `pvesh` prints, after its `---`. */
+/** Parses the YAML that `pvesh` prints after its `---` line. */
 function yamlAt(lines: readonly Line[], at: number): Document | undefined {
   const first = lines[at + 1];
   if (!first || !YAML_ENTRY.test(first.text)) return undefined;

@@ -16,11 +16,11 @@ import type { ApiResponse } from './response.ts';
 import { readConfig, readHaRows, readReplicationRows, sectionsBy } from './settings.ts';
 
 interface Endpoint {
-  /** Paths of a node are written without `/nodes/NODE`, and marked with a leading `~`. */
+  /** Matches the endpoint's path. A leading `~` stands for `/nodes/NODE`. */
   readonly path: RegExp;
   /** Keys that the first row must have, optionally as `key=pattern`. */
   readonly keys: readonly string[];
-  /** Returns whether everything was understood. */
+  /** Records the response's facts. Returns whether everything was understood. */
   readonly read: (answer: ApiResponse) => boolean;
   readonly topic?: Topic;
   /** The id of the equivalent command. If it equals the topic, a complete response marks the topic as read. */
@@ -32,7 +32,7 @@ function topicEndpoint(topic: Topic, path: RegExp, keys: string[], read: Endpoin
   return { path, keys, read, topic, id: topic };
 }
 
-/** In the order in which their shapes are tried. */
+/** The supported endpoints. A response without a path is matched against their keys in this order. */
 const ENDPOINTS: readonly Endpoint[] = [
   {
     path: /^\/cluster\/ha\/status\/current$/,
@@ -142,7 +142,7 @@ export const readApiResponse: Reader = (context, first, at) => {
     return first.text === '---' && !request ? undefined : { count };
 
   const { topic, id, read } = endpoint ?? {};
-  // Any node answers for all others, so only the path says which one is meant.
+  // Take the node from the request rather than the prompt, because any node can answer for all others.
   const { node, path = '', type, isNarrowed } = request ?? {};
   const on = { ...context, host: node, section: undefined };
   const source = id ?? `pvesh ${path}`;

@@ -6,13 +6,13 @@ export interface ApiResponse {
   readonly context: Context;
   readonly line: number;
   readonly rows: readonly Row[];
-  /** The node in the path; without a path, that of the prompt. */
+  /** The node that the response is about: the one in the request's path, or else the prompt's host. */
   readonly node?: string;
-  /** The path below `/nodes/NODE`, or the whole one. Empty without a command. */
+  /** The request's path, without any `/nodes/NODE` prefix. Empty if the command was not pasted. */
   readonly path: string;
   /** The value of `--type`. */
   readonly type?: string;
-  /** Nothing was filtered or cut off. */
+  /** Whether the response is complete: neither filtered nor cut off. */
   readonly isWhole: boolean;
 }
 

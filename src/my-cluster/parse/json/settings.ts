@@ -11,7 +11,10 @@ import { addSection } from '../section-config.ts';
 import type { Row } from './document.ts';
 import { type ApiResponse, numberIn } from './response.ts';
 
-/** Reads rows as the sections of a file. `idKey` holds the name of a section. */
+/**
+ * Returns a reader that treats each row as a section of a configuration file. `idKey` is the key that holds the
+ * section's id.
+ */
 export function sectionsBy(idKey: string, defaultType = ''): (response: ApiResponse) => boolean {
   return ({ context, line, rows }) =>
     rows.filter((row) => {
@@ -22,7 +25,10 @@ export function sectionsBy(idKey: string, defaultType = ''): (response: ApiRespo
     }).length === 0;
 }
 
-/** `/cluster/ha/status/current`. `ha-manager status` prints the type and the status of each row. */
+/**
+ * Reads `/cluster/ha/status/current` by converting each row to the line that `ha-manager status` prints: its type and
+ * status.
+ */
 export function readHaRows({ context, line, rows, isWhole }: ApiResponse): boolean {
   const { settings } = context.paste;
   const lines = rows.map((row) => ({
@@ -42,7 +48,7 @@ export function readHaRows({ context, line, rows, isWhole }: ApiResponse): boole
   );
 }
 
-/** `/nodes/NODE/replication`: the node's jobs with their state. */
+/** Reads `/nodes/NODE/replication`: the node's jobs with their state. */
 export function readReplicationRows(response: ApiResponse): boolean {
   const { context, line, rows, node } = response;
   if (!sectionsBy('id', 'local')(response)) return false;
@@ -59,7 +65,7 @@ export function readReplicationRows(response: ApiResponse): boolean {
   return true;
 }
 
-/** A container's raw LXC settings are a list of keys and values. */
+/** Returns a guest's settings as key-value pairs, including a container's raw LXC settings from the `lxc` list. */
 function settingsOf(row: Row): (readonly [string, string])[] {
   const raw = [...(row.get('lxc') ?? '').matchAll(/^(lxc\.\S+)[ \n](.*)$/gm)];
   const settings = [...row].filter(([key]) => !/^(?:lxc|description|digest)(?:\.|$)/.test(key));

@@ -1,4 +1,6 @@
-/** Fixes for Ceph. */
+/**
+ * Fixes for the cluster report's Ceph risks. Each adds commands to a plan and applies their effect to its inventory.
+ */
 import type { Ceph } from '../../inventory.ts';
 import { DAEMON_MESSAGES } from '../ceph.ts';
 import { distinct } from '../finding.ts';
@@ -55,7 +57,7 @@ export const startMonitors = forCeph((plan, ceph) => {
 });
 
 export const addMonitors = forCeph((plan, { monitors, osds }) => {
-  // A node with an OSD has Ceph installed.
+  // Prefer nodes with an OSD, because they already have Ceph installed.
   const hasOsd = (name: string) => Number(osds.some(({ node }) => node === name));
   const free = onlineNodes(plan)
     .filter((name) => !monitors.some(({ node }) => node === name))
@@ -66,7 +68,10 @@ export const addMonitors = forCeph((plan, { monitors, osds }) => {
   return { monitors: [...monitors, ...added.map((node) => ({ node }))] };
 });
 
-/** Three copies need OSDs on three nodes. I/O stops while there are fewer than `min_size`. */
+/**
+ * Sets `min_size` to 2 on the affected replicated pools. Skips pools with OSDs on fewer than three nodes: they cannot
+ * hold three copies, and I/O stops below `min_size` copies.
+ */
 export const raiseMinSize = forCeph((plan, { pools, osds }) => {
   const names = namesOf(plan);
   const hostsOf = (wanted?: string) => {

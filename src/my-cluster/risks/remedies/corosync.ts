@@ -1,4 +1,4 @@
-/** Fixes for votes and links. */
+/** Fixes for the cluster report's risks about quorum votes and corosync links. */
 import { uniqueName } from '../../resolve/names.ts';
 import {
   addCommands,
@@ -16,11 +16,14 @@ import {
 const CONFIG = '/etc/pve/corosync.conf';
 const COPY = `${CONFIG}.new`;
 const LINKS_MAX = 8;
-/** Keeps even a large cluster well below the watchdog's timeout. */
+/** A token coefficient that keeps the token timeout well below the watchdog's timeout, even in a large cluster. */
 const SHORT_COEFFICIENT_MS = 125;
 const WITH_NEXT_VERSION = `awk '/config_version:/ { sub(/[0-9]+/, $2 + 1) } { print }' ${CONFIG}`;
 
-/** Edits a copy, which becomes active only if corosync accepts it. If `guard` fails, the copy is empty. */
+/**
+ * Adds commands that edit a copy of `corosync.conf` with the sed `scripts` and activate it only if corosync accepts
+ * it. If the `guard` command fails, the copy is empty.
+ */
 function editConfig(plan: Plan, scripts: readonly string[], guard?: string): void {
   addCommands(
     plan,
@@ -49,7 +52,7 @@ export function addQdevice(plan: Plan): void {
   addCommands(plan, 'QDevice', 'apt install corosync-qnetd');
   for (const node of onlineNodes(plan)) addCommands(plan, node, 'apt install corosync-qdevice');
   if (twoNode || autoTieBreaker) removeOptions();
-  // Unlike two_node, the tie breaker is read only at the start.
+  // Unlike two_node, auto_tie_breaker is read only when corosync starts.
   for (const node of autoTieBreaker ? onlineNodes(plan) : [])
     onlyWhen(plan, 'votesBack', () => addCommands(plan, node, 'systemctl restart corosync'));
   onlyWhen(plan, 'allOnline', () =>
@@ -61,7 +64,8 @@ export function addQdevice(plan: Plan): void {
 export function removeQdevice(plan: Plan): void {
   const { missingVotes, isQdeviceSilent, nodes } = plan.fixed.inventory;
   const total = nodes.reduce((sum, { votes }) => sum + votes, 0);
-  // Without the QDevice, such a node would decide the quorum alone.
+  // Keep the QDevice if one node has a majority of the node votes, because that node would then decide the quorum
+  // alone.
   if (nodes.some(({ votes }) => 2 * votes > total)) return;
   onlyWhen(plan, 'allOnline', () => addCommands(plan, undefined, 'pvecm qdevice remove'));
   const isComplete = isQdeviceSilent && !nodes.some(({ isOffline }) => isOffline);
@@ -101,7 +105,7 @@ export function addLink(plan: Plan): void {
       ),
       `/^totem {/a\\  interface {\\n    linknumber: ${link}\\n  }`,
     ],
-    // The inventory counts the links but does not keep their numbers.
+    // Check that the link number is unused, because the inventory counts the links but does not keep their numbers.
     `! grep -q ring${link}_addr ${CONFIG}`,
   );
   onlyWhen(plan, 'linksChecked', () => addCommands(plan, undefined, 'corosync-cfgtool -s'));

@@ -26,7 +26,10 @@ interface Protection {
   readonly only?: readonly string[];
 }
 
-/** Undefined if no other node has the guest's disks and can run it, or if that takes a change to its rule. */
+/**
+ * Determines the nodes to which the guest can fail over. Undefined if no other node has its disks and can run it, or
+ * if its existing rule would have to change.
+ */
 function protectionOf(lookup: ClusterIndex, guest: Guest): Protection | undefined {
   if (diskStorages(lookup, guest).some(({ kind }) => kind === 'local')) return undefined;
   const possible = failoverNodes(lookup, guest);
@@ -65,7 +68,10 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
   changeGuests(plan, guests, () => ({ rule }));
 }
 
-/** HA would move a guest with a device or an unknown storage to a node where it may not start. */
+/**
+ * Whether HA can safely fail the guest over. False for a guest with a local device or an unknown storage, which HA
+ * could move to a node where it does not start.
+ */
 export function canFailOver(lookup: ClusterIndex, guest: Guest): boolean {
   const { storages, ties = [] } = guest;
   const isMovable = storages.length > 0 && ties.every(({ kind }) => kind === 'iso');
@@ -105,7 +111,8 @@ export function extendStorage(plan: Plan): void {
   const names = namesOf(plan);
   const storages = inventory.storages.map((storage) => {
     const { id, kind, pool, nodes } = storage;
-    // The command replaces the list, so it would take the storage from a node that the text does not show.
+    // `pvesm set --nodes` replaces the list, so with an incomplete node list it would remove the storage from unknown
+    // nodes.
     if (!nodes || kind === 'local' || !names.includes(id) || !isRead(inventory, 'corosync')) return storage;
     const hasPool = (node: string) =>
       inventory.pools.some((each) => each.node === node && each.name === pool && !each.assumed);

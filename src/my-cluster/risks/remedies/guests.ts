@@ -17,6 +17,10 @@ import {
   sh,
 } from './plan.ts';
 
+/**
+ * Creates a fix that drops local resources of this kind from the affected guests in the inventory. It adds no
+ * commands.
+ */
 export function removeLocalResources(kind: LocalResource['kind']): Remedy {
   return (plan) =>
     changeGuests(plan, guestsOf(plan), ({ ties }) => ({ ties: ties?.filter((tie) => tie.kind !== kind) }));
@@ -51,7 +55,7 @@ export function addBridges(plan: Plan): void {
 
 type JobStep = (job: { syntax: string }) => string;
 
-/** `prepare` comes before the jobs are run again. */
+/** Adds commands that run the affected replication jobs again. `prepare` builds a command to run first for each job. */
 function rerunJobs(plan: Plan, prepare?: JobStep, condition?: Condition): void {
   const affected = new Set(plan.findings.map(({ guest, node }) => `${guest} ${node}`));
   const jobsOf = ({ id, replicas }: Guest) => replicas.filter(({ node }) => affected.has(`${id} ${node}`));

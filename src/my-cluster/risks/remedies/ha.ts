@@ -67,7 +67,10 @@ function relaxed(guest: Guest): Guest {
   return { ...guest, rule: guest.rule && { ...guest.rule, isStrict: undefined } };
 }
 
-/** A strict rule stays if it keeps any of its guests off a node where that guest would not start. */
+/**
+ * Disables the resource affinity rules that block a failover, and makes blocking node rules non-strict. A rule stays
+ * strict if it keeps any of its guests off a node where that guest would not start.
+ */
 export function relaxRules(plan: Plan): void {
   const lookup = indexCluster(plan.fixed);
   const { guests, affinities } = lookup.inventory;

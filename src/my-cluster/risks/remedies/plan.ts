@@ -28,10 +28,14 @@ export interface Command {
   /** The node on which to run the command. */
   readonly node: string;
   readonly line: string;
-  /** The commands from here on are never copied together with the earlier ones. */
+  /**
+   * Conditions to check before this command. It starts a new block, which is never copied together with the earlier
+   * commands.
+   */
   readonly conditions?: readonly Condition[];
 }
 
+/** A fix under construction: the findings that it addresses, its commands and the resulting cluster. */
 export interface Plan {
   readonly findings: readonly Finding[];
   readonly commands: Command[];
@@ -48,10 +52,10 @@ interface Syntax {
   readonly syntax: string;
 }
 
-/** From this many guests on, equal commands become a loop. */
+/** The minimum number of guests for which identical commands are written as a shell loop. */
 const LOOP_GUESTS_MIN = 6;
 
-/** Marks what the user has to supply, such as `<NEW-DISK>`. */
+/** Matches a placeholder that the user has to fill in, such as `<NEW-DISK>`. */
 export const PLACEHOLDER = /<[A-Z][\w.:-]*>/g;
 
 /** Builds a command line. Every string is quoted. */
@@ -63,7 +67,10 @@ export function sh(parts: TemplateStringsArray, ...values: readonly (string | nu
   return parts.map((part, at) => part + (words[at] ?? '')).join('');
 }
 
-/** A name that was invented or made safe may mean something else on the real cluster, so the user has to supply it. */
+/**
+ * Returns the name to use in a command. An invented or sanitised name may mean something else on the real cluster, so
+ * it becomes a placeholder for the user to fill in.
+ */
 export function realName({ fixed: { inventory } }: Plan, name: string): string {
   const isInvented = inventory.nodes.some((node) => node.name === name && node.isAssumed);
   return isInvented || inventory.renamed?.includes(name) ? `<REAL-NAME-OF-${name}>` : name;
@@ -90,7 +97,9 @@ export function onlyWhen({ commands }: Plan, condition: Condition | undefined, w
   if (first && condition) commands[at] = { ...first, conditions: [condition, ...(first.conditions ?? [])] };
 }
 
-/** `linesOf` gets the VMID, or the variable of a loop. The lines run on the guest's node. */
+/**
+ * Adds commands for each guest, to be run on its node. `linesOf` receives the VMID, or the variable of a shell loop.
+ */
 export function addGuestCommands(
   plan: Plan,
   guests: readonly Guest[],
@@ -110,7 +119,10 @@ export function addGuestCommands(
   }
 }
 
-/** For `ha-manager`, which works on any node, even if the guest's own is offline. */
+/**
+ * Adds `ha-manager` commands for each guest. They run on the first online node, which works even if the guest's node
+ * is offline.
+ */
 export function addResourceCommands(
   plan: Plan,
   guests: readonly Guest[],
@@ -133,6 +145,7 @@ export function nodesOf({ findings }: Plan): string[] {
   return distinct(findings.map(({ node }) => node));
 }
 
+/** The names of the pools, storages, rules and other objects that the plan's findings concern. */
 export function namesOf({ findings }: Plan): string[] {
   return distinct(findings.map(({ name }) => name));
 }

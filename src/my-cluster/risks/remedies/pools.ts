@@ -1,4 +1,4 @@
-/** Fixes for ZFS pools. */
+/** Fixes for the cluster report's risks about ZFS pools. */
 import type { Pool, Vdev } from '../../inventory.ts';
 import { failedDisks, isLoneDisk, replacedDisks } from '../pools.ts';
 import {
@@ -14,7 +14,7 @@ import {
 
 interface PoolRepair {
   readonly lines: string[];
-  /** The lines that come after a condition. */
+  /** Commands to run only after the admin has checked a condition. */
   readonly later?: { readonly condition: Condition; readonly lines: string[] };
   readonly changed?: Partial<Pool>;
 }
@@ -79,6 +79,7 @@ export const replaceDisks = forPools((pool, name) => ({
   changed: healed(pool),
 }));
 
+/** Detaches the failed disks, which makes the hot spares that replaced them permanent. */
 export const keepSpares = forPools((pool, name) => ({
   lines: replacedDisks(pool).map((disk) => sh`zpool detach ${name} ${disk}`),
   changed: healed(pool),
@@ -95,7 +96,10 @@ export const awaitResilver = forPools((pool, name) => ({
   changed: failedDisks(pool).length > 0 ? { isResilvering: undefined } : healed(pool),
 }));
 
-/** `zpool clear` would take a faulted disk back into service, and a scrub cannot run beside a resilver. */
+/**
+ * Clears a pool's errors and scrubs it. Only shows the status if a disk has failed or a resilver is running:
+ * `zpool clear` would return a faulted disk to service, and a scrub cannot run during a resilver.
+ */
 export const scrubPool = forPools((pool, name) => {
   const lines = [sh`zpool status -v ${name}`];
   if (pool.isResilvering || failedDisks(pool).length > 0) return { lines };

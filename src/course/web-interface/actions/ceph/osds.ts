@@ -1,4 +1,4 @@
-/** Node > Ceph > OSD: Create, Start, Stop, Out, In, Destroy and the global flags. */
+/** The web interface's buttons under Node > Ceph > OSD: Create, Start, Stop, Out, In, Destroy and the global flags. */
 import { diskRows } from '../../../../shell/api/disks.ts';
 import { copyCounts } from '../../../../simulator/ceph/groups.ts';
 import type { Osd } from '../../../../simulator/ceph/types.ts';
@@ -22,7 +22,7 @@ function osdClick(host: string, action: string, more: { row?: string; values?: V
   return { host, resource: `node/${host}`, page: 'osd', action, ...more };
 }
 
-/** The row of `3` or `osd.3`. */
+/** Converts an OSD argument (`3` or `osd.3`) to its table row id. */
 function rowOf(word: string | undefined): string | undefined {
   return /^(osd\.)?\d+$/.test(word ?? '') ? `osd.${word?.replace('osd.', '')}` : undefined;
 }

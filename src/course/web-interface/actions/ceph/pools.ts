@@ -1,4 +1,4 @@
-/** Node > Ceph > Pools: Create and Edit. */
+/** The web interface's Create and Edit dialogs under Node > Ceph > Pools. */
 import type { PoolSettings } from '../../../../simulator/ceph/types.ts';
 import type { Action, Context } from '../../action.ts';
 import { type Arguments, commandLine, readArguments } from '../../command-line.ts';
@@ -11,12 +11,15 @@ const NEW_POOL = { size: 3, minSize: 2, pgCount: 128, autoscale: 'on' } as const
 const SIZE = { minimum: 2, maximum: 7 };
 const GROUPS = { minimum: 1, maximum: 32_768 };
 
-/** Only an existing pool may be set to work with a single copy. */
+/** Returns the allowed range of `min_size`. Only an existing pool may be set to 1. */
 function minSizeRange(isNew: boolean) {
   return { ...SIZE, minimum: isNew ? 2 : 1 };
 }
 
-/** The API's message. A leading hyphen is refused too, because the command would read it as an option. */
+/**
+ * Validates a pool name and returns the API's error message. A leading hyphen is rejected too, because the command
+ * would read it as an option.
+ */
 function nameProblem(name: string): string | undefined {
   return /^-|[:/\s]/.test(name) ? 'value does not match the regex pattern' : undefined;
 }
@@ -114,7 +117,7 @@ export const createCephPool: Action = {
   },
 };
 
-/** `ceph osd pool set NAME KEY VALUE`. */
+/** Parses `ceph osd pool set NAME KEY VALUE` for a setting that the dialog has. */
 function readCephSetting(words: readonly string[]): Arguments | undefined {
   const [name, key = '', value, ...others] = readArguments(words, 'ceph osd pool set')?.positional ?? [];
   if (name === undefined || value === undefined || others.length > 0) return undefined;

@@ -1,4 +1,7 @@
-/** The configuration step of the setup wizard, and Create for monitors and managers. */
+/**
+ * The web interface's dialogs for setting up Ceph: the wizard's configuration step, and Create for monitors and
+ * managers.
+ */
 import { networkAddress } from '../../../../shell/programs/network/address.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Action } from '../../action.ts';

@@ -14,7 +14,7 @@ export function configuredCluster(context: NodeContext): CephCluster | undefined
   return isCephInstalled(context) ? cephClusterOf(context.world, context.node) : undefined;
 }
 
-/** Undefined while the node reaches no majority of the monitors. */
+/** Returns the node's Ceph cluster, or undefined while the node cannot reach a majority of the monitors. */
 export function reachableCluster(context: NodeContext): CephCluster | undefined {
   const cluster = configuredCluster(context);
   return cluster && monitorsAnswer(context.world, cluster, context.node) ? cluster : undefined;

@@ -15,7 +15,7 @@ export interface JoinInformation {
   readonly peerLinks: Readonly<Record<string, string>>;
 }
 
-/** Undefined on a node that is in no cluster. */
+/** Returns the node's join information, or undefined if it is not in a cluster. */
 export function joinInformationOf({ world, host }: Viewer): JoinInformation | undefined {
   const config = corosyncConfig(world, host);
   if (!config) return undefined;
@@ -34,7 +34,7 @@ export function encodeJoinInformation({ clusterName, ...rest }: JoinInformation)
   );
 }
 
-/** Line breaks and blanks in the pasted text do not matter. */
+/** Decodes pasted join information, ignoring whitespace. Returns undefined if it is invalid. */
 export function decodeJoinInformation(text: string): JoinInformation | undefined {
   try {
     const { ipAddress, fingerprint, peerLinks, totem } = JSON.parse(atob(text.replace(/\s/g, '')));

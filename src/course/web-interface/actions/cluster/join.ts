@@ -1,4 +1,4 @@
-/** Join Information on a member, and Join Cluster on the new node. */
+/** The dialogs for joining a cluster: Join Information on a member, and Join Cluster on the new node. */
 import { corosyncConfig } from '../../../../shell/api/cluster-config.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { ROOT_PASSWORD } from '../../../../simulator/scenarios/root-password.ts';
@@ -43,7 +43,10 @@ export const showJoinInformation: Action = {
   },
 };
 
-/** Only a single link on the management address may be left empty. */
+/**
+ * Builds a field for each of the peer's links in an assisted join. All are required, unless the only link is on the
+ * management address.
+ */
 function assistedLinks(context: Context, values: Values, { peerLinks, ipAddress }: JoinInformation): Field[] {
   const { text } = context;
   const links = Object.entries(peerLinks);

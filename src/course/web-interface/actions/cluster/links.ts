@@ -1,10 +1,13 @@
-/** The "Cluster Network" part of the dialogs: one of the node's addresses for each Corosync link. */
+/**
+ * The "Cluster Network" fields of the Create Cluster and Join Cluster dialogs, which select an address for each
+ * Corosync link.
+ */
 import type { Viewer } from '../../action.ts';
 import type { Field, Option, Values } from '../../form.ts';
 
 export const LINK_NAMES: readonly string[] = Array.from({ length: 8 }, (_, number) => `link${number}`);
 
-/** Sorted by interface, so the first is often not the management address. */
+/** Lists the node's addresses, sorted by interface name. The first is therefore often not the management address. */
 function addressOptions({ world, host }: Pick<Viewer, 'world' | 'host'>): Option[] {
   return (world.hardware.hosts[host]?.nics ?? [])
     .filter(({ address }) => address !== '')
@@ -31,7 +34,7 @@ export function linkField(
   };
 }
 
-/** Link 0, the links that were added, and "Add" for the next one while an address is free. */
+/** Builds the link fields: link 0, the links that were added, and an "Add" button while an address is unused. */
 export function linkEditor(viewer: Viewer, values: Values): Field[] {
   const addresses = addressOptions(viewer).map(({ value }) => value);
   const [first = ''] = addresses;
@@ -51,7 +54,10 @@ export function linksOf(values: Values): Values {
   return Object.fromEntries(LINK_NAMES.flatMap((name) => (values[name] ? [[name, values[name]]] : [])));
 }
 
-/** Undefined if a link has a priority or an address that the dialog does not offer. */
+/**
+ * Converts a command's `--linkN` options to field values. Returns undefined if a link has a priority or an address
+ * that the dialog does not offer.
+ */
 export function offeredLinks(viewer: Pick<Viewer, 'world' | 'host'>, options: Values): Values | undefined {
   const links = Object.entries(linksOf(options)).map(([name, value]) => [
     name,

@@ -1,11 +1,14 @@
-/** The medium of a CD/DVD drive, in the VM wizard and on the Hardware page. */
+/** The dialog fields for a CD/DVD drive's medium, used in the VM wizard and on the Hardware page. */
 import { parseDiskEntry } from '../../../../simulator/guests/disks.ts';
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import type { Context } from '../../action.ts';
 import type { Field, Values } from '../../form.ts';
 import { choice, fileOptions, labelledOptions, storageChoice } from './selectors.ts';
 
-/** The values for `local:iso/debian.iso,media=cdrom`; undefined for a disk, a cloud-init drive or further options. */
+/**
+ * Converts a drive setting such as `local:iso/debian.iso,media=cdrom` to field values. Undefined for a disk, a
+ * cloud-init drive or further options.
+ */
 export function readCdrom(text: string): Values | undefined {
   const { volume, isCdrom, options } = parseDiskEntry('', text);
   if (!isCdrom || Object.keys(options).some((name) => name !== 'media' && name !== 'size')) return undefined;
@@ -18,7 +21,7 @@ export function cdromText({ mediaType = 'iso', cdimage = '' }: Values): string {
   return `${mediaType === 'iso' ? cdimage : mediaType},media=cdrom`;
 }
 
-/** `before` has the values of a drive that exists. */
+/** Builds the fields for choosing a medium. When editing a drive, `before` holds its current values. */
 export function cdromFields(context: Context, values: Values, before: Values = {}): Field[] {
   const { text } = context;
   const initial = before.mediaType ?? 'iso';

@@ -32,7 +32,7 @@ import {
 /** Options that have a field of the same name. */
 const PLAIN = ['hostname', 'pool', 'password', 'cores', 'memory', 'swap', 'searchdomain', 'nameserver'];
 const PASSWORD_MINIMUM = 5;
-/** The wizard insists on a password, which the command does not. */
+/** The password that a click path enters if the command has none, because the wizard requires one. */
 const EXAMPLE_PASSWORD = 'example';
 const ADDRESS = String.raw`(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)\.){3}(?:25[0-5]|2[0-4]\d|1?\d?\d)`;
 

@@ -1,4 +1,4 @@
-/** Create VM: the wizard's values as `qm create`, and back. */
+/** The Create VM wizard. Converts its values to `qm create` and back. */
 import type { Action } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 import type { Values } from '../../form.ts';
@@ -38,7 +38,10 @@ function pick(values: Values, names: readonly string[]): Values {
   return Object.fromEntries(Object.entries(values).filter(([name]) => names.includes(name)));
 }
 
-/** A switch that is on by default is written when it is off too, so that the command says what was chosen. */
+/**
+ * Builds the disk's option value for `qm create`. A switch that is on by default is also written when it is off, so
+ * that the command shows the choice.
+ */
 function diskText({ bus, storage, disksize, discard, iothread, ssd, backup, noreplicate }: Values): string {
   return propertyText(`${storage}:${disksize}`, {
     discard: discard === '1' ? 'on' : '',
@@ -89,7 +92,10 @@ function readExtraDisk(name: string, text: string | undefined, rest: string, isP
   return given === rest ? { [name]: '1', [`${name}Storage`]: storage } : undefined;
 }
 
-/** For Windows 11 the wizard presets q35, UEFI and a TPM, which the command does not. */
+/**
+ * Converts the command's machine, firmware, CPU and TPM options to field values. For Windows 11 it overrides the
+ * wizard's presets (q35, UEFI and a TPM), which the command does not have.
+ */
 function readSystem(options: Values): Values | undefined {
   const isWindows11 = options.ostype === 'win11';
   const chosen = pick(options, Object.keys(OFFERED));

@@ -1,4 +1,4 @@
-/** The names of a guest's devices, in its Hardware table and in the question before one is removed. */
+/** Display names for a guest's devices, used in its Hardware table and in the confirmation for removing one. */
 import type { Label, LabelText } from '../../labels.ts';
 
 /** The kinds of devices, in the order of the real table. */

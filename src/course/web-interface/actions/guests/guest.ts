@@ -1,4 +1,6 @@
-/** The selected guest, and the `qm` or `pct` commands about it. */
+/**
+ * Helpers for the guest that is selected in the web interface, and for building and parsing `qm` and `pct` commands.
+ */
 import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
 import type { Request } from '../../../../shell/types.ts';
 import { guestConfigFile } from '../../../../simulator/guests/config.ts';
@@ -39,13 +41,13 @@ export function isHaManaged(context: Context): boolean {
   );
 }
 
-/** `VM 100 (web1)`. Older releases leave out the name. */
+/** Returns the selected guest's title, such as `VM 100 (web1)`. Releases before 8.4 omit the name. */
 export function guestTitle(context: Context): string {
   const name = isAtLeast(context, '8.4') ? selectedGuest(context)?.name : undefined;
   return `${selectedKind(context).noun} ${selectedId(context)}${name === undefined ? '' : ` (${name})`}`;
 }
 
-/** `qm VERB 100 OPERANDS --OPTIONS`, on the guest's node. */
+/** Builds a request that runs `qm VERB VMID OPERANDS --OPTIONS`, or the same with `pct`, on the guest's node. */
 export function guestRequest(
   context: Context,
   verb: string,
@@ -56,7 +58,7 @@ export function guestRequest(
   return { host: context.node, line: commandLine(words, options) };
 }
 
-/** A switch as an option that is left out while it is off. */
+/** Converts a checkbox value to an option value: `1` if ticked, and otherwise empty, which omits the option. */
 export function ifSet(value: string | undefined): string {
   return value === '1' ? '1' : '';
 }

@@ -1,4 +1,4 @@
-/** Migrate: the target, the mode, and the preconditions that Proxmox VE checks before it starts the task. */
+/** The Migrate dialog: the target, the mode, and the preconditions that Proxmox VE checks before it starts the task. */
 
 import { attachedDisks } from '../../../../simulator/guests/disks.ts';
 import { managerStatusOrEmpty, RULES, readText } from '../../../../simulator/ha/live/files.ts';
@@ -51,14 +51,20 @@ function localParts(context: Context, target: string) {
   };
 }
 
-/** Only a stopped VM is checked: a running one can move to another storage. */
+/**
+ * Returns the VM's storages that the target node lacks. Only a stopped VM is checked, because a running one can move
+ * to another storage.
+ */
 function missingStorages(context: Context, target: string): string[] {
   if (context.selected?.type !== 'qemu' || isRunning(context)) return [];
   const used = attachedDisks(selectedFile(context).config).map(({ volume }) => storageOf(volume));
   return [...new Set(used)].filter((storage) => !usableStorage(context.world, target, storage).ok);
 }
 
-/** HA resources that keep the guest off the target, and those that follow it there. */
+/**
+ * Returns notes on HA affinity: errors for resources that keep the guest off the target, and warnings for those that
+ * would move with it.
+ */
 function affinityNotes(context: Context, target: string): Note[] {
   const { world, host, resources, text } = context;
   const { service } = selectedKind(context);
@@ -115,7 +121,7 @@ function optionsOf(context: Context, { target = '', targetstorage = '', force }:
   return { online: '1', 'with-local-disks': hasDisks ? '1' : '', targetstorage };
 }
 
-/** For an HA resource the same button hands the request to the HA manager. */
+/** Maps `ha-manager migrate` to the Migrate button, which for an HA resource passes the request to the HA manager. */
 function recognizeHa({ host, words }: ParsedCommand): Click[] | undefined {
   const given =
     readArguments(words, 'ha-manager migrate') ?? readArguments(words, 'ha-manager crm-command migrate');

@@ -1,4 +1,4 @@
-/** Start, Shutdown with its menu, and Remove. */
+/** The web interface's buttons for a guest: Start, Shutdown with its menu, and Remove. */
 import { tasksOfNode } from '../../../../shell/api/tasks.ts';
 import { runningGuest } from '../../../../simulator/guests/lifecycle.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
@@ -64,7 +64,10 @@ export const rebootGuest = confirmed({ ...button('reboot', 'reboot', isRunning),
 export const pauseGuest = confirmed({ ...button('suspend', 'pause', isRunningVm), menu: 'shutdown' });
 export const resetGuest = confirmed({ ...button('reset', 'reset', isRunningVm), menu: 'shutdown' });
 
-/** Ticked while a shutdown is under way, because the stop would wait for its lock. */
+/**
+ * Builds the checkbox for overruling a shutdown. It is ticked while one is in progress, because the stop would
+ * otherwise wait for its lock.
+ */
 function overruleField(context: Context): Field {
   const isShuttingDown = tasksOfNode(context.world, context.node).some(
     ({ type, id, status }) => type.endsWith('shutdown') && id === selectedId(context) && status === undefined,

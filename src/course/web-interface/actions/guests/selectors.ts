@@ -31,20 +31,22 @@ export function numberField(
   return maximum === undefined ? field : { ...field, maximum };
 }
 
-/** A text field of the real dialog that the simulator cannot honour. */
+/** Builds a text field that is shown only to match the real dialog and cannot be edited. */
 export function unsimulated(name: string, label: string, placeholder = ''): Field {
   return { kind: 'text', name, label, initial: '', placeholder, isNotSimulated: true };
 }
 
+/** Places the fields in the dialog's right column. */
 export function onRight(...fields: readonly Field[]): Field[] {
   return fields.map((field) => ({ ...field, column: 'right' }));
 }
 
+/** Marks the fields as shown only while "Advanced" is ticked. */
 export function advanced(...fields: readonly Field[]): Field[] {
   return fields.map((field) => ({ ...field, isAdvanced: true }));
 }
 
-/** Offline nodes are listed, but invalid. */
+/** Builds a drop-down of the cluster's nodes. Offline nodes are listed, but fail validation. */
 export function nodeChoice({ resources }: Context, name: string, label: string, except?: string): Choice {
   const nodes = resources.flatMap((row) => (row.type === 'node' && row.node !== except ? [row] : []));
   const online = nodes.filter(({ status }) => status === 'online').map(({ node }) => node);
@@ -55,7 +57,7 @@ export function nodeChoice({ resources }: Context, name: string, label: string, 
   };
 }
 
-/** The storages of `context.node` for this content, by name. So the first one is seldom the ZFS pool. */
+/** Builds a drop-down of the storages on `context.node` that accept this content type, sorted by name. */
 export function storageChoice({ resources, node, text }: Context, name: string, content: string): Choice {
   const storages = resources.flatMap((row) =>
     row.type === 'storage' && row.node === node && itemsOf(row.content).includes(content)
@@ -71,13 +73,16 @@ export function isDirectory({ resources }: Context, storage: string | undefined)
   );
 }
 
-/** For a new guest's disk. As in Proxmox VE, the first storage is preselected, which is seldom the ZFS pool. */
+/**
+ * Builds the storage drop-down for a new guest's disk. As in Proxmox VE, the first storage is preselected, which is
+ * seldom the ZFS pool.
+ */
 export function diskStorageChoice(context: Context, content: string, chosen: string | undefined): Choice {
   const hint = isDirectory(context, chosen) ? context.text('rawInDirectory') : undefined;
   return { ...storageChoice(context, 'storage', content), hint };
 }
 
-/** ISO images or container templates. As in Proxmox VE, none is preselected. */
+/** Lists a storage's ISO images or container templates as options. As in Proxmox VE, the dialogs preselect none. */
 export function fileOptions({ world, node }: Context, storage: string, content: string): Option[] {
   const usable = usableStorage(world, node, storage);
   return (usable.ok ? volumesOf(world, node, usable.value) : [])

@@ -1,4 +1,7 @@
-/** Changes to a guest on its Hardware, Resources and Options pages, and its notes. A row's id is the setting's key. */
+/**
+ * The dialogs that edit a guest's notes and its Hardware, Resources and Options pages. A table row's id is the
+ * setting's key.
+ */
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { guestConfig, locateGuest } from '../../../../simulator/guests/config.ts';
 import { attachedDisks } from '../../../../simulator/guests/disks.ts';
@@ -20,7 +23,7 @@ function hasEditor(key: string): boolean {
   return key === 'memory' || key === 'cores' || Object.hasOwn(OPTIONS, key);
 }
 
-/** The settings as they are, or will be after the next start. */
+/** Returns the guest's configuration with its pending changes applied. */
 function nextConfig(context: Context): Values {
   const { config, pending } = selectedFile(context);
   return { ...config, ...pending };
@@ -59,7 +62,10 @@ export function isDiskRow(context: Context): boolean {
   return isDisk(context.row ?? '', rowValue(context));
 }
 
-/** Where the guest does not exist yet, every drive but the usual CD/DVD drive counts as a disk. */
+/**
+ * Whether a configuration key holds a disk. If the guest or key does not exist yet, every drive except the usual
+ * CD/DVD drive (`ide2`) counts as one.
+ */
 function holdsDisk(world: ShellWorld, vmid: string, key: string): boolean {
   const guest = locateGuest(world, vmid);
   const value = guest && guestConfig(world, guest.host, guest.type, vmid, guest.node)?.[key];
@@ -127,7 +133,10 @@ export const editNotes: Action = {
   },
 };
 
-/** A detached disk stays as an unused one. Removing that deletes its volume. */
+/**
+ * The Remove button for a device. A disk is only detached and becomes an unused disk; removing that deletes its
+ * volume.
+ */
 export const removeDevice: Action = {
   id: 'guest.remove-device',
   label: 'remove',
@@ -150,7 +159,7 @@ export const removeDevice: Action = {
   },
 };
 
-/** The same button while a disk is selected. */
+/** The Remove button as it appears while a disk is selected, labelled Detach. */
 export const detachDisk: Action = { ...removeDevice, id: 'guest.detach', label: 'detach' };
 
 export const moveDisk: Action = {

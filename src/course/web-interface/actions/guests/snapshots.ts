@@ -1,4 +1,7 @@
-/** Take Snapshot, Rollback and Remove. A row's id is the snapshot's name. */
+/**
+ * The buttons on a guest's Snapshots page: Take Snapshot, Rollback and Remove. A table row's id is the snapshot's
+ * name.
+ */
 import { attachedDisks } from '../../../../simulator/guests/disks.ts';
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import { type Action, type Context, confirmation } from '../../action.ts';

@@ -16,7 +16,7 @@ import {
 } from './selectors.ts';
 import { identityFields, nameField, poolField, sizeField } from './wizard.ts';
 
-/** The versions of each family, by `ostype`. */
+/** The version labels of each operating system family, by `ostype`. */
 export const OS_TYPES: Readonly<Record<string, Values>> = {
   Linux: { l26: '6.x - 2.6 Kernel', l24: '2.4 Kernel' },
   'Microsoft Windows': {
@@ -79,7 +79,7 @@ export function osTab(context: Context, values: Values): Field[] {
   ];
 }
 
-/** A switch for a small extra disk, and its storage, which the user has to choose. */
+/** Builds the checkbox for an EFI or TPM disk and, while it is ticked, the drop-down for its storage. */
 function extraDisk(context: Context, values: Values, disk: Field, storageLabel: string): Field[] {
   const storage = { ...storageChoice(context, `${disk.name}Storage`, 'images'), label: storageLabel };
   return (values[disk.name] ?? disk.initial) === '1' ? [disk, { ...storage, initial: '' }] : [disk];

@@ -36,7 +36,7 @@ export function sizeField({ text }: Context, initial: string): Field {
   return { kind: 'number', name: 'disksize', label, initial, isRequired: true, ...limits };
 }
 
-/** Adds the Confirm tab, whose table lists the settings that are not empty. */
+/** Builds a wizard from its tabs and adds the Confirm tab, which lists the non-empty settings. */
 export function wizardForm(
   { text }: Context,
   subject: string,
@@ -56,7 +56,7 @@ export function wizardForm(
   };
 }
 
-/** `virtio,bridge=vmbr0`. Properties without a value are left out. */
+/** Builds a property string such as `virtio,bridge=vmbr0`, omitting properties without a value. */
 export function propertyText(
   first: string,
   properties: Readonly<Record<string, string | undefined>>,
@@ -65,20 +65,20 @@ export function propertyText(
   return [first, ...given].join(',');
 }
 
-/** The properties of `bridge=vmbr0,firewall=1`; undefined if one is not among `known`. */
+/** Parses a property string such as `bridge=vmbr0,firewall=1`. Returns undefined if a property is not in `known`. */
 export function readProperties(text: string, known: readonly string[]): Values | undefined {
   const properties = parseDeviceOptions(text);
   return Object.keys(properties).every((name) => known.includes(name)) ? properties : undefined;
 }
 
-/** `vmdata:32,discard=on` as the values of a new disk. */
+/** Parses a new disk such as `vmdata:32,discard=on` into field values. */
 export function readNewDisk(text: string, known: readonly string[]): Values | undefined {
   const [, storage, disksize, rest = ''] = /^([\w.-]+):(\d+(?:\.\d+)?)(?:,(.*))?$/.exec(text) ?? [];
   const properties = readProperties(rest, known);
   return storage && disksize && properties ? { storage, disksize, ...properties } : undefined;
 }
 
-/** All parts together, or undefined if one could not be read. */
+/** Merges sets of field values. Returns undefined if any of them is undefined. */
 export function mergeValues(...parts: readonly (Values | undefined)[]): Values | undefined {
   return parts.includes(undefined) ? undefined : Object.assign({}, ...parts);
 }

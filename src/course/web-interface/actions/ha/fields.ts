@@ -12,7 +12,7 @@ export function sidOf({ type, vmid }: { readonly type: string; readonly vmid: nu
   return `${type === 'lxc' ? 'ct' : 'vm'}:${vmid}`;
 }
 
-/** `ha-manager` also takes the bare number of a guest. */
+/** Converts an `ha-manager` argument to a service id such as `vm:100`. The command also accepts a bare VMID. */
 export function typedSid(world: ShellWorld, host: string, typed: string): string {
   return typed.includes(':') ? typed : sidOf(findGuest(world, host, typed) ?? { type: 'qemu', vmid: typed });
 }
@@ -29,7 +29,10 @@ export function switchValue(value: string | undefined): string {
   return isSet(value) ? '1' : '0';
 }
 
-/** The option of a switch that is off by default. */
+/**
+ * Converts a switch that is off by default to an option value: `1` if set, and otherwise empty, which omits the
+ * option.
+ */
 export function switchOption(value: string | undefined): string {
   return isSet(value) ? '1' : '';
 }
@@ -42,7 +45,7 @@ function percent(share: number): string {
   return Number.isFinite(share) ? `${(100 * share).toFixed(1)} %` : '';
 }
 
-/** The nodes with a tick box and a priority each. */
+/** Builds the table of nodes, each with a tick box and a priority. */
 export function nodesField({ text, resources }: Context, nodes = ''): Field {
   const priorityProblem = (priority: string) => {
     if (!/^-?\d+$/.test(priority)) return text('invalidNumber', { value: priority });
@@ -72,7 +75,7 @@ export function nodesField({ text, resources }: Context, nodes = ''): Field {
   };
 }
 
-/** A switch that `--delete` has emptied is off. */
+/** Sets the switches that `--delete` has emptied to `0`. */
 export function withSwitchesOff(options: Values, switches: readonly string[]): Values {
   return Object.fromEntries(
     Object.entries(options).map(([name, value]) => [name, switches.includes(name) ? value || '0' : value]),

@@ -1,4 +1,4 @@
-/** The HA groups of Proxmox VE 7 and 8: Create, Edit and Remove. */
+/** The web interface's Create, Edit and Remove dialogs for the HA groups of Proxmox VE 7 and 8. */
 import { groupSections } from '../../../../shell/api/ha-rules.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';

@@ -1,4 +1,4 @@
-/** HA resources: Add, Edit and Remove, and a guest's "Manage HA". */
+/** The web interface's dialogs for HA resources: Add, Edit, Remove, and a guest's "Manage HA". */
 import { configuredNodes, corosyncConfig } from '../../../../shell/api/cluster-config.ts';
 import { type HaResourceRow, haResourceRows } from '../../../../shell/api/ha.ts';
 import { groupSections } from '../../../../shell/api/ha-rules.ts';
@@ -35,7 +35,10 @@ function settingsOf(row: HaResourceRow | undefined): Values {
   );
 }
 
-/** Like the real dialog, this counts only node votes, so the warning appears even with a QDevice. */
+/**
+ * Returns the dialog's warnings. Like the real dialog, it counts only node votes, so the warning about too few votes
+ * appears even with a QDevice.
+ */
 function notesOf({ world, host, text }: Context, state: string | undefined): Note[] {
   const votes = configuredNodes(world, host).reduce((sum, node) => sum + node.votes, 0);
   const hints = [...(state === 'disabled' ? [DISABLING] : []), ...(votes < ENOUGH_VOTES ? [FEW_VOTES] : [])];
@@ -73,7 +76,7 @@ function resourceForm(context: Context, guest: Field, row: HaResourceRow | undef
   };
 }
 
-/** The dialog of one guest. It edits the resource if there is one. */
+/** Builds the HA dialog for a given guest, which edits its resource or adds one. */
 function guestForm(context: Context, sid: string, values: Values): Form {
   const [type = '', vmid = ''] = sid.split(':');
   const guest: Field = { kind: 'fact', name: 'guest', label: type.toUpperCase(), initial: vmid };
@@ -178,7 +181,10 @@ function selectedSid({ selected }: Context): string {
   return selected && 'vmid' in selected ? sidOf(selected) : '';
 }
 
-/** Its commands are those of Add and Edit, so click paths lead to Datacenter > HA. */
+/**
+ * A guest's "Manage HA" menu item. It has no `recognize`, because its commands are those of Add and Edit under
+ * Datacenter > HA.
+ */
 export const manageHa: Action = {
   id: 'ha.manage',
   label: 'manageHa',

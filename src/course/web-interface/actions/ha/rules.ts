@@ -1,4 +1,4 @@
-/** The affinity rules of Proxmox VE 9. Each of the two types has a list with Add, Edit and Remove. */
+/** The web interface's Add, Edit and Remove dialogs for the node and resource affinity rules of Proxmox VE 9. */
 import { haResourceRows } from '../../../../shell/api/ha.ts';
 import { type HaRuleRow, haRuleRows } from '../../../../shell/api/ha-rules.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
@@ -33,8 +33,8 @@ function selectedRule({ world, host, row }: Context, type: RuleType): HaRuleRow 
 }
 
 /**
- * The real dialog generates a random id of this form. Here it is derived from the rules, so that replays are
- * deterministic.
+ * Generates the id of a new rule. The real dialog uses a random id of this form; here it is derived from the rules,
+ * so that replays are deterministic.
  */
 function newRuleId({ world, host }: Context, resources: string): string {
   const taken = haRuleRows(world, host).map(({ rule }) => rule);

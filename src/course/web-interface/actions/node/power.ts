@@ -1,4 +1,4 @@
-/** Reboot and Shutdown in a node's title bar. */
+/** The Reboot and Shutdown buttons in a node's title bar. */
 import { type Action, confirmation } from '../../action.ts';
 import type { Label } from '../../labels.ts';
 

@@ -1,4 +1,4 @@
-/** The buttons above a node's services. */
+/** The web interface's buttons for a node's system services: Start, Stop, Restart and the log. */
 import { serviceRows } from '../../../../shell/api/node-settings.ts';
 import type { Action, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';

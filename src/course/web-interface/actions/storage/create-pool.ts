@@ -12,14 +12,20 @@ import { diskCountProblem, readVdevs, vdevArguments } from './raid-levels.ts';
 const COMPRESSIONS = ['on', 'off', 'gzip', 'lz4', 'lzjb', 'zle', 'zstd'];
 const ASHIFT = { minimum: 9, maximum: 16 };
 
-/** A new storage is limited to the node. One that another node's pool has created is extended to this node. */
+/**
+ * Returns the `pvesm` command that adds the pool's storage for this node only, or extends an existing storage of that
+ * name to this node.
+ */
 function storageCommand(world: ShellWorld, node: string, name: string): string[] {
   const nodes = storagesOf(world, node).find(({ id }) => id === name)?.nodes;
   if (nodes) return ['pvesm', 'set', name, '--nodes', [...nodes, node].sort().join(',')];
   return ['pvesm', 'add', 'zfspool', name, '--pool', name, '--content', 'rootdir,images', '--nodes', node];
 }
 
-/** The API checks this before it touches a disk. Proxmox VE does not translate its messages. */
+/**
+ * Returns the API's error if the storage cannot be added, which it checks before touching a disk. Proxmox VE does not
+ * translate these messages.
+ */
 function storageProblem({ world, node }: Context, name: string): string | undefined {
   const storage = storagesOf(world, node).find(({ id }) => id === name);
   if (!storage) return undefined;
@@ -71,7 +77,7 @@ function diskGrid({ world, node, text }: Context, level: string): Field {
   };
 }
 
-/** By the Order column, then as the grid lists them. */
+/** Sorts the selected disks by the Order column, and then by path as the grid lists them. */
 function orderedDevices(devices: string | undefined): string[] {
   return itemsOf(devices)
     .map((item) => item.split(':'))
@@ -79,7 +85,10 @@ function orderedDevices(devices: string | undefined): string[] {
     .map(([path = '']) => path);
 }
 
-/** The properties before the pool's name; undefined if the dialog has no field for one. */
+/**
+ * Consumes the `-o` and `-O` options at the start of `words` and returns them as field values. Undefined if the
+ * dialog has no field for one.
+ */
 function readProperties(words: string[]): Values | undefined {
   const values: Record<string, string> = {};
   while (words[0]?.startsWith('-')) {

@@ -1,4 +1,4 @@
-/** Node > Disks: S.M.A.R.T. values, Initialize Disk with GPT and Wipe Disk. */
+/** The web interface's buttons under Node > Disks: S.M.A.R.T. values, Initialize Disk with GPT and Wipe Disk. */
 import { diskRows } from '../../../../shell/api/disks.ts';
 import { disksOf, partitionName } from '../../../../simulator/hardware/disks.ts';
 import type { Disk } from '../../../../simulator/hardware/types.ts';
@@ -14,7 +14,7 @@ function partitionPaths({ device, partitions = [] }: Disk): string[] {
   return partitions.map(({ number }) => `/dev/${partitionName(device, number)}`);
 }
 
-/** Wiping a whole disk includes its partitions. */
+/** Builds the `wipefs` command for the devices, including the partitions of any whole disk. */
 export function wipeCommand({ world, node }: Context, paths: readonly string[]): string[] {
   const disks = disksOf(world, node).filter(({ device }) => paths.includes(`/dev/${device}`));
   return ['wipefs', '--all', ...disks.flatMap(partitionPaths), ...paths];

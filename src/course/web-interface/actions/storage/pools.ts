@@ -16,7 +16,9 @@ function selectedPool({ world, node, row = '' }: Context) {
   return poolByName(world, node, row);
 }
 
-/** Each storage on the pool loses this node, and is removed with its last one. */
+/**
+ * Returns the commands that remove this node from each storage on the pool. A storage with no other node is deleted.
+ */
 function storageCleanup({ world, node, row, resources }: Context): Commands {
   const members = resources.flatMap((one) => (one.type === 'node' ? [one.node] : []));
   return storagesOf(world, node)

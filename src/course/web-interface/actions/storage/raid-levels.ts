@@ -9,7 +9,10 @@ const MIN_DISKS: Readonly<Record<string, number>> = {
   raidz3: 5,
 };
 
-/** Returns the API's error message, which Proxmox VE does not translate. */
+/**
+ * Validates the number of disks for a RAID level. Returns the API's error message, which Proxmox VE does not
+ * translate.
+ */
 export function diskCountProblem(level: string, count: number): string | undefined {
   const least = MIN_DISKS[level] ?? 1;
   if (level === 'raid10' && count % 2 !== 0) return 'raid10 needs an even number of disks';
@@ -23,7 +26,10 @@ export function vdevArguments(level: string, disks: readonly string[]): readonly
   return [level, ...disks];
 }
 
-/** Undefined for a layout that the dialog cannot build, such as a stripe or two RAIDZ groups. */
+/**
+ * Converts vdev arguments to a RAID level and its disks. Returns undefined for a layout that the dialog cannot build,
+ * such as a stripe or two RAIDZ groups.
+ */
 export function readVdevs(typed: readonly string[]): { level: string; disks: string[] } | undefined {
   const words = typed.map((word) => (word === 'raidz1' ? 'raidz' : word));
   const disks = words.filter((word) => !Object.hasOwn(MIN_DISKS, word));

@@ -9,7 +9,7 @@ import { type Field, type Form, optionsFor } from '../../form.ts';
 import type { Label } from '../../labels.ts';
 import { storageIdProblem } from './fields.ts';
 
-/** In the order of the Add menu. */
+/** The display names of the storage types, in the order of the Add menu. */
 const TYPE_NAMES: Readonly<Record<string, string>> = {
   lvm: 'LVM',
   lvmthin: 'LVM-Thin',
@@ -87,7 +87,7 @@ function typeSettings(context: Context, type: string, { properties = {} }: Parti
   ];
 }
 
-/** Without `storage`, the dialog adds one. */
+/** Builds the dialog that edits `storage`, or adds a new storage if none is given. */
 export function storageForm(context: Context, type: string, storage?: Storage): Form {
   const { text, resources } = context;
   const id = { name: 'storage', label: 'ID', initial: storage?.id ?? '', isRequired: true };

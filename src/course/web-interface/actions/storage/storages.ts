@@ -1,4 +1,4 @@
-/** Datacenter > Storage: Add, Edit and Remove. */
+/** The web interface's Add, Edit and Remove dialogs under Datacenter > Storage. */
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
 import { storagesOf } from '../../../../simulator/storage/config.ts';
@@ -17,7 +17,7 @@ function selectedStorage({ world, host, row }: Context) {
   return storagesOf(world, host).find(({ id }) => id === row);
 }
 
-/** A switch that is off is an option that is absent. */
+/** Converts field values to `pvesm` options. A switch that is off becomes an empty value, which omits the option. */
 function toOptions(values: Values): Values {
   const sorted = (list: string | undefined) => itemsOf(list).sort().join();
   return {
@@ -29,7 +29,7 @@ function toOptions(values: Values): Values {
   };
 }
 
-/** Undefined if a list has an item that the dialog does not offer. */
+/** Converts `pvesm` options to field values. Returns undefined if a list has an item that the dialog does not offer. */
 function toValues({ disable, ...options }: Values, world: ShellWorld): Values | undefined {
   const { content = 'images', nodes } = options;
   const isOffered =
@@ -48,10 +48,10 @@ function toValues({ disable, ...options }: Values, world: ShellWorld): Values | 
 interface StorageType {
   readonly type: string;
   readonly label: Label;
-  /** The required option, then the others that only this type has. */
+  /** The options specific to this storage type. The first is required. */
   readonly options: readonly [string, ...string[]];
   readonly switches: readonly string[];
-  /** Where the command's default differs from the dialog's. */
+  /** The command's default values, where they differ from the dialog's. */
   readonly defaults?: Values;
 }
 
@@ -94,7 +94,7 @@ const TYPES: readonly StorageType[] = [
   { type: 'zfspool', label: 'page.zfs', options: ['pool', 'blocksize'], switches: ['sparse'] },
 ];
 
-/** By storage type. */
+/** The Add action for each storage type. */
 export const ADD_STORAGE: Readonly<Record<string, Action>> = Object.fromEntries(
   TYPES.map((one) => [one.type, addAction(one)]),
 );
