@@ -1,4 +1,7 @@
 import { COURSE_NAMES, type ExerciseCode, valuesOf } from '../../src/authoring.ts';
 
-/** The course's default names. The check of pasted output replaces them with the learner's own. */
+/**
+ * Placeholder values for this lab, from the course's default names. When pasted output is checked, the learner's own
+ * names replace them.
+ */
 export const values: ExerciseCode['values'] = () => valuesOf(COURSE_NAMES);

@@ -11,9 +11,9 @@ function cluster(servers: number, copies: number, networkEur: number) {
   return { rawTb, usableTb: rawTb / copies, cost: servers * SERVER_EUR + networkEur };
 }
 
-/** One copy on each node. */
+/** Three Ceph nodes with one copy on each. */
 const ceph = cluster(3, 3, NETWORK_EUR);
-/** Mirrors in each node, and every guest on both. */
+/** Two ZFS nodes with mirrored disks and every guest replicated, which makes four copies. */
 const zfs = cluster(2, 4, 0);
 
 export const values: ExerciseCode['values'] = (lang) => ({

@@ -8,7 +8,7 @@ import {
   presetRun,
 } from '../../src/authoring.ts';
 
-/** Losses that differ by less count as the same. */
+/** Data losses that differ by fewer seconds than this count as equal. */
 const ALIKE_S = 60;
 
 /** The dual node's downtime as seen by a client, in seconds. */

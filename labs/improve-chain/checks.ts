@@ -6,7 +6,7 @@ import {
   seriesUnavailability,
 } from '../../src/authoring.ts';
 
-/** Unavailabilities in a small company. They are assumptions, like the prices. */
+/** The unavailability of each component in a small company's service chain. These are assumptions, like the prices. */
 const LINKS = { line: 0.005, router: 0.0005, server: 0.001, application: 0.001 } as const;
 /** Share of the failures that hit both of two servers in one room. */
 const BETA = 0.05;
@@ -17,7 +17,10 @@ const linePair = parallelUnavailability([LINKS.line, LINKS.line]);
 
 const yearly = (unavailability: number): number => downtimeIn('year', unavailability).downtimeHours;
 
-/** `hours`: the downtime saved per year when the link gets this unavailability. */
+/**
+ * Describes an upgrade that gives one component this unavailability: its price and the hours of downtime saved per
+ * year.
+ */
 function offer(link: keyof typeof LINKS, euros: number, unavailability: number) {
   const improved = seriesUnavailability(Object.values({ ...LINKS, [link]: unavailability }));
   return { link, euros, hours: yearly(chain) - yearly(improved) };

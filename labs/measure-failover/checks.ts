@@ -4,7 +4,10 @@ const VM = '100';
 const AVAILABILITY = 0.9999;
 const HOUR_MS = 3_600_000;
 const DAY_HOURS = 24;
-/** Two HA rounds: the moment of the power cut alone can make that much difference. */
+/**
+ * Downtimes that differ by up to two HA rounds count as equal, because the timing of the power cut alone can cause
+ * that much difference.
+ */
 const SAME_MS = 20_000;
 
 export const answers: ExerciseCode['answers'] = {

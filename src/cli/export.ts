@@ -1,3 +1,4 @@
+/** Implements `quorate export`, which writes the site into a directory for another web server. */
 import { readdirSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';

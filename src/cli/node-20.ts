@@ -1,4 +1,4 @@
-/** The simulator uses `Map.groupBy`, which came with Node 21. */
+/** Polyfills `Map.groupBy` for Node 20. The simulator uses it, and Node has it only since version 21. */
 Map.groupBy ??= <Key, Item>(items: Iterable<Item>, keyOf: (item: Item, index: number) => Key) => {
   const groups = new Map<Key, Item[]>();
   for (const [index, item] of [...items].entries()) {

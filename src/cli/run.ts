@@ -3,7 +3,7 @@
 import './node-20.ts';
 import { main } from './main.ts';
 
-// The reader of a pipe may stop early, as `head` does.
+// Exit quietly if the program reading the output closes the pipe early, as `head` does.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
   process.exit();

@@ -13,7 +13,7 @@ function parsePort(text: string): number {
   throw new Error(`--port must be a number from 0 to 65535. Got '${text}'.`);
 }
 
-/** Returns the port in use. */
+/** Starts listening and returns the actual port. Common errors are rethrown with advice for the user. */
 async function listen(server: Server, port: number, host: string): Promise<number> {
   const notLocal = `'${host}' is not an address of this computer. Check --host.`;
   const reasons: Readonly<Record<string, string>> = {
@@ -30,7 +30,10 @@ async function listen(server: Server, port: number, host: string): Promise<numbe
   return typeof address === 'object' && address ? address.port : port;
 }
 
-/** sirv serves from disk, so the site is written to a temporary directory that lasts as long as the process. */
+/**
+ * Creates the request handler for the site. sirv serves from disk, so the site is written to a temporary directory
+ * that lasts as long as the process.
+ */
 function handlerFor(site: SiteFiles, base: string): RequestListener {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));

@@ -1,7 +1,10 @@
-/** Released lessons import widgets and figures by paths that have changed since. */
+/**
+ * Keeps lessons written for earlier releases working, by mapping their old import paths of widgets and figures to the
+ * current ones.
+ */
 import { fileURLToPath } from 'node:url';
 
-/** A released file below `src/widgets/` → the folder that holds it now. */
+/** Maps a widget's path below `src/widgets/` in earlier releases to its current folder. */
 const WIDGET_FOLDERS: Readonly<Record<string, string>> = {
   'block-builder/BlockBuilder.tsx': 'explorables/availability/block-builder',
   'calculator/Calculator.tsx': 'explorables/availability/calculator',

@@ -40,9 +40,9 @@ export function inLanguage<T>(versions: Readonly<Partial<Record<string, T>>>, la
   );
 }
 
-/** Between a number and its unit. */
+/** The space between a number and its unit. */
 export const noBreakSpace = '\u00a0';
-/** Between a number and its percent sign. */
+/** The space between a number and its percent sign. */
 export const narrowNoBreakSpace = '\u202f';
 
 interface Separators {

@@ -15,7 +15,10 @@ export interface Texts<Key extends string> extends TextLookup<Key> {
 
 type Table<Key extends string> = Readonly<Record<Key, string>>;
 
-/** The fallback language has every key. Other languages may lack keys or the whole file. */
+/**
+ * The text tables of one area of the interface, by language. The fallback language has every key; others may lack
+ * keys or the whole file.
+ */
 type Area<Key extends string> = Readonly<Record<typeof FALLBACK_LANGUAGE, Table<Key>>> &
   Partial<Translated<Partial<Table<NoInfer<Key>>>>>;
 

@@ -8,7 +8,7 @@ import { presenterTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** Whether to warn that the address is only local. The audience's window does not. */
+  /** Whether to warn if the URL is reachable only locally. False in the audience's window. */
   readonly warns: boolean;
   readonly address: string;
 }

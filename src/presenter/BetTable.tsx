@@ -1,4 +1,7 @@
-/** The bet beside the results. The dual node's figures are those of the live demo, if its power cut was shown. */
+/**
+ * A table that compares the guessed downtime and data loss (the bet) with each architecture's results. The dual
+ * node's figures come from the live demo if its power cut was shown.
+ */
 import { formatDuration } from '../availability/notation/duration.ts';
 import type { Architecture } from '../course/worlds/architectures.ts';
 import { spanText } from '../i18n/duration.ts';

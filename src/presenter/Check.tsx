@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Texts } from '../i18n/texts.ts';
 import type { PresenterText } from './texts.ts';
 
+/** The status of a checklist item: passed (`yes`), failed (`no`), a warning, or not yet determined (`open`). */
 export type Mark = 'yes' | 'no' | 'warning' | 'open';
 const SIGNS: Readonly<Record<Mark, string>> = { yes: '✓', no: '✕', warning: '!', open: '○' };
 

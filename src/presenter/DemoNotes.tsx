@@ -34,7 +34,7 @@ export function DemoNotes({ lang, playback, notes }: Props) {
     notes.scrollTop = 0;
     fitNotes(notes);
   }, [index, hasBegun]);
-  // After a jump with the mouse, the arrow keys go back to the talk instead of staying on the seek bar.
+  // After a click on the seek bar, move the focus away so that the arrow keys control the talk again.
   const isClicked = useRef(false);
   const releaseFocus = () => {
     if (isClicked.current && notes instanceof HTMLElement) notes.focus();

@@ -15,7 +15,7 @@ interface Props {
   readonly show: SlideShow;
   readonly view: View;
   readonly command: (command: Command) => void;
-  /** The audience's address for what the slide shows now. */
+  /** Returns the URL at which the audience can open the slide's current content. */
   readonly link: () => string;
 }
 

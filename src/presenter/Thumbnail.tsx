@@ -6,7 +6,7 @@ import './thumbnail.css';
 const SHEET_WIDTH = 1280;
 let copies = 0;
 
-/** A copy that does not hydrate, and whose ids and radio groups do not clash with the original's. */
+/** Clones a slide's content. The clone does not hydrate, and its ids and radio groups are prefixed to avoid clashes. */
 function copyOfSheet(slideId: string): Element | undefined {
   const sheet = document.getElementById(slideId)?.querySelector('.slide-sheet');
   if (!sheet) return undefined;

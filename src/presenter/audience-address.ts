@@ -1,4 +1,4 @@
-/** Checks whether the audience can reach the course's address, from its text alone. No request is sent. */
+/** Checks whether the audience can reach the course's URL, judging by the URL alone. No request is sent. */
 import de from '../../content/i18n/address-check.de.json' with { type: 'json' };
 import en from '../../content/i18n/address-check.en.json' with { type: 'json' };
 import type { Lang } from '../i18n/language.ts';
@@ -8,12 +8,16 @@ import type { Mark } from './Check.tsx';
 
 export const addressTexts = (lang: Lang) => textsFor(lang, { de, en });
 
-/** Shortens an address for typing by removing the scheme, the fragment and the trailing slash. */
+/** Shortens a URL for typing by removing the scheme, the fragment and the trailing slash. */
 export function readableAddress(address: string): string {
   return address.replace(/^https?:\/\//, '').replace(/\/?(?:#.*)?$/, '');
 }
 
-/** `typed` is the public address as entered. Without a usable one, links lead to `ownRoot`. */
+/**
+ * Returns a checklist status and a message on who can reach the course's URL.
+ * @param typed The public URL as the presenter entered it.
+ * @param ownRoot The URL that links use if `typed` is empty or invalid.
+ */
 export function checkAddress(typed: string, ownRoot: string, lang: Lang): { mark: Mark; sentence: string } {
   const text = addressTexts(lang);
   const publicRoot = parsePublicAddress(typed);

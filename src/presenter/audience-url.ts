@@ -7,7 +7,10 @@ import { fragmentTo } from '../widgets/ui/frame/fragment.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
 
-/** For a demo, the sandbox with the cluster as it is now. Otherwise the slide's lesson with the settings of its widgets. */
+/**
+ * Returns the public URL for a slide: its exercise if it has one; for a demo, the sandbox with the current cluster;
+ * otherwise its lesson with the current widget settings.
+ */
 export function audienceUrlOf(slide: string, lang: Lang, demo: DemoPlayback | 'loading' | undefined): string {
   const exercise = document.getElementById(slide)?.dataset.exercise;
   if (exercise) return publicAddress(exercise);

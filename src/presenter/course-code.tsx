@@ -1,4 +1,7 @@
-/** The QR code with the course's address on a closing slide. Only the presenter's browser knows that address. */
+/**
+ * Shows the course's URL as a QR code on closing slides. It is rendered at run time, because only the presenter's
+ * browser knows that URL.
+ */
 import { render } from 'preact';
 import type { Lang } from '../i18n/language.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
@@ -8,7 +11,7 @@ import { AddressCode } from './AddressCode.tsx';
 
 const CourseCode = withErrorBoundary(AddressCode);
 
-/** Renders the code into each placeholder, and again when another window changes the public address. */
+/** Renders the QR code into each placeholder, and again when another window changes the public URL. */
 export function showCourseCodes(lang: Lang): void {
   const show = () => {
     const address = publicAddress(pagePath(lang, ''));

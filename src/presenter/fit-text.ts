@@ -2,7 +2,10 @@
 
 const STEP = 0.04;
 
-/** Sets `--fit` on the box, from 1 down to `smallest`. The style sheet multiplies the font size by it. */
+/**
+ * Lowers the box's `--fit` property from 1 until the text fits or `smallest` is reached. The style sheet multiplies
+ * the font size by it.
+ */
 function fitText(box: HTMLElement, smallest: number): void {
   for (let fit = 1; ; fit -= STEP) {
     box.style.setProperty('--fit', fit.toFixed(2));
@@ -10,7 +13,7 @@ function fitText(box: HTMLElement, smallest: number): void {
   }
 }
 
-/** Below about 15 px, notes scroll instead. */
+/** Shrinks the speaker notes to fit their box, down to about 15 px. Longer notes scroll. */
 export function fitNotes(notes: Element): void {
   if (notes instanceof HTMLElement) fitText(notes, 0.64);
 }

@@ -1,5 +1,10 @@
 /** The presenter's key bindings, which follow those of presentation programs and clickers. */
 
+/**
+ * A presenter action. `skip` and `skip-back` move by a whole slide, `dark` blacks out the screen, `larger` and
+ * `smaller` resize the notes, `panic` returns the demo to its scripted step, and `address` toggles the slide's QR
+ * code.
+ */
 export type Command =
   | 'next'
   | 'back'

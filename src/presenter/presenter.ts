@@ -5,7 +5,7 @@ import { storeOrReport } from '../widgets/ui/frame/unsaved.ts';
 export interface Presenter {
   readonly name: string;
   readonly contact: string;
-  /** The course's public address, as typed. */
+  /** The course's public URL, as typed. */
   readonly address: string;
 }
 
@@ -18,12 +18,12 @@ export function storedPresenter(): Presenter {
   return { name: read('name'), contact: read('contact'), address: read('address') };
 }
 
-/** False if the browser refuses to store it. */
+/** Saves the details. Returns false if the browser refuses to store them. */
 export function storePresenter(presenter: Presenter): boolean {
   return PARTS.every((part) => storeOrReport(`${KEY}.${part}`, presenter[part]));
 }
 
-/** Fills the slides' placeholders with the name, contact and address. An empty value leaves the default text. */
+/** Fills the slides' placeholders with the name, contact and course URL. An empty value leaves the default text. */
 export function showPresenterDetails(): void {
   const presenter = storedPresenter();
   for (const part of PARTS) {

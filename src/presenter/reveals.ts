@@ -1,6 +1,7 @@
 /**
- * Stepwise reveals. `data-reveal="items"` on a slide shows its list one item at a time; `answer` has one step.
- * A picture in stages shows one stage at a time.
+ * Reveals a slide's content step by step. With `data-reveal="items"`, its list appears one item at a time; with
+ * `data-reveal="answer"`, the answer appears in one step. A picture with `.slide-stage` elements shows one of them at
+ * a time.
  */
 
 export function listItems(slide: Element): readonly Element[] {

@@ -10,7 +10,7 @@ export interface SlideInfo {
   readonly shortSeconds: number | undefined;
   /** The duration in the webinar, if it differs. */
   readonly webinarSeconds?: number | undefined;
-  /** `M2`, or `webinar` for a slide that only the webinar has. */
+  /** The slide's module id, such as `M2`, or `webinar` for a slide that only the webinar has. */
   readonly module: string;
   /** Whether the slide belongs to the main talk. */
   readonly isOfTalk: boolean;
@@ -43,7 +43,10 @@ export const WEBINAR_SLIDES = [
   'takeaways',
 ].map((name) => `slide-${name}`);
 
-/** The webinar, the whole talk, the short one, the workshop, the presenter's own deck, or one module by its id. */
+/**
+ * The deck to present: the webinar, the whole talk, the short talk, the workshop, a custom deck (`own`), or one
+ * module by its id.
+ */
 export type Choice = 'webinar' | 'talk' | 'short' | 'workshop' | 'own' | `M${number}`;
 
 /** Parses the `deck` URL parameter. Defaults to the whole talk. */
@@ -78,13 +81,16 @@ export function chosenSlides(slides: readonly SlideInfo[], choice: Choice): read
 export const totalSeconds = (slides: readonly SlideInfo[]): number =>
   slides.reduce((sum, { seconds }) => sum + seconds, 0);
 
-/** Slides by id, and the time that a timetable gives them together. */
+/** One entry of a timetable: the ids of its slides and their total duration. */
 export interface DeckPart {
   readonly slides: readonly string[];
   readonly seconds: number;
 }
 
-/** Each part's time is shared in proportion, so that the speaker's clock follows the timetable. */
+/**
+ * Returns the slides of all parts. Each part's duration is divided among its slides in proportion to their planned
+ * times, so that the speaker's clock follows the timetable.
+ */
 export function slidesOfParts(
   slides: readonly SlideInfo[],
   parts: readonly DeckPart[],

@@ -26,7 +26,7 @@ export interface ShowState {
   /** The step of the slide's widget that the clicker chose last. */
   readonly step?: number;
   readonly isDark: boolean;
-  /** Undefined until the talk has begun. */
+  /** The time at which the talk began; undefined before that. */
   readonly startedAtMs?: number;
   readonly slideSinceMs?: number;
   /** The centre of the zoom, if the slide is zoomed. */
@@ -35,7 +35,7 @@ export interface ShowState {
   readonly address?: string;
 }
 
-/** The states that the clicker leads a slide's widget through. */
+/** The steps of a slide's widget, through which the Next and Back keys move. */
 export interface WidgetSteps {
   readonly count: number;
   /** The steps that match the widget's settings; empty after manual changes. */
@@ -99,7 +99,8 @@ export class SlideShow {
     if (revealed < this.#reveals) this.#reveal(revealed + 1);
     else if (!this.#stepWidget(1) && this.index.peek() < this.slides.length - 1) {
       this.move(1);
-      // Settings from a link or by hand stay until the next press.
+      // Reset the widget to its first step, unless it has custom settings from a link or the user. Those stay until
+      // the next key press.
       if (this.#widget.marked.length > 0) this.#showStep(0);
     }
   }
@@ -120,7 +121,10 @@ export class SlideShow {
     return this.#widgetOn(this.state.peek().slide);
   }
 
-  /** Continues from the step that the widget shows, which may have been chosen by hand. False at either end. */
+  /**
+   * Moves the widget by `by` steps from the one it shows, which the user may have chosen manually. Returns false if
+   * there is no such step.
+   */
   #stepWidget(by: number): boolean {
     const { step = -1 } = this.state.peek();
     const { marked } = this.#widget;

@@ -6,7 +6,7 @@ export interface TouchPoint {
   readonly y: number;
 }
 
-/** In CSS pixels. A shorter movement is a tap. */
+/** The minimum length of a swipe in CSS pixels. A shorter movement is a tap. */
 const MIN_SWIPE_DISTANCE = 60;
 
 /** Returns the command for a touch movement; undefined for a tap or a scroll. */

@@ -21,7 +21,7 @@ function loadFonts(): void {
   for (const font of fonts) void document.fonts.load(font);
 }
 
-/** Downloads in a later task than the one that shows the first slide. */
+/** Imports a module in a later task, so that the first slide is shown first. */
 async function afterFirstSlide<Module>(load: () => Promise<Module>): Promise<Module> {
   await new Promise((resolve) => setTimeout(resolve));
   return importWithRetry(load);
@@ -53,7 +53,7 @@ function linkToAddress(show: SlideShow, leader: LeaderElection): void {
     writeAnchor(written);
   });
   onAddressChange(() => {
-    // Restored widget settings change the address too, possibly before the restored slide is written to it.
+    // Restoring widget settings also changes the URL, possibly before the restored slide is written to it.
     if (anchorInAddress() === written) return;
     const index = show.slides.findIndex(({ id }) => id === anchorInAddress());
     if (index < 0 || index === show.index.peek()) return;
@@ -63,8 +63,9 @@ function linkToAddress(show: SlideShow, leader: LeaderElection): void {
 }
 
 /**
- * The webinar has a page of its own, so that neither it nor the talk loads the other's slides. Own decks and the
- * workshop need the page with all slides. False if the deck is on another page.
+ * Redirects to the page that has the requested deck's slides, and returns false if it did. The webinar has its own
+ * page, so that neither it nor the talk loads the other's slides. Custom decks and the workshop need the page with
+ * all slides.
  */
 function ensureDeckPage(lang: Lang): boolean {
   const url = new URL(location.href);
@@ -85,7 +86,7 @@ function ensureDeckPage(lang: Lang): boolean {
   return false;
 }
 
-/** Opens the talk that the address asks for. Call it once. Undefined if the talk is on another page. */
+/** Opens the talk that the URL selects. Call it once. Returns undefined if it redirects to another page. */
 export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   if (!ensureDeckPage(lang)) return undefined;
   const query = new URLSearchParams(location.search);

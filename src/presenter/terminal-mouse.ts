@@ -1,4 +1,7 @@
-/** xterm.js ignores CSS scaling when it reads mouse positions, so on a scaled slide it would select the wrong cells. */
+/**
+ * Corrects mouse positions for a terminal on a scaled slide. xterm.js ignores CSS scaling and would otherwise select
+ * the wrong cells.
+ */
 
 /** Converts the position of mouse events for the terminal until `signal` aborts. */
 export function scaleTerminalMouse(signal: AbortSignal): void {

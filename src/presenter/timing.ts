@@ -4,7 +4,7 @@ import { type SlideInfo, totalSeconds } from './slides.ts';
 import type { ShowState } from './state.ts';
 
 export interface Timing {
-  /** Since the talk began, in milliseconds. */
+  /** The time elapsed since the talk began. */
   readonly talkMs: number;
   readonly slideMs: number;
   /** The planned duration of the current slide. */

@@ -1,14 +1,17 @@
 /**
- * The clicker presses the buttons that a widget groups under `data-steps`. The widget keeps the result in its link, which
- * the other window and a reload already follow. Presets count only in a widget without a sequence of its own,
- * or where the slide names them.
+ * Lets the presenter's keys step through a slide's widget by clicking the buttons that the widget groups under
+ * `data-steps`. The widget stores its state in the URL, which is already mirrored to other windows and survives a
+ * reload. Preset buttons are used only if the widget has no other steps or the slide lists them in `data-presets`.
  */
 import type { WidgetSteps } from './state.ts';
 
 const GROUPS = ['[data-steps]:not([data-steps="presets"])', '[data-steps]'];
 const CURRENT = '[aria-current="true"], [aria-current="step"], [aria-pressed="true"]';
 
-/** Slides hide some controls. A group that is `hidden` exists only for the clicker. */
+/**
+ * Whether a button group is available on the slide, which may hide some controls. A group with the `hidden` attribute
+ * exists only for these keys, so its parent's visibility counts.
+ */
 const isOffered = (group: HTMLElement) =>
   ((group.hidden ? group.parentElement : group)?.getClientRects().length ?? 0) > 0;
 
@@ -31,7 +34,7 @@ function buttonsOn(slide: string): readonly HTMLButtonElement[] {
   return [...(groups.find(isOffered)?.querySelectorAll('button') ?? [])];
 }
 
-/** The step that each slide shows as soon as its widget has loaded. */
+/** The step to show once a slide's widget has hydrated, by slide id. */
 const waiting = new Map<string, number>();
 
 function press(slide: string, step: number): void {

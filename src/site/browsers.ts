@@ -1,6 +1,9 @@
 /** The oldest browsers that have everything the course uses. The `Set` methods are the newest of those features. */
 export const MINIMUM_BROWSERS = { chrome: '122', firefox: '127', safari: '17.4' };
 
-/** An inline script in syntax that every browser can parse. */
+/**
+ * An inline script that shows the outdated-browser notice if required features are missing. It uses only syntax that
+ * every browser can parse.
+ */
 export const BROWSER_CHECK =
   "if(!(window.Map&&Map.groupBy&&Set.prototype.difference))document.getElementById('old-browser').hidden=false";

@@ -2,7 +2,10 @@ import 'astro';
 
 declare module 'astro' {
   interface AstroClientDirectives {
-    /** See `client/reached-directive.ts`. */
+    /**
+     * Hydrates an island once the reader scrolls to it, points at it or focuses it. See
+     * `client/reached-directive.ts`.
+     */
     'client:reached'?: boolean;
   }
 }

@@ -10,7 +10,7 @@ declare module 'virtual:quorate-slides' {
   }[];
 }
 
-/** Only the lessons that have a slide of the talk. */
+/** The same list, limited to the lessons that have a slide in the main talk. */
 declare module 'virtual:quorate-slides/talk' {
   export { slides } from 'virtual:quorate-slides';
 }
@@ -20,7 +20,7 @@ declare module 'virtual:quorate-slides/webinar' {
   export { slides } from 'virtual:quorate-slides';
 }
 
-/** The planned length of each built-in deck in seconds, by its name in addresses. */
+/** The planned length of each built-in deck in seconds, keyed by the value of the `deck` URL parameter. */
 declare module 'virtual:quorate-slides/lengths' {
   export const lengths: Readonly<Record<string, number>>;
 }

@@ -1,4 +1,4 @@
-/** The site's own texts and addresses in the language of the page being rendered. */
+/** Helpers for the site's texts and page paths in each language. */
 
 import de from '../../content/i18n/site.de.json' with { type: 'json' };
 import en from '../../content/i18n/site.en.json' with { type: 'json' };

@@ -13,7 +13,8 @@ export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute } }) 
     const content = [...guide.messages, ...guide.terms].join(TERMS_SEPARATOR);
     starlightRoute.head.push({ tag: 'meta', attrs: { name: 'keywords', content } });
   }
-  // Explorables open differently in a lesson. Without scripts they keep their still picture.
+  // Flag lesson pages, where interactive widgets start in a different state. A script sets the flag, so that widgets
+  // keep their static picture if JavaScript is off.
   if (lessonOf(starlightRoute.entry.data))
     starlightRoute.head.push({ tag: 'script', content: "document.documentElement.dataset.lessonPage=''" });
   if (/(^|\/)tools\/(vdev|pool)-/.test(starlightRoute.id))

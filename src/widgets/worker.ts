@@ -1,6 +1,6 @@
 /**
- * The Web Worker entry point for all jobs. Each worker entry is bundled with its own copy of the simulator, so there
- * is only one.
+ * The Web Worker entry point for all background jobs. They share one entry, because each entry would be bundled with
+ * its own copy of the simulator.
  */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
 import { type CheckRequest, checkFiles } from '../course/maker/check-file.ts';

@@ -1,7 +1,10 @@
-/** The baseline for clicks: a page without a framework whose only button replaces a table of 20 rows and 8 columns. */
+/**
+ * The baseline for the click latency benchmark: a page without a framework whose only button replaces a table of 20
+ * rows and 8 columns.
+ */
 import type { Page } from '@playwright/test';
 
-/** Runs in the page. */
+/** Runs in the page: makes the button replace the table. */
 function replaceTableOnClick(): void {
   let count = 0;
   const cell = (): string => `<td>Cell ${count++}</td>`;

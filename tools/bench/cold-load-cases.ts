@@ -5,7 +5,7 @@
 
 interface Move {
   readonly selector: string;
-  /** Typed into the element. Without it, the element is clicked. */
+  /** The text to type into the element. Without it, the element is clicked. */
   readonly value?: string;
   readonly pressesEnter?: boolean;
 }
@@ -31,7 +31,10 @@ function typed(path: string, command = 'pvecm status', text = 'Total votes'): Co
 
 const FAILOVER_LESSON = '/live-demo/failure/#live-demo';
 
-/** The demo is at the first step of the failover, its picture is live and has the guests, and a command answers. */
+/**
+ * Builds a case that waits until the demo is at the first failover step and its cluster picture shows the guests,
+ * then runs a command.
+ */
 function demoAtFailover(path: string): ColdLoadCase {
   return {
     path,
@@ -71,7 +74,7 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   typed('/labs/lab-02/'),
   typed('/labs/lab-09/'),
   typed('/labs/lab-10/'),
-  // Unlike `pvecm`, this program does not come with the shell.
+  // Unlike `pvecm`, `qm` is not bundled with the shell and needs a further download.
   typed('/labs/lab-09/', 'qm list', 'BOOTDISK'),
   demoAtFailover(FAILOVER_LESSON),
   demoAtFailover('/demo/#live-demo?live-demo=step:arm'),

@@ -32,13 +32,16 @@ async function loadOnce(browser: Browser, base: string, one: ColdLoadCase) {
 
 type Load = Awaited<ReturnType<typeof loadOnce>>;
 
-/** The first run only warms up the browser process and the server. */
+/** Summarises the runs, discarding the first, which only warms up the browser process and the server. */
 function summary([, ...loads]: readonly Load[]) {
   const runsMs = loads.map(({ ms }) => ms);
   return { medianMs: quantile(runsMs, 0.5), runsMs, jsBytes: loads[0]?.jsBytes, files: loads[0]?.files };
 }
 
-/** With `otherBase`, the two sites take turns, so that both see the same load on the machine. */
+/**
+ * Measures one case several times. With `otherBase`, runs alternate between the two sites, so that both see the same
+ * load on the machine.
+ */
 async function measureCase(browser: Browser, one: ColdLoadCase, base: string, otherBase?: string) {
   const own: Load[] = [];
   const other: Load[] = [];
@@ -51,7 +54,10 @@ async function measureCase(browser: Browser, one: ColdLoadCase, base: string, ot
   return otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;
 }
 
-/** `only` selects the cases whose path and name contain the text. */
+/**
+ * Measures the site at `base`, optionally compared with the one at `otherBase`. `only` selects the cases whose path
+ * and name contain that text.
+ */
 export function measureColdLoad(base: string, otherBase?: string, only = '') {
   return withBrowser(async (browser) => {
     const results: Record<string, unknown> = {};

@@ -18,7 +18,10 @@ export interface DeckSpeed {
   /** Everything that had been downloaded when the first slide appeared. */
   readonly beforeFirstSlide: PageWeight;
   readonly webinarBeforeFirstSlide: PageWeight;
-  /** This page holds every slide of the course, because a custom deck may use any of them. */
+  /**
+   * The same measurement for the modules page, which holds every slide of the course because a custom deck may use
+   * any of them.
+   */
   readonly modulesBeforeFirstSlide: PageWeight;
   /** From the speaker's key press to the next frame in the audience's window, in milliseconds. */
   readonly lag: { readonly moves: number; readonly medianMs: number; readonly p95Ms: number };

@@ -3,7 +3,7 @@ import type { Browser } from '@playwright/test';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { quantile } from './measure.ts';
 
-/** Lets the picture and the timeline finish with the previous seek. */
+/** The pause between seeks, which lets the cluster picture and the timeline finish rendering. */
 const PAUSE_MS = 500;
 /** After this many seeks, a pause lets the programs and the full terminal start to load. The next seeks compete with that. */
 const EARLY_SEEKS = 6;
@@ -18,7 +18,10 @@ interface SeekTimes {
   readonly slowest: string | undefined;
 }
 
-/** Runs in the page. The wrapper keeps Playwright from waiting for the promise. */
+/**
+ * Runs in the page: times the next seek until `step` is painted. The promise is wrapped in an object so that
+ * Playwright does not await it.
+ */
 function timeNextSeek(step: string): { readonly ms: Promise<number> } {
   const measure = async (): Promise<number> => {
     const { timeStamp } = await new Promise<Event>((resolve) =>

@@ -1,4 +1,7 @@
-/** The length of the first hour: its steps, and all words that its text files can show. */
+/**
+ * Measures the length of the guided "first hour" lab: its number of steps, and the word count of its texts in each
+ * language.
+ */
 
 import { readFileSync } from 'node:fs';
 import { LANGUAGES } from '../../src/i18n/language.ts';

@@ -59,7 +59,10 @@ function measureFiles(base: string, files: readonly string[]) {
   });
 }
 
-/** The files are on disk, like a trainer's. Playwright would decode buffers in the page, at the page's expense. */
+/**
+ * Writes the assignment and hand-ins to temporary files and measures their grading. Passing buffers instead would
+ * make Playwright decode them in the page and distort the result.
+ */
 async function measure(base: string, assignment: Assignment, handIns: readonly HandIn[]) {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-grading-'));
   try {
@@ -75,7 +78,10 @@ async function measure(base: string, assignment: Assignment, handIns: readonly H
   }
 }
 
-/** `only`: `one-class` leaves out the ten classes, which take several minutes. */
+/**
+ * Measures the grading of one class and of ten. If `only` is `one-class`, the ten classes, which take several
+ * minutes, are skipped.
+ */
 export async function measureGrading(base: string, only?: string) {
   const { assignment, handIns } = await classWork(LEARNERS);
   const journals = handIns.flatMap(({ work }) => Object.values(work).flatMap(({ journal }) => journal ?? []));

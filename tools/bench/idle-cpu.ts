@@ -35,7 +35,10 @@ async function busyPercent(
   return Math.round((1000 * busyMs) / WATCH_MS) / 10;
 }
 
-/** The sandbox's clock runs at its default speed. */
+/**
+ * Measures the sandbox in each layout while its clock runs at the default speed. `otherBase` is a second site to
+ * compare with.
+ */
 export function measureIdleCpu(base: string, otherBase?: string): Promise<Record<string, unknown>> {
   return withBrowser(async (browser) => {
     const results: Record<string, unknown> = {};

@@ -1,4 +1,7 @@
-/** "My cluster": parsing large pastes, and time and memory of a whole `inspect` process. */
+/**
+ * Benchmarks "My cluster": the time to parse large pasted outputs, and the time and memory of a whole `inspect`
+ * process.
+ */
 import { spawnSync } from 'node:child_process';
 import manifest from '../../package.json' with { type: 'json' };
 import { parsePaste } from '../../src/my-cluster/parse/parse.ts';
@@ -8,7 +11,10 @@ import { measureCpuMs, quantile } from './measure.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];
 const GUESTS = 30;
-/** Preloaded into the process. The verdict on the present state is the first line after an empty one. */
+/**
+ * A module preloaded into the `inspect` process. It reports resource usage at exit and when the verdict on the
+ * present state is printed, which is the first line after an empty one.
+ */
 const PRINT_USAGE = `data:text/javascript,${encodeURIComponent(`
   const { log } = console;
   let previous, atVerdict;
@@ -36,7 +42,10 @@ function parseMs(filler: string, megabytes: number): number {
   );
 }
 
-/** Two links, and every guest under HA and replicated to both other nodes. */
+/**
+ * Generates pasted output for three nodes with two links, where every guest is under HA and replicated to both other
+ * nodes.
+ */
 function threeNodes(): string {
   const nodes = NODES.map(
     (name, at) =>

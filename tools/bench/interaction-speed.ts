@@ -38,7 +38,10 @@ function watchInteractions(): void {
   }).observe(everyFrame);
 }
 
-/** The dual node with HA guests in the full terminal, just after a power cut. */
+/**
+ * Opens the sandbox (a dual node with HA guests) with the full terminal, cuts a node's power and sets the speed to
+ * 60×.
+ */
 async function openSandbox(browser: Browser, base: string): Promise<Page> {
   const page = await browser.newPage(LAPTOP);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'rich'));

@@ -1,4 +1,7 @@
-/** Length, first control and download size of every German lesson in a window of 1366 × 768. */
+/**
+ * Measures each German lesson's page height, the position of its first interactive control and its download size, in
+ * a window of 1366 × 768.
+ */
 import { chromium, type Response } from '@playwright/test';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
@@ -7,7 +10,10 @@ import { weightOf } from './page-weights.ts';
 
 const VIEWPORT = { width: 1366, height: 768 };
 
-/** Runs in the page. Run buttons, checks and a widget's reset and link buttons do not count as controls. */
+/**
+ * Runs in the page: returns its height and the position of its first control. Run buttons, check questions and a
+ * widget's reset and link buttons do not count.
+ */
 function measurePage() {
   const tops = [
     ...document.querySelectorAll(':is(.widget, [data-workbench], .pic) :is(button, input, select)'),

@@ -55,7 +55,10 @@ function median(lines: readonly string[], shouldRefuse = false) {
   return { ms: middle('ms'), bytes: middle('bytes') };
 }
 
-/** The large case runs first, so that the small one does not pay for the warm-up. */
+/**
+ * Compares time and memory at `count` and at ten times `count`. The large case runs first, so that the small one does
+ * not include the warm-up.
+ */
 function growth(count: number, lines: (count: number) => readonly string[]) {
   const [large, small] = [median(lines(10 * count)), median(lines(count))];
   return { count, small, large, timeFactor: large.ms / small.ms, memoryFactor: large.bytes / small.bytes };

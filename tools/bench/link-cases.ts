@@ -1,4 +1,4 @@
-/** Links at and past every limit, for `link-speed.ts`. */
+/** Share links whose content reaches or exceeds each size limit, as input for `link-speed.ts`. */
 
 import { encodePlainRun, encodeRun, type UncheckedRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
@@ -32,7 +32,7 @@ const link = (page: string, widget: string, fields: Fields) => ({
 const embed = (widget: string, fields: Fields) => link(`embed/${widget}`, widget, fields);
 const sandbox = (run: UncheckedRun) => link('sandbox', 'sandbox', { run: encodeRun(run) });
 
-/** One line every second on the first node. */
+/** Builds a run that enters one line per second on the first node. */
 function runOf(scenario: Start, lines: readonly string[], endMs = lines.length * 1000): UncheckedRun {
   const login = { kind: 'shell.open', session: 'PMX1', host: 'PMX1' };
   const inputs = [login, ...lines.map((text) => ({ kind: 'shell.line', session: 'PMX1', text }))];
@@ -98,7 +98,7 @@ function myCluster(inventory: Inventory): LinkCase {
   return link('my-cluster', 'my-cluster', fields);
 }
 
-/** Cases are built on demand, because packing two megabytes takes seconds. */
+/** Factories for the cases, by name. Cases are built on demand, because packing two megabytes takes seconds. */
 export const LINK_CASES: Readonly<Record<string, () => LinkCase>> = {
   'run: ordinary': () => sandbox(commands(20)),
   'run: format 1': () => link('sandbox', 'sandbox', { run: FORMAT_1_RUN }),

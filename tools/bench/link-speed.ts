@@ -1,10 +1,13 @@
-/** The longest main-thread task while a link is opened, refused or cancelled. */
+/** Measures the longest main-thread task while a share link is opened, refused or cancelled. */
 import type { Browser, Page } from '@playwright/test';
 import { LAPTOP, withBrowser } from './browser.ts';
 import { LINK_CASES, type LinkCase } from './link-cases.ts';
 
 const CANCEL_AFTER_MS = 20_000;
-/** Longer than the delay before a page shows its progress. */
+/**
+ * How long the Cancel button must be absent for loading to count as finished. It exceeds the delay before a page
+ * shows its progress.
+ */
 const QUIET_MS = 2000;
 const NOTICES = '.scene-notice p, .widget-notice, .widget-broken, .field-issue, [role=alert]';
 
@@ -64,7 +67,7 @@ async function measureLink(browser: Browser, base: string, { path, stored = {}, 
   return { ...longestTask(trace.traceEvents), isCancelled, notice };
 }
 
-/** `only` selects the cases whose name contains it. */
+/** Measures each link case whose name contains `only` on the site at `base`. */
 export function measureLinks(base: string, only = '') {
   const cases = Object.entries(LINK_CASES).filter(([name]) => name.includes(only));
   if (cases.length === 0) throw new Error(`No link case matches '${only}'.`);

@@ -12,14 +12,14 @@ import { LAPTOP, withBrowser } from './browser.ts';
 import { quantile } from './measure.ts';
 
 const COMMANDS = ['pvecm status', 'zpool status', 'ha-manager status', 'qm list', 'pvesr status'];
-/** 150 inputs in a simulated hour. */
+/** The simulated time between inputs, which gives 150 per hour. */
 const INPUT_EVERY_MS = 24_000;
 const ROUNDS = 4;
-/** Longer than the delays before the page draws and saves. */
+/** The wait after each command. It exceeds the delays before the page draws and saves. */
 const SETTLE_MS = 1500;
 const RECORD_KEY = 'quorate.record /';
 
-/** Status commands, with a power cut in every 50 inputs. */
+/** Returns the run's input at `index`: mostly status commands, with one power cut in every 50 inputs. */
 function inputAt(index: number): Input {
   if (index === 0) return { kind: 'shell.open', session: 'PMX1', host: 'PMX1' };
   if (index % 50 === 10) return { kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } };

@@ -35,7 +35,10 @@ const PAGES = [
   '/live-demo/setting-up/',
 ];
 const GUIDE_PAGES = CATALOG.filter(guideOf).map(({ id }) => `/how-to/${id}/`);
-/** Goals for a lesson without a terminal, in bytes after gzip. */
+/**
+ * The performance targets, which are printed with the results. The first two apply to a lesson without a terminal, in
+ * bytes after gzip.
+ */
 const GOALS = {
   pageBytes: 60_000,
   scriptBytes: 25_000,

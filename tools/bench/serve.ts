@@ -12,7 +12,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-/** Returns the base URL. The server ends with the process. */
+/** Starts a server for the directory and returns its base URL. The server ends with the process. */
 export async function serve(directory: string): Promise<string> {
   await readFile(join(directory, 'index.html')).catch(() => {
     throw new Error(`${directory} does not contain a built site.`);

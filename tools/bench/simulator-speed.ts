@@ -13,7 +13,7 @@ const REWIND_PASSES = 3;
 export interface SimulatorSpeed {
   readonly commandToOutputMs: { readonly p50: number; readonly p95: number };
   readonly commandsPerSecond: number;
-  /** Measured with five nodes, one of which fails and returns every minute. */
+  /** The simulation speed with five nodes, one of which fails and returns every minute. */
   readonly simulatedSecondsPerSecond: number;
   readonly snapshotMs: number;
   /** Time to rewind to a random moment of a busy hour: one input every 18 seconds, a fault every third minute. */

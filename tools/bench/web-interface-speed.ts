@@ -5,11 +5,14 @@ import { LAPTOP, withBrowser } from './browser.ts';
 import { clickOn, type InteractionSpeed, LONG_TIMEOUT, timeRounds } from './interaction-speed.ts';
 import { weightOf } from './page-weights.ts';
 
-/** The sandbox has two guests. */
+/** The guest counts to measure. `few` is the number that the sandbox starts with. */
 const GUESTS = { few: 2, many: 200 };
 const FIRST_ID = 1000;
 
-/** Pages, a long grid, a drop-down, a wizard and a request. */
+/**
+ * The controls to click in each round. They cover page changes, a long grid, a drop-down, a wizard and an API
+ * request.
+ */
 const CLICKS = [
   ...['tree:qemu/100', 'page:hardware', 'page:replication', 'row:100-0', 'button:replication.schedule'],
   ...['page:summary', 'menu:more', 'tree:datacenter', 'page:search', 'page:ha', 'page:summary'],

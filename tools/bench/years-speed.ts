@@ -5,7 +5,7 @@ import { measureCpuMs } from './measure.ts';
 
 export interface YearsSpeed {
   readonly years: number;
-  /** CPU time; the worker has a core of its own. */
+  /** The CPU time in seconds, which is representative because the worker has a core of its own. */
   readonly dualNodeSeconds: number;
 }
 

@@ -15,7 +15,7 @@ const DISK_BYTES = 4_000_787_030_016;
 const RUNS = 100;
 
 export interface ZfsSpeed {
-  /** `zpool status` of ten raidz3 with ten disks each. */
+  /** The time that `zpool status` takes for a pool of ten raidz3 vdevs with ten disks each. */
   readonly statusOf100DisksMs: { readonly p50: number; readonly p95: number };
   /** Planning time for each of the course's pool puzzles. */
   readonly puzzleMs: Readonly<Record<string, number>>;

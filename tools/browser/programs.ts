@@ -1,4 +1,4 @@
-/** The programs that only `npm run test:release` needs. */
+/** Locates the external programs that only `npm run test:release` needs: nginx, Firefox and WebKit. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
@@ -17,7 +17,7 @@ export const findNginx = () => find('NGINX_PATH', ['nginx']);
 
 export const findFirefox = () => find('FIREFOX_PATH', ['firefox-esr', 'firefox']);
 
-/** Debian ships these programs in `webkit2gtk-driver` and `xvfb`. */
+/** Locates WebKit's driver and Xvfb, which Debian ships in `webkit2gtk-driver` and `xvfb`. */
 export const findWebKit = () => ({
   driver: find('WEBKIT_DRIVER_PATH', ['WebKitWebDriver']),
   xvfb: find('XVFB_PATH', ['Xvfb']),

@@ -20,7 +20,10 @@ function tool(command: string, ...args: string[]): () => Promise<CheckResult> {
     });
 }
 
-/** `astro check` asks a language server about each file in turn, which is slow. It therefore gets only the components. */
+/**
+ * Type-checks with `tsc`, and only the Astro components with `astro check`, which is slow because it queries a
+ * language server for each file.
+ */
 async function checkTypes(): Promise<CheckResult> {
   const generated = await tool('astro', 'sync')();
   if (!generated.ok) return generated;

@@ -15,7 +15,10 @@ import { parseBytes, parseLayout } from './zfs-layout.ts';
 
 /** Share by which the space that written data occupies may differ. */
 const OCCUPIED_TOLERANCE = 0.01;
-/** Pool metadata changes `avail` from run to run. The recordings' README gives this tolerance. */
+/**
+ * The tolerance for `avail`, which pool metadata changes from run to run. The value comes from the recordings'
+ * README.
+ */
 const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
 
 interface Row {
@@ -23,11 +26,12 @@ interface Row {
   readonly number: (column: string) => number;
 }
 
+/** One figure to compare: its recorded value and its simulated value (`shown`). */
 interface Check {
   readonly what: string;
   readonly recorded: number;
   readonly shown: number;
-  /** In bytes; 0 when absent. */
+  /** The permitted difference in bytes. Defaults to 0. */
   readonly tolerance?: number;
 }
 
@@ -36,7 +40,10 @@ interface Replay {
   readonly checks: (row: Row, layout: Layout) => readonly Check[];
 }
 
-/** Every member of a vdev counts with the size of the smallest. Each disk of a stripe is a vdev of its own. */
+/**
+ * Builds a row's vdevs. Every member of a vdev counts with the size of the smallest, and each disk of a stripe is a
+ * vdev of its own.
+ */
 function vdevsOf(row: Row, layout: Layout): TopLevelVdev[] {
   const sectorBytes = 2 ** row.number('ashift');
   const groups = row.text('all_disk_sizes').split(layout.type === 'disk' ? /[+|]/ : '|');

@@ -8,7 +8,7 @@ import type { ShellLab } from './shell-lab.ts';
 
 type QuorumOffset = (typeof QUORUM_OFFSETS)[number];
 
-/** Seconds after the event. */
+/** The times of a node's membership and quorum changes, in seconds after the recorded event. */
 export interface EventTimes {
   /** Every membership that formed on the node, in order. */
   readonly memberships: readonly number[];

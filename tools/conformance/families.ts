@@ -22,9 +22,9 @@ export interface Results {
 export interface Selection {
   /** Folder of recordings. */
   readonly folder: string;
-  /** Only this family; all when absent. */
+  /** Replays only this family. Defaults to all. */
   readonly family?: string;
-  /** Only files whose path contains this text. */
+  /** Replays only the files whose path contains this text. */
   readonly only?: string;
   /** Include the upstream HA test suite, if it is available. */
   readonly withUpstream: boolean;

@@ -13,7 +13,10 @@ function loadTable(file: string, text: string): Recording {
   return { family: 'zfs-table', file, recording: { name: basename(file, '.csv'), ...table } };
 }
 
-/** A title that begins with `After 02:` continues the recording of that number in the same folder. */
+/**
+ * Loads a Ceph recording. If its title begins with `After 02:`, the recording of that number in the same folder is
+ * loaded as its predecessor.
+ */
 function loadCeph(file: string, path: string, text: string): Recording {
   const entries = parseCephEntries(text);
   const [title = ''] = text.split('\n');

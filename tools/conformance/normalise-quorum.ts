@@ -92,8 +92,8 @@ const RULES: readonly Rule[] = [
 const GUEST_VERSION = /(?<=^"\d+": \{ "node": "[^"]+", "type": "\w+", "version": )\d+/gm;
 
 /**
- * After a synchronisation, pmxcfs renumbers the guests' versions in an order that varies between runs. Only the
- * sorted list of versions is compared.
+ * Replaces the guests' version numbers with one sorted list, because pmxcfs renumbers them after a synchronisation in
+ * an order that varies between runs.
  */
 function sortGuestVersions(text: string): string {
   const versions = [...text.matchAll(GUEST_VERSION)].map(([digits]) => Number(digits)).sort((a, b) => a - b);
@@ -101,7 +101,10 @@ function sortGuestVersions(text: string): string {
   return `${text.replace(GUEST_VERSION, '<one of them>')}guest versions: ${versions.join(' ')}\n`;
 }
 
-/** `ls` sorts by the locale: the recorder's was C, a node's is en_US.UTF-8. Each directory is compared sorted. */
+/**
+ * Sorts each directory of an `ls` output, whose order depends on the locale: C in the recordings, en_US.UTF-8 on a
+ * node.
+ */
 function sortListing(text: string): string {
   return text
     .split('\n\n')

@@ -52,7 +52,10 @@ function differencesOf(
   });
 }
 
-/** The upstream HA cases are not in this repository. A run without them keeps their figures from `previous`. */
+/**
+ * Builds the page's figures and list of differences. If the run lacks the upstream HA cases, which are not in this
+ * repository, their figures are copied from `previous`.
+ */
 export function pageData(
   results: Results['families'],
   known: KnownDifferences,

@@ -62,7 +62,8 @@ export function labSpec(recording: QuorumRecording): ClusterSpec {
     })),
     hosts: Object.entries(addresses).map(([name, byLink]) => hostSpec(name, byLink)),
     clusterFiles: clusterFilesOf(recording),
-    // The recorded calls of the certificate tools are not replayed.
+    // Provide the QDevice certificates up front, because the recorded calls of the certificate tools are not
+    // replayed.
     hasDeviceCertificates: true,
     runningForMs: BOOTED_AFTER_MS,
   };

@@ -18,7 +18,7 @@ import { createWorldDriver, type WorldDriver } from './world-driver.ts';
 export interface QuorumLab {
   readonly actor: WorldDriver;
   readonly recording: QuorumRecording;
-  /** Links whose return knet misses during the current event. */
+  /** The restored links that knet fails to notice during the current event. */
   overlooked: readonly MissedLink[];
   event: number;
   /** Nodes that were removed from the cluster, which the recording no longer observes. */
@@ -62,7 +62,10 @@ function inject(lab: QuorumLab, faults: readonly Fault[]): void {
   });
 }
 
-/** Only the network of link 0 was ever partitioned. */
+/**
+ * Returns the faults that split the hosts into `groups`. They affect only link 0, the only network that the
+ * recordings partition.
+ */
 function partitionFaults(lab: QuorumLab, groups: readonly (readonly string[])[]): Fault[] {
   const { hosts } = lab.actor.world.hardware;
   const named = [...new Set(groups.flat())];
@@ -98,7 +101,10 @@ function writeConfig(lab: QuorumLab, step: QuorumStep): void {
   });
 }
 
-/** A recorded "delnode sequence" has no step for the file that was written between the kill and the reload. */
+/**
+ * Writes the corosync.conf without the removed node during a "delnode sequence". The recording has no step for that
+ * write, which happened between the kill and the reload.
+ */
 function writeUnrecordedConfig(lab: QuorumLab, step: QuorumStep): void {
   const { title, steps, config } = lab.recording;
   const killed = /^Killing node (\d+)/.exec(step.stdout)?.[1];
@@ -120,7 +126,10 @@ function executeCommand(lab: QuorumLab, { node, cmd = '' }: QuorumStep): void {
   });
 }
 
-/** A link can only be marked as missed while it is down, so poll often enough to catch it before it comes up. */
+/**
+ * The polling interval for missed links. A link can only be marked as missed while it is down, so it must be caught
+ * before it comes up.
+ */
 const LINK_POLL_MS = 100;
 
 function markMissedLinks(lab: QuorumLab): void {

@@ -12,7 +12,10 @@ import { type EventKind, membershipRangeOf, tokenSettings } from './timing.ts';
 
 const SEED = 1;
 
-/** The simulator's result for one step. Empty if the step has nothing to compare. */
+/**
+ * The simulator's result for one step: a command's output (`typed`), each node's quorum status (`observed`) or event
+ * times. Empty if the step has nothing to compare.
+ */
 export interface ReplayedStep {
   readonly typed?: ReplayOutput;
   /** Identifies the pmxcfs process by host and start time. */

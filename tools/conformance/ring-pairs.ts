@@ -1,4 +1,7 @@
-/** Ring ids differ between runs, so recorded and simulated ids only have to map one to one. */
+/**
+ * Maps the corosync ring ids in a recording to the simulator's. They differ between runs, so they only have to
+ * correspond one to one.
+ */
 
 const RING_ID = /(?<=Ring ID:\s+)(\d+)\.([0-9a-f]+)$/gm;
 

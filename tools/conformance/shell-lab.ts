@@ -41,7 +41,10 @@ function textOf(chunks: readonly OutputChunk[], session: string, stream: OutputC
     .join('');
 }
 
-/** The lab had pmxcfs alone, without the rest of Proxmox VE, and in one recording no corosync.conf at first. */
+/**
+ * Adjusts the simulated hosts to match the recorded ones, which ran pmxcfs without the rest of Proxmox VE. In one
+ * recording they also start without corosync.conf.
+ */
 function matchRecordedHosts(world: ShellWorld, recording: QuorumRecording): void {
   for (const os of Object.values(world.os)) {
     delete os.packages['pve-manager'];
@@ -60,7 +63,7 @@ function supplyConfig(world: ShellWorld, recording: QuorumRecording): void {
   }
 }
 
-/** The recorder had no terminal, so `ls` printed one name per line. */
+/** Pipes `ls` through `cat` so that it prints one name per line, as it did in the recordings, which had no terminal. */
 function withoutTerminal(command: string): string {
   return /^ls\b/.test(command) ? `{ ${command}; } | cat` : command;
 }

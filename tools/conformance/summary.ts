@@ -3,7 +3,10 @@ import type { ScenarioResult, StepResult } from './result.ts';
 
 type Families = Readonly<Record<string, readonly ScenarioResult[]>>;
 
-/** This group covers the rules for growing and shrinking pools. Refusals must be right in all of its scenarios. */
+/**
+ * The scenario group that covers the rules for growing and shrinking pools. It is reported separately, because
+ * refusals must be right in all of its scenarios.
+ */
 const RULES_GROUP = 'expansion';
 
 function sum(values: readonly number[]): number {

@@ -13,7 +13,10 @@ export interface SecondsRange {
   readonly to: number;
 }
 
-/** Single values can be some tenths of a second too high: the machine was shared and busy (README). */
+/**
+ * The margin added to each range. Recorded values can be some tenths of a second too high, because the machine was
+ * shared and busy (README).
+ */
 const TOLERANCE_S = 0.4;
 
 /**
@@ -31,21 +34,21 @@ const TOKEN_LOSS: readonly (SecondsRange & { readonly nodes: number; readonly co
   { nodes: 5, coefficientMs: 650, from: 10.09, to: 11.02 },
 ];
 
-/** A node that stops cleanly notifies the others immediately. */
+/** The delay after a clean stop, in which the node notifies the others immediately. */
 const CLEAN_STOP: SecondsRange = { from: 0, to: 0.09 };
-/** A link, or a whole network, comes back. */
+/** The delay after a link or a whole network is restored. */
 const RETURN: SecondsRange = { from: 0.9, to: 5.9 };
 /**
- * corosync starts: first alone (0.35 to 1.2 s in all recordings), then with the others, as a link that comes back;
- * four or five nodes that start together need up to 8.5 s (`n4-kill`, `n5-stop`).
+ * The delay after corosync starts. It forms a membership first alone (0.35 to 1.2 s in all recordings), then with the
+ * others, as after a restored link. Four or five nodes that start together need up to 8.5 s (`n4-kill`, `n5-stop`).
  */
 const START: SecondsRange = { from: 0.35, to: 5.9 };
 const START_TOGETHER: SecondsRange = { from: 0.35, to: 8.5 };
 /** This many starts in one event count as a boot of the whole cluster. */
 const TOGETHER_MIN = 3;
-/** Peer and qnetd lost together: both sides wait for the device before they decide. */
+/** The delay when a peer and qnetd are lost together, so that both sides wait for the device before they decide. */
 const DEVICE_LOST_TOO: SecondsRange = { from: 6.1, to: 15.5 };
-/** "quorum kept or lost 0.0 to 0.6 s after the membership": answer of qnetd. */
+/** The extra time for qnetd's answer: "quorum kept or lost 0.0 to 0.6 s after the membership". */
 const DEVICE_ANSWER_S = 0.6;
 /**
  * The last man standing (lms) algorithm makes a node wait while others still report an older ring, and retries after
@@ -72,7 +75,10 @@ export function tokenSettings(recording: QuorumRecording): TokenSettings {
   return { nodes, coefficientMs: Number(/token_coefficient: (\d+)/.exec(text)?.[1] ?? 650) };
 }
 
-/** "token = 3000 ms + (nodes - 2) x token_coefficient, consensus = 1.2 x token" (README, not the simulator's own). */
+/**
+ * Returns the consensus timeout by the README's formula, independently of the simulator: "token = 3000 ms + (nodes -
+ * 2) x token_coefficient, consensus = 1.2 x token".
+ */
 function consensusS({ nodes, coefficientMs }: TokenSettings): number {
   return ((3000 + Math.max(0, nodes - 2) * coefficientMs) * 1.2) / 1000;
 }

@@ -11,7 +11,7 @@ import { workedValue } from '../../src/site/figures/worked/worked-values.ts';
 const DOCS = new URL('../../content/docs/', import.meta.url);
 
 export interface Page {
-  /** Below the language root: `availability/formula`. */
+  /** The page's path below the language root, such as `availability/formula`. */
   readonly slug: string;
   readonly lang: Lang;
   readonly source: string;

@@ -8,7 +8,10 @@ const TEMPLATES_MIN = 40;
 const LENGTH_SHARE_MAX = 0.35;
 /** No number of right options may occur in more than this share of the multiple-answer questions. */
 const RIGHT_COUNT_SHARE_MAX = 0.5;
-/** If the longest or shortest option were never right, ruling both out would double a guesser's chances. */
+/**
+ * The minimum share of questions in which the longest (or shortest) option is right. If neither ever were, ruling
+ * both out would double a guesser's chances.
+ */
 const LENGTH_SHARE_MIN = 0.15;
 const EXPLANATION_WORDS_MIN = 6;
 

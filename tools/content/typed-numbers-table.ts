@@ -3,7 +3,7 @@
 interface AllowedNumber {
   /** The lesson's slug. The entry applies to every language. */
   readonly slug: string;
-  /** As written, with its no-break spaces. */
+  /** The number exactly as written in the lesson, including no-break spaces. */
   readonly number: string;
   readonly reason: string;
 }

@@ -5,10 +5,13 @@
 import { isCodeOrCommand, isComponent, type Page, textOf } from './lesson-page.ts';
 import { typedNumbersAllowed } from './typed-numbers-table.ts';
 
-/** A percentage as precise as `99,9696 %` must be computed. Targets made of nines (99,999 %, 99,995 %) are exempt. */
+/**
+ * Matches a percentage with three or more decimals, such as `99,9696 %`, which must be computed. Targets made of
+ * nines (99,999 %, 99,995 %) are exempt.
+ */
 const FINE_PERCENT = /(?<![\d.,])\d{1,3}[.,]\d{3,}(?=\s?%)/gu;
 const GOAL = /^9+[.,]9+5?$/u;
-/** `= 52,56 min`, `≈ 99,97 %`: a result with its unit. */
+/** Matches a result with its unit, such as `= 52,56 min` or `≈ 99,97 %`. */
 const RESULT =
   /[=≈]\s?\d[\d.,]*\s?(?:%|ms|s|min|h|d|[kKMGT]i?B|Sekunden?|Minuten?|Stunden?|Tagen?|seconds?|minutes?|hours?|days?)(?![\p{L}\p{N}])/gu;
 

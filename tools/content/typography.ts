@@ -33,7 +33,7 @@ function commonErrors(text: string): readonly string[] {
     ...matchesInContext(text, /"/gu),
     ...matchesInContext(text, /\p{L}'\p{L}/gu),
     ...matchesInContext(text, /\S+@\S+\.\p{L}+/gu),
-    // Five digits in a row are hard to read: 26.280, 26,280.
+    // Numbers of five or more digits need a thousands separator: 26.280 or 26,280.
     ...matchesInContext(text, /(?<![\p{L}\d.,:/_-])\d{5,}(?![\p{L}\d.,:/_-]*\p{L})/gu),
   ];
 }

@@ -1,4 +1,4 @@
-/** The files that are derived from the schema and the checks. */
+/** Generates the JSON Schema of exercise files and the reference page of the available checks. */
 import * as z from 'zod/mini';
 import { CHECKS } from '../../src/course/exercise/checks/index.ts';
 import { exerciseSchema } from '../../src/course/exercise/schema.ts';
@@ -6,7 +6,7 @@ import { textsSchema } from '../../src/course/exercise/texts-schema.ts';
 import { SHOWN_CHECKS } from '../../src/my-cluster/lab-check/observable-checks.ts';
 import { checkSentences } from '../../src/widgets/ui/text/check-sentences.ts';
 
-/** For editors. `#/$defs/texts` describes a language file. */
+/** Returns the JSON Schema that editors use to validate exercise files. `#/$defs/texts` describes a language file. */
 function jsonSchema(): string {
   z.globalRegistry.add(textsSchema, { id: 'texts' });
   return `${JSON.stringify(z.toJSONSchema(exerciseSchema, { io: 'input' }))}\n`;
@@ -45,7 +45,7 @@ ${checkSections().join('\n\n')}
 `;
 }
 
-/** By path: the content that the file must have. */
+/** Returns the expected content of each generated file, keyed by path. */
 export function generatedFiles(): Readonly<Record<string, string>> {
   return { 'labs/exercise.schema.json': jsonSchema(), 'docs/authoring/checks.md': checkList() };
 }

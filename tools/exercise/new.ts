@@ -6,7 +6,7 @@ import { LESSONS } from '../../src/site/course/course-map.ts';
 const TEMPLATE = join(import.meta.dirname, 'template');
 
 /**
- * Returns what to do next.
+ * Creates the lab's folder below `root` and returns instructions for the author.
  * @throws Error for a name that cannot be used or a lesson that does not exist.
  */
 export function createLab(root: string, name: string, lesson: string): string {

@@ -36,7 +36,10 @@ export function writtenSources(): readonly ExerciseSource[] {
     .map(({ folder }) => readExercise(join(LABS_FOLDER, folder)));
 }
 
-/** A `checks.ts` serves all revisions, so a change to it shows only in what it computes. */
+/**
+ * Plays an exercise and returns its computed answers. All revisions share one `checks.ts`, so a change to that file
+ * can only be detected through these answers.
+ */
 async function computedAnswers(source: ExerciseSource): Promise<ReleasedExercise['answers']> {
   const { steps } = source.file;
   if (!steps.some(({ questions = [] }) => questions.some(({ computed }) => computed))) return {};
@@ -77,7 +80,7 @@ export async function revisionProblem(
 }
 
 /**
- * Writes the copies that are missing, and never replaces one.
+ * Writes a copy of each revision that has none yet. Existing copies are never replaced.
  * @throws Error that names the exercises which need a new revision.
  */
 export async function releaseExercises(): Promise<void> {

@@ -22,7 +22,7 @@ export async function repositoryProblems(): Promise<readonly string[]> {
       })),
     ].map(source.describe);
   });
-  // Loading the tickets refuses a position that is used twice.
+  // This throws if two tickets have the same position.
   await collectTickets(catalog, new Map(), FALLBACK_LANGUAGE);
   return problems;
 }

@@ -1,6 +1,8 @@
 /** Runs in the browser: scales terminal output to the page width, because paper cannot scroll. */
 export function fitOutputs(): void {
-  /** About half a page. A longer transcript may break across pages between two commands. */
+  /**
+   * The longest transcript that is kept on one page, about half a page. A longer one may break between two commands.
+   */
   const LINES_MAX = 30;
   /** The columns that fit at the smallest font size. Longer lines wrap, and do not shrink the others. */
   const COLUMNS_MAX = 120;

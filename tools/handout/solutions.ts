@@ -1,4 +1,4 @@
-/** Runs in the browser, after the handout's pages have been merged. */
+/** Collects the handout's solutions at its end. Runs in the browser, after the pages have been merged. */
 
 /**
  * Numbers the questions, and moves the solutions of all labs and questions to a final section titled `heading`.

@@ -41,7 +41,7 @@ export async function buildNpmFiles(): Promise<void> {
     stdio: ['ignore', process.stderr, process.stderr],
   });
   await bundleCommand(FOLDER);
-  // Offline packs contain the settings, so they are written when those are known.
+  // Omit the offline packs. They depend on the operator's settings and are generated once those are known.
   const files = [...readSite(SITE_FOLDER)].filter(
     ([path]) => path !== CATALOG_PATH && !OFFLINE_PACK.test(path),
   );

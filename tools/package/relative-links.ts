@@ -13,14 +13,15 @@ function relativeAddresses(text: string, path: string): string {
 }
 
 /**
- * A script is shared by pages at any depth, so it reads the root at run time. The minifier writes strings as template
- * literals.
+ * Replaces the base path placeholder in a script with `quorateRoot`, because pages at any depth share the script. It
+ * matches a backtick, since the minifier writes strings as template literals.
  */
 function withRuntimeRoot(code: string): string {
   return (
     code
       .replaceAll(`\`${BASE_PLACEHOLDER}`, () => `\`\${globalThis.quorateRoot}`)
-      // A page cannot intercept this call, and its address needs the file name too.
+      // Route `location.assign` through `quorateOpen`, which appends `index.html`. A page cannot intercept the native
+      // call.
       .replace(/(?<![\w$.])location\.assign\(/g, 'globalThis.quorateOpen(')
   );
 }

@@ -27,7 +27,10 @@ const PAGE_HEAD = `<script src="${BASE_PLACEHOLDER}/lms/page.js"></script><style
 </style>`;
 
 export interface ScormOptions {
-  /** With the language, it names the package in the manifest and in the learner's browser. */
+  /**
+   * The package id. Together with the language, it identifies the package in the manifest and in the learner's
+   * browser storage.
+   */
   readonly id: string;
   readonly completion: Course['completion'];
 }
@@ -63,7 +66,7 @@ export function namedModules(names: readonly string[]): readonly CourseModule[] 
 
 interface Package extends ScormOptions {
   readonly lang: Lang;
-  /** If absent, the package covers the whole course. */
+  /** The module that the package covers. If absent, it covers the whole course. */
   readonly module?: CourseModule | undefined;
 }
 
@@ -171,7 +174,7 @@ export async function scormSite(
       return withRelativeLinks(page, path);
     }),
   );
-  // Added after the rewrite, because it needs the placeholder itself.
+  // Add this script after the rewrite, because it must keep the base path placeholder.
   return files.set('lms/page.js', await script('page'));
 }
 

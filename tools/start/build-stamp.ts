@@ -38,7 +38,10 @@ export function isBuildCurrent(root = '.', env = process.env): boolean {
   return existsSync(file) && readFileSync(file, 'utf8') === stampOf(root, describeInputs(root, env));
 }
 
-/** Returns the function to call once the build has succeeded. It writes no stamp if a source changed meanwhile. */
+/**
+ * Records the build's inputs, and returns a function to call after a successful build. That function writes the stamp
+ * file, unless a source has changed meanwhile.
+ */
 export function beginBuild(root = '.', env = process.env): () => void {
   const inputs = describeInputs(root, env);
   return () => {
@@ -49,7 +52,10 @@ export function beginBuild(root = '.', env = process.env): () => void {
   };
 }
 
-/** Must be the last integration. A build with options, such as `--base` or `--outDir`, is never reused. */
+/**
+ * Creates the Astro integration that writes the stamp file. It must be the last one. A build with options, such as
+ * `--base` or `--outDir`, gets no stamp and is never reused.
+ */
 export function buildStamp(): AstroIntegration {
   const isPlainBuild = process.argv.slice(2).join(' ') === 'build';
   return { name: 'build-stamp', hooks: isPlainBuild ? { 'astro:build:done': beginBuild() } : {} };

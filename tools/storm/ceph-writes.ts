@@ -3,7 +3,10 @@ import type { ShellWorld } from '../../src/shell/types.ts';
 import { CEPH_POOL } from './cluster.ts';
 import type { Breach } from './invariants.ts';
 
-/** Clients may write only with `min_size` OSDs up, one of which can have the previous writes. */
+/**
+ * Creates a check to call after each step. It reports a violation if clients write while fewer than `min_size` OSDs
+ * are up, or while none of those can hold the previous writes.
+ */
 export function cephWatcher(): (world: ShellWorld) => Breach | undefined {
   let previous: readonly number[] | undefined;
   return (world) => {

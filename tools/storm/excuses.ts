@@ -1,4 +1,7 @@
-/** Situations in which a real cluster breaks an invariant too. Each covers one node or guest and expires. */
+/**
+ * Exemptions ("excuses") for the randomised fault tests: situations in which a real cluster violates an invariant
+ * too. Each covers one node or guest and expires.
+ */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { findGuest } from '../../src/simulator/guests/config.ts';
 import { processGroupOf } from '../../src/simulator/pmxcfs/cluster-status.ts';
@@ -44,7 +47,7 @@ export function staleFilesExcuse(world: ShellWorld, node: string): Excuse | unde
   return newer.length > 0 ? diverged('old /etc/pve', node, newer) : undefined;
 }
 
-/** `pvecm expected 1`, if it lowers the expected votes. */
+/** The override for `pvecm expected 1`. It excuses the node if the command really lowers the expected votes. */
 export const loweredVotes: Override = (world, node) => {
   const before = quorumView(world, node)?.expectedVotes ?? 0;
   return () =>
@@ -60,7 +63,10 @@ export function strayNodes(world: ShellWorld, vmid: string): readonly string[] {
   );
 }
 
-/** Moving a guest's configuration by hand, if that leaves the guest running on its former node. */
+/**
+ * Creates the override for moving a guest's configuration by hand. It excuses a second instance of the guest while
+ * the first still runs on the former node.
+ */
 export function movedConfig(vmid: string): Override {
   return (world, node) => {
     const before = findGuest(world, node, vmid)?.node ?? node;

@@ -4,7 +4,10 @@ import type { DrawInt, StormCluster } from './cluster.ts';
 
 interface Breakage {
   readonly fault: Fault;
-  /** Absent if no repair is needed, such as for a killed process that its unit restarts. */
+  /**
+   * The fault input that undoes `fault`. Absent if none is needed, such as for a killed process that its unit
+   * restarts.
+   */
   readonly repair?: Fault;
 }
 

@@ -123,8 +123,8 @@ function deadWithGuest(views: readonly NodeView[]): string | undefined {
 /** State that the checker keeps between events. */
 interface CheckerState {
   /**
-   * Subsystems handle a power loss one after another at the same instant, so only a guest that outlasts that instant
-   * is a breach.
+   * A powered-off node that still has a running guest, and when that was first seen. Subsystems handle a power loss
+   * one after another at the same instant, so it is a breach only if it outlasts that instant.
    */
   dead?: { readonly node: string; readonly atMs: number };
 }

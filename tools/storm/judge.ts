@@ -11,7 +11,7 @@ import { type Breach, createInvariantChecker, isEvent } from './invariants.ts';
 import { createLostWriteChecker } from './lost-writes.ts';
 import { WatchdogObserver } from './unguarded.ts';
 
-/** After the nodes agree again, locks that were taken meanwhile stay valid for this long. */
+/** How long an excuse outlasts its cause: locks taken while the nodes had diverged stay valid for this long. */
 const GRACE_MS = LOCK_LIFETIME_MS;
 
 export interface StormVerdict {
@@ -31,7 +31,7 @@ export class Judge {
   readonly #checkCeph = cephWatcher();
   readonly #watchdogs = new WatchdogObserver();
   readonly #excuses = new Map<string, { readonly excuse: Excuse; endsAtMs?: number }>();
-  /** By node: an override whose command is still running. */
+  /** The overrides (commands that may remove a safeguard) that are still running, keyed by node. */
   readonly #pending = new Map<string, ReturnType<Override>>();
   readonly #used = new Set<string>();
   /** Breaches at the previous event. Each is judged once, when it begins. */

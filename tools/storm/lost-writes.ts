@@ -3,7 +3,10 @@ import type { ShellWorld } from '../../src/shell/types.ts';
 import type { SimEvent } from '../../src/simulator/kernel/types.ts';
 import { type Breach, isEvent } from './invariants.ts';
 
-/** The client writes a heartbeat every second, and a snapshot contains the heartbeats up to its own second. */
+/**
+ * The tolerance for comparing write times. The client writes a heartbeat every second, and a snapshot contains the
+ * heartbeats up to its own second.
+ */
 const HEARTBEAT_TOLERANCE_MS = 2000;
 const NEVER = Number.NEGATIVE_INFINITY;
 
@@ -40,7 +43,7 @@ export function createLostWriteChecker({
     );
     return own === undefined ? keptMs : (own.untilAtMs ?? nowMs);
   };
-  /** Before it receives data, the target rolls back to the latest common snapshot. */
+  /** Records that a replication target rolls back to the latest common snapshot before it receives data. */
   const rollBackTarget = (
     world: ShellWorld,
     { guest, target }: EventData<'replication.started'>,

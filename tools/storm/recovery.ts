@@ -15,7 +15,7 @@ import { GUESTS, type StormCluster, VMID_WITH_DISK } from './cluster.ts';
 import { strayNodes } from './excuses.ts';
 import { UNITS, WITNESS } from './faults.ts';
 
-/** Cluster-wide commands are typed here. */
+/** The node on which cluster-wide commands are run. */
 const ADMIN_NODE = 'PMX1';
 
 function startUnits(world: ShellWorld, host: string, units: readonly string[]): string[] {
@@ -40,7 +40,10 @@ function nodeRepairs(world: ShellWorld, { nodes, hasCeph, hasDevice }: StormClus
   return [...startUnits(world, node, units), ...(hasCeph ? [] : poolRepairs(world, node))];
 }
 
-/** After a recovery to a node without a replica, the configuration goes back to a node that has the disk. */
+/**
+ * Returns the command that moves a guest's configuration to a node with its disk, if HA recovered it to a node
+ * without a replica.
+ */
 function moveToDisk(world: ShellWorld, nodes: readonly string[], vmid: string): string[] {
   const holders = nodes.filter(
     (node) => poolByName(world, node, 'tank')?.content.datasets[`tank/vm-${vmid}-disk-0`],

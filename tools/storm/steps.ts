@@ -5,7 +5,7 @@ import { type Command, drawCommand, drawOverride, fillPool, stopOsd } from './co
 import { drawBreakage, drawReadErrors } from './faults.ts';
 
 export const HOUR_MS = 3_600_000;
-/** The last ten minutes have no steps, so that the cluster can settle. */
+/** The period in which steps are scheduled. The last ten minutes have none, so that the cluster can settle. */
 const BUSY_MS = HOUR_MS - 600_000;
 
 /** The number of faults and of commands per storm, not counting repairs. */

@@ -3,7 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import * as z from 'zod/mini';
 import { reportStorm } from './report.ts';
 
-/** `next`: the next seed that no worker has taken. */
+/** The worker's input: `next` is a shared counter of the next unused seed, and `until` is the exclusive upper bound. */
 const workerDataSchema = z.object({ until: z.int(), next: z.instanceof(Int32Array) });
 
 const { until, next } = workerDataSchema.parse(workerData);

@@ -6,7 +6,7 @@ const DATA_SETS = {
   PASTE_SAMPLES: 'the published samples for "My cluster"',
 } as const;
 
-/** One line for each set whose tests cannot run. */
+/** Returns a notice for each data set that is missing, and whose tests are therefore skipped. */
 export function skippedDataNotices(env: Readonly<NodeJS.ProcessEnv> = process.env): string[] {
   return Object.entries(DATA_SETS).flatMap(([variable, name]) => {
     const folder = env[variable];

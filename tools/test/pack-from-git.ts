@@ -32,7 +32,8 @@ function git(...args: string[]): void {
 }
 
 try {
-  // A new repository, so that this also covers uncommitted changes and a source archive.
+  // Commit to a temporary repository, so that this also works with uncommitted changes and in a source archive
+  // without git history.
   run(folder, 'git', 'init', '--quiet', '--bare', repository);
   git('add', '.');
   git('commit', '--quiet', '--no-gpg-sign', '-m', 'Test');

@@ -1,3 +1,4 @@
+/** A Playwright reporter that records the duration of each test file. */
 import { relative } from 'node:path';
 import type { Reporter, TestCase, TestResult } from '@playwright/test/reporter';
 import { reportTimes, type Timing } from './times.ts';

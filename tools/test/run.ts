@@ -22,7 +22,10 @@ function playwright(name: string, options: string): Step {
 const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
 const UNIT_TESTS = vitest('unit tests', 'main');
 const SWEEPS = vitest('sweeps and fuzzing', 'slow');
-/** Mostly uses one core, so it runs in parallel with tests, but not with the checks, which also write `.astro/`. */
+/**
+ * The site build. It mostly uses one core, so it runs in parallel with tests, but not with the checks, which also
+ * write `.astro/`.
+ */
 const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
 
 const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stage[]>> = {

@@ -19,7 +19,7 @@ interface StepResult {
   readonly output: string;
 }
 
-/** An operator's own hosting settings must not change what is tested. */
+/** Clears the hosting settings in the environment, so that they cannot change what is tested. */
 const NO_SETTINGS = { BASE: '', SITE: '', LEGAL_NOTICE_URL: '', PRIVACY_URL: '' };
 
 const heading = (name: string) => `\n── ${name} ──`;
@@ -39,7 +39,7 @@ async function runStep({ name, command, env }: Step, isLive: boolean): Promise<S
   return { name, ok: code === 0, ms: performance.now() - started, output: Buffer.concat(chunks).toString() };
 }
 
-/** Stops after the first stage in which a step fails. */
+/** Runs the stages in order and returns each step's result. Stops after the first stage in which a step fails. */
 export async function runStages(stages: readonly Stage[]): Promise<StepResult[]> {
   const results: StepResult[] = [];
   for (const stage of stages) {

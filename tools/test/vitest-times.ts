@@ -2,7 +2,10 @@ import { relative } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
 import { reportTimes } from './times.ts';
 
-/** Includes the time to import each file, because many prepare a cluster at the top level. */
+/**
+ * A Vitest reporter that records the duration of each test file. It includes import time, because many files prepare
+ * a cluster at the top level.
+ */
 export default class TimesReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
     reportTimes(

@@ -1,4 +1,4 @@
-/** Validates an exercise and plays it. */
+/** Validates exercise files and runs their solutions in the simulator. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Problem, problemOf } from '../../course/exercise/problem.ts';
@@ -14,7 +14,10 @@ import {
 
 const DEPTH_MAX = 3;
 
-/** The path itself, or the exercise folders and `*.exercise.yaml` files below it. */
+/**
+ * Returns the exercises at a path: the path itself if it is one, or else the exercise folders and `*.exercise.yaml`
+ * files below it.
+ */
 export function exercisesAt(path: string, depth = 0): readonly string[] {
   const isTexts = /(^|[\\/])[a-z]{2,3}\.yaml$/.test(path) && existsSync(join(dirname(path), MAIN_FILE));
   if (isTexts) return [dirname(path)];

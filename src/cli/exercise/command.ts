@@ -1,10 +1,13 @@
-/** `quorate exercise check`. */
+/** Implements `quorate exercise check`. */
 import { checkExercise, exercisesAt } from './check.ts';
 import { CHECK_USAGE } from './usage.ts';
 
 const SHOWN_MAX = 20;
 
-/** @throws Error when an exercise has a problem. */
+/**
+ * Checks every exercise at the given paths and prints its problems.
+ * @throws Error if an exercise has a problem.
+ */
 export async function exercise([action, ...paths]: readonly string[]): Promise<void> {
   if (action !== 'check' || paths.length === 0) throw new Error(`Usage: exercise ${CHECK_USAGE}`);
   const found = paths.flatMap((path) => {

@@ -78,6 +78,6 @@ export async function inspect(args: readonly string[]): Promise<void> {
   const assumptions = values.assume.reduce(assume, defaultAssumptions(inventory));
   const cluster = { inventory, assumptions };
   const lines = values.json ? jsonLines(lang, cluster) : reportLines(lang, paste, cluster);
-  // Pasted text must not control the terminal.
+  // Replace control characters, so that the input files cannot send escape sequences to the terminal.
   for await (const line of lines) console.log(line.replace(/[\u00A0\u2009]/g, ' ').replace(/\p{Cc}/gu, '?'));
 }

@@ -1,4 +1,7 @@
-/** The report as JSON. Rows are not merged, and each lists every running guest. */
+/**
+ * Formats the failure report of `quorate inspect` as JSON. Failures with the same effect are not merged, and each
+ * lists every running guest.
+ */
 
 import type { Lang } from '../../i18n/language.ts';
 import type { Cluster, Guest } from '../../my-cluster/inventory.ts';
@@ -35,7 +38,7 @@ function json(value: unknown): string {
   );
 }
 
-/** One line for each entry. A large table is never held as a whole. */
+/** Yields a JSON array property with one line per entry, so that a large list is never built as one string. */
 function* listLines<T>(key: string, items: readonly T[], entryOf: (item: T) => unknown, end = ',') {
   yield `  "${key}": [`;
   for (const [at, item] of items.entries())
@@ -43,7 +46,10 @@ function* listLines<T>(key: string, items: readonly T[], entryOf: (item: T) => u
   yield `  ]${end}`;
 }
 
-/** @throws Error if the cluster cannot be simulated; nothing has been yielded then. */
+/**
+ * Simulates the cluster's failures and yields the lines of the JSON report.
+ * @throws Error if the cluster cannot be simulated; nothing has been yielded then.
+ */
 export async function* jsonLines(lang: Lang, pasted: Cluster): AsyncGenerator<string> {
   const text = myClusterTexts(lang);
   const cluster = withAssumedStorage(pasted);

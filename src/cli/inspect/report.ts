@@ -1,4 +1,4 @@
-/** The report as plain text, with the page's own sentences. */
+/** Formats the failure report of `quorate inspect` as plain text, with the same sentences as the "My cluster" page. */
 
 import type { Lang } from '../../i18n/language.ts';
 import type { Cluster } from '../../my-cluster/inventory.ts';
@@ -102,7 +102,8 @@ function* inputLines(text: ClusterTexts, cluster: Cluster, paste: Paste): Genera
 }
 
 /**
- * Yields the verdict on the present state before it starts the simulation.
+ * Yields the lines of the report. The verdict on the cluster's current state comes first, before the simulation
+ * starts.
  * @throws Error if the cluster cannot be simulated.
  */
 export async function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): AsyncGenerator<string> {

@@ -3,7 +3,8 @@ import type { Row } from '../../my-cluster/report/types.ts';
 import type { ClusterTexts } from '../../my-cluster/sentences/texts.ts';
 
 /**
- * The whole failure table. The simulator is loaded only here, so that the first verdict does not wait for it.
+ * Simulates every failure and returns one row for each. The simulator is imported only here, so that the report's
+ * first verdict does not wait for it.
  * @throws Error if the cluster cannot be simulated.
  */
 export async function simulateRows(text: ClusterTexts, cluster: Cluster): Promise<Row[]> {

@@ -1,4 +1,7 @@
-/** The simulated cluster in the user's own terminal, or a script played to a transcript. */
+/**
+ * Implements `quorate shell`: opens an interactive shell on the simulated cluster, or runs a script and prints its
+ * transcript.
+ */
 
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

@@ -99,7 +99,7 @@ export async function runInteractiveShell(
     try {
       syncSize();
       if (!line.startsWith(':')) {
-        // A node that was off may have come back.
+        // Reopen the session if needed, because a node that was off may have come back.
         ensureSession(simulation, session);
         simulation.apply({ kind: 'shell.line', session, text: line });
       } else if (!executeDirective(line.slice(1))) {

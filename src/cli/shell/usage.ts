@@ -2,7 +2,7 @@ import type { PresetName } from '../../simulator/scenarios/presets.ts';
 
 export const SHELL_USAGE = '[--scenario NAME] [--lab NAME] [--script FILE] [--seed N]';
 
-/** The type requires a line for every preset. */
+/** The help text for each scenario. The type ensures that no preset is missing. */
 const SCENARIOS: Readonly<Record<PresetName, string>> = {
   'empty-pair': 'two nodes without a cluster',
   pair: 'a cluster of two nodes (default)',

@@ -1,4 +1,4 @@
-/** The cluster picture of a scene as a widget of its own. */
+/** A standalone widget with a scene's cluster picture and clock controls. */
 
 import { ContinueHere } from '../../widgets/ui/frame/ContinueHere.tsx';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
@@ -17,10 +17,10 @@ import { Remount } from '../../widgets/workbench/scene/Remount.tsx';
 
 interface FaultsProps {
   readonly lang: Lang;
-  /** The scene of the terminal it belongs to. */
+  /** The name of the scene, which the widget shares with a terminal on the page. */
   readonly scene: string;
   readonly scenario: string;
-  /** The cluster before anything happened, drawn on the server. */
+  /** The picture's initial state, rendered on the server. */
   readonly initial: ClusterView;
 }
 

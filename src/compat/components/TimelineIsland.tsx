@@ -1,4 +1,4 @@
-/** The timeline of a scene as a widget of its own, with its event list open. */
+/** A standalone widget with a scene's timeline, with its event list open. */
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import '../../widgets/ui/frame/frame.css';
 import type { Lang } from '../../i18n/language.ts';
@@ -7,7 +7,7 @@ import { TimelinePane } from '../../widgets/workbench/timeline/TimelinePane.tsx'
 
 interface TimelineProps {
   readonly lang: Lang;
-  /** The scene of the terminal it belongs to. */
+  /** The name of the scene, which the widget shares with a terminal on the page. */
   readonly scene: string;
   readonly scenario: string;
 }

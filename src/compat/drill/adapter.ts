@@ -1,4 +1,4 @@
-/** Turns a ticket written in TypeScript into an exercise whose goals and harms are checks of its own. */
+/** Converts a ticket in the older TypeScript format into an exercise. Its goals and harms become custom checks. */
 import type { Ticket as AdaptedTicket } from '../../course/drill/incident.ts';
 import type { Setting } from '../../course/drill/layout.ts';
 import { compileExercise } from '../../course/exercise/compile.ts';
@@ -11,7 +11,10 @@ import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
 import { HARMS } from './harms.ts';
 import type { BothLanguages, Finding, Ticket } from './types.ts';
 
-/** Version 0.2 had the title, the teaser and the position in a list. A ticket may now export them. */
+/**
+ * The exports of a ticket's module. The title, teaser and position are optional, because version 0.2 kept them in a
+ * separate list.
+ */
 export interface TicketModule {
   readonly ticket: Ticket;
   readonly title?: BothLanguages;
@@ -33,7 +36,7 @@ function idOf(ticket: Ticket, finding: Finding): string {
   return standard?.id ?? `own-${findingsOf(ticket).indexOf(finding) + 1}`;
 }
 
-/** Empty lines were never part of a Start. */
+/** Removes empty lines from a setup script, because the Starts of earlier versions never contained them. */
 const withoutEmptyLines = (script: string) => script.replace(/^\s*\n/gm, '');
 
 function textsOf({ ticket, title, teaser }: TicketModule, heading: Heading, lang: Lang): Texts {

@@ -1,10 +1,14 @@
-/** The goals of tickets written in TypeScript, expressed by today's named checks. */
+/**
+ * The goals that tickets in the older TypeScript format import, implemented with the named checks of the exercise
+ * format.
+ */
 import { predicateOf, readCheck, type WrittenCheck } from '../../course/exercise/check.ts';
 import { disksOf as disksIn } from '../../course/exercise/checks/service.ts';
 import type { Pool } from '../../simulator/zfs/types.ts';
 import texts from './findings.json' with { type: 'json' };
 import type { Evidence, Finding } from './types.ts';
 
+/** Creates a goal or harm from the key of its text and a function that builds its check. */
 export function finding(name: keyof typeof texts, checkOf: (evidence: Evidence) => WrittenCheck): Finding {
   return {
     text: texts[name],

@@ -7,7 +7,7 @@ import type { Evidence, Finding } from './types.ts';
 
 export const isDiskLost = ({ world }: Evidence, vmid: string): boolean => isLost(world, vmid);
 
-/** `id` is the standard harm's. */
+/** Creates a finding that holds if the standard harm with this `id` has occurred. */
 function harm(name: Parameters<typeof finding>[0], id: string): Finding & { readonly id: string } {
   return {
     id,

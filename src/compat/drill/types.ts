@@ -1,4 +1,4 @@
-/** A ticket as version 0.2 had it: a `Ticket` exported by `labs/drills/<name>.ts`. */
+/** The types of the ticket format of version 0.2, in which `labs/drills/<name>.ts` exports a `Ticket`. */
 
 import type { Layout, NodeRole } from '../../course/exercise/drill-schema.ts';
 import type { Names } from '../../course/exercise/ticket-names.ts';
@@ -35,7 +35,10 @@ export interface Drill {
   readonly setup: string;
   /** A node that cannot be switched on again. */
   readonly deadNode?: NodeRole;
-  /** Each is a script line, followed by any answers that it needs, and a text that it prints. */
+  /**
+   * The commands that reveal the cause. Each is a script line, with any answers to its prompts, and a text that its
+   * output contains.
+   */
   readonly clues: readonly (readonly [line: string, output: string])[];
   readonly cause: BothLanguages;
   readonly fix: BothLanguages;
@@ -47,7 +50,9 @@ export interface Drill {
   readonly trap: { readonly text: BothLanguages; readonly script: string; readonly harm: Finding };
 }
 
-/** A symptom. Its text, goals and first hint must be true for every one of its causes. */
+/**
+ * A reported symptom, with one drill per possible cause. Its text, goals and first hint must be true for every cause.
+ */
 export interface Ticket {
   readonly from: BothLanguages;
   readonly text: BothLanguages;

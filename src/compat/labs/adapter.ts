@@ -1,4 +1,4 @@
-/** Plays a lab that is written in TypeScript, as in 0.1.0 and 0.2.0, as an exercise. */
+/** Converts a lab in the TypeScript format of versions 0.1.0 and 0.2.0 into an exercise. */
 
 import { roundedWithin } from '../../course/exercise/bind-question.ts';
 import type { Exercise, Goal, Question, Step, World } from '../../course/exercise/exercise.ts';

@@ -28,7 +28,6 @@ const on = (host: string, ...lines: string[]): TypedCommand[] =>
 const areGuestsOn = (world: World, node: string) =>
   ['100', '101'].every((vmid) => facts.answersOn(world, node, vmid));
 
-/** A read-only step. */
 function readOnlyStep(id: string, commands: readonly TypedCommand[], isMet?: Check['isMet']): DemoStep {
   const name = { de: id, en: id };
   const checks = isMet ? [{ id, isMet, reason: name }] : [];

@@ -1,4 +1,7 @@
-/** Finds the labs that are written in TypeScript. They name no lesson, so theirs is the one that shows their card. */
+/**
+ * Finds the labs in the older TypeScript format. They do not name their lesson, so it is found by searching the
+ * lessons for the lab's card.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -15,7 +18,10 @@ function lessonShowing(id: string): string | undefined {
   return /^id: *['"]?(L[\d.]+)/m.exec(page ?? '')?.[1];
 }
 
-/** The id is read from the source, so that the list of labs is known without running any. */
+/**
+ * Lists the `lab.ts` files in the folders of `root`. Each id is read from the source text, so that no lab has to be
+ * imported.
+ */
 export function findTypeScriptLabs(root: string): readonly TypeScriptLab[] {
   return globSync('*/lab.ts', { cwd: root }).map((path) => {
     const source = readFileSync(join(root, path), 'utf8');

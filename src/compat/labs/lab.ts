@@ -11,7 +11,10 @@ export interface LabFault {
 
 type Check = DemoStep['checks'][number];
 
-/** With a `goal`, an item of the checklist. Without one, a guard: its `reason` appears as a warning while it is not met. */
+/**
+ * A condition of a step. With a `goal`, it is an item of the checklist. Without one, it is a guard: its `reason`
+ * appears as a warning while it is not met.
+ */
 export interface LabCheck extends Check {
   readonly goal?: BothLanguages;
   /** Explains a near miss. Shown while the goal is open and `when` is true. */
@@ -24,7 +27,7 @@ export interface LabCheck extends Check {
  */
 export interface LabStep extends DemoStep {
   readonly checks: readonly LabCheck[];
-  /** Commands and faults do not start the clock: the learner does, when ready to watch. */
+  /** If set, commands and faults do not start the clock; the learner does, when ready to watch. */
   readonly clock?: 'manual';
   /** Virtual time that the goals may need after a command has ended, if that is more than a few seconds. */
   readonly waitMs?: number;
@@ -33,10 +36,10 @@ export interface LabStep extends DemoStep {
    * learner watches until the goals are reached and a question is open. `'guests'` also hides which guest is on which node.
    */
   readonly conceal?: boolean | 'while-asking' | 'guests';
-  /** Ordered from a gentle nudge to nearly the full answer. */
+  /** The hints, ordered from a gentle nudge to nearly the full answer. */
   readonly hints: readonly BothLanguages[];
   readonly buttons?: readonly LabFault[];
-  /** Asked once the checks are met. */
+  /** Questions that are asked once the checks are met. */
   readonly questions?: readonly LabQuestion[];
 }
 
@@ -52,7 +55,7 @@ export interface WrongTurn {
 
 /** The fields shared by labs with and without a cluster. */
 interface LabBase {
-  /** Such as `LAB-01`. A short lab uses its lesson's id, such as `L1.2`. */
+  /** The lab's id, such as `LAB-01`. A short lab uses its lesson's id, such as `L1.2`. */
   readonly id: string;
   readonly title: BothLanguages;
   readonly goal: BothLanguages;
@@ -71,7 +74,7 @@ export interface Lab extends LabBase {
   /** Setup steps that run before the learner begins. */
   readonly before: readonly DemoStep[];
   readonly steps: readonly LabStep[];
-  /** Omitted if the lab has no common mistake. */
+  /** A common mistake to demonstrate, if the lab has one. */
   readonly wrongTurn?: WrongTurn;
 }
 
@@ -82,7 +85,7 @@ export interface PaperStep extends Pick<LabStep, 'id' | 'title' | 'caption' | 's
 
 /** A lab without a cluster. */
 export interface PaperLab extends LabBase {
-  /** The widget that its tasks refer to. It is shown beside them. */
+  /** The widget that the tasks refer to, shown beside them. `arena` is the architecture comparison. */
   readonly tool?: 'arena' | 'block-builder';
   readonly steps: readonly PaperStep[];
 }

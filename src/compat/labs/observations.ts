@@ -7,7 +7,10 @@ import type { BothLanguages } from './screenplay.ts';
 
 type Read<Value> = (world: Readonly<ShellWorld>) => Value;
 
-/** Single choice. `where` follows any answer, so it says where to look and does not reveal the result. */
+/**
+ * Creates a single-choice question. `where` is shown after any answer, so it should say where to look without
+ * revealing the result.
+ */
 export function choice(
   id: string,
   question: BothLanguages,
@@ -41,7 +44,7 @@ export function yesOrNo(
   );
 }
 
-/** A number in a command's output. `why` is shown after the right answer. */
+/** Creates a question that asks for a number in a command's output. `why` is shown after the right answer. */
 export function reading(
   id: string,
   question: BothLanguages,

@@ -15,7 +15,7 @@ interface PreparedAnswer {
 
 /** One command line on one host, with replies to its prompts. */
 export interface TypedCommand {
-  /** Host; its terminal session has the same name. */
+  /** The host on which the command runs. Its terminal session has the same name. */
   readonly on: string;
   readonly line: string;
   readonly answers?: readonly PreparedAnswer[];

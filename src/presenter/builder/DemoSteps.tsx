@@ -18,7 +18,7 @@ import { IconButton, TextInput, TimeInput } from './fields.tsx';
 interface StepProps extends Props {
   readonly step: RecordedStep;
   readonly number: number;
-  /** Its output; undefined while it is being replayed. */
+  /** The step's output lines; undefined while the demo is being replayed. */
   readonly lines: readonly string[] | undefined;
   readonly onEdit: (changes: Partial<RecordedStep>) => void;
   readonly onRemove: (() => void) | undefined;

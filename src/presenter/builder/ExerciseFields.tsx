@@ -27,7 +27,7 @@ function CaseInput({
     tickets.find((ticket) => parseCase([ticket], String(caseNumber)) !== undefined);
   const choose = (chosen: number) => {
     const [before, after] = [ticketOf(number), ticketOf(chosen)];
-    // Texts that the presenter has not edited follow the ticket.
+    // Switch to the new ticket's title and teaser, unless the presenter has edited them.
     const title = after && slide.title === before?.title ? after.title.slice(0, LIMITS.title) : slide.title;
     const body = after && slide.body === before?.teaser ? after.teaser : slide.body;
     change((deck) => withSlide(deck, { ...slide, title, body, exercise: { kind: 'drill', case: chosen } }));

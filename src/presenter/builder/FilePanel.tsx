@@ -1,4 +1,4 @@
-/** Export, import and the logo. A file that cannot be used changes nothing. */
+/** The deck builder's panel for exporting and importing decks and choosing a logo. An invalid file changes nothing. */
 import { Upload } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
 import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
@@ -11,7 +11,7 @@ import { addDeck, sameDeck } from './deck-library.ts';
 import { FileMessages } from './fields.tsx';
 import { imageProblemText, readImage } from './read-image.ts';
 
-/** The message for the user, and the id of the deck if one was added. */
+/** Imports a deck file. Returns a message for the user, and the deck's id if it was added. */
 async function importDeck({ lang, text }: Editing, file: File): Promise<{ message: string; id?: string }> {
   const read = await readText(file, DECK_FILE.bytesMax);
   const deck = 'problem' in read ? read : parseDeck(read.text);

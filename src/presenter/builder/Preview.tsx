@@ -1,4 +1,4 @@
-/** The open slide as it will look, and what is wrong with it. */
+/** A preview of the selected slide, with warnings about text that does not fit and Markdown problems. */
 import { useState } from 'preact/hooks';
 import type { DeckSlide } from '../own/deck.ts';
 import type { Fit } from '../own/FittedBody.tsx';

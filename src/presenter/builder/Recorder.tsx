@@ -14,13 +14,13 @@ const PART = 'deck-builder';
 const SECONDS_PER_STEP = 30;
 const LINK_LENGTH_MAX = 210_000;
 
-/** The run that the sandbox's menu has handed over. */
+/** Returns the encoded run that the sandbox's menu passed in the URL fragment, if any. */
 export function handedOverRun(): string | undefined {
   const part = partInAddress(PART);
   return part.kind === 'fields' ? part.fields.run : undefined;
 }
 
-/** The run in a link that any workbench has copied; empty if there is none. */
+/** Extracts the encoded run from a workbench's share link. Returns an empty string if there is none. */
 export function runInLink(link: string): string {
   const fragment = parseFragment(trimPunctuation(link.replace(/\s/g, '').replace(/^[^#]*/, '')));
   const runs = [...fragment.parts.keys()].map((name) => {

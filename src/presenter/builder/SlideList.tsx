@@ -1,4 +1,4 @@
-/** The deck's slides in order. */
+/** The deck builder's list of slides, in which they can be selected, reordered and removed. */
 import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { clockText } from '../../i18n/duration.ts';
@@ -59,7 +59,7 @@ export function SlideList({ editing, selected }: Props & { readonly selected: st
   const { deck, text, change, select } = editing;
   const list = useRef<HTMLOListElement>(null);
   const dragged = useRef('');
-  /** Moving an element in the DOM takes its focus away. */
+  /** The element to focus after the next render, because moving an element in the DOM removes its focus. */
   const refocus = useRef<Element | null | undefined>(null);
   useLayoutEffect(() => {
     if (refocus.current instanceof HTMLElement) refocus.current.focus();

@@ -1,3 +1,4 @@
+/** Types and helpers shared by the deck builder's components. */
 import type { TicketSummary } from '../../course/drill/tickets.ts';
 import type { Lang } from '../../i18n/language.ts';
 import type { DeckSlide } from '../own/deck.ts';
@@ -11,9 +12,10 @@ interface CourseModule {
   readonly title: string;
 }
 
+/** An exercise that can be added to a deck as a slide. */
 export interface ExerciseOffer {
   readonly title: string;
-  /** Markdown. */
+  /** The task description, in Markdown. */
   readonly task: string;
   readonly minutes: number;
 }
@@ -22,7 +24,7 @@ export interface ExerciseOffer {
 export interface Course {
   readonly lang: Lang;
   readonly modules: readonly CourseModule[];
-  /** `page`: the lab's address below the language root. */
+  /** The available labs. `page` is the lab's path below the language root. */
   readonly labs: readonly (ExerciseOffer & { readonly page: string })[];
   readonly tickets: readonly TicketSummary[];
 }
@@ -33,7 +35,7 @@ export interface Editing extends DeckState, Course {
   readonly courseSlides: readonly SlideInfo[];
   /** Opens a slide in the editor. */
   select(id: string): void;
-  /** The slide that the next new one will follow. Undefined at the end of the deck. */
+  /** The id of the slide after which new slides are inserted. If undefined, they are appended. */
   readonly insertAfter: string | undefined;
   /** Adds a slide after `insertAfter`. Returns false if that would exceed the deck's limits. */
   insert(slide: DeckSlide): boolean;

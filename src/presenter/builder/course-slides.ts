@@ -5,7 +5,10 @@ import { DEMO_SLIDE } from '../own/demo-plan.ts';
 import { listItems } from '../reveals.ts';
 import type { SlideInfo } from '../slides.ts';
 
-/** `deck` names the built-in deck that is copied: the live demo keeps its choice of steps. */
+/**
+ * Converts a course slide to an entry of a custom deck. `deck` names the built-in deck being copied, whose selection
+ * of live demo steps is kept.
+ */
 export function toDeckSlide({ id, seconds }: SlideInfo, deck = 'talk'): DeckSlide {
   const { steps, layouts } = planOfDeck(deck);
   const demo = id === DEMO_SLIDE && steps ? { steps: [...steps], layouts } : undefined;

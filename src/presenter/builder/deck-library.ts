@@ -1,4 +1,4 @@
-/** Adds decks to this browser. No deck ever replaces another. */
+/** Adds custom decks to the browser's storage under unique names, and detects duplicates. */
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import { LIMITS, type OwnDeck } from '../own/deck.ts';
 import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
@@ -22,7 +22,10 @@ export function addDeck(deck: OwnDeck, unnamed: string): ListedDeck & { readonly
 
 const contentOf = (deck: OwnDeck) => fingerprintOf({ ...deck, name: undefined });
 
-/** The saved deck with the same content and, apart from a number, the same name. A file without a name matches any. */
+/**
+ * Finds a saved deck with the same content and name, ignoring a suffix such as " (2)". If `deck` has no name, only
+ * the content is compared.
+ */
 export function sameDeck(deck: OwnDeck, unnamed: string): ListedDeck | undefined {
   const wanted = deck.name?.trim();
   const content = contentOf(deck);

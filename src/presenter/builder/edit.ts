@@ -43,7 +43,7 @@ export function withImage(deck: OwnDeck, fileName: string, data: string): { deck
   return { deck: { ...deck, images: [...images, { name, alt: '', data }] }, name };
 }
 
-/** Refers to an image at the end of a slide's text, unless the slide already shows it. */
+/** Appends a Markdown reference to the image to a slide's body, unless the slide already shows it. */
 export function withImageOn(deck: OwnDeck, slideId: string, name: string): OwnDeck {
   const slide = deck.slides.find(({ id }) => id === slideId);
   if (!slide || !('body' in slide) || slide.body.includes(`](${name})`)) return deck;

@@ -11,7 +11,7 @@ interface TextProps {
   readonly label: string;
   readonly value: string;
   readonly maxLength: number;
-  /** Makes it a text area. */
+  /** If set, renders a text area with this many rows. */
   readonly rows?: number;
   readonly hint?: string;
   readonly onChange: (value: string) => void;
@@ -113,7 +113,7 @@ export function IconButton({ label, isDisabled = false, onClick, children }: Ico
   );
 }
 
-/** One line for each chosen file. */
+/** Shows the result of an import or upload, one line per file. */
 export function FileMessages({ messages }: { readonly messages: readonly string[] }) {
   return (
     <div class="builder-messages" role="status">

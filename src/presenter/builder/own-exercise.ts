@@ -4,11 +4,11 @@ import { bindStandalone, readStandaloneExercise } from '../../course/maker/stand
 import type { Lang } from '../../i18n/language.ts';
 import type { ExerciseOffer } from './context.ts';
 
-/** Undefined if the file cannot be used. */
+/** Returns the title, task and duration in an exercise file, or undefined if the file is invalid. */
 export function offerOf(text: string, lang: Lang): ExerciseOffer | undefined {
   const read = readStandaloneExercise(text);
   if ('problem' in read) return undefined;
-  // A slide shows no goals, so it needs none of their sentences.
+  // A slide shows no goals, so no goal texts are passed.
   const exercise = bindStandalone(read.file, lang, {});
   const task = exercise.intro || (exercise.steps[0]?.task ?? '');
   return { title: exercise.title, task, minutes: labMinutes(exercise) };

@@ -18,7 +18,10 @@ function toDataUrl(blob: Blob): Promise<string> {
   });
 }
 
-/** The encodings at that size, best first. Safari cannot write WebP and gives a PNG instead. */
+/**
+ * Yields the image as data URLs with the longer side limited to `side` pixels: first WebP, then JPEG. Safari cannot
+ * write WebP and produces a PNG instead.
+ */
 function* encodings(image: HTMLImageElement, side: number): Generator<string> {
   const scale = Math.min(1, side / Math.max(image.naturalWidth, image.naturalHeight));
   const canvas = document.createElement('canvas');

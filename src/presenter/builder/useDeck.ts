@@ -8,27 +8,33 @@ import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
 import { DECK_LIST_KEY, type ListedDeck, listDecks, ownDecks } from '../own/storage.ts';
 
 const UNDO_STEPS = 50;
-/** The sandbox hands a recording to the deck that was open last. */
+/** Storage key for the id of the last opened deck, which receives recordings from the sandbox. */
 const LAST_KEY = 'quorate.presenter.last-deck';
 
 interface OpenDeck {
-  /** Empty until the page has read the storage. */
+  /** The deck's id. Empty until the browser's storage has been read. */
   readonly id: string;
   readonly deck: OwnDeck;
-  /** Why the saved deck cannot be opened. It is left as it is. */
+  /** The reason why the saved deck cannot be opened. Its stored data is left untouched. */
   readonly unreadable?: FileProblem | undefined;
-  /** The reason why the last change failed. */
+  /**
+   * The reason why the last change failed: the browser refused to store it (`unsaved`), or it exceeded a limit
+   * (`full`).
+   */
   readonly failure?: 'unsaved' | 'full' | undefined;
 }
 
 export interface DeckState extends OpenDeck {
-  /** The saved decks. A first deck is saved with its first change. */
+  /** The saved decks. The empty deck that a new user starts with is not saved or listed until it is edited. */
   readonly decks: readonly ListedDeck[];
   readonly canUndo: boolean;
-  /** False if the change exceeds a limit. Consecutive changes of one `group`, such as typing, are undone together. */
+  /**
+   * Applies and saves an edit. Returns false if it exceeds a limit. Consecutive edits of one `group`, such as typing,
+   * are undone together.
+   */
   change(edit: (deck: OwnDeck) => OwnDeck, group?: string): boolean;
   undo(): void;
-  /** Opens that deck if it exists, or else the oldest, or else an empty one. */
+  /** Opens the deck with the given id. Falls back to the oldest saved deck, then to a new, empty one. */
   open(id?: string): void;
 }
 
@@ -45,7 +51,10 @@ function readDeck(wanted: string | undefined): OpenDeck {
   return { id, deck: saved, failure: refusedEntries.has(ownDecks.keyOf(id)) ? 'unsaved' : undefined };
 }
 
-/** A reload opens the same deck, even if another tab has opened a different one. */
+/**
+ * Stores the open deck's id in the browser's storage and in the URL, so that a reload opens the same deck even if
+ * another tab has opened a different one.
+ */
 function saveOpenDeckId(id: string): void {
   const address = new URL(location.href);
   address.searchParams.set('id', id);

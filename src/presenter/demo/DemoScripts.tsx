@@ -1,4 +1,4 @@
-/** In the print view, each demo slide is followed by its script. */
+/** Adds a written script of its steps after each demo slide in the print view. */
 import type { ComponentChildren } from 'preact';
 import { createPortal } from 'preact/compat';
 import type { Lang } from '../../i18n/language.ts';
@@ -39,7 +39,7 @@ function Step({ lang, step }: { readonly lang: Lang; readonly step: ScriptStep }
 interface Props {
   readonly lang: Lang;
   readonly slides: readonly SlideInfo[];
-  /** Shown once the scripts are complete. */
+  /** Content that is rendered only once the scripts have loaded. */
   readonly children: ComponentChildren;
 }
 

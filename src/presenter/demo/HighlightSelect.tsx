@@ -11,7 +11,7 @@ interface Props {
   readonly onChange: (line: string | undefined) => void;
 }
 
-/** Chooses the line of a recorded step's output that is marked afterwards. */
+/** Selects the line of a recorded step's output to highlight after the step has played. */
 export function HighlightSelect({ lang, lines, value, onChange }: Props) {
   const text = demoStepTexts(lang);
   const none = text(

@@ -6,7 +6,7 @@ import { demoStepTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** Replaces the visible label, in a row that names the step itself. */
+  /** An accessible name to use instead of the visible label, for a row that already shows the step's title. */
   readonly name?: string;
   readonly value: DemoLayout | undefined;
   readonly onChange: (layout: DemoLayout | undefined) => void;

@@ -1,4 +1,4 @@
-/** The script of a demo, as it is printed. */
+/** Builds the printable script of a live or recorded demo. */
 import { chosenIndexes, type DemoPlan } from '../../course/demo/plan.ts';
 import { commandOf, type RecordedStep } from '../../course/demo/recording.ts';
 import type { Step } from '../../course/exercise/exercise.ts';
@@ -7,7 +7,7 @@ import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
 import { actionText } from '../own/step-action.ts';
 
 interface Action {
-  /** Absent for a fault. */
+  /** The host on which the command runs. Absent for a fault. */
   readonly host?: string | undefined;
   readonly text: string;
 }
@@ -37,7 +37,7 @@ export function liveScript(steps: readonly Step[], plan: DemoPlan, lang: Lang): 
     }));
 }
 
-/** Answers are left out, because they may be passwords. */
+/** Builds the script of a recorded demo. Answers to prompts are omitted, because they may be passwords. */
 export function recordedScript(steps: readonly RecordedStep[], lang: Lang): readonly ScriptStep[] {
   return steps.map((step) => ({
     title: step.title,

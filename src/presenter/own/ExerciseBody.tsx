@@ -10,7 +10,10 @@ import { exercisePath } from './exercise-path.ts';
 import { TextBody, type TextOptions } from './TextBody.tsx';
 import { deckTexts } from './texts.ts';
 
-/** Up to this length, a square of the code is about four pixels wide in a 720p stream. */
+/**
+ * The longest URL that is shown as a QR code. At this length, one square of the code is about four pixels wide in a
+ * 720p stream.
+ */
 const SCANNABLE_LENGTH = 1000;
 
 export const isScannable = (address: string) => address.length <= SCANNABLE_LENGTH;
@@ -21,7 +24,7 @@ function typedPage({ exercise }: SlideOf<'exercise'>): string {
   return exercise.kind === 'drill' ? 'drills' : 'exercise';
 }
 
-/** Renders again when another window has changed the public address. */
+/** Re-renders the component when another window changes the stored public URL. */
 function useStorageChanges(): void {
   const [, setCount] = useState(0);
   useEffect(() => {

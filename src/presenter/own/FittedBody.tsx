@@ -2,13 +2,13 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
-/** `small`: the type is below 20 px. `cut`: some of the content is not visible. */
+/** How well the content fits the slide. `small`: the font is below 20 px. `cut`: some of the content is not visible. */
 export type Fit = 'good' | 'small' | 'cut';
 
 const STEP = 0.04;
 const SMALLEST = 0.3;
 const LEGIBLE = 0.55;
-/** Down to this size, one column reads better than several. */
+/** The smallest font scale at which one column still reads better than several. */
 const ONE_COLUMN = 0.8;
 const LONG_LIST = '.own-text > :is(ul, ol) > :nth-child(4)';
 

@@ -4,7 +4,10 @@ import type { Lang } from '../../i18n/language.ts';
 import { demoStepTexts } from '../demo/texts.ts';
 import { deckTexts } from './texts.ts';
 
-/** One sentence for each outcome that differs from the recording, and for each lost highlight. */
+/**
+ * Describes how a demo's replay differs from its recording: one sentence for each changed outcome, and for each
+ * highlighted line that is no longer printed.
+ */
 export function changedText(
   lang: Lang,
   steps: readonly RecordedStep[],

@@ -1,4 +1,4 @@
-/** A presenter's own deck: its format, as saved in the browser and in a file. */
+/** The schema of a presenter's custom deck, as saved in the browser and in exported files. */
 import * as z from 'zod/mini';
 import { LAYOUTS } from '../../course/demo/plan.ts';
 import { recordedStep, STEPS_MAX } from '../../course/demo/recording.ts';
@@ -33,7 +33,7 @@ export const LIMITS = {
 
 const text = (max: number) => z.string().check(z.maxLength(max));
 const seconds = z.int().check(z.gte(0), z.lte(LIMITS.seconds));
-/** Also the id of the slide's element. */
+/** A slide's id, which is also the id of its DOM element. */
 const id = z.string().check(z.regex(/^slide-[a-z0-9-]{1,30}$/));
 const commonFields = { id, seconds, notes: text(LIMITS.notes) };
 
@@ -44,13 +44,13 @@ const demoPlan = z.object({
 });
 
 const exerciseTarget = z.discriminatedUnion('kind', [
-  /** `page`: the lab's address below the language root. */
+  /** A built-in lab. `page` is its path below the language root. */
   z.object({
     kind: z.literal('lab'),
     page: z.string().check(z.regex(/^(?:labs\/)?[a-z\d][a-z\d.-]{0,63}$/)),
   }),
   z.object({ kind: z.literal('drill'), case: z.int().check(z.gte(100_000), z.lte(999_999)) }),
-  /** `file`: the text of an exercise file. */
+  /** A custom exercise. `file` is the content of its exercise file. */
   z.object({
     kind: z.literal('own'),
     file: text(1_000_000).check(z.refine((file) => namedKind(file) === 'exercise')),
@@ -58,7 +58,7 @@ const exerciseTarget = z.discriminatedUnion('kind', [
 ]);
 
 const slide = z.discriminatedUnion('kind', [
-  // Without `notes`, the slide keeps those of the course.
+  // A built-in slide. Without `notes`, it keeps its built-in speaker notes.
   z.object({
     ...commonFields,
     kind: z.literal('course'),

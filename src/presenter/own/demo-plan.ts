@@ -16,7 +16,10 @@ function demoPlanOf(slides: readonly DeckSlide[]): DemoPlan | undefined {
   return slide?.kind === 'course' ? (slide.demo ?? {}) : undefined;
 }
 
-/** Call it with the slides of the deck that this window shows. The live demo waits for it. */
+/**
+ * Publishes the live demo's plan and the recorded demos of the deck that this window shows. The live demo waits for
+ * this call.
+ */
 export function registerDeckDemos(slides: readonly DeckSlide[]): void {
   ownDemoPlan.value = demoPlanOf(slides) ?? {};
   recordedDemos.value = slides.filter((slide) => slide.kind === 'demo');

@@ -33,7 +33,7 @@ function* begin(start: Start, lang: Lang) {
 const shorten = (title: string) =>
   title.length > TITLE_LENGTH ? `${title.slice(0, TITLE_LENGTH - 1)}…` : title;
 
-/** `saved` is the `run` field of a link. Returns the demo, or a sentence that says why there is none. */
+/** Converts a saved run (the `run` field of a share link) to a demo. Returns an error message if that is impossible. */
 export function* recordDemo(saved: string, lang: Lang): Task<Demo | string> {
   const text = deckTexts(lang);
   const decoded = yield* readRun(saved);

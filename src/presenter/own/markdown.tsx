@@ -5,11 +5,15 @@ import { type DeckImage, imageName } from './deck.ts';
 
 const parser = new MarkdownIt({ html: false, breaks: true });
 const parserWithoutTables = new MarkdownIt({ html: false, breaks: true }).disable('table');
-// Every address is parsed, so that the builder can say why one is refused. `toElement` decides which are used.
+// Accept every URL while parsing, so that the builder can explain why one is rejected. `toElement` decides which are
+// used.
 parser.validateLink = () => true;
 parserWithoutTables.validateLink = parser.validateLink;
 
-/** The parser fills in missing cells, so a short text can produce a table that takes the browser seconds to lay out. */
+/**
+ * The maximum number of table cells. The parser fills in missing cells, so a short text could produce a table that
+ * takes the browser seconds to lay out.
+ */
 const CELLS_MAX = 1000;
 
 const WEB_ADDRESS = /^https?:\/\/./i;
@@ -112,7 +116,7 @@ const isBlank = ({ token }: Branch) =>
 const isFigure = ({ token, children }: Branch) =>
   token.tag === 'p' && children.some(isImage) && children.every((one) => isImage(one) || isBlank(one));
 
-/** An image on a line of its own is a figure, also without an empty line before it. */
+/** Surrounds each image that is on a line of its own with blank lines, so that it is parsed as a separate figure. */
 const withFiguresApart = (source: string) =>
   source.replace(/^(```|~~~)[\s\S]*?^\1|^!\[.*\]\(.*\)[ \t]*$/gm, (found, fence) =>
     fence ? found : `\n${found}\n`,

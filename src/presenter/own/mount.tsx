@@ -1,4 +1,4 @@
-/** Adds the presenter's own slides, notes and logo to the page that holds the course's slides. */
+/** Adds a custom deck's slides, notes and logo to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
@@ -74,7 +74,10 @@ function addOwnSlide(props: SlideProps): HTMLElement {
   return section;
 }
 
-/** Undefined if the course no longer has the slide. */
+/**
+ * Applies custom notes to a built-in slide and returns its element, or undefined if the course no longer has the
+ * slide.
+ */
 function editCourseSlide({ id, notes }: SlideOf<'course'>): HTMLElement | undefined {
   const section = document.getElementById(id);
   if (!section?.matches('.slide')) return undefined;
@@ -102,13 +105,16 @@ function deckToShow(lang: Lang): OwnDeck {
   return { slides: [{ kind: 'text', id: 'slide-none', title, body, notes: '', seconds: 0, reveal: false }] };
 }
 
-/** Windows mirror each other if they show the same deck under this name. */
+/** Returns the name under which windows that show this custom deck synchronise with each other. */
 export function ownTalkName(): string {
   const id = deckInAddress();
   return id === SINGLE_DECK ? 'own' : `own:${id}`;
 }
 
-/** Returns the ids of the deck's slides in order. On paper, demos only list their steps. */
+/**
+ * Adds the custom deck to the page and returns the ids of its slides in order. In the print view, demos only list
+ * their steps.
+ */
 export async function mountOwnDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
   const { slides, logo, images } = deckToShow(lang);
   registerDeckDemos(slides);

@@ -1,4 +1,6 @@
-/** Why a deck cannot be opened. Where possible, it names the slide instead of the path in the file. */
+/**
+ * Describes why a deck cannot be opened. Where possible, the message names the slide instead of the path in the file.
+ */
 import type { FileProblem } from '../../course/files/problem.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { fileProblemText } from '../../widgets/ui/files/texts.ts';

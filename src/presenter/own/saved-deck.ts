@@ -8,7 +8,7 @@ import { ownDecks } from './storage.ts';
 
 export const deckFileName = (name = '') => fileNameOf(['deck', name], 'json');
 
-/** Not `randomUUID()`: it does not exist on plain http. */
+/** Generates a random deck id. It avoids `randomUUID()`, which is unavailable over plain HTTP. */
 export const newDeckId = () => crypto.getRandomValues(new Uint32Array(1)).join('');
 
 export function loadDeck(id: string): OwnDeck | FileProblem {
@@ -16,7 +16,7 @@ export function loadDeck(id: string): OwnDeck | FileProblem {
   return text === undefined ? EMPTY_DECK : parseDeck(text);
 }
 
-/** False if the browser refuses. */
+/** Saves a deck in the browser. Returns false if the browser refuses to store it. */
 export function saveDeck(id: string, deck: OwnDeck): boolean {
   return ownDecks.write(id, serializeDeck(deck), deckFileName(deck.name));
 }

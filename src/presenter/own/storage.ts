@@ -7,7 +7,7 @@ import { DocumentStore } from '../../widgets/ui/files/document-store.ts';
 
 export const DECK_LIST_KEY = 'quorate.presenter.decks';
 
-/** The id of the deck from the time when a browser held only one. It keeps its key. */
+/** The id of the deck saved by earlier versions, which supported only one. That deck keeps its old storage key. */
 export const SINGLE_DECK = 'single';
 const SINGLE_DECK_KEY = 'quorate.presenter.deck';
 
@@ -28,7 +28,7 @@ export interface ListedDeck {
   readonly name: string;
 }
 
-/** Oldest first. `unnamed` stands in for a missing name. */
+/** Lists the saved decks, oldest first. A deck without a name gets `defaultName`. */
 export function listDecks(unnamed = ''): readonly ListedDeck[] {
   return ownDecks.ids().map((id) => {
     const data = parseJson(ownDecks.read(id) ?? '');
@@ -36,7 +36,7 @@ export function listDecks(unnamed = ''): readonly ListedDeck[] {
   });
 }
 
-/** The deck that this page's address names, or else the oldest. */
+/** Returns the deck id in this page's URL, or else the id of the oldest deck. */
 export function deckInAddress(): string {
   return new URLSearchParams(location.search).get('id') ?? ownDecks.ids()[0] ?? SINGLE_DECK;
 }

@@ -1,4 +1,4 @@
-/** Runs work on the simulator in slices, with progress and cancel. */
+/** A hook that records, checks or replays a demo in time slices, reports progress and can be cancelled. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type Task, waitFor } from '../../course/base/task.ts';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';

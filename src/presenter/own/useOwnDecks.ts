@@ -10,7 +10,7 @@ export function useOwnDecks(unnamed: string) {
     list();
     setWanted(deckInAddress());
     const listening = new AbortController();
-    // The builder may be open in another tab, or be left with the Back button.
+    // Refresh the list when the builder saves in another tab, or when the user returns from it with the Back button.
     for (const type of ['storage', 'pageshow']) addEventListener(type, list, { signal: listening.signal });
     return () => listening.abort();
   }, []);

@@ -7,6 +7,7 @@ import { loadWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 
 const MODULE = /^M(?:\d|1[01])$/;
 
+/** Loads the quiz question with the given key for a question slide. */
 export function useQuestion(lang: Lang, key: string): LocalQuestion | 'loading' | 'missing' {
   const [loaded, setLoaded] = useState<{ readonly key: string; readonly question?: LocalQuestion }>();
   useEffect(() => {

@@ -3,7 +3,7 @@ import { isObject } from '../../course/base/json.ts';
 
 const BULLET = /^[-*•–]\s+/;
 
-/** Markdown that shows this one line as it is. */
+/** Escapes a line of plain text so that Markdown renders it literally. */
 export function escapeMarkdown(line: string): string {
   return line
     .replaceAll('\r', ' ')
@@ -25,7 +25,10 @@ function toMarkdown(body: string): string {
     .join('');
 }
 
-/** Leaves whatever it does not understand to the schema. */
+/**
+ * Converts the slide bodies of a version 1 deck to Markdown. Malformed data is passed through for the schema to
+ * reject.
+ */
 export function migrateVersion1(data: Readonly<Record<string, unknown>>): unknown {
   if (!Array.isArray(data.slides)) return data;
   const slides = data.slides.map((slide: unknown) =>

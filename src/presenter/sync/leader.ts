@@ -32,7 +32,7 @@ export class LeaderElection {
   #isAnswered = false;
 
   constructor(name: string) {
-    // Not randomUUID(): it does not exist on plain http.
+    // Avoid randomUUID(), which is unavailable over plain HTTP.
     this.#claim = { atMs: 0, window: crypto.getRandomValues(new Uint32Array(2)).join('-') };
     this.#channel = new BroadcastChannel(`${name}/lead`);
     this.#channel.onmessage = ({ data }: MessageEvent<Message>) => this.#onMessage(data);

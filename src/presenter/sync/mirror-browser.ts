@@ -1,4 +1,7 @@
-/** Shows the same web interface in all windows of a talk: its tabs, its dialogs and the demo's pointer. */
+/**
+ * Mirrors the simulated Proxmox VE web interface across a talk's windows: its tabs, its dialogs and the demo's
+ * pointer.
+ */
 import { batch } from '@preact/signals';
 import type { Browser } from '../../course/web-interface/browser.ts';
 import { browserOf } from '../../widgets/workbench/browser.ts';
@@ -34,7 +37,7 @@ export function mirrorBrowser(name: string, leader: LeaderElection, scene: Clust
         isScripted.value = true;
       }),
   });
-  // A mask must not be submitted from the window that takes the lead.
+  // Clear masked passwords when this window becomes the leader, so that the mask characters are never submitted.
   leader.isLeading.subscribe((isLeading) => {
     if (isLeading) state.value = maskPasswords(state.peek(), '');
   });

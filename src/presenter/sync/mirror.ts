@@ -11,7 +11,10 @@ interface Mirrored<Value> {
   readonly restores?: (value: Value) => boolean;
 }
 
-/** The key includes the query string, because a different query means a different talk. */
+/**
+ * Returns the session storage key of a value. It includes the query string, because a different query means a
+ * different talk.
+ */
 const storageKeyOf = (name: string) => `${name}${location.search}`;
 
 /** Returns the value saved before the reload; undefined if there is none or it is unreadable. */

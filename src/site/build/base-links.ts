@@ -1,4 +1,4 @@
-/** Authors write links from the site's root (`/zfs/pools/`). This puts the sub-path in front of them. */
+/** A Markdown plugin that prefixes root-relative links, such as `/zfs/pools/`, with the site's base path. */
 import { defineMdastPlugin } from 'satteri';
 
 export function baseLinksPlugin(base: string) {

@@ -1,4 +1,7 @@
-/** Data files in `content/`, for code that outlives an edit: the dev server never reloads what its configuration imports. */
+/**
+ * Reads data files in `content/` on demand. Build plugins need this to pick up edits, because the dev server never
+ * reloads modules that its configuration imports.
+ */
 import { readFileSync } from 'node:fs';
 
 /**

@@ -20,7 +20,7 @@ export function inlineScriptHashes(html: string): readonly string[] {
   return [...hashes];
 }
 
-/** The policy of one page. Style attributes come from KaTeX and code blocks. */
+/** Builds the policy for one page. Inline styles are allowed, because KaTeX and code blocks use style attributes. */
 export function policyFor(html: string): string {
   return [
     "default-src 'self'",

@@ -1,4 +1,4 @@
-/** Adds the bare widget pages and their two scripts to the built site. */
+/** Adds a standalone page for each embeddable widget, and the two embedding scripts, to the built site. */
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { barePages } from '../embed/bare-pages.ts';
@@ -7,7 +7,10 @@ import { readSite, writeSite } from './site-files.ts';
 
 const script = (name: string) => bundleScript(new URL(`../embed/${name}.ts`, import.meta.url));
 
-/** Must come after Starlight, so that search does not index the pages, and before the security policy. */
+/**
+ * Creates the Astro integration. It must run after Starlight, so that search does not index these pages, and before
+ * the Content Security Policy is written.
+ */
 export function embeds(base: string): AstroIntegration {
   return {
     name: 'quorate-embeds',

@@ -11,7 +11,10 @@ const PREFIX = 'virtual:exercise/';
 const quoted = (value: unknown) => JSON.stringify(value);
 const fileOf = (...path: string[]) => quoted(resolve(...path).replaceAll('\\', '/'));
 
-/** The id that the bundler knows an exercise's module by. That of the current revision has no number. */
+/**
+ * Returns the virtual module id of an exercise. Pass `earlier` for an earlier revision; the current revision's id has
+ * no number.
+ */
 export const exerciseModuleId = (folder: string, lang: Lang, earlier?: number): string =>
   `\0${PREFIX}${folder}${earlier === undefined ? '' : `-r${earlier}`}.${lang}`;
 
@@ -29,11 +32,14 @@ function modulesOf(entry: CatalogEntry): readonly ModuleEntry[] {
   }));
 }
 
-/** A paper lab is worked out by the build, and its page needs no module. */
+/**
+ * Whether the exercise needs a client module. A paper lab (one without a cluster) does not, because it is computed at
+ * build time.
+ */
 const isPlayed = ({ kind, source }: CatalogEntry) =>
   kind !== 'lab' || !source || source.file.start !== undefined;
 
-/** A ticket written in TypeScript replaces the folder of its name. */
+/** Adds the tickets written in TypeScript to the catalogue. Each replaces the entry with the same id. */
 function withTypeScriptTickets(catalog: readonly CatalogEntry[]): readonly CatalogEntry[] {
   const ids = findTypeScriptTickets(join(LABS_FOLDER, 'drills'));
   const tickets = ids.map((id): CatalogEntry => ({ id, kind: 'drill', folder: `drills/${id}` }));

@@ -1,6 +1,6 @@
 /**
- * Astro inlines a small style sheet into its pages and deletes the file. A dynamic import may still ask for that file
- * and would fail without it, so the build writes it again.
+ * Restores style sheets that dynamic imports need. Astro inlines a small style sheet into its pages and deletes the
+ * file, but a dynamic import may still request it and would fail.
  */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

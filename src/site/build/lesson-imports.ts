@@ -1,4 +1,4 @@
-/** Lessons are prose: the components they use are imported for them, so that none starts with a list of imports. */
+/** Automatically imports the components that a lesson's MDX uses, so that authors need no import statements. */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { withCurrentPaths } from '../../compat/lesson-paths.ts';
@@ -30,7 +30,7 @@ export function withImports(text: string, components: ReadonlyMap<string, string
   return `${head}\n${imports.join('')}\n${text.slice(head.length)}`;
 }
 
-/** A step of the bundler that updates released imports and adds missing ones, before MDX is compiled. */
+/** A Vite plugin that updates import paths from earlier releases and adds missing imports before MDX is compiled. */
 export function lessonImports() {
   return {
     name: 'quorate-lesson-imports',

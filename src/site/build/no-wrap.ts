@@ -1,7 +1,7 @@
 /** Prevents line breaks inside a single word of code, and between a product name and its version. */
 import { defineHastPlugin } from 'satteri';
 
-/** Longer words of code have to break on a phone. */
+/** The longest code word that is kept on one line. Longer ones must be able to wrap on a phone. */
 const MAX_WORD_LENGTH = 24;
 const NUMBERED =
   /\b(VE|PVE|OpenZFS|ZFS|Corosync|Debian|Lektion|lesson|Folie|slide|Modul|module|Port|port) (?=\d)/gu;

@@ -7,7 +7,7 @@ import { readSite, writeSite } from './site-files.ts';
 
 const WORKER = new URL('../offline/service-worker.ts', import.meta.url);
 
-/** Must come after every integration that changes pages. */
+/** Creates the Astro integration. It must run after every integration that changes pages. */
 export function offline(): AstroIntegration {
   return {
     name: 'quorate-offline',

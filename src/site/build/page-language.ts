@@ -27,7 +27,10 @@ export interface TextFile {
 /** The imported files by their placeholder. */
 type TextFiles = ReadonlyMap<string, TextFile>;
 
-/** The placeholder includes a hash of the texts, so that the bundler's file hashes change with them. */
+/**
+ * Returns the identifier that replaces a text file in the bundle. It includes a hash of the texts, so that the
+ * bundler's file hashes change with them.
+ */
 export function placeholderOf(file: TextFile): string {
   return `__texts_${createHash('sha256').update(JSON.stringify(file)).digest('hex').slice(0, 16)}`;
 }
@@ -43,7 +46,10 @@ function neededTexts(file: TextFile, lang: Lang, files: TextFiles): TextFile['te
   return Object.fromEntries(Object.entries(file.texts).filter(([key]) => own?.texts[key] === undefined));
 }
 
-/** The files to write, and the scripts that they replace. */
+/**
+ * Creates a copy per language of each script that depends on texts, and updates the pages. Returns the files to write
+ * and the scripts that they replace.
+ */
 export function splitByLanguage(site: SiteFiles, files: TextFiles) {
   const scripts = new Map(
     [...site]
@@ -79,7 +85,10 @@ export function splitByLanguage(site: SiteFiles, files: TextFiles) {
   return { written, replaced: [...split].map((name) => SCRIPT_FOLDER + name) };
 }
 
-/** Must come after every integration that adds scripts to pages, and before those that copy or hash pages. */
+/**
+ * Creates the Astro integration. It must run after every integration that adds scripts to pages, and before those
+ * that copy or hash pages.
+ */
 export function pageLanguage(): AstroIntegration {
   const files = new Map<string, TextFile>();
 

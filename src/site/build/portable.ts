@@ -9,7 +9,7 @@ import { BASE_PLACEHOLDER } from './placeholder.ts';
 import type { HostingSettings } from './settings.ts';
 import type { SiteFiles } from './site-files.ts';
 
-/** Environment of the portable build. The links only have to be set, so that the footer has them. */
+/** Environment variables for the portable build. The two URLs are dummies that make the footer render its links. */
 export const PORTABLE_ENV = { BASE: BASE_PLACEHOLDER, SITE: '', LEGAL_NOTICE_URL: '/', PRIVACY_URL: '/' };
 
 const OPERATOR_LINK = /<a data-operator-link="(legalNotice|privacy)" href="[^"]*"(.*?<\/a>)/g;
@@ -33,7 +33,7 @@ export function rewriteSite(site: SiteFiles, change: (text: string, path: string
   return new Map(files);
 }
 
-/** The site as a build with these settings would write it. */
+/** Applies the operator's settings to the portable site. The result equals a build with those settings. */
 export function siteFor(portable: SiteFiles, settings: HostingSettings): SiteFiles {
   const site = rewriteSite(portable, (text) =>
     withOperatorLinks(text.replaceAll(BASE_PLACEHOLDER, settings.base.slice(0, -1)), settings),

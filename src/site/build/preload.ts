@@ -12,18 +12,24 @@ import { exerciseModuleId } from './exercises.ts';
 
 const WORKBENCH_PAGE = /<[^<>]* data-workbench[^<>]* data-layout="page"/;
 const EAGER_ISLAND = /<astro-island [^>]*client="load"[^>]*>/g;
-/** The live demo, except on a slide. */
+/** Matches the live demo's island, except on a slide. */
 const DEMO_ISLAND = /<astro-island (?![^>]*&quot;slide&quot;)[^>]*demo-steps\/[^>]*>/;
 const ISLAND_SCRIPT = /(?<=(?:component|renderer)-url="[^"]*\/)_astro\/[^"]+/g;
 const PAGE_SCRIPT = /(?<=<script type="module" src="[^"]*\/)_astro\/[^"]+/g;
 const STYLE_SHEET = /<link rel="stylesheet" href="[^"]*\/(_astro\/[^"]+\.([\w-]{8})\.css)">/g;
 
-/** Over HTTP/1.1 a browser has six connections. The two largest files take longest, so they get theirs first. */
+/**
+ * The number of largest scripts to request first. They take longest, and over HTTP/1.1 a browser has only six
+ * connections.
+ */
 const LARGE_FILES = 2;
 
 /** Lets Chromium compile a whole script in the background, instead of each function on the main thread when it is called. */
 const COMPILE_HINT = '//# allFunctionsCalledOnLoad\n';
-/** Most functions in a script with these components run during the first render. Few of the simulator's do. */
+/**
+ * Matches the components whose scripts get the compile hint, because most of their functions run during the first
+ * render. Few of the simulator's functions do.
+ */
 const STARTUP_COMPONENT = /\/widgets\/(workbench|activities\/(lab|demo)|ui\/frame)\/.*\.tsx$/;
 
 /** The client's output. File names are relative to the site's root. */
@@ -35,8 +41,8 @@ interface ClientFiles {
 }
 
 /**
- * Runs in the page, after the template with the preloads of Click mode. The first hour begins in that mode. The
- * preference is that of `workbench/input-mode.ts`.
+ * Returns an inline script that activates the preceding template of preload links if the user is in Click mode. It
+ * reads the preference saved by `workbench/input-mode.ts`. The guided first hour defaults to that mode.
  */
 const clickModeScript = (isDefault: boolean): string =>
   `if((localStorage.getItem('quorate-input-mode')??'${isDefault ? 'click' : 'type'}')==='click')` +
@@ -98,7 +104,7 @@ function withPreloads(
     links.push(
       `<template>${more.map(linkTo).join('')}</template><script>${clickModeScript(isClickDefault)}</script>`,
     );
-  // Otherwise the browser lays out and paints the half-parsed page several times.
+  // Block rendering until the page is parsed, or the browser lays out and paints it several times.
   links.push('<link rel="expect" href="#page-end" blocking="render">');
   return html
     .replace('</head>', () => `${links.join('')}</head>`)
@@ -106,8 +112,8 @@ function withPreloads(
 }
 
 /**
- * Astro links a style sheet twice if the server's and the client's chunk have different names. The last link stays,
- * with the client's name, which is the one that dynamic imports ask for.
+ * Removes duplicate style sheet links, which Astro emits if the server's and the client's chunk have different names.
+ * Keeps the last link, with the client's file name, which dynamic imports request.
  */
 function withoutRepeatedStyles(html: string, { styleSheets }: ClientFiles): string {
   const links = [...html.matchAll(STYLE_SHEET)];

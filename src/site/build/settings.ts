@@ -2,13 +2,16 @@
 import { parseArgs } from 'node:util';
 
 export interface HostingSettings {
-  /** With a slash at both ends. */
+  /** The site's base path, with a slash at both ends. */
   readonly base: string;
   readonly legalNotice: string | undefined;
   readonly privacy: string | undefined;
 }
 
-/** `kurs`, `/kurs` and `/kurs/` all mean `/kurs/`. `name` is the setting that an error refers to. */
+/**
+ * Normalises a base path: `kurs`, `/kurs` and `/kurs/` all become `/kurs/`. `name` identifies the setting in error
+ * messages.
+ */
 export function parseBase(text: string | undefined, name: string): string {
   const folders = (text ?? '').trim().split('/').filter(Boolean);
   if (folders.some((folder) => !/^[\w~.-]+$/.test(folder) || /^\.+$/.test(folder)))
@@ -18,7 +21,10 @@ export function parseBase(text: string | undefined, name: string): string {
   return ['', ...folders, ''].join('/');
 }
 
-/** An http(s) address or a path on the same host; undefined when the setting is empty. */
+/**
+ * Validates a link setting, which must be an HTTP(S) URL or a path on the same host. Returns undefined if it is
+ * empty.
+ */
 export function parseLink(text: string | undefined, name: string): string | undefined {
   const link = text?.trim();
   if (!link) return undefined;
@@ -26,7 +32,7 @@ export function parseLink(text: string | undefined, name: string): string | unde
   throw new RangeError(`${name} must start with https://, http:// or /. Got '${text}'.`);
 }
 
-/** Astro's `--base` option overrides `BASE`. */
+/** Reads the settings from the build's environment. Astro's `--base` option overrides `BASE`. */
 export function buildSettings(env = process.env, args = process.argv.slice(2)): HostingSettings {
   const { base } = parseArgs({ args, options: { base: { type: 'string' } }, strict: false }).values;
   return {

@@ -1,4 +1,4 @@
-/** A built site in memory. */
+/** Reads, writes and filters the files of a built site in memory. */
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -22,7 +22,7 @@ export function writeSite(folder: string, files: SiteFiles): void {
   }
 }
 
-/** Older font formats, and files that only matter on a web server. */
+/** Matches files that downloadable copies omit: older font formats, and files that only matter on a web server. */
 const NOT_FOR_LEARNERS =
   /\.(ttf|woff)$|^embed[/.]|^(404\.html|screenshot\.png|service-worker\.js|sitemap.*)$/;
 
@@ -35,8 +35,8 @@ function isFor(lang: Lang, path: string): boolean {
 }
 
 /**
- * The demo's prepared steps would double the size of a downloadable copy. Without their folder's path, a page seeks
- * by replaying the demo.
+ * Matches the folder of the demo's precomputed steps, which would double the size of a downloadable copy. If this
+ * path is removed from a page, the page seeks by replaying the demo.
  */
 const DEMO_STEPS = /demo-steps\/[0-9a-f]{16}/g;
 

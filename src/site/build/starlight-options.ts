@@ -5,7 +5,7 @@ import { bufferEarlyLines } from '../client/early-lines.ts';
 import { guardStorage } from '../client/storage-guard.ts';
 import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
 
-/** Everything but the plugins. */
+/** Returns the Starlight configuration, except for its plugins. */
 export function starlightOptions(): StarlightUserConfig {
   return {
     title: 'Quorate',

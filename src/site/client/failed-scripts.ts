@@ -22,7 +22,7 @@ function onHydrationError(event: Event): void {
   void restartIsland(event.target);
 }
 
-/** Vite requests the style sheet of a lazy module only once. */
+/** Reloads a failed style sheet on the next retry, because Vite requests a lazy module's style sheet only once. */
 function onResourceError({ target }: Event): void {
   if (!(target instanceof HTMLLinkElement) || target.rel !== 'stylesheet') return;
   addEventListener(RETRY_EVENT, () => target.replaceWith(target.cloneNode()), { once: true });

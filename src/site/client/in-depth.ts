@@ -9,7 +9,10 @@ function openLinkedSections(): void {
   }
 }
 
-/** Call before `followAddress`, which scrolls to the anchor. */
+/**
+ * Opens the linked sections now and whenever the URL fragment changes. Call it before `followAddress`, which scrolls
+ * to the anchor.
+ */
 export function followInDepthLinks(): void {
   openLinkedSections();
   addEventListener('hashchange', openLinkedSections);

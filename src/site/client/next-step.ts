@@ -1,4 +1,4 @@
-/** Keeps the link of `NextLink.astro` in step with the learner record. */
+/** Updates the "next step" links of `NextLink.astro` whenever the learner's progress changes. */
 import type { LearningPath } from '../../course/record/learning-path.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { nextLink } from '../../widgets/study/progress/next-link.ts';
@@ -18,7 +18,8 @@ export function initNextStepLinks(): void {
       const { href, label, kind } = nextLink(lang, recordStore.record, path, page);
       link.dataset.kind = kind;
       if (link.textContent !== label) link.textContent = label;
-      // A SCORM package completes the address during a click, which also changes the record.
+      // Set `href` only if the target changed. A SCORM package rewrites the URL during a click, and the same click
+      // can trigger this update.
       if (href !== shown) link.href = href;
       shown = href;
     };

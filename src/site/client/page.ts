@@ -27,6 +27,6 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fra
   });
 }
 
-// Without a network the check fails, and there is nothing to announce.
+// Check for an update of the offline copy. The check fails without a network, which is ignored.
 if (navigator.serviceWorker?.controller)
   import('../offline/update-notice.ts').then(({ announceUpdate }) => announceUpdate()).catch(() => {});

@@ -1,4 +1,7 @@
-/** Marks the links to lessons that were read or can be skipped, and to a finished first hour. */
+/**
+ * Shows progress marks on links: to lessons that were read or can be skipped, and to the guided first hour once it is
+ * finished.
+ */
 import { FIRST_HOUR_ID, placedLessons } from '../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../course/record/record.ts';
 

@@ -31,7 +31,10 @@ function saveNow(): void {
   recordStore.update((record) => record);
 }
 
-/** Stays true once set, so that a repeated export contains everything that the first one did. */
+/**
+ * Whether exports include the learner record. Stays true once set, so that a repeated export contains everything that
+ * the first one did.
+ */
 let includesRecord = false;
 
 function exportWork(): void {

@@ -1,4 +1,7 @@
-/** Run buttons. A transcript's step runs on that transcript's own cluster, a single command in the page's terminal. */
+/**
+ * Handles the Run buttons of commands in lessons. A transcript's step runs on that transcript's own cluster; a single
+ * command runs in the page's terminal.
+ */
 import type { Transcript } from '../../course/run/transcript.ts';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import { sendToTerminal } from '../../widgets/workbench/inbox.ts';
@@ -18,7 +21,8 @@ class CommandLine extends HTMLElement {
     if (!button) return;
     button.hidden = false;
     button.onclick = async (event) => {
-      // Keyboard users go on to the next button, and a phone's keyboard would cover the output.
+      // Focus the terminal only after a mouse click: keyboard users continue to the next button, and a phone's
+      // keyboard would cover the output.
       const takesFocus = event.detail > 0 && matchMedia('(pointer: fine)').matches;
       const { host = '', line = '', step = '0', live } = this.dataset;
       if (live !== undefined && sendToTerminal({ host, line, source: this, takesFocus })) return;

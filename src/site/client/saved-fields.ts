@@ -1,4 +1,6 @@
-/** Restores the fields of widgets that never loaded, after the reload that the download message offers. */
+/**
+ * Preserves input in widgets whose scripts failed to download, across the page reload that the error message offers.
+ */
 import { keepAcrossReload } from '../../widgets/ui/frame/across-reload.ts';
 
 type Field = HTMLInputElement | HTMLSelectElement;

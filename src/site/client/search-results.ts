@@ -6,10 +6,10 @@ import { plural } from '../../i18n/plural.ts';
 import { createSearch, type Hit } from '../search/engine.ts';
 import type { PageKind, SearchIndex } from '../search/index-file.ts';
 
-/** The list is capped, because refining the query works better than scrolling. */
+/** The maximum number of results shown. Refining the query works better than scrolling. */
 const MAX_HITS = 12;
 
-/** Keeps a screen reader from announcing a count for every letter. */
+/** The delay before searching, which keeps a screen reader from announcing a count for every letter. */
 const DEBOUNCE_MS = 200;
 
 type KindLabels = Readonly<Partial<Record<PageKind, string>>>;

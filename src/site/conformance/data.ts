@@ -1,4 +1,7 @@
-/** The stored result of the conformance run and its texts. The build replays no recordings. */
+/**
+ * The stored result of comparing the simulator with recordings of the real programs, and its texts. The build does
+ * not repeat the comparison.
+ */
 import stored from '../../../content/conformance.json' with { type: 'json' };
 import de from '../../../content/i18n/conformance.de.json' with { type: 'json' };
 import en from '../../../content/i18n/conformance.en.json' with { type: 'json' };

@@ -13,10 +13,10 @@ export type { CourseLesson, CourseModule } from './course-schema.ts';
 /** Reads the modules from the current file. Build plugins use this, because the dev server does not reload them. */
 export const readCourse = contentFile(COURSE_FILE, parseCourse);
 
-/** In the order of the talk's agenda. */
+/** The course's modules, in the order of the talk's agenda. */
 export const COURSE = readCourse();
 
-/** The ids that the placement test draws from. */
+/** The ids of the questions that the placement test draws from. */
 export const PLACEMENT_QUESTIONS = contentFile(COURSE_FILE, parsePlacement)();
 
 /** Every lesson in reading order. */

@@ -1,4 +1,7 @@
-/** Minutes of lessons, modules and the course, computed at build time. They are the same in both languages. */
+/**
+ * Estimated durations of lessons, modules and the course, computed at build time. They are the same in both
+ * languages.
+ */
 
 import { getCollection } from 'astro:content';
 import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
@@ -23,7 +26,7 @@ const labs = new Map<string, number>();
 for (const { id, lesson } of LESSON_LABS)
   labs.set(lesson.id, (labs.get(lesson.id) ?? 0) + (await minutesOf(id)));
 
-/** Without the lesson's labs. */
+/** Returns a lesson's reading time in minutes, excluding its labs. */
 export const lessonMinutes = (id: string): number => reading.get(id) ?? 0;
 
 export function moduleMinutes({ lessons }: CourseModule): number {
@@ -32,7 +35,7 @@ export function moduleMinutes({ lessons }: CourseModule): number {
 
 export const COURSE_HOURS = Math.round(COURSE.reduce((sum, module) => sum + moduleMinutes(module), 0) / 60);
 
-/** "9 min + 10 min lab" */
+/** Formats a lesson's duration, such as "9 min + 10 min lab". */
 export function lessonMinutesText(text: ReturnType<typeof siteTexts>, id: string): string {
   const minutes = reading.get(id) ?? 0;
   const lab = labs.get(id);

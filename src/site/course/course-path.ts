@@ -7,7 +7,10 @@ import { pathTexts } from '../../widgets/study/progress/path-texts.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
 import { COURSE, lessonSlug, quizSlug } from './course-map.ts';
 
-/** @param hasPage Leaves out lessons and quizzes that are only planned. */
+/**
+ * Builds the learning path in one language.
+ * @param hasPage Whether a page exists. Lessons and quizzes without one are omitted.
+ */
 export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): LearningPath {
   const text = pathTexts(lang);
   const step = (

@@ -17,7 +17,7 @@ const placement = z.optional(z.array(text, 'expected a list of question ids'));
 
 const lesson = z.strictObject(
   {
-    /** As in the lesson's front matter: `L2.1`. */
+    /** The lesson's id, as in its front matter, such as `L2.1`. */
     id: z
       .string('expected an id such as L2.1')
       .check(z.regex(/^L\d{1,2}\.\d$/, 'expected an id such as L2.1')),
@@ -34,7 +34,7 @@ const module = z.strictObject(
     /** `M` and the module's position, from 0. */
     id: z.string('expected an id such as M2'),
     slug,
-    /** Slides of the talk that it follows. */
+    /** The number or range of the talk's slides on which the module is based. */
     slides: z.pipe(
       z.union([text, z.int()], 'expected slides of the talk, such as 6 or 1–4'),
       z.transform(String),
@@ -44,7 +44,7 @@ const module = z.strictObject(
     deed: bothLanguages,
     /** The question that the presenter asks the audience on the title slide of the module's deck. */
     question: z.optional(bothLanguages),
-    /** The points of its summary slide. Without them, the slide shows the summaries of its lessons. */
+    /** The bullet points of the module's summary slide. Defaults to the summaries of its lessons. */
     takeaways: z.optional(
       z
         .array(bothLanguages, 'expected a list of takeaways')
@@ -62,13 +62,16 @@ const module = z.strictObject(
   'expected a module with id, slug, slides, title, deed and lessons',
 );
 
-/** Earlier course files listed the placement questions by topic. */
+/** An entry of the legacy `topics` list, under which earlier course files listed the placement questions. */
 const topic = z.object({ placement }, 'expected a topic with placement');
 
 export type CourseLesson = z.infer<typeof lesson>;
 export type CourseModule = z.infer<typeof module>;
 
-/** Ids are shown as the numbers of modules and lessons, and slugs become addresses. */
+/**
+ * Checks that ids match their positions, because they are shown as numbers, and that slugs are unique, because they
+ * become URLs.
+ */
 function checkIdsAndSlugs(modules: readonly CourseModule[], context: z.core.$RefinementCtx): void {
   const check = (
     list: readonly (CourseModule | CourseLesson)[],
@@ -124,7 +127,7 @@ function parse(source: string): Course {
   const parsed = course.safeParse(document.toJS());
   if (parsed.success) return parsed.data;
 
-  /** A missing field is reported at the entry that lacks it. */
+  /** Returns the source offset of the field at `path`, or of its enclosing entry if the field is missing. */
   const offsetOf = (path: readonly PropertyKey[]): number => {
     if (path.length === 0) return 0;
     const node = document.getIn(path, true);

@@ -2,7 +2,7 @@ import type { Lang } from '../../i18n/language.ts';
 import { pagePath } from '../lang.ts';
 import { COURSE, lessonSlug } from './course-map.ts';
 
-/** The address and the numbered title of each lesson by its id, for the debrief of an incident. */
+/** Returns each lesson's URL and numbered title, keyed by lesson id, for the debrief of an incident. */
 export function lessonLinks(lang: Lang) {
   return Object.fromEntries(
     COURSE.flatMap((module) =>

@@ -5,7 +5,7 @@ const sentence = (what: string) => z.string(`${what} is missing`).min(1, `${what
 
 const source = z.strictObject({
   title: sentence('The title of a source'),
-  /** Omitted for a source without a URL, such as a man page or a recording. */
+  /** The source's URL. Omitted if it has none, such as a man page or a recording. */
   url: z.url('The url of a source must be a full address with https://').optional(),
 });
 
@@ -19,7 +19,7 @@ const lesson = z.object({
   module: z.string('A lesson needs its module, e.g. M2').regex(/^M\d{1,2}$/, 'A module id looks like M2'),
   /** Slide or slides of the talk. */
   slide: z.union([z.number(), z.string()], SLIDE).refine((slide) => SLIDES.test(String(slide)), SLIDE),
-  /** Accepted for older lessons. The page shows the estimate of `readingMinutes`. */
+  /** The lesson's duration. Still accepted in older lessons, but the page shows the estimate of `readingMinutes`. */
   minutes: z.int(MINUTES).min(3, MINUTES).max(40, MINUTES).optional(),
   /** The learning objectives, as verb phrases. */
   objectives: z

@@ -1,4 +1,4 @@
-/** The course as the progress widgets need it. */
+/** Builds the outline of modules, lessons and labs that the progress widgets use. */
 
 import type { ModuleOutline } from '../../course/record/progress.ts';
 import type { Lang } from '../../i18n/language.ts';

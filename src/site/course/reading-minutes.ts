@@ -8,7 +8,7 @@ const MINUTES_PER_COMMAND = 0.25;
 const OPTIONAL = /^<(Slide|InDepth)\b[\s\S]*?^<\/\1>/gm;
 const TRANSCRIPT = /^<Session\b[\s\S]*?\/>$/gm;
 const EMPTY_ELEMENT = /^<([A-Z]\w*)\b[^>]*\/>$/gm;
-/** Elements on a line of their own that the reader does not operate or study. */
+/** Self-closing MDX components that do not count as widgets in the estimate. */
 const NOT_WIDGETS = /^(?:Check|Command|Lab|Objectives|OldAnchor|PaperLab|Summary|Value)$/;
 
 export function readingMinutes(source: string): number {

@@ -11,14 +11,17 @@ export interface LessonSources {
 export interface SourceUse {
   readonly title: string;
   readonly url: string | undefined;
-  /** Lessons in reading order. */
+  /** The lessons that cite this source, in reading order. */
   readonly lessons: readonly { readonly slug: string; readonly lesson: CourseLesson }[];
 }
 
 /** The title of the talk, which the page lists separately. */
 const TALK = 'Grundlagen des Clusterings';
 
-/** `https://a.example/x/` and `http://a.example/x` get the same key; a different fragment gets a different one. */
+/**
+ * Returns the key by which sources are deduplicated. It ignores a URL's scheme and trailing slash, but not its
+ * fragment.
+ */
 function keyOf({ title, url }: { title: string; url?: string | undefined }): string {
   return url ? url.replace(/^https?:\/\//, '').replace(/\/(?=#|$)/, '') : title;
 }

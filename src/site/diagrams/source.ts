@@ -6,7 +6,7 @@ import { isLang, type Lang } from '../../i18n/language.ts';
 export interface DiagramSource {
   readonly name: string;
   readonly lang: Lang;
-  /** From the first line, `%% caption: …`. */
+  /** The caption, from the first line: `%% caption: …`. */
   readonly caption: string;
   /**
    * Set by the line `%% reconstruction`: the diagram recreates a lost picture of the slides from what is known about

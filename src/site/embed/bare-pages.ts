@@ -18,7 +18,10 @@ main astro-island:not([ssr]) .widget-stage{content-visibility:visible}
 .embed-credit a{margin-inline-end:.5rem;color:var(--accent)}
 </style>`;
 
-/** A tool's own page is the best source. Labs and decks put widgets inside their own islands and styles. */
+/**
+ * Ranks the pages from which a widget can be extracted; lower is better. A tool's own page is best. Labs and decks
+ * are worst, because they wrap widgets in their own islands and styles.
+ */
 const rank = (path: string) =>
   /(^|\/)tools\//.test(path) ? 0 : /(^|\/)(labs|presenter)\//.test(path) ? 2 : 1;
 

@@ -16,7 +16,7 @@ addEventListener('DOMContentLoaded', () => {
   addEventListener('message', ({ data }) => data === 'quorate:measure' && sendHeight());
 });
 
-// A course page does not fit into the frame.
+// Open links to other pages in a new tab, because a course page does not fit into the frame.
 addEventListener('click', ({ target }) => {
   const link = target instanceof Element ? target.closest('a') : null;
   if (link && link.pathname !== location.pathname) link.target = '_blank';

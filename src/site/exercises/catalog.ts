@@ -21,10 +21,10 @@ export { FIRST_HOUR_ID };
 /** The lab that builds the dual node. The page `/nested-lab/` uses the same tasks. */
 export const DUAL_NODE_ID = 'build-dual-node';
 
-/** The address of a lab's page below the language root. */
+/** The path of a lab's page below the language root. */
 export const labSlug = (id: string): string => (id === FIRST_HOUR_ID ? id : `labs/${labName(id)}`);
 
-/** The slug of the how-to guide that this exercise backs. */
+/** Returns the slug of the how-to guide that this exercise belongs to, if any. */
 export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-to\/(.+)$/.exec(folder)?.[1];
 
 /**
@@ -34,7 +34,10 @@ export const guideOf = ({ folder }: CatalogEntry): string | undefined => /^how-t
 export const isLessonLab = (entry: CatalogEntry): boolean =>
   entry.kind === 'lab' && ![FIRST_HOUR_ID, DUAL_NODE_ID].includes(entry.id) && guideOf(entry) === undefined;
 
-/** @throws Error that names the file and line of a problem, or the folders that share an id. */
+/**
+ * Reads all built-in exercises from `labs/`, sorted by id.
+ * @throws Error that names the file and line of a problem, or the folders that share an id.
+ */
 export function readCatalog(): readonly CatalogEntry[] {
   const paths = globSync([`*/${MAIN_FILE}`, `{drills,how-to}/*/${MAIN_FILE}`], { cwd: LABS_FOLDER });
   const released = readReleased();

@@ -1,6 +1,9 @@
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
 
-/** The `checks.ts` of a built-in exercise. The bundler needs each depth of folder spelt out. */
+/**
+ * Imports the `checks.ts` of a built-in exercise. The bundler needs a separate `import()` pattern for each folder
+ * depth.
+ */
 export function loadCode(folder: string): Promise<ExerciseCode> {
   const ticket = /^drills\/(.+)$/.exec(folder)?.[1];
   return ticket

@@ -43,7 +43,10 @@ function readFile(path: string): YamlFile {
   }
 }
 
-/** The installed package is bundled into JavaScript files, and never runs code from a folder. */
+/**
+ * Returns the folder's path below `labs/` if it holds a built-in exercise. Always undefined in the installed npm
+ * package, which is bundled and never runs code from a folder.
+ */
 function builtInFolder(folder: string): string | undefined {
   const below = relative(resolve(LABS_FOLDER), resolve(folder)).replaceAll('\\', '/');
   return isRepository && /^(drills\/)?[\w-]+$/.test(below) ? below : undefined;
@@ -58,7 +61,10 @@ function stepName(data: unknown, { path }: Problem): string {
   return top === 'texts' && path[2] === 'steps' && textStep !== undefined ? `step '${textStep}': ` : '';
 }
 
-/** @throws Error with one line for each problem that can be found without playing. */
+/**
+ * Reads, validates and lints the exercise at a file or folder path.
+ * @throws Error with one line for each problem that can be found without running the exercise.
+ */
 export function readExercise(path: string): ExerciseSource {
   const mainPath = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, MAIN_FILE) : path;
   const main = readFile(mainPath);

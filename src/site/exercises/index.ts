@@ -15,7 +15,10 @@ export const CATALOG = readCatalog();
 
 export const labIds: readonly string[] = CATALOG.filter(({ kind }) => kind === 'lab').map(({ id }) => id);
 
-/** @throws RangeError when there is no such exercise. */
+/**
+ * Loads a built-in exercise in one language, by default in its current revision.
+ * @throws RangeError when there is no such exercise or revision.
+ */
 export async function loadExercise(
   id: string,
   lang: Lang = FALLBACK_LANGUAGE,

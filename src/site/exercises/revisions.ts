@@ -11,7 +11,7 @@ export const RELEASED_FOLDER = join(LABS_FOLDER, 'released');
 /** A file in `RELEASED_FOLDER`. */
 export interface ReleasedExercise {
   readonly file: ExerciseFile;
-  /** By `step/question`: the answers that its `checks.ts` computed for the sample solution. */
+  /** The answers that the exercise's `checks.ts` computed for the sample solution, keyed by `step/question`. */
   readonly answers: Readonly<Record<string, unknown>>;
 }
 

@@ -30,7 +30,8 @@ function toLoadedTicket(ticket: Ticket, position: number | undefined, path: stri
 }
 
 /**
- * `modules` are the tickets written in TypeScript, by id. Each replaces the folder of the same name, or else is
+ * Returns all tickets, sorted by position.
+ * @param modules The tickets written in TypeScript, by id. Each replaces the folder of the same name, or else is
  * appended.
  * @throws Error that names a ticket without a position, or the two that share one.
  */

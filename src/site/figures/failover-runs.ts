@@ -2,7 +2,10 @@
 import { measureFailover, type Victim } from '../../simulator/experiments/failover.ts';
 import { presets } from '../../simulator/scenarios/presets.ts';
 
-/** In half of the runs the failed node is the CRM master, as it would be by chance with two nodes. */
+/**
+ * The number of simulated failovers. In half of them the failed node is the CRM master, as it would be by chance with
+ * two nodes.
+ */
 const RUNS = 50;
 
 /** Times in whole seconds since the power cut. */

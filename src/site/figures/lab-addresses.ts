@@ -4,7 +4,7 @@ import { presets } from '../../simulator/scenarios/presets.ts';
 
 const { hosts, networks } = presets['pair-qdevice'];
 
-/** `10.10.10.0/24` for a network of the lab. */
+/** Returns the subnet of a lab network in CIDR notation, such as `10.10.10.0/24`. */
 export function labNetwork(name: string): string {
   const network = networks.find((one) => one.name === name);
   const address = hosts.find((host) => host.addresses[name])?.addresses[name];

@@ -53,7 +53,7 @@ function findDuplicate(entries: readonly GlossaryEntry[]): string | undefined {
  * @throws with one line for each mistake: where it is and what was expected
  */
 export function parseGlossary(yaml: string): readonly GlossaryEntry[] {
-  // Astro's own YAML reader takes front matter; the file as a whole is the value of one field.
+  // Astro's YAML parser only reads front matter, so wrap the whole file as the value of one front matter field.
   const body = yaml.replace(/^(?=.)/gm, '  ');
   const { frontmatter } = parseFrontmatter(`---\nentries:\n${body}\n---\n`);
   const result = z.array(entry).safeParse(frontmatter.entries);
@@ -70,7 +70,7 @@ export function parseGlossary(yaml: string): readonly GlossaryEntry[] {
   return result.data;
 }
 
-/** Address of a term. `base` is the site's root, with a slash at both ends. */
+/** Returns the URL path of a term in the glossary. `base` is the site's root, with a slash at both ends. */
 export function termPath(base: string, lang: Lang, id: string): string {
   return `${base}${languageFolder(lang)}glossary/#${id}`;
 }

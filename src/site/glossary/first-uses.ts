@@ -2,7 +2,7 @@
 import type { Lang } from '../../i18n/language.ts';
 import type { GlossaryEntry } from './entry.ts';
 
-/** More glossary links than this would distract from reading. */
+/** The maximum number of glossary links per section. More would distract from reading. */
 const MARKS_PER_SECTION = 8;
 const MARKS_PER_PARAGRAPH = 3;
 
@@ -13,7 +13,7 @@ export interface Piece {
 }
 
 export interface FirstUses {
-  /** Call at each heading. */
+  /** Resets the count of links in the section. Call it at each heading. */
   startSection(): void;
   startParagraph(): void;
   /** Splits a text at the first uses of terms. Terms that were already marked stay plain text. */
@@ -43,7 +43,7 @@ export function firstUses(entries: readonly GlossaryEntry[], lang: Lang, slug: s
     ),
   );
   const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).map(escaped);
-  // A part of a longer compound (HA-Cluster) is another word.
+  // Match whole words only, not parts of a compound such as "HA-Cluster".
   const pattern = new RegExp(`(?<![\\p{L}\\p{N}_./-])(?:${forms.join('|')})(?![\\p{L}\\p{N}_-])`, 'gu');
   const used = new Set<string>();
   let inSection = 0;

@@ -1,7 +1,10 @@
 const WHOLE_LINES_MAX = 4;
 const GAP = '[…]';
 
-/** Short output stays whole. Of longer output, the lines that match a pattern stay, and each gap is marked. */
+/**
+ * Shortens command output to the lines that match a pattern, marking each gap with `[…]`. Short output is kept in
+ * full.
+ */
 export function excerpt(output: string, patterns: readonly RegExp[]): string {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   if (lines.length <= WHOLE_LINES_MAX) return lines.join('\n');

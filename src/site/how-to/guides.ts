@@ -1,10 +1,10 @@
-/** The how-to guides among the pages. */
+/** Lists the how-to guides in the docs collection. */
 import { getCollection } from 'astro:content';
 import { type Lang, splitLanguage } from '../../i18n/language.ts';
 import { GUIDE_GROUPS, type GuideFrontMatter } from './schema.ts';
 
 export interface Guide extends GuideFrontMatter {
-  /** The last part of its address, and the id of its exercise. */
+  /** The last segment of the guide's URL, which is also the id of its exercise. */
   readonly id: string;
   readonly title: string;
   readonly description: string;
@@ -12,7 +12,7 @@ export interface Guide extends GuideFrontMatter {
 
 export const guideId = (pageId: string): string => pageId.slice(pageId.lastIndexOf('/') + 1);
 
-/** In the order of the index. */
+/** Returns the guides in one language, sorted by group and order as on the index page. */
 export async function guidesIn(lang: Lang): Promise<readonly Guide[]> {
   const pages = await getCollection('docs', ({ id }) => splitLanguage(id).lang === lang);
   return pages

@@ -12,12 +12,12 @@ import { excerpt } from './excerpt.ts';
 export interface PlayedCommand {
   readonly host: string;
   readonly text: string;
-  /** Shortened to the lines that the step is about. */
+  /** The command's output, shortened to the lines that the step is about. */
   readonly output: string;
   readonly path: readonly ClickLine[];
 }
 
-/** By step id. */
+/** The commands of each step, keyed by step id. */
 type PlayedGuide = ReadonlyMap<string, readonly PlayedCommand[]>;
 
 async function play(id: string, lang: Lang): Promise<PlayedGuide> {
@@ -43,7 +43,8 @@ async function play(id: string, lang: Lang): Promise<PlayedGuide> {
 const guides = new Map<string, Promise<PlayedGuide>>();
 
 /**
- * The commands of a step. Each of `beginnings` picks the next command that begins with it; without them, all are given.
+ * Returns a step's commands with their output. If `prefixes` is given, each one selects the next command that starts
+ * with it.
  * @throws Error when the exercise has no such step or command, or its solution misses a goal.
  */
 export async function playedCommands(

@@ -53,7 +53,10 @@ export function lessonLink(lang: Lang, id: string): LessonLink {
   };
 }
 
-/** @throws RangeError when a step names a lesson that does not exist. */
+/**
+ * Returns links to the lessons that an exercise's steps refer to, keyed by lesson id.
+ * @throws RangeError when a step names a lesson that does not exist.
+ */
 export function stepLessons({ id, lang, steps }: Exercise): StepLessons {
   const all = COURSE.flatMap((module) => module.lessons.map((lesson) => ({ module, lesson })));
   const links = steps
@@ -72,7 +75,7 @@ export async function minutesOf(id: string): Promise<number> {
   return labMinutes(await loadExercise(id, FALLBACK_LANGUAGE));
 }
 
-/** "Simulator lab · 10 min · 4 steps" */
+/** Formats a lab's kind and size, such as "Simulator lab · 10 min · 4 steps". */
 export async function labFacts({ id, lang, start, steps }: Exercise): Promise<string> {
   const text = labTexts(lang);
   const kind = text(start ? 'kind.cluster' : 'kind.paper');

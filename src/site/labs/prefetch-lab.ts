@@ -1,9 +1,9 @@
-/** Puts a lab's page and what it preloads into the browser's cache when the reader has come to its card. */
+/** Prefetches a lab's page, scripts and styles when the link to it scrolls into view. */
 import { isDataSaverOn } from '../../widgets/ui/browser/data-saver.ts';
 
 const FILES = 'link[rel=modulepreload], link[rel=stylesheet]';
 
-/** Safari ignores `<link rel="prefetch">`, but every browser caches what `fetch` has read. */
+/** Downloads a file into the cache. It uses `fetch`, because Safari ignores `<link rel="prefetch">`. */
 const fetchText = async (url: URL) => (await fetch(url, { priority: 'low' })).text();
 
 async function prefetch(address: string): Promise<void> {
@@ -20,7 +20,7 @@ export function prefetchLabs(): void {
     for (const { target, isIntersecting } of entries) {
       if (!isIntersecting || !(target instanceof HTMLAnchorElement)) continue;
       observer.unobserve(target);
-      // The lab's page reports a file that really cannot be loaded.
+      // Ignore failures here. The lab's page reports any file that still cannot be loaded.
       prefetch(target.href).catch(() => undefined);
     }
   });

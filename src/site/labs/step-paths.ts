@@ -1,4 +1,4 @@
-/** The click paths of an exercise's solution, worked out when the site is built. */
+/** Computes the click paths through the web interface for an exercise's solution, at build time. */
 
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { playStep } from '../../course/exercise/play.ts';
@@ -9,7 +9,10 @@ import { describePath } from '../../widgets/workbench/click-path/describe.ts';
 import type { PathStep } from '../../widgets/workbench/click-path/step.ts';
 import { loadSetup } from '../exercises/index.ts';
 
-/** By step id. Each path is described on the cluster as the earlier steps leave it. */
+/**
+ * Returns each step's click path, keyed by step id. Each path is based on the cluster's state after the earlier
+ * steps.
+ */
 export async function stepPaths({ start, steps }: Exercise, lang: Lang): Promise<Record<string, PathStep[]>> {
   if (!start) return {};
   const simulation = await loadSimulation(start, loadSetup);

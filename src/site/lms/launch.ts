@@ -24,7 +24,7 @@ const session = api && ScormSession.start(api, JSON.parse(course) as Course, Dat
 const suspendData = session?.get('cmi.suspend_data') ?? '';
 let page = session && isPage(session.lastPage) ? session.lastPage : home;
 
-// Without an ID, learners cannot be told apart, so nothing may outlast this page.
+// Without a student id, learners cannot be distinguished, so keep all data in memory only.
 const learner = session?.get('cmi.core.student_id') ?? '';
 const scope = learnerScope(learner, packageId, root);
 const local = learner ? browserStorage('localStorage') : undefined;
@@ -67,7 +67,8 @@ storage.onWrite = () => {
   const stored = parseRecord(localBackend().load() ?? '');
   if (stored.kind === 'found') record = stored.record;
   if (!storage.hasUnsaved('quorate.record ')) savedRecord = record;
-  // A commit blocks the page, so a refused one is not repeated with each write.
+  // Report only if the summary changed: an LMS commit blocks the page, so a refused one is not retried on every
+  // write.
   if (summarize(record) === before) drawNotices();
   else report();
 };

@@ -10,7 +10,7 @@ export interface LearnerStorage {
 
 declare global {
   interface Window {
-    /** Set by the launch page for the course pages in its frame. */
+    /** The learner's storage, which the launch page provides to the course pages in its frame. */
     quorateLearnerStorage?: LearnerStorage;
     /** Path of the package on the LMS, without the last slash. */
     quorateRoot?: string;
@@ -20,9 +20,12 @@ declare global {
 }
 
 export interface KeyScope {
-  /** Goes in front of every key. */
+  /** The learner-specific prefix of every storage key. */
   readonly prefix: string;
-  /** The package's path, with both slashes. It changes with each upload, so keys hold `packageId` instead. */
+  /**
+   * The package's path, with leading and trailing slash. It changes with each upload, so keys contain `packageId`
+   * instead.
+   */
   readonly root: string;
   readonly packageId: string;
 }

@@ -6,7 +6,10 @@ import { type KeyScope, scopedKey } from './learner-storage.ts';
 
 const RECORD = 'quorate.record ';
 
-/** In Moodle, the first number names the activity and the second counts its uploads. */
+/**
+ * Extracts the part of a Moodle package path that identifies the activity. In that path, the first number names the
+ * activity and the second counts its uploads.
+ */
 const moodleActivity = (root: string) => /^(.*\/\d+)\/mod_scorm\/content\/\d+\/$/.exec(root)?.[1];
 
 const keysOf = (storage: Storage, prefix: string) =>
@@ -47,7 +50,7 @@ function renameKeys(storage: Storage, scope: KeyScope, root: string): void {
 
 /** Merges an old record into the package's own. Returns undefined if either comes from a newer version. */
 function merged(own: string | null, old: string): string | undefined {
-  // The store backs up and reports a damaged text, so it gets the text as it is.
+  // Pass the old text on unparsed, so that the record store can back it up and report it if it is damaged.
   if (own === null) return old;
   const [into, from] = [parseRecord(own), parseRecord(old)];
   if (into.kind === 'newer' || from.kind !== 'found') return undefined;
@@ -55,8 +58,9 @@ function merged(own: string | null, old: string): string | undefined {
 }
 
 /**
- * A record of this package is moved. If there is none, records of unknown origin are copied, each by one package only.
- * Throws when storage is full, and leaves the remaining keys for the next launch.
+ * Migrates the learner's old records to this package's key. Records of this package are moved. If there are none,
+ * records of unknown origin are copied, each by one package only. Throws when storage is full, and leaves the
+ * remaining keys for the next launch.
  */
 export function migrateOldKeys(
   local: Storage,
@@ -86,7 +90,10 @@ export function migrateOldKeys(
   }
 }
 
-/** Removes the old key first, because storage may have no space for both. */
+/**
+ * Moves a record to a new key, restoring it on failure. The old key is removed first, because storage may have no
+ * space for both.
+ */
 function moveRecord(local: Storage, oldKey: string, key: string, text: string): void {
   const oldText = local.getItem(oldKey) ?? '';
   local.removeItem(oldKey);

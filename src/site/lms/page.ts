@@ -1,4 +1,4 @@
-/** Runs first on every page of a SCORM package. */
+/** The first script on every page of a SCORM package. It installs the learner's storage and adapts links to the LMS. */
 
 import { toLang } from '../../i18n/language.ts';
 import { BASE_PLACEHOLDER } from '../build/placeholder.ts';
@@ -20,14 +20,17 @@ function launchPageStorage(): LearnerStorage | undefined {
   }
 }
 
-/** A page opened in its own tab has no learner id. It stores its data in that tab and shows a notice. */
+/**
+ * Creates storage for a page opened in its own tab, where there is no learner id. Data stays in that tab, and a
+ * notice says so.
+ */
 function tabStorage(): LearnerStorage {
   addEventListener('DOMContentLoaded', () => {
     const notice = Object.assign(document.createElement('p'), { className: 'lms-notice', role: 'status' });
     notice.textContent = hostingTexts(toLang(document.documentElement.lang))('lms.outside');
     document.querySelector('.main-frame')?.prepend(notice);
   });
-  // A tab does not outlast an upload, so its keys keep the path.
+  // The tab's data need not survive a new upload of the package, so its keys can contain the package path.
   const scope = { root: root.pathname, packageId: root.pathname.slice(0, -1) };
   const inTab = (prefix: string) => scopedStorage(browserStorage('sessionStorage'), { ...scope, prefix });
   const local = inTab('quorate.tab ');
@@ -37,7 +40,10 @@ function tabStorage(): LearnerStorage {
 
 installStorage(launchPageStorage() ?? tabStorage());
 
-/** An LMS has no directory indexes. Links in the HTML already name a file; those that scripts add are completed here. */
+/**
+ * Appends `index.html` to a folder URL, because an LMS has no directory indexes. Only links created by scripts need
+ * this; those in the HTML already name a file.
+ */
 function withFileName(address: string): string {
   const url = new URL(address, location.href);
   const path = url.pathname.replace(`${BASE_PLACEHOLDER}/`, root.pathname);
@@ -56,7 +62,7 @@ window.quorateOpen = (address) => location.assign(withFileName(address));
 for (const type of ['click', 'auxclick', 'contextmenu'])
   addEventListener(type, completeLink, { capture: true });
 
-// Other sites usually refuse to load in a frame.
+// Open external links in a new tab, because other sites usually refuse to load in a frame.
 addEventListener('click', ({ target }) => {
   const link = target instanceof Element ? target.closest('a') : null;
   if (link?.protocol.startsWith('http') && !link.href.startsWith(root.href)) link.target = '_blank';

@@ -1,4 +1,7 @@
-/** A deck opens in a tab of its own, without the launch page. It still needs the presenter's name and own slides. */
+/**
+ * Gives a deck access to the presenter's name and custom slides in a SCORM package. The deck opens in its own tab,
+ * without the launch page that normally provides the learner's storage.
+ */
 import { browserStorage, type KeyScope, PRESENTER_KEYS, type SimpleStorage } from './learner-storage.ts';
 
 /** Holds the key prefix of the learner who last had the course open in this browser. */
@@ -8,12 +11,15 @@ export function sharePresenterKeys(local: SimpleStorage | undefined, { prefix }:
   try {
     local?.setItem(PREFIX_KEY, prefix);
   } catch {
-    // The previous learner's slides must not appear instead.
+    // Remove the stale prefix, so that the previous learner's slides do not appear.
     local?.removeItem(PREFIX_KEY);
   }
 }
 
-/** Reads the presenter's keys from that learner's storage, and everything else from `own`. */
+/**
+ * Wraps a storage so that presenter keys are read from the most recent learner's storage, and all others from
+ * `fallback`.
+ */
 export function withPresenterKeys(own: SimpleStorage): SimpleStorage {
   const local = browserStorage('localStorage');
   const prefix = local?.getItem(PREFIX_KEY);

@@ -18,12 +18,19 @@ export interface Course {
   readonly module?: ModuleOutline | undefined;
 }
 
+/** Values of SCORM data model elements, keyed by name, such as `cmi.core.score.raw`. */
 export type CmiValues = Readonly<Record<string, string>>;
 
-/** From low to high. An LMS may also hold `not attempted` or `browsed`, which rank below these. */
+/**
+ * SCORM lesson statuses from worst to best. An LMS may also hold `not attempted` or `browsed`, which rank below
+ * these.
+ */
 const STATUSES = ['incomplete', 'failed', 'completed', 'passed'];
 
-/** A gradebook shows the score whatever the status, so the score must never look like a pass that was not earned. */
+/**
+ * The status and score to report. A gradebook shows the score regardless of the status, so the score must never
+ * suggest a pass that was not earned.
+ */
 interface Result {
   readonly status: 'incomplete' | 'failed' | 'passed';
   readonly score?: number;
@@ -35,7 +42,10 @@ function examResult(record: LearnerRecord): Result {
   return { status: exam ? 'failed' : 'incomplete' };
 }
 
-/** Quiz and labs count equally. A module is never `failed`, because both can be repeated at any time. */
+/**
+ * Computes the result for a single-module package, weighting quiz and labs equally. A module is never `failed`,
+ * because both can be repeated at any time.
+ */
 function moduleResult(record: LearnerRecord, module: ModuleOutline): Result {
   const { quiz, labs } = completionOf(record, module);
   const quizShare = quiz ? quiz.right / quiz.total : 0;
@@ -44,7 +54,10 @@ function moduleResult(record: LearnerRecord, module: ModuleOutline): Result {
   return { status: 'incomplete', ...(score > 0 && { score: Math.min(score, PASS_PERCENT - 1) }) };
 }
 
-/** The values that improve on what the LMS holds. */
+/**
+ * Returns the status and score elements to send: only those that improve on the LMS's current values, which
+ * `readLmsValue` provides.
+ */
 export function betterResult(
   record: LearnerRecord,
   course: Course,

@@ -24,7 +24,7 @@ declare global {
   }
 }
 
-/** The standard puts the API in a parent frame or in the window that opened this one. */
+/** Finds the LMS's SCORM API, which the standard places in a parent frame or in the window that opened this one. */
 export function findApi(start: Window): ScormApi | undefined {
   const windows = new Set([start]);
   for (const candidate of windows) {
@@ -44,7 +44,10 @@ function timespan(ms: number): string {
   return parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':');
 }
 
-/** Some systems return booleans instead of strings, and some throw when the network is down. */
+/**
+ * Calls an API method and returns whether it succeeded. Some systems return booleans instead of strings, and some
+ * throw when the network is down.
+ */
 function succeeds(call: () => string): boolean {
   try {
     return String(call()) === 'true';
@@ -53,13 +56,19 @@ function succeeds(call: () => string): boolean {
   }
 }
 
-/** A second spelling with the same meaning. A status or score has none, so a refused one waits for the next launch. */
+/**
+ * Functions that rewrite a value to an equivalent text, so that Moodle sends it again. A status or score has no such
+ * equivalent, so a refused one waits for the next launch.
+ */
 const RESPELL: Readonly<Record<string, (value: string) => string>> = {
   'cmi.suspend_data': (json) => json.replace('{', '{ '),
   'cmi.core.lesson_location': (path) => `./${path}`,
 };
 
-/** Refused values are noted on the API object, because its memory of them outlasts a reload of the launch page. */
+/**
+ * The property of the API object that stores the refused values. They are kept there because the API's own cache also
+ * survives a reload of the launch page.
+ */
 const REFUSED = Symbol.for('quorate.refused');
 
 export class ScormSession {
@@ -86,7 +95,7 @@ export class ScormSession {
     this.#startedMs = now();
     const refused = parseJson(String(Reflect.get(api, REFUSED)));
     this.#refused = new Map(Object.entries(isObject(refused) ? refused : {}));
-    // An API that has gone back to the server's value will send ours again.
+    // If the API has reverted to the server's value, it will send ours again without special handling.
     for (const [element, value] of this.#refused)
       if (this.get(element) !== value) this.#refused.delete(element);
   }
@@ -104,14 +113,17 @@ export class ScormSession {
     return this.get('cmi.core.credit') !== 'no-credit' && mode !== 'review' && mode !== 'browse';
   }
 
-  /** Commits at once, because browsers block requests while a page closes. True if the LMS has everything. */
+  /**
+   * Sends progress and result to the LMS, and returns whether all of it is saved. It commits at once, because
+   * browsers block requests while a page closes.
+   */
   report(record: LearnerRecord, page: string): boolean {
     if (this.#isFinished) return this.#isSaved;
     const { progress, result } = this.#valuesOf(record, page);
     const all = { ...progress, ...result };
     if (this.#isSaved && this.#refused.size === 0 && this.#changes(all).length === 0) return true;
     const commit = () => this.#api.LMSCommit('');
-    // Progress goes first, so that a result is handed over only when the server has just answered.
+    // Send the progress first, so that the result is sent only when the server is known to be reachable.
     this.#isSaved =
       this.#send(this.#respelled(progress), commit) &&
       (this.#changes(all).length === 0 || this.#send(all, commit)) &&
@@ -128,7 +140,7 @@ export class ScormSession {
   }
 
   #valuesOf(record: LearnerRecord, page: string) {
-    // A better score must not arrive without the pass that it belongs to.
+    // If the `passed` status was refused, withhold the score too, so that it never arrives without that status.
     const isPassRefused = this.#refused.get('cmi.core.lesson_status') === 'passed';
     return {
       progress: { 'cmi.suspend_data': summarize(record), 'cmi.core.lesson_location': page },

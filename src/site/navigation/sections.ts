@@ -15,9 +15,9 @@ interface Entry extends PageLink {
 
 interface Section {
   readonly id: 'course' | 'practice' | 'guides' | 'tools' | 'teach';
-  /** Where the header's link leads. */
+  /** The slug of the page that the section's header link opens. */
   readonly home: string;
-  /** The sidebar adds the modules to Course, and the how-to guides to Guides. */
+  /** The section's fixed sidebar entries. The sidebar adds the modules to Course, and the how-to guides to Guides. */
   readonly entries: readonly Entry[];
   /** Further pages and folders that belong to the section. */
   readonly unlisted?: readonly string[];

@@ -1,6 +1,9 @@
-/** KaTeX ships a font for every style of formula. A download needs only those that its pages use. */
+/** Removes the KaTeX fonts that no page uses from a downloadable copy of the site. */
 
-/** By the start of a font's file name: the classes that select it. Fonts that are not listed are always needed. */
+/**
+ * Maps the start of a font's file name to the CSS classes that select it. Fonts that are not listed are always
+ * needed.
+ */
 const CLASSES: Readonly<Record<string, RegExp>> = {
   KaTeX_AMS: /\b(?:amsrm|(?:math|text)bb)\b/,
   KaTeX_Caligraphic: /\bmathcal\b/,

@@ -18,10 +18,13 @@ declare const self: {
 const root = self.registration.scope;
 const copies = new OfflineCopies(root);
 
-/** The first release stored both languages here. */
+/** The name of the cache in which the first release stored both languages. */
 const RELEASED_CACHE = `workbox-precache-v2-${root}`;
 
-/** A copy of the first release is replaced by both languages, and stays in use until all its tabs are closed. */
+/**
+ * Installs the worker. If the first release's cache exists, downloads both languages to replace it; the old copy
+ * stays in use until all its tabs are closed.
+ */
 async function install(): Promise<void> {
   if (!(await caches.has(RELEASED_CACHE))) return self.skipWaiting();
   const catalog = await copies.fetchCatalog();
@@ -43,7 +46,7 @@ async function respond(request: Request): Promise<Response> {
     return await fetch(request);
   } catch (error) {
     if (request.destination !== 'document') throw error;
-    // This page shows which languages are saved.
+    // Redirect to the offline page, which shows which languages are saved.
     for (const page of LANGUAGES.map((lang) => `${languageFolder(lang)}offline/`))
       if (await copies.match(`${page}index.html`)) return Response.redirect(`${root}${page}?missing`);
     throw error;

@@ -3,10 +3,14 @@ import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browse
 
 const DISMISSED = 'quorate-update-dismissed';
 
-/** Exercises, the exam, the decks and grading are not interrupted, and the offline page has its own message. */
+/**
+ * Matches pages without the update notice. Exercises, the exam, decks and grading must not be interrupted, and the
+ * offline page has its own message.
+ */
 const QUIET_PAGE =
   /\/(labs\/[^/]+|drills(\/.+)?|exam\/final|presenter\/\w+|assignment(\/task)?|exercise|trainer\/results|offline)\/$/;
 
+/** Shows a notice if a newer version of a saved offline copy is available. */
 export async function announceUpdate(): Promise<void> {
   const notice = document.querySelector<HTMLElement>('[data-update-notice]');
   if (!notice || QUIET_PAGE.test(location.pathname) || readSessionStorage(DISMISSED)) return;

@@ -7,11 +7,17 @@ import { CATALOG_PATH, type PackHeader } from '../../widgets/study/offline/pack.
 import { filesOfLanguage, type SiteFiles } from '../build/site-files.ts';
 import { withoutUnusedFonts } from './formula-fonts.ts';
 
-/** Pages are cut before these tags. Header, sidebar and inline scripts then fall into pieces that all pages share. */
+/**
+ * The positions at which pages are split for deduplication. Header, sidebar and inline scripts then become pieces
+ * that all pages share.
+ */
 const PAGE_CUT =
   /(?=<(?:script|style|template|link|header|nav|details|li|svg|main|footer|section|figure|p|h\d)[ >])|(?<=<\/(?:script|style|svg)>)/;
 
-/** Prepared Worlds would add a tenth to the download, and a page without one runs its setup instead. */
+/**
+ * Matches a page's precomputed simulator state, which packs omit. It would add a tenth to the download, and a page
+ * without it runs its setup instead.
+ */
 const PREPARED_WORLD = /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>/;
 
 function pack(files: SiteFiles): Buffer {

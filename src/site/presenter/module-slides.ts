@@ -20,16 +20,18 @@ interface Draft {
 
 type Drafter = (lang: Lang, module: CourseModule) => Draft;
 
-/** A page that is not written yet reads as empty. */
+/** Reads a page's front matter and content. A page that does not exist is treated as empty. */
 function readPage(lang: Lang, slug: string) {
   const file = `content/docs/${languageFolder(lang)}${slug}.mdx`;
   return parseFrontmatter(existsSync(file) ? readFileSync(file, 'utf8').replace(/\r\n?/g, '\n') : '');
 }
 
-/** Plain text as MDX. */
+/** Escapes plain text for use in MDX. */
 const escaped = (text: string) => text.replace(/[\\`*_{}[\]<>]/g, '\\$&');
 
-/** A slide does not link away from the talk, and has none of its page's components. */
+/**
+ * Strips links and component tags, because a slide must not lead away from the talk and lacks its page's components.
+ */
 const withoutLinksAndTags = (mdx: string) =>
   mdx.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1').replace(/<\/?[A-Z][^>]*>/g, '');
 

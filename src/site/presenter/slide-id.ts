@@ -1,6 +1,6 @@
 /** The id of a slide in URLs. */
 
-/** `slide-6` for slides of the talk, `slide-l2-3` for those that a lesson adds. */
+/** Builds the id from the slide's number in the talk (`slide-6`) or, if it has none, from its lesson (`slide-l2-3`). */
 export function slideId(n: number | string | undefined, lesson: string): string {
   const name = n === undefined ? lesson.toLowerCase().replace('.', '-') : String(n).replace('–', '-');
   return `slide-${name}`;

@@ -1,4 +1,8 @@
-/** How long a slide is shown in each deck, from the attributes of its tag. */
+/**
+ * Computes a slide's duration in each deck from the attributes of its `<Slide>` tag. `seconds` is the speaking time
+ * and `live` is additional time for interaction. A number in `short` or `webinar` replaces `live` in that deck. The
+ * short talk includes only slides that set `short`.
+ */
 import type { SlideInfo } from '../../presenter/slides.ts';
 
 interface Times {

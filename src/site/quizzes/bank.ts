@@ -9,7 +9,10 @@ import { TEMPLATES } from '../../course/quiz/templates/index.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { checkQuizFiles } from './quiz-files.ts';
 
-/** Resolved from the project root, where every build and test starts, because bundling moves this file. */
+/**
+ * The content folder. It is resolved from the project root, where every build and test starts, because bundling moves
+ * this file.
+ */
 const CONTENT = `${process.cwd()}/content`;
 
 function readBank(folder: string): ReadonlyMap<string, readonly BankEntry[]> {
@@ -77,7 +80,7 @@ export function localBank(lang: Lang, module?: string): readonly BankQuestion[] 
   );
 }
 
-/** Earlier revisions. They are never drawn, but stored answers still open with them. */
+/** Returns the retired revisions of questions. They are never asked again, but are needed to display stored answers. */
 export function retiredBank(lang: Lang): readonly BankQuestion[] {
   return [...readBank('quizzes/retired').values()].flat().map((entry) => toLocal(entry, lang));
 }

@@ -20,7 +20,10 @@ const cards = z.array(
   }),
 );
 
-/** @throws Error when a card has the wrong shape or names no lesson of the course. */
+/**
+ * Reads the cards in one language.
+ * @throws Error when a card has the wrong shape or names no lesson of the course.
+ */
 export function factCards(lang: Lang): readonly CardFace[] {
   const yaml = readFileSync(`${process.cwd()}/content/cards.yaml`, 'utf8');
   const data = fill(parseFrontmatter(`---\n${yaml}\n---\n`).frontmatter, KEY_FIGURES);

@@ -3,7 +3,7 @@ import { type PlacementModule, RIGHT_NEEDED } from '../../course/advice/placemen
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
 import { COURSE_FILE, type CourseModule } from '../course/course-schema.ts';
 
-/** A question with fewer options would be too easy to guess. */
+/** The minimum number of options of a placement question. Fewer would be too easy to guess. */
 const OPTIONS_MIN = 4;
 
 function problemOf(question: BankQuestion | undefined): string | undefined {
@@ -15,7 +15,7 @@ function problemOf(question: BankQuestion | undefined): string | undefined {
 }
 
 /**
- * A module with too few questions to pass it is not tested.
+ * Groups the placement questions by module, omitting modules with too few questions to pass.
  * @throws Error with a line for each question that the test cannot ask.
  */
 export function placementModules(

@@ -49,7 +49,10 @@ async function ticketPages(lang: Lang): Promise<readonly SearchPage[]> {
   }));
 }
 
-/** @throws Error when `content/search.yaml` has terms for a page that does not exist. */
+/**
+ * Builds the index from the built pages, the drill tickets and `content/search.yaml`.
+ * @throws Error when that file has terms for a page that does not exist.
+ */
 export async function buildIndex(site: SiteFiles, lang: Lang): Promise<SearchIndex> {
   const built = [...site].flatMap(([file, html]) => {
     const place = splitLanguage(file);

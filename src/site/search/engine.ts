@@ -25,15 +25,18 @@ const QUOTE_WEIGHT = 2;
 const QUOTE_WORDS_MIN = 3;
 /** A page must match this share of the query words that occur in the index. */
 const COVERAGE_MIN = 0.5;
-/** Pages that score less than this share of the best one only mention the words. */
+/** Pages that score below this share of the best score are dropped, because they only mention the words in passing. */
 const SCORE_SHARE_MIN = 0.1;
 const QUERY_LENGTH_MAX = 400;
-/** Shorter words are too easily a part of something unrelated. */
+/** The minimum length of a prefix or a part of a compound word. Shorter ones match too many unrelated words. */
 const PART_LENGTH_MIN = 4;
 
 const isMeaningful = ({ isStopWord, plain }: Word) => !isStopWord && !/^\d+$/.test(plain);
 
-/** Neighbouring words, in either order: "remove a node" and "node removal" give the same pair. */
+/**
+ * Returns an order-independent key for each pair of neighbouring words: "remove a node" and "node removal" give the
+ * same pair.
+ */
 function pairsOf(words: readonly Word[]): readonly string[] {
   const meanings = words.filter(isMeaningful).map(({ meaning }) => meaning);
   return meanings.slice(1).map((meaning, index) => [meanings[index], meaning].sort().join('+'));

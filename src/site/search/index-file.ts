@@ -16,7 +16,7 @@ export interface Section {
 }
 
 export interface SearchPage {
-  /** Relative to the index file. */
+  /** The page's URL, relative to the index file. */
   readonly path: string;
   readonly kind: PageKind;
   readonly title: string;

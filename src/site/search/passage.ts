@@ -9,7 +9,10 @@ export interface Passage extends Pick<Section, 'anchor' | 'heading'> {
 const WORDS_SHOWN = 30;
 const WORDS_BEFORE = 6;
 
-/** `found` has, for each word of the query, the stems and meanings that it matched. */
+/**
+ * Returns the excerpt that contains the most query words, with the matches marked.
+ * @param found For each query word, the stems and synonym keys that it matched.
+ */
 export function bestPassage(
   { kind, description, sections }: SearchPage,
   found: readonly ReadonlySet<string>[],

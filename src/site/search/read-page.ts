@@ -1,4 +1,7 @@
-/** Takes the searchable text from a built page. Starlight's `data-pagefind-…` attributes mark what counts. */
+/**
+ * Extracts the searchable text from a built page. Starlight's `data-pagefind-…` attributes mark what to include and
+ * ignore.
+ */
 import { type HTMLElement, parse } from 'node-html-parser';
 import { type PageKind, type SearchPage, type Section, TERMS_SEPARATOR } from './index-file.ts';
 

@@ -9,7 +9,7 @@ const STEMMERS: Readonly<Record<Lang, (word: string) => string>> = { de: german,
 
 export const WORD = /[\p{L}\p{N}]+(?:['’]\p{L}+)?/gu;
 
-/** Umlauts match however they are typed: ä, ae or a. */
+/** Normalises a word to lower case without accents or punctuation, so that ä, ae and a all match. */
 const plain = (word: string): string =>
   word
     .toLowerCase()
@@ -29,7 +29,7 @@ export interface Word {
 export interface Vocabulary {
   readonly word: (written: string) => Word;
   readonly words: (text: string) => readonly Word[];
-  /** The words read so far that differ by a typing error, nearest first. */
+  /** Returns the previously seen words that differ from `word` only by a typo, closest first. */
   readonly similarTo: (word: Word) => readonly Word[];
 }
 

@@ -1,4 +1,4 @@
-/** The click path of a lesson's command: one line for each visit to the web interface. */
+/** Describes how to perform a lesson's command in the Proxmox VE web interface, with one line per action. */
 
 import type { Command } from '../../course/script/script.ts';
 import { clickPath } from '../../course/web-interface/path.ts';
@@ -10,7 +10,7 @@ import { ARROW, type PathStep } from '../../widgets/workbench/click-path/step.ts
 export interface ClickLine {
   /** The node whose browser tab is used. Undefined if the path begins with that node. */
   readonly host: string | undefined;
-  /** The entries of the tree and the menu, and the button. */
+  /** The navigation path: the entries to click in the resource tree and the menu, then the button. */
   readonly where: string;
   /** The dialog's values and its button, or a note on what the page does not show. */
   readonly rest: string;
@@ -24,7 +24,10 @@ function restOf({ groups, submit, note }: PathStep): string {
   return [...values, submit && ARROW + submit, note && `. ${note}`].join('');
 }
 
-/** Empty if any part of the command needs the Shell, because half a path would mislead. */
+/**
+ * Returns the click path for a command. Empty if any part of it needs the shell, because a partial path would
+ * mislead.
+ */
 export function clickLines(command: Command, world: ShellWorld, lang: Lang): readonly ClickLine[] {
   const moves = clickPath([command], world);
   if (moves.some(({ kind }) => kind === 'shell')) return [];

@@ -7,7 +7,10 @@ import { loadSetup } from '../exercises/index.ts';
 import { type ClickLine, clickLines } from './click-lines.ts';
 import { DEMO_CLUSTER, demoStep } from './demo-file.ts';
 
-/** A single command as a transcript: before a step of the live demo, or on the course's dual node. */
+/**
+ * Wraps a single command in a runnable transcript. It starts before the live demo step named by `demo`, or else on
+ * the course's dual node.
+ */
 export function commandTranscript(host: string, text: string, demo?: string): Transcript {
   return {
     start: demo === undefined ? DUAL_NODE : { cluster: DEMO_CLUSTER, setup: [{ demo: demoStep(demo).id }] },

@@ -1,3 +1,4 @@
+/** Reads the cluster and the steps from the live demo's exercise file. */
 import { join } from 'node:path';
 import { DEMO_ID } from '../../course/exercise/play.ts';
 import type { StepFile } from '../../course/exercise/schema.ts';
@@ -7,7 +8,10 @@ const { file } = readExercise(join(LABS_FOLDER, DEMO_ID));
 
 export const DEMO_CLUSTER = file.start?.cluster ?? '';
 
-/** @throws RangeError when there is no such step. */
+/**
+ * Returns the live demo's step with the given id.
+ * @throws RangeError when there is no such step.
+ */
 export function demoStep(id: string): StepFile {
   const step = file.steps.find((one) => one.id === id);
   if (!step) throw new RangeError(`The live demo has no step '${id}'.`);

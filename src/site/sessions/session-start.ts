@@ -1,4 +1,4 @@
-/** The Start of a lesson's transcript. */
+/** Builds the simulator's starting state (`Start`) for a terminal transcript in a lesson. */
 import type { Start } from '../../course/start/start.ts';
 import { type DemoStage, linesUntil } from './demo-stages.ts';
 

@@ -1,4 +1,7 @@
-/** The workshop's deck: the slides of the timetable, and between them one slide that lists what comes next. */
+/**
+ * Builds the workshop's deck from its timetable. Each stretch of exercises and breaks between blocks of slides gets
+ * one slide that lists them.
+ */
 import type { DeckPart } from '../../presenter/slides.ts';
 import type { Slot } from './plan.ts';
 

@@ -1,6 +1,6 @@
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
 
-// On paper, a link is only useful with its whole address.
+// Script of the workshop pages: writes out each link's full URL for printing, and enables the print button.
 for (const link of document.querySelectorAll<HTMLAnchorElement>('.workshop [data-address]'))
   link.textContent = publicAddress(link.href);
 

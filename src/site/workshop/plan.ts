@@ -50,7 +50,7 @@ export type Slot = Subject &
 
 export type SheetSlot = Extract<Slot, { kind: 'lab' | 'drill' }>;
 
-/** Printed sheets name the case, so every build must give the same one. */
+/** The fixed variant of each drill. Printed sheets show the case number, so every build must produce the same one. */
 const CASE_VARIANT = 1;
 
 async function drillOf(drill: string, lang: Lang): Promise<Subject> {

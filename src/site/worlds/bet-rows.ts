@@ -1,5 +1,6 @@
 /**
- * Precomputed results for the bet's slide, used when the demo has not been played: in print, or after skipping ahead.
+ * Precomputed results for the slide that compares the audience's guesses (the bet) with the actual downtime and data
+ * loss. Used when the demo has not been played: in print, or after skipping ahead.
  */
 
 import { DemoPlayer } from '../../course/demo/player.ts';
@@ -29,7 +30,10 @@ async function playDemo(): Promise<PowerCut> {
 
 let played: Promise<PowerCut> | undefined;
 
-/** The dual node's row is the live demo's own result, so that it agrees with the demo's slide. */
+/**
+ * Returns the downtime and data loss of each architecture. The dual node's row comes from the live demo, so that it
+ * agrees with the demo's slide.
+ */
 export async function betRows(lang: Lang): Promise<readonly BetRow[]> {
   played ??= playDemo();
   const { downtimeMs, lostMs, worstLossMs } = await played;

@@ -1,4 +1,7 @@
-/** Plays the live demo in the build, typed and clicked, and packs its run before each step and at the end. */
+/**
+ * Plays the live demo at build time, in both typing and clicking mode, and serialises its state before each step and
+ * at the end.
+ */
 import { createHash } from 'node:crypto';
 import { clickedInstructions } from '../../course/demo/clicked-step.ts';
 import { DemoPlayer } from '../../course/demo/player.ts';
@@ -58,7 +61,7 @@ export function preparedDemo(lang: Lang): Promise<PreparedDemo> {
   return prepared[lang];
 }
 
-/** The run of the typed demo before a step. */
+/** Returns the precomputed state of the demo in typing mode before the step with that index. */
 export async function typedDemoAt(lang: Lang, index: number): Promise<PreparedStep> {
   const text = (await preparedDemo(lang)).files.get(stepFileName('type', index));
   if (!text) throw new RangeError(`The live demo has no step ${index}.`);

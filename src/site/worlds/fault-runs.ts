@@ -22,7 +22,10 @@ export function faultResult(
   return summariseRun(presetRun(preset, architecture), lang);
 }
 
-/** The result that settles the bet. Fault F4 is the demo's case: the node that loses power is the HA master. */
+/**
+ * Returns the downtime and data loss after a power cut, which learners guess in the bet. Fault F4 is the demo's case:
+ * the node that loses power is the HA master.
+ */
 export function betAnswer(architecture: Architecture, lang: Lang) {
   const result = faultResult('F4', architecture, lang);
   if (!result) throw new Error(`The power cut F4 has no result for '${architecture}'.`);

@@ -19,7 +19,7 @@ interface Props extends WorkbenchProps {
   readonly screen: ScreenChoice;
 }
 
-/** The links of the site's header, which a guided page hides. */
+/** Repeats the language links of the site's header, because a guided page hides that header. */
 function LanguageLinks() {
   const links = [...document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fragment]')];
   return (

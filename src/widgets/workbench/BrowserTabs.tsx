@@ -1,4 +1,4 @@
-/** The browser's tabs: one for each node's web interface. */
+/** The tab bar of the simulated browser, with one tab for each node's web interface. */
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -16,13 +16,13 @@ interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly nodes: readonly string[];
-  /** The node whose tab is in front. */
+  /** The node whose tab is active; undefined while the terminal is shown. */
   readonly front: string | undefined;
-  /** Adds the tab that leads back to the terminal and the picture. */
+  /** Adds a tab that leads back to the terminal and the cluster picture. */
   readonly hasTerminal?: boolean;
-  /** Leaves the tab of a node that is down unmarked. */
+  /** Hides the icon that marks a node as down. */
   readonly hideStates?: boolean;
-  /** Handles tab selection instead of the scene's browser. */
+  /** Called when a node's tab is clicked, instead of the default `showTab`. */
   readonly onTab?: (node: string) => void;
   /** Controls at the end of the row. */
   readonly children?: ComponentChildren;

@@ -16,10 +16,10 @@ const SPEEDS = ['1', '10', '60'] as const;
 interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
-  /** Leaves out the play button. */
+  /** Hides the play button, because a script runs the clock. */
   readonly isScripted?: boolean | undefined;
   readonly hasUndo?: boolean;
-  /** Puts play, speed and next event into a menu behind the clock. */
+  /** Moves the play, speed and next-event controls into a menu that opens from the clock. */
   readonly isFolded?: boolean | undefined;
 }
 

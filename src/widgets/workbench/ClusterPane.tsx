@@ -1,4 +1,7 @@
-/** The views of the cluster. All but the picture are downloaded when they are first opened. */
+/**
+ * The workbench pane that shows the cluster picture or the pool view. The pool view and the text description are
+ * downloaded when first opened.
+ */
 import type { RenderableProps } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
@@ -14,10 +17,10 @@ type Shared = 'lang' | 'scene' | 'conceal' | 'canFault';
 interface Props
   extends Required<Pick<WorkbenchProps, Shared>>,
     Pick<WorkbenchProps, 'picture' | 'firstPicture' | 'adaptPicture'> {
-  /** The host whose terminal is in front. */
+  /** The host whose terminal tab is active. */
   readonly host: string;
   readonly view: PictureView;
-  /** A new number unfolds the pane. */
+  /** Expands a collapsed pane whenever this value changes. */
   readonly revealKey: number | undefined;
   readonly onView: (view: PictureView) => void;
 }
@@ -33,7 +36,8 @@ export function ClusterPane(props: Props) {
   const [isCollapsed, setCollapsed] = useState(false);
   useEffect(() => void (props.revealKey !== undefined && setCollapsed(false)), [props.revealKey]);
   const [isDescribed, setDescribed] = useState(false);
-  // The first picture takes no clicks until its first update: the run that opens may be a saved one, in another state.
+  // The prerendered picture is inert until its first update, because the run being opened may be a saved one in a
+  // different state.
   const [isPreview, setPreview] = useState(props.firstPicture !== undefined && scene.runs.peek() === 0);
   const [firstPicture] = useState(isPreview ? props.firstPicture : undefined);
   const hasRun = scene.runs.value > 0;

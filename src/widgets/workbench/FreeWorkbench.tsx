@@ -22,11 +22,11 @@ interface Props
   readonly scene: string;
   readonly scenario: string | Start;
   readonly layout: 'page' | 'embedded';
-  /** May the reader begin with any other scenario? */
+  /** Whether the reader may start from a scenario other than `scenario`. */
   readonly isFree: boolean;
-  /** How fast a fresh run's clock runs. */
+  /** The clock speed of a new run, as a multiple of real time. */
   readonly pace: '1' | '10' | '60';
-  /** The guide. */
+  /** The content of the guide pane. */
   readonly children?: ComponentChildren;
 }
 
@@ -48,7 +48,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
       showTab(scene, undefined);
       setRequests((count) => count + 1);
       await ready;
-      // A cluster from a link or from the form may not have the host that the text names.
+      // A cluster that the reader configured or opened from a link may lack the host that the lesson names.
       const present = Object.keys(scene.world?.hardware.hosts ?? {});
       terminalControllerOf(scene, hosts).run(present.includes(host) ? host : (present[0] ?? host), line);
       if (takesFocus) focusTerminal(name);

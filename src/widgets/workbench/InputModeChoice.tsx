@@ -1,4 +1,7 @@
-/** The switch between clicking and typing, for a workbench whose guide has none. */
+/**
+ * The toolbar's switch between clicking and typing, for a workbench whose guide has no such switch. Saves the choice
+ * and shows the web interface or the terminal.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import { showTab } from './browser.ts';
 import { InputModeSwitch } from './InputModeSwitch.tsx';
@@ -6,12 +9,12 @@ import { chooseInputMode, type InputMode, inputMode } from './input-mode.ts';
 import type { WorkbenchProps } from './props.ts';
 
 interface Props extends Pick<WorkbenchProps, 'lang' | 'scene'> {
-  /** The node whose web interface opens. */
+  /** The node whose web interface opens when the learner chooses clicking. */
   readonly node: string | undefined;
 }
 
 export function InputModeChoice({ lang, scene, node }: Props) {
-  // The build renders `type`.
+  // Start with `type` to match the prerendered HTML.
   const [mode, setMode] = useState<InputMode>('type');
   useEffect(() => inputMode.subscribe(setMode), []);
   const choose = (next: InputMode) => {

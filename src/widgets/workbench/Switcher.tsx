@@ -8,7 +8,7 @@ interface Props<T extends string> {
   readonly value: T;
   readonly labelOf: (option: T) => string;
   readonly onChange: (option: T) => void;
-  /** Options of the chosen view. */
+  /** Extra controls after the buttons, such as the options of the selected view. */
   readonly children?: ComponentChildren;
 }
 

@@ -31,7 +31,7 @@ import { useFullSize } from './useFullSize.ts';
 import { useNodes } from './web-interface/useNodes.ts';
 import './workbench.css';
 
-/** The keys of runs that the grader replays. */
+/** Matches the storage keys of saved work that the grader replays. */
 const GRADED_WORK = /^(assignment|exercise):/;
 
 function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
@@ -64,10 +64,10 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const [isExpanded, setExpanded] = useChoice(false, props.paneKey);
   const hasDetails = (isExpanded || pane === 'timeline') && !conceal;
   const ownsClock = props.ownsClock ?? props.isScripted;
-  // A layout effect, so that this stops before a script that has regained the clock enters its first command.
+  // A layout effect, so that its cleanup runs before a script that takes over the clock enters its first command.
   useLayoutEffect(() => (ownsClock ? undefined : runClockForCommands(scene)), [scene, ownsClock]);
   const isGraded = GRADED_WORK.test(ownerships.get(scene)?.work.key ?? '');
-  // A speaker may talk for long beside a running cluster.
+  // Slides never pause when idle, because a speaker may talk at length beside a running cluster.
   const isSlide = layout === 'slide';
   useEffect(() => (isSlide ? undefined : pauseWhenIdle(scene, isGraded)), [scene, isSlide, isGraded]);
   const root = useRef<HTMLElement>(null);

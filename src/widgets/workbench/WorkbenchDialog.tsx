@@ -1,4 +1,7 @@
-/** A workbench over the whole page, which keeps its state underneath. Back and Escape close it. */
+/**
+ * A workbench in a modal dialog. The page underneath keeps its state. The browser's Back button and Escape close the
+ * dialog.
+ */
 import { useEffect, useRef } from 'preact/hooks';
 import type { WorkbenchProps } from './props.ts';
 import { useCloseOnBack } from './useCloseOnBack.ts';

@@ -1,12 +1,16 @@
 /**
- * The simulated browser state of a scene. This module is small, so that the workbench and the guides can use it
- * before the web interface has loaded.
+ * The state of the simulated web browser in which a scene (a page's simulated cluster) shows its Proxmox VE web
+ * interface. This module is small, so that the workbench and the guides can use it before the web interface has
+ * loaded.
  */
 import { type Signal, signal } from '@preact/signals';
 import { type Browser, NEW_BROWSER } from '../../course/web-interface/browser.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
-/** Points at the element with this `data-control`: a frame for "Show me where", a pointer for the demo. */
+/**
+ * A highlight on the element whose `data-control` attribute equals `control`: a frame for "Show me where", or a mouse
+ * pointer for the demo.
+ */
 export interface Marker {
   readonly control: string;
   readonly style: 'frame' | 'pointer';
@@ -15,7 +19,7 @@ export interface Marker {
 export interface SceneBrowser {
   readonly state: Signal<Browser>;
   readonly marker: Signal<Marker | undefined>;
-  /** While a script clicks, dialogs must not take the keyboard focus. */
+  /** True while a script operates the web interface. Dialogs must not take the keyboard focus then. */
   readonly isScripted: Signal<boolean>;
 }
 
@@ -31,13 +35,16 @@ export function browserOf(scene: ClusterScene): SceneBrowser {
   return browser;
 }
 
-/** Brings a node's web interface to the front, or with `undefined` the terminal and the picture. */
+/**
+ * Activates the browser tab with the web interface of node `front`. Pass undefined to show the terminal and the
+ * cluster picture.
+ */
 export function showTab(scene: ClusterScene, front: string | undefined): void {
   const { state } = browserOf(scene);
   if (state.peek().front !== front) state.value = { ...state.peek(), front };
 }
 
-/** Every tab returns to its first page. The same tab stays in front. */
+/** Resets every browser tab to its initial page, without changing which tab is active. */
 export function resetTabs(scene: ClusterScene): void {
   const { state } = browserOf(scene);
   state.value = { ...NEW_BROWSER, front: state.peek().front };

@@ -1,14 +1,20 @@
-/** While the clock is paused, a typed command or a click still gets the time it needs to finish. */
+/** Runs a paused simulation clock for as long as a typed command or a web interface request needs to finish. */
 import type { Request } from '../../shell/types.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
-/** A round of the cluster's HA manager and one of the node's, with time to spare. */
+/**
+ * How long the clock keeps running after a request: enough for one round each of the cluster's and the node's HA
+ * manager, plus a margin.
+ */
 const SETTLE_MS = 30_000;
-/** Replication jobs start at the full minute. */
+/** How long the clock keeps running after `pvesr schedule-now`, since replication jobs start only on the minute. */
 const SCHEDULER_MS = 60_000 + SETTLE_MS;
-/** A request that hangs cannot be interrupted, and must not keep the clock running for ever. */
+/**
+ * The longest time to wait for a request. One that hangs cannot be interrupted and must not keep the clock running
+ * for ever.
+ */
 const REQUEST_MS_MAX = 3_600_000;
 
 /** Commands that run until they are interrupted. Starting the clock for them would never stop it again. */
@@ -25,8 +31,8 @@ export function isEndless(line: string): boolean {
 }
 
 /**
- * Call this right after a request. The returned function reports whether a request, or a task started since, is still
- * running. A task can start later, because HA acts on a request only in its next round.
+ * Watches the web interface request that was just made. The returned function reports whether a request, or a task
+ * started since, is still running. A task can start later, because HA acts on a request only in its next round.
  */
 export function watchRequest(scene: ClusterScene): () => boolean {
   const tasks = () =>
@@ -38,7 +44,10 @@ export function watchRequest(scene: ClusterScene): () => boolean {
   return () => scene.nowMs.peek() < endMs && (isWaiting() || tasks().some((upid) => !earlier.includes(upid)));
 }
 
-/** The web interface has no prompt to return to, so the clock runs on until the result can be seen. */
+/**
+ * Returns a function that is true until a request has finished and its result has had time to appear. Unlike a
+ * terminal, the web interface has no prompt that signals the end.
+ */
 function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
   const isAtWork = watchRequest(scene);
   const settleMs = line.startsWith('pvesr schedule-now') ? SCHEDULER_MS : SETTLE_MS;

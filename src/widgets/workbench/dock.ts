@@ -14,7 +14,10 @@ function isInViewport(element: Element): boolean {
   return height > 0 && bottom > headerBottom() && top < innerHeight;
 }
 
-/** Leaves `anchor` at its height in the window, unless the bottom sheet would cover it there. */
+/**
+ * Docks the named workbench, or undocks it for undefined. Then scrolls so that `anchor` keeps its position in the
+ * window, unless the bottom sheet would cover it there.
+ */
 function setDocked(name: string | undefined, anchor: Element | undefined): void {
   const before = anchor?.getBoundingClientRect().top ?? 0;
   const root = document.documentElement;
@@ -29,7 +32,7 @@ function setDocked(name: string | undefined, anchor: Element | undefined): void 
   });
 }
 
-/** `source` is the line whose Run button was pressed. */
+/** Docks the named workbench and marks `source`, the line whose Run button was pressed, as current. */
 export function openDock(name: string, source?: HTMLElement): void {
   opener?.removeAttribute('aria-current');
   opener = source;
@@ -37,7 +40,10 @@ export function openDock(name: string, source?: HTMLElement): void {
   setDocked(name, source);
 }
 
-/** Without an `anchor`, the text in view stays in place and the focus returns to the Run button. */
+/**
+ * Undocks the workbench and keeps `anchor` at its position in the window. Without an `anchor`, the visible text stays
+ * in place and the focus returns to the Run button.
+ */
 export function closeDock(anchor?: Element): void {
   if (docked.peek() === undefined) return;
   const candidates = [...(opener ? [opener] : []), ...document.querySelectorAll('.sl-markdown-content > *')];

@@ -12,18 +12,21 @@ import { importWithRetry } from '../ui/frame/import-with-retry.ts';
 
 export type ExerciseModule =
   | { readonly compiled: CompiledExercise; readonly code: ExerciseCode }
-  /** Written in TypeScript. */
+  /** An exercise that is written in TypeScript and needs no compiling. */
   | { readonly adapted: Exercise };
 
 const revisionsOf = (id: string): typeof loaders => loaders.filter((loader) => loader.id === id);
 
-/** The revision in which a learner's own attempt continues: the wanted one, or else the current one. */
+/**
+ * Returns the revision of an exercise in which to resume an attempt: `wanted` if it exists, otherwise the current
+ * one.
+ */
 export function playableRevision(id: string, wanted: number | undefined): number | undefined {
   return (pickRevision(revisionsOf(id), wanted) ?? pickRevision(revisionsOf(id)))?.revision;
 }
 
 /**
- * The current revision, unless another is named.
+ * Downloads an exercise's module in the given revision, by default the current one.
  * @throws RangeError when there is no such exercise with a cluster, or no such revision.
  */
 export async function loadExerciseModule(id: string, lang: Lang, revision?: number): Promise<ExerciseModule> {
@@ -44,6 +47,7 @@ export async function loadExercise(
   return 'adapted' in module ? module.adapted : bindExercise(module.compiled, module.code, values);
 }
 
+/** Loads the referenced exercise and returns the script that sets a cluster up as `reference` specifies. */
 export async function loadSetup(reference: StepsReference, lang: Lang): Promise<readonly ScriptLine[]> {
   return referencedSetup(
     await loadExercise(referencedId(reference), lang, {}, referencedRevision(reference)),

@@ -1,19 +1,32 @@
-/** Stops the clock of a forgotten page, whose run would become slow to open and too long to grade. */
+/**
+ * Pauses the simulation clock on an unattended page, whose run would otherwise become slow to reopen and too long to
+ * grade.
+ */
 import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../course/run/limits.ts';
 import { onLearnerInput } from './scene/inputs.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 
+/** The simulated time without input after which the clock is paused. */
 export const IDLE_MS = 30 * 60_000;
-/** The grader replays about 45 hours of an idle cluster with HA. The difference is headroom for busier clusters. */
+/**
+ * The simulated time budgeted for a graded run. The grader can replay about 45 hours of an idle cluster with HA; the
+ * difference is headroom for busier clusters.
+ */
 const GRADED_MS = 20 * 3_600_000;
 /** One idle period may use this share of the remaining grading limit, so that repeated breaks do not exhaust it. */
 const BREAK_SHARE = 1 / 20;
-/** Close to a limit, a command must still get the time to take effect. */
+/**
+ * The minimum share of a grading limit allowed per idle period, so that a command still has time to take effect close
+ * to the limit.
+ */
 const BREAK_SHARE_MIN = 1 / 1000;
 
 const awaited = new WeakMap<ClusterScene, { readonly generation: number; readonly untilMs: number }>();
 
-/** A step needs the clock until then, so that time does not count as idle. */
+/**
+ * Declares that an exercise step needs the clock to run until `untilMs`, so that this wait does not count as idle
+ * time.
+ */
 export function expectWait(scene: ClusterScene, untilMs: number): void {
   awaited.set(scene, { generation: scene.generation.peek(), untilMs });
 }
@@ -26,7 +39,10 @@ function isAwaited(scene: ClusterScene): boolean {
 const isOverShare = (before: number, now: number, limit: number) =>
   now - before >= Math.max((limit - before) * BREAK_SHARE, limit * BREAK_SHARE_MIN);
 
-/** `isGraded`: the run will be replayed within the grader's limits. Returns a function that stops watching. */
+/**
+ * Pauses the scene's clock whenever the learner has been idle for too long. Set `isGraded` if the run must also stay
+ * within the grader's replay limits. Returns a function that stops watching.
+ */
 export function pauseWhenIdle(scene: ClusterScene, isGraded = false): () => void {
   const usage = () => ({
     ms: scene.nowMs.peek() - scene.startMs.peek(),

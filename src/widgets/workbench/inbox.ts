@@ -17,7 +17,10 @@ function firstTerminal(): string | undefined {
   return document.querySelector<HTMLElement>('[data-terminal]')?.dataset.terminal;
 }
 
-/** False on a page without a terminal. */
+/**
+ * Sends a command to the page's first terminal, or queues it until that has loaded. Returns false if the page has no
+ * terminal.
+ */
 export function sendToTerminal(request: RunRequest): boolean {
   const name = firstTerminal();
   if (name === undefined) return false;
@@ -27,7 +30,7 @@ export function sendToTerminal(request: RunRequest): boolean {
   if (receiver) receiver(request);
   else {
     waiting.push(request);
-    // A terminal loads when it becomes visible, so its styles move it into the window.
+    // A terminal loads only once it is visible. This attribute makes the CSS move it into the viewport.
     document.querySelector('[data-terminal]')?.toggleAttribute('data-requested', true);
   }
   return true;

@@ -7,10 +7,10 @@ export type InputMode = (typeof INPUT_MODES)[number];
 
 const KEY = 'quorate-input-mode';
 
-/** Read it only after hydration: the build always renders `type`. */
+/** The learner's current input mode. Read it only after hydration, because the prerendered HTML always uses `type`. */
 export const inputMode: Signal<InputMode> = signal(readStorage(KEY) === 'click' ? 'click' : 'type');
 
-/** Becomes the preference, unless the learner has one. */
+/** Sets and saves the input mode, unless the learner already has a saved preference. */
 export function suggestInputMode(mode: InputMode): void {
   if (!readStorage(KEY)) chooseInputMode(mode);
 }

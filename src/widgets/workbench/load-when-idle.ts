@@ -8,10 +8,10 @@ import { isDataSaverOn } from '../ui/browser/data-saver.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { FULL_TERMINAL_MEDIA } from './terminal/useScreenChoice.ts';
 
-/** Safari has no idle callback, so this is the only pause there. */
+/** The delay before each download. Safari has no `requestIdleCallback` and relies on this delay alone. */
 const PAUSE_MS = 500;
 
-/** Resolves after a pause in which no input was entered or waited for its own download. */
+/** Resolves after a pause during which no input was entered and none was waiting for a download. */
 async function idle(scene: ClusterScene): Promise<void> {
   const { position } = scene.mark();
   await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
@@ -26,7 +26,10 @@ function firstInput(scene: ClusterScene): Promise<void> {
 const wordsOf = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap(({ solution }) => commandsOf(solution)).flatMap(({ text }) => wordsIn(text));
 
-/** One part at a time, so that no task is long. Until the first input, only the programs of the first step load. */
+/**
+ * Prefetches the shell's programs, the terminal, the editor and the web interface, one at a time to avoid long tasks.
+ * Until the learner's first input, only the programs of the first step load.
+ */
 export async function loadWhenIdle(steps: readonly Step[], scene: ClusterScene): Promise<void> {
   if (isDataSaverOn()) return;
   const families = Object.values(catalog).map(({ names }) => wordsIn(names));

@@ -8,7 +8,7 @@ import type { Phase } from './timeline/phases.ts';
 
 export const PICTURES = ['cluster', 'pool'] as const;
 export type PictureView = (typeof PICTURES)[number];
-/** `web` opens the first node's web interface. */
+/** The view that a workbench shows: the cluster picture, the ZFS pool, or (`web`) the first node's web interface. */
 export type WorkbenchView = PictureView | 'web';
 
 export const PANES = ['cluster', 'terminal', 'timeline'] as const;
@@ -18,29 +18,35 @@ export interface WorkbenchProps {
   readonly lang: Lang;
   /** The scene's name on this page, and the id of the root element. */
   readonly name: string;
-  /** The caller must load it with `wake()`. */
+  /** The simulated cluster to operate. The caller must load it with `wake()`. */
   readonly scene: ClusterScene;
   /** Terminal tabs to show until the simulator has loaded. */
   readonly hosts: readonly string[];
   readonly title: string;
   readonly layout: 'page' | 'embedded' | 'dock' | 'slide';
   readonly back?: { readonly href: string; readonly label: string };
-  /** On a guided page, the toolbar replaces the site's header, and the clock's controls move into a menu. */
+  /**
+   * Uses the layout of a guided page: the toolbar replaces the site's header, and the clock's controls move into a
+   * menu.
+   */
   readonly isGuided?: boolean;
   readonly guide?: ComponentChildren;
   /** The workbench switches to this view whenever the value changes. */
   readonly view?: WorkbenchView;
-  /** The pane in front on a narrow screen. The workbench switches to it whenever the value changes. */
+  /** The pane shown on a narrow screen. The workbench switches to it whenever the value changes. */
   readonly pane?: WorkbenchPane;
-  /** A new value brings `pane` to the front again. */
+  /** Change this value to show `pane` again after the learner has switched away. */
   readonly paneKey?: number;
-  /** Offers the choice between clicking and typing, and opens as the learner chose. The demo does that itself. */
+  /**
+   * Shows the switch between clicking and typing, and opens in the learner's saved mode. The demo handles both
+   * itself.
+   */
   readonly offersInputMode?: boolean;
   /** Hides counters, explanations and timeline labels that would answer an open question. */
   readonly conceal?: Conceal;
   /** Replaces the cluster picture, and hides the pool view and the states in the terminal's tabs. */
   readonly picture?: ComponentChildren;
-  /** The cluster picture until the simulator has loaded, from the build. */
+  /** The cluster picture computed at build time, shown until the simulator has loaded. */
   readonly firstPicture?: ClusterView | undefined;
   /** Changes the cluster picture's view before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
@@ -51,32 +57,38 @@ export interface WorkbenchProps {
   readonly canFault?: boolean;
   /** Offers older Proxmox VE releases in the menu. */
   readonly canBeOlder?: boolean;
-  /** The terminal keeps matching lines of the latest command's output in view. */
+  /** Patterns for the lines of the latest command's output that the terminal keeps in view. */
   readonly highlight?: readonly RegExp[];
-  /** Whether those lines are also marked. Default: true. Turn it off where a mark would give away an answer. */
+  /**
+   * Whether the lines matched by `highlight` are also marked. Default: true. Turn it off where a mark would give away
+   * an answer.
+   */
   readonly marksHighlight?: boolean;
-  /** The web interface marks matching rows and log lines. */
+  /** Patterns for the rows and log lines to mark in the web interface. */
   readonly webHighlight?: readonly RegExp[];
   /** The terminal shows `world.output` from this index on. */
   readonly outputFrom?: number;
-  /** Returns an address that restores the current run. */
+  /** Returns a URL that restores the current run. */
   readonly link?: (() => string) | undefined;
-  /** Replaces the default, which resets the scene. */
+  /** Handles the menu's Reset entry. By default, the scene is reset. */
   readonly onReset?: () => void;
-  /** Reset asks this first if there is work to lose. `action` also names the menu's entry. */
+  /**
+   * Texts of the confirmation dialog shown when a reset would lose work. `action` is also the label of the menu
+   * entry.
+   */
   readonly confirmReset?: Readonly<Record<'title' | 'warning' | 'action', string>> | undefined;
   /** Adds a close button. */
   readonly onClose?: () => void;
   /** Additional menu entries. */
   readonly menu?: ComponentChildren | ((close: () => void) => ComponentChildren);
-  /** The guide runs the clock for typed commands itself. */
+  /** Set if the guide runs the clock for typed commands, so that the workbench must not. */
   readonly ownsClock?: boolean;
-  /** A script runs the clock, so the clock has no play button. */
+  /** Set if a script runs the clock. Hides the play and undo buttons. */
   readonly isScripted?: boolean;
   /** The demo's caption and controls, below the panes. */
   readonly player?: ComponentChildren;
-  /** Switches in the toolbar. */
+  /** Additional switches for the toolbar. */
   readonly choices?: ComponentChildren;
-  /** Covers the page. For a player, which has its own button for that. */
+  /** Makes the workbench cover the page. Used with `player`, which has its own full-size button. */
   readonly isFullSize?: boolean | undefined;
 }

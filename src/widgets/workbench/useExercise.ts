@@ -18,19 +18,25 @@ import {
 import { ownerships } from './scene/owner.ts';
 import { quickSave } from './scene/quick-save.ts';
 
-/** Keeps an attempt somewhere other than with its page, such as a drill's in the record. */
+/** Custom storage for an attempt that is not saved with its page. A drill, for example, saves to the learner record. */
 export interface AttemptStore extends SavedWork {
   /** The fields of the attempt to resume, if there is one. */
   read(): Fields | undefined;
   write(fields: Fields): void;
-  /** Another tab has just begun the attempt. This one shows it only because it follows the record. */
+  /**
+   * True if another browser tab has just begun the attempt, and this tab shows it only because the shared learner
+   * record changed.
+   */
   readonly isBegunElsewhere?: boolean;
 }
 
 export interface ExerciseOptions extends SceneLinkOptions {
   /**
-   * Without a store, the run opens from the address and is not saved. `page` also keeps it for the next visit.
-   * `own` does the same, and work that continues from a link replaces the learner's own.
+   * Where the run is saved:
+   * - undefined: nowhere; the run opens from the URL.
+   * - `page`: with the page, for the next visit.
+   * - `own`: like `page`, but work continued from a link replaces the learner's own saved work.
+   * - an `AttemptStore`: in that store.
    */
   readonly store?: 'page' | 'own' | AttemptStore | undefined;
   /** Extra fields to save and link along with the run. Undefined while nothing may be saved. */
@@ -79,7 +85,10 @@ function write(
   if (!savePart(name, saved, isAction && store === 'own') && saved && isAction) savePart(name, saved, true);
 }
 
-/** Begins during the first render, which is when a store reads the attempt that it resumes. */
+/**
+ * Tracks which browser tab owns the saved work, and suspends the scene in the other tabs. Tracking begins during the
+ * first render, which is when a store reads the attempt to resume.
+ */
 function useOwnership({ scene, name, store }: ExerciseOptions): void {
   if (store && typeof document !== 'undefined' && !ownerships.has(scene))
     ownerships.set(scene, new Ownership(typeof store === 'object' ? store : pageWork(name, store === 'own')));

@@ -1,4 +1,4 @@
-/** Tracks which of a workbench's browser tabs is in front. */
+/** Tracks which tab of a workbench's simulated browser is active ("in front"). */
 import { computed } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { readSessionStorage, writeSessionStorage } from '../ui/browser/web-storage.ts';
@@ -9,7 +9,7 @@ import type { WorkbenchProps } from './props.ts';
 /** The stored value that means the terminal is in front. */
 const NO_NODE = '';
 
-/** The node whose web interface is in front; undefined while the terminal and the picture are. */
+/** Returns the node whose web interface is shown, or undefined while the terminal and the cluster picture are shown. */
 export function useFrontTab(
   { scene, name, view, offersInputMode }: WorkbenchProps,
   nodes: readonly string[],
@@ -22,14 +22,14 @@ export function useFrontTab(
   }, [scene, view]);
   useLayoutEffect(() => {
     if (!offersInputMode) return undefined;
-    // After a reload the learner finds the tab they left, unless they have chosen the other mode since.
+    // Restore the active tab after a reload, unless the learner has switched between clicking and typing since.
     const key = () => `quorate-tab ${inputMode.peek()} ${location.pathname} ${name}`;
     const saved = readSessionStorage(key()) ?? (inputMode.peek() === 'click' ? nodes[0] : undefined);
     if (saved !== undefined && saved !== NO_NODE) showTab(scene, chosen.peek() ?? saved);
     return chosen.subscribe((front) => writeSessionStorage(key(), front ?? NO_NODE));
   }, [scene]);
   const front = chosen.value;
-  // Another run may have other nodes.
+  // A newly opened run may not have the selected node.
   const isGone = front !== undefined && !nodes.includes(front) && scene.runs.value > 0;
   useLayoutEffect(() => {
     if (isGone) showTab(scene, nodes[0]);

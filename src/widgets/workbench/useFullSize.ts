@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Whether the workbench with this id covers its page; undefined until that has been chosen. */
+/**
+ * State hook for whether the workbench with this element id covers the page; undefined until first set. Pressing
+ * Escape or moving the focus outside ends full size.
+ */
 export function useFullSize(id: string): readonly [boolean | undefined, (isFullSize: boolean) => void] {
   const [isFullSize, setFullSize] = useState<boolean>();
   useEffect(() => {

@@ -7,7 +7,7 @@ declare global {
   }
 }
 
-/** All of WCAG 2.2, A and AA. */
+/** The axe tags that select all rules of WCAG 2.2, levels A and AA. */
 const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 /** Rules whose result depends on the theme. */

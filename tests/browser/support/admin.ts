@@ -10,7 +10,7 @@ type Name = string | RegExp;
 type Role = Parameters<Page['getByRole']>[0];
 
 const FULLY_VISIBLE = { ratio: 0.99 };
-/** Some tasks take minutes of the cluster's time. */
+/** A long timeout, because some tasks take minutes of simulated time. */
 export const PATIENT = { timeout: 90_000 };
 
 export class Admin {

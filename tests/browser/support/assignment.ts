@@ -1,4 +1,4 @@
-/** The steps of a trainer and of a learner on the English assignment pages. */
+/** Browser test helpers that act as a trainer or a learner on the English assignment pages. */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { byKey } from '../../../src/course/quiz/local-bank.ts';
@@ -12,7 +12,10 @@ export interface SavedFile {
   readonly buffer: Buffer;
 }
 
-/** The label of the kind, and the values of its selects by their labels: `['Quiz', { Module: 'M2' }]`. */
+/**
+ * A task to add: the label of its kind, and the values of its drop-downs by label, such as
+ * `['Quiz', { Module: 'M2' }]`.
+ */
 type Pick = readonly [kind: string, selects?: Readonly<Record<string, string>>];
 
 async function savedBy(page: Page, button: Locator): Promise<SavedFile> {

@@ -5,7 +5,7 @@ import type { Step } from '../../../src/course/exercise/exercise.ts';
 import type { Phase } from '../../../src/widgets/activities/demo/model.ts';
 
 export async function expectStep(page: Page, id: string, phase: Phase): Promise<void> {
-  // A jump simulates all the steps before its target.
+  // Allow a long timeout, because a jump simulates all the steps before its target.
   await expect(page.locator(`.demo[data-step="${id}"][data-phase="${phase}"]`)).toBeVisible({
     timeout: 60_000,
   });
@@ -17,7 +17,10 @@ export async function jumpToStep(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name, exact: true }).click();
 }
 
-/** The first press starts the next step, and the second skips to its result. */
+/**
+ * Plays the next step at once by pressing the key twice: the first press starts it, and the second skips to its
+ * result.
+ */
 export async function finishStep(page: Page, key: 'Enter' | 'PageDown'): Promise<void> {
   await Promise.all([page.keyboard.press(key), page.keyboard.press(key)]);
 }

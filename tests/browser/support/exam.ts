@@ -1,4 +1,4 @@
-/** Exported records of exams that are nearly passed. */
+/** Builds learner record files with a nearly completed exam, for browser tests to import. */
 
 import {
   startAttempt,

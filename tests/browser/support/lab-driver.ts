@@ -16,7 +16,7 @@ import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.
 import { expectFewButtons } from './guide.ts';
 import { typeOver } from './widgets.ts';
 
-/** Some steps take minutes of simulated time. */
+/** A long timeout, because some steps take minutes of simulated time. */
 const PATIENT = { timeout: 60_000 };
 const REPLAY_STEP_MS = 60_000;
 

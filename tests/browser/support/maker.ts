@@ -19,7 +19,7 @@ export async function pressInGuide(page: Page, name: string): Promise<void> {
   await guideOf(page).getByRole('button', { name, exact: true }).click(PATIENT);
 }
 
-/** Needs the plain terminal. Returns when the command has ended. */
+/** Types a command into the plain terminal and waits until it has finished. */
 export async function typeCommand(page: Page, line: string): Promise<void> {
   const field = page.locator('.term-entry input:visible');
   await field.fill(line);

@@ -31,7 +31,7 @@ export const test = base.extend<{ network: Network }>({
         released.resolve();
       };
       releases.push(release);
-      // Node's own fetch: a response from `route.fetch()` is disposed when the browser context closes.
+      // Use Node's fetch, because a response from `route.fetch()` is disposed when the browser context closes.
       const matches = async (url: string) =>
         !filter || filter({ path: new URL(url).pathname, body: await (await fetch(url)).text() });
       await page.route(pattern, (route) => {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/** The tests for plain http map the last name to localhost. */
+/** The hosts that pages may contact. The plain HTTP tests map `intranet.test` to localhost. */
 const OWN_HOSTS = ['localhost', '127.0.0.1', 'intranet.test'];
 
 /** Returns a live list of the page's uncaught errors, console errors and requests to other hosts. */

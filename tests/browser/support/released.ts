@@ -1,3 +1,7 @@
+/**
+ * Browser test helpers that open samples of links, files and stored data from earlier releases, and check that they
+ * still work.
+ */
 import { expect, type Page } from '@playwright/test';
 import { formatRecord } from '../../../src/course/record/format.ts';
 import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
@@ -45,7 +49,7 @@ export async function openSample(page: Page, sample: Sample) {
   if (asks) local['quorate-input-mode'] = 'type';
   if (suspendData) local['quorate.record /'] = formatRecord(withSummary(EMPTY_RECORD, suspendData));
   if (clock) await page.clock.setSystemTime(clock);
-  // Any file of the site gives access to its storage, and this one runs no script.
+  // Open the favicon to get access to the site's storage without running any script.
   await page.goto('/favicon.svg');
   await page.evaluate(
     (stored) => {

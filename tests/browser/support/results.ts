@@ -1,4 +1,4 @@
-/** The trainer's results page, in either language. */
+/** Browser test helpers for the trainer's results page, in either language. */
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
 
@@ -9,15 +9,15 @@ export interface NamedText {
 
 export interface ResultRow {
   readonly name: string;
-  /** Such as `2 of 3`. */
+  /** The number of passed tasks as displayed, such as `2 of 3`. */
   readonly passed: string;
-  /** One for each task, such as `Not passed`. */
+  /** The status of each task, such as `Not passed`. */
   readonly statuses: readonly string[];
   /** The whole text of each task's cell, with goals, harm and help. */
   readonly cells: readonly string[];
 }
 
-/** Resolves once the page has read the files. */
+/** Uploads files to the results page and waits until it has read them. */
 export async function dropFiles(page: Page, files: readonly NamedText[]): Promise<void> {
   await expect(page.locator('.results .file-drop button')).toBeEnabled();
   await page

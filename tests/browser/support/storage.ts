@@ -21,7 +21,7 @@ export const fillStorage = (page: Page) =>
         localStorage.setItem('filler', filler + 'x'.repeat(size));
         filler += 'x'.repeat(size);
       } catch {
-        // Half as much may fit.
+        // Storage is full; try again with half the size.
       }
     }
   });

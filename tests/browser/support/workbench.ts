@@ -28,7 +28,10 @@ export async function changeLanguage(page: Page, name: 'Deutsch' | 'English'): P
   await page.getByRole('link', { name }).click();
 }
 
-/** The first picture is inert until the run has opened. `click` waits for that; `press` and `focus` do not. */
+/**
+ * Waits until the cluster picture accepts input. It is inert until the run has opened; Playwright's `click` waits for
+ * that, but `press` and `focus` do not.
+ */
 export async function expectPictureReady(within: Page | Locator): Promise<void> {
   await expect(within.locator('.wb-view')).toHaveJSProperty('inert', false);
 }

@@ -23,7 +23,10 @@ export async function useLessonTerminal(view: View): Promise<void> {
   await runVersionCommand(view);
 }
 
-/** The first step asks for the version that the command prints. The full terminal takes over after it. */
+/**
+ * Completes the lab's first step, which asks for the version that `pveversion` prints. The full terminal replaces the
+ * plain one after that command.
+ */
 export async function doLabStep(view: View): Promise<void> {
   await view.locator('.term-entry input').fill('pveversion');
   await keyboardOf(view).press('Enter');

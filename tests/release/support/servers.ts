@@ -1,4 +1,4 @@
-/** Servers on loopback. Each test worker has four ports of its own. */
+/** Playwright fixtures that serve release builds on loopback. Each test worker has four ports of its own. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -71,7 +71,7 @@ export const test = base.extend<
     rmSync(folder, { recursive: true });
   },
 
-  /** The address of the build for `/kurs/`, served with the configuration from the manual. */
+  /** The URL of the build for `/kurs/`, served by nginx with the configuration from the manual. */
   nginx: [
     async ({ browserName: _ }, use) => {
       const folder = mkdtempSync(join(tmpdir(), 'quorate-nginx-'));

@@ -8,7 +8,10 @@ export interface SlideLayout {
   readonly extent: readonly number[];
 }
 
-/** Runs in the page, so it uses nothing outside of itself. `place` is `current` or `next`. */
+/**
+ * Measures the `current` or `next` slide and lists cropped or overlapping content. It runs in the page, so it must be
+ * self-contained.
+ */
 export function slideLayout(place: string): SlideLayout {
   const sheet = document.querySelector(`.slide[data-place=${place}] .slide-sheet`);
   if (!sheet?.parentElement) throw new Error(`There is no ${place} slide.`);
@@ -50,7 +53,8 @@ export function slideLayout(place: string): SlideLayout {
     const range = document.createRange();
     range.selectNodeContents(node);
     for (const { left, top, width, height } of range.getClientRects()) {
-      // The boxes of neighbouring lines may touch. The letters are in the middle half.
+      // Use only the middle half of each line's height, where the letters are, because neighbouring line boxes may
+      // touch.
       const rect = clipped(new DOMRect(left, top + height / 4, width, height / 2), node.parentElement);
       if (rect.width > slack && rect.height > slack) lines.push({ text, node, rect });
     }

@@ -1,4 +1,4 @@
-/** WebKitGTK on a virtual display, driven over WebDriver. Playwright needs its own patched WebKit. */
+/** Drives WebKitGTK on a virtual display over WebDriver, because Playwright works only with its own patched WebKit. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { expect } from '@playwright/test';
 import { findWebKit } from '../../../tools/browser/programs.ts';
 import { test as base, waitForServer } from './servers.ts';
 
-/** WebDriver's code for the key. */
+/** WebDriver's key code for Page Down. */
 export const PAGE_DOWN = '\ue00f';
 
 async function send(url: string, method: string, body?: object) {
@@ -34,7 +34,7 @@ export class WebKit {
     return send(this.#session + path, 'POST', body);
   }
 
-  /** Always reloads the page, even if only the fragment differs. */
+  /** Opens a URL with a full page load, even if only the fragment differs. */
   async open(url: string): Promise<void> {
     await this.#post('/url', { url: 'about:blank' });
     await this.#post('/url', { url });
@@ -45,7 +45,7 @@ export class WebKit {
     return this.#post('/execute/sync', { script: `return (${script})(...arguments)`, args });
   }
 
-  /** The text of all matching elements, for an assertion that waits. */
+  /** Returns a polling assertion on the joined text of all matching elements. */
   expectText(selector: string) {
     const read = (all: string) => [...document.querySelectorAll(all)].map((one) => one.textContent).join();
     return expect.poll(() => this.evaluate(read, selector), { message: selector, timeout: 120_000 });

@@ -1,4 +1,4 @@
-/** The steps and commands that the source of a how-to guide prints. */
+/** Extracts the step id and command prefixes of each `<Played>` element in a how-to guide's MDX. */
 export const playedIn = (text: string) =>
   [...text.matchAll(/<Played step="([^"]+)"(?: commands=\{(\[.*?\])\})?/g)].map(([, step, commands]) => ({
     step,

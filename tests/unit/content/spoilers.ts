@@ -1,4 +1,5 @@
-/** Widgets that show how long a failover takes or how much it loses. */
+/** Matches the MDX tags of widgets that reveal a failover's downtime or data loss. */
 export const SPOILERS = /<(?:BetResult|ThreeWorlds|FailoverExplorer|FailoverTimeline|ReplicationExplorer)\b/;
+/** Matches prose that reveals a failover's downtime or data loss. */
 export const FAILOVER_FIGURES =
   /\d\s(?:s|min|seconds|Sekunden)\b|(?:few|within) minutes (?:are lost|at)|back (?:with)?in|(?:wenigen|letzten) Minuten/;

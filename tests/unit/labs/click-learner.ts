@@ -1,4 +1,7 @@
-/** A learner in Click mode, who can follow "Show me where" to the letter. */
+/**
+ * Test helper that simulates a learner who does a lab in the web interface (Click mode) and can follow the "Show me
+ * where" instructions.
+ */
 import { expect } from 'vitest';
 import type { LabEvent } from '../../../src/course/exercise/credit.ts';
 import type { Exercise } from '../../../src/course/exercise/exercise.ts';

@@ -52,7 +52,7 @@ function expectControl(stage: ClickTarget, gesture: Gesture): void {
   if (!form && !request) expect(AREAS.some(({ windows }) => windows?.[gesture.action])).toBe(true);
 }
 
-/** The path, written before the step began, must name each field as the open dialog does. */
+/** Asserts that the click path's description, written before the step began, labels a field as the open dialog does. */
 function expectDescribed({ browser, world }: ClickTarget, gesture: Gesture, labels: readonly string[]): void {
   if (gesture.kind !== 'field') return;
   const host = browser.front;
@@ -65,7 +65,10 @@ function labelsOf(moves: readonly ClickPathMove[], world: ShellWorld): string[] 
   return groups.flatMap(({ fields }) => fields.map(({ label }) => label));
 }
 
-/** Returns the errors of the requests that failed. */
+/**
+ * Plays a lab step by clicking and asserts that it succeeds. Returns the errors of any requests that failed on the
+ * way.
+ */
 export function clickStep(step: Step, simulation: Simulation<ShellWorld>): string[] {
   const { id, goals, guards, timeoutMs } = step;
   const stage: ClickTarget = {

@@ -89,7 +89,7 @@ export async function openLab(
       guide.clock.wait();
       untilPaused();
     },
-    /** The texts of the warnings, or the host that was mistaken for the right one. */
+    /** Returns each current warning's text or, for a wrong-host warning, the host that was used by mistake. */
     warnings: () => guide.view.value.warnings.map((warning) => warning.text ?? warning.other),
   };
   return learner;

@@ -36,7 +36,7 @@ export function expectValidQuestion(question: LocalQuestion, lang: 'de' | 'en'):
       where,
     ).toBe(true);
   }
-  // After a wrong yes or no, a statement could be read as agreement.
+  // Feedback on a wrong yes or no must be an instruction to check, because a statement could be read as agreement.
   if ('options' in question && /^(Ja,Nein|Yes,No)$/.test(question.options.map(({ text }) => text).join()))
     expect(anticipatedMistakes(question, lang)[0]?.why, where).toMatch(/^(Prüfen Sie, ob|Check whether) /);
   expect(grade(question, answer, lang), where).toMatchObject({ verdict: 'right' });

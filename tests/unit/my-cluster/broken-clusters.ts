@@ -163,6 +163,7 @@ export function startOf({ shape, vdevs, extras, faults, seed }: Design): Start {
   };
 }
 
+/** Runs the collection command of "My cluster" on PMX1 and returns the output that a user would paste. */
 export function collect(base: ShellWorld): string {
   const engine = createShellEngine(cloneWorld(base, ['events', 'output']));
   typeLine(engine, 'PMX1', COLLECT_COMMAND);

@@ -13,7 +13,9 @@ export interface CephDesign {
   readonly steps?: readonly object[];
 }
 
+/** Builds the `take` step of a CRUSH rule. */
 export const take = (item_name = 'default') => ({ op: 'take', item: -1, item_name });
+/** Builds a `choose` or `chooseleaf` step of a CRUSH rule. */
 export const choose = (type: string, num = 0, op = 'chooseleaf_firstn') => ({ op, num, type });
 export const prompted = (command: string, output: string) => `root@a:~# ${command}\n${output}\n`;
 

@@ -1,4 +1,4 @@
-/** A made-up, shortened `pvereport`, with output that must not be mistaken for facts. */
+/** A made-up, shortened `pvereport` output. It includes misleading lines that the parser must ignore. */
 export const REPORT = `Process hostname...OK
 
 ==== general system info ====

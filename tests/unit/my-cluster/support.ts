@@ -6,7 +6,7 @@ import type { Row } from '../../../src/my-cluster/report/types.ts';
 import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
 import { withAssumedStorage } from '../../../src/my-cluster/twin/guests.ts';
 
-/** The facts as `--facts` prints them, or the refusal. */
+/** Parses pasted output and returns its facts as `--facts` prints them, or the reason why it was refused. */
 export function facts(text: string) {
   const parsed = parsePaste(text);
   return parsed.ok ? JSON.parse(JSON.stringify(factsOf(parsed.paste))) : parsed.refusal;

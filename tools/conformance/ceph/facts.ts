@@ -2,10 +2,16 @@
 
 export const CEPH_VERSION = '16.2.15';
 
-/** Seconds for times; percentage points for shares of objects, and for shares of PGs, which CRUSH spreads by chance. */
+/**
+ * Comparison tolerances: seconds for times, and percentage points for shares of objects and of placement groups
+ * (PGs), which CRUSH distributes pseudo-randomly.
+ */
 export const CEPH_TOLERANCES = { seconds: 4, objectPoints: 5, groupPoints: 15 } as const;
 
-/** Two facts match if their texts are equal and their values differ by no more than the tolerance. */
+/**
+ * One comparable statement from the output. Two facts match if their texts are equal and their values differ by no
+ * more than the tolerance.
+ */
 export interface Fact {
   readonly text: string;
   readonly value?: number;
@@ -14,7 +20,7 @@ export interface Fact {
 
 const plain = (text: string): Fact => ({ text });
 
-/** `wait` and `laggy` concern read leases, and last for seconds. */
+/** Strips `wait` and `laggy` from a PG state, because they concern read leases and last only seconds. */
 const stateOf = (state: string) => state.replace(/\+(?:wait|laggy)\b/g, '');
 
 function withoutAmounts(line: string): string {
@@ -68,7 +74,7 @@ function statusFacts(output: string): Fact[] {
   return [...lines.map(withoutAmounts).map(plain), ...groupFacts(part(/ pgs: +(.*?)(?:\n ?\n|$)/s))];
 }
 
-/** For lines about single PGs, only the wording is compared. */
+/** Extracts the facts from `ceph health`. For lines about single PGs, only the wording is compared. */
 function healthFacts(output: string): Fact[] {
   const wording = (line: string) =>
     /^ +pg /.test(line) ? `pg ${/is stuck \w+/.exec(line)?.[0] ?? 'is in a state'}` : line;
@@ -82,7 +88,7 @@ function treeFacts(output: string): Fact[] {
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
-/** For each OSD, its data and its PGs in relation to the fullest one. */
+/** Extracts each OSD's data and PG count from `ceph osd df`, as percentages of the fullest OSD. */
 function fillFacts(output: string): Fact[] {
   const rows = output.split('\n').filter((line) => /(?:up|down)$/.test(line));
   const osds = rows.map((row) => {

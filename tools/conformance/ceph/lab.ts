@@ -1,4 +1,7 @@
-/** The recorded Ceph cluster in the simulator. Each monitor has a host of its own, so that it can fail alone. */
+/**
+ * Rebuilds the cluster of the Ceph recordings in the simulator. Each monitor has a host of its own, so that it can
+ * fail alone.
+ */
 import { programs } from '../../../src/shell/programs/index.ts';
 import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
@@ -59,7 +62,7 @@ export function cephLab(layout: CephLayout) {
   cluster.managers = [CLIENT];
   const wait = (ms: number) => engine.runUntil(world.kernel.nowMs + ms);
 
-  /** Returns what the command printed, or undefined if it had to be interrupted. */
+  /** Runs a command on a host. Returns its output, or undefined if it timed out and was interrupted. */
   function type(host: string, text: string, timeoutMs = 10_000): string | undefined {
     engine.apply({ kind: 'shell.open', session: host, host });
     const [from, endMs] = [world.output.length, world.kernel.nowMs + timeoutMs];

@@ -1,6 +1,9 @@
 /** Reads a Ceph recording. `tests/recordings/ceph/README.md` describes the format. */
 
-/** Times are seconds since midnight on the recorder's clock. */
+/**
+ * One entry of a recording: an action, a command with its output, the state of a connected client, or an excerpt of
+ * the cluster log. Times are seconds since midnight on the recorder's clock.
+ */
 export type CephEntry =
   | { readonly kind: 'action'; readonly atS: number; readonly text: string }
   | { readonly kind: 'command'; readonly atS: number; readonly text: string; readonly output: string }
@@ -21,7 +24,10 @@ export function secondsOf(clock: string): number {
   return clock.split(':').reduce((seconds, part) => seconds * 60 + Number(part), 0);
 }
 
-/** @throws when the text is not a Ceph recording */
+/**
+ * Parses a recording into its entries.
+ * @throws when the text is not a Ceph recording
+ */
 export function parseCephEntries(text: string): readonly CephEntry[] {
   const [title = '', ...blocks] = text.split(/\n(?=@ |\[\+\d+ s\] |cluster log:)/);
   if (!title.startsWith('// ') || !blocks[0]?.startsWith('@ ')) throw new Error('it is no Ceph recording');

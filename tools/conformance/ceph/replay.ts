@@ -70,7 +70,7 @@ export function replayCeph({ name, title, before, entries }: CephRecording): Sce
     executeCephAction(lab, frozen, text);
     if (text === 'recovery finished') zeroMs = kernel.nowMs - 1000 * atS;
     if (outAfterS === DEFAULT_OUT_S) return;
-    // The simulator's interval is fixed, so an OSD that has just stopped is backdated instead.
+    // The simulator's delay before a down OSD is marked out is fixed, so backdate a newly stopped OSD to shorten it.
     lab.wait(1000);
     for (const osd of text.startsWith('stop') ? lab.cluster.osds : []) {
       if (osd.downSinceMs !== undefined) osd.downSinceMs -= 1000 * (DEFAULT_OUT_S - outAfterS);

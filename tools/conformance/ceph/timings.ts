@@ -1,4 +1,7 @@
-/** Stalls of the connected client and decisions of the monitors, as recorded and as simulated. */
+/**
+ * Extracts the recorded and simulated timings of a Ceph scenario: the client's write stalls and the monitors'
+ * decisions.
+ */
 import { CEPH_TOLERANCES, type Fact } from './facts.ts';
 import { type CephLab, CLIENT } from './lab.ts';
 import { type CephEntry, secondsOf } from './recording.ts';
@@ -18,7 +21,10 @@ function clientFacts(isWaiting: boolean, stalls: readonly number[]): readonly Fa
   ];
 }
 
-/** Whether the client writes now, and the stalls that have ended since the event with the number `seenSeq`. */
+/**
+ * Returns facts on whether the client is writing, and on the stalls that have ended since the event numbered
+ * `seenSeq`.
+ */
 export function compareClient(
   { world }: CephLab,
   entry: CephEntry & { kind: 'client' },
@@ -44,7 +50,10 @@ const DECISIONS = [
   [/Marking osd\.\d+ out/, 'OSD out'],
 ] as const;
 
-/** The decisions in the excerpt of the cluster log, in seconds after the action at `actionMs`. */
+/**
+ * Returns the monitors' decisions (new quorum, OSD down, OSD out) in a cluster log excerpt and in the simulation,
+ * timed in seconds after the action at `actionMs`.
+ */
 export function compareLog(
   { world }: CephLab,
   entry: CephEntry & { kind: 'log' },

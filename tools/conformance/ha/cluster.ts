@@ -124,7 +124,10 @@ export function members(
   );
 }
 
-/** @throws ClusterFileError while the node's daemons cannot reach the cluster file system */
+/**
+ * Checks that the node's daemons can reach the cluster file system.
+ * @throws ClusterFileError if they cannot
+ */
 export function checkAccess(node: TesterNode): void {
   if (!node.canAccessFiles) throw new ClusterFileError('cfs connection refused - not mounted?');
 }

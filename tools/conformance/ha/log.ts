@@ -2,7 +2,7 @@
 import type { HaLevel, HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
 import { logLine } from '../../../src/simulator/ha/texts.ts';
 
-/** A level's first four letters, in five columns. */
+/** The label of each log level: its first four letters, padded to five columns. */
 const LEVELS: Readonly<Record<HaLevel, string>> = {
   err: 'err  ',
   warning: 'warn ',

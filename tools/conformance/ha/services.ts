@@ -30,7 +30,7 @@ function succeeds(cluster: TesterCluster, node: TesterNode, sid: Sid, at: 1 | 2)
   return true;
 }
 
-/** Reports the lock of a guest, if it has one. */
+/** Returns whether the guest is locked, and logs the lock if so. */
 function isLocked(cluster: TesterCluster, sid: Sid, action: Action, report: Report): boolean {
   const lock = cluster.guestLocks.get(sid);
   if (lock === undefined) return false;
@@ -60,7 +60,7 @@ export function stopService(
   return 'done';
 }
 
-/** A running container cannot migrate live, so it is relocated instead. */
+/** Returns the kind of move to perform. A running container cannot migrate live, so it is relocated instead. */
 function moveKind(node: TesterNode, sid: Sid, asked: MoveKind, report: Report): MoveKind {
   if (asked !== 'migrate' || serviceType(sid) !== 'ct' || !node.running.has(sid)) return asked;
   report('container-not-live', {});

@@ -130,7 +130,10 @@ function listing(command: string, lines: readonly string[]): RecordedLine[] {
   return lines.map((text, at) => row(text, { names: at === 0 ? [] : names, kinds, table: 0 }));
 }
 
-/** Tables in `zpool status` and `zpool import` begin after `config:` and end with an empty line. */
+/**
+ * Classifies the output of `zpool status` or `zpool import`, whose tables begin after `config:` and end with an empty
+ * line.
+ */
 function status(command: string, output: string, lines: readonly string[]): RecordedLine[] {
   let names: readonly string[] = [];
   let table = 0;
@@ -159,7 +162,10 @@ function iostat(lines: readonly string[]): RecordedLine[] {
   );
 }
 
-/** A line of `jsonLines`: a path such as `.datasets.tank.properties.used.value`, and the value. */
+/**
+ * Classifies a line of flattened JSON from `jsonLines`: a path such as `.datasets.tank.properties.used.value`, then
+ * the value.
+ */
 function jsonValue(text: string): RecordedLine {
   const words = wordsOf(text);
   const keys = (words[0]?.text ?? '').split('.');

@@ -21,7 +21,7 @@ function linesOf(text: string): string[] {
   return text === '' ? [] : text.replace(/\n$/, '').split('\n');
 }
 
-/** A missing line feed at the end is a line of its own, as in a diff. */
+/** Appends a marker line if the text lacks a final line feed, as diff does. */
 function markMissingLineFeed(text: string): string {
   return text === '' || text.endsWith('\n') ? text : `${text}\n\\ no line feed at the end`;
 }

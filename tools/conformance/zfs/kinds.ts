@@ -3,6 +3,11 @@
  * recordings' README allows.
  */
 
+/**
+ * The kind of value in a word, which selects its comparison in `COMPARERS`. A `pool-size` includes pool metadata, a
+ * `data-size` only written data. `share` is used capacity in percent, `moment` a timestamp and `token` a resume
+ * token.
+ */
 export type ComparisonKind =
   | 'exact'
   | 'pool-size'
@@ -36,7 +41,10 @@ export interface RowContext {
   readonly sizeBytes?: number;
 }
 
-/** The size of pool metadata varies between runs. The recordings' README gives this tolerance. */
+/**
+ * The tolerance for sizes that include pool metadata, which varies between runs. The value comes from the recordings'
+ * README.
+ */
 export const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
 /**
  * Relative tolerance for data sizes. Metadata of small data varies by some blocks; a larger difference would mean
@@ -45,7 +53,7 @@ export const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
 const DATA_SHARE = 1 / 8;
 /** Relative tolerance for the resilvered amount, which depends on the transaction groups written meanwhile. */
 export const RESILVERED_SHARE = 1 / 8;
-/** FRAG depends on where blocks were placed, which varies between real runs. */
+/** The tolerance for FRAG in percentage points. It depends on block placement, which varies between real runs. */
 export const FRAGMENTATION_POINTS = 10;
 
 const UNITS = 'KMGTPE';

@@ -23,7 +23,7 @@ const DISK_GROUPS: readonly DiskGroup[] = [
 ];
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
-/** `sda` … `sdz`, `sdaa` … */
+/** Returns the device name for a disk index: `sda` to `sdz`, then `sdaa` and so on. */
 function deviceName(index: number): string {
   const last = LETTERS[index % LETTERS.length] ?? '';
   return `sd${index < LETTERS.length ? '' : LETTERS[Math.floor(index / LETTERS.length) - 1]}${last}`;

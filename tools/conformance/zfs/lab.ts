@@ -16,7 +16,7 @@ import { labDisks, worldWideName } from './lab-disks.ts';
 export const HOST = 'pve1';
 const HOST_ID = 'cab01e01';
 const SESSION = 'recorder';
-/** As in meta.json of the recordings. */
+/** The recorded machine's RAM, from the recordings' meta.json. */
 const MEMORY_BYTES = 2.5 * 2 ** 30;
 /** Sunday, 22 November 2026, 07:00 UTC. */
 const START_EPOCH_MS = 1_795_330_800_000;

@@ -1,4 +1,4 @@
-/** Module 10: the same disks with ZFS and with Ceph. */
+/** Computed numbers for module 10: the usable capacity of the same disks with ZFS and with Ceph. */
 import { SERVER_BYTES, usableBytes } from '../../../course/models/architecture/choose.ts';
 import { NEARFULL } from '../../../simulator/ceph/fill-limits.ts';
 import { percent, plain, terabytes, type WorkedValue } from './worked-value.ts';
@@ -7,9 +7,9 @@ const rawPerServer = SERVER_BYTES;
 
 const tb = (bytes: number): WorkedValue => terabytes(bytes, 2);
 
-/** Two nodes, mirrors in each, every guest on both: four copies of everything. */
+/** Usable bytes on two nodes with mirrored disks and every guest replicated, which makes four copies. */
 const replicated = usableBytes('dual-node', 2);
-/** Three nodes, one copy on each. */
+/** Usable bytes on three Ceph nodes with one copy on each. */
 const threeCopies = usableBytes('ceph', 3);
 
 export const cephValues = {

@@ -1,4 +1,7 @@
-/** Lesson 2.3: the example chain, redundancy, common causes, and the chain rebuilt as a dual node. */
+/**
+ * Computed numbers for lesson 2.3: the availability of components in series, the effect of redundancy and
+ * common-cause failures, and the same system as a dual node.
+ */
 import { failureWithin } from '../../../availability/budget.ts';
 import {
   kOfNUnavailability,
@@ -36,7 +39,7 @@ function serverPair(beta: number): number {
   return redundantUnavailability([chain.server, chain.server], 1, beta);
 }
 
-/** Availability and yearly downtime of a pair of servers for one β. */
+/** Returns the availability and yearly downtime of a server pair. `beta` is the share of failures that hit both. */
 function pair(name: string, beta: number): Record<string, WorkedValue> {
   const u = serverPair(beta);
   return {

@@ -1,4 +1,4 @@
-/** Module 11: the figures of the summary. */
+/** Computed numbers for the course summary in module 11. */
 import { withInterruptions } from '../../../availability/budget.ts';
 import { downtimeIn } from '../../../availability/downtime.ts';
 import { FAILOVER_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';

@@ -5,7 +5,7 @@ import { LOCK_LIFETIME_S, OFFLINE_DELAY_S } from '../../../simulator/ha/types.ts
 
 export { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 
-/** From the last watchdog update to the reset: the timeout of watchdog-mux, then that of the device. */
+/** Seconds from the last watchdog update to the reset: the timeout of watchdog-mux plus that of the device. */
 export const WATCHDOG_SECONDS = (CLIENT_TIMEOUT_MS + DEVICE_TIMEOUT_MS) / 1000;
 export const LOCK_SECONDS = LOCK_LIFETIME_S;
 export const ROUND_SECONDS = ACTIVE_ROUND_MS / 1000;
@@ -17,10 +17,16 @@ export const HA_TIMEOUTS = {
   fenceDelayS: OFFLINE_DELAY_S,
 };
 
-/** The lock was renewed up to a round before the failure; the CRM and the LRM each act up to a round late. */
+/**
+ * The range of seconds from a failure until HA acts on the expired lock. The lock was renewed up to a round before
+ * the failure, and the CRM and the LRM each act up to a round late.
+ */
 const afterExpiry = { earliest: LOCK_SECONDS - ROUND_SECONDS, latest: LOCK_SECONDS + 2 * ROUND_SECONDS };
 
-/** When the guest starts after the power cut. An expired lock takes two attempts, which costs a master one more round. */
+/**
+ * The range of seconds from the power cut until the guest starts, by whether the failed node was the HA master.
+ * Acquiring an expired lock takes two attempts, which costs a master one more round.
+ */
 export const startSeconds = {
   other: { earliest: afterExpiry.earliest + ROUND_SECONDS, latest: afterExpiry.latest + ROUND_SECONDS },
   master: {

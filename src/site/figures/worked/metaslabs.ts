@@ -1,7 +1,7 @@
 import { metaslabsOf as metaslabsOfVdev } from '../../../simulator/zfs/space/metaslabs.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 
-/** ashift 12. */
+/** The sector size at `ashift=12`. */
 const SECTOR_BYTES = 4096;
 
 /** Number and size of the metaslabs of a vdev that is one whole disk. */

@@ -9,9 +9,9 @@ const DISK_BYTES = 8 * TERABYTE;
 const WIDTH = 4;
 /** The used share of the disks' capacity, as assumed by the lesson. */
 const USED = 0.3;
-/** CERN 2007: about a third of the specified rate. */
+/** The ratio of observed to specified read error rate: about a third in CERN's 2007 study. */
 const CERN_PER_SPECIFIED = 1 / 3;
-/** Within the 2 to 4 % that Schroeder and Gibson found, FAST '07. */
+/** The share of disks replaced per year, within the 2 to 4 % that Schroeder and Gibson found (FAST '07). */
 const REPLACED_PER_YEAR = 0.03;
 const TWELVE_TB = 12 * TERABYTE;
 /** The bytes read per error, on average, at a bit error rate of 10^-14. */

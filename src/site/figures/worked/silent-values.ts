@@ -6,11 +6,11 @@ import { percent, plain } from './worked-value.ts';
  * minimum number of nodes tested.
  */
 const CERN = { corrupt: 22, files: 33_700, errors: 500, nodesHit: 100, nodes: 3_000 } as const;
-/** Kinds of error that the test program found. */
+/** The share of each kind of error that CERN's test program found. */
 const SHARES = { singleBit: 0.1, regions: 0.8 } as const;
 /** FAST '08: share of disks with a checksum mismatch within 17 months. */
 const NETAPP = { nearline: 0.0066, enterprise: 0.0006 } as const;
-/** Assumed by the lesson. */
+/** The numbers of disks and files in the lesson's example, both assumed. */
 const [DISKS, FILES] = [24, 200_000];
 
 /** The probability that at least one of the disks is affected, assuming independence. */

@@ -4,6 +4,7 @@ import { downtimeIn, unavailabilityFromDowntime, yearHours } from '../../../avai
 import { fromAvailability } from '../../../availability/step.ts';
 import { hours, minutes, percent, plain, seconds, type WorkedValue } from './worked-value.ts';
 
+/** An example availability between two classes of the table. */
 const GAP = 0.9995;
 const SERVER_REPAIR_HOURS = 8;
 

@@ -6,7 +6,7 @@ import { type Lang, narrowNoBreakSpace, noBreakSpace } from '../../../i18n/langu
 
 export interface WorkedValue {
   readonly value: number;
-  /** Empty for a bare number. */
+  /** The unit symbol; empty for a bare number. */
   readonly unit: string;
   readonly decimals: number;
   /** The notation for a byte. Without it, the value is a decimal number. */
@@ -26,17 +26,17 @@ export function percent(share: number, decimals: number): WorkedValue {
   return { value: share * 100, unit: '%', decimals };
 }
 
-/** Hours, shown as hours. */
+/** A duration given and shown in hours. */
 export function hours(value: number, decimals: number): WorkedValue {
   return { value, unit: 'h', decimals };
 }
 
-/** Hours, shown as minutes. */
+/** A duration given in hours and shown in minutes. */
 export function minutes(valueHours: number, decimals: number): WorkedValue {
   return { value: valueHours * 60, unit: 'min', decimals };
 }
 
-/** Hours, shown as seconds. */
+/** A duration given in hours and shown in seconds. */
 export function seconds(valueHours: number, decimals: number): WorkedValue {
   return { value: valueHours * 3600, unit: 's', decimals };
 }

@@ -16,7 +16,10 @@ const [d1New] = stripeUpdated.data;
 /** A separate byte for the hex-to-decimal example, so that the text does not give away a question's answer. */
 const SAMPLE = 0x2a;
 
-/** `<name>` with prefix, `<name>.bits` and, as RAID-Z's table shows it, `<name>.byte`. */
+/**
+ * Returns a byte in three notations: `<name>` (hex with prefix), `<name>.bits` and `<name>.byte` (plain hex, as in
+ * the RAID-Z table).
+ */
 function block(name: string, byte: number): Record<string, WorkedValue> {
   return { [name]: prefixedHex(byte), [`${name}.bits`]: bits(byte), [`${name}.byte`]: hexByte(byte) };
 }

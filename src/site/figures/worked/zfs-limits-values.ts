@@ -9,7 +9,7 @@ import { percent, plain, terabytes, type WorkedValue } from './worked-value.ts';
 
 const [KIB, MIB, GIB, TIB] = [2 ** 10, 2 ** 20, 2 ** 30, 2 ** 40];
 const TB = 1e12;
-/** ashift 12. */
+/** The sector size at `ashift=12`. */
 const SECTOR_BYTES = 4 * KIB;
 /** The denominator of the deflate ratio. */
 const DEFLATE_WHOLE = 512;
@@ -70,7 +70,7 @@ const tiny = poolSpace([{ ...geometry({ type: 'disk' }, 1), memberBytes: GIB }])
 const DAILY = 20 * GIB;
 const [PLAN, ACT] = [0.8, 0.9];
 
-// Three disks of 4 TB with 6 TB of data, and a fourth.
+// The expansion example: a RAIDZ1 of three 4 TB disks with 6 TB of data gains a fourth disk.
 const [before, after] = [raidz(1, 3), raidz(1, 4)];
 const [oldData, raw] = [6 * TB, 4 * DISK_BYTES];
 

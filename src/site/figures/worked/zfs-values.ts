@@ -51,7 +51,7 @@ const scrub = { repaired: 38.3 * MIB, mismatches: 331 };
 const estimate = { bytes: 4_237_680, written: 4 * MIB };
 const dedupTable = { bytesInCore: 96.8 * KIB, entries: 256 };
 
-/** OpenZFS: zfs_txg_timeout. */
+/** The transaction group interval (`zfs_txg_timeout` in OpenZFS). */
 const TXG_SECONDS = 5;
 /**
  * Assumed by lesson 5.2: the VM's write rate, the pool's throughput, the database's commit rate and the storage

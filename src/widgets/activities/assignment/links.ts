@@ -10,7 +10,7 @@ export const ASSIGNMENT_PART = 'assignment';
 export const savedAssignmentFragment = (id: string, task?: string) =>
   fragmentTo(ASSIGNMENT_PART, task === undefined ? { id } : { id, task });
 
-/** The page that runs a lab, a drill or a custom exercise. */
+/** Returns the URL of the page that runs an assigned lab, drill or custom exercise. */
 export const taskPath = (lang: Lang, assignment: string, task: string) =>
   pagePath(lang, 'assignment/task') + fragmentTo('task', { assignment, task });
 

@@ -13,7 +13,7 @@ export function timeText(atMs: number, lang: Lang): string {
   return new Date(atMs).toLocaleString(LOCALES[lang], { dateStyle: 'medium', timeStyle: 'short' });
 }
 
-/** "Quiz · 10 questions · 10 min" */
+/** Summarises a task in one line, such as "Quiz · 10 questions · 10 min". */
 export function taskFacts(lang: Lang, task: AssignedTask): string {
   const text = assignmentTexts(lang);
   return [
@@ -25,7 +25,7 @@ export function taskFacts(lang: Lang, task: AssignedTask): string {
     .join(' · ');
 }
 
-/** "3 tasks · about 45 min" */
+/** Formats the number of tasks and their total time, such as "3 tasks · about 45 min". */
 export function totalText(lang: Lang, tasks: readonly AssignedTask[]): string {
   const text = assignmentTexts(lang);
   const count = text.plural('tasks', tasks.length);

@@ -38,7 +38,10 @@ import { usePlayerKeys } from './usePlayerKeys.ts';
 import { VersionSwitch } from './VersionSwitch.tsx';
 
 interface DemoProps extends DemoSource {
-  /** Defaults to the deck's plan on a slide, and to the selected version's plan elsewhere. */
+  /**
+   * The steps to show and their layouts. Defaults to the deck's plan on a slide, and to the selected version's plan
+   * elsewhere.
+   */
   readonly plan?: DemoPlan;
   readonly hosts: readonly string[];
   /** Index of the first step in the short talk. */
@@ -75,7 +78,8 @@ function Demo(props: DemoProps) {
     controls.switchSteps(planOfVersion(next).steps);
   };
 
-  // On the demo's own page, the address holds the position. A run is saved and linked only with the viewer's changes.
+  // On the demo's own page, the URL holds the position. The whole run is saved and linked only if the viewer has
+  // changed it.
   const position = isPage && !isOffScript(play) ? openingFields(outline, play, version) : undefined;
   usePositionInAddress(name, isLoading(play) ? undefined : position, isOffScript(play));
   const { link } = useExercise({

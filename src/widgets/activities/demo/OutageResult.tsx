@@ -1,4 +1,7 @@
-/** Downtime and data loss of this run's power cut, beside the bet on the dual node and the worst case. */
+/**
+ * Shows the downtime and data loss of the demo's power cut, next to the viewer's bet for the dual node and the
+ * worst-case loss.
+ */
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import { spanText } from '../../../i18n/duration.ts';

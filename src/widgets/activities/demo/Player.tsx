@@ -55,7 +55,7 @@ function Aside(props: PlayerProps) {
   );
 }
 
-/** The children are further controls at the end of the bar. */
+/** The demo's caption and control bar. `children` are further controls at the end of the bar. */
 export function Player({ children, ...props }: RenderableProps<PlayerProps>) {
   return (
     <div class="demo-player" data-state={props.play.state.kind}>

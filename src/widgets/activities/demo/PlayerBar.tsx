@@ -1,4 +1,4 @@
-/** The player's controls: on its page, in a lesson and in the speaker's window. */
+/** The demo player's control bar, used on the demo page, in lessons and in the speaker's window. */
 import { ListVideo, Pause, Play, RotateCcw, SkipBack, SkipForward, Undo2 } from 'lucide-preact';
 import { Fragment, type RenderableProps } from 'preact';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -64,7 +64,10 @@ interface Props extends PlayerProps {
   readonly isPrimary?: boolean;
 }
 
-/** All buttons stay in place and focusable in every state, so that the keyboard focus is never lost. */
+/**
+ * Renders the play, step and seek controls. All buttons stay in place and focusable in every state, so that the
+ * keyboard focus is never lost.
+ */
 export function PlayerBar({ children, isPrimary, ...props }: RenderableProps<Props>) {
   const { lang, play, steps, controls, onUse } = props;
   const text = demoTexts(lang);

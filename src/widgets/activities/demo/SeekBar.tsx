@@ -1,4 +1,6 @@
-/** One cell per step, grouped into named chapters. Dragging previews a step, and releasing seeks to it. */
+/**
+ * The demo's seek bar: one cell per step, grouped into chapters. Dragging previews a step, and releasing seeks to it.
+ */
 import type { TargetedPointerEvent } from 'preact';
 import { useState } from 'preact/hooks';
 import { isPlaying, type PlayerProps } from './controls.ts';

@@ -9,7 +9,7 @@ import { PlaybackControls } from './playback-controls.ts';
 export interface ControlProps {
   readonly lang: Lang;
   readonly play: PlaybackStatus;
-  /** Undefined while the script loads. */
+  /** The demo's playback controller. Undefined while the script loads. */
   readonly playback: DemoPlayback | undefined;
 }
 

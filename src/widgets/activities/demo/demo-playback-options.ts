@@ -1,12 +1,13 @@
 import type { ScreenOptions } from './screen.ts';
 import type { StepFiles } from './step-files.ts';
 
+/** Options for playing a demo. `from` is the index of the first step to show. */
 export interface DemoPlaybackOptions extends ScreenOptions {
   readonly from?: number;
   /** Ids of the steps to show. Default: all. */
   readonly chosen?: readonly string[] | undefined;
-  /** Default: true. */
+  /** Whether the demo can also be played by clicks in the web interface. Default: true. */
   readonly canClick?: boolean;
-  /** Without prepared steps, a seek replays the script. */
+  /** Loads the step snapshots prepared at build time. Without them, a seek replays the script. */
   readonly files?: StepFiles | undefined;
 }

@@ -131,7 +131,10 @@ export class DemoPlayback {
     else if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
   }
 
-  /** Adopts the scene's current run: one that came with these link fields, or a fresh one at the step that `opening` names. */
+  /**
+   * Starts playback on the scene's current run: either one restored from a link with these `fields`, or a fresh one
+   * at the step that `opening` names.
+   */
   async begin(fields?: Fields, form = this.screen.form, opening?: Fields): Promise<void> {
     this.screen.choose(form);
     if (this.screen.loading) {
@@ -150,7 +153,7 @@ export class DemoPlayback {
     if (!isTakenOver) await this.returnToStep();
   }
 
-  /** Goes to the step that a link without a run names, or else to the first one. */
+  /** Seeks to the step named in the link fields, or to the first step. Used for links that contain no run. */
   open(fields?: Fields): Promise<void> {
     const opening = openingOf(this.steps, fields);
     if (fields?.form === 'click' || fields?.form === 'type') this.screen.choose(fields.form);
@@ -303,12 +306,15 @@ export class DemoPlayback {
     return this.chosen.find((one) => one >= index) ?? this.steps.length;
   }
 
-  /** A scene that is loading or has crashed ignores inputs. */
+  /** Whether the scene accepts inputs, which it does not while loading or after a crash. */
   get #isSceneReady(): boolean {
     return this.#scene.status.peek() === 'ready';
   }
 
-  /** A command, fault, undo or rewind stops the script. The first input also starts the clock, to show its effect. */
+  /**
+   * Stops the script if the user has entered a command or fault, undone or rewound. The first input also starts the
+   * clock, to show its effect.
+   */
   #detectUserChange(): void {
     const scene = this.#scene;
     const now = scene.mark();

@@ -5,7 +5,10 @@ import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { DemoPosition } from './position-link.ts';
 
-/** Program, subcommand and target. Options and filters differ between versions of the script. */
+/**
+ * Returns a command's first three words (program, subcommand and target), because options and filters differ between
+ * versions of the script.
+ */
 const commandOf = (line: string) => line.split(' ', 3).join(' ');
 
 function startsStep(input: Input, { solution: [first] }: Step): boolean {
@@ -19,8 +22,8 @@ function startsStep(input: Input, { solution: [first] }: Step): boolean {
 }
 
 /**
- * The last milestone that the inputs have started, in the script's order, but not before step `from`. The goals
- * alone cannot tell, because the power cut undoes the results of earlier steps.
+ * Infers the position from the last milestone step that the inputs have started, in the script's order, but not
+ * before step `from`. Checking goals is not enough, because the power cut undoes the results of earlier steps.
  */
 export function inferPosition(
   steps: readonly Step[],

@@ -15,12 +15,15 @@ import { openingOf, planOfVersion, versionOf } from './opening.ts';
 import type { OutlineStep } from './outline.ts';
 import { START_FILE, type StepFiles, stepFileName, stepFilesAt } from './step-files.ts';
 
-/** Delay before the programs load. It keeps the main thread free for the first diagram and any queued command. */
+/**
+ * Delay before the shell programs load. It keeps the main thread free for the first cluster picture and any queued
+ * command.
+ */
 const PROGRAMS_DELAY_MS = 1000;
 
 export interface ScriptSource {
   readonly lang: Lang;
-  /** Defaults to the course's live demo. */
+  /** The steps of a demo recorded by a presenter. Without them, the course's live demo is played. */
   readonly recorded?: readonly Step[] | undefined;
   /** The folder of the precomputed steps, relative to the language's root. Empty in a build that lacks them. */
   readonly stepFolder?: string;
@@ -42,7 +45,10 @@ async function loadLiveDemo(lang: Lang): Promise<readonly Step[]> {
 
 type Script = readonly [typeof import('./demo-playback.ts'), readonly Step[], unknown];
 
-/** Includes the pool view, so that a demo that has started needs no network. */
+/**
+ * Loads the playback code and the demo's steps. It also preloads the pool picture, so that a demo that has started
+ * needs no network.
+ */
 export function loadScript({ lang, recorded }: ScriptSource): Promise<Script> {
   return Promise.all([
     import('./demo-playback.ts'),
@@ -57,7 +63,7 @@ export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | und
 
 /**
  * Loads everything for the initial step. The scene waits for it, so that an empty cluster does not flash up after the
- * prerendered diagram.
+ * prerendered picture.
  */
 function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
   const { scene, outline, from, layout } = source;

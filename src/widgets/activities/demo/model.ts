@@ -12,7 +12,7 @@ import type { Texts } from '../../../i18n/texts.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { DemoText } from './texts.ts';
 
-/** The step on the screen is waiting to start, has started, or shows its result. */
+/** The phase of the displayed step: waiting to start, running, or showing its result. */
 export type Phase = 'ready' | 'running' | 'done';
 
 /** The position and state of playback. `asleep` means that the script has not loaded yet. */
@@ -45,12 +45,12 @@ export const NOT_LOADED_STATUS: PlaybackStatus = {
   outputFrom: 0,
 };
 
-/** The step on the screen. A finished step stays there until the next one starts. */
+/** Returns the index of the displayed step. A finished step stays on the screen until the next one starts. */
 export function shownIndex({ stepIndex, phase }: Pick<PlaybackStatus, 'stepIndex' | 'phase'>): number {
   return phase === 'done' ? stepIndex - 1 : stepIndex;
 }
 
-/** False for a position that was stored with a different selection of steps. */
+/** Whether a playback position is valid for the chosen steps. One stored with a different selection may not be. */
 export function fitsChoice(
   play: Pick<PlaybackStatus, 'state' | 'stepIndex' | 'phase'>,
   chosen: readonly number[],
@@ -74,19 +74,19 @@ export function isOffScript({ state }: PlaybackStatus): boolean {
   return state.kind === 'taken-over' || state.kind === 'failed';
 }
 
-/** A result is shown only while the cluster is as its step left it. */
+/** Whether the step's result is shown, which requires the cluster to be as the step left it. */
 export function showsResult(play: PlaybackStatus): boolean {
   return play.phase === 'done' && !isOffScript(play) && !isLoading(play);
 }
 
-/** Whether the step runs commands. Other steps are visible only in the cluster diagram. */
+/** Whether the step runs commands. Other steps are visible only in the cluster picture. */
 export function hasCommands(step: Step | undefined): boolean {
   return step?.solution.some(({ kind }) => kind === 'command') ?? false;
 }
 
 /**
- * Chooses a slide's panes. Off script, the presenter needs both. By default, the diagram is large while the terminal
- * is empty.
+ * Chooses whether a slide shows the cluster picture, the terminal or both. Off script, the presenter needs both. By
+ * default, the picture is large while the terminal is empty.
  */
 export function layoutOf(
   step: Step | undefined,
@@ -98,7 +98,10 @@ export function layoutOf(
   return chosen ?? (hasOutput ? 'both' : 'picture');
 }
 
-/** The goals that are not met. A talk that 0.2.0 stored has sentences about what is wrong instead, in both languages. */
+/**
+ * The texts of the unmet goals. A talk saved by version 0.2.0 instead has sentences about what is wrong, in both
+ * languages.
+ */
 type Reasons = readonly (string | Readonly<Record<string, string>>)[];
 
 function reasonsText(text: Texts<DemoText>, lang: Lang, reasons: Reasons): string {

@@ -16,7 +16,7 @@ export function planOfVersion(version: Version): DemoPlan {
   return version === 'short' ? { steps: planOfDeck('webinar').steps } : {};
 }
 
-/** Undefined if the fields name no step of this script. */
+/** Parses the opening position from link fields. Returns undefined if they name no step of this script. */
 export function openingOf(
   steps: readonly OutlineStep[],
   fields: Fields | undefined,
@@ -28,7 +28,10 @@ export function openingOf(
     : { stepIndex: index, phase: 'ready' };
 }
 
-/** The short version, unless the link asks for the whole one or for a step that only it has. */
+/**
+ * Chooses the demo's version for a link: the short one, unless the link asks for the whole demo or for a step that
+ * the short one omits.
+ */
 export function versionOf(steps: readonly OutlineStep[], fields: Fields | undefined): Version {
   const opening = openingOf(steps, fields);
   const isShort =

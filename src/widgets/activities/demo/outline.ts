@@ -54,8 +54,8 @@ export function skippedTitles(
 }
 
 /**
- * Returns the step to which a key press on the seek bar moves from step `index`. The index after the last step is the
- * ending.
+ * Returns the step to which a key press on the seek bar moves from step `index`. The index after the last step means
+ * the end of the demo.
  */
 export function indexAfterKey(key: string, steps: readonly ShownStep[], index: number): number | undefined {
   const indexes = steps.map((step) => step.index);

@@ -49,7 +49,7 @@ export class PlaybackControls {
     if (this.#playback?.play.peek().state.kind === 'playing') this.#playback.pause();
   }
 
-  /** Replaces a seek in progress. */
+  /** Seeks to a step, replacing any seek in progress. */
   seek(index: number): void {
     this.#waiting = this.#playback ? [] : [(demo) => demo.seek(index)];
     void this.#playback?.seek(index);
@@ -68,7 +68,7 @@ export class PlaybackControls {
     this.seek(isAtStart ? 0 : index);
   }
 
-  /** Runs now, or when the demo has loaded. */
+  /** Runs the request now, or queues it until the demo has loaded. */
   request(request: Request): void {
     const demo = this.#playback;
     if (demo && !isLoading(demo.play.peek())) request(demo);

@@ -15,7 +15,10 @@ export interface DemoPosition {
 
 const PHASES = ['ready', 'running', 'done'] as const;
 
-/** Only the marks around the shown step are saved. The player reaches other steps by replaying the script. */
+/**
+ * Encodes a position as link fields. Only the start and end marks of the shown step are saved; the player reaches
+ * other steps by replaying the script.
+ */
 export function encodePosition(steps: readonly Step[], position: DemoPosition): Fields {
   const shown = shownIndex(position);
   const marks = position.marks
@@ -29,7 +32,10 @@ export function encodePosition(steps: readonly Step[], position: DemoPosition): 
   };
 }
 
-/** Undefined if the fields name no known position, as in links that hold only a run. */
+/**
+ * Parses a position from link fields. Returns undefined if they name no known position, as in links that hold only a
+ * run.
+ */
 export function decodePosition(steps: readonly Step[], fields: Fields): DemoPosition | undefined {
   const shown = steps.findIndex(({ id }) => id === fields.step);
   const phase = PHASES.find((one) => one === fields.phase);

@@ -2,7 +2,7 @@
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Phase } from './model.ts';
 
-/** 15 characters a second, as for subtitles. */
+/** The reading time per character, at 15 characters a second as for subtitles. */
 const CHARACTER_MS = 1000 / 15;
 /** Extra time to find and read the highlighted line or the measured figures. */
 const EXTRA_MS = { line: 2000, outage: 8000 } as const;

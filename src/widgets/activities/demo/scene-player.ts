@@ -12,7 +12,10 @@ export function isSameMark(one: RunMark, other: RunMark): boolean {
   return one.position === other.position && one.atMs === other.atMs;
 }
 
-/** The script starts after the initial logins, whatever the run contains by now. */
+/**
+ * Creates a player whose first step begins right after the run's initial logins, even if the run already has later
+ * inputs.
+ */
 export function createPlayer(steps: readonly Step[], scene: ClusterScene): DemoPlayer {
   const player = new DemoPlayer(steps, scriptTargetOf(scene));
   const { entries = [], startMs = 0 } = scene.run ?? {};

@@ -142,7 +142,9 @@ export class DemoScreen {
     if (!this.#terminals.isHeld) this.#terminals.clear();
   }
 
-  /** Includes the web interface, so that a demo that has started needs no network. */
+  /**
+   * Loads the click mode code. It also preloads the web interface, so that a demo that has started needs no network.
+   */
   async #loadClicks(): Promise<void> {
     const [clicks] = await importWithRetry(() =>
       Promise.all([import('./click-mode.tsx'), import('../../workbench/browser-view/index.ts')]),

@@ -11,10 +11,13 @@ import {
 import { yieldToPage } from '../../workbench/scene/script-target.ts';
 import { type StepFiles, stepFileName } from './step-files.ts';
 
-/** About as long as the longest replay. A stalled network must not stop a talk. */
+/**
+ * How long to wait for a snapshot before replaying instead, so that a stalled network does not stop a talk. It is
+ * about as long as the longest replay.
+ */
 const DOWNLOAD_WAIT_MS = 1500;
 
-/** `abandoned`: the scene began to load another run, or crashed. */
+/** The state of a seek. `abandoned` means that the scene began to load another run, or crashed. */
 export type SeekProgress = 'seeking' | 'arrived' | 'failed' | 'abandoned';
 
 export interface Seek {
@@ -32,7 +35,7 @@ export class Seeker {
   readonly #scene: ClusterScene;
   readonly #files: StepFiles | undefined;
   #current: { readonly target: number } | undefined;
-  /** The latest prepared step. The run has no checkpoints before it. */
+  /** The index of the step last restored from a snapshot. The run has no checkpoints before it. */
   #restoredIndex = 0;
 
   constructor(scene: ClusterScene, files?: StepFiles) {
@@ -40,7 +43,7 @@ export class Seeker {
     this.#files = files;
   }
 
-  /** Undefined unless a seek is in progress. */
+  /** The index of the step being sought. Undefined if no seek is in progress. */
   get target(): number | undefined {
     return this.#current?.target;
   }
@@ -49,7 +52,7 @@ export class Seeker {
     return this.#current !== undefined;
   }
 
-  /** Reports a seek that cannot start yet. */
+  /** Marks a seek as in progress before it can start, so that the page shows its target. */
   announce(target: number): void {
     this.#current = { target };
   }
@@ -58,7 +61,7 @@ export class Seeker {
     this.#current = undefined;
   }
 
-  /** A later seek replaces this one. */
+  /** Moves the player to the target step. Starting another seek cancels this one. */
   async seek(seek: Seek): Promise<void> {
     const { player } = seek;
     this.#current = seek;
@@ -93,7 +96,10 @@ export class Seeker {
     return discardsChanges === true || player.isScriptedUpTo(start);
   }
 
-  /** Undefined if the download fails, or if it is slow and a replay is possible. */
+  /**
+   * Downloads the target step's snapshot. Resolves to undefined if that fails, or if it is slow and a replay is
+   * possible.
+   */
   #download({ player, target }: Seek): Promise<string | undefined> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(

@@ -1,10 +1,10 @@
-/** Filters that simplify the cluster diagram and the timeline on a slide. */
+/** Filters that simplify the cluster picture and the timeline on a slide. */
 import type { ClusterView, Counter } from '../../workbench/picture/view.ts';
 import type { Phase } from '../../workbench/timeline/phases.ts';
 
 /**
- * Hides installation and configuration, which the terminal already shows. Before the first shown step, only failures
- * matter.
+ * Whether a timeline phase appears on the slide. Installation and configuration are hidden, because the terminal
+ * shows them. Before the first shown step, only failures matter.
  */
 export function isForAudience({ kind, state, atMs }: Phase, firstStepMs: number): boolean {
   if (kind === 'package-installed' || kind === 'configured') return false;

@@ -1,16 +1,19 @@
 /** Downloads the prepared steps that `site/worlds/demo-steps.ts` writes. */
 import type { InputMode } from '../../workbench/input-mode.ts';
 
-/** Gzipped. With the extension `.gz`, some web servers would decompress the file and others would not. */
+/**
+ * Returns the name of a step's gzipped snapshot file. It avoids the extension `.gz`, which some web servers
+ * decompress and others do not.
+ */
 export const stepFileName = (form: InputMode, index: number): string => `${form}-${index}.bin`;
 
 /** The packed World of the demo's Start, before the logins. */
 export const START_FILE = 'start.bin';
 
-/** Resolves to the packed text, or to undefined if its file is missing or damaged. */
+/** Loads a snapshot file by name. Resolves to its text, or to undefined if it is missing or damaged. */
 export type StepFiles = (name: string) => Promise<string | undefined>;
 
-/** A step has up to 0.5 MB. */
+/** The number of snapshots kept in memory. Each takes up to 0.5 MB. */
 const CACHE_SIZE = 8;
 const cache = new Map<string, Promise<string | undefined>>();
 

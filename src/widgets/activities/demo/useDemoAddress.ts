@@ -22,7 +22,10 @@ export function useLinkedFields(name: string, isLinkable: boolean): Fields | und
   return fields;
 }
 
-/** Writes the position once it has changed. It is undefined while the demo loads or is off its script. */
+/**
+ * Writes the demo's position to the URL whenever it changes. `position` is undefined while the demo loads or is off
+ * its script.
+ */
 export function usePositionInAddress(name: string, position: Fields | undefined, isManual: boolean): void {
   const isOpening = useRef(true);
   useEffect(() => {

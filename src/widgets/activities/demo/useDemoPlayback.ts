@@ -18,7 +18,7 @@ import { pageDemoPlaybacks } from './page-playbacks.ts';
 
 interface Options extends ScriptSource {
   readonly hosts: readonly string[];
-  /** Index of the first step, normally and in the short talk. */
+  /** The index of the first step. `shortFrom` replaces it in the short talk. */
   readonly from: number;
   readonly shortFrom?: number | undefined;
   readonly onSlide: boolean;
@@ -30,14 +30,14 @@ interface Options extends ScriptSource {
 function fieldsOfRun(place: SceneLinkOptions, isFirst: boolean): Fields | undefined {
   if (!place.scene.canUndo.peek()) return undefined;
   if (isFirst) return linkedFields(place);
-  // A run that was chosen in the timeline is not the one that the address describes.
+  // A run that was chosen in the timeline is not the one that the URL describes.
   const part = partInAddress(place.name);
   return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
 }
 
 /**
- * A link with a `run` or `form` field determines the input mode. Other links and saved work follow the learner's
- * preference.
+ * Returns the input mode for a run. A link with a `run` or `form` field determines it; other links and saved work
+ * follow the learner's preference.
  */
 function inputModeOfRun(place: SceneLinkOptions, isFirst: boolean): InputMode | undefined {
   const part = partInAddress(place.name);
@@ -47,7 +47,7 @@ function inputModeOfRun(place: SceneLinkOptions, isFirst: boolean): InputMode | 
   return part.fields.run === place.scene.source ? initialInputMode(part.fields) : undefined;
 }
 
-/** Undefined until script, simulator and plan have loaded. */
+/** Returns the demo's playback controller, or undefined until the script, simulator and plan have loaded. */
 export function useDemoPlayback(
   place: SceneLinkOptions,
   options: Options,

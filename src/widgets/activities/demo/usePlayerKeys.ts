@@ -1,4 +1,7 @@
-/** The keys of a video player, while the demo fills the window and no other control needs them. */
+/**
+ * Keyboard shortcuts for the demo: Space plays or pauses, and the arrow keys seek. They apply while the demo fills
+ * the window and no other control needs them.
+ */
 import { useEffect } from 'preact/hooks';
 import type { PlayerProps } from './controls.ts';
 import { isOffScript, shownIndex } from './model.ts';

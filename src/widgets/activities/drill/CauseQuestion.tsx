@@ -10,7 +10,7 @@ import { drillTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly incident: Incident;
-  /** Empty if the learner does not know. */
+  /** Receives the id of the chosen cause, or an empty string if the learner does not know. */
   readonly onAnswer: (id: string) => void;
 }
 

@@ -1,4 +1,4 @@
-/** The page of a drill: reads the case number from the address and loads its incident. */
+/** The page of a drill: reads the case number from the URL and loads its incident. */
 import { useEffect, useState } from 'preact/hooks';
 import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { Incident } from '../../../course/drill/incident.ts';

@@ -1,4 +1,4 @@
-/** The workbench of one drill. The cluster diagram and the timeline stay hidden until the debrief. */
+/** The workbench of one drill. The cluster picture and the timeline stay hidden until the debrief. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { DrillCase } from '../../../course/drill/case-number.ts';
@@ -27,7 +27,7 @@ interface Props extends CaseProps {
   readonly number: number;
   readonly store: TicketStore;
   readonly heading: Pick<WorkbenchProps, 'title' | 'back' | 'link'>;
-  /** Shown above the ticket. */
+  /** Extra content shown above the ticket. */
   readonly note?: ComponentChildren;
   /** Whether the debrief shows pass or fail. */
   readonly isGraded?: boolean;

@@ -4,7 +4,7 @@ import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { drillTexts } from './texts.ts';
 
-/** By the id of a lesson or how-to guide. */
+/** The URL and label of each lesson and how-to guide, by id. */
 export type LessonLinks = Readonly<Record<string, { readonly href: string; readonly label: string }>>;
 
 export interface CaseProps {

@@ -15,7 +15,7 @@ import './server-room.css';
 import { drillTexts } from './texts.ts';
 
 interface Choice extends HardwarePart {
-  /** Names the part in full: `pve1, disk sdc (S4711N13)`. */
+  /** The part's full name, such as `pve1, disk sdc (S4711N13)`. */
   readonly label: string;
 }
 

@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function useGoalsMet({ step }: Incident, scene: ClusterScene): readonly boolean[] {
-  // A string, so that the ticket renders only when a goal changes.
+  // Encode the goal states as a string, so that the ticket re-renders only when one of them changes.
   const states = useComputed(() => {
     scene.version.value;
     scene.generation.value;

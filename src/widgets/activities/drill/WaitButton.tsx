@@ -1,4 +1,4 @@
-/** Skips ahead while the cluster boots, replicates or recovers. */
+/** A button that advances simulated time by a minute, to skip a boot, a replication or a recovery. */
 
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,4 +1,4 @@
-/** Addresses of drills, their attempts in the learner record, and the choice of the next one. */
+/** Helpers for drill cases: their URLs, their attempts in the learner record, and drawing the next one. */
 import { caseNumberOf, type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
@@ -20,7 +20,7 @@ export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): Dril
   return parseCase([ticket], attempt?.case ?? '');
 }
 
-/** A fresh case number. Prefers drills that were never finished, then those that are unsolved. */
+/** Draws a new case number. Prefers drills that were never finished, then those that are unsolved. */
 export function drawCase(record: LearnerRecord, tickets: readonly TicketEntry[]): number {
   const drillIds = tickets.flatMap(({ drills }) => drills);
   const pools = [

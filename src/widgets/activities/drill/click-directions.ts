@@ -1,4 +1,6 @@
-/** The hints, clues and solution of an incident as pages and buttons, derived from their commands. */
+/**
+ * Describes an incident's hints, clues and solution as click paths in the web interface, derived from their commands.
+ */
 
 import { ticketBaseline } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
@@ -33,8 +35,8 @@ export function movesFor(command: Command, world: ShellWorld, inShell = false): 
 }
 
 /**
- * A command without a button is directed to the node's Shell page, or to the host's console if its web interface is
- * unreachable.
+ * Describes how to perform a command in the web interface. One without a button is directed to the node's Shell page,
+ * or to the host's console if its web interface is unreachable.
  */
 function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boolean): PathStep[] {
   const { host } = command;
@@ -56,7 +58,10 @@ function inSentence({ tab, crumbs, command }: PathStep, lang: Lang): string {
   return tab ? `${tab.charAt(0).toLowerCase()}${tab.slice(1)} ${place}` : place;
 }
 
-/** Plays the solution, because a repair changes which nodes answer and which buttons they offer. */
+/**
+ * Describes the solution as a click path. It is simulated along the way, because a repair changes which nodes answer
+ * and which buttons they offer.
+ */
 function solutionSteps({ step }: Incident, start: ShellWorld, lang: Lang): PathStep[] {
   const run = runFrom(start);
   const roomNote = drillTexts(lang)('roomPlace', { tab: overviewTab(lang) });
@@ -67,7 +72,7 @@ function solutionSteps({ step }: Incident, start: ShellWorld, lang: Lang): PathS
   });
 }
 
-/** Needs all of the shell's programs to be loaded. */
+/** Builds the incident's directions for click mode. All of the shell's programs must be loaded. */
 export function clickDirections(incident: Incident, lang: Lang): Directions {
   const { start } = ticketBaseline(incident);
   return {

@@ -12,12 +12,12 @@ import { drillTexts } from './texts.ts';
 export interface Directions {
   /** The ticket's own hints, as Markdown. */
   readonly hints: readonly string[];
-  /** One path per clue. */
+  /** The steps that reveal each clue. */
   readonly clues: readonly (readonly PathStep[])[];
   readonly solution: readonly PathStep[];
 }
 
-/** Replaces each `HOST# COMMAND` in backticks. */
+/** Returns the incident's hints, with each `HOST# COMMAND` in backticks replaced by the result of `describe`. */
 export function hintsWith({ step, start }: Incident, describe: (command: Command) => string): string[] {
   const replace = (code: string): string => {
     const host = start.cluster.hosts.find(({ name }) => code.startsWith(`\`${name}# `))?.name;
@@ -26,11 +26,15 @@ export function hintsWith({ step, start }: Incident, describe: (command: Command
   return step.hints.map((hint) => hint.replace(/`[^`]*`/g, replace));
 }
 
+/** Creates a path step whose breadcrumbs are the given labels. */
 export function stepAt(...labels: readonly string[]): PathStep {
   return { tab: undefined, crumbs: labels.map((label) => ({ label })), groups: [] };
 }
 
-/** A command, a wait or a job in the server room. Empty for any other line. */
+/**
+ * Describes a script line as path steps if it is a command, a wait or a job in the server room. Returns none for
+ * other lines.
+ */
 export function typedSteps(line: ScriptLine, lang: Lang): PathStep[] {
   const text = drillTexts(lang);
   if (line.kind === 'command') return [{ ...stepAt(), command: `${line.host}# ${line.text}` }];

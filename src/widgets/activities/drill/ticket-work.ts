@@ -14,11 +14,12 @@ import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
 import { attemptKey, CLOSED } from './cases.ts';
 
-/** After the ticket's own hints come the commands that show the cause, and then the fix. */
+/** The number of hints added after the ticket's authored ones: the commands that reveal the cause, and then the fix. */
 const GENERATED_HINTS = 2;
 /** The `result` of a saved attempt whose ticket is closed, until the learner names the cause. */
 const ASKING = 'asking';
 
+/** The state of a closed ticket. `isAsking` is true while the learner has yet to name the cause. */
 export interface ClosedTicket {
   readonly debrief: Debrief;
   /** Help used before the ticket was closed, in this and in earlier cases of the drill. */
@@ -41,14 +42,14 @@ export function hasOtherSetup(saved: string, { start }: Incident): boolean {
 export interface TicketStore {
   readonly key: string;
   saved(): Fields | undefined;
-  /** Undefined discards the attempt. The help stays. */
+  /** Saves the attempt. Passing undefined discards it but keeps the counts of help used. */
   save(fields: Fields | undefined): void;
   /** The attempt that was invalidated by a correction of the drill. */
   earlier(): Fields | undefined;
   saveEarlier(fields: Fields): void;
   help(): Help;
   count(kind: HelpKind): void;
-  /** `help` is what was taken before the ticket was closed. */
+  /** Records the drill's result. `help` is the help used before the ticket was closed. */
   finish?(result: DrillResult, help: Help): void;
 }
 
@@ -77,6 +78,7 @@ export function courseTicketStore(store: RecordStore, drillId: string): TicketSt
   };
 }
 
+/** Wraps a store so that it writes only if this browser tab owns the attempt. */
 function ownedStore(scene: ClusterScene, store: TicketStore): TicketStore {
   return {
     ...store,
@@ -90,7 +92,10 @@ export class TicketWork implements AttemptStore {
   readonly key: string;
   readonly hintsMax: number;
   readonly hints = signal(0);
-  /** Set once the ticket is closed. What the learner tries afterwards is neither judged nor saved. */
+  /**
+   * The closed ticket; undefined while it is open. Anything the learner tries after closing is neither graded nor
+   * saved.
+   */
   readonly closing = signal<ClosedTicket | undefined>(undefined);
   readonly isReady = signal(false);
   /** Set if the saved attempt used a fault that the drill no longer has, so that a new attempt has begun. */
@@ -101,7 +106,10 @@ export class TicketWork implements AttemptStore {
   readonly #scene: ClusterScene;
   readonly #store: TicketStore;
   #resumed: Fields | undefined;
-  /** False for an attempt that began in a version that counted only hints. */
+  /**
+   * Whether all kinds of help were counted. False for an attempt begun in a version of the course that counted only
+   * hints.
+   */
   #isCounted = true;
   #hasClaimed = false;
   #isClosingSaved = false;
@@ -127,7 +135,7 @@ export class TicketWork implements AttemptStore {
 
   get earlier(): Fields | undefined {
     const earlier = this.#store.earlier();
-    // In another case, it would give away which cause that one has.
+    // Hide an attempt at a different case, because it would reveal that case's cause.
     return earlier?.case === this.#case ? earlier : undefined;
   }
 
@@ -154,7 +162,10 @@ export class TicketWork implements AttemptStore {
     };
   }
 
-  /** Call it when the scene has its first run. */
+  /**
+   * Marks the ticket as ready and restores its result if it was saved as closed. Call this once the scene has its
+   * first run.
+   */
   opened(): void {
     const saved = this.#resumed;
     if (saved?.result !== undefined && !this.#scene.isIncomplete) {
@@ -234,7 +245,7 @@ export class TicketWork implements AttemptStore {
     };
   }
 
-  /** Leaving an unfinished case of the same drill for this one is a reset. */
+  /** Makes this case the drill's current attempt. Abandoning an unfinished case of the same drill counts as a reset. */
   #claim(): void {
     const saved = this.saved();
     const isAbandoned = saved && saved.case !== this.#case && saved.result !== CLOSED;

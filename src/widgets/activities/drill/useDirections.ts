@@ -6,8 +6,8 @@ import { inputMode } from '../../workbench/input-mode.ts';
 import { type Directions, typedDirections } from './directions.ts';
 
 /**
- * Returns an incident's directions for the learner's input mode; undefined while the click paths load. Use it only
- * once the scene has its run.
+ * Returns an incident's hints, clues and solution for the learner's input mode (typing or clicking); undefined while
+ * the click paths load. Use it only once the scene has started its run.
  */
 export function useDirections(incident: Incident, lang: Lang): Directions | undefined {
   const isClicking = inputMode.value === 'click';

@@ -1,4 +1,7 @@
-/** The certificate of a passed attempt. It lists only what that attempt checked. Printing the page prints only this. */
+/**
+ * The certificate of a passed exam attempt. It lists only the skills that the attempt tested. Printing the page
+ * prints only the certificate.
+ */
 import type { ComponentChildren } from 'preact';
 import { type Attempt, gradeOf, repeatsOf } from '../../../course/exam/attempt.ts';
 import type { WrittenScore } from '../../../course/exam/blueprint.ts';
@@ -22,7 +25,7 @@ interface Props {
   readonly result: PracticalResult;
 }
 
-/** A longer name is set in smaller type. */
+/** The maximum length of a name at full size. A longer name is set in smaller type. */
 const SHORT_NAME = 32;
 
 type Rows = readonly (readonly [name: string, value: string])[];

@@ -1,4 +1,4 @@
-/** The final exam. Which part it shows follows from the learner record alone, so it resumes anywhere. */
+/** The final exam. The part to show is derived from the learner record alone, so the exam can resume at any point. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { readAttempts } from '../../../course/exam/attempt.ts';
 import { incidentsOf, openIncident, withoutRemovedIncident } from '../../../course/exam/incidents.ts';

@@ -1,4 +1,4 @@
-/** An open incident of the practical part. */
+/** Loads and shows the incident (a troubleshooting ticket) that the candidate is working on in the practical exam. */
 import { useMemo } from 'preact/hooks';
 import { caseNumberOf, parseCase } from '../../../course/drill/case-number.ts';
 import type { Attempt } from '../../../course/exam/attempt.ts';

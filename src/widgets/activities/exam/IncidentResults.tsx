@@ -1,4 +1,4 @@
-/** The incidents of an attempt, and the button that draws the next one. */
+/** Lists the incident results of an exam attempt, with a button that starts the next incident. */
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import {
   type ExamIncident,
@@ -19,7 +19,7 @@ interface Props {
   readonly lang: Lang;
   readonly course: ExamCourseData;
   readonly attempt: Attempt;
-  /** An incident is the next step towards a pass. */
+  /** Whether solving an incident is the next step towards passing the exam. Highlights the button. */
   readonly isNext: boolean;
 }
 

@@ -53,7 +53,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
   const { verdict, result } = drawn;
   const before = incidentsOf(attempt).slice(0, -1);
   const name = `exam-incident-${before.length + 1}`;
-  // The incidents of a later attempt have the same names.
+  // Give each mount its own scene, because the incidents of a later attempt reuse the same names.
   const visit = useMemo(() => visits++, []);
   const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
   const save = (run: string | undefined, closed?: ExamIncident['verdict']) => {
@@ -74,7 +74,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
     },
   });
   useEffect(() => saveReachedGoals(incident, scene, session.save), [scene]);
-  // Waiting for the autosave would let a quick reload take an input back.
+  // Save after every input. Waiting for the autosave would let the candidate undo an input by reloading quickly.
   useEffect(() => onLearnerInput(scene, () => save(quickSave(scene))), [scene]);
   useEffect(() => () => scene.setPace('paused'), [scene]);
 

@@ -18,6 +18,7 @@ import { type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
 import { StorageWarning } from './StorageWarning.tsx';
 import { examTexts } from './texts.ts';
 
+/** The exam's sizes and time limits, as placeholder values for its texts. */
 export const RULES = {
   questions: EXAM_SIZE,
   total: TASKS.length,

@@ -1,4 +1,4 @@
-/** All questions by block, with what is answered and flagged. */
+/** The written exam's navigation: one button per question, grouped by block and marked if answered or flagged. */
 import { Flag } from 'lucide-preact';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { BLOCKS, isInBlock } from '../../../course/exam/blueprint.ts';

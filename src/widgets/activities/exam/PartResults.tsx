@@ -1,4 +1,4 @@
-/** The result of the practical part. */
+/** The result card of the practical exam's cluster build, with buttons to start, continue or repeat it. */
 import { type Attempt, continuePractical, startPractical } from '../../../course/exam/attempt.ts';
 import { hasIncidents } from '../../../course/exam/incidents.ts';
 import {

@@ -40,7 +40,7 @@ export function Practical(props: Props) {
     },
   });
   useEffect(() => {
-    // Submitting has stopped the clock of a cluster that the learner now continues with.
+    // Submitting pauses the simulation, so restart it if the learner continues with the same cluster.
     if (scene.status.peek() === 'ready') scene.setPace(PACE);
     return () => scene.setPace('paused');
   }, [scene]);

@@ -1,4 +1,7 @@
-/** The guide of the practical build: one task at a time, in any order, and last the measurements. */
+/**
+ * The guide pane of the practical exam's cluster build. It shows one task at a time, in any order, and then the
+ * failover measurements.
+ */
 import { useMemo, useState } from 'preact/hooks';
 import { type Attempt, submitPractical } from '../../../course/exam/attempt.ts';
 import { nextOpenTask } from '../../../course/exam/next-task.ts';
@@ -32,7 +35,7 @@ interface Props {
   readonly exercise: Exercise;
 }
 
-/** Does nothing if another tab has submitted this part meanwhile. */
+/** Updates and saves the attempt's practical part. Does nothing if another browser tab has submitted it meanwhile. */
 export function changePractical(
   attempt: Attempt,
   { seed }: OpenPractical,
@@ -85,7 +88,8 @@ export function PracticalGuide(props: Props) {
     if (!scene.world) return;
     const { reports, revealedUntilS } = practical;
     const result = gradePractical(scene.world, steps, assignment, reports, Date.now(), revealedUntilS);
-    // The graded cluster is the one to continue with, and nothing is saved after the result.
+    // Save the run now: a learner who continues must get the graded cluster, and nothing is saved once there is a
+    // result.
     const run = scene.status.peek() === 'ready' && !scene.isIncomplete ? quickSave(scene) : undefined;
     if (run !== undefined)
       changePractical(attempt, practical, (now) => ({ ...now, run, revision: exercise.revision }));

@@ -5,7 +5,10 @@ import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
 
-/** The candidate's actions after these tasks also affect the rescue task and the measurements. */
+/**
+ * The tasks that show the measuring instructions in advance, because the candidate's next actions also affect the
+ * rescue task and the measurements.
+ */
 const FAILOVER_TASKS = ['failover', 'master-failover'];
 
 interface Props {

@@ -1,4 +1,7 @@
-/** The verdict on both measurements. A wrong one is explained with the times of the failover. */
+/**
+ * Shows whether the candidate reported the downtime and the data loss correctly. A wrong value is explained with the
+ * times of the failover.
+ */
 import { MISTAKES, type PracticalResult, REPORTS, type Reports } from '../../../course/exam/tasks.ts';
 import type { FailoverTimes } from '../../../course/exercise/facts/failovers.ts';
 import type { Lang } from '../../../i18n/language.ts';

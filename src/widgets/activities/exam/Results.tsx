@@ -21,7 +21,7 @@ import { WrittenResult } from './WrittenResult.tsx';
 interface Props {
   readonly lang: Lang;
   readonly course: ExamCourseData;
-  /** Oldest first. */
+  /** The learner's exam attempts, oldest first. */
   readonly attempts: readonly Attempt[];
   /** The `startedAt` of the attempt that was open on this page until just now. */
   readonly justEnded: number | undefined;

@@ -1,4 +1,4 @@
-/** The time left in the open part. It runs while it is on the page. */
+/** The countdown of the open exam part. The time runs only while this component is mounted. */
 import { Timer as TimerIcon } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Attempt } from '../../../course/exam/attempt.ts';

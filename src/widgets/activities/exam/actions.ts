@@ -1,4 +1,4 @@
-/** Changes to exam attempts. Each one is saved at once. */
+/** Actions that start and update exam attempts. Each change is saved to the learner record at once. */
 
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import {
@@ -33,14 +33,21 @@ export const newSeed = () => Math.floor(Math.random() * 2 ** 31);
 const partOf = (attempt: Attempt) =>
   attempt.clock && `exam:${attemptId(attempt)} ${attempt.practical?.seed} ${incidentsOf(attempt).length}`;
 
-/** The part that this tab was opened with or has started, as opposed to one started in another tab. */
+/**
+ * The key of the exam part that this browser tab was opened with or has started, as opposed to one started in another
+ * tab.
+ */
 let ownPart: string | undefined;
 
+/** Records that this browser tab is working on the attempt's open part. */
 export function enterPart(attempt: Attempt): void {
   ownPart = partOf(attempt);
 }
 
-/** The saved run of the open part. */
+/**
+ * Returns the part of an attempt store that identifies the open exam part and reads its saved run, which `runOf`
+ * selects.
+ */
 export function partWork(attempt: Attempt, runOf: (latest: Attempt) => string | undefined) {
   return {
     key: partOf(attempt) ?? '',
@@ -63,7 +70,10 @@ export function changeAttempt(attempt: Attempt, change: (latest: Attempt) => Att
   recordStore.update((record) => withChange(record, attemptId(attempt), apply, Date.now()));
 }
 
-/** Rejects if the questions cannot be downloaded. */
+/**
+ * Draws the questions and starts a new attempt, unless one is already running. Rejects if the questions cannot be
+ * downloaded.
+ */
 export async function startExam(lang: Lang): Promise<void> {
   const bank = await loadBank(lang, EXAM_MODULES);
   const seed = newSeed();
@@ -95,7 +105,10 @@ export function beginIncident(attempt: Attempt, tickets: readonly TicketEntry[])
   });
 }
 
-/** The debrief that follows shows the solution, so the drill is no longer new to the learner. */
+/**
+ * Saves the cause that the learner named for the open incident. Also records the drill's solution as seen, because
+ * the debrief that follows shows it.
+ */
 export function answerIncident(attempt: Attempt, answer: string, cause: string): void {
   const drill = openIncident(attempt)?.drill;
   changeAttempt(attempt, (latest) => nameCause(latest, answer, cause, Date.now()));

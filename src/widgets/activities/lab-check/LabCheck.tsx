@@ -1,4 +1,7 @@
-/** The tasks of `/nested-lab/` and their check. The pasted text stays in its box; the record gets only the verdicts. */
+/**
+ * Lists the tasks of `/nested-lab/` and checks them against output pasted from the learner's own machines. Only the
+ * verdicts are saved to the learner record, never the pasted output.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { CompiledExercise } from '../../../course/exercise/compile.ts';
 import { readEntry } from '../../../course/record/record.ts';
@@ -29,7 +32,7 @@ interface Props {
   readonly paths: ClickPaths;
 }
 
-/** Output from which no goal can be judged does not replace an earlier result. */
+/** Whether at least one goal could be checked. If not, the result does not replace an earlier one. */
 const showsAnything = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
 
 function LabCheck({ lang, exercise, tasks, paths }: Props) {

@@ -8,7 +8,7 @@ import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import type { PathStep } from '../../workbench/click-path/step.ts';
 import { type LabCheckTexts, lookForText } from './texts.ts';
 
-/** Keyed by task id. The paths use the course's example names. */
+/** The web interface click path of each task, keyed by task id. The paths use the course's example names. */
 export type ClickPaths = Readonly<Record<string, readonly PathStep[]>>;
 
 interface Props {
@@ -52,7 +52,7 @@ function Goal({ text, goal }: { readonly text: LabCheckTexts; readonly goal: Tas
   );
 }
 
-/** A goal that is not met and has no advice of its own gets the instructions of its task. */
+/** Whether to expand the task's instructions, which is the case if an unmet goal has no advice of its own. */
 const needsHint = ({ goals }: Task) => goals.some(({ advice }) => advice?.length === 0);
 
 interface HowToProps {
@@ -61,7 +61,10 @@ interface HowToProps {
   readonly path: readonly PathStep[];
 }
 
-/** A path without any click would only repeat the hint, so just its reason is shown. */
+/**
+ * Shows how to do a task, by clicks and by commands. A path without clicks would only repeat the hint, so just its
+ * note on why the shell is needed is shown.
+ */
 function HowTo({ text, hint, path }: HowToProps) {
   if (path.every(({ command }) => command !== undefined))
     return (

@@ -2,7 +2,10 @@
 import type { PastedResult } from '../../../course/record/sections.ts';
 import type { LabCheckTexts } from './texts.ts';
 
-/** Goals that the learner must check by hand count neither as met nor as missed. */
+/**
+ * Returns the summary of how many goals are met. Goals that the learner must check by hand count neither as met nor
+ * as missed.
+ */
 export function resultText(text: LabCheckTexts, { met, unmet, unseen, byHand }: PastedResult): string {
   const total = met.length + unmet.length + unseen.length;
   return [

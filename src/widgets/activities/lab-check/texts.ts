@@ -1,4 +1,4 @@
-/** The texts of the check on the learner's own machines. */
+/** The interface texts of the lab check, which grades output pasted from the learner's own machines. */
 import de from '../../../../content/i18n/lab-check.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/lab-check.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,4 +1,4 @@
-/** The buttons of an open step: Help, its faults, and at most two more. */
+/** The buttons of an unfinished lab step: Help, one button per fault that the step can inject, and at most two more. */
 import { useComputed } from '@preact/signals';
 import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';

@@ -20,7 +20,7 @@ import { type LoadedLab, loadLab, useGuide } from './useGuide.ts';
 export interface LabHost {
   readonly load: () => Promise<LoadedLab>;
   readonly store: AttemptStore;
-  /** Replaces properties of the workbench. */
+  /** Returns overrides for the workbench's props. */
   readonly workbench: (guide: Guide | undefined) => Partial<WorkbenchProps>;
 }
 

@@ -17,9 +17,9 @@ import { useClickMode } from './useClickMode.ts';
 interface Props extends GuideProps {
   readonly lesson: LessonLink;
   readonly lessons: StepLessons;
-  /** Replaces what follows the last step. */
+  /** A custom screen to show after the last step. */
   readonly ending?: GuideScreen;
-  /** Follows the text of each open step. */
+  /** Extra content shown below the text of each unfinished step. */
   readonly extra?: ComponentChildren;
 }
 

@@ -16,7 +16,7 @@ import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** Unique on the page. */
+  /** The prefix of the form's element ids; must be unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;
   /** Scrolls the guide to the question when it appears. */

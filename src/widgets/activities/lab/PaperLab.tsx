@@ -1,4 +1,4 @@
-/** A lab that needs no cluster: the same guide, with pen and paper. */
+/** A pen-and-paper lab: the lab guide with questions only, and no simulated cluster. */
 
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,6 +1,6 @@
 /**
- * Asks the learner to predict a step's outcome, and later compares the prediction with the result. It is never
- * graded.
+ * Asks the learner to predict a step's outcome, and later compares the prediction with the result. It never counts
+ * towards a grade.
  */
 import { useState } from 'preact/hooks';
 import type { Prediction } from '../../../course/exercise/exercise.ts';
@@ -29,7 +29,7 @@ export function PredictButtons({ lang, onSkip }: { readonly lang: Lang; readonly
   );
 }
 
-/** `onPredict` gets the id of an option. */
+/** The form that asks for a prediction. `onPredict` receives the id of the chosen option. */
 export function Predict({
   lang,
   prediction,
@@ -71,11 +71,13 @@ export function Predict({
 
 interface ResultProps extends Props {
   readonly predicted: string | undefined;
-  /** Undefined until the step's goals are reached. */
+  /**
+   * The prediction's question with the actual outcome marked as right; undefined until the step's goals are reached.
+   */
   readonly outcome: LocalQuestion | undefined;
 }
 
-/** Undefined if the prediction was skipped or is still open. */
+/** Grades the prediction against the outcome; undefined if it was skipped or the outcome is not known yet. */
 function verdictOf({ prediction, predicted, outcome }: Omit<ResultProps, 'lang'>) {
   const index = prediction.options.findIndex(({ id }) => id === predicted);
   const own = outcome && 'options' in outcome ? outcome.options[index] : undefined;

@@ -14,7 +14,10 @@ interface Props {
   readonly answered: readonly string[];
   /** The question whose answer is shown below it. */
   readonly revealed: string | undefined;
-  /** The first question appears after the task was read, so the guide may scroll to it. */
+  /**
+   * Whether to scroll to the first question when it appears. Set this if it appears only after the learner has read
+   * the task.
+   */
   readonly isInView?: boolean;
   readonly onRight: (question: string, answer: Answer) => void;
   readonly onWrong: () => void;

@@ -144,7 +144,7 @@ export function Steps(props: Props) {
       <div class="lab-stack" aria-live="polite">
         {step && isDone ? <Result key={index} {...props} {...{ step, index }} /> : null}
       </div>
-      {/* Stays mounted behind an earlier step, so that a half-entered answer is kept. */}
+      {/* Stays mounted but hidden while an earlier step is viewed, so that a half-entered answer is kept. */}
       <div class="lab-stack" hidden={isDone}>
         {screen?.content}
       </div>

@@ -1,4 +1,4 @@
-/** Advice after a near miss. */
+/** Shows a lab step's warnings about the learner's mistakes, such as a command run on the wrong host. */
 import type { Warning } from '../../../course/exercise/attempt.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -23,7 +23,10 @@ export class LabClock {
   readonly #commands = new Set<string>();
   /** One function per web interface request since the clock started; each returns true while its request is running. */
   #requests: (() => boolean)[] = [];
-  /** Undefined while the clock is paused or the learner runs it from the toolbar. */
+  /**
+   * The simulated time at which to pause. Undefined while the clock is paused or the learner runs it from the
+   * toolbar.
+   */
   #pauseAtMs: number | undefined;
   #limitMs = Number.POSITIVE_INFINITY;
   #afterCommandMs = 0;
@@ -36,7 +39,9 @@ export class LabClock {
     this.#openStep = openStep;
   }
 
-  /** Returns a function that stops watching. */
+  /**
+   * Starts running and pausing the clock in response to the learner's inputs. Returns a function that stops watching.
+   */
   watch(): () => void {
     const stops = [
       onLearnerInput(this.#scene, (input) => this.#onInput(input)),
@@ -66,7 +71,7 @@ export class LabClock {
     this.#runFor(this.#openStep()?.timeoutMs ?? SETTLE_MS);
   }
 
-  /** Call when the goals are reached. Pauses the clock soon, even if the learner started it. */
+  /** Pauses the clock shortly, even if the learner started it. Call this when the goals are reached. */
   windDown(): void {
     if (this.#scene.pace.peek() === 'paused') return;
     const nowMs = this.#scene.nowMs.peek();

@@ -59,7 +59,10 @@ function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLin
   );
 }
 
-/** `own` is a custom ending, for a page that runs the exercise outside the course. */
+/**
+ * Returns the screen shown after the last step. `custom` replaces the default ending on a page that runs the exercise
+ * outside the course.
+ */
 export function endScreen(props: GuideProps, lesson: LessonLink, own: GuideScreen | undefined): GuideScreen {
   const { lang, guide } = props;
   const text = labTexts(lang);

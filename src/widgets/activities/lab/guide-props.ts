@@ -12,7 +12,7 @@ export interface GuideProps {
 
 /** One screen of the guide pane. */
 export interface GuideScreen {
-  /** Default: the step's title. */
+  /** The screen's heading. Defaults to the step's title. */
   readonly title?: string | undefined;
   readonly content: ComponentChildren;
   readonly actions: ComponentChildren;
@@ -24,7 +24,7 @@ export type StepLessons = Readonly<Record<string, Omit<LessonLink, 'path'>>>;
 /** The lesson that a lab belongs to. */
 export interface LessonLink {
   readonly path: string;
-  /** Leads to the lab's card in the lesson. */
+  /** The URL of the lab's card in the lesson. */
   readonly href: string;
   readonly label: string;
   /** True if the link leads to a how-to guide instead of a lesson. */

@@ -69,8 +69,9 @@ export class Guide {
   }
 
   /**
-   * Watches the scene until the returned function is called. `linked` gives the fields that its run was opened with.
-   * `handOver` returns true if another guide takes a new run, because it belongs to another revision.
+   * Watches the scene until the returned function is called. `linked` returns the link fields that the scene's run
+   * was opened with. `handOver` returns true if a new run belongs to another revision of the lab, so that another
+   * guide takes over.
    */
   begin(linked: () => Fields | undefined = () => undefined, handOver?: () => boolean): () => void {
     const stops = [
@@ -78,7 +79,7 @@ export class Guide {
       effect(() => {
         this.#scene.version.value;
         this.#scene.generation.value;
-        // Quiet changes, such as a ZFS transaction group, only move the clock.
+        // Track the clock too: some changes, such as a ZFS transaction group, do not increment `version`.
         this.#scene.nowMs.value;
         untracked(() => this.#update());
       }),
@@ -161,7 +162,10 @@ export class Guide {
     return this.#inputsIn(this.#stepStart);
   }
 
-  /** Undoes the learner's own faults that would defeat this button. A node may be unplugged on purpose just before it starts. */
+  /**
+   * Undoes faults that the learner added and that would stop this repair button from working. A power-on keeps the
+   * current step's faults, because a node may be unplugged on purpose just before it starts.
+   */
   prepareFor(button: Fault): void {
     const inputs = this.#inputsIn(0, button.kind === 'heal' ? undefined : this.#stepStart);
     for (const fault of repairsFor(button, this.lab, inputs))
@@ -175,14 +179,16 @@ export class Guide {
     this.#scene.apply({ kind: 'hardware.fault', fault });
   }
 
-  /** Runs the clock. For a step without commands, also shows the cluster diagram. */
+  /** Runs the clock. For a step without commands, also shows the cluster picture. */
   wait(): void {
     if (this.lab.kind === 'lab' && commandsOf(this.step?.solution ?? []).length === 0)
       this.subject.show('cluster');
     this.clock.wait();
   }
 
-  /** Leaves a result. Only now does the next step's setup, such as its fault, happen. */
+  /**
+   * Moves from a finished step's result to the next step, and only then applies that step's setup, such as its fault.
+   */
   next(): void {
     if (!this.#isHeld) return;
     const hasSetup = this.#lacksSetup;
@@ -208,7 +214,7 @@ export class Guide {
     if (!this.view.peek().aside) this.#report({ kind });
   }
 
-  /** `option` is '' when the learner skips the prediction. */
+  /** Records the learner's prediction for the current step. `option` is '' if they skip it. */
   predict(option: string): void {
     this.#change({ predicted: { ...this.view.peek().predicted, [this.#run.step?.id ?? '']: option } });
     this.#report({ kind: 'predicted' });
@@ -258,7 +264,10 @@ export class Guide {
     return this.view.peek().openIndex < this.#run.stepIndex;
   }
 
-  /** True as a step with a setup begins, and again after a reset or an undo has taken some of it back. */
+  /**
+   * Whether the current step's setup has yet to be applied: when the step begins, or after a reset or undo reverted
+   * part of it.
+   */
   get #lacksSetup(): boolean {
     const needed = this.#run.step?.setup?.filter(({ kind }) => kind !== 'advance') ?? [];
     if (this.#isHeld) return needed.length > 0;
@@ -272,7 +281,7 @@ export class Guide {
   #openStep(): Step | undefined {
     const { isReady, aside } = this.view.peek();
     const step = isReady && !aside && !this.#run.evaluate().isReached ? this.#run.step : undefined;
-    // A command that is tried beside a result must not start the next step's long wait.
+    // A command run while a step's result is still shown must not start the next step's long wait.
     return step && this.#isHeld ? { ...step, waitMs: undefined } : step;
   }
 
@@ -314,7 +323,10 @@ export class Guide {
     this.#update({ isOpening: true });
   }
 
-  /** A guided lab names the host anyway. Elsewhere, choosing it is part of the task. */
+  /**
+   * Opens the terminal of the step's first command if the lab is guided or the active terminal's host is off.
+   * Otherwise choosing the host is part of the task.
+   */
   #chooseTerminal(step: Step | undefined): void {
     const { world } = this.#scene;
     const host = commandsOf(step?.solution ?? [])[0]?.host;
@@ -365,7 +377,7 @@ export class Guide {
     });
   }
 
-  /** Most clock ticks change nothing and must not render the guide again. */
+  /** Updates the view only if its content changes, so that most clock ticks do not re-render the guide. */
   #change(change: Partial<LabView>): void {
     const next = { ...this.view.peek(), ...change };
     if (JSON.stringify(next) !== JSON.stringify(this.view.peek())) this.view.value = next;

@@ -6,13 +6,19 @@ import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClickGuide } from './click/click-guide.ts';
 import type { Guide } from './guide.ts';
 
-/** `redo` resets the step before it performs it. */
+/**
+ * The help on offer: show a `hint`, show `where` to click, `do` the step for the learner, `redo` it (reset, then do),
+ * `stop` doing it, or reveal the question's `answer`.
+ */
 export type HelpLevel = 'hint' | 'where' | 'do' | 'redo' | 'stop' | 'answer';
 
 const isAction = ({ kind }: ScriptLine): boolean => kind === 'command' || kind === 'fault';
 const isCommand = ({ kind }: Input): boolean => kind === 'shell.line' || kind === 'shell.request';
 
-/** A drill gives only its hints. `clicks` is undefined until its code has loaded. */
+/**
+ * Returns the help that the Help button offers next, if any. A drill offers only hints. `clicks` is undefined until
+ * its code has loaded.
+ */
 export function nextHelp(
   guide: Guide,
   clicks: ClickGuide | undefined,
@@ -35,11 +41,17 @@ export interface StepMoves {
   /** The step's fault buttons, except the one for the fault that the learner has just caused. */
   readonly faults: Step['buttons'];
   readonly offersWait: boolean;
-  /** Undefined while the next move is made outside the guide, or time is passing. */
+  /**
+   * The highlighted button: a fault, Wait, the shortcut to the next tab or terminal (`open`), Check (`answer`) or
+   * Reset. Undefined while the next action is outside the guide, or the clock is running.
+   */
   readonly primary: Step['buttons'][number] | 'wait' | 'open' | 'answer' | 'reset' | undefined;
 }
 
-/** The first action of the solution that the learner has not matched. Commands are only counted, because any may serve. */
+/**
+ * Returns the first action of the solution that the learner has not performed. Commands are counted rather than
+ * compared, because a different command may also work.
+ */
 function openAction(
   { solution }: Step,
   inputs: readonly Input[],
@@ -76,13 +88,13 @@ export function stepMoves(
       warnings.length > 0);
   const primary = (): StepMoves['primary'] => {
     if (clicks?.activity.value === 'doing') return undefined;
-    // Only guided labs push the reset. Elsewhere the warning often suggests a repair, which teaches more.
+    // Only guided labs highlight Reset. Elsewhere the warning often suggests a repair, which teaches more.
     if (warnings.length > 0) return guide.lab.guided ? 'reset' : undefined;
     if (!isReached && kind === 'fault')
       return faults.find(({ fault }) => !caused.includes(formatFault(fault)));
     if (kind === 'command') return tracked?.elsewhere.value ? 'open' : undefined;
     if (isReached) return 'answer';
-    // A typed command that missed its goal is more likely wrong than slow.
+    // Do not suggest waiting after a typed command: if it missed the goal, it is more likely wrong than slow.
     const isSlow = tracked || step.clock === 'manual' || !inputs.some(isCommand);
     return isPaused && isSlow ? 'wait' : undefined;
   };

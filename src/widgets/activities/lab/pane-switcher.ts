@@ -6,7 +6,10 @@ import { browserOf, showTab } from '../../workbench/browser.ts';
 import type { WorkbenchPane } from '../../workbench/props.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
-/** Returns the cluster diagram for a step that begins with a fault or only waits, and otherwise the terminal. */
+/**
+ * Returns the pane for a step: the cluster picture if it begins with a fault or only waits, and otherwise the
+ * terminal.
+ */
 export function paneOf({ solution }: Step): WorkbenchPane {
   return solution.find(({ kind }) => kind === 'command' || kind === 'fault')?.kind === 'command'
     ? 'terminal'

@@ -1,6 +1,6 @@
 /**
- * Finds extra repairs for a step's repair button. A learner may have cut off a node in the diagram instead of with
- * the step's button, and that must be undone too.
+ * Finds extra repairs for a step's repair button. A learner may have cut off a node in the cluster picture instead of
+ * with the step's button, and that must be undone too.
  */
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { formatFault } from '../../../course/script/directives.ts';

@@ -1,4 +1,7 @@
-/** On a lab's own page, a saved run continues in the revision that it began in, and a new run gets the current one. */
+/**
+ * Selects the revision of a lab on its own page: a saved run continues in the revision that it began in, and a new
+ * run gets the current one.
+ */
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import { revisionIn } from '../../../course/exercise/revision.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
@@ -7,7 +10,7 @@ import { loadExercise, playableRevision } from '../../workbench/exercises.ts';
 export const isEarlierRevision = ({ id, revision }: Exercise): boolean =>
   revision !== playableRevision(id, undefined);
 
-/** Undefined if the run with these fields belongs to this revision. */
+/** Loads the revision of the exercise that a run's saved `fields` need; undefined if that is the one already loaded. */
 export function loadOtherRevision(
   { id, lang, revision }: Exercise,
   fields: Fields | undefined,

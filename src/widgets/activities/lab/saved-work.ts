@@ -7,7 +7,10 @@ import { recordStore } from '../../ui/record/store.ts';
 
 const keyOf = (path: string, name: string) => `quorate-kept ${path} ${name}`;
 
-/** The first release saved a lab's work under its lesson's path. Moves it, unless the lab page has newer work. */
+/**
+ * Moves a lab's saved work from its lesson's path, where the first release stored it, to the lab's path, unless newer
+ * work is there. Returns whether it moved anything.
+ */
 export function moveLessonWork(name: string, lessonPath: string, labPath: string): boolean {
   const from = keyOf(lessonPath, name);
   const to = keyOf(inRootLanguage(labPath), name);
@@ -24,6 +27,6 @@ export function resumeAddress(name: string, labPath: string): string | undefined
   if (recordStore.get('runs', workId(labPath, name))) return labPath;
   const [openedWith, fragment] = readSessionStorage(keyOf(inRootLanguage(labPath), name))?.split('\n') ?? [];
   if (fragment === undefined) return undefined;
-  // Work that continued from a link is not restored at the plain address.
+  // Work that began from a shared link is restored only if the URL includes the fragment.
   return openedWith === JSON.stringify({ kind: 'absent' }) ? labPath : `${labPath}${fragment}`;
 }

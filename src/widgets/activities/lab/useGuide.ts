@@ -72,7 +72,7 @@ export function useGuide(load: () => Promise<LoadedLab>, place: GuideOptions) {
         void other?.then((exercise) => startGuide(parts, exercise));
         return other !== undefined;
       };
-      // A page with a store of its own has chosen the revision.
+      // A page that supplies its own store has already chosen the revision, so the guide never switches to another.
       stop = guide.value.begin(linked, store ? undefined : handOver);
     };
     void all.then(([parts]) => {

@@ -7,11 +7,11 @@ export type Demonstration = 'mistake' | 'way-back';
 
 export interface LabView extends StepState {
   readonly isReady: boolean;
-  /** The number of finished steps. The goals, warnings and questions are those of the next. */
+  /** The number of finished steps. The goals, warnings and questions belong to the first unfinished step. */
   readonly stepIndex: number;
   /** The step that the learner has opened. While it is less than `stepIndex`, its result is shown. */
   readonly openIndex: number;
-  /** The next step's setup will take back what the learner has done since the result. */
+  /** Whether the next step's setup will undo the inputs that the learner made while the result was shown. */
   readonly undoesInputs?: boolean;
   /** The question whose answer the learner has asked for. */
   readonly revealed?: string | undefined;
@@ -22,7 +22,7 @@ export interface LabView extends StepState {
   readonly hints: number;
   readonly aside?: Demonstration | undefined;
   readonly hasFailed?: boolean | undefined;
-  /** The saved attempt claimed a later step than its replay reaches. */
+  /** Whether the learner was moved back because replaying the saved attempt did not reach the saved step. */
   readonly isSetBack?: boolean;
 }
 

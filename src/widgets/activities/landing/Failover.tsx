@@ -18,7 +18,7 @@ import { FailoverRun, SPEED } from './failover-run.ts';
 interface Props {
   readonly lang: Lang;
   readonly texts: typeof de;
-  /** Rendered on the server. */
+  /** The picture's initial state, rendered on the server. */
   readonly initial: ClusterView;
   readonly sandboxHref: string;
 }

@@ -7,9 +7,12 @@ import type { Input } from '../../../simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { PictureScene } from '../../workbench/picture/usePicture.ts';
 
-/** A failover takes three to four minutes, which this shows in under ten seconds. */
+/** The time-lapse factor. It shows a failover of three to four minutes in under ten seconds. */
 export const SPEED = 25;
-/** Longer than a failover, and than a boot followed by a replication run. */
+/**
+ * The maximum simulated time per fault or repair: longer than a failover, and than a boot followed by a replication
+ * run.
+ */
 const RUN_FOR_MS = 400_000;
 const MAX_TICK_MS = 500;
 

@@ -15,7 +15,7 @@ interface Props {
   /** Name of the scene on this page. */
   readonly scene: string;
   readonly scenario: string | Start;
-  /** Rendered on the server. */
+  /** The picture's initial state, rendered on the server. */
   readonly initial: ClusterView;
   readonly title: string;
   readonly resetLabel: string;

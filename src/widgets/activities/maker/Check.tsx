@@ -12,7 +12,7 @@ export const hasPassed = (result: CheckResult) => 'problems' in result && result
 
 interface CheckProps {
   readonly lang: Lang;
-  /** Passing a new array restarts the check. */
+  /** The contents of the exercise files to check. Passing a new array restarts the check. */
   readonly files: readonly string[];
   /** Called for each file as soon as it is checked. */
   readonly onResult: (result: CheckResult, index: number) => void;
@@ -54,7 +54,10 @@ export function Check({ lang, files, onResult }: CheckProps) {
 interface ProblemsProps {
   readonly lang: Lang;
   readonly result: CheckResult;
-  /** The advice is about the recording, and not about the lines of a file. */
+  /**
+   * Whether the exercise was recorded in the maker. The advice then refers to the recording instead of lines in a
+   * file.
+   */
   readonly isRecorded?: boolean;
 }
 

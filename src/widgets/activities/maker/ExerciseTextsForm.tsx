@@ -14,7 +14,7 @@ interface FieldProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  /** If set, the field is a text area. */
+  /** The number of rows of a text area. Without it, the field is a single-line input. */
   readonly rows?: number;
   readonly hint?: string | undefined;
   /** The validation error that blocks submission. */

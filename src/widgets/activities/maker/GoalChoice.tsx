@@ -1,4 +1,4 @@
-/** The checks that changed in each step, to choose its goals from. */
+/** Lets the trainer choose each recorded step's goals from the checks whose result changed during that step. */
 import type { GoalOffer } from '../../../course/maker/goals.ts';
 import type { RecordedExercise } from '../../../course/maker/record.ts';
 import type { Lang } from '../../../i18n/language.ts';

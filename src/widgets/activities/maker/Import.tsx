@@ -28,7 +28,10 @@ interface Batch {
   readonly files: readonly string[];
 }
 
-/** Another exercise with the same id is never replaced. */
+/**
+ * Saves an imported exercise unless an identical one exists. If its id is taken, it gets a new one, so that nothing
+ * is overwritten.
+ */
 function add({ readStandaloneExercise, freeId, rewriteId }: Tools, text: string): Outcome['result'] {
   const read = readStandaloneExercise(text);
   if ('problem' in read) return { refusal: read };

@@ -35,7 +35,9 @@ interface EditProps extends RowProps {
   readonly setEdits: (words: Words | undefined) => void;
 }
 
-/** The changed file is checked again before it replaces the saved one. */
+/**
+ * The form for editing a saved exercise's texts. The changed file is checked again before it replaces the saved one.
+ */
 function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps) {
   const text = makerTexts(lang);
   const root = useRef<HTMLDivElement>(null);

@@ -1,4 +1,6 @@
-/** The stages at the workbench: prepare the cluster and mark the start, then solve the task. */
+/**
+ * The exercise maker's recording stages: the trainer prepares the cluster and marks the start, then solves the task.
+ */
 import { Flag } from 'lucide-preact';
 import { useMemo, useState } from 'preact/hooks';
 import { type Action, actionsOf, busyHost, type Mark } from '../../../course/maker/marks.ts';

@@ -1,4 +1,4 @@
-/** The stages after the recording: goals, texts, the check and sharing. */
+/** The exercise maker's stages after recording: choosing goals, writing texts, checking and sharing. */
 import { useMemo, useState } from 'preact/hooks';
 import type { CheckResult } from '../../../course/maker/check-file.ts';
 import type { RecordedExercise } from '../../../course/maker/record.ts';
@@ -27,7 +27,7 @@ interface Props extends DraftSession {
   readonly recorded: RecordedExercise;
 }
 
-/** One entry for each step that is recorded now. */
+/** Returns the draft's texts with exactly one entry per recorded step. */
 function wordsOf({ words, marks }: Draft): FormTexts {
   const steps = marks.slice(1).map((_, index) => words.steps[index] ?? { title: '', task: '', hints: '' });
   return { ...words, steps };

@@ -12,7 +12,7 @@ const count = z.int().check(z.gte(0));
 const draftSchema = z.object({
   version: z.literal(1),
   stage: z.enum(['build', 'solve', 'goals', 'texts', 'check', 'share']),
-  /** The start, and then the end of each step. */
+  /** The marked points in the recorded run: the start of the exercise, and then the end of each step. */
   marks: z.array(z.object({ position: count, afterMs: count })),
   /** Per step: the chosen checks as JSON, or null while the suggested one applies. */
   goals: z.array(z.nullable(z.array(z.string()))),
@@ -21,7 +21,7 @@ const draftSchema = z.object({
     title: z.string(),
     steps: z.readonly(z.array(z.object({ title: z.string(), task: z.string(), hints: z.string() }))),
   }),
-  /** Set once the exercise is saved, so that a later check replaces the saved version. */
+  /** The id of the saved exercise, once there is one, so that a later check replaces the saved version. */
   id: z.optional(z.string()),
 });
 
@@ -42,7 +42,7 @@ export type DraftWithRun = z.infer<typeof fileSchema>;
 
 export const exerciseDraftFile = draftFile('exercise', fileSchema);
 
-/** If storing either the draft or its run fails, the offered export contains both. */
+/** Writes the draft or its run to browser storage. If that fails, the user is offered an export that contains both. */
 function store(key: string, text: string): void {
   storeOrReport(key, text, exerciseDraftFile.name, () =>
     exerciseDraftFile.write({ draft: readDraft(), run: readDraftRun() }),

@@ -1,4 +1,7 @@
-/** Reads and writes exercise files. It brings YAML and the schema along, so it is imported on demand. */
+/**
+ * Re-exports the functions that read and write exercise files. They depend on the YAML library and the schema, so
+ * this module is imported on demand.
+ */
 
 export { BYTES_MAX, readYaml } from '../../../course/exercise/read.ts';
 export { readStandaloneExercise } from '../../../course/maker/standalone-exercise.ts';

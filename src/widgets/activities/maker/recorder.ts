@@ -1,4 +1,4 @@
-/** Records an exercise on the page. It needs the whole simulator, so it is imported on demand. */
+/** Converts the trainer's run into an exercise. This needs the whole simulator, so the module is imported on demand. */
 
 import type { Task } from '../../../course/base/task.ts';
 import type { RecordedRun } from '../../../course/demo/clicks-as-commands.ts';

@@ -13,7 +13,7 @@ export const importedDraft = signal<DraftWithRun | undefined>(undefined);
 /** Incremented whenever an exercise is saved or deleted. */
 export const savedExercisesVersion = signal(0);
 
-/** `exercise check` finds files with this ending in a folder. */
+/** Returns an exercise's download file name, with the suffix by which `exercise check` finds files in a folder. */
 export const exerciseFileName = (id: string) => fileNameOf([id], 'exercise.yaml');
 
 export function saveExercise(id: string, file: string): void {

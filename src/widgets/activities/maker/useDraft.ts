@@ -19,11 +19,12 @@ import {
 } from './draft.ts';
 import { importedDraft } from './saved-exercises.ts';
 
+/** The name of the maker's scene, also used as its key in links and storage. */
 export const MAKER = 'maker';
 
 export interface DraftSession {
   readonly draft: Draft;
-  /** The last change has removed a mark, because the run no longer has it. */
+  /** Whether an undo or reset has just removed the marked start or the end of a step from the run. */
   readonly hasLostMark: boolean;
   /** Accepts or rejects a run from the sandbox or a file. Set only while one is waiting to replace unfinished work. */
   readonly onOffer: ((isAccepted: boolean) => void) | undefined;
@@ -41,7 +42,7 @@ export function useDraft(scene: ClusterScene): DraftSession {
   const [state, setState] = useState({ draft: EMPTY_DRAFT, hasLostMark: false });
   const [offered, setOffered] = useState<DraftWithRun>();
   const latest = useRef(state.draft);
-  /** `scene.runs` of the run that the marks belong to. */
+  /** The value of `scene.runs` for the run that the marks belong to. */
   const markedRun = useRef(1);
   const replace = (draft: Draft, hasLostMark = false) => {
     latest.current = draft;

@@ -1,4 +1,7 @@
-/** Writes the marked run as scripts and finds its goals, again whenever the marks change. */
+/**
+ * Converts the trainer's run into scripts and candidate goals, and does so again whenever the marks (step boundaries)
+ * change.
+ */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Mark } from '../../../course/maker/marks.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -8,7 +11,10 @@ import type { Recording } from './recorder.ts';
 
 export type Recorder = typeof import('./recorder.ts');
 
-/** Undefined while it is being computed, and without `marks`. */
+/**
+ * Returns the recorded exercise or the reason why recording failed; undefined while it is being computed, or without
+ * `marks`.
+ */
 export function useRecording(
   scene: ClusterScene,
   recorder: Recorder | undefined,

@@ -1,6 +1,6 @@
 /**
- * The editable assumptions. The Corosync links and the QDevice can also override the pasted output, to try an
- * improvement.
+ * The form for the assumptions that "My cluster" makes about a pasted cluster. The Corosync links and the QDevice can
+ * also override the pasted output, to try an improvement.
  */
 import {
   ASSUMPTION_RANGES,

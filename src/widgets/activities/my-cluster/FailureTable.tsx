@@ -25,7 +25,7 @@ interface RowProps {
   readonly onOpen: () => void;
 }
 
-/** A link to the anchor would replace a shared cluster in the address. */
+/** Moves the focus to a risk's entry. An anchor link would overwrite a shared cluster in the URL fragment. */
 function showRisk(finding: Finding): void {
   document.getElementById(riskElementId(finding))?.focus();
 }

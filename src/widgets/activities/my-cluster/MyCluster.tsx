@@ -1,4 +1,7 @@
-/** The page "My cluster". The pasted text stays in its box; only the inventory made from it goes anywhere else. */
+/**
+ * The "My cluster" page, which analyses command output pasted from a real cluster. The pasted output never leaves its
+ * text box; only the inventory parsed from it is passed on.
+ */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { type Cluster, defaultAssumptions } from '../../../my-cluster/inventory.ts';
@@ -17,7 +20,7 @@ import '../../ui/drawings/tones.css';
 
 interface Imported {
   readonly cluster: Cluster;
-  /** Absent for a cluster from a link or from the other language. */
+  /** The parsed paste. Absent if the cluster came from a link or was restored after a language switch. */
   readonly paste?: Paste;
 }
 

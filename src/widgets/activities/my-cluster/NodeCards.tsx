@@ -12,7 +12,7 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 import { builderFields, plannerFields } from './pool-links.ts';
 
 const GUESTS_PER_NODE = 24;
-/** In a large cluster the nodes share this number. */
+/** The maximum number of guests shown in total, divided evenly among the nodes. */
 const GUESTS_IN_ALL = 120;
 
 function PoolLine({

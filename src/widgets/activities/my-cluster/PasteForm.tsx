@@ -1,4 +1,4 @@
-/** The paste box, its file input, and the command that collects everything. */
+/** The form for pasting or uploading a cluster's command output, with the shell command that collects that output. */
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
 import { decodeFile } from '../../../course/files/decode-file.ts';

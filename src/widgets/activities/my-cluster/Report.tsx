@@ -1,4 +1,7 @@
-/** Everything below the paste box: the verdict, the risks, what was not checked, the failures, and the input. */
+/**
+ * The "My cluster" report: the verdict, the risks, what was not checked, the simulated failures, and the parsed
+ * input.
+ */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import type { Assumptions, Cluster } from '../../../my-cluster/inventory.ts';
@@ -71,7 +74,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
   const assessment = useMemo(() => assess(text, cluster, rows), [cluster, rows]);
   const { findings, notChecked } = assessment;
   const { date, isAnonymised } = cluster.inventory;
-  // The report renders again for every simulated row. Memoised elements are skipped.
+  // The report re-renders for every simulated failure. Memoising these elements keeps them from re-rendering with it.
   const risks = useMemo(() => <Risks {...{ lang, cluster, assessment, rows }} />, [assessment]);
   const nodes = useMemo(() => <NodeCards {...{ lang, cluster }} />, [cluster]);
   const heading = useRef<HTMLHeadingElement>(null);

@@ -1,4 +1,4 @@
-/** The risks by severity, each with its fix. */
+/** Lists the risks found in a pasted cluster by severity, each with its fix. */
 import { Fragment } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
@@ -16,7 +16,7 @@ interface Props {
   readonly lang: Lang;
   readonly cluster: Cluster;
   readonly assessment: Assessment;
-  /** The whole table; absent until it is finished. */
+  /** The results of all simulated failures; absent until the simulation has finished. */
   readonly rows?: readonly Row[];
 }
 
@@ -114,7 +114,7 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
 }
 
 export function Risks(props: Props) {
-  // Each trial needs a worker, so only one is open.
+  // Simulating a fix needs its own worker, so only one fix is tried at a time.
   const [tried, setTried] = useState<Finding>();
   return (
     <ul class="mc-risks">

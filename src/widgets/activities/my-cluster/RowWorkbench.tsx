@@ -28,7 +28,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** The node with the failed disk, or else one that keeps running. */
+/** Returns the node whose terminal to open: the one with the failed disk, or else one that keeps running. */
 function hostToWatch({ failure: { kind, node } }: Row, hosts: readonly string[]): string {
   return (kind === 'disk' ? node : hosts.find((host) => host !== node)) ?? hosts[0] ?? '';
 }

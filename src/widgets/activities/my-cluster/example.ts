@@ -1,6 +1,7 @@
 /**
- * The collecting command's output for a made-up cluster. Its weak points: mail has no replica, a single disk was added to the
- * pool on atlas, files depends on one NAS, wiki has no backup, and corosync has one link.
+ * Example input for "My cluster": the output of `COLLECT_COMMAND` on a made-up cluster. Its weak points: VM `mail`
+ * has no replica, a single disk was added to the pool on node `atlas`, VM `files` depends on one NAS, container
+ * `wiki` has no backup, and Corosync has one link.
  */
 export const EXAMPLE = `==== Quorate: start ====
 root@atlas:~# pvecm status

@@ -1,4 +1,7 @@
-/** Carries the report to the page in the other language, or across the reload after a failed download. The tab holds it only until that page has opened. */
+/**
+ * Preserves the "My cluster" report across a language switch, or the reload after a failed download. The cluster
+ * stays in session storage only until the next page has opened.
+ */
 import type { Cluster } from '../../../my-cluster/inventory.ts';
 import { readSessionStorage, writeSessionStorage } from '../../ui/browser/web-storage.ts';
 import { RELOAD_EVENT } from '../../ui/frame/download-notice.ts';
@@ -7,7 +10,10 @@ import { decodeCluster, encodeCluster, WIDGET_ID } from './share-link.ts';
 
 const KEY = 'quorate-my-cluster-switch';
 
-/** Saves the cluster when the language link or that reload is chosen. Returns a function that removes the listeners. */
+/**
+ * Saves the cluster when the user switches the language or reloads after a failed download. Returns a function that
+ * removes the listeners.
+ */
 export function carryOnLanguageSwitch(cluster: Cluster): () => void {
   const carry = () => writeSessionStorage(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
   const onClick = ({ target, ctrlKey, metaKey, shiftKey, altKey }: MouseEvent): void => {

@@ -4,7 +4,7 @@ import type { ClusterView, GuestItem } from '../../workbench/picture/view.ts';
 
 const GUEST_IN_TEXT = /\b(?:VM|CT)\s(\d+)\b/g;
 
-/** Keeps the end too, which often tells similar guests apart. */
+/** Shortens a long name in the middle, because the end often distinguishes similar guests. */
 function shorten(name: string): string {
   return name.length > 11 ? `${name.slice(0, 7)}…${name.slice(-3)}` : name;
 }

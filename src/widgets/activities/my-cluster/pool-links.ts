@@ -37,8 +37,8 @@ export function builderFields(pool: Pool, diskGb: number): Fields {
 }
 
 /**
- * The target mirrors each single disk, or else has one more vdev like the first.
- * Undefined if the pool is too large for the planner, or a dRAID.
+ * Returns the link fields for the expansion planner. The proposed layout mirrors each single disk, or else adds a
+ * vdev like the first. Undefined if the pool is too large for the planner or uses dRAID.
  */
 export function plannerFields(pool: Pool, diskGb: number): Fields | undefined {
   const vdevs = dataVdevs(pool);

@@ -1,4 +1,4 @@
-/** A cluster in a link: the inventory and the assumptions as compressed JSON. */
+/** Encodes a cluster's inventory and assumptions as compressed JSON for a share link, and decodes them. */
 import { inflateSync, strFromU8 } from 'fflate';
 import * as z from 'zod/mini';
 import { fromBase64Url } from '../../../course/files/base64-url.ts';
@@ -20,13 +20,13 @@ export function encodeCluster({ inventory, assumptions }: Cluster, keepsNames: b
   return { v: FORMAT, data: packFile(json) };
 }
 
-/** Versions 1 and 2 are deflated without a checksum. */
+/** Decompresses the data of link versions 1 and 2, which are deflated without a checksum. */
 function unpackLegacy(data: string, bytesMax: number): ReturnType<typeof unpackFile> {
   const json = inflateSync(fromBase64Url(data), { out: new Uint8Array(bytesMax + 1) });
   return json.length > bytesMax ? { problem: 'too-large', bytesMax } : { text: strFromU8(json) };
 }
 
-/** Undefined for a damaged link. */
+/** Decodes the cluster from a link's fields; undefined if the link is damaged. */
 export function decodeCluster({ v, data = '' }: Fields): Cluster | 'too-large' | undefined {
   if (v !== FORMAT && v !== '2' && v !== '1') return undefined;
   if (data.length > DATA_LENGTH_MAX) return 'too-large';

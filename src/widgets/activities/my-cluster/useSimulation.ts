@@ -4,9 +4,9 @@ import type { ReportPart, Row } from '../../../my-cluster/report/types.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 
 export interface FailureSimulation {
-  /** `done` only if every failure was simulated. */
+  /** The job's phase. It is `done` only if every failure was simulated. */
   readonly phase: Phase;
-  /** Empty while it runs; incomplete after a cancel or an error. */
+  /** One result per simulated failure. Empty while the job runs; incomplete after a cancellation or an error. */
   readonly rows: readonly Row[];
   readonly done: number;
   readonly total?: number;
@@ -15,7 +15,7 @@ export interface FailureSimulation {
   readonly cancel: () => void;
 }
 
-/** Typing in an assumption should not start a simulation with every key. */
+/** The delay before simulating again, so that editing an assumption does not start a job on every keystroke. */
 const DEBOUNCE_MS = 300;
 const NOTHING: readonly never[] = [];
 

@@ -1,4 +1,7 @@
-/** A learner's attempt in the workbench: the assignment's Start and the journal. Nothing done here is stored. */
+/**
+ * Replays a learner's attempt in the workbench for the trainer, from the assignment's Start and the journal of
+ * inputs. Nothing done here is stored.
+ */
 import { useEffect, useRef } from 'preact/hooks';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { Journal } from '../../../course/assignment/hand-in.ts';
@@ -28,7 +31,7 @@ interface Props {
 
 export function AttemptWorkbench({ lang, title, task, result, start, journal, onClose }: Props) {
   const text = resultsTexts(lang);
-  // A page keeps its scenes, so all attempts at one task share one.
+  // Scenes live as long as the page, so all attempts at the same task share one scene.
   const name = `attempt-${fingerprintOf(start)}`;
   const scene = openScene(name, { scenario: start, lang, pace: 'paused' });
   const terminal = terminalControllerOf(scene, []);

@@ -22,7 +22,7 @@ interface Props {
   readonly lang: Lang;
   readonly tasks: readonly AssignedTask[];
   readonly attempt: Attempt;
-  /** Undefined if the task has no cluster. */
+  /** The task's initial cluster state; undefined if the task has no cluster. */
   readonly start: Start | undefined;
   readonly onClose: () => void;
 }

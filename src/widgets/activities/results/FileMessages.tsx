@@ -1,4 +1,4 @@
-/** A message for each file that is not in the table, with its name and the cause. */
+/** Lists each dropped file that is missing from the results table, with its name and the reason. */
 import { HAND_INS_MAX, type Inbox, type RejectedFile } from '../../../course/assignment/inbox.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import type { Lang } from '../../../i18n/language.ts';

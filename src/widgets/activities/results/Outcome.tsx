@@ -17,6 +17,7 @@ export function StatusWord({ text, status }: { readonly text: ResultsTexts; read
   return <Status tone={TONES[status]}>{text(`status.${status}`)}</Status>;
 }
 
+/** Returns how many of a task's goals or questions were met, as text; undefined without an attempt. */
 export function metText(text: ResultsTexts, task: AssignedTask, result: TaskResult): string | undefined {
   if (!isAttempt(result) || result.items.length === 0) return undefined;
   const values = { met: metCount(result), total: result.items.length };

@@ -47,7 +47,8 @@ export function Report({ lang, tickets, id, assignment, handIns: all, onRemove }
   }, [phase]);
 
   const isRunning = phase === 'running';
-  // Every result from the worker renders this component, but the table changes only with the revision.
+  // Every result from the worker re-renders this component, so rebuild the table only when the gradebook's `revision`
+  // changes.
   const results = useMemo(() => {
     const remove = (received: ReceivedHandIn) => {
       onRemove(received);

@@ -14,11 +14,11 @@ import { metText, StatusWord } from './Outcome.tsx';
 import { helpText, type ResultsTexts, resultsTexts, taskTitle, timeText } from './texts.ts';
 import './results-table.css';
 
-/** More columns do not fit across a sheet of paper. */
+/** The maximum number of task columns that fit across a printed page. */
 const PRINTED_TASKS_MAX = 5;
-/** A longer table gets its own scroll bar. */
+/** The number of rows above which the table gets its own scroll bar. */
 const UNSCROLLED_ROWS_MAX = 15;
-/** A longer table lays out only the rows in view. */
+/** The number of rows above which the browser lays out only those in view. */
 const EAGER_ROWS_MAX = 100;
 
 interface Shared {

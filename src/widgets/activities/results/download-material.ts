@@ -12,7 +12,10 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { loadExerciseModule } from '../../workbench/exercises.ts';
 
-/** A lab or ticket that is written in TypeScript is code, which cannot be posted to the worker. */
+/**
+ * Loads an exercise for grading. Returns undefined if it is unknown or written in TypeScript, because code cannot be
+ * posted to the worker.
+ */
 async function loadExercise(id: string, lang: Lang, revision: number) {
   try {
     const module = await loadExerciseModule(id, lang, revision);
@@ -34,7 +37,7 @@ async function loadPaperLab(id: string, lang: Lang, revision: number): Promise<P
   );
 }
 
-/** Skips modules that this version of the course lacks; their files return 404. */
+/** Loads the questions with these keys. Skips modules that this version of the course lacks; their files return 404. */
 async function loadKnownQuestions(keys: readonly string[], lang: Lang): Promise<Questions> {
   const modules = [...new Set(keys.map(moduleOfKey))].filter((module) => /^M\d+$/.test(module));
   const banks = modules.map(async (module) => {

@@ -1,4 +1,7 @@
-/** The worker's side of grading. Code cannot be posted, so the worker has the `checks.ts` of every built-in exercise. */
+/**
+ * The worker job that grades hand-ins. Functions cannot be posted to a worker, so it bundles the `checks.ts` of every
+ * built-in exercise.
+ */
 import { gradeAll } from '../../../course/assignment/grade/grade.ts';
 import type { GradePart, GradeRequest } from '../../../course/assignment/grade/material.ts';
 import type { ExerciseCode } from '../../../course/exercise/exercise.ts';

@@ -1,4 +1,4 @@
-/** The page's side of grading: the material for the job `grade`. */
+/** Loads the exercises and questions that the worker's `grade` job needs. Runs on the main thread. */
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import type { GradingMaterial } from '../../../course/assignment/grade/material.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
@@ -8,7 +8,10 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
 export type { GradePart, GradeRequest, GradingMaterial } from '../../../course/assignment/grade/material.ts';
 
-/** Rejects when questions cannot be downloaded; the next call tries again. An unknown task is no error. */
+/**
+ * Downloads an assignment's grading material. Rejects if questions cannot be downloaded; the next call tries again.
+ * An unknown task is not an error.
+ */
 export async function loadMaterial(
   assignment: Assignment,
   lang: Lang,

@@ -1,4 +1,7 @@
-/** The part of the inbox that needs the schemas, and is downloaded with the first file. */
+/**
+ * Parses the hand-in and assignment files dropped on the results page. It needs the schemas, so it is loaded with the
+ * first file.
+ */
 import { readAssignment } from '../../../course/assignment/assignment.ts';
 import { HAND_IN_FILE } from '../../../course/assignment/hand-in.ts';
 import { type Inbox, withKnownAssignment } from '../../../course/assignment/inbox.ts';
@@ -13,7 +16,7 @@ export async function readFile(file: File): Promise<DroppedFile> {
     : readDroppedFile(file.name, read.text);
 }
 
-/** Adds those of the trainer's assignments that a hand-in or the link names. */
+/** Adds the assignments saved in the trainer's browser to the inbox, if a hand-in or the URL refers to them. */
 export function withOwnAssignments(inbox: Inbox): Inbox {
   const named = new Set([inbox.chosenId, ...inbox.handIns.map(({ assignment }) => assignment.id)]);
   return ownAssignments

@@ -16,7 +16,7 @@ export function resultsTexts(lang: Lang): ResultsTexts {
 
 export const isQuestions = ({ kind }: AssignedTask) => kind === 'quiz' || kind === 'exam';
 
-/** The number tells tasks with the same title apart. */
+/** Returns a task's title, numbered so that tasks with the same title can be told apart. */
 export function taskTitle(tasks: readonly AssignedTask[], task: AssignedTask): string {
   return `${tasks.indexOf(task) + 1}. ${plainText(task.title)}`;
 }

@@ -1,4 +1,4 @@
-/** Grades whatever has no result yet, batch by batch in the worker. */
+/** Grades the hand-ins that have no result yet, in batches in the worker. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { Gradebook, nextBatch } from '../../../course/assignment/gradebook.ts';
@@ -11,7 +11,10 @@ import { type GradePart, type GradeRequest, type GradingMaterial, loadMaterial }
 /** Each render totals the whole table and allocates memory, so results are batched for this long. */
 const REDRAW_MS = 1000;
 
-/** `unloaded`: the course's exercises or questions could not be downloaded. */
+/**
+ * The reason why grading stopped: the trainer `cancelled` it, the worker failed (`broken`), or the course's exercises
+ * or questions could not be downloaded (`unloaded`).
+ */
 type Stop = 'cancelled' | 'broken' | 'unloaded';
 
 interface Input {

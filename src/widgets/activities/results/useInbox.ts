@@ -1,4 +1,7 @@
-/** Reads dropped files one after the other, and finds their assignments among the trainer's own. It stores nothing. */
+/**
+ * Holds the files dropped on the results page. Reads them in order and looks up their assignments among those saved
+ * in this browser. Nothing is persisted.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { EMPTY_INBOX, type Inbox, withFile, withFixedChoice } from '../../../course/assignment/inbox.ts';
 import type { DroppedFile } from '../../../course/assignment/received.ts';

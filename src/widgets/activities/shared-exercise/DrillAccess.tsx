@@ -1,6 +1,6 @@
 /**
- * The root password and the server room jobs, which a drill with steps offers instead of click paths and fault
- * buttons.
+ * Shows the root password and a menu of hardware jobs for the technician. A drill with steps offers these instead of
+ * click paths and fault buttons.
  */
 
 import { useMemo, useState } from 'preact/hooks';

@@ -1,4 +1,7 @@
-/** An exercise with steps and a cluster, in the workbench of the course's labs. A drill hides the state until it is solved. */
+/**
+ * Runs a shared or assigned exercise with steps and a cluster in the lab workbench. A drill hides the cluster's state
+ * until it is solved.
+ */
 import { useEffect, useMemo } from 'preact/hooks';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';

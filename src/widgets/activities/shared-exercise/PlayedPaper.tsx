@@ -1,4 +1,4 @@
-/** An exercise without a cluster, in the guide of the course's paper labs. */
+/** Runs a shared or assigned exercise that needs no cluster, using the guide of the pen-and-paper labs. */
 import { useMemo } from 'preact/hooks';
 import PaperLab from '../lab/PaperLab.tsx';
 import { NextLink, Note } from './GuideExtras.tsx';

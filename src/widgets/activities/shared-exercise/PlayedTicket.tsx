@@ -1,4 +1,4 @@
-/** One case of a ticket, in the workbench of the course's drills. */
+/** Runs a shared or assigned troubleshooting ticket in the drill workbench. */
 import type { Incident } from '../../../course/drill/incident.ts';
 import { TicketWorkbench } from '../drill/DrillView.tsx';
 import { Note } from './GuideExtras.tsx';

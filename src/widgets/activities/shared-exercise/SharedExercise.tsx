@@ -1,4 +1,4 @@
-/** The page of a shared exercise: plays the one in the address, or asks for a file. */
+/** The page for shared exercises: runs the exercise encoded in the URL, or asks for a file. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
@@ -19,7 +19,7 @@ interface Props {
 
 const loadPlayer = () => import('./open.tsx');
 
-/** A chosen file goes into the address, so that a reload and the language switch find it again. */
+/** Asks for an exercise file and encodes it in the URL, so that it survives a reload or a language switch. */
 function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?: string }) {
   const text = sharedTexts(lang);
   const [message, setMessage] = useState('');

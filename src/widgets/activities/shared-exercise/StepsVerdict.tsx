@@ -13,7 +13,10 @@ import { noteTexts, resultsTexts } from '../results/texts.ts';
 import { gradeOwnWork } from './own-verdict.ts';
 import { sharedTexts } from './texts.ts';
 
-/** `finished`: the saved work, once its steps are done. The last verdict stays while later work is graded. */
+/**
+ * Grades the learner's work in the background and returns the verdict. `finished` is the saved work, once all steps
+ * are done. The previous verdict stays while newer work is graded.
+ */
 export function useOwnVerdict(
   exercise: Exercise,
   start: Start,

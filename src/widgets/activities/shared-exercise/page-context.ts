@@ -18,6 +18,6 @@ export interface ExercisePageContext {
   /** The closing message, shown with the `next` link. */
   readonly ending: string;
   readonly next: Link;
-  /** An address that opens the same exercise for someone else. */
+  /** Returns a URL for sharing the exercise. */
   readonly link?: (() => string) | undefined;
 }

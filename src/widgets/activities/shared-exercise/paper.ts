@@ -1,7 +1,7 @@
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { PaperSteps } from '../lab/usePaperProgress.ts';
 
-/** An exercise without a cluster as plain data, with its answers worked out. */
+/** An exercise without a cluster, converted to plain data with precomputed answers. */
 export interface PaperExercise extends PaperSteps, Pick<Exercise, 'id' | 'revision' | 'title' | 'tool'> {
   readonly goal: string;
 }

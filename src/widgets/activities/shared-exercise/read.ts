@@ -9,7 +9,7 @@ import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 
-/** Returns the link without the origin. `text` is the content of the exercise file. */
+/** Returns the link that opens an exercise, without the origin. `text` is the content of the exercise file. */
 export function exerciseLink(lang: Lang, text: string): string {
   return pagePath(lang, 'exercise') + fragmentTo(EXERCISE_PART, { file: packFile(text) });
 }
@@ -22,7 +22,7 @@ export function exerciseProblemText(lang: Lang, refusal: StandaloneProblem): str
   return `${text(`problem.${cause}`, { line, field })} ${text('problem.detail', { message })}`;
 }
 
-/** One sentence for each cause, with its lines. */
+/** Formats an exercise file's YAML warnings: one sentence per cause, with the affected line numbers. */
 export function exerciseWarningTexts(lang: Lang, warnings: readonly YamlWarning[]): readonly string[] {
   return [...Map.groupBy(warnings, ({ cause }) => cause)].map(([cause, found]) =>
     sharedTexts(lang)(`warning.${cause}`, { line: found.map(({ line }) => line).join(', ') }),

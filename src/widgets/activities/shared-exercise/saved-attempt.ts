@@ -49,7 +49,7 @@ export class SavedAttempt {
     this.#write(this.saved(), withHelp(this.help(), kind));
   }
 
-  /** Records a failure for the task list. It is not included in a hand-in. */
+  /** Records whether the attempt failed, for display in the task list. This is not included in a hand-in. */
   noteVerdict(isFailed: boolean): void {
     const key = failureKey(this.key);
     if (isFailed) this.#store.set('runs', key, { marks: this.#entry.marks ?? '' });
@@ -146,7 +146,7 @@ export class StepsStore implements PaperStore {
     this.#attempt.save(fields);
   }
 
-  /** An undo or a reset takes back the answers of the steps that it reopens. */
+  /** Returns the answers that are still valid. An undo or a reset discards those of the steps that it reopens. */
   #standingAnswers(progress: Fields): Answers {
     const { step, answered } = readProgress(progress, this.#exercise);
     const ids = this.#exercise.steps.map(({ id }) => id);

@@ -1,4 +1,7 @@
-/** Builds the Start of an exercise from a file before its workbench opens. The scene then finds it in the cache. */
+/**
+ * Checks that an exercise file's initial cluster can be built before its workbench opens. The built cluster is
+ * cached, so the scene does not build it again.
+ */
 
 import type { Task } from '../../../course/base/task.ts';
 import { ScriptError } from '../../../course/script/script.ts';
@@ -8,11 +11,11 @@ export const SETUP_SECONDS_MAX = 60;
 
 export interface SetupProblem {
   /**
-   * `command`: a line of the script failed. `too-long`: it took too much simulated time. `too-slow`: it took too much
-   * real time.
+   * Why the setup failed. `command`: a line of the script failed. `too-long`: it took too much simulated time.
+   * `too-slow`: it took too much real time. `start`: any other error.
    */
   readonly cause: 'command' | 'start' | 'too-long' | 'too-slow';
-  /** In English. */
+  /** The technical error message, always in English. */
   readonly message: string;
 }
 
@@ -22,7 +25,10 @@ function problemOf(error: unknown): SetupProblem {
   return { cause: error instanceof ScriptError ? 'command' : 'start', message };
 }
 
-/** Only the time spent computing counts, so a slow download or a tab in the background is no failure. */
+/**
+ * Runs `build` and returns the problem, if any. Only computing time counts towards the limit, so a slow download or a
+ * background tab does not fail it.
+ */
 export function* trySetup(
   build: Task<unknown>,
   now = () => performance.now(),

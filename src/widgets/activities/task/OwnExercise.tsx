@@ -1,4 +1,7 @@
-/** A task whose exercise the assignment itself holds. Only such a task downloads the YAML reader and the schema. */
+/**
+ * Runs a custom exercise whose file is embedded in the assignment. Only such a task downloads the YAML reader and the
+ * schema.
+ */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { readStandaloneExercise } from '../../../course/maker/standalone-exercise.ts';

@@ -6,7 +6,7 @@ import { useAddressFields } from '../shared-exercise/useAddressFields.ts';
 import type { TaskCourseData } from './TaskView.tsx';
 import { taskTexts } from './texts.ts';
 
-// A static import would move the simulator into the chunk that every cluster diagram needs.
+// A static import would move the simulator into the chunk that every cluster picture needs.
 const loadView = () => import('./TaskView.tsx');
 
 function Task(course: TaskCourseData) {

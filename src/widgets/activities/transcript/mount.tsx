@@ -1,4 +1,4 @@
-/** Puts the transcript workbench on the page. Downloaded when the first Run button is pressed. */
+/** Mounts the workbench that runs a lesson's terminal transcripts. Loaded when the first Run button is pressed. */
 
 import { render } from 'preact';
 import type { Transcript } from '../../../course/run/transcript.ts';
@@ -19,7 +19,10 @@ const container = document.createElement('div');
 container.style.display = 'contents';
 let presses = 0;
 
-/** ZFS work shows the pool, everything else the cluster. */
+/**
+ * Chooses the pool view for a transcript that uses ZFS but no guest or cluster commands, and otherwise the cluster
+ * picture.
+ */
 function viewFor({ steps }: Transcript): WorkbenchView {
   const lines = steps.flatMap(({ inputs }) =>
     inputs.map((input) => (input.kind === 'shell.line' ? input.text : '')),
@@ -28,14 +31,14 @@ function viewFor({ steps }: Transcript): WorkbenchView {
   return uses(/\b(zpool|zfs|zdb)\s/) && !uses(/\b(qm|pct|pvesr|pvecm|ha-manager)\s/) ? 'pool' : 'cluster';
 }
 
-/** `source` is the line whose button was pressed. */
+/** Opens the workbench and plays step `index` of the transcript. `source` is the line whose Run button was pressed. */
 export async function runStep(
   transcript: Transcript,
   index: number,
   source: HTMLElement,
   takesFocus: boolean,
 ): Promise<void> {
-  // Directly after the transcript, where Tab and screen readers reach it next.
+  // Insert the workbench directly after the transcript, so that Tab and screen readers reach it next.
   const block = source.closest('.sl-markdown-content > *') ?? source;
   if (block.nextElementSibling !== container) block.after(container);
   openDock(name, source);
@@ -55,7 +58,7 @@ export async function runStep(
   if (takesFocus && source.contains(document.activeElement)) focusTerminal(name);
 }
 
-/** Opens the run in the page's address. */
+/** Opens the workbench with the run encoded in the page's URL. */
 export function openLinkedRun(): void {
   if (!container.isConnected) document.querySelector('.sl-markdown-content')?.prepend(container);
   openDock(name);

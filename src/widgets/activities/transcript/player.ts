@@ -28,7 +28,10 @@ export class TranscriptPlayer {
     this.#terminals = terminal;
   }
 
-  /** The latest call wins. Input by the reader ends a time-lapse. */
+  /**
+   * Plays step `index`, after fast-forwarding through the earlier steps. A newer call cancels this one, and any input
+   * by the reader ends the time-lapse.
+   */
   async play(transcript: Transcript, index: number, isAnimated: boolean): Promise<void> {
     const request = ++this.#request;
     this.isPlaying.value = true;
@@ -73,7 +76,7 @@ export class TranscriptPlayer {
     if (transcript.isOpenEnded) scene.setPace('10');
   }
 
-  /** Yields after each piece of work: true at the end of a time-lapse frame. */
+  /** Applies the inputs in small pieces and yields after each one: true at the end of a time-lapse frame. */
   *#apply(inputs: readonly Input[]): Generator<boolean> {
     for (const input of inputs) {
       if (input.kind !== 'advance') {

@@ -1,4 +1,7 @@
-/** The bet on a power cut. It is saved in the learner record, so that later simulations can show it too. */
+/**
+ * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the learner record, so
+ * that later simulations can show it too.
+ */
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';

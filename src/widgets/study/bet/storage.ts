@@ -1,4 +1,7 @@
-/** Saves the bet in the learner record or, in a slide deck, in the running talk. */
+/**
+ * Stores the bet, the learner's guess of the downtime and data loss after a power cut, in the learner record. In a
+ * slide deck it is kept with the running talk instead.
+ */
 import { recordStore } from '../../ui/record/store.ts';
 import { type Bet, readBet, type StoredBet, writeBet } from './model.ts';
 import { talkBet } from './talk-bet.ts';
@@ -11,7 +14,10 @@ export function storedBet(): StoredBet {
   return readBet(storedText());
 }
 
-/** The bet lasts only as long as the page if storage refuses it (`memory`) or holds a newer record (`locked`). */
+/**
+ * Saves the bet and returns where: in the learner record (`placed`) or the `talk`. It lasts only as long as the page
+ * if storage rejects it (`memory`) or holds a record from a newer version (`locked`).
+ */
 export function storeBet(bet: Bet): 'placed' | 'memory' | 'locked' | 'talk' {
   if (isInTalk()) {
     talkBet.value = writeBet(bet);

@@ -27,7 +27,10 @@ interface State {
 
 const blank: State = { draft: emptyBetDraft, placed: undefined, isOpen: true, status: 'start' };
 
-/** `asked` lists the architectures to bet on. A saved bet that covers more keeps them all. */
+/**
+ * Returns the bet form's state and actions. `asked` lists the architectures to bet on; a saved bet that covers more
+ * keeps them all.
+ */
 export function useBet(asked: readonly Architecture[]) {
   const [state, setState] = useState<State>(blank);
   // Read the saved bet before the user can type, or it would overwrite their input.

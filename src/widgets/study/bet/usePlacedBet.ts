@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Bet } from './model.ts';
 import { onBetChange, storedBet } from './storage.ts';
 
-/** Undefined if no bet was placed, and until browser storage has been read. */
+/** Returns the placed bet; undefined if there is none, and until browser storage has been read. */
 export function usePlacedBet(): Bet | undefined {
   const [bet, setBet] = useState<Bet | undefined>(undefined);
   useEffect(() => {

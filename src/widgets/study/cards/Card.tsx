@@ -23,7 +23,7 @@ interface Props {
 export function showCard(card: Element | null | undefined): void {
   if (!card) return;
   card.scrollIntoView({ block: 'nearest' });
-  // The face is turning at this moment, so only the card's own position is reliable.
+  // Measure the card rather than its face, whose position is unreliable during the flip animation.
   const headerPx = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
   if (card.getBoundingClientRect().top < headerPx) card.scrollIntoView({ block: 'start' });
 }

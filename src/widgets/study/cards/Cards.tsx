@@ -29,7 +29,7 @@ import { useCards } from './useCards.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** In the order in which the course explains them. */
+  /** All cards, in the order in which the course explains their subjects. */
   readonly cards: readonly CardFace[];
   readonly modules: readonly Module[];
 }

@@ -16,12 +16,12 @@ export const KINDS = ['term', 'command', 'figure', 'question'] as const;
 
 /** A card in the page's language. For commands and key figures, `term` is the front and `meaning` the back. */
 export interface CardFace {
-  /** Absent for a term of the glossary. */
+  /** The kind of card; absent for a glossary term. */
   readonly kind?: 'command' | 'figure';
   readonly id: string;
   readonly module: string;
   readonly term: string;
-  /** An abbreviation spelt out. */
+  /** The full form of the term if it is an abbreviation; otherwise empty. */
   readonly full: string;
   readonly meaning: string;
   /** Whether the card can be asked in reverse. False if the explanation gives the term away. */

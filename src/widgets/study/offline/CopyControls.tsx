@@ -19,7 +19,7 @@ export function CopyControls({ lang, of, copy }: Props) {
   const { status, bytes, received } = copy;
   const size = bytes === undefined ? '' : ` (${megabytes(lang, bytes)})`;
   const hasButton = ['absent', 'loading', 'saved', 'outdated'].includes(status);
-  // One button changes its label, so that it keeps the focus.
+  // Save and Remove share one button with a changing label, so that it keeps the focus.
   const action = status === 'saved' ? 'remove' : 'save';
   const button = (kind: 'save' | 'remove') => (
     <button

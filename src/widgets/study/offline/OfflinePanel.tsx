@@ -1,4 +1,4 @@
-/** The offline copies of both languages, the page's own first. */
+/** Shows the status and controls of each language's offline copy, starting with the page's language. */
 
 import { CircleCheck, CloudDownload, RefreshCw } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';

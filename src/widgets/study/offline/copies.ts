@@ -2,13 +2,16 @@
 import type { Lang } from '../../../i18n/language.ts';
 import { CATALOG_PATH, type Catalog, type Offer, unpack } from './pack.ts';
 
-/** Only the cache in use has this entry. It is written last, so an interrupted download changes nothing. */
+/**
+ * The cache entry that marks a copy as the one in use. It is written last, so an interrupted download changes
+ * nothing.
+ */
 const MARKER = 'offline/in-use';
 
 export type Versions = Readonly<Partial<Record<Lang, string>>>;
 
 export class OfflineCopies {
-  /** Absolute address of the site's root. */
+  /** The absolute URL of the site's root. */
   readonly root: string;
 
   constructor(root: string) {
@@ -24,7 +27,10 @@ export class OfflineCopies {
     return Object.fromEntries(names.reverse().map((name) => name.split(' ').slice(-2)));
   }
 
-  /** `onProgress` gets the bytes received so far. */
+  /**
+   * Downloads a language's offline pack and makes it the copy in use. `onProgress` receives the bytes downloaded so
+   * far.
+   */
   async save(lang: Lang, offer: Offer, onProgress?: (bytes: number) => void): Promise<void> {
     let received = 0;
     const counter = new TransformStream<Uint8Array, Uint8Array>({
@@ -62,7 +68,7 @@ export class OfflineCopies {
     });
   }
 
-  /** A saved file. One with a content hash in its name may also come from the previous version. */
+  /** Looks up a saved file. A file with a content hash in its name may also come from the previous version. */
   async match(path: string): Promise<Response | undefined> {
     const isHashed = /^_astro\/|\.pf_\w+$/.test(path);
     for (const cacheName of await (isHashed ? this.#names() : this.#namesInUse())) {
@@ -76,7 +82,7 @@ export class OfflineCopies {
     return `quorate-offline ${this.root} ${lang ? `${lang} ` : ''}`;
   }
 
-  /** Newest first. */
+  /** Returns the cache names of one language or of all, newest first. */
   async #names(lang?: Lang): Promise<string[]> {
     return (await caches.keys()).filter((name) => name.startsWith(this.#prefix(lang))).reverse();
   }

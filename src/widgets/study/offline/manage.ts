@@ -11,7 +11,10 @@ export function outdatedLanguages(saved: Versions, catalog: Catalog): Lang[] {
   return LANGUAGES.filter((lang) => saved[lang] !== undefined && saved[lang] !== catalog[lang].version);
 }
 
-/** Outdated copies are updated too, because the languages share the search's list of index files. */
+/**
+ * Returns the languages to download: `lang` and every outdated copy, because the languages share the search's list of
+ * index files.
+ */
 export function languagesToLoad(lang: Lang, saved: Versions, catalog: Catalog): Lang[] {
   return [...new Set([lang, ...outdatedLanguages(saved, catalog)])];
 }

@@ -4,12 +4,16 @@
  */
 import type { Lang } from '../../../i18n/language.ts';
 
-/** Older offline copies read this file to find their update, so its address and fields must not change. */
+/**
+ * The path of the catalogue of packs. Older offline copies read it to find their update, so its URL and fields must
+ * not change.
+ */
 export const CATALOG_PATH = 'offline/packs.json';
 
+/** A catalogue entry: the pack that is available for one language. */
 export interface Offer {
   readonly version: string;
-  /** Relative to the site's root. */
+  /** The pack's path, relative to the site's root. */
   readonly path: string;
   readonly bytes: number;
 }
@@ -19,7 +23,7 @@ export type Catalog = Readonly<Record<Lang, Offer>>;
 export interface PackHeader {
   /** Length of each piece in bytes. */
   readonly lengths: readonly number[];
-  /** The pieces of each file, by index. */
+  /** Maps each file's path to the indexes of its pieces. */
   readonly files: Readonly<Record<string, readonly number[]>>;
 }
 

@@ -1,4 +1,4 @@
-/** The running placement test in the learner record, with the questions that it needs. */
+/** Runs the placement test: loads its questions and keeps its progress in the learner record. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import {
   drawPlacement,
@@ -76,7 +76,7 @@ export function usePlacement(lang: Lang, modules: readonly PlacementModule[]) {
     question: round && questions.get(currentQuestionId(round) ?? ''),
     isReady: isLoaded && !isWaiting,
     hasFailed,
-    /** A test was begun, but it is damaged or its questions have changed. */
+    /** Whether a started test cannot be resumed, because it is damaged or its questions have changed. */
     isLost: entry !== undefined && !isWaiting && !round,
     start: isWaiting ? load : start,
     cancel,

@@ -1,6 +1,6 @@
 /**
- * The scores of a placement test taken in 0.3.0. That test rated groups of lessons, and the lessons it skips still
- * follow those groups.
+ * Shows the scores of a placement test taken in version 0.3.0 of the course. That test rated groups of lessons, so
+ * its skipped lessons still follow those groups.
  */
 import { placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
@@ -29,7 +29,7 @@ interface Props {
 export function EarlierPlacement({ lang, course, record }: Props) {
   const text = progressTexts(lang);
   const result = readEntry(record, 'placement', 'result');
-  // Later results store their round.
+  // Only results from version 0.3.0 lack a `round`.
   if (!result || result.round) return null;
   const scores = GROUPS.flatMap((lessons) => {
     const ids = lessons.split(', ').map((number) => `L${number}`);

@@ -24,7 +24,10 @@ async function loadPath(lang: Lang): Promise<LearningPath> {
   return outline.path;
 }
 
-/** Until the path has loaded, or if it cannot, the button leads to the progress page, which names the same step. */
+/**
+ * Links to the learner's next step. Until the learning path has loaded, or if that fails, it links to the progress
+ * page, which names the same step.
+ */
 export function NextStepButton({ lang, from, path: known }: Props): JSX.Element {
   const { record, isLoaded } = useRecord();
   const [path, setPath] = useState(known);

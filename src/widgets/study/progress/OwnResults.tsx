@@ -1,6 +1,6 @@
 /**
- * Lesson 11.1: the learner's bet beside their measurements, and their progress on quorum, fencing, replication,
- * checksums and backup.
+ * The review in lesson 11.1: compares the learner's bet on downtime and data loss with their measurements, and shows
+ * their progress on quorum, fencing, replication, checksums and backup.
  */
 import { Check, Circle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
@@ -26,7 +26,7 @@ export interface Tool {
 
 interface Props {
   readonly lang: Lang;
-  /** The course's own run, simulated at build time. */
+  /** The downtime and data loss of the course's reference run, simulated at build time. */
   readonly reference: Measurement;
   readonly tools: readonly Tool[];
 }

@@ -20,7 +20,10 @@ interface Props {
   readonly record: LearnerRecord;
 }
 
-/** Each part has its own score. A grade from an LMS comes without its attempt. */
+/**
+ * Returns the exam's tile, with one score per part. A grade restored from a learning management system (LMS) has no
+ * attempt, so only its percentage is shown.
+ */
 function examTile({ lang, record }: Props) {
   const text = progressTexts(lang);
   const grade = bestExam(record);
@@ -49,7 +52,7 @@ function drillTile({ lang, course, record }: Props) {
   return { value: tally.solved, notes: [text('of', { total: ids.length }), ...notes] };
 }
 
-/** Appears once the learner has had their own machines checked. */
+/** Returns the tile for the check of the learner's own machines, or none if they have not run that check. */
 function hardwareTiles({ lang, record }: Props) {
   const text = progressTexts(lang);
   return [...readSection(record, 'pasted').values()].slice(0, 1).map(({ met, unmet, unseen, byHand }) => {

@@ -39,7 +39,10 @@ export function exportRecord(): Outcome {
   return { code: 'exported' };
 }
 
-/** Writes nothing. A file that would change something is returned for the learner to confirm. */
+/**
+ * Reads and validates a backup file without importing it. Returns the record for the learner to confirm if it would
+ * change anything, and otherwise the outcome to report.
+ */
 export async function readImport(files: readonly File[]): Promise<PendingImport | Outcome> {
   const [file] = files;
   if (recordStore.problem === 'newer') return failure('locked');

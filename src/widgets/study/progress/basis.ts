@@ -19,7 +19,7 @@ function tally(lang: Lang, source: Exclude<Source, 'score'>, evidence: readonly 
   return [text(`basis.${source}`, { done, total: evidence.length }), ...flaws].join(', ');
 }
 
-/** One phrase for each kind of evidence. */
+/** Returns one phrase for each source of evidence that the learner has in the module. */
 export function basisOf(
   lang: Lang,
   course: TitledCourse,
@@ -32,7 +32,8 @@ export function basisOf(
     const own = evidence.filter((one) => one.source === source);
     if (own.length === 0) return [];
     if (source === 'placement' && placed) {
-      // The test's own score: the evidence lacks the questions that were answered again since.
+      // Use the placement test's stored score, because `evidence` omits questions that the learner has answered again
+      // since.
       const { right, total } = placementScore(
         module.lessons.map(({ id }) => id),
         placed,

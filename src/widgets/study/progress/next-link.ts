@@ -1,4 +1,4 @@
-/** The address and the text of the button that leads to the next step. */
+/** Computes the URL and label of the button that leads to the learner's next step in the course. */
 import {
   isNewcomer,
   type LearningPath,
@@ -17,7 +17,7 @@ export interface NextLink {
   readonly label: string;
 }
 
-/** The page that a lab belongs to, and the lab's place on it. */
+/** The lesson or how-to guide that a lab belongs to: the page's `path`, and the `href` of the lab's card on it. */
 export interface LabOrigin {
   readonly path: string;
   readonly href: string;

@@ -1,4 +1,4 @@
-/** The course with its titles, and the pages that its steps lead to. */
+/** Types for the course outline with localised titles, and links to a module's lessons, labs and quiz. */
 
 import type { CourseOutline } from '../../../course/advice/outline.ts';
 import { labName } from '../../../course/exercise/lab-name.ts';

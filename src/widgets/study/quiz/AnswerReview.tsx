@@ -18,7 +18,7 @@ interface Props {
   readonly keys: readonly string[];
   readonly missed: readonly string[];
   readonly seed: number;
-  /** Undefined for an older placement test, which stored only the verdicts. */
+  /** The given answers, by question key. Undefined for an older placement test, which stored only the verdicts. */
   readonly answers: Readonly<Record<string, Answer>> | undefined;
   /** The keys of the skipped questions. Defaults to those without an answer. */
   readonly unanswered?: readonly string[];

@@ -19,7 +19,7 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
   const [dragged, setDragged] = useState<number>();
   const [pressed, setPressed] = useState<{ readonly item: number; readonly step: Step }>();
   const { order } = answer;
-  // The browser drops the focus of a button that moves with its line.
+  // Restore the focus, which the browser drops when a button moves with its list item.
   useLayoutEffect(() => {
     if (pressed)
       list.current?.querySelector<HTMLElement>(`[data-move="${pressed.item} ${pressed.step}"]`)?.focus();

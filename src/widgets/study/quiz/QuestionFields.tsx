@@ -9,9 +9,9 @@ import { TerminalText } from './TerminalText.tsx';
 import { quizTexts } from './texts.ts';
 
 interface Props extends QuestionProps {
-  /** Shown above the question, such as its number. */
+  /** A label shown above the question, such as its number. */
   readonly label: string;
-  /** Undefined until the learner has touched it. */
+  /** The current answer; undefined until the learner has entered something. */
   readonly answer: Answer | undefined;
   readonly graded?: SettledGrade | undefined;
   readonly onChange: (answer: Answer) => void;

@@ -7,9 +7,9 @@ import { quizTexts } from './texts.ts';
 
 interface Props extends QuestionProps {
   readonly label: string;
-  /** Undefined if the question was skipped. */
+  /** The learner's answer; undefined if the question was skipped. */
   readonly answer: Answer | undefined;
-  /** For a result that has kept the verdict but not the answer. */
+  /** The verdict to show for an older result that stored only the verdict, not the answer. */
   readonly storedVerdict?: 'right' | 'wrong' | undefined;
 }
 

@@ -8,7 +8,7 @@ export interface QuestionProps {
   /** Prefix of the fields' ids; unique on the page. */
   readonly id: string;
   readonly question: LocalQuestion;
-  /** Shuffles the options. */
+  /** The random seed that determines the order of the options. */
   readonly seed: number;
 }
 
@@ -16,7 +16,7 @@ export interface EntryProps<Type extends LocalQuestion['type'], Kind extends Ans
   extends QuestionProps {
   readonly question: Extract<LocalQuestion, { type: Type }>;
   readonly answer: Extract<Answer, { kind: Kind }>;
-  /** Set once the answer is final. The input is then read-only. */
+  /** The answer's grade, set once the answer is final. The input is then read-only. */
   readonly graded: SettledGrade | undefined;
   readonly onChange: (answer: Answer) => void;
 }

@@ -25,7 +25,10 @@ function loadFile(lang: Lang, name: string): Promise<readonly BankQuestion[]> {
   return file;
 }
 
-/** The current questions of the modules (`M4`). Rejects when a download fails; the next call tries again. */
+/**
+ * Loads the current questions of the given modules, such as `M4`. Rejects if a download fails; the next call tries
+ * again.
+ */
 export async function loadBank(lang: Lang, modules: readonly string[]): Promise<readonly BankQuestion[]> {
   return (await Promise.all(modules.map((module) => loadFile(lang, module)))).flat();
 }

@@ -1,8 +1,14 @@
-/** Turns a missed question into a flash card. Lessons load this file, so it stays free of the scheduler. */
+/**
+ * Turns a missed question into a flash card. Lessons load this file, so it must not import the spaced repetition
+ * scheduler.
+ */
 import { missedCardId } from '../../../course/quiz/key.ts';
 import { recordStore } from '../../ui/record/store.ts';
 
-/** The card is due at once and shows the variant that was missed. An existing card keeps its history. */
+/**
+ * Adds a card for the question with this key. It is due at once and shows the variant that was missed. An existing
+ * card keeps its history.
+ */
 export function addMissedCard(key: string): void {
   const id = missedCardId(key);
   const card = { ...recordStore.get('cards', id), key, due: Date.now() };

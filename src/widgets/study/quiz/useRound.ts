@@ -1,4 +1,7 @@
-/** The round of a quiz in the learner record, with the questions it needs. Another tab's answers show up at once. */
+/**
+ * Runs one round of a quiz: loads its questions and keeps its progress in the learner record. Answers given in
+ * another browser tab show up at once.
+ */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { drawQuiz } from '../../../course/quiz/draw.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
@@ -24,9 +27,9 @@ import { addMissedCard } from './missed.ts';
 
 export interface QuizSpec {
   readonly lang: Lang;
-  /** Its id in the learner record: the module's slug, or `mixed`. */
+  /** The quiz's id in the learner record: the module's slug, or `mixed`. */
   readonly quiz: string;
-  /** The ids of the modules that it draws from. */
+  /** The ids of the modules from which the questions are drawn. */
   readonly modules: readonly string[];
   readonly size: number;
 }
@@ -34,7 +37,7 @@ export interface QuizSpec {
 type Notice = 'continued' | 'outdated' | 'damaged' | 'newer';
 
 interface Loaded {
-  /** The keys that were looked for; some may no longer exist. */
+  /** The question keys that were requested; some may no longer exist. */
   readonly keys: readonly string[];
   readonly questions: Questions;
 }

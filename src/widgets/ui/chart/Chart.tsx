@@ -1,4 +1,4 @@
-/** Axes, grid and lines. The chart is drawn at its real width, so its text keeps its size on a phone. */
+/** An SVG line chart with axes and a grid. It is drawn at its real width, so its text keeps its size on a phone. */
 import { type ScaleContinuousNumeric, scaleLinear, scaleLog } from 'd3-scale';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -9,14 +9,14 @@ export interface Axis {
   readonly label: string;
   readonly format: (value: number) => string;
   readonly isLog?: boolean;
-  /** Defaults to round values that fit. */
+  /** The values at which to draw ticks. Defaults to as many round values as fit. */
   readonly ticks?: readonly number[];
 }
 
 export interface Series {
   readonly id: string;
   readonly points: readonly (readonly [x: number, y: number])[];
-  /** A colour token without its dashes. Defaults to `accent`. */
+  /** The line's colour: the name of a CSS custom property without the leading `--`. Defaults to `accent`. */
   readonly tone?: string;
   readonly isDashed?: boolean;
   readonly isStepped?: boolean;
@@ -37,7 +37,7 @@ interface Props {
   /** The chart's text alternative, for screen readers. */
   readonly description: string;
   readonly x: Axis;
-  /** Omit it for a timeline: `plot.y` then runs from 0 at the bottom to 1 at the top. */
+  /** The y axis. Omit it for a timeline: `plot.y` then runs from 0 at the bottom to 1 at the top. */
   readonly y?: Axis;
   readonly height?: number;
   /** Width reserved on the left for the names of lanes. A narrow chart ignores it. */
@@ -70,7 +70,7 @@ function scaleOf(axis: Axis | undefined, range: readonly [number, number]): Scal
   return scale.domain(axis?.domain ?? [0, 1]).range(range);
 }
 
-/** A stepped line keeps each value until the next point. */
+/** Returns the SVG path of a series. A stepped line keeps each value until the next point. */
 function pathOf(plot: Plot, { points, isStepped }: Series): string {
   const commands = points.map(([x, y], index) => {
     const [left, top] = [plot.x(x), plot.y(y)].map((pixels) => Math.round(pixels * 10) / 10);

@@ -20,7 +20,7 @@ export interface Span {
   readonly tone: Tone;
   /** Alternative labels, longest first. The first that fits is shown. */
   readonly labels?: readonly string[];
-  /** A bar with a pattern stays visible however short it is. */
+  /** The bar's fill pattern. A patterned bar has a minimum width, so it stays visible however short it is. */
   readonly pattern?: 'hatched' | 'lined';
 }
 
@@ -29,7 +29,7 @@ interface LaneProps {
   readonly y: number;
   readonly height?: number;
   readonly spans: readonly Span[];
-  /** Shown at the left edge. */
+  /** The lane's name, shown at the left edge. */
   readonly name?: string | undefined;
 }
 

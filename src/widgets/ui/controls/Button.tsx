@@ -2,9 +2,9 @@
 import type { AnchorHTMLAttributes, ButtonHTMLAttributes, Ref } from 'preact';
 
 interface Appearance {
-  /** The main action. A screen has at most one. */
+  /** Styles the button as the main action. A screen has at most one. */
   readonly isPrimary?: boolean | undefined;
-  /** Without a border, for toolbars. */
+  /** Draws the button without a border, for toolbars. */
   readonly isQuiet?: boolean | undefined;
   readonly class?: string | undefined;
 }
@@ -19,7 +19,7 @@ interface Props extends Appearance, Omit<ButtonHTMLAttributes<HTMLButtonElement>
   readonly buttonRef?: Ref<HTMLButtonElement>;
 }
 
-/** Does not submit its form unless `type` says so. */
+/** A styled button. Its `type` defaults to `button`, so it does not submit a surrounding form. */
 export function Button({ isPrimary, isQuiet, class: extra, buttonRef = null, ...button }: Props) {
   return (
     <button type="button" class={classOf({ isPrimary, isQuiet, class: extra })} ref={buttonRef} {...button} />

@@ -24,7 +24,7 @@ interface Props {
   readonly onChange: (value: Duration) => void;
   /** The slider's values. If omitted, no slider is shown. */
   readonly stops?: readonly Duration[];
-  /** Shown after the unit. */
+  /** Extra content shown after the unit selector. */
   readonly children?: ComponentChildren;
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;

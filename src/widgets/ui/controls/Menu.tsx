@@ -7,10 +7,10 @@ import { Popup } from './Popup.tsx';
 interface Props {
   /** The button's content. */
   readonly label: ComponentChildren;
-  /** The button's name, if the label is only an icon. */
+  /** The button's accessible name, needed if the label is only an icon. */
   readonly name?: string;
   readonly class?: string;
-  /** `close` also returns the focus to the button. */
+  /** Renders the menu's content. `close` closes the menu and returns the focus to the button. */
   readonly children: (close: () => void) => ComponentChildren;
 }
 

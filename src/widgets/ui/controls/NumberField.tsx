@@ -9,7 +9,7 @@ import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 import { fieldNote } from './reading-note.ts';
 
 interface Props extends NumberFieldProps {
-  /** A value typed in a related unit is converted to this one. */
+  /** The unit of the value. Input in a related unit is converted to it. */
   readonly unit?: Unit;
   readonly range: Range;
   readonly children?: ComponentChildren;

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import './menu.css';
 
 interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'ref'> {
-  /** The control that opened it. It gets the focus back after Escape. */
+  /** The control that opened the popup. It gets the focus back after Escape. */
   readonly anchor: HTMLElement;
   /** The element that the popup must not cover. Defaults to the anchor. */
   readonly beside?: HTMLElement;

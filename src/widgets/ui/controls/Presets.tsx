@@ -16,7 +16,10 @@ interface Props<Settings, Name extends string> {
   readonly label: (name: NoInfer<Name>) => string;
   /** A visible heading. */
   readonly legend?: string;
-  /** Defaults to presets that would give the same link. */
+  /**
+   * Decides whether a preset is marked as in use. By default it is if it encodes to the same link as the current
+   * settings.
+   */
   readonly isCurrent?: (preset: Settings) => boolean;
 }
 

@@ -15,7 +15,7 @@ interface Props<Row> {
     readonly remove: string;
     /** The accessible name of a row's remove button. */
     readonly removeRow: (number: number) => string;
-    /** Shown when no more rows fit. */
+    /** The message shown when the list has `max` rows. */
     readonly full?: string;
   };
   /** The fields of one row. Rows are numbered from 1. */
@@ -49,7 +49,7 @@ export function RowList<Row>({ legend, rows, max, onChange, onAdd, words, childr
         ))}
       </ol>
       <div class="button-row">
-        {/* `aria-disabled`, so that it can take the focus from a removed row of a full list. */}
+        {/* Uses `aria-disabled`, so that the Add button can take the focus when a row is removed from a full list. */}
         <button
           ref={addButton}
           type="button"

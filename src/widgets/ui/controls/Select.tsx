@@ -15,7 +15,8 @@ export function SelectInput<Value extends string | number>({
   return (
     <select
       class="input"
-      // Otherwise the browser restores the previous choice on back navigation without notifying the widget.
+      // Without `autocomplete="off"`, the browser restores the previous choice on back navigation without notifying
+      // the widget.
       autocomplete="off"
       {...select}
       onChange={(event) => {

@@ -9,7 +9,7 @@ interface Props {
   readonly lang: Lang;
   /** A short name for each step. */
   readonly labels: readonly string[];
-  /** Index into `labels`. */
+  /** The current step, as an index into `labels`. */
   readonly at: number;
   readonly onChange: (at: number) => void;
 }
@@ -17,7 +17,7 @@ interface Props {
 export function Stepper({ lang, labels, at, onChange }: Props) {
   const text = explorableTexts(lang);
   const exists = (step: number) => step >= 0 && step < labels.length;
-  // `aria-disabled` keeps the focus on a button at either end.
+  // Uses `aria-disabled`, so that Back and Next keep the focus at the first and last step.
   const moveTo = (step: number) => ({
     'aria-disabled': !exists(step),
     onClick: () => exists(step) && onChange(step),

@@ -15,13 +15,13 @@ interface Props {
   readonly notation: FieldNotation;
   /** The last valid value, mentioned in the error message; undefined if there is none. */
   readonly lastValidText?: string | undefined;
-  /** An issue from outside the field, such as one between two fields. */
+  /** A validation error from outside the field, such as a conflict between two fields. */
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;
   readonly inputMode?: 'text' | 'decimal' | 'numeric';
-  /** Shown beside the input, such as a unit or a select. */
+  /** Content shown beside the input, such as a unit or a select. */
   readonly children?: ComponentChildren;
-  /** Shown below the input, such as a slider. */
+  /** Content shown below the input, such as a slider. */
   readonly below?: ComponentChildren;
 }
 

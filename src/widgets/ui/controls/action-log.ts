@@ -1,11 +1,11 @@
-/** For explorables whose state is the list of actions taken so far. The link stores that list. */
+/** A hook and a URL codec for widgets whose state is the list of actions taken so far. */
 import { useState } from 'preact/hooks';
 import { type SettingsCodec, useLinkedSettings } from '../frame/useLinkedSettings.ts';
 import { list } from './link-fields.ts';
 
 type Action = readonly (string | number)[];
 
-/** Keeps a link short enough to paste. */
+/** The maximum number of actions, which keeps a link short enough to paste. */
 export const ACTIONS_MAX = 200;
 
 /** Represents the empty list, because a field without a value indicates a truncated link. */

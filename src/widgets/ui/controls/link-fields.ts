@@ -1,4 +1,7 @@
-/** Describes how settings are written into a link and read back. */
+/**
+ * Formats for writing a widget's settings into URL fields and reading them back, and `linkCodec`, which combines
+ * them.
+ */
 import { type Range, rangeIssue } from '../../../availability/issue.ts';
 import { readDuration } from '../../../availability/notation/duration.ts';
 import { readNumber } from '../../../availability/notation/read-number.ts';
@@ -6,14 +9,14 @@ import type { Duration, TimeUnit } from '../../../availability/notation/time-uni
 import type { SettingsCodec } from '../frame/useLinkedSettings.ts';
 
 export interface Format<Value> {
-  /** Returns null for invalid text, which marks the whole link as damaged. */
+  /** Parses a field. Returns null for invalid text, which marks the whole link as damaged. */
   read(text: string): Value | null;
   write(value: Value): string;
-  /** The link leaves the field out while it has its default value. */
+  /** Whether the field is omitted from the link while it has its default value. */
   readonly isOptional?: boolean;
 }
 
-/** An even range, or the allowed values in ascending order. */
+/** The values of a slider: an evenly spaced range, or a list in ascending order. */
 export type Stops =
   | { readonly min: number; readonly max: number; readonly step?: number }
   | readonly number[];
@@ -30,16 +33,17 @@ export const flag = (on: string, off: string): Format<boolean> => ({
   write: (isOn) => (isOn ? on : off),
 });
 
-/** A number in plain digits that passes the test. */
+/** The format of a non-negative decimal number that satisfies `isAllowed`. */
 export const numberWhere = (isAllowed: (value: number) => boolean): Format<number> => ({
   read: (text) => (/^\d+(\.\d+)?$/.test(text) && isAllowed(Number(text)) ? Number(text) : null),
   write: String,
 });
 
+/** The format of a number from `min` to `max`, in increments of `step`. */
 export const whole = (min: number, max: number, step = 1) =>
   numberWhere((value) => value >= min && value <= max && Number.isInteger((value - min) / step));
 
-/** The fields of settings that each have a `Slider`. */
+/** Returns a format for each slider setting, which accepts only that slider's values. */
 export const sliders = (ranges: Readonly<Record<string, Stops>>) =>
   Object.fromEntries(
     Object.entries(ranges).map(([key, stops]) => [
@@ -50,7 +54,7 @@ export const sliders = (ranges: Readonly<Record<string, Stops>>) =>
     ]),
   );
 
-/** A fraction of 1, such as `0.9999` or `1e-7`. */
+/** The format of a fraction of 1, such as `0.9999` or `1e-7`. */
 export const share = (range: Range): Format<number> => ({
   read: (text) => {
     const read = readNumber(text, 'en');
@@ -59,7 +63,7 @@ export const share = (range: Range): Format<number> => ({
   write: String,
 });
 
-/** `8h`, `0.5min`. The range is in hours. */
+/** The format of a duration, such as `8h` or `0.5min`. `range` is in hours. */
 export const duration = (range: Range, defaultUnit: TimeUnit = 'h'): Format<Duration> => ({
   read: (text) => {
     const read = readDuration(text, 'en', defaultUnit, range);
@@ -80,7 +84,7 @@ export const list = <Item>(
   write: (items) => items.map((one) => item.write(one)).join(separator),
 });
 
-/** An object as its values in the order of `columns`: `mirror.2.hdd4`. */
+/** The format of an object, written as its values in the order of `columns`: `mirror.2.hdd4`. */
 export function row<Row>(
   separator: string,
   columns: { readonly [Key in keyof Row]: Format<Row[Key]> },

@@ -8,5 +8,6 @@ export interface OptionProps<Value extends string | number> {
   readonly onChange: (value: Value) => void;
 }
 
+/** Converts all options to objects with a value and a label. */
 export const labelled = <Value extends string | number>(options: readonly Option<Value>[]) =>
   options.map((option) => (typeof option === 'object' ? option : { value: option, label: String(option) }));

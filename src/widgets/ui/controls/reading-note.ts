@@ -15,7 +15,10 @@ import { unitSymbol } from '../../../i18n/duration.ts';
 import { type Lang, narrowNoBreakSpace, noBreakSpace, separators } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 
-/** Groups digits with spaces, because the separator is what was ambiguous. */
+/**
+ * Formats a quantity for a note. Groups digits with spaces, because a comma or point may be what made the input
+ * ambiguous.
+ */
 function format({ value, unit }: Quantity, lang: Lang): string {
   const number = formatNumber(value, lang, significant(6)).replaceAll(
     separators[lang].group,

@@ -38,7 +38,7 @@ export function useDraft<Value, Problem = Issue>({
   const [draft, setDraft] = useState<{ text: string; belongsTo: string } | null>(null);
   const [note, setNote] = useState<{ text: string | undefined; belongsTo: string }>();
   const identity = identify(value);
-  // Otherwise a replaced text would reappear when the value changes back.
+  // Discard the typed text when the value changes from elsewhere, or it would reappear if the value changed back.
   useLayoutEffect(
     () => setDraft((previous) => (previous?.belongsTo === identity ? previous : null)),
     [identity],

@@ -11,7 +11,10 @@ interface Props {
   readonly servers?: number;
 }
 
-/** Decorative and hidden from assistive technology, because the text beside it has the same information. */
+/**
+ * Draws the architecture. The picture is hidden from assistive technology, because the text beside it has the same
+ * information.
+ */
 export function ArchitecturePicture({ architecture, servers = NODES[architecture] }: Props) {
   const count = Math.max(NODES[architecture], architecture === 'ceph' ? servers : 0);
   const step = architecture === 'dual-node' ? 80 : 48;

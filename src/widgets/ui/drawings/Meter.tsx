@@ -24,7 +24,7 @@ export function CountMeter({ count, total, needed, fromDevice = 0 }: CountProps)
   );
 }
 
-/** `share` and `limit` run from 0 to 1. */
+/** A bar filled to `share`, with an optional mark at `limit`. Both run from 0 to 1. */
 export function LevelMeter({ share, limit }: { readonly share: number; readonly limit?: number }) {
   const style = { '--share': share, '--limit': limit };
   return <span class="draw-level" aria-hidden="true" data-limit={limit} style={style} />;

@@ -1,11 +1,11 @@
-/** A node and its parts: guests, the power button and the QDevice beside it. The widget places them. */
+/** Components that draw a cluster node, a guest, a power button and a QDevice. The calling widget positions them. */
 import { Power } from 'lucide-preact';
 import type { ComponentChildren, JSX } from 'preact';
 import './node.css';
 import { StatusIcon, type Tone } from './StatusIcon.tsx';
 
 interface PartProps {
-  /** Without it, the part is drawn in neutral colours. */
+  /** The status colour. Without it, the part is drawn in neutral colours. */
   readonly tone?: Tone | undefined;
   readonly isOff?: boolean | undefined;
   readonly class?: string;
@@ -13,7 +13,7 @@ interface PartProps {
   readonly children: ComponentChildren;
 }
 
-/** `head` is the top row: the name in a `<b>` or on a button, and anything shown beside it. */
+/** Draws a node as a box. `head` is the top row: the name in a `<b>` or on a button, and anything shown beside it. */
 export function NodeBox(props: PartProps & { readonly head: ComponentChildren }) {
   const { head, tone, isOff, class: name = '', style, children } = props;
   return (
@@ -40,7 +40,7 @@ export function PowerButton({ children, class: name = '', ...button }: JSX.Intri
   );
 }
 
-/** Takes its colour from the nearest `data-tone`. */
+/** Draws the QDevice symbol, in the colour of the nearest `data-tone`. */
 export function QDeviceMark() {
   return (
     <span class="draw-qdevice">

@@ -1,4 +1,7 @@
-/** The vdevs and disks of a pool, inside a `.drawing`. With a `selection`, a vdev's name or a disk is a button. */
+/**
+ * Components that draw a pool's vdevs and disks, for use inside a `.drawing` element. With a `selection`, a vdev's
+ * name or a disk is a button.
+ */
 import type { ComponentChildren, JSX, Ref } from 'preact';
 import './disk.css';
 import './pool.css';
@@ -7,11 +10,11 @@ import { Status, type Tone } from './StatusIcon.tsx';
 interface Selection {
   readonly isSelected: boolean;
   readonly select: () => void;
-  /** -1 where arrow keys lead to the button. */
+  /** The button's tab index. Use -1 if it is reached with the arrow keys instead. */
   readonly tabIndex?: number;
 }
 
-/** Further attributes go to the list item, such as those for dragging. */
+/** The props of a vdev or a disk. Other attributes, such as those for dragging, are passed to its `<li>`. */
 type ItemProps = JSX.IntrinsicElements['li'] & {
   readonly tone?: Tone | undefined;
   readonly selection?: Selection | undefined;
@@ -44,7 +47,7 @@ export function Vdevs(list: JSX.IntrinsicElements['ul']) {
 
 interface VdevProps {
   readonly heading?: ComponentChildren;
-  /** Shown beside the heading. */
+  /** A note shown beside the heading. */
   readonly note?: ComponentChildren;
   /** Why this vdev cannot be created. */
   readonly problem?: string | undefined;
@@ -74,7 +77,7 @@ export function Disks({
   return <ul class="draw-disks" ref={listRef} {...list} />;
 }
 
-/** Put the disk's name in a `<b>`. */
+/** Draws one disk. Put its name in a `<b>` among the children. */
 export function Disk({ tone, selection, children, ...item }: ItemProps) {
   return (
     <li {...item}>

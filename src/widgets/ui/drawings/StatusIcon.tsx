@@ -5,7 +5,7 @@ import './drawing.css';
 
 export type { Tone };
 
-/** Without `tone`, it takes its shape and colour from the nearest `data-tone`. */
+/** The icon for a state. Without `tone`, it takes its shape and colour from the nearest `data-tone`. */
 export function StatusIcon({ tone }: { readonly tone?: Tone }) {
   return <span class="sign" data-tone={tone} aria-hidden="true" />;
 }

@@ -18,7 +18,7 @@ export function Verdict({ tone, label, children }: Props) {
   );
 }
 
-/** Program output is in English, whatever the page's language. */
+/** Shows a program's output, marked as English whatever the page's language. */
 export function ProgramOutput({ lines }: { readonly lines: readonly string[] }) {
   return lines.length === 0 ? null : (
     <pre class="draw-output" lang="en">

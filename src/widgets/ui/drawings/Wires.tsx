@@ -1,4 +1,7 @@
-/** Links between the parts of a drawing, stretched over the positioned parent. x runs from 0 to 100. */
+/**
+ * Draws the cables between the parts of a drawing, as an SVG stretched over the positioned parent. The x coordinate
+ * runs from 0 to 100.
+ */
 import './wires.css';
 
 export interface Wire {

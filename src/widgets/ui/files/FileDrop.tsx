@@ -1,4 +1,4 @@
-/** A button that opens files. Files that are dropped anywhere on the page count too, so a page has only one. */
+/** A file picker button that also accepts files dropped anywhere on the page. Use at most one per page. */
 import { Upload } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
@@ -21,7 +21,7 @@ export function FileDrop({ lang, label, accept, isMultiple = false, onFiles }: P
   useEffect(() => {
     const onDrag = (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return;
-      // Otherwise the browser leaves the page to show the file.
+      // Prevent the browser from leaving the page to show the file.
       event.preventDefault();
       setState(event.type === 'dragover' ? 'dragging' : 'ready');
       if (event.type === 'drop') latest.current([...event.dataTransfer.files]);

@@ -8,12 +8,12 @@ import { readStored, removeStored, storeOrReport } from '../frame/unsaved.ts';
 export class DocumentStore {
   readonly #key: string;
 
-  /** `key` holds the list of ids, and `key ID` the text of each document. */
+  /** `key` is the storage key of the list of ids. Each document is stored under that key, a space and its id. */
   constructor(key: string) {
     this.#key = key;
   }
 
-  /** Oldest first. */
+  /** Returns the ids of the stored documents, oldest first. */
   ids(): readonly string[] {
     const listed = parseJson(readStored(this.#key) ?? '');
     return Array.isArray(listed) ? listed.filter((id) => typeof id === 'string') : [];
@@ -23,7 +23,10 @@ export class DocumentStore {
     return readStored(this.keyOf(id));
   }
 
-  /** False if the browser refuses. The page's storage notice then offers the text as `fileName`. */
+  /**
+   * Saves a document. Returns false if the browser refuses; the page's storage notice then offers it for download as
+   * `fileName`.
+   */
   write(id: string, text: string, fileName: string): boolean {
     const isStored = storeOrReport(this.keyOf(id), text, fileName);
     const ids = this.ids();
@@ -40,7 +43,7 @@ export class DocumentStore {
   }
 }
 
-/** Exercise files in YAML, by the exercise's id. */
+/** The trainer's custom exercise files in YAML, by exercise id. */
 export const ownExercises = new DocumentStore('quorate.presenter.exercises');
 
 /** Assignment files that the trainer has shared, by `assignmentId`. */

@@ -1,7 +1,7 @@
 import { decodeFile } from '../../../course/files/decode-file.ts';
 import type { FileProblem } from '../../../course/files/problem.ts';
 
-/** The text of a chosen file, in any usual encoding. An oversized file is refused unread. */
+/** Reads a file as text, in any common encoding. A file larger than `bytesMax` is rejected without being read. */
 export async function readText(
   file: Blob,
   bytesMax: number,

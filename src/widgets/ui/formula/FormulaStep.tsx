@@ -42,7 +42,7 @@ function Equals() {
   );
 }
 
-/** Each chunk is drawn by itself, so that a line may break between two of them. */
+/** Renders an expression as one `<math>` element per chunk, so that the line can wrap between chunks. */
 function Line({ lang, shown, expression }: { lang: Lang; shown: Shown; expression: Expression }) {
   return (
     <>

@@ -60,7 +60,10 @@ function bracketed(chunks: readonly Chunk[]): readonly Chunk[] {
 
 type Binomial = Extract<Expression, { kind: 'binomial-sum' }>;
 
-/** Σ C(n,i)·pⁱ·(1−p)ⁿ⁻ⁱ written out: with few units that is shorter than the sign Σ with its limits. */
+/**
+ * Returns the terms of Σ C(n,i)·pⁱ·(1−p)ⁿ⁻ⁱ. For a small n, writing them out is shorter than the Σ sign with its
+ * limits.
+ */
 export function binomialTerms({ required, count, probability }: Binomial): readonly Expression[] {
   return Array.from({ length: count - required + 1 }, (_, index) => {
     const working = required + index;

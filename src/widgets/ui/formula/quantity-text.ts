@@ -21,7 +21,7 @@ export function quantityText({ value, unit }: Measured, lang: Lang): string {
   }
 }
 
-/** The result of a line: availabilities as percent, times with five digits. */
+/** Formats the result of a calculation step: an availability as a percentage, a time with five significant digits. */
 export function resultText({ value, unit }: Measured, lang: Lang): string {
   if (unit === 'hours') return formatDuration({ value, unit: 'h' }, lang, significant(5));
   return unit === 'ratio' && value > 0.5

@@ -25,7 +25,8 @@ export function ContinueHere({ lang, id, ownership }: Props) {
   const messageId = useId();
   const button = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => {
-    // The control that had the focus is gone. A reader elsewhere in the lesson keeps their place.
+    // The focused control has disappeared, so focus the button, but only if it is in view: a reader elsewhere in the
+    // lesson keeps their place.
     const top = button.current?.getBoundingClientRect().top ?? -1;
     if (top >= 0 && top < innerHeight && document.activeElement === document.body)
       button.current?.focus({ preventScroll: true });

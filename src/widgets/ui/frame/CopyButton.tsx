@@ -1,4 +1,4 @@
-/** Copies a longer text. If the browser refuses, it shows the text for selection. */
+/** A button that copies text to the clipboard. If the browser refuses, it shows the text for manual selection. */
 import { useState } from 'preact/hooks';
 import { copyText } from './copy-text.ts';
 

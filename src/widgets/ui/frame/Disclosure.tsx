@@ -3,9 +3,12 @@ import type { ComponentChildren } from 'preact';
 
 interface Props {
   readonly title: string;
-  /** Current values, so that a collapsed setting never affects the result unseen. */
+  /**
+   * A note beside the title that lists the current values, so that a collapsed setting never affects the result
+   * unseen.
+   */
   readonly note?: string;
-  /** Expands it. The reader can still collapse it. */
+  /** Expands the section. The reader can still collapse it. */
   readonly isOpen?: boolean;
   readonly children: ComponentChildren;
 }

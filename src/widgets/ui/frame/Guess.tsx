@@ -6,7 +6,10 @@ import { frameTexts } from './frame-texts.ts';
 export interface GuessProps {
   /** Two to four short answers to the widget's question, by id. */
   readonly options: Readonly<Record<string, string>>;
-  /** The id of what happened, from the model. Undefined until the reader has done what the question asks. */
+  /**
+   * The id of the correct answer, as computed by the widget. Undefined until the reader has done what the question
+   * asks.
+   */
   readonly outcome: string | undefined;
   /** An explanation of the answer, shown after the verdict. */
   readonly reason?: string;

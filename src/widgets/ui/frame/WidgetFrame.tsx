@@ -46,7 +46,7 @@ export interface WidgetFrameProps {
   /** Saves height. The main content must show the outcome itself, because `summary` is then only for screen readers. */
   readonly isCompact?: boolean;
   readonly presets?: ComponentChildren;
-  /** The main result. With it, result and stage are pinned beside the controls. */
+  /** The main result. If set, it and the main content are pinned beside the controls. */
   readonly headline?: ComponentChildren;
   /** A `Disclosure` below the main content and the controls. */
   readonly details?: ComponentChildren;
@@ -59,7 +59,7 @@ export interface WidgetFrameProps {
   readonly terminal?: TerminalLink | undefined;
   /** The link's settings could not be read. */
   readonly isDamaged?: boolean;
-  /** Any other message about the link. */
+  /** A message about the opened link, shown instead of the damaged-link notice. */
   readonly notice?: string | undefined;
 }
 

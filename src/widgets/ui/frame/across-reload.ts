@@ -1,4 +1,4 @@
-/** Keeps unsaved input when the message about a failed download reloads the page. */
+/** Preserves unsaved input when the user reloads the page from the notice about a failed download. */
 import { readSessionStorage, writeSessionStorage } from '../browser/web-storage.ts';
 import { RELOAD_EVENT } from './download-notice.ts';
 

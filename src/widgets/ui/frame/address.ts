@@ -46,7 +46,7 @@ export function writePart(widget: string, fields: Fields | null): void {
   replaceAddress();
 }
 
-/** The anchor of the address, without its `#`. */
+/** Returns the anchor in the URL fragment, without its `#`. */
 export function anchorInAddress(): string {
   followAddress();
   return current.anchor;

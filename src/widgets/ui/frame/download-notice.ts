@@ -41,15 +41,16 @@ function showNotice(isRepeat: boolean, onRetry: () => void): void {
   message.textContent = isRepeat ? text('failedAgain') : text('failed');
   const retryButton = createButton(text('retry'), retry);
   notice.append(message, retryButton);
-  // Older browsers cache a failed import until the page is reloaded, and a site update removes the old files.
+  // Offer a reload if the retry failed too: older browsers cache a failed import until then, and a site update
+  // removes the old files.
   if (isRepeat) notice.append(createButton(text('reload'), reload));
-  // Everything outside a modal dialog is inert.
+  // Put the notice inside any open modal dialog, because everything outside it is inert.
   const dialog = document.querySelector('dialog:modal');
   (dialog ?? document.body).prepend(notice);
   dialog?.addEventListener('close', () => notice.isConnected && document.body.prepend(notice), {
     once: true,
   });
-  // The top layer is visible in full screen too.
+  // Show the notice as a popover, because the top layer is visible in full screen too.
   notice.popover = 'manual';
   notice.showPopover?.();
   const isTyping = focused?.matches('input, textarea');

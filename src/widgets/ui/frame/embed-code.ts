@@ -8,15 +8,15 @@ interface Embed {
   readonly title: string;
   /** The widget's link. Its fragment holds the settings. */
   readonly link: string;
-  /** In pixels. It applies where the embedding page does not allow the script. */
+  /** The iframe's height in pixels, used if the embedding page blocks the resizing script. */
   readonly height: number;
 }
 
 const attribute = (text: string) => text.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
 
-/** HTML that shows the widget's bare page on another site. */
+/** Returns the HTML that embeds a widget in another site, as an iframe with only that widget. */
 export function embedCode({ lang, id, title, link, height }: Embed): string {
-  // An anchor would scroll the embedding page to the frame.
+  // Remove the anchor, which would scroll the embedding page to the iframe.
   const settings = formatFragment({ ...parseFragment(new URL(link).hash), anchor: '' });
   const page = new URL(pagePath(lang, `embed/${id}`) + settings, link);
   const script = new URL(`${pagePath(ROOT_LANGUAGE, '')}embed.js`, link);

@@ -7,7 +7,7 @@
 export type Fields = Readonly<Record<string, string>>;
 
 export interface Fragment {
-  /** Id of a heading, percent-encoding as in the address; '' when there is none. */
+  /** The id of a heading, percent-encoded as in the URL; '' if there is none. */
   readonly anchor: string;
   /** Widget id → its part, still encoded. */
   readonly parts: ReadonlyMap<string, string>;

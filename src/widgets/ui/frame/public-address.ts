@@ -1,9 +1,12 @@
-/** The address at which the audience can reach the course, which may differ from the presenter's. */
+/**
+ * Handles the public URL at which the audience can reach the course, which may differ from the one that the presenter
+ * uses.
+ */
 import { ROOT_LANGUAGE } from '../../../i18n/language.ts';
 import { readStorage } from '../browser/web-storage.ts';
 import { pagePath } from './page-path.ts';
 
-/** An address's reachability, judged from its text alone: this computer, the local network or anyone. */
+/** A URL's reachability, judged from its text alone: this computer, the local network or anyone. */
 export type Reach = 'computer' | 'network' | 'anyone';
 
 /** Loopback, unspecified and link-local addresses. */
@@ -33,7 +36,10 @@ export function reachOf(address: string): Reach {
   return LOCAL_NETWORK_HOSTS.some((pattern) => pattern.test(host)) ? 'network' : 'anyone';
 }
 
-/** A local server rarely has a certificate, so it gets http if no scheme is given. */
+/**
+ * Adds a missing scheme to a typed URL: https for a public host, and http for a local one, which rarely has a
+ * certificate.
+ */
 function withScheme(typed: string): string {
   const [, scheme, rest] = /^(https?):?\/+(.*)$/i.exec(typed) ?? [];
   if (scheme) return `${scheme}://${rest}`;
@@ -41,25 +47,25 @@ function withScheme(typed: string): string {
   return `${reachOf(`https://${typed}`) === 'anyone' ? 'https' : 'http'}://${typed}`;
 }
 
-/** The course's root with a trailing slash; undefined if the text is not a web address. */
+/** Parses a typed URL into the course's root URL with a trailing slash; undefined if it is not a valid web URL. */
 export function parsePublicAddress(text: string): string | undefined {
   const typed = text.trim().replace(/\s*([/:])\s*/g, '$1');
   const written = withScheme(typed);
   if (/\s/.test(typed) || !URL.canParse(written)) return undefined;
   const url = new URL(written);
   if (!/^https?:$/.test(url.protocol) || url.username || !HOST.test(hostOf(url))) return undefined;
-  // People paste the address of whichever start page they have open.
+  // Strip the path of a start page, because people paste the URL of whichever one they have open.
   const page = /(?:\/en)?(?:\/presenter(?:\/(?:deck|modules|builder))?|\/trainer)?\/*(?:\/index\.html)?$/;
   return `${url.origin}${url.pathname.replace(page, '')}/`;
 }
 
-/** Moves an address below `ownRoot` to the public root, if there is one. */
+/** Replaces the prefix `ownRoot` of a URL with `publicRoot`, if that is set. */
 export function toPublic(address: string, ownRoot: string, publicRoot: string | undefined): string {
   if (!publicRoot || !address.startsWith(ownRoot)) return address;
   return publicRoot + address.slice(ownRoot.length).replace(/index\.html(?=$|#)/, '');
 }
 
-/** The root of the course as this window has opened it. */
+/** Returns the course's root URL as opened in this window. */
 export function ownRoot(): string {
   return new URL('.', new URL(pagePath(ROOT_LANGUAGE, ''), location.href)).href;
 }

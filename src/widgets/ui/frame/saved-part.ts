@@ -30,10 +30,10 @@ export function workId(path: string, widget: string): string {
     .replace(/\/?(index\.html)?$/, '')} ${widget}`;
 }
 
-/** Both languages of a page share one entry. */
+/** Returns the session storage key of a widget's work. Both languages of a page share it. */
 const nameOf = (widget: string) => `quorate-kept ${inRootLanguage(location.pathname)} ${widget}`;
 
-/** The first release kept a separate entry for the English page. */
+/** Returns the key used by the first release, which kept a separate entry for the English page. */
 const legacyNameOf = (widget: string) => `quorate-kept ${location.pathname} ${widget}`;
 
 const addressOf = (widget: string) => JSON.stringify(partInAddress(widget));
@@ -58,8 +58,9 @@ export function initialPart(widget: string): PartReading {
 }
 
 /**
- * Saves a widget's link fields, or removes the entry if they are undefined. With `isOwn`, work that began with a link
- * replaces the learner's own in the record. Returns false if neither the record nor session storage could save it.
+ * Saves a widget's link fields, or removes the entry if they are undefined. With `isOwn`, even work that began from a
+ * link is saved to the learner record, replacing what was there. Returns false if neither the record nor session
+ * storage could save it.
  */
 export function savePart(widget: string, fields: Fields | undefined, isOwn = false): boolean {
   const isPlain = addressOf(widget) === NO_ADDRESS;

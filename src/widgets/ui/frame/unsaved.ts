@@ -17,12 +17,12 @@ interface RefusedEntry {
   isExported: boolean;
 }
 
-/** By storage key. */
+/** The entries that the browser refused to store, by storage key. */
 export const refusedEntries = new Map<string, RefusedEntry>();
 
 /**
- * Stores a text, or shows the notice and returns false. Work needs a `fileName`: leaving the page then asks first, and
- * the notice exports `fileText()`.
+ * Writes text to `localStorage`, or shows the storage notice and returns false. Pass a `fileName` for the user's
+ * work: leaving the page then needs confirmation, and the notice offers `fileText()` for download.
  */
 export function storeOrReport(key: string, text: string, fileName?: string, fileText = () => text): boolean {
   writeStorage(key, text);

@@ -2,7 +2,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 const DEBOUNCE_MS = 500;
-/** Changes that follow each other faster than this come from a drag or an animation. */
+/**
+ * The minimum gap between two changes for the second to count as a click. Faster changes come from a drag or an
+ * animation.
+ */
 const CLICK_GAP_MS = 200;
 
 const isAdjusting = () =>
@@ -15,7 +18,7 @@ export function useDebouncedSentence(sentence: string): string {
     if (sentence === settled) return undefined;
     const isClick = performance.now() - changedAtMs.current > CLICK_GAP_MS && !isAdjusting();
     changedAtMs.current = performance.now();
-    // After a click the sentence changes together with the picture.
+    // After a click, update the sentence at once, together with the drawing.
     if (isClick) return setSettled(sentence);
     const timer = setTimeout(() => setSettled(sentence), DEBOUNCE_MS);
     return () => clearTimeout(timer);

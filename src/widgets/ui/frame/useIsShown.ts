@@ -2,8 +2,9 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 
 /**
- * False while the element is hidden by CSS or its browser tab is in the background. `selector` picks a descendant.
- * An element that is only scrolled out of view counts as shown, because screen readers still read it.
+ * Whether the element, or its descendant matching `selector`, is visible: false while CSS hides it or the browser tab
+ * is in the background. An element that is only scrolled out of view counts as shown, because screen readers still
+ * read it.
  */
 export function useIsShown(ref: RefObject<Element>, selector?: string): boolean {
   const [isShown, setShown] = useState(true);

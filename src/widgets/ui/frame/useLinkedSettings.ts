@@ -35,7 +35,7 @@ export interface LinkedSettings<Settings> {
   /** The widget's id on this page. */
   readonly id: string;
   readonly settings: Settings;
-  /** Undefined for a widget without an `opening`. */
+  /** The origin of the current settings; undefined if the codec has no `opening`. */
   readonly phase: SettingsPhase | undefined;
   /** The number of resets. Use it as a `key` to remount components on reset. */
   readonly round: number;
@@ -45,7 +45,7 @@ export interface LinkedSettings<Settings> {
   update(changes: Partial<Settings>): void;
   /** The props that bind a control to one setting: `<Checkbox {...linked.field('isForced')} />`. */
   field<Key extends keyof Settings & string>(key: Key): BoundField<Settings[Key]>;
-  /** Would these settings give the same link as the current ones? */
+  /** Whether these settings encode to the same link as the current ones. */
   holds(settings: Settings): boolean;
   reset(): void;
   /** Returns the URL that restores these settings. Browser only. */

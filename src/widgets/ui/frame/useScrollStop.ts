@@ -3,11 +3,14 @@ import { type MutableRef, useEffect, useRef, useState } from 'preact/hooks';
 
 interface ScrollStop<E extends HTMLElement> {
   readonly ref: MutableRef<E | null>;
-  /** Undefined while the content fits and no tab stop is needed. */
+  /** The element's tab index; undefined while the content fits and no tab stop is needed. */
   readonly tabIndex: 0 | undefined;
 }
 
-/** Attach the result to an element that may overflow. Give that element a label unless its text identifies it. */
+/**
+ * Returns a ref and a tab index for an element that may overflow. Give that element a label unless its text
+ * identifies it.
+ */
 export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
   const ref = useRef<E>(null);
   const [isScrolling, setScrolling] = useState(true);

@@ -3,7 +3,10 @@ import { Button } from '../controls/Button.tsx';
 import './job.css';
 import type { Phase } from './useJob.ts';
 
-/** Omit `start` for a job that starts automatically. It can then be restarted only after a cancellation or an error. */
+/**
+ * The button's labels. Omit `start` for a job that starts automatically; it can then be restarted only after a
+ * cancellation or an error.
+ */
 interface ButtonLabels {
   readonly start?: string;
   readonly cancel: string;
@@ -12,7 +15,7 @@ interface ButtonLabels {
 
 interface Props {
   readonly phase: Phase;
-  /** From 0 to 1. */
+  /** The completed fraction, from 0 to 1. */
   readonly progress: number;
   /** The progress as text. */
   readonly label: string;

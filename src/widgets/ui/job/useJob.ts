@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { isDownloadError, loadWithRetry } from '../frame/import-with-retry.ts';
 import type { JobMessage, JobName, JobRequest } from './messages.ts';
 
-/** `broken`: the worker stopped with an error. */
+/** The state of a job. `broken` means that the worker stopped with an error. */
 export type Phase = 'idle' | 'running' | 'done' | 'cancelled' | 'broken';
 
 interface State<Part> {
@@ -20,7 +20,10 @@ export interface Job<Request, Part> extends State<Part> {
   clear(): void;
 }
 
-/** A finished worker is reused for the next request. If `keepsWorker` is false, it is terminated to free its memory. */
+/**
+ * Returns the state and controls of the worker job `name`. A finished worker is reused for the next request or, if
+ * `keepsWorker` is false, terminated to free its memory.
+ */
 export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}): Job<Request, Part> {
   const [state, setState] = useState<State<Part>>({ phase: 'idle', parts: [] });
   const worker = useRef<{ readonly worker: Worker; isBusy: boolean } | undefined>(undefined);

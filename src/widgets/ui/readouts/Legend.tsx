@@ -4,7 +4,7 @@ import type { Tone } from '../drawings/StatusIcon.tsx';
 import './legend.css';
 
 interface Entry {
-  /** The class that draws the sample. */
+  /** The CSS class that draws the colour or pattern sample. */
   readonly swatch: string;
   readonly label: ComponentChildren;
   readonly tone?: Tone;

@@ -3,9 +3,12 @@ import { isReleasedKey } from '../../../course/record/migrate.ts';
 import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
 
 export interface RecordBackend {
-  /** The text of `formatRecord`; null when nothing is stored, undefined when storage cannot be read. */
+  /**
+   * Returns the stored record as serialised by `formatRecord`; null if nothing is stored, undefined if storage cannot
+   * be read.
+   */
   load(): string | null | undefined;
-  /** False when the text could not be stored. */
+  /** Stores the serialised record. Returns false if that failed. */
   save(text: string): boolean;
   /** Calls the listener when the text is changed externally. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
@@ -25,7 +28,10 @@ function releasedKeys(): readonly string[] {
   }
 }
 
-/** `localStorage`, with one key per installation and learner. A named learner does not inherit the first release's data. */
+/**
+ * Creates the `localStorage` backend, with one key per installation and learner. A named learner does not inherit the
+ * first release's data.
+ */
 export function localBackend(learner?: string): RecordBackend {
   const base = import.meta.env.BASE_URL.replace(/\/?$/, '/');
   const key = `quorate.record ${base}${learner === undefined ? '' : ` ${learner}`}`;

@@ -1,27 +1,36 @@
 /**
- * The one rule for work that is open in several tabs: the tab that opened it last owns it, for as long as the saved
- * work is what that tab last read or wrote. Only the owner writes.
+ * Decides which browser tab may save work that is open in several. The tab that opened it last owns it, as long as
+ * the saved work still matches what that tab last read or wrote. Only the owner writes.
  */
 import { signal } from '@preact/signals';
 import { type RecordStore, recordStore } from './store.ts';
 
 export interface SavedWork {
-  /** The same in all tabs that save to the same place. */
+  /** Identifies the work. It is the same in all tabs that save to the same place. */
   readonly key: string;
   /** Returns the currently saved work as plain data. */
   saved(): unknown;
   /** Returns the work that this tab started from, if it was read earlier. */
   savedAtOpening?(): unknown;
-  /** False while this tab saves its work elsewhere. */
+  /**
+   * Whether this tab saves to the shared location. False while it keeps its own copy, to which ownership does not
+   * apply.
+   */
   isShared?(): boolean;
   /** Removes this tab's own copy, which a reload would open instead of the saved work. */
   dropTabCopy?(): void;
 }
 
-/** `elsewhere`: another tab has opened the work. `outdated`: the saved work has changed, too. */
+/**
+ * This tab's role. `owner`: it may write. `elsewhere`: another tab has opened the work. `outdated`: the saved work
+ * has changed since this tab read it.
+ */
 type OwnershipState = 'owner' | 'elsewhere' | 'outdated';
 
-/** The previous owner answers `opened` with the saved work as it has left it. */
+/**
+ * A message between tabs. A tab sends `opened` when it takes the work; the previous owner replies with `released` and
+ * its last saved state.
+ */
 type Message = { readonly kind: 'opened' } | { readonly kind: 'released'; readonly saved: string };
 
 const textOf = (saved: unknown) => JSON.stringify(saved ?? null);
@@ -46,8 +55,8 @@ export class Ownership {
   }
 
   /**
-   * Takes the work from other tabs once this one is shown, unless one of them has just begun it.
-   * Returns a function that stops watching.
+   * Starts coordinating with other tabs, and claims the work once this tab is visible, unless `isBegunElsewhere` is
+   * set. Returns a function that stops watching.
    */
   watch(isBegunElsewhere = false): () => void {
     if (this.#channel) return () => {};
@@ -83,7 +92,10 @@ export class Ownership {
     }
   }
 
-  /** Outdated work is replaced by a reload, so that nothing of it stays in a guide or a dialog. */
+  /**
+   * Makes this tab the owner. If its copy is outdated, reloads the page instead, so that no stale state stays in a
+   * guide or a dialog.
+   */
   takeOver(): void {
     if (this.#refresh() === 'outdated') {
       this.work.dropTabCopy?.();
@@ -120,7 +132,7 @@ export class Ownership {
     this.#channel?.postMessage({ kind: 'released', saved: this.#known } satisfies Message);
   }
 
-  /** Reads storage, because its event may be late or missing. */
+  /** Re-reads storage and returns the updated state, because the `storage` event may be late or missing. */
   #refresh(): OwnershipState {
     this.#store.update((record) => record);
     this.#compare();

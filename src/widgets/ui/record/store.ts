@@ -1,4 +1,7 @@
-/** The only writer of learner data. It reads before each write, so that tabs merge. */
+/**
+ * The store for the learner record, and the only code that writes it. It re-reads storage before each write, so that
+ * changes from several tabs are merged.
+ */
 import { formatRecord, parseRecord } from '../../../course/record/format.ts';
 import { migrate } from '../../../course/record/migrate.ts';
 import {
@@ -16,8 +19,9 @@ import { requestPersistence } from '../browser/persist.ts';
 import { localBackend, type RecordBackend } from './backend.ts';
 
 /**
- * `unsaved`: storage is full or denied. `newer`: a later version wrote the record, and it is left alone.
- * In both cases changes last as long as the page. `damaged`: unreadable entries were left out.
+ * A problem with the stored record. `unsaved`: storage is full or denied. `newer`: a later version wrote the record,
+ * so it is not overwritten. In both cases changes last only as long as the page. `damaged`: unreadable entries were
+ * dropped.
  */
 export type RecordProblem = 'unsaved' | 'newer' | 'damaged';
 
@@ -62,7 +66,7 @@ export class RecordStore {
     return this.#isDamaged ? 'damaged' : undefined;
   }
 
-  /** Would closing the page lose something that the learner did? */
+  /** Whether closing the page would lose any of the learner's work. */
   get hasUnsavedWork(): boolean {
     return (this.#isNewer || this.#isUnsaved) && sectionsWithNewWork(this.#record, this.#saved).length > 0;
   }
@@ -77,12 +81,18 @@ export class RecordStore {
     return readEntry(this.record, section, id);
   }
 
-  /** Undefined removes the entry. Returns false if the change lasts only as long as the page. */
+  /**
+   * Sets an entry, or removes it if `value` is undefined. Returns false if the change could not be saved and lasts
+   * only as long as the page.
+   */
   set<S extends Section, Value extends Values[S]>(section: S, id: string, value: Value | undefined): boolean {
     return this.update((record) => withEntry(record, section, id, value, Date.now()));
   }
 
-  /** `change` gets the latest record, including what other tabs have written. */
+  /**
+   * Applies `change` to the latest record, including what other tabs have written, and saves the result. Returns
+   * false if it could not be saved.
+   */
   update(change: (record: LearnerRecord) => LearnerRecord): boolean {
     const backend = this.#open();
     const before = this.#record;
@@ -96,7 +106,7 @@ export class RecordStore {
     return !this.#isNewer && !this.#isUnsaved;
   }
 
-  /** Deletes everything, even a newer record. */
+  /** Deletes all learner data, even a record written by a newer version. */
   clear(): boolean {
     const backend = this.#open();
     this.#read(backend);
@@ -147,7 +157,7 @@ export class RecordStore {
     return backend;
   }
 
-  /** Merges what is stored. Returns true if the stored text needs to be written again. */
+  /** Merges the stored record into the one in memory. Returns true if storage needs to be rewritten. */
   #read(backend: RecordBackend): boolean {
     const text = backend.load();
     if (text === undefined || text === this.#text) return false;

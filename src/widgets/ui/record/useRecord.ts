@@ -5,7 +5,7 @@ import { type RecordProblem, recordStore } from './store.ts';
 interface RecordState {
   readonly record: LearnerRecord;
   readonly problem: RecordProblem | undefined;
-  /** False on the server and in the first render, when the record is empty. */
+  /** Whether storage has been read. False on the server and in the first render, when the record is empty. */
   readonly isLoaded: boolean;
 }
 

@@ -1,11 +1,17 @@
 import { Fragment } from 'preact';
 import { mapCode } from './backticks.ts';
 
-/** Code comes first, so that nothing in it is read as markup. A blank line or a list item begins a new line. */
+/**
+ * Matches inline Markdown: code, strong, emphasis, a link, or the line break of a blank line or list item. Code is
+ * matched first, so that nothing in it is read as markup.
+ */
 const MARKUP =
   /`[^`]*`|\*\*([^\s*].*?)\*\*|(?<![\w*])\*([^\s*][^*`]*)(?<!\s)\*(?![\w*])|\[([^[\]]+)\]\((https:\/\/[^\s)]+)\)|(\n\n|\n(?=(?:-|\d+\.) ))/g;
 
-/** An element around each short hyphenated word lets a style sheet keep options from breaking at their dashes. */
+/**
+ * Renders a code span. Short hyphenated words get their own element, so that CSS can keep command options from
+ * wrapping at their dashes.
+ */
 function Code({ text }: { readonly text: string }) {
   return (
     <code>

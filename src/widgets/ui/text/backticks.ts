@@ -3,5 +3,5 @@ export function mapCode<Code>(text: string, code: (piece: string) => Code): (str
   return text.split(/`([^`]*)`/).map((piece, at) => (at % 2 ? code(piece) : piece));
 }
 
-/** The text without its backticks, for names that are read aloud. */
+/** Removes the backticks from a text, for labels that cannot contain markup, such as accessible names. */
 export const plain = (text: string): string => text.replaceAll('`', '');

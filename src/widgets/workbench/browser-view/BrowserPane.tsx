@@ -20,7 +20,7 @@ interface Props extends OutputOptions {
   readonly terminal: (tabs: readonly string[], shown: string) => ComponentChildren;
 }
 
-/** The shell belongs to the node that is selected in the tree, whichever node serves the page. */
+/** Shows the terminal of the node selected in the resource tree, whichever node serves the web interface. */
 function NodeShell({ scene, front, terminals, terminal }: Props) {
   const selected = useMemo(
     () => computed(() => tabOf(browserOf(scene).state.value, front).resource),
@@ -31,11 +31,14 @@ function NodeShell({ scene, front, terminals, terminal }: Props) {
   return <>{terminal([node], node)}</>;
 }
 
-/** Scripts and the menu's arrow keys open the Shell without a click, and leave the focus alone. */
+/**
+ * Focuses the terminal when the Shell menu entry is clicked. Scripts and the menu's arrow keys open the Shell without
+ * a click, so they do not move the focus.
+ */
 function focusShell({ target, currentTarget }: MouseEvent & { readonly currentTarget: HTMLElement }): void {
   if (!(target instanceof Element && target.closest('[data-control="page:shell"]'))) return;
   const focus = () => currentTarget.querySelector<HTMLElement>('.term :is(input, textarea)')?.focus();
-  // A narrow interface brings the page to the front one frame later.
+  // Wait two frames, because the narrow layout shows the Shell page one frame later.
   requestAnimationFrame(() => requestAnimationFrame(focus));
 }
 

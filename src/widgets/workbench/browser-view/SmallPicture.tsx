@@ -1,4 +1,7 @@
-/** The cluster at a glance, beside the web interface. Its parts fail and recover as in the full picture. */
+/**
+ * A compact cluster picture, shown beside the web interface. As in the full picture, the learner can fail and repair
+ * its parts.
+ */
 
 import { clockText } from '../../../i18n/duration.ts';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
@@ -45,11 +48,11 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
 interface NetworkProps {
   readonly controls: Controls;
   readonly network: NetworkItem;
-  /** Names the cable in a column. */
+  /** Returns the label for the cable of the node in this column. */
   readonly cableName: (column: number) => string;
 }
 
-/** A cable appears only while it is faulty, with the name of its node. */
+/** Shows a network's status and lists its faulty cables by node. */
 function SmallNetwork({ controls, network, cableName }: NetworkProps) {
   const faulty = network.cables.filter(({ tone }) => tone === 'failed' || tone === 'degraded');
   const tone = network.tone === 'healthy' && faulty.length > 0 ? 'degraded' : network.tone;

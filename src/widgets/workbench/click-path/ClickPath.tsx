@@ -4,7 +4,10 @@ import { ARROW, type PathStep } from './step.ts';
 
 interface Props {
   readonly steps: readonly PathStep[];
-  /** `where` leaves out rows, values and commands. */
+  /**
+   * How much to show: `all` shows every step in full; `where` only the location, without table rows, values and
+   * commands.
+   */
   readonly detail: 'where' | 'all';
 }
 

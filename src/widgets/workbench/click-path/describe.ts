@@ -1,4 +1,6 @@
-/** Describes a click path as text, using the dialogs' own labels. */
+/**
+ * Describes a click path (the steps that perform a task in the web interface) as text, using the dialogs' own labels.
+ */
 
 import {
   type Action,
@@ -20,7 +22,10 @@ import { clusterViewTexts } from '../web-interface/texts.ts';
 import { ARROW, type Crumb, type FieldGroup, type PathStep } from './step.ts';
 import { clickPathTexts, type PathTexts } from './texts.ts';
 
-/** A guest that the script has yet to create gets a stand-in, so that its dialogs have their fields. */
+/**
+ * Builds the web interface's context for a click. A guest that the script has not created yet gets a placeholder row,
+ * so that its dialogs can list their fields.
+ */
 function contextFor(click: Click, world: ShellWorld, lang: Lang): Context {
   const { host, resource } = click;
   const rows = clusterResources(world, host);
@@ -43,7 +48,10 @@ export function resourceLabel({ selected, text }: Context, resource: string): st
   return name === undefined ? `${kind === 'qemu' ? 'VM' : 'CT'} ${first}` : `${first} (${name})`;
 }
 
-/** The grid of replication jobs shows a job's id in two columns. */
+/**
+ * The label of the clicked table row. A replication job's id is split into guest and job, as in the grid's two
+ * columns.
+ */
 export function rowLabel(text: LabelText, { page, row = '' }: Click): string {
   const [guest, job] = row.split('-');
   return page === 'replication' ? `${text('guest')} ${guest}, ${text('job')} ${job}` : row;
@@ -62,7 +70,10 @@ function crumbsOf(context: Context, click: Click, action: Action | undefined): C
   ];
 }
 
-/** An option that the World does not offer yet is named by its value: a node, a storage or a guest's id. */
+/**
+ * Formats a field's value for display. An option that does not exist in the World yet (a node, a storage or a guest's
+ * id) is shown as its raw value.
+ */
 function valueText(field: Field, value: string, text: PathTexts): string {
   if (value === COPIED) return text('paste');
   if (field.kind === 'switch') return text(value === '1' ? 'ticked' : 'unticked');
@@ -113,7 +124,7 @@ function groupsOf(form: Form, click: Click, context: Context, text: PathTexts): 
   );
 }
 
-/** The form as it is once the click's values are in it, even those that this World does not offer yet. */
+/** Builds the action's form with the click's values filled in, including values that this World does not offer yet. */
 function formOf(action: Action | undefined, context: Context, { values = {} }: Click): Form | undefined {
   const pasted = (value: string) =>
     value === COPIED ? (action?.copiedSample?.(context, values) ?? '') : value;
@@ -122,7 +133,10 @@ function formOf(action: Action | undefined, context: Context, { values = {} }: C
   return filled && action.form?.(context, { ...filled.values, ...entered });
 }
 
-/** `world` may be from before the guest or row exists. Undefined for a fault, a wait or a key. */
+/**
+ * Describes one move of a click path. `world` may predate the guest or row that it refers to. Returns undefined for a
+ * fault, a wait or a key press.
+ */
 export function describeMove(move: ClickPathMove, world: ShellWorld, lang: Lang): PathStep | undefined {
   if (move.kind === 'line') return undefined;
   const text = clickPathTexts(lang);
@@ -144,7 +158,7 @@ export function describeMove(move: ClickPathMove, world: ShellWorld, lang: Lang)
   };
 }
 
-/** The steps of a whole path. A page that was just opened is not named again. */
+/** Describes a whole click path, omitting any step that is identical to the one before it. */
 export function describePath(moves: readonly ClickPathMove[], world: ShellWorld, lang: Lang): PathStep[] {
   const steps = moves.map((move) => describeMove(move, world, lang));
   const isRepeat = (at: number) => JSON.stringify(steps[at]) === JSON.stringify(steps[at - 1]);

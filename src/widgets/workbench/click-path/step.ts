@@ -1,26 +1,30 @@
 /** A step of a click path in the reader's language, as plain data. */
 
-/** Between two clicks. A line breaks after it, never before. */
+/** The separator between two clicks. Its non-breaking space allows a line break only after the arrow. */
 export const ARROW = '\u00a0→ ';
 
+/** One element to click, such as a tree item, a menu entry or a button. */
 export interface Crumb {
   readonly label: string;
-  /** A row of a table, which a mere hint leaves out. */
+  /** Whether it is a table row. Hints that show only the location omit rows. */
   readonly isRow?: boolean;
 }
 
 export interface FieldGroup {
-  /** The dialog's tab and "Advanced", as far as they are needed to see the fields. */
+  /** The labels to click to reveal the fields: the dialog's tab and "Advanced", where needed. */
   readonly place: readonly string[];
   readonly fields: readonly { readonly label: string; readonly value: string }[];
 }
 
 export interface PathStep {
-  /** "On PMX2:". Absent if the first crumb is that node. */
+  /**
+   * A prefix that names the node whose browser tab to use, such as "On PMX2:". Undefined if the first crumb is that
+   * node.
+   */
   readonly tab: string | undefined;
   readonly crumbs: readonly Crumb[];
   readonly groups: readonly FieldGroup[];
-  /** The dialog's final button, after a wizard's last tab. */
+  /** The label of the dialog's submit button. For a wizard, it is preceded by the name of the last tab. */
   readonly submit?: string | undefined;
   /** The command to type, for a Shell step. */
   readonly command?: string;

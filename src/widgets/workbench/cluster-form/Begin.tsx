@@ -18,7 +18,7 @@ import { type BeginText, beginTexts } from './texts.ts';
 
 interface BeginProps {
   readonly lang: Lang;
-  /** The scene of the terminal it belongs to. */
+  /** The name of the scene to rebuild, which the form shares with a terminal on the page. */
   readonly scene: string;
   readonly scenario: string;
 }
@@ -105,7 +105,7 @@ function StorageFields({ text, start, change }: FieldProps) {
 function Begin({ lang, scene: name, scenario }: BeginProps) {
   const text = beginTexts(lang);
   const scene = openScene(name, { scenario, lang, programs: 'on-demand' });
-  /** Choices that are not built yet; they stay when another run begins. */
+  /** Choices that the reader has made but not submitted yet. They are kept when another run begins. */
   const [chosen, setChosen] = useState<Choices | undefined>();
   /** The fields are disabled until hydration, because earlier choices would be lost. */
   const [isHydrated, setIsHydrated] = useState(false);

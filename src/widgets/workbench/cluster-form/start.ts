@@ -1,4 +1,7 @@
-/** Converts between the cluster form's choices and a Start, and keeps the choices consistent. */
+/**
+ * Converts between the cluster form's choices and a Start (the description of a simulation's initial state), and
+ * keeps the choices consistent.
+ */
 import { GUESTS, HA_GUESTS } from '../../../course/start/presets.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
@@ -18,7 +21,7 @@ const LAYOUTS = [
   { pool: 'raidz2', vdevs: 'raidz2 sda sdb sdc sdd sde sdf' },
 ] as const;
 
-/** A running Ceph cluster already has a VM. */
+/** Setup commands that put VM 100, which a running Ceph cluster already has, under HA. */
 const CEPH_VM_UNDER_HA = ['PMX1# ha-manager add vm:100 --state started', '@ advance 1m'];
 
 /** The fields of the form. */
@@ -28,14 +31,14 @@ export interface Choices extends OwnCluster {
   readonly release: PveRelease;
 }
 
-/** Shown for `pair-qdevice`, and for clusters that the form cannot describe. */
+/** The choices shown for the `pair-qdevice` cluster, and for clusters that the form cannot describe. */
 const PAIR: OwnCluster = {
   nodes: 2,
   topology: 'qdevice',
   ceph: 'none',
 };
 
-/** Guests need a storage for their disks. */
+/** Whether the cluster has a storage for guest disks: a running Ceph or a ZFS pool. */
 export function canHaveGuests({ ceph }: Pick<OwnCluster, 'ceph'>, pool: Choices['pool']): boolean {
   return ceph === 'running' || pool !== 'none';
 }
@@ -70,7 +73,7 @@ export function startOf(choices: Choices): Start {
   };
 }
 
-/** Derives the form's choices from a running Start. */
+/** Derives the form's choices from a Start; the inverse of `startOf`. */
 export function choicesOf({ cluster, release = '9.1', workload, setup }: Start): Choices {
   if (cluster === 'talk-screenshot')
     return normaliseChoices({

@@ -5,9 +5,9 @@ import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import './guide.css';
 
 interface Props {
-  /** When it changes, the text starts at its top and the heading takes the focus. */
+  /** Identifies the current step. When it changes, the text scrolls to the top and the heading takes the focus. */
   readonly stepKey: string;
-  /** The step shows its result, which also starts at the top. */
+  /** Whether the step is showing its result. A change also scrolls the text to the top. */
   readonly isDone?: boolean;
   /** Shown above the heading: a `StepMenu`, or a line such as the ticket's number. */
   readonly position?: ComponentChildren;
@@ -16,7 +16,7 @@ interface Props {
   /** The buttons, with Help first and the main action last. They stay in view. */
   readonly actions?: ComponentChildren;
   readonly class?: string;
-  /** The frame replaces another one, so its first step counts as a change too. */
+  /** Focuses the heading on the first render too. Set it when this frame replaces another one. */
   readonly takesFocus?: boolean;
 }
 

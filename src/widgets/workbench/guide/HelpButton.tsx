@@ -5,14 +5,14 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { workbenchTexts } from '../texts.ts';
 
 export interface HelpOffer {
-  /** Follows "Help:", as in "show a hint". */
+  /** The button text after "Help:", such as "show a hint". */
   readonly label: string;
   readonly give: () => void;
 }
 
 interface Props {
   readonly lang: Lang;
-  /** Undefined when all help has been given. */
+  /** The help that the next click gives; undefined when all help has been given. */
   readonly offer: HelpOffer | undefined;
 }
 

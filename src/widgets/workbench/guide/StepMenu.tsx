@@ -11,7 +11,7 @@ interface MenuStep {
   /** The title of the chapter that begins with this step. */
   readonly chapter?: string | undefined;
   readonly isDone: boolean;
-  /** Counts in the bar, but is not in the menu yet. */
+  /** A locked step appears in the progress bar, but not in the menu. */
   readonly isLocked?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Scrolls the guide, and not the page, just far enough to show an element. Its top wins if it does not fit. */
+/**
+ * Scrolls the guide pane, but not the page, just far enough to show an element. If the element is too tall, its top
+ * is shown.
+ */
 export function reveal(element: Element | null): void {
   // As a ref callback this runs before the rest of the guide has its final layout.
   queueMicrotask(() => {

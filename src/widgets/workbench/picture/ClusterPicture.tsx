@@ -1,4 +1,7 @@
-/** The live picture of a cluster, with its counters and one sentence. Fills its parent, which must have a height. */
+/**
+ * The live picture of a cluster, with downtime and data loss counters and a status sentence. Fills its parent, which
+ * must have a height.
+ */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { clockText } from '../../../i18n/duration.ts';
@@ -60,7 +63,10 @@ interface Props extends PictureProps {
   /** Shown until the scene has loaded, for example a view rendered on the server. */
   readonly initial?: ClusterView | undefined;
   readonly adapt?: ((view: ClusterView) => ClusterView) | undefined;
-  /** Replaces the counters and the sentence. The caller loads it, so that a page without it stays small. */
+  /**
+   * A text description to show instead of the counters and the status sentence. The caller loads it, so that other
+   * pages stay small.
+   */
   readonly description?: ComponentChildren;
 }
 

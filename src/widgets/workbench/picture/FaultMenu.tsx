@@ -1,4 +1,7 @@
-/** The faults and repairs of one part. Opens outside the drawing where there is room, and closes on a choice. */
+/**
+ * The popup menu of faults and repairs for one part of the picture, such as a node or disk. Opens beside the drawing
+ * if there is space, and closes when an entry is chosen.
+ */
 import { Button } from '../../ui/controls/Button.tsx';
 import { Popup } from '../../ui/controls/Popup.tsx';
 import { StatusIcon } from './Part.tsx';

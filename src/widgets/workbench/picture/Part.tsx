@@ -15,7 +15,7 @@ export interface Controls {
   togglePower(host: HostItem): void;
 }
 
-/** Takes its shape and colour from the nearest `data-tone`. */
+/** A status icon whose shape and colour come from the nearest `data-tone` attribute. */
 export function StatusIcon() {
   return <span class="sign" aria-hidden="true" />;
 }
@@ -24,7 +24,7 @@ interface PartProps {
   readonly controls: Controls;
   readonly item: Item;
   readonly class: string;
-  /** Added to the accessible name. */
+  /** Extra text for the accessible name and the tooltip. */
   readonly details?: readonly string[];
   readonly isStatic?: boolean;
   readonly children: ComponentChildren;

@@ -12,7 +12,7 @@ import type { Conceal } from './view.ts';
 export interface PictureProps {
   readonly lang: Lang;
   readonly scene: PictureScene;
-  /** Default: true. */
+  /** Whether the user can inject and repair faults by clicking the picture's parts. Default: true. */
   readonly canFault?: boolean | undefined;
   readonly conceal?: Conceal | undefined;
 }

@@ -6,7 +6,10 @@ import { NotLoaded } from '../../../simulator/kernel/not-loaded.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 
-/** Undefined until it is computed, and while no guest is down. A forecast stays valid until the next input. */
+/**
+ * Returns the forecast for these guests; undefined while it is being computed or no guest is down. It is recomputed
+ * after each input.
+ */
 export function useForecast(scene: ClusterScene, downGuests: readonly string[]): Forecast | undefined {
   const [result, setResult] = useState<Forecast | undefined>(undefined);
   const { position } = scene.mark();

@@ -3,7 +3,10 @@ import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { NodeItem } from './view.ts';
 
-/** Longer than other transitions: the eye has to follow the guest across the whole picture. */
+/**
+ * The animation's duration. It is longer than other transitions, because the eye has to follow the guest across the
+ * whole picture.
+ */
 const MOVE_MS = 500;
 
 function slide(diagram: HTMLElement, key: string, from: number, to: number): void {

@@ -21,7 +21,7 @@ export interface PictureScene {
 }
 
 export interface Picture<View> {
-  /** For the picture's box. While that is hidden, the view is not updated. */
+  /** The ref to attach to the picture's root element. The view is not updated while that element is hidden. */
   readonly ref: RefObject<HTMLDivElement>;
   readonly view: View | undefined;
   readonly error: string | undefined;
@@ -29,9 +29,13 @@ export interface Picture<View> {
   apply(action: FaultAction): void;
 }
 
+/** The shortest time between two updates of a picture. */
 export const MIN_INTERVAL_MS = 150;
 const MAX_INTERVAL_MS = 1000;
-/** On a slow device, updates take about a tenth of the time; the rest is left for input. */
+/**
+ * The update interval as a multiple of the last update's duration. A slow device thus spends about a tenth of its
+ * time on updates and the rest on input.
+ */
 const INTERVAL_PER_COST = 10;
 
 let model: Model | undefined;
@@ -46,7 +50,10 @@ export function usePicture<View>(
   lang: Lang,
   build: (model: Model, world: World) => View,
   dependencies: readonly unknown[],
-  /** A view is shown already, so the first update can give way to a command that is waiting. */
+  /**
+   * Set if a prerendered view is already shown. The first update is then delayed, so that a waiting command runs
+   * first.
+   */
   hasInitialView = false,
 ): Picture<View> {
   const [view, setView] = useState<View>();

@@ -1,5 +1,5 @@
 /**
- * View models of the cluster and pool diagrams, as localised plain data. Built in `model/`, rendered by the
+ * View models of the cluster and pool pictures, as localised plain data. Built in `model/`, rendered by the
  * components.
  */
 import type { Input } from '../../../simulator/kernel/types.ts';
@@ -23,7 +23,7 @@ export interface Item {
 export interface GuestItem extends Item {
   readonly vmid: string;
   readonly isReplica: boolean;
-  /** `HA`, or `HA fence` in any state other than `started`. */
+  /** The HA badge: `HA`, followed by the state unless that is `started`, as in `HA fence`. */
   readonly ha?: string;
 }
 
@@ -32,7 +32,7 @@ export interface HostItem extends Item {
 }
 
 export interface DiskGroup {
-  /** A pool's own item; absent for Ceph and unused disks. */
+  /** The ZFS pool that the disks belong to; absent for Ceph and unused disks. */
   readonly pool?: Item;
   readonly label: string;
   readonly disks: readonly Item[];
@@ -42,20 +42,20 @@ export interface NodeItem extends HostItem {
   readonly votes?: string;
   readonly warnings: readonly string[];
   readonly guests: readonly GuestItem[];
-  /** `guests` is empty because they are concealed. */
+  /** Set if `guests` is empty only because the guests are concealed. */
   readonly hidesGuests?: true;
   readonly storage: readonly DiskGroup[];
 }
 
 export interface WitnessItem extends HostItem {
-  /** Per node: does it reach the QDevice and count its vote? Empty while no QDevice is configured. */
+  /** For each node, whether it reaches the QDevice and counts its vote. Empty while no QDevice is configured. */
   readonly links: readonly boolean[];
-  /** A storage server, which is drawn in the same place. */
+  /** Set if the host is a storage server, which is drawn in the same place as a QDevice. */
   readonly isStorage?: true;
 }
 
 export interface NetworkItem extends Item {
-  /** `column`: index of the node. */
+  /** The cables from the nodes to this network. `column` is the index of the cable's node. */
   readonly cables: readonly (Item & { readonly column: number })[];
 }
 
@@ -69,7 +69,7 @@ export interface Counter {
 }
 
 export interface Summary {
-  /** Stays the same while only the numbers in the text change. */
+  /** Identifies the status sentence. It stays the same while only the numbers in the text change. */
   readonly key: string;
   readonly text: string;
   readonly counters: readonly Counter[];
@@ -79,26 +79,26 @@ export interface ClusterView {
   readonly nodes: readonly NodeItem[];
   readonly witnesses: readonly WitnessItem[];
   readonly networks: readonly NetworkItem[];
-  /** The arrow between exactly two nodes. */
+  /** The replication arrow, which is drawn only in a cluster of two nodes. */
   readonly replication?: {
     readonly toFirst: boolean;
     readonly toSecond: boolean;
     readonly tone: Tone;
     readonly label: string;
   };
-  /** Absent while concealed. */
+  /** The status sentence and the counters; absent while concealed. */
   readonly summary?: Summary;
 }
 
 export interface PoolDisk extends Item {
-  /** False for a file, or a device that is not one of the host's data disks. */
+  /** Whether the disk has a fault menu. False for a file, or a device that is not one of the host's data disks. */
   readonly canFail: boolean;
   readonly notes: readonly string[];
 }
 
 export interface VdevItem {
   readonly label: string;
-  /** Absent for groups without a state of their own: single disks, caches, spares. */
+  /** The vdev's state; absent for groups without a state of their own: single disks, caches, spares. */
   readonly health?: Pick<Item, 'status' | 'tone'>;
   readonly disks: readonly PoolDisk[];
 }

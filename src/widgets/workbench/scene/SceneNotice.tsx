@@ -7,7 +7,7 @@ import type { ClusterScene } from './page-scenes.ts';
 import './scene-notice.css';
 import { sceneTexts } from './texts.ts';
 
-/** Shorter work shows no progress bar, which would only flicker. */
+/** The delay before the progress bar appears, so that it does not flicker for short tasks. */
 const PROGRESS_DELAY_MS = 500;
 
 function canRetry(notice: Notice): boolean {
@@ -28,7 +28,7 @@ function useIsSlow(isBusy: boolean): boolean {
 interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
-  /** A cancelled replay opens an earlier state of the run. */
+  /** Whether to offer a Cancel button. Cancelling a replay leaves the run at an earlier state. */
   readonly canCancel?: boolean;
 }
 

@@ -5,14 +5,22 @@ import { onLearnerInput } from './inputs.ts';
 import { asOwner, ownerships } from './owner.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-/** Long enough to draw an input's result first, and too short to open another tab meanwhile. */
+/**
+ * The delay between an action and its save: long enough to render the result first, too short to open another tab
+ * meanwhile.
+ */
 const DELAY_MS = 200;
 const INTERVAL_MS = 20_000;
 
-/** `action`: the learner did something. `time`: the clock has run since. `leaving`: the page is hidden or the widget removed. */
+/**
+ * The trigger of a save:
+ * - `action`: the learner did something.
+ * - `time`: the clock has advanced since the last save.
+ * - `leaving`: the page is being hidden or the widget removed.
+ */
 export type SaveReason = 'action' | 'time' | 'leaving';
 
-/** Saving a run that is loading, rewound or only partly replayed would lose work. */
+/** Whether the run can be saved. Saving one that is loading, rewound or only partly replayed would lose work. */
 function isSafeToSave(scene: ClusterScene): boolean {
   return (
     scene.world !== undefined &&
@@ -57,7 +65,7 @@ export class Autosave {
     this.#write = write;
   }
 
-  /** Returns a function that saves once more and stops. */
+  /** Starts saving automatically. Returns a function that saves once more and stops. */
   watch(): () => void {
     const scene = this.#scene;
     const flush = () => this.#hasUnsavedAction && this.#save('action');
@@ -96,7 +104,7 @@ export class Autosave {
     };
   }
 
-  /** The learner did something. Saving waits until they pause. */
+  /** Records a learner's action and schedules a debounced save. */
   soon(delayMs = DELAY_MS): void {
     this.#hasActed = true;
     this.#hasUnsavedAction = true;

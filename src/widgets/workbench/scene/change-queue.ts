@@ -5,7 +5,10 @@ import type { Input } from '../../../simulator/kernel/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 
 interface Change {
-  /** Called again after NotLoaded, so it must continue where it stopped. */
+  /**
+   * Applies the change. If it throws `NotLoaded`, it is called again after the download and must continue where it
+   * stopped.
+   */
   readonly run: () => void;
   readonly inputs: readonly Input[];
 }
@@ -20,7 +23,7 @@ export class ChangeQueue {
     this.#onError = onError;
   }
 
-  /** Runs the change at once unless a download is in the way. */
+  /** Runs the change at once, or queues it while a download is in progress. */
   add(change: Change): void {
     try {
       if (this.#held) this.#held.push(change);

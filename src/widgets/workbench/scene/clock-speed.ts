@@ -3,7 +3,10 @@ import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { KernelWorld, SimEvent } from '../../../simulator/kernel/types.ts';
 import type { HasTime } from './page-clock.ts';
 
-/** `event` = run as fast as possible until something happens, then pause. */
+/**
+ * The speed of the simulation clock, as a multiple of real time. `event` runs as fast as possible until something
+ * happens, then pauses.
+ */
 export type ClockSpeed = 'paused' | '1' | '10' | '60' | 'event';
 
 const FACTOR = { '1': 1, '10': 10, '60': 60 } as const;
@@ -18,7 +21,7 @@ export function virtualMs(speed: Exclude<ClockSpeed, 'event'>, realMs: number): 
   return Math.round(Math.min(Math.max(0, realMs), REAL_MS_PER_TICK_MAX) * FACTOR[speed]);
 }
 
-/** Virtual time advances in steps of this size, between which the page can take over. */
+/** Virtual time advances in steps of this size, so that control can return to the browser in between. */
 const PIECE_MS = 500;
 
 /** Advances by up to `ms`, and by at least one step. Returns the virtual time still due when the time slice ends. */

@@ -14,7 +14,10 @@ export interface ShownRun {
 const isSame = (one: JournalEntry | undefined, other: JournalEntry | undefined) =>
   JSON.stringify(one) === JSON.stringify(other);
 
-/** Returns true if the past changed, rather than the run only advancing. */
+/**
+ * Brings `simulation` to the state described by `shown`. Returns true if it had to be rewound or truncated, rather
+ * than only advanced.
+ */
 export function followRun<W extends KernelWorld>(simulation: Simulation<W>, shown: ShownRun): boolean {
   const { entries, endMs, nowMs } = shown;
   // A demo that seeks can replace earlier inputs and leave the latest one as it was.

@@ -2,12 +2,15 @@ import { effect, untracked } from '@preact/signals';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-/** False for logins and terminal resizes, which the page sends by itself. */
+/** Whether an input came from the learner. Logins and terminal resizes do not: the page sends them automatically. */
 export function isLearnerInput({ kind }: Input): boolean {
   return kind !== 'shell.open' && kind !== 'shell.resize';
 }
 
-/** Calls back for each new input, also one that replaces the future after a rewind; never for an undo or a replay. */
+/**
+ * Calls `listener` for each new input of the learner, including one made after a rewind, but never for an undo or a
+ * replay. Returns a function that unsubscribes.
+ */
 export function onLearnerInput(scene: ClusterScene, listener: (input: Input) => void): () => void {
   const read = () => ({ run: scene.runs.peek() + scene.restores.peek(), entries: scene.run?.entries });
   let known = read();

@@ -15,7 +15,7 @@ export interface SceneLinkOptions {
   /** The scene's name, which is its key in the URL fragment. */
   readonly name: string;
   readonly session?: string;
-  /** May a saved run begin with any other scenario? */
+  /** Whether a saved run may start from a scenario other than the page's. */
   readonly isFree?: boolean | undefined;
   /** If set, a fragment part without a run is left to the widget. */
   readonly isRunOptional?: boolean;

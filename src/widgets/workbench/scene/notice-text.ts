@@ -1,11 +1,11 @@
-/** A scene's notice as a sentence in the reader's language. */
+/** Formats a scene's notice (an error or status message) in the reader's language. */
 import { RUN_LIMITS, type RunLimit } from '../../../course/run/limits.ts';
 import { clockText } from '../../../i18n/duration.ts';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { DamagedLink, Notice } from './notice.ts';
 import type { SceneText } from './texts.ts';
 
-/** The sentence of a notice; '' for none. */
+/** Returns the message for a notice, or '' if there is no notice. */
 export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): string {
   switch (notice?.code) {
     case undefined:
@@ -39,7 +39,7 @@ export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): 
 
 export const isLimit = (problem: DamagedLink): problem is `limit-${RunLimit}` => problem.startsWith('limit-');
 
-/** Narrow spaces between the thousands suit both languages. */
+/** Separates thousands with narrow spaces, which suits both German and English. */
 const grouped = (limit: number | string) => String(limit).replace(/\B(?=(\d{3})+$)/g, '\u202f');
 
 export function limitText(text: Texts<SceneText>, problem: `limit-${RunLimit}`, limit = ''): string {

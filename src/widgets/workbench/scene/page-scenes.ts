@@ -22,7 +22,10 @@ export interface SceneOptions {
   /** Language of the page. */
   readonly lang: Lang;
   readonly pace?: Exclude<ClockSpeed, 'event'>;
-  /** With `on-demand`, an input that needs a missing program takes effect after its download, not within `apply`. */
+  /**
+   * When the shell's programs are downloaded: `all` at the start, or `on-demand`. In the latter case, an input that
+   * needs a missing program takes effect after the download, not within `apply`.
+   */
   readonly programs?: 'all' | 'on-demand';
   /** Loads the packed World of `scenario`, for a page that does not contain it. */
   readonly loadWorld?: () => Promise<string | undefined>;
@@ -32,6 +35,7 @@ export interface SceneOptions {
 
 const scenes = new Map<string, ClusterScene>();
 
+/** The scenes that were opened with `programs: 'on-demand'`. */
 export const onDemandScenes = new WeakSet<ClusterScene>();
 
 /** Each scene of this page with its name. */
@@ -64,7 +68,10 @@ export async function loadAllPrograms(): Promise<void> {
 
 export const hasAllPrograms = (): boolean => areProgramsLoaded.value;
 
-/** @throws NotLoaded until `loadAllPrograms` has finished. */
+/**
+ * Asserts that all shell programs are loaded.
+ * @throws NotLoaded until `loadAllPrograms` has finished.
+ */
 export function requireAllPrograms(): void {
   if (!areProgramsLoaded.peek()) throw new NotLoaded('all programs', loadAllPrograms);
 }

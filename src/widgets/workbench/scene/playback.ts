@@ -44,9 +44,9 @@ export class Playback<W extends KernelWorld> {
   readonly endMs = signal(0);
   readonly isInPast = signal(false);
   readonly canUndo = signal(false);
-  /** Another window drives this cluster's clock. */
+  /** Whether another window drives this cluster's clock. */
   readonly isLed = signal(false);
-  /** Another tab owns the run. Time stands still here, whatever the pace. */
+  /** Whether another browser tab owns the run. The clock is then stopped in this tab, whatever the pace. */
   readonly isSuspended = signal(false);
   readonly pace: Signal<ClockSpeed> = signal('paused');
   readonly notice: Signal<Notice | undefined> = signal(undefined);
@@ -54,7 +54,10 @@ export class Playback<W extends KernelWorld> {
   readonly #redrawRate = new RedrawRate();
   readonly #takeBackListeners = new Set<(kind: UndoKind) => void>();
   readonly #queue = new ChangeQueue((error) => this.#crash(error));
-  /** Inputs that wait for the download of a program; undefined while there is none. Time stands still meanwhile. */
+  /**
+   * Inputs that wait for a program to download; undefined while nothing is downloading. The clock is stopped
+   * meanwhile.
+   */
   readonly pending = this.#queue.pending;
 
   protected current: LoadedRun<W> | undefined;
@@ -244,7 +247,10 @@ export class Playback<W extends KernelWorld> {
     });
   }
 
-  /** Every change to the current run goes through here. `tickMs` is the real time of a clock tick. */
+  /**
+   * Applies a change to the current run and updates the signals. Every change goes through here. `tickMs` is the
+   * elapsed real time if the change is a clock tick.
+   */
   protected change(
     act: (simulation: Simulation<W>, runtime: SceneRuntime<W>) => void,
     inputs: readonly Input[] = [],

@@ -1,11 +1,14 @@
-/** The World that the build has put into a page for the page's own Start (`site/worlds/PreparedWorld.astro`). */
+/**
+ * Loads the World that was precomputed at build time for the page's Start (`site/worlds/PreparedWorld.astro`), so
+ * that the browser can skip the setup.
+ */
 
 import { type Task, waitFor } from '../../../course/base/task.ts';
 import { unpackWorld } from '../../../course/start/packed-world.ts';
 import { isSameStart, type Start } from '../../../course/start/start.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 
-/** A lesson keeps its HTML small, so its demo gets the World from a file. */
+/** A precomputed World that was downloaded as a separate file. A lesson's demo uses this to keep the HTML small. */
 export interface DownloadedWorld {
   readonly start: Start;
   readonly packed: string;
@@ -13,7 +16,10 @@ export interface DownloadedWorld {
 
 const unpacked = new WeakMap<Element, ShellWorld>();
 
-/** Undefined for any other Start, and for a page that arrived incomplete: the caller then runs the setup. */
+/**
+ * Returns the precomputed World for `start`. Returns undefined if there is none for that Start or the page's HTML is
+ * truncated; the caller then runs the setup.
+ */
 export function* preparedWorld(start: Start, downloaded?: DownloadedWorld): Task<ShellWorld | undefined> {
   if (downloaded && isSameStart(downloaded.start, start)) return unpackWorld(downloaded.packed);
   if (typeof document === 'undefined') return undefined;

@@ -1,13 +1,13 @@
 /** Decides which clock ticks are drawn: all while something happens, and one per second while only time passes. */
 
-/** Both in real milliseconds. */
+/** After this much real time without activity, redraws slow down to one per `QUIET_INTERVAL_MS`. */
 const QUIET_AFTER_MS = 2000;
 const QUIET_INTERVAL_MS = 1000;
 
 export class RedrawRate {
   #quietMs = 0;
 
-  /** Call this for every change other than an idle tick. */
+  /** Returns to drawing every tick. Call this for every change other than an idle tick. */
   restart(): void {
     this.#quietMs = 0;
   }

@@ -35,8 +35,8 @@ const SMALL_INTEGER_MAX = 2 ** 30;
 const EVENTS_PER_STEP = 5000;
 
 /**
- * Beyond `SMALL_INTEGER_MAX`, V8 converts each older event when it is next read. That takes a second, so do it in
- * steps.
+ * Touches every event of a very long run, in batches. Once times exceed `SMALL_INTEGER_MAX`, V8 converts each older
+ * event when it is next read, which would block the page for a second if done at once.
  */
 function* readAllEvents({ events, kernel }: KernelWorld): Task<void> {
   if (kernel.nowMs < SMALL_INTEGER_MAX) return;
@@ -57,7 +57,7 @@ export class RunLoader<W extends KernelWorld> {
     this.#pageStart = pageStart;
   }
 
-  /** False during the setup, when there is no run to show yet. */
+  /** Whether the replay has begun. False during the setup, when there is no run to show yet. */
   get isReplaying(): boolean {
     return this.#isReplaying;
   }
@@ -102,7 +102,8 @@ export class RunLoader<W extends KernelWorld> {
     const knownStop = stop ?? (read.isCut && ({ reason: 'long-input' } as const));
     const work = meterWork(this.#runtime.totalWork);
     const notice = yield* this.#replay(loaded.simulation, { ...run, ...journal }, knownStop);
-    // Format 1 has the setup in its journal, so its Start alone is not where a lab or the demo begins.
+    // Runs saved in format 1 have their setup in the journal, not in the Start, so a lab or the demo must reset to
+    // the page's Start instead.
     const isFixed = !isFree && hasSetup(this.#pageStart);
     const origin = isFixed ? toStart({ ...this.#pageStart, release: start.release }) : start;
     return { ...loaded, origin, source, notice, shellWork: work() };

@@ -9,13 +9,13 @@ import type { ActivityFilter } from './clock-speed.ts';
 import type { ShellWork } from './shell-work.ts';
 
 export interface SceneRuntime<W extends KernelWorld> extends ActivityFilter<W> {
-  /** A fresh run, with its setup done. */
+  /** Builds a new simulation and runs its setup. */
   readonly build: (start: Start) => Task<Simulation<W>>;
   /** Starts all downloads that these inputs are likely to need, so that they run in parallel. */
   readonly prefetch?: (inputs: readonly Input[]) => void;
   /** Applies the inputs that every run needs first (logins). */
   readonly prepare: (simulation: Simulation<W>) => void;
-  /** Inputs that widgets send by themselves: `undo` does not count them. */
+  /** Whether an input is one that widgets send automatically. `undo` skips such inputs. */
   readonly isHousekeeping: (input: Input) => boolean;
   /** The total work of all shells on the page. */
   readonly totalWork?: ShellWork;

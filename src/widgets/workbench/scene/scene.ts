@@ -26,18 +26,22 @@ export interface SceneConfig<W extends KernelWorld> {
   readonly sliceMs?: number;
 }
 
-/** The World's fingerprint is only for diagnosis, and that of a long run would block the page. */
+/**
+ * Runs with more events than this are saved without the World's fingerprint. It serves only for diagnosis, and
+ * computing it would block the page.
+ */
 const FINGERPRINT_EVENTS_MAX = 20_000;
 
 type Request<W extends KernelWorld> = (loader: RunLoader<W>) => Task<LoadedRun<W>>;
 
 /**
- * Methods that replace the run resolve once the scene has a run again and nothing is loading; the latest call wins.
- * If loading fails or is cancelled, the previous run stays. Without one, they resolve after a successful `retry`.
+ * Adds loading and saving to `Playback`. Methods that replace the run resolve once the scene has a run again and
+ * nothing is loading; the latest call wins. If loading fails or is cancelled, the previous run stays. If there is no
+ * previous run, they resolve after a successful `retry`.
  */
 export class Scene<W extends KernelWorld> extends Playback<W> {
   readonly pageStart: Start;
-  /** From 0 to 1 while a setup or replay is running. */
+  /** The progress of a running setup or replay, from 0 to 1; otherwise undefined. */
   readonly progress: ReadonlySignal<number | undefined>;
 
   readonly #load: SceneConfig<W>['load'];
@@ -49,7 +53,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
   #hasCrashed = false;
   /** Journal position of the current run when it was loaded. */
   #loadedPosition = 0;
-  /** The latest state of the leading window, while this one is still building its Start. */
+  /** The latest state passed to `follow`, held until this scene has finished building its Start. */
   #followed: ShownRun | undefined;
 
   constructor({ start, pace, load, sliceMs }: SceneConfig<W>) {
@@ -80,12 +84,15 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return this.current?.source;
   }
 
-  /** Does `progress` refer to a replay, rather than to a setup? */
+  /** Whether `progress` refers to a replay rather than a setup. */
   get isReplaying(): boolean {
     return this.#runner.isRunning && this.#loader?.isReplaying === true;
   }
 
-  /** True while a saved run is not open in full and nothing was entered since: saving over it would lose work. */
+  /**
+   * True if a saved run could not be opened in full and nothing has been entered since. Saving over it would lose
+   * work.
+   */
   get isIncomplete(): boolean {
     const code = this.current?.notice?.code;
     return (code === 'partial' || code === 'damaged') && this.mark().position === this.#loadedPosition;
@@ -123,7 +130,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return this.#replace((loader) => loader.fresh(toStart(start)));
   }
 
-  /** Begins again, also after an error. Synchronous if the Start is still cached. */
+  /** Restarts the run from `origin`, even after an error. Synchronous if the Start is still cached. */
   async reset(): Promise<void> {
     if (this.#request) await this.begin(this.origin);
   }
@@ -134,8 +141,8 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
   }
 
   /**
-   * Replays a saved run as far as possible. False, with a notice, when none of it could be used.
-   * `isFree`: it may have any cluster, not only the page's own.
+   * Replays a saved run as far as possible. Resolves to false and sets a notice if none of it could be used. With
+   * `isFree`, the run may use any cluster, not only the page's.
    */
   async open(saved: string, isFree = false): Promise<boolean> {
     await this.#replace((loader) => loader.open(saved, isFree));
@@ -168,7 +175,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return { ...run, entries: run.entries.slice(0, position), endMs: nowMs, outcome };
   }
 
-  /** The snapshot as a text for a link. */
+  /** Encodes `snapshot()` as a string for a link. */
   save(): string | undefined {
     const run = this.snapshot();
     if (!run || !this.current) return undefined;

@@ -2,10 +2,13 @@
 import { type Signal, signal, untracked } from '@preact/signals';
 import type { Task } from '../../../course/base/task.ts';
 
-/** Without a page there is nothing to keep responsive. */
+/** The default duration of a slice. It is unlimited outside a browser, where there is no page to keep responsive. */
 const SLICE_MS = typeof document === 'undefined' ? Number.POSITIVE_INFINITY : 20;
 
-/** Unlike a timeout, a message is not throttled in a background tab. */
+/**
+ * Yields to the browser's event loop. Uses a message because, unlike a timeout, it is not throttled in a background
+ * tab.
+ */
 function nextTask(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
@@ -18,7 +21,7 @@ function nextTask(): Promise<void> {
 }
 
 export class TaskRunner {
-  /** From 0 to 1 while a task needs more than one slice. */
+  /** The running task's progress, from 0 to 1; undefined unless it needs more than one slice. */
   readonly progress: Signal<number | undefined> = signal(undefined);
   readonly #sliceMs: number;
   #current: Task<unknown> | undefined;
@@ -31,7 +34,10 @@ export class TaskRunner {
     return this.#current !== undefined;
   }
 
-  /** The first slice runs synchronously. `onDone` is not called for a task that was replaced or aborted. */
+  /**
+   * Runs a task and passes its result to `onDone`, unless it is replaced or aborted first. The first slice runs
+   * synchronously.
+   */
   async run<T>(task: Task<T>, onDone: (result: T) => void): Promise<void> {
     this.#current = task;
     try {

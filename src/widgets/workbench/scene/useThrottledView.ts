@@ -17,11 +17,14 @@ interface ViewOptions {
   readonly dependencies: readonly unknown[];
   /** Whether the view changes as time passes, even without events. */
   readonly followsTime?: boolean;
-  /** A hidden widget keeps its last view. */
+  /** Whether the widget is visible. While it is hidden, the view is not recomputed. */
   readonly isShown?: boolean;
 }
 
-/** `load` imports the module that `compute` needs. Returns undefined until it and the simulator have loaded. */
+/**
+ * Returns the latest result of `compute`. `load` imports the module that `compute` needs; the result is undefined
+ * until that module and the simulator have loaded.
+ */
 export function useThrottledView<Module, View>(
   scene: ClusterScene,
   load: () => Promise<Module>,
@@ -29,7 +32,7 @@ export function useThrottledView<Module, View>(
   { dependencies, followsTime = false, isShown = true }: ViewOptions,
 ): View | undefined {
   const [view, setView] = useState<View | undefined>(undefined);
-  /** Cached, because importing it each time costs as much as computing the view. */
+  /** The loaded module, cached because importing it each time costs as much as computing the view. */
   const module = useRef<Module>();
   useEffect(() => {
     if (!isShown) return undefined;

@@ -49,8 +49,8 @@ export function terminalLink(lang: Lang, start: ZfsSandboxStart): TerminalLink {
 }
 
 /**
- * The page's cluster with these disks. The reader composed the commands, so their output stays visible, including
- * errors.
+ * Builds a Start from the page's cluster and the sandbox's disks and commands. The reader composed the commands, so
+ * their output stays visible, including errors.
  */
 export function startWithZfsSandbox(page: Start, host: string, { bench, lines }: ZfsSandboxStart): Start {
   return {

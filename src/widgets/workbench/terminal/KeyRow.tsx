@@ -1,4 +1,4 @@
-/** The keys that a phone's keyboard lacks. */
+/** A row of on-screen buttons for the terminal keys that a phone's keyboard lacks: Tab, Ctrl-C, up, down and `|`. */
 
 import type { Texts } from '../../../i18n/texts.ts';
 import type { Key } from '../../../shell/lineeditor/key.ts';

@@ -11,7 +11,7 @@ interface Props {
   readonly type: (data: string) => void;
 }
 
-/** nano's own keys, so that the run is the same as if they had been pressed. */
+/** Key sequences sent to nano, so that the recorded run is the same as if the user had pressed them. */
 const CLEAR_BUFFER = '\u001b\\\u001bt';
 const WRITE_OUT = '\u000f';
 const EXIT = '\u0018';
@@ -77,7 +77,10 @@ function Choice({ text, editor: { question }, type }: Props) {
 function TextField({ text, editor, type }: Props) {
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
-  /** The text that nano has. Edits are sent in batches, because each letter would otherwise be a separate input. */
+  /**
+   * The text currently in nano's buffer. Edits are sent in batches, because each letter would otherwise be a separate
+   * input.
+   */
   const known = useRef('');
   useLayoutEffect(() => {
     known.current = editor.text;

@@ -19,17 +19,17 @@ interface Props {
   readonly onResize: (size: ScreenSize) => void;
 }
 
-/** Older lines are in the transcript; a page with thousands of lines would be slow. */
+/** The most lines to render, because thousands would make the page slow. Older lines remain in the transcript. */
 const LINES_MAX = 500;
 
-/** Width of a character of the log in its font size. */
+/** The width of one character of the log, in em. */
 const CHARACTER_EM = 0.602;
 
 /** How many columns and rows fit into the log. */
 function sizeOf(element: HTMLElement): { readonly columns: number; readonly rows: number } {
   const { fontSize, lineHeight, paddingLeft, paddingTop } = getComputedStyle(element);
   const px = Number.parseFloat;
-  // A short log does not fill its space.
+  // Measure the parent, because a short log does not fill the available height.
   const field = element.parentElement?.querySelector('input');
   const height = (element.parentElement ?? element).clientHeight - (field?.offsetHeight ?? 0);
   return {
@@ -110,7 +110,7 @@ function Entry({ text, terminals, view }: Props) {
 
   useLayoutEffect(() => {
     const early = field.current?.value ?? '';
-    // Entered before this script arrived: see `site/client/early-lines.ts`.
+    // Lines that the user entered before this script had loaded; see `site/client/early-lines.ts`.
     const lines = field.current?.dataset.earlyLines;
     delete field.current?.dataset.earlyLines;
     if (lines) terminals.paste(host, lines);

@@ -1,4 +1,4 @@
-/** The terminal pane: a tab per host, the session of the one in front, and a status line. */
+/** The terminal pane: a tab per host, the active tab's session, and a status line. */
 
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-preact';
 import { useCallback, useState } from 'preact/hooks';
@@ -19,7 +19,7 @@ import { useOutputScroll } from './useOutputScroll.ts';
 import type { ScreenChoice } from './useScreenChoice.ts';
 import { useSessionView } from './useSessionView.ts';
 
-/** Full-screen programs need this many rows, even if fewer are visible. */
+/** The fewest rows reported to the shell. Full-screen programs need this many, even if fewer are visible. */
 const ROWS_MIN = 4;
 
 interface Props extends OutputOptions {
@@ -27,11 +27,11 @@ interface Props extends OutputOptions {
   readonly scene: ClusterScene;
   readonly terminals: TerminalController;
   readonly hosts: readonly string[];
-  /** The machine in front. */
+  /** The host whose tab is active. */
   readonly host: string;
   readonly screen: ScreenChoice;
   readonly panelId: string;
-  /** Leaves the state of the hosts out of their tabs. */
+  /** Hides the status icons in the hosts' tabs. */
   readonly hideStates?: boolean;
   readonly marksHighlight?: boolean;
 }

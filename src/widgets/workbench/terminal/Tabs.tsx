@@ -18,7 +18,7 @@ interface Props {
   readonly onChoose: (host: string) => void;
 }
 
-/** Id of a host's tab, which names the panel. */
+/** The element id of a host's tab, which the panel's `aria-labelledby` refers to. */
 export function tabId(panelId: string, host: string): string {
   return `${panelId}-tab-${host}`;
 }

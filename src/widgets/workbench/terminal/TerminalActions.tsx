@@ -13,7 +13,7 @@ interface Props {
   readonly scene: ClusterScene;
   readonly host: string;
   readonly screen: ScreenChoice;
-  /** Returns an address that restores the current run. Without it, no difference can be reported. */
+  /** Returns a URL that restores the current run. Without it, the "Report a difference" form is hidden. */
   readonly link: (() => string) | undefined;
   readonly onScreenChange: () => void;
 }

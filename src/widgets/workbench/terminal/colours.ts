@@ -1,4 +1,4 @@
-/** The terminal's colours, taken from the page's tokens. */
+/** Derives the xterm.js theme from the page's CSS custom properties. */
 import type { ITheme } from '@xterm/xterm';
 
 const TOKENS = {
@@ -25,7 +25,7 @@ const TOKENS = {
   brightWhite: '--ink',
 } as const satisfies Partial<Record<keyof ITheme, string>>;
 
-/** The theme as the page shows it now. */
+/** Returns the terminal theme for the colours that currently apply to `element`. */
 export function themeOf(element: Element): ITheme {
   const style = getComputedStyle(element);
   return Object.fromEntries(

@@ -9,7 +9,10 @@ export async function loadCompletion(): Promise<void> {
   completion ??= await importWithRetry(() => import('../../../shell/lineeditor/completion.ts'));
 }
 
-/** Undefined if code is missing; `onLoaded` is then called once it has arrived. */
+/**
+ * Completes a command line. Returns undefined if code must be downloaded first, and calls `onLoaded` once it has
+ * arrived.
+ */
 export function tryComplete(
   args: Parameters<typeof completeLine>,
   onLoaded: () => void,
@@ -29,7 +32,7 @@ export function prefetchWhileTyping(text: string): void {
   if (text.endsWith(' ')) completion?.prefetchPrograms(text);
 }
 
-/** The same for a line that was entered before the shell had loaded. */
+/** Starts downloading the programs of a line that was entered before the shell had loaded. */
 export async function prefetchLine(text: string): Promise<void> {
   await loadCompletion();
   completion?.prefetchPrograms(text);

@@ -1,7 +1,7 @@
 /** Decides which key presses go to the shell and which to the browser. */
 import type { Key } from '../../../shell/lineeditor/key.ts';
 
-/** The key of a DOM event. */
+/** Converts a keyboard event to the line editor's `Key`. */
 export function keyOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey'>): Key {
   const isShortcut = event.ctrlKey || event.altKey;
   const name = isShortcut && event.key.length === 1 ? event.key.toLowerCase() : event.key;
@@ -21,7 +21,9 @@ export interface FieldState {
   readonly isSearching: boolean;
 }
 
-/** Does a key pressed in the plain field go to the shell's line editor, and not to the browser? */
+/**
+ * Whether a key pressed in the plain terminal's input field goes to the shell's line editor rather than the browser.
+ */
 export function isShellKey(
   event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey' | 'metaKey' | 'shiftKey' | 'isComposing'>,
   { hasSelection, isLeaving, isSearching }: FieldState,

@@ -1,17 +1,20 @@
-/** Tells prompt, command and highlighted output apart, for the plain log and for the full terminal. */
+/**
+ * Recognises and colours prompts, commands and highlighted output, for both the plain HTML log and the xterm.js
+ * terminal.
+ */
 import type { OutputChunk } from '../../../shell/types.ts';
 
 /** Which part of the output a terminal shows, and which lines it marks. */
 export interface OutputOptions {
   readonly highlight?: readonly RegExp[];
-  /** Index into `world.output`. */
+  /** The index in `world.output` of the first chunk to show. */
   readonly outputFrom?: number;
 }
 
 const PROMPT = /^[\w-]+@[\w.-]+:[~/][^#$]*[#$] /;
 const SGR = { prompt: '\u001b[32m', command: '\u001b[1;97m', mark: '\u001b[7;33m', reset: '\u001b[0m' };
 
-/** Undefined for a line that does not start with a shell prompt. */
+/** Splits a line into prompt and command. Returns undefined if it does not start with a shell prompt. */
 export function splitPrompt(line: string): { readonly prompt: string; readonly command: string } | undefined {
   const prompt = PROMPT.exec(line)?.[0];
   return prompt === undefined ? undefined : { prompt, command: line.slice(prompt.length) };
@@ -34,7 +37,10 @@ export function colourChunk({ stream, text }: OutputChunk, highlight: readonly R
   return text.replace(/.+/g, (line) => (isHighlighted(line, highlight) ? SGR.mark + line + SGR.reset : line));
 }
 
-/** Where a session's output starts once the screen is cleared at `from`: a prompt that was waiting there is kept. */
+/**
+ * Returns the index of the first chunk to show when output before `from` is hidden. If the session's last hidden
+ * chunk is a prompt, that prompt is included.
+ */
 export function firstChunk(output: readonly OutputChunk[], session: string, from = 0): number {
   const last = output.slice(0, from).findLastIndex((chunk) => chunk.session === session);
   return output[last]?.stream === 'prompt' ? last : from;

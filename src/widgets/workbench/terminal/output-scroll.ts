@@ -6,14 +6,20 @@ export interface ScreenSize {
   readonly rows: number;
 }
 
-/** Indexes into the finished lines of a session. */
+/**
+ * Scroll targets for output that is taller than the screen, as indexes into a session's finished lines. `command` is
+ * the line of the latest command.
+ */
 export interface TallOutput {
   readonly command: number;
   /** The top line of a screen that shows the highlighted lines. Absent if none has scrolled out of view. */
   readonly highlightTop?: number;
 }
 
-/** Undefined if the latest command and its output fit above the prompt. */
+/**
+ * Finds the scroll targets for the latest command. Returns undefined if the command and its output fit above the
+ * prompt.
+ */
 export function tallOutput(
   lines: readonly string[],
   { columns, rows }: ScreenSize,

@@ -77,7 +77,10 @@ export function write(screen: Screen, text: string): Screen {
   return { lines: at.lines, last: at.line, column: at.column, isCovered: at.isCovered };
 }
 
-/** More than a terminal's scrollback holds. A link can bring a hundred times as much, which would block the page. */
+/**
+ * The most output to draw, which is more than a terminal's scrollback holds. A run opened from a link can contain a
+ * hundred times as much, which would block the page.
+ */
 const DRAWN_CHARACTERS_MAX = 600_000;
 
 /** A session's chunks from index `from` on, without the oldest lines if they are too many to draw. */
@@ -99,7 +102,7 @@ export function chunksToDraw(output: readonly OutputChunk[], session: string, fr
   return chunks.reverse();
 }
 
-/** Everything one session has shown. */
+/** Renders a session's complete output. */
 export function screenOf(output: readonly OutputChunk[], session: string): Screen {
   const text = output
     .filter((chunk) => chunk.session === session)

@@ -39,7 +39,7 @@ export class SessionReader {
   view(world: Readonly<ShellWorld> | undefined, generation: number): SessionView {
     const session = world?.shell.sessions[this.#host];
     if (!world || !session) return firstView(this.#host);
-    // A window that follows another may learn where the output starts before it has that output.
+    // A window that mirrors another may receive `outputFrom` before it has the output up to that index.
     const wasBehind = this.#seen < this.#outputFrom;
     if (wasBehind || generation !== this.#generation || world.output.length < this.#seen) {
       this.#screen = EMPTY_SCREEN;

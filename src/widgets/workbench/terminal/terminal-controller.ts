@@ -30,7 +30,7 @@ export interface ShownInput {
 
 export class TerminalController {
   readonly active: Signal<string>;
-  /** After Escape: the next Tab leaves the terminal. */
+  /** True after Escape: the next Tab moves the focus out of the terminal. */
   readonly isLeaving = signal(false);
   readonly hint: Signal<Hint | undefined> = signal(undefined);
 
@@ -57,7 +57,10 @@ export class TerminalController {
     });
   }
 
-  /** Keeps entered lines waiting until the returned function is called, for a guide that must see them. */
+  /**
+   * Queues entered lines until the returned function is called, so that a guide that is not ready yet does not miss
+   * them.
+   */
   hold(): () => void {
     this.#isHeld = true;
     return () => {
@@ -132,7 +135,7 @@ export class TerminalController {
     this.#line(session).value = typeText(this.#line(session).peek(), typed, this.#editorContext(session));
   }
 
-  /** Bytes from the full terminal: keys, text, pasted lines. */
+  /** Handles raw input from the xterm.js terminal: keys, text and pasted lines. */
   type(session: string, data: string): void {
     if (this.#mode(session) === 'keys') {
       this.#typeRaw(session, data);
@@ -144,14 +147,17 @@ export class TerminalController {
     }
   }
 
-  /** A program that reads single keys gets them as they are; Escape also lets the next Tab leave. */
+  /** Passes bytes unchanged to a program that reads single keys. Escape also lets the next Tab leave the terminal. */
   #typeRaw(session: string, data: string): void {
     this.onUserInput?.();
     this.isLeaving.value = data === '\u001b';
     if (data !== '') this.#apply(session, { kind: 'shell.type', session, data });
   }
 
-  /** Several lines at once run one after the other; the last one waits for Enter. A tab is text, not completion. */
+  /**
+   * Pastes text. Complete lines run one after the other; the last line waits for Enter. A pasted tab does not trigger
+   * completion.
+   */
   paste(session: string, text: string): void {
     const lines = text.replace(/[^\P{Cc}\t\r\n]/gu, '').split(/\r\n?|\n/);
     let hint: Hint | undefined;
@@ -167,7 +173,10 @@ export class TerminalController {
     this.hint.value = hint;
   }
 
-  /** Only for commands: passwords, answers and here-documents may contain anything. */
+  /**
+   * Returns a hint if a command has a typical copy-and-paste mistake. Passwords, answers and here-documents may
+   * contain anything and are not checked.
+   */
   #pasteHint(session: string, line: string): Hint | undefined {
     const pending = this.#scene.world?.shell.sessions[session]?.pendingInput ?? '';
     if (this.#mode(session) !== 'prompt' || pending.includes('<<')) return undefined;
@@ -210,7 +219,7 @@ export class TerminalController {
     this.#line(session).value = withText(EMPTY_LINE, text);
   }
 
-  /** The tab in front and the line being typed there; a password is not shown. */
+  /** The active session and the line being typed in it. A password is returned as ''. */
   get shown(): ShownInput {
     const session = this.active.value;
     const { text } = this.#line(session).value;
@@ -286,7 +295,10 @@ export class TerminalController {
     }
   }
 
-  /** In a closed session, this logs in first. A host that is not up refuses the login, and with it the line. */
+  /**
+   * Sends a line to the shell, logging in first if the session is closed. If the host is not up, the login fails and
+   * the line is dropped.
+   */
   #send(session: string, line: string): void {
     if (this.#mode(session) === 'closed') {
       this.#apply(session, { kind: 'shell.open', session, host: session, ...this.#size });

@@ -17,7 +17,7 @@ export function useOutputScroll(
   size: ScreenSize | undefined,
   highlight: readonly RegExp[] | undefined,
 ): OutputScroll {
-  // The screen follows a command that is still running.
+  // While a command is still running, stay at the end of its output.
   const output = useMemo(
     () => (size && mode === 'prompt' ? tallOutput(lines, size, highlight) : undefined),
     [lines, mode, size, String(highlight)],

@@ -27,11 +27,12 @@ export function useScreenChoice(scene: ClusterScene): ScreenChoice {
   const hasCommand = useComputed(
     () =>
       scene.version.value > 0 &&
-      // The commands of a prepared step have not run here.
+      // A restored run has a command history, but the learner has not run those commands on this page.
       scene.restores.value === 0 &&
       Object.values(scene.world?.shell.sessions ?? {}).some(({ history }) => history.length > 0),
   ).value;
-  // The full terminal is a fifth of the download. Unless it was chosen, it does not delay the first command.
+  // xterm.js is a fifth of the download. Unless the reader chose it, load it only when it cannot delay the first
+  // command.
   const isDue = hasCommand || !onDemandScenes.has(scene) || hasAllPrograms();
   const chosen = useRef<'plain' | 'rich'>();
   const [wanted, setWanted] = useState<'plain' | 'rich'>('plain');

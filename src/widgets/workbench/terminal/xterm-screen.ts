@@ -29,7 +29,7 @@ export interface XtermScreen {
 }
 
 const SCROLLBACK_LINES = 5000;
-/** xterm.js pauses between writes, but not within one. */
+/** The most characters per write. xterm.js yields to the browser between writes, but not within one. */
 const WRITE_CHARACTERS = 10_000;
 /** The number of lines mirrored for screen readers, and the minimum interval between updates. */
 const READ_LINES = 200;

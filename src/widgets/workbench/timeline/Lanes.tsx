@@ -11,7 +11,7 @@ import { lanesOf, type TimeRange, ticksOf } from './lanes.ts';
 import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 
-/** A lane has its name above it. */
+/** The height of one lane, including the name above its bar. */
 const ROW = 40;
 const BAR = 22;
 

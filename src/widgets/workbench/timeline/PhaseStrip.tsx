@@ -9,7 +9,7 @@ import { type Phase, phasesOf, positionAt, segmentsOf, timeAt } from './phases.t
 import { timelineTexts } from './texts.ts';
 
 const STEPS = 200;
-/** More names than this are counted instead. */
+/** The most names listed in a phase's label. Longer lists are abbreviated, as in `PMX1 +2`. */
 const NAMES_MAX = 2;
 
 interface Props {

@@ -17,7 +17,7 @@ interface Props {
   readonly conceal?: boolean;
   readonly showsPhase?: ((phase: Phase) => boolean) | undefined;
   readonly hasDetails: boolean;
-  /** Without it, the event list cannot be opened or closed. */
+  /** Opens or closes the event list. If omitted, the button for that is hidden. */
   readonly onToggle?: () => void;
 }
 

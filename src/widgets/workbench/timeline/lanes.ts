@@ -34,7 +34,10 @@ export function alignTimeRange(range: TimeRange, ...others: readonly TimeRange[]
 const TICK_STEPS_S = [5, 10, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600];
 const TICKS_MAX = 5;
 
-/** Round times since the fault for the axis, in milliseconds; the last one leaves room for its text. */
+/**
+ * The axis ticks, as round millisecond offsets from the fault. They stop short of the end, so that the last label
+ * fits.
+ */
 export function ticksOf(lengthMs: number): readonly number[] {
   const stepMs = 1000 * (TICK_STEPS_S.find((s) => lengthMs / (s * 1000) <= TICKS_MAX) ?? 86_400);
   return Array.from({ length: Math.ceil((lengthMs * 0.9) / stepMs) }, (_, tick) => tick * stepMs);

@@ -90,7 +90,7 @@ export interface PhaseStart {
   readonly atMs: number;
   readonly about: readonly string[];
   readonly isConsequence: boolean;
-  /** Routine or a side effect: it appears only in the event list. */
+  /** Set for routine events and side effects, which appear in the event list but start no phase. */
   readonly isMinor?: boolean;
 }
 
@@ -98,7 +98,7 @@ export interface Phase {
   readonly kind: PhaseKind | 'start' | 'earlier';
   readonly state: Tone;
   readonly atMs: number;
-  /** Hosts, guests or devices. */
+  /** The names of the hosts, guests or devices concerned. */
   readonly about: readonly string[];
 }
 
@@ -146,7 +146,10 @@ export function phasesOf(events: readonly PhaseStart[], startMs: number): readon
   return [opening(first > 0 ? 'earlier' : 'start', startMs), ...kept.slice(first)];
 }
 
-/** A generous average for the system fonts, and a segment's border and padding. */
+/**
+ * Widths for estimating a label's size: a generous average character of the system fonts, and a segment's border and
+ * padding.
+ */
 const CHARACTER_EM = 0.58;
 const FRAME_EM = 0.9;
 
@@ -157,8 +160,9 @@ function labelEm(label: string): number {
 }
 
 /**
- * Each phase gets the width that its label needs; the oldest are dropped until all fit. Longer phases get more of the
- * remaining width, but only up to a limit, so that one of a few seconds stays readable beside an hour.
+ * Lays the phases out on the strip. Each gets the width that its label needs; the oldest are dropped until all fit.
+ * Longer phases get more of the remaining width, but only up to a limit, so that one of a few seconds stays readable
+ * beside an hour.
  */
 export function segmentsOf(
   phases: readonly Phase[],

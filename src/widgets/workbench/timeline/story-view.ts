@@ -22,10 +22,10 @@ export interface ShownOutage {
   readonly vmid: string;
   readonly label: string;
   readonly sinceMs: number;
-  /** Absent while it lasts. */
+  /** The time at which the outage ended; absent while it lasts. */
   readonly untilAtMs?: number;
   readonly span: string;
-  /** Records that its client could not write. */
+  /** The number of records that the guest's simulated client could not write during the outage. */
   readonly records: number;
   /** The time span of acknowledged writes that were lost; absent if none were. */
   readonly lost?: string;
@@ -43,7 +43,7 @@ export interface StoryView {
   readonly phases: readonly Phase[];
   /** Faults and operations, from the last fault on. */
   readonly events: readonly ShownStep[];
-  /** The latest event that is more than routine. */
+  /** The text of the latest event that is not routine. */
   readonly headline: string;
   /** The virtual time of the fault. */
   readonly startMs: number;
@@ -115,7 +115,7 @@ function healthyStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
   return { ...shown, text: timelineTexts(reader.lang)('event.guest-up', { name: shown.about.join(', ') }) };
 }
 
-/** Undefined while nothing has happened. */
+/** Builds the timeline's view model. Returns undefined while nothing has happened in the run. */
 export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0): StoryView | undefined {
   const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
   const reader: StoryFormatOptions = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };

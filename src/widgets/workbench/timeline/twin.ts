@@ -54,7 +54,7 @@ function* replayTwin(run: SavedRun, difference: Difference): Task<Twin> {
 
 /** Replays the run with the difference, in slices. */
 export async function createTwin(run: SavedRun, faultMs: number, difference: Difference): Promise<Twin> {
-  // A twin can take another path than the scene, and `worldAt` cannot wait for a download.
+  // Load all programs first: the twin may need others than the scene did, and `worldAt` cannot wait for a download.
   await importWithRetry(() => import('../../../shell/programs/index.ts'));
   const task = replayTwin(difference ? changeRun(run, faultMs, difference) : run, difference);
   return new Promise((resolve, reject) => new TaskRunner().run(task, resolve).catch(reject));
@@ -64,7 +64,7 @@ export async function createTwin(run: SavedRun, faultMs: number, difference: Dif
 export function changesFor(world: ShellWorld, run: SavedRun, faultMs: number): readonly WhatIfChange[] {
   const witness = Object.keys(world.hardware.hosts).find((host) => qnetdView(world, host)?.clusters.length);
   const lost = Object.keys(world.pmxcfs.hosts).find((host) => hasPowerCut(run, faultMs, host));
-  // A setup written for two votes need not succeed with three.
+  // Offer to add a QDevice only if there is no setup script, since one written for two votes may fail with three.
   const { cluster, setup } = toStart(run.scenario);
   return [
     ...(witness === undefined ? [] : [{ kind: 'no-device', host: witness } as const]),

@@ -5,7 +5,7 @@ import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useThrottledView } from '../scene/useThrottledView.ts';
 import type { StoryView } from './story-view.ts';
 
-/** After a rewind, the story still covers the whole run. */
+/** Returns the timeline's view model, updated at a throttled rate. After a rewind, it still covers the whole run. */
 export function useStory(scene: ClusterScene, lang: Lang, isShown: boolean): StoryView | undefined {
   const whole = useRef<{ readonly lang: Lang; readonly story: StoryView | undefined }>();
   return useThrottledView(

@@ -11,7 +11,7 @@ import type { Twin } from './twin.ts';
 
 export interface TwinView {
   readonly twin: Twin;
-  /** Undefined if nothing has happened in the twin. */
+  /** The twin's timeline; undefined if nothing has happened in it. */
   readonly story: StoryView | undefined;
 }
 

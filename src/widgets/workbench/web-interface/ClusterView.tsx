@@ -1,4 +1,4 @@
-/** The web interface on its own in a lesson, on the cluster of a scene. */
+/** A lesson widget that shows the simulated Proxmox VE web interface without the rest of the workbench. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type TreeView, withTab } from '../../../course/web-interface/browser.ts';
@@ -14,22 +14,22 @@ import { useNodes } from './useNodes.ts';
 
 interface Props {
   readonly lang: Lang;
-  /** The scene of the terminal it belongs to. */
+  /** The name of the scene (simulated cluster) to show, which it shares with a terminal on the page. */
   readonly scene: string;
   readonly scenario: string;
   /** The scenario's hosts, the same as for the terminal. */
   readonly hosts: readonly string[];
   readonly title: string;
-  /** The view of the tree that it opens with. */
+  /** The initial view of the resource tree. */
   readonly view?: TreeView | undefined;
-  /** Shown until the cluster runs. */
+  /** Placeholder content, shown until the cluster has loaded. */
   readonly children: ComponentChildren;
 }
 
 function ClusterView({ lang, scene: name, scenario, hosts, title, view, children }: Props) {
   const scene = openScene(name, { scenario, lang, pace: '10', programs: 'on-demand' });
   const nodes = useNodes(scene, hosts);
-  // A terminal of the same scene must stay in front in its own workbench, so the tab is kept here.
+  // Keep the active tab in local state, so that a workbench of the same scene keeps showing its terminal.
   const [chosen, setChosen] = useState<string>();
   const host = nodes.find((node) => node === chosen) ?? nodes[0] ?? '';
   const WebInterface = useModule(() => import('./WebInterface.tsx'), scene.runs.value > 0)?.default;

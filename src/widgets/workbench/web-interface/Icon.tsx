@@ -1,11 +1,17 @@
-/** A page has about a hundred icons. This draws them with fewer components, elements and attributes than Lucide does. */
+/**
+ * Renders Lucide icons with fewer components, elements and attributes than Lucide does, because a page has about a
+ * hundred.
+ */
 import type { IconNode, LucideIcon } from 'lucide-preact';
 import { h, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { memoize } from '../../../simulator/kernel/memoize.ts';
 import type { Mark } from './marks.ts';
 
-/** The icon's elements, with all paths joined into one. A Lucide component only passes its data on. */
+/**
+ * Extracts an icon's SVG elements and joins its paths into one. The Lucide component is called directly, since it
+ * only passes this data on as props.
+ */
 export const elementsOf = memoize((shape: LucideIcon): IconNode => {
   const { node } = (shape({}) as VNode<{ icon: { node: IconNode } }>).props.icon;
   // A path may begin with a relative move, which counts from the origin.
@@ -15,11 +21,11 @@ export const elementsOf = memoize((shape: LucideIcon): IconNode => {
 
 interface Props {
   readonly shape: LucideIcon | undefined;
-  /** The state that it stands for. */
+  /** The status that the icon represents, if any. */
   readonly mark?: Mark;
 }
 
-/** Decorative, and not rendered again with its row. */
+/** A decorative icon. It is memoised, so that it does not rerender with its row. */
 export function Icon({ shape, mark }: Props) {
   return useMemo(
     () =>

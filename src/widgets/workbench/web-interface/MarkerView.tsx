@@ -1,4 +1,7 @@
-/** Draws the browser's marker at its control, anywhere in the enclosing workbench. */
+/**
+ * Highlights the control that a guide or demo points at, with a frame or a mouse pointer. The control may be anywhere
+ * in the enclosing workbench.
+ */
 import { MousePointer2 } from 'lucide-preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { browserOf } from '../browser.ts';
@@ -6,7 +9,7 @@ import type { ClusterScene } from '../scene/page-scenes.ts';
 import './marker.css';
 import { reveal } from './reveal.ts';
 
-/** On a wide control, the pointer stays near the label. */
+/** The pointer's maximum distance from the control's left edge, which keeps it near the label of a wide control. */
 const POINTER_INSET_PX = 90;
 
 function findControl(scope: Element, control: string): HTMLElement | undefined {

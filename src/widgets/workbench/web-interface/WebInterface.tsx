@@ -30,11 +30,11 @@ interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly host: string;
-  /** The Shell page of the selected node. Without it, the Shell is not simulated. */
+  /** The content of the selected node's Shell page. If omitted, that page is marked as not simulated. */
   readonly shell?: ComponentChildren;
-  /** For a parent that manages the active tab itself. */
+  /** Called to switch to another node's tab, if the parent manages the active tab itself. */
   readonly onTab?: (host: string) => void;
-  /** The command bar leaves out a request from before this index of `world.output`. */
+  /** An index into `world.output`. The command bar hides a request that was made before it. */
   readonly outputFrom?: number | undefined;
 }
 

@@ -6,7 +6,7 @@ import type { Tool } from './panel.ts';
 /** The view model of a toolbar or menu button. */
 export interface Button {
   readonly label: string;
-  /** Undefined if it is not simulated. */
+  /** The gesture that a click performs; undefined if the button is not simulated. */
   readonly gesture: Gesture | undefined;
   readonly isEnabled: boolean;
   readonly menu?: Label | undefined;

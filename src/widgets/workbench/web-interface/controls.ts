@@ -7,9 +7,9 @@ import type { LabelText } from '../../../course/web-interface/labels.ts';
 export interface Controls {
   readonly text: LabelText;
   readonly onGesture: (gesture: Gesture) => void;
-  /** Switches the tree's view for the marker, without counting as a user gesture. */
+  /** Switches the resource tree's view to reveal a marked control. This does not count as a user gesture. */
   readonly onView: (view: TreeView) => void;
-  /** The open drop-down button. */
+  /** The drop-down button whose menu is open, if any. */
   readonly menu: string | undefined;
   /** The `data-control` that the marker points at. Lists unfold and scroll to it. */
   readonly marked: string | undefined;

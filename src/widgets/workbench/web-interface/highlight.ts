@@ -1,4 +1,4 @@
-/** Marks the rows and log lines that a step of the demo is about. */
+/** Patterns for the table rows and log lines that the web interface highlights during a step of the demo. */
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Row } from './panel.ts';

@@ -1,4 +1,4 @@
-/** Icons with the meaning of those in Proxmox VE. */
+/** Lucide equivalents of the icons that Proxmox VE uses for resources, pages and buttons. */
 import {
   ArrowRightLeft,
   Award,

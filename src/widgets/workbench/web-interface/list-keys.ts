@@ -1,6 +1,11 @@
+/** Keyboard navigation in lists, menus and toolbars. */
+
 const PAGE_ROWS = 10;
 
-/** The index that a key leads to in a list; undefined for other keys. `axis` says which arrows count. */
+/**
+ * Returns the index to move to when a navigation key is pressed at index `at`, or undefined for other keys. `axis`
+ * selects the arrow keys that apply.
+ */
 export function indexAfterKey(
   key: string,
   at: number,

@@ -24,11 +24,11 @@ export interface Value {
 export type Cell = string | Value;
 
 export interface Row {
-  /** Unique on its page. Actions get the selected one as `context.row`. */
+  /** The row's id, unique on its page. Actions receive the selected row's id as `context.row`. */
   readonly id: string;
   /** Indents the first cell, for a tree such as a pool's devices. */
   readonly level?: number;
-  /** A double click or Enter opens this task's viewer. */
+  /** The id of the task whose viewer opens on a double click or Enter. */
   readonly upid?: string;
   readonly cells: readonly Cell[];
 }
@@ -42,9 +42,9 @@ export interface Table {
   readonly tools?: readonly Tool[];
   /** Replaces `tools` while a row is selected, for buttons that differ from row to row. */
   readonly rowTools?: (context: Context) => readonly Tool[];
-  /** A double click on a row presses this button. */
+  /** The action that a double click on a row triggers. */
   readonly open?: Action;
-  /** The title is only the accessible name, as for a grid that fills its page. */
+  /** Uses the title only as the accessible name, as for a grid that fills its page. */
   readonly hidesTitle?: boolean;
   /** The indices of the columns to hide on a phone. */
   readonly minor?: readonly number[];

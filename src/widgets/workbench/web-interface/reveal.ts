@@ -1,7 +1,15 @@
-/** Bubbles up from a control that must be seen. A narrow interface then shows the pane that holds it. */
+/** Brings a control of the web interface into view without scrolling the page. */
+
+/**
+ * The event that bubbles up from a control that must become visible. The narrow layout responds by showing the pane
+ * that contains it.
+ */
 export const REVEAL_EVENT = 'pve-reveal';
 
-/** The scroll distance that brings `start` to `end` within `from` to `to`. If it does not fit, the start wins. */
+/**
+ * The scroll distance that brings the range `start`–`end` into the visible range `from`–`to`. If it does not fit, its
+ * start is shown.
+ */
 function distance(start: number, end: number, from: number, to: number): number {
   return start < from ? start - from : Math.min(start - from, Math.max(0, end - to));
 }

@@ -3,7 +3,10 @@ import { isAtLeast, type Viewer } from '../../../course/web-interface/action.ts'
 import type { Label } from '../../../course/web-interface/labels.ts';
 import type { TaskRow } from '../../../shell/api/tasks.ts';
 
-/** Most types are one of these subjects and one of the verbs, in either order. */
+/**
+ * Labels for the subject in a task type. Most types combine a key from here with a key of `VERBS`, in either order,
+ * as in `qmstart`.
+ */
 const SUBJECTS: Readonly<Record<string, string>> = {
   qm: 'VM',
   vz: 'CT',
@@ -88,7 +91,7 @@ function regular(type: string): Wording | undefined {
   return undefined;
 }
 
-/** As in Proxmox VE, an unknown type is shown as it is. */
+/** Describes a task from its type and id. As in Proxmox VE, an unknown type is shown verbatim. */
 export function taskDescription(viewer: Viewer, { type, id }: Pick<TaskRow, 'type' | 'id'>): string {
   const wording = irregular(viewer, id)[type] ?? regular(type);
   if (!wording) return `${type} ${id}`.trim();

@@ -1,4 +1,4 @@
-/** The task list, the cluster log and the task viewer. */
+/** Builds the content of the task list, the cluster log and the task viewer. */
 import type { Viewer } from '../../../course/web-interface/action.ts';
 import { proxyFailure } from '../../../shell/api/proxy.ts';
 import { clusterTasks, type TaskRow, tasksOfNode } from '../../../shell/api/tasks.ts';
@@ -22,7 +22,7 @@ function statusOf({ text }: Viewer, { status }: TaskRow): Value {
   return { text: text('failed', { status }), mark: 'error' };
 }
 
-/** Each row opens the viewer of its task. */
+/** Builds a table of tasks, in which each row opens its task's viewer. */
 export function taskTable(viewer: Viewer, title: string, tasks: readonly TaskRow[]): Table {
   const { text } = viewer;
   const head = ['startTime', 'endTime', 'node', 'userName', 'description', 'status'] as const;
@@ -80,7 +80,7 @@ export function findTask(world: ShellWorld, upid: string): TaskRow | undefined {
 
 export interface TaskView {
   readonly title: string;
-  /** Undefined while the task's node cannot be reached. */
+  /** The task's outcome, or "running"; undefined while the task's node cannot be reached. */
   readonly result: Value | undefined;
   readonly output: Part;
   readonly status: Part;

@@ -8,7 +8,7 @@ import type { ClusterScene } from '../scene/page-scenes.ts';
  */
 const WITNESS = 'zeuge';
 
-/** Until the simulator has loaded, the nodes are taken from `first`. */
+/** Returns the names of the Proxmox VE nodes. Until the simulator has loaded, they are taken from `initialHosts`. */
 export function useNodes(scene: ClusterScene, first: readonly string[]): readonly string[] {
   const run = scene.runs.value;
   return useMemo(() => {

@@ -1,10 +1,13 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-/** Shorter lists are rendered whole. */
+/** Lists with up to this many rows are rendered in full. */
 const WHOLE_MAX = 60;
-/** The window moves in steps, and reaches one step beyond each edge. */
+/**
+ * The rendered range moves in steps of this many rows, and extends about one step beyond each edge of the visible
+ * area.
+ */
 const STEP = 8;
-/** Enough for the first paint, before the list has been measured. */
+/** The number of rows rendered before the list has been measured. */
 const FIRST_ROWS = 24;
 
 /**
@@ -37,7 +40,7 @@ export function useRowWindow<E extends HTMLElement>(count: number, wanted: numbe
   useEffect(() => {
     const list = ref.current;
     if (!list || wanted < 0) return undefined;
-    // An observer also waits for a list in a hidden pane.
+    // Use an observer, so that a list in a hidden pane scrolls once it becomes visible.
     const observer = new ResizeObserver(() => {
       const height = rowHeight();
       if (!height || list.clientHeight === 0) return;

@@ -15,18 +15,18 @@ interface Load {
   readonly uptime?: number;
 }
 
-/** `1.27% of 4 CPU(s)`. */
+/** Formats CPU usage: `1.27% of 4 CPU(s)`. */
 export function cpuText({ cpu, maxcpu }: Load, text: ClusterViewTexts): string {
   if (cpu === undefined || maxcpu === undefined) return NO_VALUE;
   return text('ofCpus', { share: fractionText(cpu), count: maxcpu });
 }
 
-/** `3.11 GiB of 15.62 GiB`. */
+/** Formats used and total bytes: `3.11 GiB of 15.62 GiB`. */
 export function usedOfTotalText(used: number, total: number, text: ClusterViewTexts): string {
   return text('of', { used: bytesText(used), total: bytesText(total) });
 }
 
-/** `19.91% (3.11 GiB of 15.62 GiB)`. */
+/** Formats usage as a percentage and in bytes: `19.91% (3.11 GiB of 15.62 GiB)`. */
 export function shareText(
   used: number | undefined,
   total: number | undefined,
@@ -36,7 +36,7 @@ export function shareText(
   return `${fractionText(used / total)} (${usedOfTotalText(used, total, text)})`;
 }
 
-/** `1.3%` with its bar. */
+/** A table cell with a percentage, such as `1.3%`, and a usage bar. */
 export function shareCell(used: number | undefined, total: number | undefined): Cell {
   if (used === undefined || !total) return NO_VALUE;
   return { text: `${((100 * used) / total).toFixed(1)}%`, share: used / total };
@@ -44,7 +44,7 @@ export function shareCell(used: number | undefined, total: number | undefined): 
 
 const DAY_S = 86_400;
 
-/** `00:20:11`, `3 days 04:12:05`. */
+/** Formats an uptime: `00:20:11` or `3 days 04:12:05`. */
 export function uptimeText({ uptime }: Load, text: ClusterViewTexts): string {
   if (!uptime) return NO_VALUE;
   const days = Math.floor(uptime / DAY_S);

@@ -25,8 +25,8 @@ export const questions = byKey(bank);
 export const HOUR = 3_600_000;
 
 /**
- * Each study session is a list of `[section, id, value]`, an hour after the previous one. A value may be a function
- * of the time.
+ * Builds a learner record from study sessions that are an hour apart. Each session is a list of
+ * `[section, id, value]` entries; a value may be a function of the time.
  */
 export function recordOf(...sessions) {
   let record = EMPTY_RECORD;
@@ -42,9 +42,11 @@ export const LESSONS = course.modules.flatMap(({ lessons }) => lessons.map(({ id
 export const LABS = course.modules.flatMap(({ lessons }) =>
   lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
 );
+/** Returns the ids of the questions on these lessons. */
 export const idsIn = (...lessons: string[]) =>
   bank.filter(({ variants }) => lessons.includes(variants[0].lesson)).map(({ id }) => id);
 
+/** The record entries for opening a lesson. The helpers below build entries for other activities. */
 export const open = (id: string) => [
   ['place', 'lesson', id],
   ['visits', id, (at) => at],

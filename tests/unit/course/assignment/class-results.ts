@@ -24,7 +24,7 @@ export function handInOf(name: string, rest: Partial<HandIn> = {}, assignment = 
   };
 }
 
-/** `goals` has one character per goal: `+` is met, `-` is missed and `.` was not reached. */
+/** Builds a task result. `goals` has one character per goal: `+` is met, `-` is missed and `.` was not reached. */
 export function resultOf(task: string, status: TaskStatus, goals = '', rest = {}): TaskResult {
   const items = [...goals].map((sign, index) => ({
     id: `g${index + 1}`,

@@ -1,4 +1,7 @@
-/** Grades as the results page does: it loads the material and posts it to the worker's job. */
+/**
+ * Test helpers that grade hand-ins as the results page does, by loading the material and running the worker's grading
+ * function.
+ */
 import { vi } from 'vitest';
 import type { Journal, TaskWork } from '../../../../src/course/assignment/hand-in.ts';
 import { journalOf } from '../../../../src/course/assignment/journal.ts';

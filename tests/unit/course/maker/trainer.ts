@@ -19,7 +19,7 @@ export const line = (session, text) => ({ kind: 'shell.line', session, text });
 export const keys = (session, text) => [...text].map((data) => ({ kind: 'shell.type', session, data }));
 export const click = (host, text, answers?) => ({ kind: 'shell.request', host, line: text, answers });
 export const fault = (words) => ({ kind: 'hardware.fault', fault: parseFault(words) });
-/** A command, and the time that a person needs until the next one. */
+/** Returns the inputs that enter a command and then pause, as a person would before the next one. */
 export const type = (session, text, seconds = 20) => [line(session, text), wait(seconds)];
 
 /** Plays the actions and records them as an exercise. A final mark is added at the end. */

@@ -23,7 +23,7 @@ type Variant = readonly [Slip['kind'], ScriptLine | undefined];
 /** `--name value`, `-o name=value`, `-V 4G`, or the type of a vdev. */
 const OPTION = / --[\w-]+[ =](?:'[^']*'|[^-\s;|&>][^\s;]*)| -\w (?:\S+=\S+|\d\S*)| (?:mirror|raidz\d?)(?= )/g;
 const FLAG = / --?[a-z][\w-]*(?=$|[ ;])/gi;
-/** One of several commands in a line. */
+/** Matches one of several commands in a line. */
 const PART = /[^;&]+(?:;|&&) *|(?:;|&&)[^;&]+$/g;
 
 function replaced(text: string, pattern: RegExp, replacement = ''): string[] {

@@ -1,4 +1,4 @@
-/** Plays moves on a copy of a World. */
+/** Test helpers that play a lab step's commands and clicks on a copy of a World, and check whether the step passes. */
 
 import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
 import type { ScriptLine } from '../../../../src/course/script/script.ts';
@@ -42,7 +42,10 @@ export function play(
   }
 }
 
-/** As in the guide, a step is passed once its goals and guards have held at any moment. */
+/**
+ * Plays the moves and returns whether the step passes. As in the lab's guide, it does once its goals and guards have
+ * all held at the same moment.
+ */
 export function passesStep(
   { goals, guards, solution, timeoutMs }: Step,
   moves: readonly ClickPathMove[],

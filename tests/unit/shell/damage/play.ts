@@ -1,4 +1,7 @@
-/** Plays scripts in which `=> text` says what the line above prints, and `!> text` what it does not. */
+/**
+ * Plays shell scripts with inline assertions: `=> text` expects the previous line's output to contain the text, and
+ * `!> text` expects it not to.
+ */
 
 import { expect } from 'vitest';
 import { parseScriptLine, playLine } from '../../../../src/course/script/play.ts';
@@ -22,7 +25,10 @@ export function play(start: string | Simulation<ShellWorld>, ...scripts: string[
   return simulation;
 }
 
-/** Edits corosync.conf as the admin guide does: a copy, a higher version, then the rename. */
+/**
+ * Returns script lines that edit corosync.conf as the admin guide does: edit a copy, raise its version, then rename
+ * it.
+ */
 export function editCorosync(sed: string, version = 10): string {
   return `PMX1# cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new
     PMX1# sed -i -e '${sed}' -e 's/config_version: .*/config_version: ${version}/' /etc/pve/corosync.conf.new

@@ -7,7 +7,7 @@ import type { Program } from '../../../../src/shell/types.ts';
 
 const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 
-/** Values by parameter name; `TOOL NAME` takes precedence. */
+/** Sample argument values by parameter name. A key with a tool prefix, such as `pct vmid`, takes precedence. */
 const VALUES: Readonly<Record<string, string>> = {
   vmid: '100',
   'pct vmid': '101',

@@ -1,4 +1,4 @@
-/** Scripts that the procedures start with. */
+/** Shared script fragments for the tests of administration procedures: storage, a VM, replication and migration. */
 
 export const STORAGE = `PMX1# zpool create -o ashift=12 tank mirror nvme0n1 nvme1n1
   PMX2# zpool create -o ashift=12 tank mirror nvme0n1 nvme1n1

@@ -44,7 +44,7 @@ export interface Preset {
 interface Props {
   readonly lang: Lang;
   readonly syllabus: TrainerSyllabus;
-  /** Keyed by the value of the link field `preset`. */
+  /** Ready-made assignments, keyed by the value of the link field `preset`. */
   readonly presets: Readonly<Record<string, Preset>>;
 }
 

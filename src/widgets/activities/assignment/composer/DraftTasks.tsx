@@ -1,4 +1,4 @@
-/** The tasks of the draft, with buttons to order and remove them. */
+/** Lists the tasks of an assignment draft, with buttons to reorder and remove them. */
 import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { AssignedTask } from '../../../../course/assignment/assignment.ts';
@@ -24,7 +24,7 @@ export function DraftTasks({ lang, draft, onChange }: Props) {
   const { tasks } = draft;
   const [done, setDone] = useState<{ readonly said: string; readonly focus: string }>();
   const root = useRef<HTMLDivElement>(null);
-  // A row that the browser moves or removes loses the focus.
+  // Restore the focus, which is lost when its row is moved or removed.
   useLayoutEffect(() => {
     if (done) root.current?.querySelector<HTMLElement>(done.focus)?.focus();
   }, [done]);

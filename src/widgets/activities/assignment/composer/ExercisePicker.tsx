@@ -1,4 +1,4 @@
-/** Chooses one of the trainer's own exercises in this browser. */
+/** The form for adding one of the custom exercises that the trainer has saved in this browser. */
 import { useEffect, useState } from 'preact/hooks';
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import type { Lang } from '../../../../i18n/language.ts';

@@ -1,4 +1,4 @@
-/** The link and the file of a shared assignment. */
+/** The dialog that offers an assignment as a link and as a file. */
 import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import { type Assignment, assignmentId, writeAssignment } from '../../../../course/assignment/assignment.ts';

@@ -1,4 +1,4 @@
-/** Earlier assignments: pass them on again, see their results, reuse or delete them. */
+/** Lists the assignments that the trainer has shared, with buttons to share again, see results, reuse or delete. */
 import { useState } from 'preact/hooks';
 import type { Assignment } from '../../../../course/assignment/assignment.ts';
 import type { Lang } from '../../../../i18n/language.ts';

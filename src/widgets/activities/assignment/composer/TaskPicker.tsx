@@ -1,4 +1,4 @@
-/** Adds tasks to the draft: first the kind, then the fields of that kind. */
+/** The panel for adding tasks to an assignment: the trainer selects a kind of task and fills in its form. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { NewTask, TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
@@ -23,7 +23,7 @@ const PICKERS = {
 interface Props {
   readonly lang: Lang;
   readonly syllabus: TrainerSyllabus;
-  /** A string is the reason why a task could not be made. */
+  /** Receives the new tasks. A string in place of a task is an error message. */
   readonly onTasks: (tasks: readonly (NewTask | string)[]) => void;
   readonly children: ComponentChildren;
 }

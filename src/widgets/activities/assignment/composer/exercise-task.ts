@@ -1,4 +1,7 @@
-/** Reads an exercise file as a task. It needs YAML and the checks, so it is downloaded on demand. */
+/**
+ * Converts an exercise file to an assignment task. This module pulls in the YAML parser and all checks, so it is
+ * loaded on demand.
+ */
 import type { NewTask } from '../../../../course/assignment/syllabus.ts';
 import { labMinutes } from '../../../../course/exercise/minutes.ts';
 import { readYaml } from '../../../../course/exercise/read.ts';

@@ -1,4 +1,4 @@
-/** The fields that choose a task of the course, one form for each kind. */
+/** The forms for adding a lesson, lab, drill, quiz or exam to an assignment. */
 import { Plus } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';

@@ -8,7 +8,10 @@ import { readText } from '../../../ui/files/read-text.ts';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 
-/** A string is a warning, or the reason why the file cannot be used. */
+/**
+ * Returns the draft or task in the file. Strings in the result are warnings, or the reason why the file cannot be
+ * used.
+ */
 export async function readComposerFile(
   lang: Lang,
   file: File,

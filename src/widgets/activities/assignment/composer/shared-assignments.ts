@@ -17,7 +17,7 @@ export interface SharedAssignment {
 
 const nameOf = ({ title }: Assignment) => fileNameOf(['assignment', title], 'json');
 
-/** Newest first. */
+/** Lists the shared assignments, newest first. */
 export function listShared(): readonly SharedAssignment[] {
   const listed = ownAssignments
     .ids()

@@ -1,4 +1,4 @@
-/** The draft in this browser. It survives a reload and follows other tabs. */
+/** Keeps the assignment draft in browser storage, so that it survives a reload and stays in sync with other tabs. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import {
   assignmentDraftFile,

@@ -37,7 +37,7 @@ function viewInAddress(lang: Lang): View {
   const { id, task, file = '' } = part.kind === 'fields' ? part.fields : {};
   if (id !== undefined) return { id, task, notices: [] };
   const opened = openLink(lang, file);
-  // Without storage, the address is the only copy that survives a reload.
+  // Shorten the URL only if the assignment was stored. Otherwise the URL is the only copy that survives a reload.
   if (opened.id !== undefined && opened.isStored) writePart(ASSIGNMENT_PART, { id: opened.id });
   return opened;
 }

@@ -1,4 +1,4 @@
-/** Removes an assignment with its work, after asking. */
+/** A button that removes an assignment and the work on it, after confirmation. */
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';

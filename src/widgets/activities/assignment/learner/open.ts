@@ -11,9 +11,9 @@ import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 
 export interface OpenResult {
-  /** Undefined if the assignment could not be read. */
+  /** The assignment's id. Undefined if it could not be read. */
   readonly id?: string;
-  /** False if the assignment is only in memory and will be lost with the page. */
+  /** Whether the assignment was saved in browser storage. If not, it is lost when the page closes. */
   readonly isStored: boolean;
   readonly notices: readonly Notice[];
 }

@@ -1,4 +1,4 @@
-/** Saves the hand-in as a file. It unpacks runs, so it is downloaded on demand. */
+/** Saves the learner's hand-in as a file. This module pulls in the run decoder, so it is loaded on demand. */
 import { collectHandIn } from '../../../../course/assignment/collect.ts';
 import { HAND_IN_FILE, readHandIn, writeHandIn } from '../../../../course/assignment/hand-in.ts';
 import { runAsync } from '../../../../course/base/task.ts';
@@ -11,7 +11,7 @@ import type { Notice } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import type { AssignmentContext } from './task-rows.ts';
 
-/** Runs the checks of the trainer's page now, while the learner can still fix a problem. */
+/** Validates the file as the trainer's page will, while the learner can still fix a problem. */
 function problemOf(file: string): FileProblem | undefined {
   const { bytesMax } = HAND_IN_FILE;
   if (new Blob([file]).size > bytesMax) return { problem: 'too-large', bytesMax };

@@ -10,7 +10,7 @@ import { assignmentTexts } from '../texts.ts';
 export interface TaskRow {
   readonly task: AssignedTask;
   readonly title: string;
-  /** `unknown`: this version of the course does not have the task. */
+  /** The learner's progress, or `unknown` if this version of the course does not have the task. */
   readonly status: TaskProgress | 'unknown';
   readonly isFailed?: boolean;
   readonly href: string | undefined;

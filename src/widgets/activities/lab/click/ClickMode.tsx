@@ -21,7 +21,10 @@ function Path({ lang, scene, clicks, detail }: Props & { readonly detail: 'where
   ) : null;
 }
 
-/** The last hint is the whole path. If that has clicks, it takes the place of a hint that gives the commands. */
+/**
+ * Returns a step's hints for Click mode, with the full click path as the last one. If the path contains clicks, it
+ * replaces a final hint that gives the commands.
+ */
 export function hintsOf({ hints, solution }: Step, props: Props): readonly (string | VNode)[] {
   const kinds = props.clicks.moves.map(({ kind }) => kind);
   if (props.guide.lab.guided || kinds.every((kind) => kind === 'line')) return hints;

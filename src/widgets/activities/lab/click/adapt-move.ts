@@ -1,11 +1,14 @@
-/** Adapts a move to a choice of the learner that is as good as the solution's. */
+/**
+ * Adapts a move (one action of a step's solution) when the learner has made an equally valid choice, such as another
+ * cluster name.
+ */
 import type { Click } from '../../../../course/web-interface/action.ts';
 import { tabOf } from '../../../../course/web-interface/browser.ts';
 import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
 import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
 import { readDialog } from '../../../../course/web-interface/press.ts';
 
-/** No later click depends on these fields, so any valid value is accepted unless the task names one. */
+/** Dialog fields that accept any valid value unless the task names one, because no later click depends on them. */
 const FREE_FIELDS = ['clustername', 'comment', 'description'];
 
 function adaptClick(click: Click, task: string, { browser, world, text }: ClickTarget): Click {

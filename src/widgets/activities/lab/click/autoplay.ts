@@ -1,4 +1,7 @@
-/** "Do it for me": plays moves in the learner's own run, at a pace that can be followed. */
+/**
+ * Implements "Do it for me": performs a step's remaining clicks, commands and faults in the learner's run, slowly
+ * enough to follow.
+ */
 
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { type Pause, type ScriptFailure, timeToPass, type Wait } from '../../../../course/script/run.ts';
@@ -19,7 +22,7 @@ const GESTURE_MS = 900;
 const READING_MS = 2500;
 const ENTER_MS = 500;
 const CHARACTERS_PER_TICK = 3;
-/** Virtual time for which the step may show a warning before waiting any longer is pointless. */
+/** The simulated time for which autoplay keeps waiting while the step shows a warning, before it gives up. */
 const WARNING_MS_MAX = 30_000;
 
 export interface AutoplayContext {
@@ -31,7 +34,7 @@ export interface AutoplayContext {
 
 export type AutoplayOutcome = 'done' | 'stuck' | 'stopped';
 
-/** Yields the real milliseconds to wait before it continues. */
+/** A running autoplay. It yields the real milliseconds to wait before it is resumed. */
 export type Autoplay = Generator<number, AutoplayOutcome, void>;
 
 const NO_REQUEST_RUNS: Condition = {
@@ -118,7 +121,7 @@ export function* autoplayMoves(
     if (pause.kind !== 'wait' || pause.for !== 'check' || guide.view.peek().warnings.length === 0)
       lastProgressAtMs = scene.nowMs.peek();
     if (scene.nowMs.peek() - lastProgressAtMs > WARNING_MS_MAX) return 'stuck';
-    // An input may have completed the step, and then nothing more must happen.
+    // Yield so that the caller can stop autoplay if the last input has completed the step.
     yield 0;
     if (pause.kind === 'typing') yield* typeLine(pause, context, isAtOnce);
     else if (pause.kind === 'wait') {

@@ -51,12 +51,12 @@ export class ClickGuide {
   readonly nextKind: Signal<'command' | 'fault' | 'wait' | undefined> = signal(undefined);
   /** The outcome of "Do it for me" in this step. */
   readonly ending: Signal<AutoplayOutcome | undefined> = signal(undefined);
-  /** In Type mode every command is typed, and the view never switches automatically. */
+  /** The learner's input mode. In Type mode every command is typed, and the view never switches automatically. */
   readonly mode: InputMode;
   readonly #place: AutoplayContext;
   readonly #paths = new Map<Step, readonly ClickPathMove[]>();
   readonly #seen = new Set<ClickPathMove>();
-  /** The page that the learner was led to last, while it is still in view. */
+  /** The move that last opened a page for the learner to read, as long as that page is in view. */
   #reading: ClickPathMove | undefined;
   #autoplay: Autoplay | undefined;
   #dueMs = 0;
@@ -278,7 +278,7 @@ export class ClickGuide {
     if (hasPredicted || view.openIndex > before.openIndex) this.#showNextMove();
   }
 
-  /** Switches to the view of the next move. A fault and the wait after it are shown in the cluster diagram. */
+  /** Switches to the view of the next move. A fault and the wait after it are shown in the cluster picture. */
   #showNextMove(): void {
     if (this.mode === 'type' || !this.#step) return;
     const { guide, stage } = this.#place;

@@ -3,7 +3,10 @@ import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Guide } from '../guide.ts';
 import { clickTexts } from './texts.ts';
 
-/** Advice after a failed request, if the lab has none of its own. Once the goals are met, a refusal is part of the lesson. */
+/**
+ * Returns generic advice after a failed web interface request, unless the lab shows its own warning. Gives none once
+ * the goals are met, because a rejected request is then part of the lesson.
+ */
 export function failureAdvice(guide: Guide, world: ShellWorld): string | undefined {
   const { isReached, warnings } = guide.view.peek();
   const last = guide.inputs.findLast(({ kind }) => kind === 'shell.request' || kind === 'shell.line');

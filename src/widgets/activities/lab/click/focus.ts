@@ -11,14 +11,17 @@ function tryFocus(selector: string): boolean {
   for (const element of document.querySelectorAll<HTMLElement>(selector)) {
     element.focus();
     if (element !== document.activeElement) continue;
-    // After a mouse click, the browser draws no focus ring.
+    // Flash the element, because the browser draws no focus ring after a mouse click.
     element.animate({ boxShadow: ['0 0 0 0.6rem #ffb300', '0 0 0 0.6rem transparent'] }, FLASH_MS);
     return true;
   }
   return false;
 }
 
-/** Waits for a pane or page that is still loading, unless the learner moves the focus meanwhile. */
+/**
+ * Focuses the first focusable match. Retries while a pane or page is still loading, unless the learner moves the
+ * focus meanwhile.
+ */
 function focusFirst(selector: string): void {
   cancelAnimationFrame(frame);
   frame = requestAnimationFrame((startMs) => {

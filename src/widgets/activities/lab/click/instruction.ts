@@ -22,11 +22,11 @@ import { clickTexts } from './texts.ts';
 
 export interface Instruction {
   readonly sentence: string;
-  /** A `data-control` of the web interface or the guide. */
+  /** The `data-control` value of the element to highlight, in the web interface or the guide. */
   readonly control?: string;
   /** The host in whose terminal the learner must type. */
   readonly terminal?: string;
-  /** The gesture, if it is pure navigation. */
+  /** The gesture to make, if it only navigates to a tab, tree entry, page or row. */
   readonly navigation?: Gesture | undefined;
   /** True if the sentence refers to the step's warning instead of the next move. */
   readonly isAdvice?: boolean;
@@ -143,7 +143,10 @@ function forFault(fault: Fault, { lang, step }: InstructionContext): Instruction
     : { sentence: text('faultInPicture', { fault: formatFault(fault) }) };
 }
 
-/** `move` is the first one that is still to be made. */
+/**
+ * Returns the instruction for `move`, the next action of the step's solution, or for waiting or answering if none is
+ * left.
+ */
 export function instructionFor(move: ClickPathMove | undefined, situation: InstructionContext): Instruction {
   const text = clickTexts(situation.lang);
   if (situation.hasAdvice) return { sentence: text('advice'), isAdvice: true };

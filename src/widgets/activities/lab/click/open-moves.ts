@@ -1,4 +1,7 @@
-/** Works out which moves of a step are still to be made, from what the learner has done since it began. */
+/**
+ * Works out which moves (clicks, commands, faults and waits) of a lab step's solution remain, from the learner's
+ * inputs since the step began.
+ */
 
 import { formatFault } from '../../../../course/script/directives.ts';
 import type { Command } from '../../../../course/script/script.ts';
@@ -18,7 +21,10 @@ export interface StepSoFar extends Pick<ClickTarget, 'world' | 'browser' | 'text
   /** The step has goals, and they are met. */
   readonly hasMetGoals: boolean;
   readonly hasMetFirstGoal: boolean;
-  /** Only questions are left. They may be about a refusal, so a failed request counts too. */
+  /**
+   * Whether only the step's questions are left. They may be about a rejected request, so a failed request then counts
+   * as made.
+   */
   readonly isAsking: boolean;
 }
 
@@ -30,7 +36,7 @@ export function isChange(move: ClickPathMove): boolean {
 
 const wordsOf = (line: string) => line.replace(/['"]/g, '').trim().split(/\s+/);
 
-/** Further options, such as `-y`, do not make it another command. */
+/** Whether the typed line contains the wanted command. Extra options, such as `-y`, are allowed. */
 function contains(typed: string, wanted: string): boolean {
   const needed = wordsOf(wanted);
   return statementsOf(typed).some(({ source }) => {
@@ -79,7 +85,10 @@ function clicksOf(input: Input, world: ShellWorld): readonly Click[] {
   return clicks;
 }
 
-/** A field that only one of the clicks sets is treated as a default and ignored. */
+/**
+ * Whether two clicks perform the same action with the same values. A field that only one of them sets is treated as a
+ * default and ignored.
+ */
 function isSameClick(made: Click, wanted: Click): boolean {
   const sorted = (value: string) => itemsOf(value).sort().join();
   const agrees = ([name, value]: [string, string]) => {
@@ -94,7 +103,9 @@ function isSameClick(made: Click, wanted: Click): boolean {
   );
 }
 
-/** For a typed line this is known only while it is the latest in its terminal. */
+/**
+ * Whether the input at index `at` failed. For a typed line this is known only while it is the latest in its terminal.
+ */
 function hasFailed(at: number, { inputs, world }: StepSoFar): boolean {
   const input = inputs[at];
   if (input?.kind === 'shell.line') {
@@ -105,7 +116,10 @@ function hasFailed(at: number, { inputs, world }: StepSoFar): boolean {
   return Boolean(world.shell.requests?.at(-later)?.exitCode);
 }
 
-/** A step's only fault may be caused in another way in the picture, such as by pulling the cables. */
+/**
+ * Returns the index of an input that replaced the step's only fault with an equivalent one, such as pulling the
+ * cables in the cluster picture, or -1.
+ */
 function findOtherFault(
   move: ClickPathMove,
   moves: readonly ClickPathMove[],
@@ -144,7 +158,7 @@ function lastPassed(moves: readonly ClickPathMove[], { world, hasMetGoals }: Ste
   if (!hasMetGoals) return -1;
   const waited = moves.findLastIndex((move) => isOver(move, world));
   if (waited >= 0) return waited;
-  // A last command in the Shell prints what the question is about.
+  // Keep a final shell command, because it prints the output that the question is about.
   return moves.findLastIndex(
     (move, at) => isChange(move) && !(move.kind === 'shell' && at === moves.length - 1),
   );
@@ -157,7 +171,7 @@ function isCopied(click: Click, { world, text, browser }: StepSoFar): boolean {
   return fillForm(action, context, {})?.form.copies === browser.copied;
 }
 
-/** The same command on several hosts may be run in any order. */
+/** Whether both moves run the same command. On several hosts, it may be run in any order. */
 function isParallel(one: ClickPathMove, other: ClickPathMove): boolean {
   return one.kind === 'shell' && other.kind === 'shell' && one.command.text === other.command.text;
 }

@@ -4,7 +4,10 @@ import type { Lang } from '../../../../i18n/language.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { clickTexts } from './texts.ts';
 
-/** The click path of the step's solution. It leads to the Shell where a page would not answer the step's questions. */
+/**
+ * Returns the click path of a step's solution. It uses the shell where a page of the web interface would not answer
+ * the step's questions.
+ */
 export function stepPath({ solution, inShell = [] }: Step, world: ShellWorld): readonly ClickPathMove[] {
   return clickPath(solution, world).map((move) =>
     move.kind === 'click' && inShell.includes(move.command.text)
@@ -20,7 +23,7 @@ export function typedPath({ solution }: Step): readonly ClickPathMove[] {
   );
 }
 
-/** A task may end with a sentence about its commands, which a step without Shell moves does not need. */
+/** Returns the task text for Click mode. Drops its closing sentence about commands if no move uses the shell. */
 export function taskForClicks({ task }: Step, moves: readonly ClickPathMove[], lang: Lang): string {
   if (moves.some(({ kind }) => kind === 'shell')) return task;
   return task.split(new RegExp(clickTexts(lang)('terminalSentencePattern')))[0] ?? task;

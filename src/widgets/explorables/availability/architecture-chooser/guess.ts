@@ -1,4 +1,7 @@
-/** The prediction question of each topic, whose answer is revealed when the reader lowers the RPO. */
+/**
+ * Computes the answers to the architecture chooser's prediction questions, which are revealed when the reader lowers
+ * the recovery point objective (RPO).
+ */
 import { assess, type Needs } from '../../../../course/models/architecture/choose.ts';
 
 /** Stops of the RPO slider, in minutes. */

@@ -1,4 +1,4 @@
-/** The stops of the sliders, the example cases, and the link format. */
+/** The architecture chooser's slider values, example cases and URL encoding. */
 import type { Needs } from '../../../../course/models/architecture/choose.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
 import { flag, linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
@@ -24,6 +24,7 @@ export const CASES = {
   dataCentre: { ...SHOP, servers: 8 },
 } as const satisfies Record<string, Needs>;
 
+/** The architectures to compare: all of them (`stages`), or only the dual node and Ceph (`storage`). */
 export type Topic = 'stages' | 'storage';
 
 interface TopicSetup {

@@ -1,4 +1,4 @@
-/** Labels, and the live sentence with the recommendation. */
+/** The architecture chooser's labels, and the summary sentence with its recommendation. */
 
 import de from '../../../../../content/i18n/architecture-chooser.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/architecture-chooser.en.json' with { type: 'json' };

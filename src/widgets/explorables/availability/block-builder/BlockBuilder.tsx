@@ -40,7 +40,7 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   const [wanted, select] = useState('');
   const selectedId = selectableId(root, wanted);
   const view = buildDiagramView(root);
-  // A failure belongs to one diagram: any edit repairs it.
+  // Failed blocks are stored with the diagram that they apply to, so any edit clears them.
   const diagram = writeDiagram(root);
   const [failure, setFailure] = useState<{ readonly diagram: string; readonly ids: readonly string[] }>();
   const failedIds = failure?.diagram === diagram ? failure.ids : [];

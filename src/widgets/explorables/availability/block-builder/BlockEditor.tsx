@@ -1,4 +1,4 @@
-/** Name and rating of the selected block. */
+/** Edits the selected block's name and its rating, which is either an availability or an MTTF and MTTR. */
 import type { Block, Rating } from '../../../../availability/diagram.ts';
 import { accepted } from '../../../../availability/issue.ts';
 import {

@@ -15,7 +15,10 @@ export function savings(chain: Group): readonly number[] {
     .map(({ id }) => before - buildDiagramView(addInParallel(chain, id)).downtimeHours);
 }
 
-/** Returns the answer. Undefined until the reader has duplicated one of the devices and changed nothing else. */
+/**
+ * Returns the device whose duplication saves the most downtime. Undefined until the reader has duplicated one of the
+ * devices and changed nothing else.
+ */
 export function bestDevice(chain: Group, now: Group) {
   const asked = chain.members
     .slice(0, DEVICES.length)

@@ -1,11 +1,14 @@
-/** The formula in symbols and with the reader's numbers. The result follows it. */
+/** Shows the calculator's formula in symbols and with the reader's numbers, up to the equals sign before the result. */
 import type { JSX } from 'preact';
 import type { Expression } from '../../../../availability/expression.ts';
 import type { CalculationStep } from '../../../../availability/step.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
 
-/** The model calls the operating time MTTF. The field and the lesson's formula call it MTBF. */
+/**
+ * Relabels MTTF as MTBF in an expression. The model calls the operating time MTTF, but the input field and the lesson
+ * call it MTBF.
+ */
 function withMtbf(expression: Expression): Expression {
   switch (expression.kind) {
     case 'quantity':

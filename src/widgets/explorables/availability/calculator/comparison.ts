@@ -9,7 +9,10 @@ import { type CalculatorSettings, scaled } from '../../../../course/models/calcu
 export const OFFERS = ['mtbf', 'mttr'] as const;
 export type Offer = (typeof OFFERS)[number];
 
-/** The comparison is part of the link, so that a shared link and a deck's second window show it too. */
+/**
+ * The calculator's settings, plus the earlier settings (`before`) to compare them with. Both are in the URL, so that
+ * a shared link and a deck's second window show the comparison too.
+ */
 export interface CalculatorState extends CalculatorSettings {
   readonly before?: CalculatorSettings | undefined;
   /** The offer that turned `before` into the current settings. */
@@ -39,7 +42,10 @@ export function withBaseline(before: CalculatorState, next: CalculatorState): Ca
   return { ...settingsOf(next), before: isComparable ? settingsOf(before) : undefined };
 }
 
-/** Applies an offer instead of the other one, or takes it back. Offers never add up. */
+/**
+ * Applies an offer, replacing the other one, or reverts it if it is already applied. The two offers are never
+ * combined.
+ */
 export function toggleOffer(state: CalculatorState, offer: Offer): CalculatorState {
   const before = settingsOf((state.offer && state.before) ?? state);
   if (state.offer === offer) return before;

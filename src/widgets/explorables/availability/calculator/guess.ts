@@ -1,4 +1,7 @@
-/** The prediction question: which of the two offers gains more, twice the MTBF or half the MTTR? */
+/**
+ * The calculator's prediction question: which improvement ("offer") saves more downtime, twice the MTBF or half the
+ * MTTR?
+ */
 import { type CalculatorSettings, calculate } from '../../../../course/models/calculator.ts';
 import { type CalculatorState, inputKey, OFFERS, type Offer, toggleOffer } from './comparison.ts';
 
@@ -15,13 +18,19 @@ function annualHours(settings: CalculatorSettings): number {
   return view.kind === 'result' ? view.annualHours : Number.NaN;
 }
 
-/** The starting values, if the state shows exactly one offer, whether selected or typed. */
+/**
+ * Returns the settings before the offer, if `state` differs from them by exactly one offer, whether selected or
+ * typed.
+ */
 export function startOf(opening: CalculatorSettings, state: CalculatorState): CalculatorSettings | undefined {
   const start = (state.offer && state.before) ?? opening;
   return OFFERS.some((offer) => inputKey(toggleOffer(start, offer)) === inputKey(state)) ? start : undefined;
 }
 
-/** Undefined until the reader has seen each offer on its own. `seen` holds the `inputKey` of every state so far. */
+/**
+ * Compares the downtime with each offer. Undefined until the reader has tried each on its own. `seen` holds the
+ * `inputKey` of every state so far.
+ */
 export function betterOffer(
   start: CalculatorSettings,
   seen: ReadonlySet<string>,

@@ -21,7 +21,7 @@ import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.
 import { calculatorTexts } from './texts.ts';
 
 export interface Summary {
-  /** The availability, or the time that is sought. */
+  /** The formatted result: the availability, or the MTBF or MTTR that is solved for. */
   readonly result: string;
   readonly downtime: string;
   readonly unavailability: number;

@@ -23,7 +23,7 @@ import {
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
 import { type CalculatorState, inputKey, OFFERS } from './comparison.ts';
 
-/** The three architectures, and the single node with a slow repair. */
+/** The examples that are always visible: the three architectures, and the single node with a slow repair. */
 export const MAIN_EXAMPLES = ['server', 'dual-node', 'ceph', 'slow-repair'] as const;
 /** Examples in the collapsible section: solving for the MTBF, and times for which its definition matters. */
 export const FOLDED_EXAMPLES = ['failover', 'conventions'] as const;
@@ -70,7 +70,7 @@ function ifDefined<Value>({ read, write }: Format<Value>): Format<Value | undefi
   return optional<Value | undefined>({ read, write: (value) => (value === undefined ? '' : write(value)) });
 }
 
-/** The codec of one calculator on a page. */
+/** Creates the codec that stores one calculator's settings in the URL. */
 export function calculatorCodec(id: string, initial: CalculatorSettings): SettingsCodec<CalculatorState> {
   const codec = linkCodec<CalculatorState>(
     id,

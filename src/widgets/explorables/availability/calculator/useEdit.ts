@@ -1,4 +1,7 @@
-/** Treats a drag, or a number typed and given a unit, as one change: "before" is the state in which it began. */
+/**
+ * Groups a slider drag, or typing a number and choosing its unit, into one edit, so that the calculator compares the
+ * result with the settings before the whole edit.
+ */
 import type { HTMLAttributes } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';

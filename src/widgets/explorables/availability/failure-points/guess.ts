@@ -7,7 +7,10 @@ export const ANSWERS = {
   'dual-node': ['node1', 'qdevice', 'switch1', 'ups1'],
 } as const;
 
-/** Undefined until PMX1 has failed (`stages`), or a single failure has stopped the service (`dual-node`). */
+/**
+ * Returns the correct answer to the topic's question. Undefined until PMX1 has failed (topic `stages`), or a single
+ * failure has stopped the service (topic `dual-node`).
+ */
 export function answerOf(topic: Topic, settings: Settings) {
   const [part, second] = settings.failed;
   if (second !== undefined || settings.architecture !== 'dual-node') return undefined;

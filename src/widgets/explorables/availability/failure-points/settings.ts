@@ -49,6 +49,9 @@ export const EXAMPLES = {
   twoVotes: { ...REFERENCE, failed: ['qdevice', 'node1'], isMultiple: true },
 } as const satisfies Record<string, Settings>;
 
+/**
+ * The widget's variant: `stages` compares all architectures, and `dual-node` examines the two-node cluster in detail.
+ */
 export type Topic = 'stages' | 'dual-node';
 
 export const TOPICS: Readonly<
@@ -75,7 +78,10 @@ export function withPartToggled(settings: Settings, part: Part): Settings {
 }
 
 const onOff = optional(flag('on', 'off'));
-/** Which parts exist depends on the other fields, so `fits` checks them. */
+/**
+ * The link format of a list of parts. It accepts any name, because the valid parts depend on the other fields; `fits`
+ * checks them.
+ */
 const parts = optional(list(anyText as Format<Part>, '-'));
 
 function fits(topic: Topic, settings: Settings): boolean {

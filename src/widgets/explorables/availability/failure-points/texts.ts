@@ -1,4 +1,6 @@
-/** Labels, and the live sentence that describes an outcome. */
+/**
+ * The labels of the single-point-of-failure widget, and the summary sentence that describes the effect of a failure.
+ */
 import de from '../../../../../content/i18n/failure-points.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/failure-points.en.json' with { type: 'json' };
 import type { Outcome } from '../../../../course/models/architecture/failure-points.ts';

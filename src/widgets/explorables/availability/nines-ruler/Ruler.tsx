@@ -1,4 +1,7 @@
-/** A scale of nines with the four classes. It shows a result, or lets the reader choose an availability. */
+/**
+ * A scale of nines, marked with the course's four availability classes. It shows a result, or lets the reader choose
+ * an availability.
+ */
 import type { JSX } from 'preact';
 import { type SlideClass, slideClasses, slideClassOf } from '../../../../availability/classes.ts';
 import { downtimeIn, type YearLength } from '../../../../availability/downtime.ts';
@@ -17,7 +20,10 @@ interface Props {
   /** The unavailability to compare with. */
   readonly before?: number | undefined;
   readonly year?: YearLength;
-  /** Makes the marker a slider and the classes buttons. Their downtime is then left for the reader to find. */
+  /**
+   * Turns the marker into a slider and the class labels into buttons. The labels then omit their downtime, so that
+   * the reader discovers it.
+   */
   readonly slider?: { readonly valueText: string; readonly onChange: (availability: number) => void };
 }
 

@@ -1,4 +1,7 @@
-/** The talk's figure for each class beside the computed one. */
+/**
+ * A table that compares each availability class's computed annual downtime with the figure in the talk on which the
+ * course is based.
+ */
 import { slideClasses } from '../../../../availability/classes.ts';
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { significant } from '../../../../availability/notation/format-number.ts';

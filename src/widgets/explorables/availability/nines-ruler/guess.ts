@@ -4,7 +4,10 @@ import { type RulerSettings, rulerViewOf } from './model.ts';
 const HOURS = { decimal: 0.53, minutes: 53 / 60, hours: 5.3 } as const;
 export const ANSWERS = ['decimal', 'minutes', 'hours'] as const;
 
-/** The answer that the model gives, to the minute. Undefined until the ruler shows a year at 99.99 %. */
+/**
+ * Returns the answer option that matches the computed downtime to the minute. Undefined until the ruler shows a year
+ * at 99.99 %.
+ */
 export function allowedDowntime(settings: RulerSettings) {
   if (settings.availability !== 0.9999 || settings.period !== 'year') return undefined;
   const { downtimeHours } = rulerViewOf(settings);

@@ -35,7 +35,7 @@ export interface RulerView {
   readonly unavailability: number;
   readonly downtimeHours: number;
   readonly periodMinutes: number;
-  /** One cell is an hour. */
+  /** The whole period: one cell is an hour. */
   readonly hours: CellGrid;
   /** The first hour of the downtime: one cell is a second, one row a minute. */
   readonly seconds: CellGrid;

@@ -1,4 +1,7 @@
-/** Positions on the ruler. Each nine takes the same length. */
+/**
+ * Converts between availabilities and positions on the nines ruler. The scale is logarithmic: each nine takes the
+ * same length.
+ */
 import { fractionalNines } from '../../../../availability/classes.ts';
 
 /** The ends of a ruler, in nines. */
@@ -7,18 +10,21 @@ export interface Ends {
   readonly to: number;
 }
 
-/** 90 % to 99.99999 %. */
+/** The range of the adjustable ruler: 90 % to 99.99999 %. */
 export const SLIDER_ENDS: Ends = { from: 1, to: 7 };
-/** 99 % to 99.9999 %, which leaves space to label each class with its downtime. */
+/**
+ * The range of a ruler that shows a result: 99 % to 99.9999 %, which leaves space to label each class with its
+ * downtime.
+ */
 export const RESULT_ENDS: Ends = { from: 2, to: 6 };
 
 const STEPS_PER_NINE = 100;
 export const rulerSteps = (SLIDER_ENDS.to - SLIDER_ENDS.from) * STEPS_PER_NINE;
 
 export interface Position {
-  /** From 0 at the left end to 1 at the right. */
+  /** The fraction of the ruler's length, from 0 at the left end to 1 at the right. */
   readonly share: number;
-  /** Set if the value is off the ruler. */
+  /** The side on which the value is out of range, if it is. */
   readonly beyond?: 'left' | 'right';
 }
 

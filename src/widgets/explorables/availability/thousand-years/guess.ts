@@ -4,7 +4,10 @@ import type { DowntimeStatistics } from './model.ts';
 const SHARES = { third: 1 / 3, most: 0.7, all: 1 } as const;
 export const ANSWERS = ['third', 'most', 'all'] as const;
 
-/** The answer nearest to the simulated share. Undefined without a simulation. */
+/**
+ * Returns the answer option nearest to the simulated share of years without an outage. Undefined without a
+ * simulation.
+ */
 export function quietYears(simulated: DowntimeStatistics | undefined) {
   if (!simulated) return undefined;
   const distance = (answer: (typeof ANSWERS)[number]) =>

@@ -9,7 +9,7 @@ import { availabilityFromRepair } from '../../../../availability/repair.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
 import { server, type YearsSettings } from './settings.ts';
 
-/** A few years of one architecture, as they come from the worker. */
+/** A batch of simulated years for one architecture, as sent by the worker. */
 export interface YearsPart {
   readonly architecture: Architecture;
   /** Downtime of each year in hours. */

@@ -26,7 +26,8 @@ export function useYears(id: string) {
   const play = () => {
     const next = job.phase === 'done' ? seed + 1 : seed;
     setSeed(next);
-    // Starting the simulation is the action that the lesson's guess waits for.
+    // Report the start as a change of settings, because the lesson's prediction question waits for an action by the
+    // reader.
     linked.change(linked.settings);
     job.run({ ...request, seed: next });
   };

@@ -33,7 +33,7 @@ interface Props {
   readonly initial: ComparisonResult;
 }
 
-/** The scenarios of the slide, in the order of its notes. */
+/** The fault presets that a presenter's clicker steps through, in the order of the slide's speaker notes. */
 const ON_SLIDE = ['F3', 'F9', 'F8'] as const;
 
 function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {

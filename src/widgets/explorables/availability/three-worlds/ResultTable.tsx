@@ -1,5 +1,6 @@
 /**
- * Downtime, lost records and their cause for each architecture, beside the learner's bet if it was about this fault.
+ * A table of each architecture's downtime, lost records and their cause. It also shows the learner's earlier estimate
+ * (`bet`) if that was about this fault.
  */
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';

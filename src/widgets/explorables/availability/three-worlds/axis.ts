@@ -30,7 +30,7 @@ export function excerptOf({ lengthS }: Axis, results: ShownResults): Axis | unde
 /** Candidate tick intervals. The first that leaves space for the labels is used. */
 const STEPS_S = [60, 300, 600, 1800, 3600, 7200, 14_400, 28_800, 43_200];
 const TICKS_MAX = 5;
-/** The label of a tick beyond this share of the axis would overflow. */
+/** The fraction of the axis beyond which no tick is drawn, because its label would overflow. */
 const LAST_SHARE = 0.82;
 
 /** Returns the times of the ticks. */

@@ -4,10 +4,13 @@ import type { ShownResults } from './useComparison.ts';
 
 export const ANSWERS = ['dual-node', 'ceph', 'same'] as const;
 
-/** The lead that the question asks about. */
+/** The minimum difference in downtime at which one cluster counts as faster. */
 const LEAD_S = 60;
 
-/** Undefined until both clusters have been through a plain power cut. */
+/**
+ * Returns the cluster that recovers sooner, or 'same'. Undefined until both have been simulated with a plain power
+ * cut (preset F3 or F4).
+ */
 export function fasterToRecover(preset: FaultPreset | undefined, { 'dual-node': dual, ceph }: ShownResults) {
   if ((preset !== 'F3' && preset !== 'F4') || !dual || !ceph) return undefined;
   if (Math.abs(dual.downtimeS - ceph.downtimeS) < LEAD_S) return 'same';

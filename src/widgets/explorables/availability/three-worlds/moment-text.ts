@@ -1,7 +1,6 @@
-/** Formats a time relative to the start of a timeline. */
 import { clockText } from '../../../../i18n/duration.ts';
 
-/** `+04:00` or `+8:04:00`; `−00:02` for a time before the start. */
+/** Formats a time relative to the start of a timeline: `+04:00`, `+8:04:00`, or `−00:02` for a time before it. */
 export function momentText(ms: number): string {
   return `${ms < 0 ? '−' : '+'}${clockText(Math.abs(ms))}`;
 }

@@ -22,7 +22,7 @@ import { type ShownStep, shownStep } from '../../../workbench/timeline/shown-ste
 import { momentText } from './moment-text.ts';
 import { comparisonTexts } from './texts.ts';
 
-/** Seconds since the timeline began. */
+/** A period, in seconds since the timeline began. */
 export interface TimeRange {
   readonly sinceS: number;
   readonly untilS: number;
@@ -44,7 +44,7 @@ export interface ArchitectureResult {
   readonly steps: readonly ShownStep[];
 }
 
-/** `null` means that the faults do not apply to that architecture. */
+/** The result for each architecture. `null` means that the faults do not apply to it. */
 export type ComparisonResult = Readonly<Record<Architecture, ArchitectureResult | null>>;
 
 function reasonFor(

@@ -55,7 +55,7 @@ export function presetOf(settings: ComparisonSettings): FaultPreset | undefined 
   return presetNames.find((name) => JSON.stringify(timelineOf(presetSettings(name))) === key);
 }
 
-/** In the link: `faults:node~4min_witness~1h,master:elsewhere`. */
+/** Creates the URL codec for the settings. Example: `faults:node~4min_witness~1h,master:elsewhere`. */
 export function comparisonCodec(id: string, initial: ComparisonSettings) {
   const fault = row('~', { kind: oneOf(faultKinds), at: duration(faultTimeRange, 's') });
   const codec = linkCodec(id, initial, {

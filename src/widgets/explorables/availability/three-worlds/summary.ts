@@ -5,7 +5,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { comparisonTexts } from './texts.ts';
 import type { ShownResults } from './useComparison.ts';
 
-/** `Single node: 8 h 1 min down, 0 records lost; …`, for the architectures simulated so far. */
+/** Summarises the architectures simulated so far, as in `Single node: 8 h 1 min down, 0 records lost; …`. */
 export function summaryText(lang: Lang, results: ShownResults): string {
   const text = comparisonTexts(lang);
   const clauses = architectures.flatMap((each) => {

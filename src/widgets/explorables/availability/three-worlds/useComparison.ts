@@ -11,13 +11,19 @@ import type { ComparisonPart, ComparisonRequest } from './request.ts';
 import type { ArchitectureResult, ComparisonResult } from './result.ts';
 import { comparisonCodec, presetSettings, timelineOf } from './settings.ts';
 
-/** Avoids a simulation for every keystroke while a time is typed. */
+/** The delay before simulating, so that typing a time does not start a job on every keystroke. */
 const DEBOUNCE_MS = 400;
 
-/** An architecture's entry is undefined until it has been simulated. */
+/**
+ * The results so far. An architecture's entry is undefined until it has been simulated, and null if the faults do not
+ * apply to it.
+ */
 export type ShownResults = Readonly<Partial<Record<Architecture, ArchitectureResult | null>>>;
 
-/** `initial` is the prerendered result of preset F3. */
+/**
+ * Holds the settings and simulates them whenever they change. `initial` is the prerendered result of preset F3, a
+ * power cut.
+ */
 export function useComparison(id: string, lang: Lang, initial: ComparisonResult) {
   const codec = useMemo(() => comparisonCodec(id, presetSettings('F3')), [id]);
   const linked = useLinkedSettings(codec);

@@ -9,8 +9,8 @@ import {
 import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
 
 /**
- * `tight`: 10 h of repair after 100 h, where the definition of MTBF matters. `server`: 8 h after 3 years, where it
- * does not.
+ * The example timelines. `tight`: 10 h of repair after 100 h, where the definition of MTBF matters. `server`: 8 h
+ * after 3 years, where it does not.
  */
 export type TimelinePreset = 'tight' | 'server';
 

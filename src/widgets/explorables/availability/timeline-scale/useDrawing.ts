@@ -1,4 +1,4 @@
-/** Drawing and moving outages with a pointer; the list of fields below does the same with the keyboard. */
+/** Lets the reader draw and move outages with a pointer. `OutageList` offers the same for the keyboard. */
 import { useState } from 'preact/hooks';
 import type { Outage } from '../../../../availability/observed.ts';
 

@@ -1,4 +1,7 @@
-/** The messages of one write: from the VM to the primary OSD's node, and from there to the replicas. */
+/**
+ * Draws the messages of one Ceph write as arrows: from the VM to the primary OSD's node, and from there to the
+ * replicas.
+ */
 
 import type { ComponentChildren } from 'preact';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
@@ -7,10 +10,10 @@ interface Props {
   readonly nodes: number;
   /** The position of each acting OSD's node, the primary first. */
   readonly positions: readonly number[];
-  /** The leg on which a message is travelling. */
+  /** The hop to highlight: between the VM and the primary (`client`), or between the primary and the `replicas`. */
   readonly leg: 'client' | 'replicas' | undefined;
   readonly isReply: boolean;
-  /** The VM. */
+  /** The element that shows the VM. */
   readonly children: ComponentChildren;
 }
 

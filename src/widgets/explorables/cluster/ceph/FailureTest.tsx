@@ -1,4 +1,7 @@
-/** Fails hosts and OSDs, and shows the three limits that decide whether the cluster keeps working. */
+/**
+ * Lets the reader fail Ceph hosts and OSDs, and shows the three limits that decide whether the cluster keeps working:
+ * Corosync quorum, monitor quorum and `min_size`.
+ */
 
 import {
   type CephEvent,

@@ -19,11 +19,11 @@ interface Props {
   readonly state: CephState;
   /** The PG being written to, and the OSDs that have stored the write. */
   readonly write?: { readonly group: GroupState; readonly stored: readonly number[] };
-  /** Makes hosts and OSDs buttons. */
+  /** Fails or repairs a host or OSD. If set, their names are rendered as buttons. */
   readonly toggle?: (part: CephPart) => void;
 }
 
-/** A PG's number without that of its pool, since there is only one. */
+/** Returns a PG's id without the pool prefix, since there is only one pool. */
 export const groupName = ({ id }: GroupState) => id.slice(id.indexOf('.') + 1);
 
 function groupTone({ canServe, acting }: GroupState, { cluster }: CephState) {

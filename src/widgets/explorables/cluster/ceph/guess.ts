@@ -1,4 +1,7 @@
-/** The answer to each topic's prediction question. Undefined until the reader has done what it asks. */
+/**
+ * Computes the answers to the Ceph explorer's prediction questions. Each is undefined until the reader has done what
+ * the question asks.
+ */
 import { type Settings, STEPS, STORED, stateOf } from './settings.ts';
 
 /** The number of copies stored when the VM gets its acknowledgement. */

@@ -54,7 +54,7 @@ export function withEvent(settings: Settings, event: CephEvent): Settings {
   return failed.length === 0 || next.events.length > EVENTS_MAX ? { ...settings, events: failed } : next;
 }
 
-/** The link counts steps from 1. */
+/** The URL format of the step index, which counts from 1. */
 const step: Format<number> = {
   read: (text) => (whole(1, STEPS.length).read(text) === null ? null : Number(text) - 1),
   write: (index) => String(index + 1),

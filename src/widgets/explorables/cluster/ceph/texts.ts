@@ -1,4 +1,4 @@
-/** Labels, and the live sentence that describes the state of the cluster. */
+/** The Ceph explorer's labels, and the summary sentence that describes the cluster's state. */
 import de from '../../../../../content/i18n/ceph-explorer.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/ceph-explorer.en.json' with { type: 'json' };
 import { type CephState, majorityOf, POOL_SIZE } from '../../../../course/models/architecture/ceph-model.ts';

@@ -22,7 +22,10 @@ import { Nodes } from './Nodes.tsx';
 import { codecFor, PRESET_NAMES, presetsFor, RANGES, type Settings, type Setup } from './settings.ts';
 import { describeFailover, failoverTexts } from './texts.ts';
 
-/** The clicker plays the usual case event by event, then shows the other presets. */
+/**
+ * Returns the settings that a presenter's clicker steps through: each event of the default failover, then the other
+ * presets.
+ */
 function clickerSteps(setup: Setup): readonly Settings[] {
   const presets = presetsFor(setup);
   const { resetS, noticedS, startedS, answeredS } = failoverTimelineOf(setup, presets.isolated);

@@ -7,12 +7,12 @@ import type { FailoverTimeline, Phase } from './model.ts';
 import { RANGES, type Settings, type Setup } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';
 
-/** The top of each row. */
+/** The y coordinate of the top of each row. */
 const Y = { handles: 10, failed: 24, timers: 53, survivor: 100, result: 134 } as const;
 const LANE_HEIGHT = 24;
 const TIMER_HEIGHT = 19;
 const HEIGHT = 204;
-/** A press up to this long after the failure grabs the failure, not the time slider. */
+/** A pointer press within this many seconds after the failure drags the failure's marker instead of the time cursor. */
 const GRAB_S = 12;
 const AXIS_S = RANGES.loss.max + RANGES.at.max;
 const TICK_S = 60;
@@ -146,7 +146,7 @@ function Marks(props: Props & { readonly plot: Plot }) {
 export function Lanes(props: Props) {
   const { text, story, settings, isHealthy, change } = props;
   const { loss } = settings;
-  /** A drag keeps the handle that it began with. */
+  /** The handle being dragged, fixed when the drag begins: the failure time (`loss`) or the time cursor (`at`). */
   const dragged = useRef<'loss' | 'at'>();
   const pick = (seconds: number) => {
     dragged.current ??= seconds < Math.min(settings.at / 2, GRAB_S) ? 'loss' : 'at';

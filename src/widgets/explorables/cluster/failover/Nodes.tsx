@@ -1,4 +1,4 @@
-/** Both nodes at the moment that the time slider points to. */
+/** Shows the failed node and the surviving node at the time selected on the failover explorer's slider. */
 import type { ComponentChildren } from 'preact';
 import { secondsText } from '../../../../i18n/duration.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';

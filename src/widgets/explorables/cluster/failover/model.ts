@@ -1,4 +1,7 @@
-/** The phases that both nodes go through, in seconds after the failure. */
+/**
+ * Computes the phases that the failed node and the surviving node go through in an HA failover, in seconds after the
+ * failure.
+ */
 import { type FailoverTimes, failoverTimes } from '../../../../course/models/cluster/failover-timeline.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import type { Settings, Setup } from './settings.ts';
@@ -26,18 +29,18 @@ export interface Phase {
 export interface FailoverTimeline extends FailoverTimes {
   readonly lockAgeS: number;
   readonly fenceDelayS: number;
-  /** The guest has booted and answers its clients. */
+  /** The time at which the guest has booted and answers its clients. */
   readonly answeredS: number;
-  /** From the end of the old copy to the start of the new one. Negative while both run. */
+  /** The time from the end of the guest's old instance to the start of the new one. Negative if both run at once. */
   readonly marginS: number;
   readonly failed: readonly Phase[];
   readonly survivor: readonly Phase[];
 }
 
-/** Longer than any time axis. */
+/** A number of seconds beyond any time axis, for phases without an end. */
 const FOREVER = 1000;
 
-/** Each phase lasts from the end of the previous one until its own end. Empty ones are dropped. */
+/** Builds consecutive phases from their end times, beginning at `start`. Phases of zero length are dropped. */
 function phasesFrom(start: number, ends: readonly (readonly [Phase['name'], number])[]): readonly Phase[] {
   const phases: Phase[] = [];
   for (const [name, to] of ends) {

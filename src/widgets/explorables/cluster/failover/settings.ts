@@ -2,7 +2,10 @@
 import type { HaTimeouts } from '../../../../course/models/cluster/failover-timeline.ts';
 import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
-/** `fencing`: PMX1 is isolated and the timeouts can be changed. `mttr`: PMX1 loses power and the boot time counts. */
+/**
+ * The explorer's variants. `fencing`: PMX1 is isolated and the timeouts can be changed. `mttr`: PMX1 loses power and
+ * the guest's boot time counts towards the downtime.
+ */
 export const TOPICS = ['fencing', 'mttr'] as const;
 export type Topic = (typeof TOPICS)[number];
 

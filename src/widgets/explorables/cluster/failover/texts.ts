@@ -1,4 +1,4 @@
-/** The explorer's texts, and the live sentence that describes a failover. */
+/** The failover explorer's texts, and the summary sentence that describes a failover. */
 import de from '../../../../../content/i18n/failover.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/failover.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';

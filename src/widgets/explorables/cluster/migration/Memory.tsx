@@ -1,4 +1,4 @@
-/** Both nodes with the guest's memory pages. */
+/** Draws the guest's memory pages on the source and target nodes of a live migration. */
 import { MoveRight } from 'lucide-preact';
 import type { Lang } from '../../../../i18n/language.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';

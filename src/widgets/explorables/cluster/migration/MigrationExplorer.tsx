@@ -22,7 +22,7 @@ import { answerOf, migrationStateAt, planOf, positionAt } from './model.ts';
 import { codec, PRESETS, RANGES } from './settings.ts';
 import { describeMigration, migrationTexts } from './texts.ts';
 
-/** Each round is a bar as wide as its duration and as high as its data. */
+/** Draws each pre-copy round as a bar whose width is its duration and whose height is the data sent. */
 function Rounds({
   lang,
   plan,
@@ -67,7 +67,10 @@ function Rounds({
   );
 }
 
-/** The clicker plays the first preset to its end, then shows the others. */
+/**
+ * The settings that a presenter's clicker steps through: the first preset until its migration ends, then the other
+ * presets.
+ */
 const STEPS = [
   ...[PRESETS.busy.at, 70, RANGES.at.max].map((at) => ({ ...PRESETS.busy, at })),
   ...Object.values(PRESETS).slice(1),

@@ -14,7 +14,7 @@ export type Page = 'current' | 'dirty' | 'missing';
 
 export interface MigrationState {
   readonly phase: 'copy' | 'pause' | 'done';
-  /** Counted from 0. */
+  /** The zero-based number of the pre-copy round. */
   readonly round: number;
   readonly seconds: number;
   readonly throttle: number;

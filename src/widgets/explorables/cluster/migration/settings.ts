@@ -2,11 +2,11 @@
 import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 
 export const RANGES = {
-  /** GiB. */
+  /** The guest's memory, in GiB. */
   ram: [2, 4, 8, 16, 32, 64, 128],
-  /** Gbit/s. */
+  /** The network's bandwidth, in Gbit/s. */
   network: [1, 2.5, 5, 10, 25],
-  /** GiB/s. */
+  /** The rate at which the guest dirties its memory, in GiB/s. */
   dirty: [0, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.8, 1, 1.2, 1.5, 2, 3],
   throttle: [0, 1],
   /** Progress in per cent. Every round takes an equal share, so that the short ones can be seen. */

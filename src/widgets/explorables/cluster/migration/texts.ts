@@ -1,4 +1,4 @@
-/** The explorer's texts, and the live sentence that describes a migration. */
+/** The migration explorer's texts, and the summary sentence that describes a migration. */
 import de from '../../../../../content/i18n/migration.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/migration.en.json' with { type: 'json' };
 import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';

@@ -24,7 +24,10 @@ export function isOffTrack(topic: Topic, settings: Settings): boolean {
   return topic !== 'files' && !isHalved(topic, { ...settings, cuts });
 }
 
-/** Undefined until the reader has done what the question asks. `writer` is the node that last tried to edit the file. */
+/**
+ * Returns the correct answer; undefined until the reader has done what the question asks. `writer` is the node that
+ * last tried to edit the file.
+ */
 export function answerOf(topic: Topic, settings: Settings, writer?: number): Answer | undefined {
   const { segments, tallies } = outcomeOf(settings);
   if (topic === 'files') {

@@ -10,7 +10,10 @@ export type NodeTone = 'healthy' | 'blocked' | 'fenced' | 'failed';
 export interface Segment {
   readonly first: number;
   readonly size: number;
-  /** The highest count among its nodes: only those that reach the QDevice count its vote. Undefined if all are off. */
+  /**
+   * The highest vote count among the segment's nodes. Counts can differ, because only nodes that reach the QDevice
+   * include its vote. Undefined if all nodes are off.
+   */
   readonly tally: Tally | undefined;
 }
 
@@ -20,6 +23,7 @@ export interface Outcome extends SteadyState {
   readonly isSplitBrain: boolean;
 }
 
+/** Returns the numbers from 1 to `count`. */
 export const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 export const nodeName = (id: number) => `PMX${id}`;
 
@@ -69,7 +73,10 @@ export function outcomeOf({
   };
 }
 
-/** After a change, connected nodes share the newest file version, and an override lasts only while its node runs alone. */
+/**
+ * Applies changes to the settings. Connected nodes then share the newest file version, and a `pvecm expected 1`
+ * override ends unless its node still runs alone.
+ */
 export function withChanges(settings: Settings, changes: Partial<Settings>): Settings {
   const next = { ...settings, ...changes, previous: outcomeOf(settings).chosen };
   const { tallies } = outcomeOf(next);
@@ -90,7 +97,7 @@ export function withFileWritten(settings: Settings, id: number): Settings | unde
   });
 }
 
-/** Keeps the votes and faults of the nodes that remain. */
+/** Resizes the cluster, keeping the votes and faults of the nodes that remain. */
 export function withNodeCount(settings: Settings, nodes: number): Settings {
   return cluster(nodes, {
     votes: upTo(nodes).map((id) => settings.votes[id - 1] ?? 1),

@@ -14,7 +14,7 @@ export const VOTES_MAX = 3;
 const DEVICE_STATES = ['none', 'on', 'off'] as const;
 
 export interface Settings {
-  /** One entry per node. */
+  /** The number of votes of each node. */
   readonly votes: readonly number[];
   readonly off: readonly number[];
   /** The network is cut between each of these nodes and the next. */

@@ -1,4 +1,4 @@
-/** The explorer's texts, and the live sentence that describes an outcome. */
+/** The quorum explorer's texts, and the summary sentence that says which nodes are quorate. */
 
 import de from '../../../../../content/i18n/quorum.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/quorum.en.json' with { type: 'json' };

@@ -10,7 +10,7 @@ import type { ReplicationHour } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { ReplicationTexts } from './texts.ts';
 
-/** The top of each row. */
+/** The y coordinate of the top of each row. */
 const Y = { handle: 10, source: 24, runs: 52, target: 94, title: 146, age: 158 } as const;
 const LANE_HEIGHT = 28;
 
@@ -64,7 +64,7 @@ function Age({ text, hour, settings, isHealthy, plot }: Props) {
   const intervalS = settings.interval * 60;
   const topS = Math.max(worstS, hour.lostS, 2 * intervalS, 600);
   const y = (ageS: number) => plot.bottom - (ageS / topS) * (plot.bottom - Y.age);
-  // Until the first run has arrived, the replica is that of the hour before.
+  // Until the first run finishes, the replica still dates from the previous hour.
   const firstS = points[0]?.[0] ?? 0;
   const line = [[0, intervalS] as const, [firstS, intervalS + firstS] as const, ...points]
     .map(([atS, ageS]) => `L${plot.x(atS).toFixed(1)} ${y(ageS).toFixed(1)}`)

@@ -7,7 +7,7 @@ import {
 import { HOUR_S, type Settings } from './settings.ts';
 
 const FIRST_HOUR = 8;
-/** Runs fail from 08:10 on. */
+/** The time from which the simulated run failures begin: 08:10, in seconds after 08:00. */
 const FAILING_FROM_S = 600;
 
 export function simulateHour({ crash, interval, load, failures }: Settings) {

@@ -4,18 +4,18 @@ import { linkCodec, sliders } from '../../../ui/controls/link-fields.ts';
 export const HOUR_S = 3600;
 
 export const RANGES = {
-  /** Seconds after 08:00. */
+  /** The time of the crash, in seconds after 08:00. */
   crash: { min: 0, max: HOUR_S, step: 10 },
-  /** Minutes. */
+  /** The replication interval, in minutes. */
   interval: [1, 2, 5, 10, 15, 30],
-  /** MB/s. */
+  /** The guest's write rate, in MB/s. */
   load: [1, 2.5, 5, 7.5, 15, 30, 60, 100, 150],
   failures: { min: 0, max: 4 },
 } as const;
 
 export type Settings = Readonly<Record<keyof typeof RANGES, number>>;
 
-/** With this load, a run every five minutes takes 20 s. */
+/** The default settings. With this write rate, a run every five minutes takes 20 s. */
 const usual: Settings = { crash: 2640, interval: 5, load: 7.5, failures: 0 };
 
 export const PRESETS = {

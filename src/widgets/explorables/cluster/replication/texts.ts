@@ -1,4 +1,4 @@
-/** The explorer's texts, and the live sentence that describes the loss. */
+/** The replication explorer's texts, and the summary sentence that describes the data lost in the crash. */
 import de from '../../../../../content/i18n/replication.de.json' with { type: 'json' };
 import en from '../../../../../content/i18n/replication.en.json' with { type: 'json' };
 import { durationText } from '../../../../i18n/duration.ts';

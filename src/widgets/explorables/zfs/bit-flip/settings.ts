@@ -14,7 +14,7 @@ import { type MirrorAction, type Mirrors, WRITTEN } from '../../../../course/mod
 import { actionCodec } from '../../../ui/controls/action-log.ts';
 import { indices } from '../../../ui/controls/indices.ts';
 
-/** Setting bit 4 turns the digit 1 into a 9. */
+/** The default bit flip: sets bit 4 on the first disk, which turns the stored digit 1 into a 9. */
 export const FLIP = ['set', 0, 4, 1] as const;
 
 export const MIRROR_PRESETS = {
@@ -35,7 +35,7 @@ export const mirrorCodec = {
   opening: [],
 };
 
-/** The answer to the mirror question. Undefined until RAID-1 has read a damaged copy. */
+/** Returns the answer to the mirror widget's prediction question. Undefined until RAID-1 has read a damaged copy. */
 export const mirrorOutcome = ({ result }: Mirrors) =>
   result?.kind === 'read' && result.raid !== WRITTEN ? 'wrong' : undefined;
 

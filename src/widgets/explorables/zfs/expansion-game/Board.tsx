@@ -20,7 +20,10 @@ interface Props {
   readonly onInput: (input: Input) => void;
 }
 
-/** The number of disks that fit beside the free ones. A vdev's bay and padding are as wide as one and a half disks. */
+/**
+ * The number of pool disks that fit in one row with the free disks. Each vdev's empty slot and padding count as one
+ * and a half disks.
+ */
 const ROW_WIDTH = 12;
 
 export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
@@ -51,7 +54,7 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
         failed: failed.includes(name) ? failed.filter((one) => one !== name) : [...failed, name],
       });
   };
-  // A disk that is dropped among the free ones leaves the pool, and replaces none of them.
+  // Dropping a pool disk among the free disks removes it from the pool, so do not label those disks as replacements.
   const actionAt = (part: Part): string | undefined =>
     isDragged && part.kind === 'disk' && !vdevAt(pool, part) ? undefined : moveTo(pool, draft, part)?.verb;
   const scale = poolScale(pool);

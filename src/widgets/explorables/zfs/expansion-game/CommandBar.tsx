@@ -1,4 +1,7 @@
-/** The command with zpool's answer, and the buttons. They use aria-disabled so that they keep the focus. */
+/**
+ * Shows the planned `zpool` command with its error message, and the game's buttons. The buttons use `aria-disabled`
+ * so that they keep the focus.
+ */
 import type { JSX, Ref } from 'preact';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../../i18n/language.ts';

@@ -1,4 +1,4 @@
-/** A level's requirements in words. */
+/** Lists the requirements of an expansion game level and marks those that are met. */
 import type { JSX } from 'preact';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import type { Lang } from '../../../../i18n/language.ts';

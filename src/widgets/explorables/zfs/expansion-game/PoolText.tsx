@@ -1,4 +1,4 @@
-/** The drawing as a list, and the commands that have run. */
+/** A text alternative to the expansion game's pool drawing, followed by the commands run so far. */
 import type { JSX } from 'preact';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../../i18n/language.ts';

@@ -10,7 +10,7 @@ import { layoutKeyword, vdevName } from '../../../../simulator/zfs/planner/forma
 import { isSamePart, type Part } from '../pool-drawing/parts.ts';
 
 export interface Draft {
-  /** Any number of free disks, or one disk or vdev of the pool. */
+  /** The selection: any number of free disks, or one disk or vdev of the pool. */
   readonly selected: readonly Part[];
   /** The move that Run would make. */
   readonly move?: Move | undefined;
@@ -23,9 +23,13 @@ export interface Draft {
 export const EMPTY_DRAFT: Draft = { selected: [] };
 
 export const NEW_VDEV: Part = { kind: 'bay', name: 'new' };
+/** The drop target that takes a disk or vdev out of the pool. */
 export const OUTSIDE: Part = { kind: 'bay', name: 'free' };
 
-/** Unlike the name in `zpool status`, this stays the same when a single disk becomes a mirror. */
+/**
+ * Returns a vdev's name in the drawing. Unlike the name in `zpool status`, it stays the same when a single disk
+ * becomes a mirror.
+ */
 export const groupName = ({ id }: PoolVdev): string => `vdev-${id}`;
 
 export function vdevAt({ vdevs }: Pool, { name }: Part): PoolVdev | undefined {
@@ -102,7 +106,10 @@ export function moveTo(pool: Pool, draft: Draft, place: Part): Move | undefined 
   return isMember ? { verb: 'detach', target: held.name } : { verb: 'remove', target: vdevName(vdev) };
 }
 
-/** The planned move stays until another replaces it, so that the drop targets do not shift under the pointer. */
+/**
+ * Selects a part. The planned move stays until another replaces it, so that the drop targets do not shift under the
+ * pointer.
+ */
 function select(pool: Pool, { selected, move }: Draft, part: Part): Draft {
   return { selected: [...selected.filter((other) => isFree(pool, part) && isFree(pool, other)), part], move };
 }

@@ -34,7 +34,10 @@ export function failureTestInput({ pool, position, draft, isPreview }: GameView)
   };
 }
 
-/** A refused move stays planned, so that the player can correct it. */
+/**
+ * Returns the player's initial input for a position. A mistake starts a failure test; a rejected move stays planned,
+ * so that the player can correct it.
+ */
 export function initialInput(position: Position): Input {
   const { last, isMistake } = position;
   if (isMistake) return failureTestInput(gameViewOf(position, { draft: EMPTY_DRAFT }));

@@ -1,4 +1,7 @@
-/** Arranges the disks for the drawing. A planned move has its disks in place, but only a preview moves their data. */
+/**
+ * Groups the expansion game's disks for the pool drawing. The disks of a planned move are shown at their destination,
+ * but their data moves only in a preview.
+ */
 import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import { isLost } from '../../../../course/models/expansion/failure.ts';
 import type { Move } from '../../../../course/models/expansion/move.ts';
@@ -36,7 +39,7 @@ export function groupsOf(
   });
   const placed = pool.free.filter(({ name }) => states.arriving.includes(name));
   const contents = contentsOf(pool);
-  // The preview of an add stays in the place for a new vdev, where further disks can join it.
+  // A previewed `zpool add` stays in the slot for a new vdev, so that more disks can be added to it.
   const existing = pool.vdevs.filter(({ id }) => id < position.pool.nextId);
   const added = move?.verb === 'add' ? [...contents.slice(existing.length).flat(), ...placed] : [];
   const groups: DrawnGroup[] = [

@@ -3,7 +3,10 @@ import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { elementOf, partOf } from '../pool-drawing/parts.ts';
 
-/** In milliseconds. */
+/**
+ * Durations in milliseconds: one sector's animation, the longest gap between two sectors, and the limit for all gaps
+ * together.
+ */
 const TIMING = { sector: 250, gap: 160, total: 1400 } as const;
 
 export function animateSectors(root: HTMLElement, before: Pool): Animation[] {

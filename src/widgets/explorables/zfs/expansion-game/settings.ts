@@ -1,6 +1,6 @@
 /**
- * The game's part of the link: `level:larger,zfs:2.4,moves:replace.tank.sda.sdc~detach.tank.sdb`.
- * Free play adds its pool in the builder's notation: `level:free,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`.
+ * Encodes the expansion game's state in the URL:
+ * `level:larger,zfs:2.4,moves:replace.tank.sda.sdc~detach.tank.sdb`. Free play adds its pool in the vdev builder's notation: `level:free,disks:4*hdd4,vdevs:mirror.0-1,ashift:12,used:75`.
  */
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
@@ -56,7 +56,7 @@ export function gameCodec(id: string, firstLevel: Game['level']): SettingsCodec<
     id,
     initial,
     { level: oneOf([...LEVEL_IDS, 'free']), version: ['zfs', oneOf(GAME_VERSIONS)], moves: list(move, '~') },
-    // Released links without a level mean the first one.
+    // Links from earlier releases that name no level must still open the first level.
     { defaults: { ...initial, level: firstLevel === 'free' ? LEVEL_IDS[0] : firstLevel } },
   );
   return {

@@ -4,7 +4,10 @@ import type { FillRun } from '../../../../course/models/fill-level/workload.ts';
 
 const ASKED_LEVEL = 90;
 
-/** The slider may jump past the level, so the answer is computed for the level itself. */
+/**
+ * Returns the answer once the reader has filled the pool to at least 90 %. The slider may jump past that level, so
+ * the answer is computed for exactly 90 %.
+ */
 export function bestFitOutcome(settings: FillSettings, run: FillRun): 'none' | 'some' | 'most' | undefined {
   if (settings.level < ASKED_LEVEL) return undefined;
   const { bySize, metaslabs } = fillView(run, { ...settings, level: ASKED_LEVEL, deleted: 0 });

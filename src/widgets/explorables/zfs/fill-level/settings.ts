@@ -13,8 +13,9 @@ const initial: FillSettings = {
   search: 'zfs',
   seed: 1,
 };
-/** The largest share of the data that can be deleted, in per cent. Seeds are limited so that they stay readable. */
+/** The largest share of the data that can be deleted, in per cent. */
 export const MAX_DELETED_PERCENT = 90;
+/** The largest random seed, kept small so that it stays readable. */
 const MAX_SEED = 9_999;
 
 /** Returns the URL codec for the widget with this id. */

@@ -68,7 +68,7 @@ interface MovesProps {
   readonly children?: ComponentChildren;
 }
 
-/** The numbered moves that answer a widget's question. */
+/** A row of numbered buttons for the steps that answer a widget's question. The next step is highlighted. */
 export function Moves({ moves, next, children }: MovesProps) {
   return (
     <div class="blk-controls blk-moves blk-secondary">

@@ -103,7 +103,7 @@ export function PoolDrawing(props: Props): JSX.Element {
   const drag = useRef(props.drag);
   drag.current = props.drag;
 
-  // A disk that moves to another group is a new element, and would lose the focus.
+  // A disk that moves to another group is rendered as a new element, so restore its focus.
   const focused = partOf(root.current?.querySelector(':focus'));
   useLayoutEffect(() => {
     if (root.current && focused && document.activeElement === document.body)

@@ -3,11 +3,11 @@ import { type Part, partOf } from './parts.ts';
 
 export interface DragHandlers {
   readonly onStart: (dragged: Part) => void;
-  /** The target is undefined outside all groups. */
+  /** Called when the drag ends. `target` is undefined if the pointer is outside all disk groups. */
   readonly onDrop: (dragged: Part, target: Part | undefined) => void;
 }
 
-/** A shorter movement is a click. In pixels. */
+/** The distance in pixels that the pointer must move to start a drag. A shorter movement is a click. */
 const THRESHOLD = 8;
 
 function createGhost(handle: HTMLElement): HTMLElement {
@@ -18,7 +18,7 @@ function createGhost(handle: HTMLElement): HTMLElement {
   return ghost;
 }
 
-/** Releasing the mouse over the dragged button would also click it. */
+/** Suppresses the click event that follows releasing the mouse over the dragged button. */
 function ignoreClick(): void {
   window.addEventListener('click', (event) => event.stopPropagation(), {
     capture: true,
@@ -26,7 +26,10 @@ function ignoreClick(): void {
   });
 }
 
-/** `handlers` is read at each event, because the widget renders again during a drag. */
+/**
+ * Tracks a possible drag from its `pointerdown` event. `handlers` is called at each event, because the widget
+ * re-renders during a drag.
+ */
 export function beginDrag(
   down: PointerEvent,
   root: HTMLElement,
@@ -57,7 +60,7 @@ export function beginDrag(
       ghost = root.appendChild(createGhost(handle));
       handlers()?.onStart(dragged);
     }
-    // A slide scales the drawing.
+    // Compensate for the scaling that a presentation slide applies to the drawing.
     const { left, top, width } = root.getBoundingClientRect();
     const scale = width / root.offsetWidth;
     ghost.style.translate = `${(clientX - left) / scale}px ${(clientY - top) / scale}px`;

@@ -9,7 +9,7 @@ export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' 
   readonly state?: 'arriving' | 'leaving' | 'failed' | undefined;
 }
 
-/** A vdev, the place for a new one, or the disks outside the pool. */
+/** A group of disks in the drawing: a `vdev`, the slot for a `new` vdev, or the `free` disks outside the pool. */
 export interface DrawnGroup {
   readonly name: string;
   readonly kind: 'vdev' | 'new' | 'free';
@@ -19,7 +19,10 @@ export interface DrawnGroup {
   readonly problem?: string | undefined;
   readonly tone?: Tone | undefined;
   readonly disks: readonly DrawnDisk[];
-  /** An empty bay that takes the selected disk. `description` completes its name for screen readers. */
+  /**
+   * An empty drive bay, drawn as a drop target for the selected disk. `description` is appended to its label for
+   * screen readers.
+   */
   readonly bay?: { readonly label: string; readonly description: string } | undefined;
 }
 

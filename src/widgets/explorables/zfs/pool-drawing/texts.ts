@@ -9,7 +9,7 @@ export function drawingTexts(lang: Lang): Texts<keyof typeof de> {
   return textsFor(lang, { de, en });
 }
 
-/** A disk of 4.001 TB is sold as 4 TB. */
+/** Formats a disk size to three significant digits, so that 4.001 TB reads as 4 TB, as it is sold. */
 export const diskSizeText = (lang: Lang, bytes: number): string => decimalText(bytes, lang, 3);
 
 export function unusedText(lang: Lang, { sizeBytes, usableBytes = sizeBytes }: DrawnDisk): string {

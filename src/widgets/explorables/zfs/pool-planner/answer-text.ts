@@ -10,7 +10,7 @@ import { setupTexts } from '../pool-setup/texts.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { plannerTexts } from './texts.ts';
 
-/** `Mirror, 2 × 4 TB` */
+/** Describes a vdev, such as `Mirror, 2 × 4 TB`. */
 function rowText(lang: Lang, row: VdevRow): string {
   return `${setupTexts(lang)(`kind.${row.kind}`)}, ${disksText(lang, row)}`;
 }

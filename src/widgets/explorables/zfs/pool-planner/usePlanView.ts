@@ -18,7 +18,7 @@ export function beginSearch(request: PlanRequest) {
   return { task };
 }
 
-/** Undefined while the search is running. */
+/** Returns the planner's result for a request; undefined while the search is running. */
 export function usePlanView(request: PlanRequest): PlannerView | undefined {
   const search = useMemo(() => beginSearch(request), [request]);
   const [late, setLate] = useState<{ readonly search: object; readonly view: PlannerView }>();

@@ -1,4 +1,4 @@
-/** The type, number and size of the disks in one row. */
+/** Form fields for one row of a pool setup: the vdev type, and the number and size of its disks. */
 import type { JSX } from 'preact';
 import { type Checked, rangeIssue, refused } from '../../../../availability/issue.ts';
 import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
@@ -15,7 +15,7 @@ import './pool-setup.css';
 export interface RowContext {
   readonly lang: Lang;
   readonly id: string;
-  /** Without types to choose from, the row is just disks. */
+  /** The vdev types to choose from. If absent, the row describes plain disks and has no type field. */
   readonly kinds?: readonly VdevKind[] | undefined;
   /** The number of disks that can still be added. */
   readonly remainingDisks: number;

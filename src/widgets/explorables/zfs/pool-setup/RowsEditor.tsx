@@ -13,7 +13,7 @@ interface Props<Row extends DiskRow> extends RowContext {
   readonly legend: string;
   readonly value: readonly Row[];
   readonly onChange: (rows: readonly Row[]) => void;
-  /** Added to an empty list. Otherwise the last row is copied. */
+  /** The row that Add inserts into an empty list. Otherwise Add copies the last row. */
   readonly firstRow: NoInfer<Row>;
 }
 

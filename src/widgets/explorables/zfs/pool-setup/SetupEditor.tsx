@@ -1,4 +1,7 @@
-/** Edits the reader's own pool. One that cannot be created stays in the form until it is corrected. */
+/**
+ * A form for the reader's custom pool. An invalid pool stays in the form and is not passed to `onChange` until it is
+ * corrected.
+ */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { writeRack, writeVdevs } from '../../../../course/models/pool-design/notation.ts';

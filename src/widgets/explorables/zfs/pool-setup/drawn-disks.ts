@@ -1,4 +1,4 @@
-/** The disks of a designed pool, filled for the drawing. */
+/** Fills the disks of a pool setup with sample blocks for the pool drawing. */
 import {
   blockName,
   type FilledDisk,
@@ -12,8 +12,8 @@ import type { PoolSetup } from '../../../../course/models/pool-design/setup.ts';
 import { sizeRefusal } from '../../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 
 /**
- * One list for each of the setup's vdevs. Each disk of a stripe has its own blocks, and an impossible vdev has none.
- * With `firstNewBlock`, each vdev has one future block instead, lettered from that index.
+ * Returns the filled disks of each vdev. Each disk of a stripe gets its own blocks, and a vdev that cannot be created
+ * gets none. If `firstNewBlock` is set, each vdev instead gets one block marked as new, lettered from that index.
  */
 export function drawnDisks(
   setup: Omit<PoolSetup, 'ashift'>,

@@ -1,4 +1,4 @@
-/** The part of a link in which the pool tools pass a pool to each other. */
+/** The name of the URL fragment part in which the pool tools pass a pool to each other. */
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
 import type { PoolAdapter, SharedPool } from '../../../../course/models/pool-design/handover.ts';
 import {
@@ -43,7 +43,10 @@ export function decodePool(fields: Fields): SharedPool | undefined {
   };
 }
 
-/** A pool that the reader has not changed is passed on exactly as it came, even if the tool groups its vdevs differently. */
+/**
+ * Returns the pool to pass to the next tool. If the reader has not changed the `received` pool, it is returned as is,
+ * even if this tool groups its vdevs differently.
+ */
 export function currentPool<Settings extends object>(
   { fromPool, toPool }: PoolAdapter<Settings>,
   settings: Settings,

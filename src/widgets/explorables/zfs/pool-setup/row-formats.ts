@@ -1,4 +1,4 @@
-/** The parts of a link that the planner and the removal check share. */
+/** URL field formats shared by the pool planner and the removal check. */
 import { maxRackSlots } from '../../../../course/models/pool-design/design.ts';
 import { diskBytes, diskToken } from '../../../../course/models/pool-design/notation.ts';
 import { type Format, list, optional, whole } from '../../../ui/controls/link-fields.ts';
@@ -6,12 +6,13 @@ import { type Format, list, optional, whole } from '../../../ui/controls/link-fi
 const sizeList = list({ read: (word) => diskBytes(word) || null, write: diskToken }, '_', maxRackSlots);
 const placeList = list(whole(0, maxRackSlots - 1), '.', maxRackSlots);
 
-/** `hdd4`, or `hdd4_6000000000000` for mixed sizes. */
+/** The format of a row's disk sizes: `hdd4`, or `hdd4_6000000000000` for mixed sizes. */
 export const sizesFormat: Format<readonly number[]> = {
   ...sizeList,
   read: (text) => (text === '' ? null : sizeList.read(text)),
 };
 
+/** The format of the disks' rack slot numbers, separated by dots. */
 export const placesFormat: Format<readonly number[] | undefined> = optional({
   read: placeList.read,
   write: (places = []) => placeList.write(places),

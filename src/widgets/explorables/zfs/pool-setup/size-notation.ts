@@ -1,4 +1,7 @@
-/** Disk sizes as people type them: `4`, `960 GB`, `3.64 TiB`, or `2 × 4 TB + 8 TB` for a mixed vdev. */
+/**
+ * Parses and formats disk sizes as people type them: `4`, `960 GB`, `3.64 TiB`, or `2 × 4 TB + 8 TB` for a mixed
+ * vdev.
+ */
 import { accepted, type Checked, refused } from '../../../../availability/issue.ts';
 import { chooseReading, quantityReadings } from '../../../../availability/notation/quantity.ts';
 import { convert } from '../../../../availability/notation/units.ts';
@@ -8,7 +11,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { decimalText } from '../../../ui/text/byte-text.ts';
 
 const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);
-/** A comma between two digits belongs to the number. */
+/** Separates the sizes in a list. A comma between two digits is part of the number instead. */
 const SEPARATOR = /[+;]|,\s|(?<=\p{L}),/u;
 const COUNT = /^\s*([1-9]\d?)\s*[x×*]/i;
 
@@ -16,19 +19,19 @@ export function sizeText(lang: Lang, bytes: number): string {
   return decimalText(bytes, lang, CATALOGUE_SIZES.includes(bytes) ? 3 : 4);
 }
 
-/** `2 × 4 TB + 1 × 8 TB` */
+/** Formats a row's disks with their counts, such as `2 × 4 TB + 1 × 8 TB`. */
 export function disksText(lang: Lang, row: DiskRow): string {
   return equalRuns(sizesOf(row))
     .map(({ count, sizes: [bytes = 0] }) => `${count} × ${sizeText(lang, bytes)}`)
     .join(' + ');
 }
 
-/** Leaves out the number of disks if all have one size. */
+/** Formats a row's disk sizes, without the count if all disks have the same size. */
 export function sizesText(lang: Lang, row: DiskRow): string {
   return new Set(sizesOf(row)).size > 1 ? disksText(lang, row) : sizeText(lang, row.sizes[0] ?? 0);
 }
 
-/** Without a unit, `8` means terabytes and `480` gigabytes. */
+/** Parses one size into bytes. Without a unit, a number below 100 means terabytes and any other gigabytes. */
 function readSize(text: string, lang: Lang): Checked<number> {
   const inTerabytes = quantityReadings(text, lang, 'TB');
   const isLarge = inTerabytes.ok && (inTerabytes.value[0]?.value ?? 0) >= 100;
@@ -37,7 +40,10 @@ function readSize(text: string, lang: Lang): Checked<number> {
   return read.ok ? accepted(Math.round(convert(read.value, 'B'))) : read;
 }
 
-/** A typed `4 TB` means the known disk that is labelled so. ZFS would refuse a slightly smaller one in its place. */
+/**
+ * Maps a rounded size such as `4 TB` to the exact size of a known disk with that label, because ZFS would reject a
+ * slightly smaller replacement.
+ */
 function exactSize(bytes: number, known: readonly number[]): number {
   const isLabelOf = (size: number): boolean =>
     [3, 4].some((digits) => Number(size.toPrecision(digits)) === bytes);

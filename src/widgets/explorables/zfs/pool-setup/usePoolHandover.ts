@@ -54,7 +54,8 @@ export function usePoolHandover<Settings extends object>(
       const pool = part.kind === 'fields' ? decodePool(part.fields) : undefined;
       const taken = pool ? adapter.fromPool(pool) : 'damaged';
       setReceived({ pool, problem: typeof taken === 'string' ? taken : undefined });
-      // After a reload or a return, the tool's own part has the reader's changes.
+      // Do not import if the URL already has this tool's own settings: after a reload or a return, they hold the
+      // reader's changes.
       if (typeof taken !== 'string' && !parseFragment(location.hash).parts.has(id)) linked.change(taken);
     };
     if (round > 0) {
@@ -66,7 +67,8 @@ export function usePoolHandover<Settings extends object>(
   }, [id, round]);
 
   const pool = useMemo(() => currentPool(adapter, settings, received.pool), [settings, received]);
-  // A refused pool stays in the tabs until the reader works on the example instead.
+  // A pool that this tool cannot import is still passed on to the other tabs, until the reader edits the example
+  // shown instead.
   const problem = received.problem && partInAddress(id).kind === 'absent' ? received.problem : undefined;
   const passed = (problem && received.pool) ?? pool;
   useLayoutEffect(() => linkTabs(id, passed, passed === received.pool));

@@ -28,7 +28,7 @@ export const STRIPE_PRESETS = {
   ppl: { ...hole, hasPpl: true },
 } satisfies Record<string, StripeFailure>;
 
-/** The link counts disks from 1, and has 0 for none. */
+/** The URL format of the failed disk's index: it counts from 1, and 0 means none. */
 const failedDisk: Format<number | undefined> = {
   read: (text) => {
     const disk = whole(0, OLD_STRIPE.length).read(text);
@@ -90,7 +90,10 @@ export const txgCodec = {
   opening: { step: 0, mode: 'async', isPowered: true } as const,
 };
 
-/** The version of A after a power cut between the data and the uberblock. */
+/**
+ * Returns which version of block A survives a power cut between writing the data and the uberblock; undefined in any
+ * other situation.
+ */
 export function txgOutcome({ step, mode, isPowered }: TxgSettings) {
   const { hasData, isCommitted, survives } = txgAfter(step, mode);
   if (isPowered || mode !== 'async' || !hasData || isCommitted) return undefined;

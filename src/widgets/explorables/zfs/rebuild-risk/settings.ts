@@ -2,7 +2,7 @@
 import { ARRAY_LAYOUTS, type RebuildSetup, rebuildOf } from '../../../../course/models/storage/rebuild.ts';
 import { flag, type LinkFields, linkCodec, oneOf, optional } from '../../../ui/controls/link-fields.ts';
 
-/** Every layout can be built from each of these disk counts. */
+/** The values of each slider. Every layout can be built from each of the disk counts. */
 export const STOPS = {
   disks: [4, 6, 8, 10, 12],
   terabytes: [1, 2, 4, 6, 8, 12, 16, 20, 24],
@@ -51,7 +51,10 @@ export const codec = {
 /** The prediction question's options: the number of rebuilds out of 100 that hit a read error. */
 export const GUESSES = [1, 15, 85];
 
-/** The model's answer, once a disk has failed in the array that the question describes. */
+/**
+ * Returns the answer to the prediction question; undefined until a disk has failed in the array that the question
+ * describes.
+ */
 export const rebuildOutcome = (settings: RebuildSettings) =>
   JSON.stringify(codec.encode(settings)) === JSON.stringify(codec.encode(desktop))
     ? String(Math.round(100 * rebuildOf(settings).chance))

@@ -29,7 +29,7 @@ const columns = row<CaseRow>('.', {
   sizes: sizesFormat,
 });
 
-/** A row without sizes has 960 GB disks. */
+/** The URL format of one vdev. The disk size is omitted if it is the default of 960 GB. */
 const vdev: Format<CaseRow> = {
   read: (text) => columns.read(text) ?? columns.read(`${text}.ssd960`),
   write: (value) => columns.write(value).replace(/\.ssd960$/, ''),

@@ -1,4 +1,7 @@
-/** One row per dataset or snapshot. A block that several rows share is one tile that spans them. */
+/**
+ * A table of the blocks that each dataset, snapshot and clone references. A block that several rows share is one tile
+ * that spans them.
+ */
 import { Trash2 } from 'lucide-preact';
 import {
   type Births,
@@ -24,7 +27,7 @@ interface Row {
   readonly destroy?: BlockAction;
 }
 
-/** In this order, rows that share a block are always neighbours. */
+/** Returns the rows in the order clone, snapshots, dataset, so that rows that share a block are always adjacent. */
 function rowsOf(text: SharedBlockTexts, pool: BlockPool): readonly Row[] {
   const space = spaceOf(pool);
   const { clone, snapshots, dataset } = pool;

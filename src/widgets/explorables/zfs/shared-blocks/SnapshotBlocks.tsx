@@ -38,7 +38,7 @@ function SnapshotBlocks({ lang }: { readonly lang: Lang }) {
   const hasReachedGoal = space.total === POOL_BLOCKS;
   const sizes = [POSITIONS.length, POSITIONS.length + 2, 2 * POSITIONS.length];
   const runInTable = (action: BlockAction) => {
-    // The button that destroys a row disappears with it.
+    // Move the focus first, because the Destroy button disappears with its row.
     if (action[0].startsWith('destroy')) moves.current?.querySelector('button')?.focus();
     run(action);
   };

@@ -37,7 +37,10 @@ export const snapshotCodec = {
   opening: [],
 };
 
-/** The pool's use in GiB, once two blocks have been overwritten after a snapshot. */
+/**
+ * Returns the answer to the snapshot question: the pool's used space in GiB. Undefined until two blocks have been
+ * overwritten after a snapshot.
+ */
 export function snapshotOutcome(pool: BlockPool) {
   const { byDataset, bySnapshots, total } = spaceOf(pool);
   return !pool.clone && byDataset === POSITIONS.length && bySnapshots === 2 ? String(total) : undefined;

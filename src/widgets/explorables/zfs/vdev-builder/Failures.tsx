@@ -10,7 +10,7 @@ import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 const rowLimit = 8;
-/** Larger numbers of combinations are too long to read and are not shown. */
+/** The largest number of failure combinations that is shown. Larger numbers are too long to read. */
 const countLimit = 1_000_000n;
 
 interface Props {

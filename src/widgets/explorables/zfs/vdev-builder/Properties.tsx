@@ -17,9 +17,9 @@ import { builderTexts } from './texts.ts';
 
 /** The ashift values found in practice. The command field accepts up to 16. */
 const usualAshifts = [9, 10, 11, 12, 13] as const;
-/** A lower ashift gives sectors smaller than those of nearly all disks. */
+/** The ashift below which a warning is shown, because the sectors would be smaller than those of nearly all disks. */
 const usualAshift = 12;
-/** Blocks smaller than 4 KiB make sense only below ashift 12. */
+/** The smallest block size offered. Blocks below 4 KiB make sense only below ashift 12. */
 const leastShownBlock = 4096;
 
 export function BlockSize({ lang, linked }: EditorProps) {

@@ -9,9 +9,9 @@ import { binaryText } from '../../../ui/text/byte-text.ts';
 import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
-/** Further rows only repeat the pattern. */
+/** The maximum number of sector rows drawn. Further rows only repeat the pattern. */
 const rowLimit = 8;
-/** The most columns at which a sector still fits its letter and number, and its letter alone. */
+/** The maximum number of columns at which sectors are labelled with a letter and a number, and with a letter only. */
 const [fullColumns, letterColumns] = [8, 24] as const;
 const letters = { data: 'D', parity: 'P', padding: '' } as const;
 
@@ -20,7 +20,10 @@ interface Props {
   readonly block: BlockFacts;
 }
 
-/** `4 data + 2 parity + 0 padding = 6 sectors of 4 KiB, together 24 KiB. Of these 66.7 % are data.` */
+/**
+ * Describes a block's sectors, as in `4 data + 2 parity + 0 padding = 6 sectors of 4 KiB, together 24 KiB. Of these
+ * 66.7 % are data.`
+ */
 export function sectorSentence(lang: Lang, { vdev, allocation, allocatedBytes }: BlockFacts): string {
   const text = builderTexts(lang);
   const sector = binaryText(vdev.sectorBytes, lang);

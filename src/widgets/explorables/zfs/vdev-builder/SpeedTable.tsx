@@ -7,7 +7,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { builderTexts } from './texts.ts';
 
-/** `about 3 disks`. */
+/** Formats a speed as a multiple of one disk's, such as `about 3 disks`. */
 export function diskEquivalentText(lang: Lang, disks: number): string {
   const text = builderTexts(lang);
   const count = formatNumber(disks, lang, upToDecimals(1));

@@ -82,7 +82,7 @@ export function capacityStepsOf(
   }));
 }
 
-/** Rounding to whole sectors does not get a step of its own. */
+/** Whether a loss is below 1 MiB per vdev. That is only rounding to whole sectors, which is not shown as a step. */
 function isNegligible(bytes: number, vdevs: number): boolean {
   return bytes < vdevs * 2 ** 20;
 }

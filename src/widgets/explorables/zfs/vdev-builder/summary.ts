@@ -10,7 +10,7 @@ import { failuresText } from './labels.ts';
 import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 
-/** `3 × mirror of 2 disks and raidz1 of 3 disks`. */
+/** Describes the pool's vdevs, as in `3 × mirror of 2 disks and raidz1 of 3 disks`. */
 function describeVdevs(lang: Lang, { vdevs }: Design): string {
   const text = builderTexts(lang);
   const counted = new Map<string, number>();

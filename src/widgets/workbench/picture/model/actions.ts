@@ -1,4 +1,4 @@
-/** The faults and repairs that the menu of a part offers. */
+/** Lists the faults and repairs in the menu of a part of the cluster picture, such as a node, cable or disk. */
 
 import { corruptInputs, toggleInputs } from '../../../../course/models/faults/inputs.ts';
 import {
@@ -28,7 +28,10 @@ function repair(label: string, faults: readonly Fault[]): FaultAction {
   return { label, isRepair: true, inputs: faults.map((fault) => ({ kind: 'hardware.fault', fault })) };
 }
 
-/** Services and guests are restarted by a command, which needs a shell and a running host. */
+/**
+ * Whether to offer this fault. Faults of services and guests need a shell and a powered host, because a command
+ * restarts them.
+ */
 function isOffered(context: Context, part: Part, { kind }: FailureMode): boolean {
   if (kind !== 'service' && kind !== 'guest') return true;
   return 'shell' in context.world && isPowered(context, part.host ?? part.name);
@@ -52,7 +55,10 @@ function cableActions({ world, text }: Context, { ports }: HostUnit): readonly F
   }));
 }
 
-/** The picture draws no cable to a QDevice host, so its own menu has the faults of one direction. */
+/**
+ * The one-way network faults of a QDevice host. They are in the host's menu, because the picture draws no cable to
+ * it.
+ */
 function directionActions(context: Context, { kind, ports }: HostUnit): readonly FaultAction[] {
   return (kind === 'witness' ? ports : []).flatMap((port) =>
     port.harms
@@ -62,7 +68,7 @@ function directionActions(context: Context, { kind, ports }: HostUnit): readonly
   );
 }
 
-/** Undoes dropped paths of any origin, such as a partition made by a lab. */
+/** The repair that restores all cut network paths to and from a host, including those of a partition made by a lab. */
 function pathRepair({ world, text }: Context, host: string | undefined): FaultAction {
   const cuts = world.hardware.pathCuts.filter(({ from, to }) => from === host || to === host);
   return repair(

@@ -1,4 +1,4 @@
-/** The cluster picture of a World. */
+/** Builds the view model of the cluster picture from a World. */
 
 import { canReplicate } from '../../../../course/models/faults/copies.ts';
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
@@ -133,7 +133,7 @@ function replicationArrow(context: Context, nodes: readonly HostUnit[]): Pick<Cl
   return { replication: { toFirst, toSecond, label, tone: isWorking ? 'healthy' : 'degraded' } };
 }
 
-/** Undefined while `/etc/pve` is not mounted or the manager's status file is damaged. */
+/** Reads the HA manager's status. Returns undefined while `/etc/pve` is not mounted or the status file is damaged. */
 function haStatus(world: World): GuestContext['ha'] {
   const viewer = referenceNodeOf(world);
   try {
@@ -144,7 +144,10 @@ function haStatus(world: World): GuestContext['ha'] {
   }
 }
 
-/** `conceal` leaves out what would answer a lab's question: counters, sentence, quorum, HA states, disk health and ages. */
+/**
+ * Builds the view of the cluster's nodes, witnesses and networks. `conceal` omits what would answer a lab's question:
+ * counters, status sentence, quorum, HA states, disk health and replica ages.
+ */
 export function clusterView(world: World, lang: Lang, conceal: Conceal = false): ClusterView {
   const rack = rackOf(world);
   const facts = factsOf(world, rack);

@@ -27,7 +27,7 @@ export function isPowered({ world }: Context, host = ''): boolean {
   return world.hardware.hosts[host]?.power === 'on';
 }
 
-/** Time left, rounded up to whole seconds. */
+/** Formats a remaining time, rounded up to whole seconds. */
 export function countdown({ lang }: Context, ms: number): string {
   return spanText(Math.max(0, Math.ceil(ms / 1000)) * 1000, lang);
 }

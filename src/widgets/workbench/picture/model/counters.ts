@@ -1,4 +1,4 @@
-/** Downtime and data at risk. Each counter names its guest. */
+/** Computes the cluster picture's counters: a guest's downtime, and its lost or unreplicated data. */
 
 import { newestDataMs } from '../../../../course/models/faults/copies.ts';
 import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
@@ -11,11 +11,17 @@ import type { Outage } from '../../../../simulator/story/outages.ts';
 import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';
 
-/** After this time, and once replication works again, the counter returns to the data at risk. */
+/**
+ * How long the data counter shows lost data after an outage. After that, once replication works again, it shows
+ * unreplicated data.
+ */
 const LOSS_SHOWN_MS = 600_000;
 const OUTAGE_MIN_MS = 1000;
 
-/** The most recent outage. Guests that failed together keep their order, so the counter does not switch between them. */
+/**
+ * Picks the outage to display: the most recent, preferring ongoing failures. Among guests that failed together the
+ * lowest VMID wins, so the counter does not switch between them.
+ */
 export function mainOutage(outages: readonly Outage[]): Outage | undefined {
   const open = outages.filter(
     ({ obstacle }) => obstacle && obstacle.kind !== 'not-started' && obstacle.kind !== 'stopped-on-request',
@@ -79,7 +85,10 @@ function dataCounter(
   ];
 }
 
-/** The pause of a live migration, such as a failback, does not replace the outage before it. */
+/**
+ * The downtime to display. The brief pause of a live migration, such as a failback, is skipped in favour of the
+ * outage before it.
+ */
 function downtimeMs(world: World, { vmid, sinceMs, untilAtMs, obstacle }: Outage): number {
   const { nowMs } = world.kernel;
   if (untilAtMs === undefined && obstacle?.kind !== 'paused') return nowMs - sinceMs;
@@ -87,7 +96,7 @@ function downtimeMs(world: World, { vmid, sinceMs, untilAtMs, obstacle }: Outage
   return lengths.findLast((ms) => ms >= OUTAGE_MIN_MS) ?? 0;
 }
 
-/** The guest came back without some of its data, or may do so. A restart or a migration risks none. */
+/** Whether the guest lost data in this outage, or still may. A restart or a migration puts no data at risk. */
 function threatensData(world: World, { vmid, lost, untilAtMs }: Outage): boolean {
   if (untilAtMs !== undefined) return lost !== undefined;
   return !isWritable(world, world.guests.answering[vmid]?.at(-1)?.host ?? '');

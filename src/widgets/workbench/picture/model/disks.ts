@@ -1,4 +1,4 @@
-/** The state of disks and pools, shared by both pictures. */
+/** Builds the items for disks and pools, with their status, for both the cluster picture and the pool picture. */
 import type { DrawnDisk, DrawnPool, HostUnit } from '../../../../course/models/faults/parts.ts';
 import type { DiskGroup, Item, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
@@ -14,7 +14,7 @@ export function zfsTone(state: string): Tone {
   return ZFS_TONES[state] ?? 'failed';
 }
 
-/** A hardware fault, whether or not ZFS or Ceph has noticed it. */
+/** Returns the status for a disk's hardware fault, if it has one, whether or not ZFS or Ceph has noticed it. */
 export function diskFault(
   { world, text }: Context,
   { host = '', name }: DrawnDisk,

@@ -11,7 +11,7 @@ import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { factTexts } from './fact-texts.ts';
 
 export interface FactSentence {
-  /** Stays the same while only its numbers change with time. */
+  /** Identifies the sentence. It stays the same while only the numbers in the text change. */
   readonly key: string;
   readonly tone: Tone;
   readonly text: string;
@@ -51,7 +51,10 @@ const TONES = {
   cephDegraded: 'degraded',
 } as const satisfies Record<Fact['code'], Tone>;
 
-/** Created on first use: a page's first `Intl` object loads the locale data, which would delay the first command. */
+/**
+ * Returns a locale's list formatter. It is created lazily, because a page's first `Intl` object loads the locale
+ * data, which would delay the first command.
+ */
 const listFormat = memoize((locale: string) => new Intl.ListFormat(locale));
 
 /** Formats a remaining time, rounded up to whole seconds. */

@@ -48,7 +48,7 @@ function guestItem(context: GuestContext, guest: DrawnGuest): GuestItem {
   };
 }
 
-/** A single unit keeps the pill short. */
+/** Formats a replica's age in a single unit (s, min or h), to keep its label short. */
 function ageText(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   return durationText(seconds, [seconds < 120 ? 's' : seconds < 2 * 3600 ? 'min' : 'h']);
@@ -73,7 +73,7 @@ function replicaItem(context: Context, copy: DrawnCopy): GuestItem {
   };
 }
 
-/** Sorted by VMID, so that a guest and its replica are on the same row. */
+/** Lists a node's guests and replicas, sorted by VMID so that a guest and its replica are on the same row. */
 export function guestItems(context: GuestContext, { guests, copies }: HostUnit): readonly GuestItem[] {
   const replicas = copies.filter((copy) => !guests.some(({ label }) => label === copy.guest));
   return [

@@ -1,4 +1,4 @@
-/** The networks with each node's cable. */
+/** Builds a network's item in the cluster picture: the status of its switch and of each node's cable. */
 
 import type { DrawnPort, HostUnit, Part } from '../../../../course/models/faults/parts.ts';
 import { hasOwnCuts, isSilenced } from '../../../../simulator/hardware/path-cuts.ts';

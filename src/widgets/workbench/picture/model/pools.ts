@@ -1,4 +1,4 @@
-/** The pools of one host with their vdevs, disks and running scans. */
+/** Builds the view model of the pool picture: one host's ZFS pools with their vdevs, disks and running scans. */
 
 import { type DrawnPool, keyOf } from '../../../../course/models/faults/parts.ts';
 import { storageOf } from '../../../../course/models/faults/storage.ts';

@@ -10,7 +10,7 @@ import type { GuestContext } from './guests.ts';
 
 type Sentence = Pick<Summary, 'key' | 'text'>;
 
-/** Most important first. */
+/** The codes of urgent facts. This list and the next two are each ordered by importance, highest first. */
 const URGENT: readonly Fact['code'][] = ['misses', 'reset', 'resetUnless', 'cephBlocked', 'cephPauses'];
 const PROBLEMS: readonly Fact['code'][] = [
   'blocked',
@@ -57,7 +57,7 @@ function waiting(context: Context, outage: Outage | undefined): Sentence | undef
   return { key: `${obstacle.kind} ${vmid}`, text: text(`wait.${obstacle.kind}`, { ...values, left }) };
 }
 
-/** A guest has come back on another node, and the node it came from is still off. */
+/** The sentence for a guest that has come back on another node while its previous node is still off. */
 function failedOver({ world, text, outages }: GuestContext): Sentence | undefined {
   const outage = mainOutage(outages);
   if (!outage || outage.obstacle) return undefined;
@@ -101,7 +101,10 @@ function healthy(context: Context, facts: readonly Fact[]): Sentence {
   return { key: text, text };
 }
 
-/** Picks the sentence by priority. A broken one of `parts` is named if it has had no consequences yet. */
+/**
+ * Picks the status sentence by priority. If a fault has had no consequences yet, the sentence names the first failed
+ * or degraded item of `parts`.
+ */
 export function statusSentence(
   context: GuestContext,
   facts: readonly Fact[],

@@ -12,7 +12,7 @@ interface Props {
   readonly formId: string;
   readonly form: Form;
   readonly dialog: OpenDialog;
-  /** Undefined while the input is invalid. */
+  /** The request that submitting would send; undefined while the input is invalid. */
   readonly request: Request | undefined;
   readonly isSending: boolean;
   readonly onGesture: (gesture: Gesture) => void;

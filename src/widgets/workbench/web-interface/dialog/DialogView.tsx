@@ -24,7 +24,10 @@ const NOTE_ICONS = { info: Info, warning: TriangleAlert, error: CircleAlert } as
 
 const isWide = ({ column, kind }: Field): boolean => column === 'wide' || kind === 'grid';
 
-/** A wide field is a block of its own; the fields between two of them share a block with two columns. */
+/**
+ * Groups fields into layout blocks. A wide field gets its own block; consecutive other fields share a two-column
+ * block.
+ */
 function blocksOf(fields: readonly Field[]): Field[][] {
   const blocks: Field[][] = [];
   for (const field of fields) {

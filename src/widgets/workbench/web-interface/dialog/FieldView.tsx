@@ -15,7 +15,7 @@ interface Props {
   readonly onChange: (value: string) => void;
 }
 
-/** Longer facts get a box that scrolls. */
+/** Read-only values (`fact` fields) longer than this are shown in a scrolling text area. */
 const FACT_LENGTH_MAX = 120;
 
 function TextControl({

@@ -15,7 +15,7 @@ interface Props {
   readonly takesFocus: boolean;
   readonly size?: 'narrow' | 'medium' | 'wide';
   readonly children: ComponentChildren;
-  /** Stays in view above the content. */
+  /** A fixed header above the scrolling content. */
   readonly header?: ComponentChildren;
   readonly footer?: ComponentChildren;
 }

@@ -1,10 +1,11 @@
+/** The props shared by the input controls of a dialog's fields. */
 import type { Field } from '../../../../course/web-interface/form.ts';
 
 export interface ControlProps<Kind extends Field['kind'] = Field['kind']> {
   readonly field: Field & { readonly kind: Kind };
   readonly value: string;
   readonly onChange: (value: string) => void;
-  /** For the element that takes the input. */
+  /** Attributes to spread onto the input element. */
   readonly attributes: {
     readonly id: string;
     readonly disabled: boolean;
@@ -13,6 +14,6 @@ export interface ControlProps<Kind extends Field['kind'] = Field['kind']> {
     readonly 'aria-describedby': string;
   };
   readonly labelId: string;
-  /** Marks an option that cannot be chosen. */
+  /** The localised "not simulated" text, appended to options that cannot be chosen. */
   readonly notSimulated: string;
 }

@@ -31,7 +31,7 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
     const menu = ref.current;
     const open = menu?.querySelector('[aria-selected="true"]');
     if (!menu || !open) return undefined;
-    // An observer also waits for a menu in a hidden pane.
+    // Use an observer, so that a menu in a hidden pane scrolls once it becomes visible.
     const observer = new ResizeObserver(() =>
       scrollWithin(menu.querySelector('[data-marked]') ?? open, menu.parentElement),
     );
@@ -65,7 +65,7 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
         const isGroup = childrenOf(id).length > 0;
         return (
           <button
-            // Another kind of resource reuses the buttons.
+            // Key by index, so that the buttons are reused when another kind of resource is selected.
             key={at}
             type="button"
             role="tab"

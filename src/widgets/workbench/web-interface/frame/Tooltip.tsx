@@ -3,10 +3,12 @@ import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Anchor, positionPopup } from '../tools/position.ts';
 
-/** A tip that only adds information waits, so that it does not cover a list while the pointer crosses it. */
+/** The hover delay for tooltips of enabled controls, so that they do not cover a list while the pointer crosses it. */
 const DELAY_MS = 600;
 
-/** In a vertical list the tip goes beside its entry, so that the next one can still be read. */
+/**
+ * Chooses the tooltip's position. In a vertical list it goes beside its entry, so that the next entry stays readable.
+ */
 function anchorOf(owner: HTMLElement): Anchor {
   const { left, right, top, bottom } = owner.getBoundingClientRect();
   const isListed = owner.nextElementSibling?.getBoundingClientRect().left === left;

@@ -1,4 +1,7 @@
-/** The header, the tree, the selected resource's panel and the log. A narrow interface shows one of them at a time. */
+/**
+ * The web interface's main layout: header, resource tree, the selected resource's panel and the log. A narrow screen
+ * shows one pane at a time.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { contextOf } from '../../../../course/web-interface/action.ts';
@@ -30,7 +33,7 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
   const hasShell = shell !== undefined;
   const root = useRef<HTMLDivElement>(null);
   const [pane, setPane] = useState<(typeof PANES)[number]>('tree');
-  // A hidden pane does not follow the World, unless the marker may have to find a control in it.
+  // Hidden panes are not updated, unless a control is marked, since it may be in one of them.
   const followed = (isShown: boolean) => (isShown || marked !== undefined) && picture;
   const forTree = followed(useIsShown(root, '.pve-side'));
   const forPanel = followed(useIsShown(root, '.pve-panel'));

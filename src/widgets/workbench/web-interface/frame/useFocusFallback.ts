@@ -13,7 +13,10 @@ const FALLBACKS = [
 /** When the focused control vanishes, as a removed guest's buttons do, moves the focus to the nearest useful place. */
 export function useFocusFallback(root: RefObject<HTMLElement>, takesFocus: boolean): void {
   const last = useRef<EventTarget | null>(null);
-  /** Tracked here, because a window that replaces another does not know the original opening button. */
+  /**
+   * The last focused control outside any window. It is tracked here, because a window that replaces another does not
+   * know which button opened the first.
+   */
   const opener = useRef<HTMLElement>();
   useEffect(() => {
     const remember = ({ type, target }: Event) => {

@@ -1,10 +1,13 @@
-/** For pages and windows that need a large part of the simulator: they are downloaded when they are first opened. */
+/**
+ * Lazy loading for pages and windows that need a large part of the simulator. They show a placeholder while they
+ * download on first use.
+ */
 import { signal } from '@preact/signals';
 import type { Context } from '../../../../course/web-interface/action.ts';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import type { Part, WindowContent } from '../panel.ts';
 
-/** Incremented when a download finishes. */
+/** Counts finished downloads, so that the web interface rerenders after each. */
 export const pageDownloads = signal(0);
 
 function onDemand<T>(load: () => Promise<(context: Context) => T>, placeholder: (title: string) => T) {

@@ -1,4 +1,7 @@
-/** A grid with one selected row. The grid itself has the focus, so that rows can come and go. */
+/**
+ * A table with single row selection. The focus stays on the table itself, so that it is not lost when rows are added
+ * or removed.
+ */
 import { ChevronDown } from 'lucide-preact';
 import { useId } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
@@ -13,7 +16,10 @@ import { CellView } from './CellView.tsx';
 interface Props {
   readonly table: Table;
   readonly selected: string | undefined;
-  /** Handles the selection locally. Without it, selecting a row is a gesture. */
+  /**
+   * Handles row selection locally. If omitted, selecting a row updates the simulated browser's state through
+   * `onGesture`.
+   */
   readonly onSelect?: ((row: string) => void) | undefined;
 }
 

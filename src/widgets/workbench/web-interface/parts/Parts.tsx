@@ -16,7 +16,7 @@ import { TileRow } from './TileRow.tsx';
 
 interface Props {
   readonly context: Context;
-  /** A window keeps its own selection, so that the page behind it keeps its row. */
+  /** Set inside a window, which keeps its own row selection so that the page's selection is unaffected. */
   readonly isInWindow?: boolean;
 }
 

@@ -32,7 +32,7 @@ export function PopupMenu({ label, groups, opener, anchor, onClose }: Props) {
     const closeFromOutside = ({ target }: PointerEvent) => {
       if (!(target instanceof Element) || ref.current?.contains(target)) return;
       const isToggle = target.closest('[aria-haspopup][aria-expanded="true"]') !== null;
-      // A click beside the interface may be on "Do it for me", or on the demo's controls.
+      // Stay open for clicks outside the web interface, which may be on "Do it for me" or on the demo's controls.
       if (!isToggle && target.closest('.pve')) onClose();
     };
     document.addEventListener('pointerdown', closeFromOutside);

@@ -1,3 +1,4 @@
+/** A toolbar or menu button of the web interface. A button without a gesture is marked as not simulated. */
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { Button } from '../buttons.ts';
 import { notSimulated, useControls } from '../controls.ts';
@@ -9,7 +10,7 @@ interface Props {
   readonly button: Button;
   readonly hasIcon: boolean;
   readonly role?: 'menuitem';
-  /** Called before its gesture is made. */
+  /** Called on a click, before the button's gesture is dispatched. */
   readonly onPress?: () => void;
 }
 

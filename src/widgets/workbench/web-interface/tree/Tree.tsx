@@ -19,7 +19,7 @@ import './tree.css';
 interface Props {
   readonly label: string;
   readonly items: readonly TreeItem[];
-  /** A resource or a folder. */
+  /** The id of the selected resource or folder. */
   readonly selected: string;
   readonly onOpen: () => void;
   readonly onMenu: (tree: HTMLElement, at: Anchor) => void;

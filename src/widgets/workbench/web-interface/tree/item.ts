@@ -10,7 +10,7 @@ export interface TreeItem {
   /** The API's id (`node/PMX1`, `qemu/100`), the root's, or a folder's (`type/qemu`). */
   readonly id: string;
   readonly parent?: string;
-  /** 1 for the root. */
+  /** The nesting depth; 1 for the root. */
   readonly level: number;
   readonly kind: ItemKind;
   readonly label: string;
@@ -18,7 +18,7 @@ export interface TreeItem {
   readonly mark?: Mark;
   /** Used part of a storage, 0 to 1. */
   readonly used?: number;
-  /** Absent for folders and the root. */
+  /** The resource's row from the API; absent for folders and the root. */
   readonly row?: ResourceRow;
   readonly hasChildren: boolean;
 }
@@ -95,7 +95,7 @@ export function tipOf(row: ResourceRow, text: LabelText): string | undefined {
   return parts.filter(Boolean).join(', ');
 }
 
-/** The resource that an entry stands for. */
+/** The resource id of a tree entry, without the suffix that a guest's entry has in the Tag View. */
 export function resourceOf(id: string): string {
   return /^(?:qemu|lxc)\/\d+/.exec(id)?.[0] ?? id;
 }

@@ -15,7 +15,10 @@ type TreeMove = { readonly kind: 'select'; readonly id: string } | { readonly ki
 
 const TOGGLE: TreeMove = { kind: 'toggle' };
 
-/** Right opens, then goes to the first child; Left folds, then goes to the parent. */
+/**
+ * Handles the left and right arrow keys. Right expands the entry, then moves to its first child; Left collapses it,
+ * then moves to its parent.
+ */
 function sideways(key: string, item: TreeItem, next: TreeItem | undefined, isFolded: boolean) {
   const isOpen = item.hasChildren && !isFolded;
   if (key === 'ArrowLeft') return isOpen ? TOGGLE : goTo(item.parent);

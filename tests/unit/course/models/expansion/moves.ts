@@ -2,7 +2,10 @@ import { type Move, VDEV_TYPES } from '../../../../../src/course/models/expansio
 import { vdevName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { onePerSize, type PlanState } from '../../../../../src/simulator/zfs/planner/state.ts';
 
-/** The moves that a player can enter, including those that zpool refuses. Equal disks are tried once as a target. */
+/**
+ * Lists the moves that a player can enter in the pool expansion game, including those that zpool refuses. Of equally
+ * sized disks in a vdev, only one is used as a target.
+ */
 export function possibleMoves({ vdevs, free }: PlanState): Move[] {
   const targets = new Set(
     vdevs.flatMap((vdev) => [vdevName(vdev), ...onePerSize(vdev.disks).map(({ name }) => name)]),

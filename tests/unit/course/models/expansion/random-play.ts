@@ -15,7 +15,7 @@ import {
 import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
 
-/** 4e12 is slightly less than the catalogue's 4 TB. */
+/** A random disk size. 4e12 is included because it is slightly less than the catalogue's 4 TB. */
 const size = fc.constantFrom(...Object.values(diskCatalogue), 4e12, 240e9, 18e12);
 const row = fc.record({ type: fc.constantFrom('mirror', ...VDEV_TYPES), extra: fc.nat(2), size });
 

@@ -6,7 +6,10 @@ const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 export class ContainerLab extends Console {
   readonly #storage: string;
 
-  /** @param dataset The parent dataset of the storage's container volumes on each node. */
+  /**
+   * Creates the cluster, its pools and the storage.
+   * @param dataset The parent dataset of the storage's container volumes on each node.
+   */
   constructor(dataset = 'tank', storage = 'vmdata') {
     super('pair-qdevice');
     this.#storage = storage;

@@ -1,7 +1,7 @@
 /** A three-node cluster with guests, for testing the HA commands. */
 import { terminalOf } from '../pvecm-terminal.ts';
 
-/** Long enough for HA to bring every guest to its requested node and state. */
+/** A wait that is long enough for HA to bring every guest to its requested node and state. */
 export const SETTLED_MS = 60_000;
 
 /** A cluster whose first node has these VMs; those in `managed` are HA resources. */

@@ -1,4 +1,5 @@
-// Loaded up front, so that compiling the simulator does not count against the first test's timeout.
+// Re-exports `openScene` with the simulator already imported, so that compiling it does not count against the first
+// test's timeout.
 import '../../../../../src/shell/simulation.ts';
 import '../../../../../src/widgets/workbench/scene/cluster-scene.ts';
 

@@ -14,6 +14,7 @@ export function cellTexts({ cells }): string[] {
   return cells.map((cell) => cell.text ?? cell);
 }
 
+/** Starts a scenario. Its `look` function returns the model of a node's web interface for a given resource and page. */
 export function webInterfaceOf(scenario: PresetName) {
   const cluster = terminalOf(scenario);
   const look = ({ host = 'PMX1', lang = 'en', page = 'summary', hasShell = true, ...chosen } = {}) => {

@@ -15,7 +15,7 @@ export interface QuestionSheet {
   /** Updates the work. The callback receives the latest state, including changes from other tabs. */
   readonly change: (change: (work: QuestionWork) => QuestionWork) => void;
   readonly modules: ModuleTitles;
-  /** Leads back to the assignment. */
+  /** The URL of the assignment's overview. */
   readonly backHref: string;
 }
 

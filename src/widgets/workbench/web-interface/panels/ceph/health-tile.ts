@@ -15,7 +15,7 @@ export function healthTile(title: string, checks: readonly HealthCheck[]): Tile 
   return { title, mark: MARKS[word] ?? 'error', text: word };
 }
 
-/** The part of Datacenter > Summary that only clusters with Ceph have. */
+/** The Ceph health tile of Datacenter > Summary; undefined if Ceph is not configured. */
 export function cephTile({ world, host }: Viewer): Tile | undefined {
   if (!configuredCluster({ world, node: host })) return undefined;
   const cluster = reachableCluster({ world, node: host });

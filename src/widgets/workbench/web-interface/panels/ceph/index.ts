@@ -21,7 +21,10 @@ function setupMessage(context: Context): Message {
     : { kind: 'message', title: text('ceph.notInstalled'), tools: [{ label: text('ceph.install') }] };
 }
 
-/** Without a monitor, only the page that creates one can be used. */
+/**
+ * Wraps a page so that it shows a setup prompt or an error while Ceph is unconfigured or unreachable. While no
+ * monitor exists, the Monitor page stays usable to create one.
+ */
 function cephPage(page: (context: Context, cluster: CephCluster) => readonly Part[]) {
   return (context: Context): readonly Part[] => {
     const cluster = configuredCluster(context);

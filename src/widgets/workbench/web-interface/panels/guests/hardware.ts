@@ -1,4 +1,4 @@
-/** Hardware of a VM, Resources of a container, and the Options of both. */
+/** A VM's Hardware page, a container's Resources page, and the Options page of both. */
 import { type Context, isEnabled } from '../../../../../course/web-interface/action.ts';
 import { DEVICES, deviceName } from '../../../../../course/web-interface/actions/guests/devices.ts';
 import { selectedFile, selectedId } from '../../../../../course/web-interface/actions/guests/guest.ts';
@@ -30,7 +30,10 @@ function devices(text: LabelText, config: GuestConfig): Setting[] {
   );
 }
 
-/** A change that waits for the guest's next start is shown after the present value. */
+/**
+ * Builds a table of guest settings. A change that is pending until the guest's next start is shown after the current
+ * value.
+ */
 function table(context: Context, title: Label, settings: Settings, rowTools: Tools): Part[] {
   const { text } = context;
   const { config, pending = {} } = selectedFile(context);
@@ -46,7 +49,10 @@ function table(context: Context, title: Label, settings: Settings, rowTools: Too
   return [{ kind: 'table', title: text(title), hidesTitle: true, rows, tools, rowTools, open: editSetting }];
 }
 
-/** Proxmox VE can edit every row. For most of them the button says that this is not simulated. */
+/**
+ * The Edit button for the selected row. Proxmox VE can edit every row, but for most the button is marked as not
+ * simulated.
+ */
 function editTool(context: Context): Tool {
   return context.row === undefined || isEnabled(editSetting, context)
     ? editSetting

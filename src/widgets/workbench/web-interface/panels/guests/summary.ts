@@ -1,4 +1,4 @@
-/** A guest's Summary. */
+/** Builds a guest's Summary page: its status, resource usage and notes. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { selectedFile, selectedGuest } from '../../../../../course/web-interface/actions/guests/guest.ts';
 import { isPaused } from '../../../../../course/web-interface/actions/guests/power.ts';

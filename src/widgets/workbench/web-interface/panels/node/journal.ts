@@ -1,4 +1,4 @@
-/** The end of a node's journal, whole or for one service. */
+/** The system log page and the service log window, which show the last lines of a node's journal. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { formatEntry } from '../../../../../shell/programs/systemd/journal-text.ts';
 import { journalOf } from '../../../../../simulator/journal.ts';
@@ -7,7 +7,10 @@ import type { Log, WindowContent } from '../../panel.ts';
 const LINES = 200;
 const FIRST_SPAN = 500;
 
-/** Reads further back only as far as needed, because the page is drawn again while the clock runs. */
+/**
+ * Returns the last lines of the journal, optionally of one unit. Scans back only as far as needed, because the page
+ * is redrawn while the clock runs.
+ */
 function lastLines({ world, node }: Context, unit?: string): string[] {
   const { length } = world.events;
   for (let span = FIRST_SPAN; ; span *= 4) {

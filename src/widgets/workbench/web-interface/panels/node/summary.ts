@@ -1,4 +1,4 @@
-/** A node's Summary. */
+/** Builds a node's Summary page: its resource usage, CPU model and versions. */
 import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
 import { nodeStatus } from '../../../../../shell/api/node-status.ts';
 import { type Cell, factsTable, type Part } from '../../panel.ts';

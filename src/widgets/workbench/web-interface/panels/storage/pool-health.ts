@@ -9,6 +9,7 @@ const HEALTH: Readonly<Record<string, Mark>> = {
   REMOVED: 'warning',
 };
 
+/** A table cell with a ZFS pool's or device's state and the matching status icon; empty if there is no state. */
 export function healthCell(state: string): Cell {
   return state && { text: state, mark: HEALTH[state] ?? 'offline' };
 }

@@ -19,7 +19,7 @@ import { volumesOf } from '../../../../../simulator/storage/volumes.ts';
 import { factsTable, type Part, type Tool } from '../../panel.ts';
 import { shareText, yesNoCell } from '../../values.ts';
 
-/** A storage has one of these pages only if it holds that content. */
+/** The content type that each content page lists. A storage shows the page only if it allows that type. */
 export const CONTENT_PAGES: Partial<Readonly<Record<PageId, Content>>> = {
   backups: 'backup',
   'vm-disks': 'images',
