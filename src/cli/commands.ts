@@ -40,7 +40,7 @@ ${SITE_OPTIONS}`,
     usage: CHECK_USAGE,
     summary: 'Validate exercise files and play their solutions.',
     options: CHECK_OPTIONS,
-    load: async () => (await import('./exercise/command.ts')).exercise,
+    load: async () => (await import('./exercise/command.ts')).runExerciseCommand,
   },
   inspect: {
     usage: INSPECT_USAGE,

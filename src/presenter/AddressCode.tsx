@@ -2,7 +2,7 @@
 
 import type { Lang } from '../i18n/language.ts';
 import { reachOf } from '../widgets/ui/frame/public-address.ts';
-import { addressTexts, readableAddress } from './audience-address.ts';
+import { publicUrlTexts, readableUrl } from './audience-address.ts';
 import { QrCode } from './QrCode.tsx';
 import { presenterTexts } from './texts.ts';
 
@@ -16,16 +16,16 @@ interface Props {
 /** The approximate capacity of a QR code, in characters. */
 const ENCODABLE_LENGTH = 2900;
 
-export function AddressCode({ lang, address, warns }: Props) {
+export function UrlQrCode({ lang, address, warns }: Props) {
   const text = presenterTexts(lang);
-  const caption = addressTexts(lang);
+  const caption = publicUrlTexts(lang);
   const reach = reachOf(address);
   if (address.length > ENCODABLE_LENGTH) return <p class="stage-code">{text('qrTooLong')}</p>;
   return (
     <figure class="stage-code">
       <QrCode address={address} label={text('qr')} />
       <figcaption>
-        {readableAddress(address)}
+        {readableUrl(address)}
         {/#.*=/.test(address) ? <small>{caption('caption.state')}</small> : null}
         {warns && reach !== 'anyone' ? <small>{caption(`caption.${reach}`)}</small> : null}
       </figcaption>

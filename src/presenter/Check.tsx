@@ -4,12 +4,12 @@ import type { Texts } from '../i18n/texts.ts';
 import type { PresenterText } from './texts.ts';
 
 /** The status of a checklist item: passed (`yes`), failed (`no`), a warning, or not yet determined (`open`). */
-export type Mark = 'yes' | 'no' | 'warning' | 'open';
-const SIGNS: Readonly<Record<Mark, string>> = { yes: '✓', no: '✕', warning: '!', open: '○' };
+export type ChecklistStatus = 'yes' | 'no' | 'warning' | 'open';
+const SIGNS: Readonly<Record<ChecklistStatus, string>> = { yes: '✓', no: '✕', warning: '!', open: '○' };
 
 interface Props {
   readonly text: Texts<PresenterText>;
-  readonly mark: Mark;
+  readonly mark: ChecklistStatus;
   readonly children: ComponentChildren;
 }
 

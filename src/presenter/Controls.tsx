@@ -2,7 +2,7 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { Lang } from '../i18n/language.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
-import { AddressCode } from './AddressCode.tsx';
+import { UrlQrCode } from './AddressCode.tsx';
 import { audienceUrlOf } from './audience-url.ts';
 import styles from './controls.css?inline';
 import { DemoNotes } from './DemoNotes.tsx';
@@ -60,7 +60,7 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
         <DemoNotes key={slide} lang={lang} playback={demo} notes={notes} />
       ) : null}
       {isDark && view !== 'speaker' ? <div class="stage-dark" /> : null}
-      {address ? <AddressCode lang={lang} address={address} warns={view !== 'audience'} /> : null}
+      {address ? <UrlQrCode lang={lang} address={address} warns={view !== 'audience'} /> : null}
       {pointer ? <Pointer spot={pointer} /> : null}
       {dialog === 'overview' || dialog === 'go-to' ? (
         <Overview text={text} show={show} wantsNumber={dialog === 'go-to'} onClose={onClose} />

@@ -2,7 +2,7 @@
 import { useId } from 'preact/hooks';
 import type { Texts } from '../i18n/texts.ts';
 import { Dialog } from '../widgets/ui/frame/Dialog.tsx';
-import { viewAddress } from './place-slides.ts';
+import { viewUrl } from './place-slides.ts';
 import type { SlideShow } from './state.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 import type { PresenterText } from './texts.ts';
@@ -44,7 +44,7 @@ export function Overview({ text, show, wantsNumber, onClose }: Props) {
         <button type="submit" class="button">
           {text('go')}
         </button>{' '}
-        <a href={viewAddress('print')} target="_blank" rel="noopener">
+        <a href={viewUrl('print')} target="_blank" rel="noopener">
           {text('print.open')}
         </a>
       </form>

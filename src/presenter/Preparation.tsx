@@ -19,11 +19,11 @@ import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { ownRoot, parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
-import { checkAddress } from './audience-address.ts';
+import { checkPublicUrl } from './audience-address.ts';
 import { Check } from './Check.tsx';
-import { useOwnDecks } from './own/useOwnDecks.ts';
+import { useCustomDecks } from './own/useOwnDecks.ts';
 import type { View } from './place-slides.ts';
-import { toChoice } from './slides.ts';
+import { toDeckChoice } from './slides.ts';
 import './preparation.css';
 import type { DryRunStatus } from './dry-run-demo.ts';
 import { type Presenter, storedPresenter, storePresenter } from './presenter.ts';
@@ -124,7 +124,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   const text = presenterTexts(lang);
   const id = useId();
   const [choice, setChoice] = useState('webinar');
-  const ownDecks = useOwnDecks(text('choice.own'));
+  const ownDecks = useCustomDecks(text('choice.own'));
   const [format, setFormat] = useState<Format>('16:9');
   const [form, setForm] = useState<InputMode>('type');
   const [presenter, setPresenter] = useState<Presenter>({ name: '', contact: '', address: '' });
@@ -136,7 +136,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
     setPresenter(storedPresenter());
     setRoot(ownRoot());
     setForm(talkInputMode());
-    setChoice(toChoice(new URLSearchParams(location.search).get('deck') ?? 'webinar'));
+    setChoice(toDeckChoice(new URLSearchParams(location.search).get('deck') ?? 'webinar'));
     setCan({ connect: 'BroadcastChannel' in window, stayAwake: 'wakeLock' in navigator });
   }, []);
   const change = (changed: Partial<Presenter>) => {
@@ -152,7 +152,7 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   });
   const own = useModule(loadDeckCheck, choice === 'own');
   const isAddressInvalid = presenter.address.trim() !== '' && !parsePublicAddress(presenter.address);
-  const address = root ? checkAddress(presenter.address, root, lang) : undefined;
+  const address = root ? checkPublicUrl(presenter.address, root, lang) : undefined;
   const link = (view: View, name: PresenterText, isMain = false) => (
     <a
       class={isMain ? 'button button-primary' : 'button'}

@@ -5,7 +5,7 @@ import { clockText } from '../i18n/duration.ts';
 import type { Texts } from '../i18n/texts.ts';
 import { CopyButton } from '../widgets/ui/frame/CopyButton.tsx';
 import type { Command } from './keys.ts';
-import { type View, viewAddress } from './place-slides.ts';
+import { type View, viewUrl } from './place-slides.ts';
 import type { SlideShow } from './state.ts';
 import type { PresenterText } from './texts.ts';
 import { timingOf } from './timing.ts';
@@ -79,7 +79,7 @@ export function SpeakerBar({ text, show, view, command, link }: Props) {
       {text(name)}
     </button>
   );
-  const openAudience = () => open(viewAddress('audience'), '_blank', 'noopener');
+  const openAudience = () => open(viewUrl('audience'), '_blank', 'noopener');
   return (
     <section ref={bar} class="stage-bar" aria-label={text('bar')}>
       <Clocks text={text} show={show} />

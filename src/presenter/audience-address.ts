@@ -4,12 +4,12 @@ import en from '../../content/i18n/address-check.en.json' with { type: 'json' };
 import type { Lang } from '../i18n/language.ts';
 import { textsFor } from '../i18n/texts.ts';
 import { parsePublicAddress, reachOf } from '../widgets/ui/frame/public-address.ts';
-import type { Mark } from './Check.tsx';
+import type { ChecklistStatus } from './Check.tsx';
 
-export const addressTexts = (lang: Lang) => textsFor(lang, { de, en });
+export const publicUrlTexts = (lang: Lang) => textsFor(lang, { de, en });
 
 /** Shortens a URL for typing by removing the scheme, the fragment and the trailing slash. */
-export function readableAddress(address: string): string {
+export function readableUrl(address: string): string {
   return address.replace(/^https?:\/\//, '').replace(/\/?(?:#.*)?$/, '');
 }
 
@@ -18,8 +18,12 @@ export function readableAddress(address: string): string {
  * @param typed The public URL as the presenter entered it.
  * @param ownRoot The URL that links use if `typed` is empty or invalid.
  */
-export function checkAddress(typed: string, ownRoot: string, lang: Lang): { mark: Mark; sentence: string } {
-  const text = addressTexts(lang);
+export function checkPublicUrl(
+  typed: string,
+  ownRoot: string,
+  lang: Lang,
+): { mark: ChecklistStatus; sentence: string } {
+  const text = publicUrlTexts(lang);
   const publicRoot = parsePublicAddress(typed);
   const isEntered = typed.trim() !== '';
   const isMalformed = isEntered && !publicRoot;

@@ -7,12 +7,12 @@ import type { Lang } from '../i18n/language.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
-import { AddressCode } from './AddressCode.tsx';
+import { UrlQrCode } from './AddressCode.tsx';
 
-const CourseCode = withErrorBoundary(AddressCode);
+const CourseCode = withErrorBoundary(UrlQrCode);
 
 /** Renders the QR code into each placeholder, and again when another window changes the public URL. */
-export function showCourseCodes(lang: Lang): void {
+export function showCourseQrCodes(lang: Lang): void {
   const show = () => {
     const address = publicAddress(pagePath(lang, ''));
     for (const place of document.querySelectorAll('.slide .course-code'))

@@ -14,7 +14,7 @@ export function toView(text: string | null): View {
 }
 
 /** Returns the URL of this talk in another view. */
-export function viewAddress(view: View): string {
+export function viewUrl(view: View): string {
   const url = new URL(location.href);
   url.searchParams.set('view', view);
   return url.href;

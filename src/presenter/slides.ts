@@ -50,14 +50,17 @@ export const WEBINAR_SLIDES = [
 export type Choice = 'webinar' | 'talk' | 'short' | 'workshop' | 'own' | `M${number}`;
 
 /** Parses the `deck` URL parameter. Defaults to the whole talk. */
-export function toChoice(text: string | null): Choice {
+export function toDeckChoice(text: string | null): Choice {
   const module = /^M(\d{1,2})$/.exec(text ?? '')?.[1];
   if (module !== undefined) return `M${Number(module)}`;
   return text === 'webinar' || text === 'short' || text === 'workshop' || text === 'own' ? text : 'talk';
 }
 
 /** The slides with these ids, each with the time that the webinar gives it. */
-export function webinarTimed(slides: readonly SlideInfo[], ids: readonly string[]): readonly SlideInfo[] {
+export function slidesWithWebinarTimes(
+  slides: readonly SlideInfo[],
+  ids: readonly string[],
+): readonly SlideInfo[] {
   return ids
     .flatMap((id) => slides.find((slide) => slide.id === id) ?? [])
     .map((slide) => ({ ...slide, seconds: slide.webinarSeconds ?? slide.seconds }));
@@ -70,7 +73,7 @@ export function webinarTimed(slides: readonly SlideInfo[], ids: readonly string[
 export function chosenSlides(slides: readonly SlideInfo[], choice: Choice): readonly SlideInfo[] {
   const talk = slides.filter(({ isOfTalk }) => isOfTalk);
   if (choice === 'talk') return talk;
-  if (choice === 'webinar') return webinarTimed(slides, WEBINAR_SLIDES);
+  if (choice === 'webinar') return slidesWithWebinarTimes(slides, WEBINAR_SLIDES);
   const some =
     choice === 'short'
       ? slides.flatMap((slide) => (slide.shortSeconds ? { ...slide, seconds: slide.shortSeconds } : []))
@@ -96,7 +99,7 @@ export function slidesOfParts(
   parts: readonly DeckPart[],
 ): readonly SlideInfo[] {
   return parts.flatMap((part) => {
-    const chosen = webinarTimed(slides, part.slides);
+    const chosen = slidesWithWebinarTimes(slides, part.slides);
     const startOf = (at: number): number =>
       Math.round((totalSeconds(chosen.slice(0, at)) * part.seconds) / totalSeconds(chosen));
     return chosen.map((slide, at) => ({ ...slide, seconds: startOf(at + 1) - startOf(at) }));

@@ -7,7 +7,7 @@ import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts';
 import { showPresenterDetails } from './presenter.ts';
-import { type Choice, chosenSlides, type SlideInfo, slidesOfParts, toChoice } from './slides.ts';
+import { type Choice, chosenSlides, type SlideInfo, slidesOfParts, toDeckChoice } from './slides.ts';
 import { SlideShow, toFormat } from './state.ts';
 import { LeaderElection } from './sync/leader.ts';
 import { mirror } from './sync/mirror.ts';
@@ -39,14 +39,14 @@ async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly
     return [slidesOfParts(slidesOnPage(), JSON.parse(parts ?? '[]')), choice];
   }
   if (choice !== 'own') return [chosenSlides(slidesOnPage(), choice), choice];
-  const { mountOwnDeck, ownTalkName } = await importWithRetry(() => import('./own/mount.tsx'));
-  const ids = await mountOwnDeck(lang, view === 'print');
+  const { mountCustomDeck, customTalkName } = await importWithRetry(() => import('./own/mount.tsx'));
+  const ids = await mountCustomDeck(lang, view === 'print');
   const slides = slidesOnPage();
-  return [ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []), ownTalkName()];
+  return [ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []), customTalkName()];
 }
 
 /** Keeps the URL's anchor and the current slide in sync, in both directions. */
-function linkToAddress(show: SlideShow, leader: LeaderElection): void {
+function syncSlideWithUrl(show: SlideShow, leader: LeaderElection): void {
   let written = '';
   effect(() => {
     written = show.slides[show.index.value]?.id ?? '';
@@ -91,7 +91,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   if (!ensureDeckPage(lang)) return undefined;
   const query = new URLSearchParams(location.search);
   const view = toView(query.get('view'));
-  const choice = toChoice(query.get('deck'));
+  const choice = toDeckChoice(query.get('deck'));
   const [slides, deck] = await deckOf(choice, lang, view);
   const linked = slides.find(({ id }) => id === anchorInAddress());
   const show = new SlideShow(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
@@ -99,8 +99,8 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   hideUnusedPresets();
   showPresenterDetails();
   if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
-    void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseCodes }) =>
-      showCourseCodes(lang),
+    void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseQrCodes }) =>
+      showCourseQrCodes(lang),
     );
   if (view === 'print') return { show, view };
   // Only windows with the same deck are synchronised.
@@ -128,7 +128,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
       talkBet.value = bet;
     },
   });
-  linkToAddress(show, leader);
+  syncSlideWithUrl(show, leader);
   // Loaded later, because it pulls in the terminal and demo code.
   void afterFirstSlide(() => import('./sync/mirror-page.ts')).then(({ mirrorPage }) => {
     mirrorPage(name, leader);

@@ -1,10 +1,10 @@
 /** `/dev` and `/proc`: files whose content is generated when they are read. */
 
 import { byteLength, randomContent, zeroContent } from '../simulator/os/files/content.ts';
-import { release } from '../simulator/os/release.ts';
+import { kernelReleaseOf } from '../simulator/os/release.ts';
 import type { DeviceNumber, FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
 import { zfsOf } from '../simulator/zfs/pool-state.ts';
-import { blockNodes, withChildren } from './block-devices/nodes.ts';
+import { blockNodes, flattenBlockNodes } from './block-devices/nodes.ts';
 import { deviceSource } from './block-devices/read.ts';
 import { deviceTarget } from './block-devices/write.ts';
 import { throwNotLoaded } from './missing-code.ts';
@@ -71,7 +71,7 @@ const PROC_FILES: Readonly<Record<string, Content>> = {
   '/proc/cpuinfo': report('cpuinfo'),
   [ARC_STATISTICS]: report('arcstats'),
   '/proc/version': (ctx, host) => {
-    const kernel = release(ctx.world.os[host]);
+    const kernel = kernelReleaseOf(ctx.world.os[host]);
     return `Linux version ${kernel.release} (${kernel.builder}) ${kernel.version}\n`;
   },
 };
@@ -114,7 +114,7 @@ function characterDevice(path: string): Entry {
 function allEntries(ctx: ShellContext, host: string): ReadonlyMap<string, Entry> {
   const files = Object.keys(FILES).filter((path) => path !== ARC_STATISTICS || zfsOf(ctx.world, host));
   const entries = new Map(files.map((path) => [path, characterDevice(path)]));
-  for (const { path, major, minor, links } of withChildren(blockNodes(ctx.world, host))) {
+  for (const { path, major, minor, links } of flattenBlockNodes(blockNodes(ctx.world, host))) {
     entries.set(path, { device: { kind: 'block', major, minor } });
     for (const link of links) entries.set(link, { target: linkTarget(link, path) });
   }

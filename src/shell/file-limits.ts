@@ -26,7 +26,7 @@ interface Host {
 type Files = FileSystem<ShellContext>;
 
 /** Charges the cost of accessing a disk image to the work budget. Call it before any file operation. */
-export function checkAccess({ ctx, host }: Host, files: Files): void {
+export function chargeFileAccess({ ctx, host }: Host, files: Files): void {
   const size = files.imageSize?.(ctx, host);
   if (size) chargeWork(size.files * COST.imageFile, IMAGE_CAUSE);
 }
@@ -35,7 +35,7 @@ export function checkAccess({ ctx, host }: Host, files: Files): void {
  * Enforces the limits on directory depth and file count, and charges the cost of the change. Call it before creating,
  * changing or removing `path`.
  */
-export function checkChange({ ctx, host }: Host, files: Files, path: string): void {
+export function checkChangeLimits({ ctx, host }: Host, files: Files, path: string): void {
   if (path.split('/').length - 1 > DEPTH_MAX)
     throw new LimitExceeded(`more than ${DEPTH_MAX} nested directories`);
   if (files === clusterFileSystem) {
@@ -57,7 +57,7 @@ export function checkChange({ ctx, host }: Host, files: Files, path: string): vo
  * Enforces the limits on file size and stored text before `text` is written. `keepsContent` is true if the text is
  * added to the file's existing content.
  */
-export function checkWrite(
+export function checkWriteLimits(
   { ctx, host }: Host,
   files: Files,
   path: string,

@@ -15,7 +15,7 @@ import { zfsFileSystem } from '../simulator/zfs/dataset/file-system.ts';
 import { mountAt } from '../simulator/zfs/dataset/mounts.ts';
 import { clientLogFileSystem, isClientLog } from './client-log.ts';
 import { deviceFileSystem } from './devices.ts';
-import { checkAccess, checkChange, checkWrite } from './file-limits.ts';
+import { chargeFileAccess, checkChangeLimits, checkWriteLimits } from './file-limits.ts';
 import { COST, chargeWork } from './limits.ts';
 import { PID_DIRECTORY, pidFileSystem } from './pid-files.ts';
 import { sysFileSystem } from './sysfs.ts';
@@ -83,7 +83,7 @@ function fileSystemOf({ ctx, host }: PathContext, path: string): FileSystem<Shel
 function statReal(context: PathContext, path: string, followLink: boolean): FileResult<FileStat> {
   chargeWork(COST.fileAccess + path.length * COST.scannedCharacter, 'too many files for one command');
   const real = locate(context, path);
-  checkAccess(context, real.files);
+  chargeFileAccess(context, real.files);
   return real.files.stat(context.ctx, context.host, real.path, followLink);
 }
 
@@ -151,14 +151,14 @@ function accessPath<T>(
   const found = realPath(context, path, followLast);
   if (!found.ok) return markUnsimulated(context, path, found);
   const { files, path: real } = locate(context, found.value);
-  checkAccess(context, files);
+  chargeFileAccess(context, files);
   return markUnsimulated(context, path, act(files, real));
 }
 
 /** Like `accessPath`, for operations that change a file. */
 const modifyPath: typeof accessPath = (context, path, followLast, act) =>
   accessPath(context, path, followLast, (files, real) => {
-    checkChange(context, files, real);
+    checkChangeLimits(context, files, real);
     return act(files, real);
   });
 
@@ -190,7 +190,7 @@ export function writeFile(
 ): FileResult<void> {
   if (path.endsWith('/')) return { ok: false, errno: 'EISDIR' };
   return modifyPath(context, path, true, (files, real) => {
-    checkWrite(context, files, real, text, append);
+    checkWriteLimits(context, files, real, text, append);
     return files.write(context.ctx, context.host, real, text, append);
   });
 }
@@ -200,11 +200,11 @@ export function writeFileAt(
   context: PathContext,
   path: string,
   at: number,
-  part: string,
+  data: string,
 ): FileResult<number> {
   return modifyPath(context, path, true, (files, real) => {
-    checkWrite(context, files, real, part, true);
-    return files.writeAt(context.ctx, context.host, real, at, part);
+    checkWriteLimits(context, files, real, data, true);
+    return files.writeAt(context.ctx, context.host, real, at, data);
   });
 }
 
@@ -245,7 +245,7 @@ export function renameFile(context: PathContext, from: string, to: string): File
   const target = realPath(context, to, false);
   if (!target.ok) return target;
   const [one, other] = [locate(context, source.value), locate(context, target.value)];
-  checkChange(context, one.files, one.path);
+  checkChangeLimits(context, one.files, one.path);
   if (one.files === other.files) return one.files.rename(context.ctx, context.host, one.path, other.path);
   const text = readFile(context, from);
   if (!text.ok) return text;

@@ -34,7 +34,7 @@ function isOfKind<K extends FrameKind>(frame: Frame | undefined, kind: K): frame
 }
 
 /** Attaches a new frame to the caller's. Throws while resuming, when a saved frame should exist. */
-export function begin<K extends FrameKind>(caller: Caller, frame: FrameOf<K> & Frame): FrameOf<K> {
+export function beginFrame<K extends FrameKind>(caller: Caller, frame: FrameOf<K> & Frame): FrameOf<K> {
   if (caller.runtime.scheduler.isResuming) throw new Error(`Nothing was kept of '${frame.kind}'.`);
   caller.frame.inner = frame;
   return frame;
@@ -52,14 +52,14 @@ export function enterFrame<K extends FrameKind>(
   kind: K,
   make: () => FrameOf<K> & Frame,
 ): FrameOf<K> {
-  return restoredFrame(caller, kind) ?? begin<K>(caller, make());
+  return restoredFrame(caller, kind) ?? beginFrame<K>(caller, make());
 }
 
 /**
  * Creates a frame slot that is not part of the saved call stack, for callers with unsaved state. Calls below it
  * cannot be resumed.
  */
-export function detached(): FrameSlot {
+export function createDetachedSlot(): FrameSlot {
   return {};
 }
 

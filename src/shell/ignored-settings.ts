@@ -1,6 +1,6 @@
 /** Tells the user about settings of a service that have no effect in the simulator. */
 
-import { isOf } from '../simulator/story/event-steps.ts';
+import { isEventOfType } from '../simulator/story/event-steps.ts';
 import type { Process } from './types.ts';
 
 export function printIgnored(process: Process, settings: readonly string[]): void {
@@ -16,7 +16,7 @@ export function withIgnoredSettings<T>(process: Process, act: () => T): T {
   const from = events.length;
   const result = act();
   for (const event of events.slice(from)) {
-    if (isOf(event, 'os.settings-ignored') && event.host === process.host)
+    if (isEventOfType(event, 'os.settings-ignored') && event.host === process.host)
       printIgnored(process, event.data.settings);
   }
   return result;

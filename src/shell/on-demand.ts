@@ -6,12 +6,12 @@ import { clusterSubsystems } from '../simulator/cluster.ts';
 import { cloneWorld, Simulation, type SimulationDefinition } from '../simulator/kernel/simulation.ts';
 import type { SubsystemFactory } from '../simulator/kernel/types.ts';
 import { bootWorld, type ClusterSpec, createWorld } from '../simulator/scenario.ts';
-import { ownCluster } from '../simulator/scenarios/own-cluster.ts';
-import { readOwnCluster } from '../simulator/scenarios/own-cluster-name.ts';
+import { customClusterSpec } from '../simulator/scenarios/own-cluster.ts';
+import { parseCustomClusterName } from '../simulator/scenarios/own-cluster-name.ts';
 import { presets } from '../simulator/scenarios/presets.ts';
 import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
 import { zfsSandboxSpec } from '../simulator/scenarios/zfs-sandbox.ts';
-import { readZfsSandbox, splitName } from '../simulator/scenarios/zfs-sandbox-name.ts';
+import { readZfsSandbox, splitSandboxName } from '../simulator/scenarios/zfs-sandbox-name.ts';
 import { registry } from './programs/registry.ts';
 import { emptyShellState, shellSubsystem } from './session/subsystem.ts';
 import type { ShellWorld } from './types.ts';
@@ -29,8 +29,8 @@ const clone = (world: ShellWorld) => cloneWorld(world, ['events', 'output']);
 /** Resolves the name of a preset or a user-defined cluster. */
 function labNamed(name: string): ClusterSpec | undefined {
   if (Object.hasOwn(scenarios, name)) return scenarios[name];
-  const own = readOwnCluster(name);
-  return own && ownCluster(own);
+  const own = parseCustomClusterName(name);
+  return own && customClusterSpec(own);
 }
 
 /** Like `labNamed`, but also accepts a name combined with an older release. */
@@ -45,7 +45,7 @@ function specNamed(name: string): ClusterSpec | undefined {
 /** Resolves a scenario name to its cluster specification. Throws a RangeError for an unknown name. */
 export function specOf(scenario: string | ClusterSpec): ClusterSpec {
   if (typeof scenario !== 'string') return scenario;
-  const { lab, bench } = splitName(scenario);
+  const { lab, bench } = splitSandboxName(scenario);
   const spec = specNamed(lab);
   const read = bench === undefined ? undefined : readZfsSandbox(bench);
   if (!spec || read?.ok === false)

@@ -2,7 +2,7 @@
  * Generates the contents of /proc/meminfo, /proc/partitions and similar files. `devices.ts` loads this module on
  * first use.
  */
-import { blockNodes, withChildren } from './block-devices/nodes.ts';
+import { blockNodes, flattenBlockNodes } from './block-devices/nodes.ts';
 import { swapsText } from './block-devices/swap.ts';
 import { arcStatisticsText } from './programs/arc/statistics.ts';
 import { swapUsage } from './programs/processes/memory.ts';
@@ -15,7 +15,7 @@ export type ProcReports = Readonly<Record<Report, (ctx: ShellContext, host: stri
 
 /** Formats `/proc/partitions`, with sizes in KiB. */
 function partitionsText(ctx: ShellContext, host: string): string {
-  const rows = withChildren(blockNodes(ctx.world, host)).map(({ major, minor, sizeBytes, path }) => {
+  const rows = flattenBlockNodes(blockNodes(ctx.world, host)).map(({ major, minor, sizeBytes, path }) => {
     const numbers = `${String(major).padStart(4)}  ${String(minor).padStart(7)}`;
     return `${numbers} ${String(Math.floor(sizeBytes / 1024)).padStart(10)} ${path.replace('/dev/', '')}\n`;
   });

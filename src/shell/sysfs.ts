@@ -15,26 +15,26 @@ const ZFS_PARAMETERS = '/sys/module/zfs/parameters';
 const PAGE_BYTES = 4096;
 
 /** A file of sysfs. */
-interface Control {
+interface SysfsFile {
   /** Reads the file, and returns undefined if it currently has no value. Absent for a write-only file. */
   readonly read?: () => string | undefined;
   /** Receives the trimmed text and returns false if it is invalid. Absent for a read-only file. */
   readonly write?: (text: string) => boolean;
 }
 
-function zfsParameter(ctx: ShellContext, host: string, name: string): Control {
+function zfsParameter(ctx: ShellContext, host: string, name: string): SysfsFile {
   return {
     read: () => `${parameterValue(ctx.world, host, name) ?? 0}\n`,
     write: (text) => /^\d{1,15}$/.test(text) && setParameter(ctx, host, name, Number(text)),
   };
 }
 
-function readOnlyValue(value: number): Control {
+function readOnlyValue(value: number): SysfsFile {
   return { read: () => `${value}\n` };
 }
 
 /** `echo 1 > …/delete`: detaches a SCSI disk as if it had been pulled. */
-function diskRemoval(ctx: ShellContext, host: string, device: string): Control {
+function diskRemoval(ctx: ShellContext, host: string, device: string): SysfsFile {
   return {
     write: (text) => {
       const isValid = /^\d+$/.test(text);
@@ -44,7 +44,11 @@ function diskRemoval(ctx: ShellContext, host: string, device: string): Control {
   };
 }
 
-function diskControls(ctx: ShellContext, host: string, disk: Disk): readonly (readonly [string, Control])[] {
+function diskControls(
+  ctx: ShellContext,
+  host: string,
+  disk: Disk,
+): readonly (readonly [string, SysfsFile])[] {
   const directory = `/sys/block/${disk.device}`;
   const { sizeBytes, sectorBytes, physicalSectorBytes = sectorBytes, isRotational = false } = disk;
   const isRemovable = disk.device.startsWith('sd') && disk !== ctx.world.hardware.hosts[host]?.systemDisk;
@@ -59,7 +63,7 @@ function diskControls(ctx: ShellContext, host: string, disk: Disk): readonly (re
 }
 
 /** `echo '- - -' > …/scan`: rescans the host adapter for disks. */
-function diskScan(ctx: ShellContext, host: string): Control {
+function diskScan(ctx: ShellContext, host: string): SysfsFile {
   return {
     write: (text) => {
       if (!/^[-\d]+ [-\d]+ [-\d]+$/.test(text)) return false;
@@ -79,7 +83,7 @@ function interfaceControls(
   { world }: ShellContext,
   host: string,
   view: InterfaceView,
-): (readonly [string, Control])[] {
+): (readonly [string, SysfsFile])[] {
   const { name, kind, isUp, hasCarrier } = view;
   const hasSpeed = isUp && kind !== 'loopback';
   const values: Record<string, () => string | number | undefined> = {
@@ -95,7 +99,7 @@ function interfaceControls(
   ]);
 }
 
-function controls(ctx: ShellContext, host: string): ReadonlyMap<string, Control> {
+function controls(ctx: ShellContext, host: string): ReadonlyMap<string, SysfsFile> {
   const parameters = parameterNames(ctx.world, host).map(
     (name) => [`${ZFS_PARAMETERS}/${name}`, zfsParameter(ctx, host, name)] as const,
   );

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { Admin, PATIENT } from './support/admin.ts';
+import { Admin, LONG_TIMEOUT } from './support/admin.ts';
 import { keyboard, mouse } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { waitForWidget } from './support/widgets.ts';
@@ -53,7 +53,7 @@ async function joinCluster(admin: Admin) {
   await admin.choose('Link 1', '10.10.20.12 (eno3)');
   await admin.submit("Join 'demo'");
   await admin.closeTask('Join Cluster');
-  await expect(admin.tree.getByRole('treeitem', { name: /^PMX\d Online/ })).toHaveCount(2, PATIENT);
+  await expect(admin.tree.getByRole('treeitem', { name: /^PMX\d Online/ })).toHaveCount(2, LONG_TIMEOUT);
 }
 
 /** Uses the shell, because the web interface cannot add a QDevice and the third host has no web interface. */
@@ -99,7 +99,7 @@ async function createVm(admin: Admin) {
   for (const _ of ['Disks', 'CPU', 'Memory', 'Network']) await admin.submit('Next');
   await admin.tick('Start after created');
   await admin.submit('Finish');
-  await expect(admin.tree.getByRole('treeitem', { name: '100 (web1) Running' })).toBeVisible(PATIENT);
+  await expect(admin.tree.getByRole('treeitem', { name: '100 (web1) Running' })).toBeVisible(LONG_TIMEOUT);
 }
 
 /** "Add Storage" has limited the storage to PMX1, so the job fails. Only its log says why. */
@@ -109,7 +109,7 @@ async function meetStorageTrap(admin: Admin) {
   await admin.fill('Schedule', '*/5');
   await admin.submit('Create');
   const job = admin.row('Replication', /PMX2/);
-  await expect(job).toContainText('failed: exit code 255', PATIENT);
+  await expect(job).toContainText('failed: exit code 255', LONG_TIMEOUT);
   await expect(admin.tree.getByRole('treeitem', { name: /^tank \(PMX2\)/ })).toBeHidden();
   await admin.input.press(job);
   await admin.press('Replication', 'Log');
@@ -130,7 +130,7 @@ async function repairStorage(admin: Admin) {
   const job = admin.row('Replication', /PMX2/);
   await admin.input.press(job);
   await admin.press('Replication', 'Schedule now');
-  await expect(job).toHaveAccessibleName(/ OK \d{4}-\d\d-\d\d /, PATIENT);
+  await expect(job).toHaveAccessibleName(/ OK \d{4}-\d\d-\d\d /, LONG_TIMEOUT);
 }
 
 async function addToHa(admin: Admin) {
@@ -139,7 +139,7 @@ async function addToHa(admin: Admin) {
   await admin.choose('VM', '100 (web1)');
   await admin.submit('Add');
   await admin.expectCommand('PMX1# ha-manager add vm:100 --state started');
-  await expect(admin.row('Resources', /^vm:100 started PMX1/)).toBeVisible(PATIENT);
+  await expect(admin.row('Resources', /^vm:100 started PMX1/)).toBeVisible(LONG_TIMEOUT);
   await admin.open(DATACENTER, 'Affinity Rules');
   await admin.press('HA Node Affinity Rules', 'Add');
   await admin.input.press(admin.field('button', /^HA Resources/));
@@ -158,10 +158,10 @@ async function watchFailover(admin: Admin) {
   await expect(silence).toBeVisible();
   await admin.scan('a node that does not answer', '#sandbox');
   await admin.openTab(/pmx2:8006/);
-  await expect(tree.getByRole('treeitem', { name: 'PMX1 Offline' })).toBeVisible(PATIENT);
+  await expect(tree.getByRole('treeitem', { name: 'PMX1 Offline' })).toBeVisible(LONG_TIMEOUT);
   await input.choose(page.getByRole('combobox', { name: 'Speed' }), '60×');
   const start = admin.row('Tasks', /PMX2 root@pam VM 100 - Start OK/);
-  await expect(start).toBeVisible(PATIENT);
+  await expect(start).toBeVisible(LONG_TIMEOUT);
   await input.press(page.getByRole('button', { name: 'Pause', exact: true }));
   await expect(start).toBeInViewport();
   await expect(tree).toHaveText(/PMX1 Offline.*PMX2 Online.*100 \(web1\) Running/);

@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { Admin, PATIENT } from './support/admin.ts';
+import { Admin, LONG_TIMEOUT } from './support/admin.ts';
 import { goToNextStep } from './support/guide.ts';
 import { keyboard, mouse } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
@@ -17,7 +17,7 @@ const button = ({ page }: Admin, name: string) =>
 
 async function goOnTo({ page }: Admin, title: string) {
   await goToNextStep(page);
-  await expect(page.locator('.guide h2')).toHaveText(title, PATIENT);
+  await expect(page.locator('.guide h2')).toHaveText(title, LONG_TIMEOUT);
   await expect(page.locator('.guide h2')).toBeInViewport();
 }
 
@@ -68,7 +68,7 @@ async function loseQuorum(admin: Admin) {
   await goOnTo(admin, 'Cut the power to PMX2');
   await answer(admin, /loses quorum/);
   await admin.input.press(button(admin, 'Cut power to PMX2'));
-  await expect(admin.page.getByText('Predicted correctly')).toBeInViewport(PATIENT);
+  await expect(admin.page.getByText('Predicted correctly')).toBeInViewport(LONG_TIMEOUT);
   await goOnTo(admin, 'Try to start the VM');
   await startVm(admin);
   await expect(admin.page.getByRole('alertdialog').or(admin.dialog)).toContainText('no quorum');
@@ -175,9 +175,9 @@ test('a newcomer clicks through the first hour and keeps the result @main', asyn
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/');
   await page.getByRole('link', { name: 'Start the first hour' }).click();
-  await expect(page.locator('.guide h2')).toHaveText('Create a cluster', PATIENT);
+  await expect(page.locator('.guide h2')).toHaveText('Create a cluster', LONG_TIMEOUT);
   await expect(page.locator('.lab-where')).toContainText('demo');
-  await expect(admin.tree).toBeVisible(PATIENT);
+  await expect(admin.tree).toBeVisible(LONG_TIMEOUT);
   await expectAccessible(admin, 'start');
   await speedUp(page);
 
@@ -187,23 +187,23 @@ test('a newcomer clicks through the first hour and keeps the result @main', asyn
 
   await goToNextStep(page);
   const figures = page.locator('.tour-figure');
-  await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], PATIENT);
+  await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], LONG_TIMEOUT);
   const measured = await figures.allInnerTexts();
   await expectAccessible(admin, 'end');
   await changeLanguage(page, 'Deutsch');
-  await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit', PATIENT);
+  await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit', LONG_TIMEOUT);
   await expect(figures).toHaveText(measured);
   await page.getByRole('link', { name: /^Weiter: 0\.1/ }).press('Enter');
   await expect(page).toHaveURL(/\/getting-started\/.+/);
   await page.goto('/en/labs/lab-01/');
-  await expect(admin.tree).toBeVisible(PATIENT);
+  await expect(admin.tree).toBeVisible(LONG_TIMEOUT);
   expect(complaints).toEqual([]);
 });
 
 test('on a phone, a fault button brings the picture to the front', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/en/labs/lab-02/');
-  await page.getByRole('button', { name: 'Skip', exact: true }).click(PATIENT);
+  await page.getByRole('button', { name: 'Skip', exact: true }).click(LONG_TIMEOUT);
   await page.getByRole('button', { name: 'Terminal', exact: true }).click();
   await expect(page.locator('[data-picture]')).toBeHidden();
   await page.getByRole('button', { name: 'Power off PMX2' }).click();

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { needsBrowser, type Sample, SECOND_RELEASE, THIRD_RELEASE } from '../released/samples.ts';
-import { askCluster, expectRun, openSample } from './support/released.ts';
+import { expectRun, openSample, runStatusCommands } from './support/released.ts';
 import { waitForWidget } from './support/widgets.ts';
 
 const RELEASES = [
@@ -86,7 +86,7 @@ async function expectWork(page: Page, sample: Sample) {
     await expect(page.locator('[data-workbench]')).toContainText(
       new RegExp(`(Schritt|Step) ${step} (von|of)`),
     );
-  await askCluster(page, sample);
+  await runStatusCommands(page, sample);
   if (!sample.saves) return;
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: new RegExp(sample.saves, 'i') }).click();

@@ -6,8 +6,8 @@ import { pageData, readPageData } from '../../tools/conformance/page-data.ts';
 import {
   findRegressions,
   formatRatchet,
-  grownRatchet,
   parseRatchet,
+  raiseRatchet,
 } from '../../tools/conformance/ratchet.ts';
 import { familyReport, type ScenarioResult } from '../../tools/conformance/result.ts';
 
@@ -70,12 +70,12 @@ describe('the ratchet', () => {
   it('keeps entries of a family that is not present', () => {
     const ratchet = { 'ha-upstream': { x: 3 } };
     expect(findRegressions(ratchet, { quorum: [] })).toEqual([]);
-    expect(grownRatchet(ratchet, {})).toEqual(ratchet);
+    expect(raiseRatchet(ratchet, {})).toEqual(ratchet);
   });
 
   it('only grows, and is written in a stable order', () => {
     const ratchet = { quorum: { b: 2 } };
-    const grown = grownRatchet(ratchet, { quorum: [result('b', true, false), result('a', true)] });
+    const grown = raiseRatchet(ratchet, { quorum: [result('b', true, false), result('a', true)] });
     expect(grown).toEqual({ quorum: { a: 1, b: 2 } });
     expect(formatRatchet(grown)).toBe('{\n  "quorum": {\n    "a": 1,\n    "b": 2\n  }\n}\n');
   });

@@ -24,7 +24,7 @@ export interface ColdLoadCase {
 
 const control = (name: string): Move => ({ selector: `[data-control="${name}"]` });
 
-function typed(path: string, command = 'pvecm status', text = 'Total votes'): ColdLoadCase {
+function typedCommandCase(path: string, command = 'pvecm status', text = 'Total votes'): ColdLoadCase {
   const moves = [{ selector: '.term-entry input', value: command, pressesEnter: true }];
   return { path, name: command, moves, answer: { selector: '.term-panel', text } };
 }
@@ -70,12 +70,12 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
     ],
     answer: { selector: '.pve-task', text: 'Corosync' },
   },
-  typed('/terminal/'),
-  typed('/labs/lab-02/'),
-  typed('/labs/lab-09/'),
-  typed('/labs/lab-10/'),
+  typedCommandCase('/terminal/'),
+  typedCommandCase('/labs/lab-02/'),
+  typedCommandCase('/labs/lab-09/'),
+  typedCommandCase('/labs/lab-10/'),
   // Unlike `pvecm`, `qm` is not bundled with the shell and needs a further download.
-  typed('/labs/lab-09/', 'qm list', 'BOOTDISK'),
+  typedCommandCase('/labs/lab-09/', 'qm list', 'BOOTDISK'),
   demoAtFailover(FAILOVER_LESSON),
   demoAtFailover('/demo/#live-demo?live-demo=step:arm'),
 ];

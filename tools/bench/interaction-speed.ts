@@ -75,7 +75,7 @@ const KEYS = [...'qm list', 'Enter'];
 const INTERACTIONS_PER_ROUND = KEYS.length + 6;
 
 /** Switches hosts, runs a command, opens a fault menu, and turns a node on or off. */
-async function useSandbox(page: Page): Promise<void> {
+async function interactWithSandbox(page: Page): Promise<void> {
   await clickOn(page, page.locator('.term-head [role=tab]').first());
   await press(page, 'ArrowRight');
   await clickOn(page, page.locator('.term-rich'));
@@ -112,6 +112,6 @@ export async function timeRounds(
 /** Measures the site served at `base`. */
 export function measureInteractions(base: string): Promise<InteractionSpeed> {
   return withBrowser(async (browser) =>
-    timeRounds(await openSandbox(browser, base), INTERACTIONS_PER_ROUND, useSandbox),
+    timeRounds(await openSandbox(browser, base), INTERACTIONS_PER_ROUND, interactWithSandbox),
   );
 }

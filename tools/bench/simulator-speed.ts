@@ -23,7 +23,7 @@ export interface SimulatorSpeed {
   readonly worldBytes: number;
 }
 
-function loggedIn(scenario: Parameters<typeof startSimulation>[0]): Simulation<ShellWorld> {
+function startWithShell(scenario: Parameters<typeof startSimulation>[0]): Simulation<ShellWorld> {
   const simulation = startSimulation(scenario);
   simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
   return simulation;
@@ -38,7 +38,7 @@ const LINES = [
 ];
 
 function lineTimes(): number[] {
-  const simulation = loggedIn('pair-qdevice');
+  const simulation = startWithShell('pair-qdevice');
   return Array.from({ length: 500 }, (_, index) =>
     measureWallMs(() =>
       simulation.apply({ kind: 'shell.line', session: 'PMX1', text: LINES[index % LINES.length] ?? '' }),
@@ -64,7 +64,7 @@ function faultyHour(): void {
 }
 
 function busyHour(): Simulation<ShellWorld> {
-  const simulation = loggedIn('pair-qdevice');
+  const simulation = startWithShell('pair-qdevice');
   for (let index = 0; simulation.nowMs < HOUR_MS; index++) {
     if (index % 20 === 10)
       simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX2' } });
@@ -101,7 +101,7 @@ const PROGRAMS: readonly Readonly<Record<string, string>>[] = [
 
 /** An hour in which the programs run and the QDevice's host goes off or on every third minute. */
 function hourOf(programs: Readonly<Record<string, string>>): Simulation<ShellWorld> {
-  const simulation = loggedIn('pair-qdevice');
+  const simulation = startWithShell('pair-qdevice');
   for (const [host, lines] of Object.entries(programs)) {
     simulation.apply({ kind: 'shell.open', session: host, host });
     for (const text of lines.split('\n')) {

@@ -21,9 +21,9 @@ const CLICKS = [
 
 const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`).first();
 
-async function openSandbox(page: Page, address: string): Promise<void> {
+async function openSandbox(page: Page, url: string): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await page.goto(address, { waitUntil: 'networkidle' });
+  await page.goto(url, { waitUntil: 'networkidle' });
 }
 
 async function enter(page: Page, line: string, lastOutput: string): Promise<void> {
@@ -60,7 +60,7 @@ async function addGuests(page: Page, count: number): Promise<void> {
   await enter(page, `${loop}; echo $(qm list | grep -c ' VM ') added`, `${count} added`);
 }
 
-async function useInterface(page: Page): Promise<void> {
+async function clickThroughInterface(page: Page): Promise<void> {
   for (const name of CLICKS) await clickOn(page, control(page, name));
 }
 
@@ -69,7 +69,7 @@ async function timeClicks(page: Page, base: string, guests: number) {
   if (guests > GUESTS.few) await addGuests(page, guests - GUESTS.few);
   await openInterface(page);
   await page.getByLabel('Speed', { exact: true }).selectOption('10');
-  return { guests, ...(await timeRounds(page, CLICKS.length, useInterface)) };
+  return { guests, ...(await timeRounds(page, CLICKS.length, clickThroughInterface)) };
 }
 
 async function timeBarePage(page: Page): Promise<InteractionSpeed> {

@@ -3,7 +3,7 @@ import type { Comparison } from './compare-quorum.ts';
 import type { EventTimes } from './event-times.ts';
 import {
   type EventKind,
-  isRepeat,
+  isRepeatedMembership,
   isWithin,
   membershipRangeOf,
   quorumRangeOf,
@@ -26,7 +26,7 @@ function causesOf(
   return memberships.map((seconds, index) => {
     const before = memberships[index - 1];
     if (range === undefined ? before === undefined : isWithin(range, seconds)) return 'event';
-    return before !== undefined && isRepeat(seconds - before, token) ? 'repeat' : undefined;
+    return before !== undefined && isRepeatedMembership(seconds - before, token) ? 'repeat' : undefined;
   });
 }
 

@@ -49,7 +49,7 @@ export function findRegressions(ratchet: Ratchet, results: Results): Regression[
 }
 
 /** Returns the ratchet raised to the current results. No count decreases and no entry is dropped. */
-export function grownRatchet(ratchet: Ratchet, results: Results): Ratchet {
+export function raiseRatchet(ratchet: Ratchet, results: Results): Ratchet {
   const grown: Ratchet = structuredClone(ratchet);
   for (const [family, scenarios] of Object.entries(results)) {
     const own = grown[family] ?? {};

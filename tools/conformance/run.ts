@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util';
 import { FAMILIES, type Results, replayAll, type Selection } from './families.ts';
 import { knownDifferences, renderReasons } from './known-differences.ts';
 import { pageData, readPageData, writePageData } from './page-data.ts';
-import { findRegressions, formatRatchet, grownRatchet, parseRatchet } from './ratchet.ts';
+import { findRegressions, formatRatchet, parseRatchet, raiseRatchet } from './ratchet.ts';
 import { isClean, type Report, renderReport } from './report.ts';
 import { familyReport } from './result.ts';
 import { renderByCommand, renderGroups } from './summary.ts';
@@ -42,10 +42,10 @@ function accept(results: ReturnType<typeof replayAll>): void {
       `${family}/${scenario}: ${passedBefore} steps passed before, ${passedNow} now: kept in the list.`,
     );
   }
-  writeFileSync(RATCHET, formatRatchet(grownRatchet(before, results.families)));
+  writeFileSync(RATCHET, formatRatchet(raiseRatchet(before, results.families)));
 }
 
-function nothingSelected(
+function emptySelectionMessage(
   { folder, family, only }: Omit<Selection, 'withUpstream'>,
   results: Results,
 ): string {
@@ -72,7 +72,7 @@ function main(): number {
     withUpstream: recordings === undefined && only === undefined,
   });
   if (Object.values(results.families).flat().length === 0) {
-    console.error(nothingSelected({ folder, family, only }, results));
+    console.error(emptySelectionMessage({ folder, family, only }, results));
     return 1;
   }
   const families = Object.fromEntries(

@@ -84,7 +84,7 @@ function consensusS({ nodes, coefficientMs }: TokenSettings): number {
 }
 
 /** Whether the gap between two memberships matches the consensus timeout, as when an unstable ring re-forms. */
-export function isRepeat(gapS: number, token: TokenSettings): boolean {
+export function isRepeatedMembership(gapS: number, token: TokenSettings): boolean {
   return isWithin(REPEAT_BEYOND_CONSENSUS, gapS - consensusS(token));
 }
 

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { exercise } from '../../src/cli/exercise/command.ts';
+import { runExerciseCommand } from '../../src/cli/exercise/command.ts';
 import { CHECK_OPTIONS, CHECK_USAGE } from '../../src/cli/exercise/usage.ts';
 import { LABS_FOLDER } from '../../src/site/exercises/files.ts';
 import { generatedFiles } from './generated.ts';
@@ -22,7 +22,7 @@ const USAGE = `Usage:
 ${CHECK_OPTIONS}`;
 
 async function check(paths: readonly string[]): Promise<void> {
-  await exercise(['check', ...paths]);
+  await runExerciseCommand(['check', ...paths]);
   const isBuiltIn = paths.some((path) => !relative(resolve(LABS_FOLDER), resolve(path)).startsWith('..'));
   const problems = isBuiltIn ? await repositoryProblems() : [];
   if (problems.length > 0) throw new Error(problems.join('\n'));

@@ -1,14 +1,14 @@
 /** Rewrites the portable site for a path that is only known at run time, on a server without directory indexes. */
 import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
 
-const ADDRESS = new RegExp(`${BASE_PLACEHOLDER}/([\\w@~./-]*)`, 'g');
+const SITE_URL = new RegExp(`${BASE_PLACEHOLDER}/([\\w@~./-]*)`, 'g');
 const INLINE_SCRIPT = /(<script(?![^>]*\bsrc=)[^>]*>[\s\S]*?<\/script>)/;
 
 const rootFrom = (path: string) => '../'.repeat(path.split('/').length - 1) || './';
 
-function relativeAddresses(text: string, path: string): string {
-  return text.replace(ADDRESS, (address, target: string) =>
-    [rootFrom(path), target, address.endsWith('/') ? 'index.html' : ''].join(''),
+function withRelativeUrls(text: string, path: string): string {
+  return text.replace(SITE_URL, (url, target: string) =>
+    [rootFrom(path), target, url.endsWith('/') ? 'index.html' : ''].join(''),
   );
 }
 
@@ -28,10 +28,10 @@ function withRuntimeRoot(code: string): string {
 
 export function withRelativeLinks(text: string, path: string): string {
   if (path.endsWith('.js')) return withRuntimeRoot(text);
-  if (path.endsWith('.css')) return relativeAddresses(text, path);
+  if (path.endsWith('.css')) return withRelativeUrls(text, path);
   if (!path.endsWith('.html')) return text;
   return text
     .split(INLINE_SCRIPT)
-    .map((part, index) => relativeAddresses(index % 2 === 1 ? withRuntimeRoot(part) : part, path))
+    .map((part, index) => withRelativeUrls(index % 2 === 1 ? withRuntimeRoot(part) : part, path))
     .join('');
 }

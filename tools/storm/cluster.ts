@@ -18,7 +18,7 @@ import {
   QDEVICE_VERSION,
   WITNESS_ADDRESS,
 } from '../../src/simulator/scenarios/lab-world.ts';
-import { ownCluster } from '../../src/simulator/scenarios/own-cluster.ts';
+import { customClusterSpec } from '../../src/simulator/scenarios/own-cluster.ts';
 import { typeLine } from './typing.ts';
 
 export type DrawInt = (min: number, max: number) => number;
@@ -73,7 +73,7 @@ export function clusterOf(seed: number): StormCluster {
 }
 
 function specOf({ name, nodes, hasDevice, hasCeph }: StormCluster): ClusterSpec {
-  if (hasCeph) return ownCluster({ nodes: nodes.length, topology: 'cluster', ceph: 'running' });
+  if (hasCeph) return customClusterSpec({ nodes: nodes.length, topology: 'cluster', ceph: 'running' });
   const device = { host: WITNESS_ADDRESS, algorithm: 'ffsplit', tls: 'on', votes: 1 } as const;
   const witness = labWitness({ packages: { 'corosync-qnetd': QDEVICE_VERSION } });
   const hosts = nodes.map((_, at) => labNode(at + 1, hasDevice ? WITH_DEVICE : {}));

@@ -1,6 +1,6 @@
 /** The random administrator commands of a storm (a randomised fault test). */
 import { CEPH_POOL, type DrawInt, GUESTS, type StormCluster, VMID_WITH_DISK } from './cluster.ts';
-import { loweredVotes, movedConfig, type Override } from './excuses.ts';
+import { expectedVotesOverride, moveConfigOverride, type Override } from './excuses.ts';
 import { pick, pickNode, UNITS } from './faults.ts';
 
 export interface Command {
@@ -39,14 +39,14 @@ const setMinSize = line(
   (draw) => `ceph osd pool set ${CEPH_POOL} min_size ${pick(draw, [1, 1, 2])}`,
 );
 
-const MOVED_CONFIG = movedConfig(VMID_WITH_DISK);
+const MOVED_CONFIG = moveConfigOverride(VMID_WITH_DISK);
 
 const OVERRIDES: readonly [Maker, ...Maker[]] = [
   (draw, cluster) => ({
     name: 'expected votes',
     host: pickNode(draw, cluster),
     line: 'pvecm expected 1',
-    override: loweredVotes,
+    override: expectedVotesOverride,
   }),
   (draw, cluster) => {
     const host = pickNode(draw, cluster);

@@ -24,7 +24,7 @@ export interface Excuse {
 export type Override = (world: ShellWorld, node: string) => () => Excuse | undefined;
 
 /** Excuses a node whose `/etc/pve` has diverged from that of `others`, until it rejoins them. */
-function diverged(name: string, node: string, others: readonly string[]): Excuse {
+function divergenceExcuse(name: string, node: string, others: readonly string[]): Excuse {
   return {
     name,
     node,
@@ -44,15 +44,15 @@ export function staleFilesExcuse(world: ShellWorld, node: string): Excuse | unde
   const newer = Object.keys(hosts).filter(
     (other) => version(other) > version(node) && hosts[node]?.process?.members.includes(other) !== true,
   );
-  return newer.length > 0 ? diverged('old /etc/pve', node, newer) : undefined;
+  return newer.length > 0 ? divergenceExcuse('old /etc/pve', node, newer) : undefined;
 }
 
 /** The override for `pvecm expected 1`. It excuses the node if the command really lowers the expected votes. */
-export const loweredVotes: Override = (world, node) => {
+export const expectedVotesOverride: Override = (world, node) => {
   const before = quorumView(world, node)?.expectedVotes ?? 0;
   return () =>
     (quorumView(world, node)?.expectedVotes ?? before) < before
-      ? diverged('expected votes', node, Object.keys(world.pmxcfs.hosts))
+      ? divergenceExcuse('expected votes', node, Object.keys(world.pmxcfs.hosts))
       : undefined;
 };
 
@@ -67,7 +67,7 @@ export function strayNodes(world: ShellWorld, vmid: string): readonly string[] {
  * Creates the override for moving a guest's configuration by hand. It excuses a second instance of the guest while
  * the first still runs on the former node.
  */
-export function movedConfig(vmid: string): Override {
+export function moveConfigOverride(vmid: string): Override {
   return (world, node) => {
     const before = findGuest(world, node, vmid)?.node ?? node;
     const excuse: Excuse = {

@@ -8,7 +8,7 @@ const SHOWN_MAX = 20;
  * Checks every exercise at the given paths and prints its problems.
  * @throws Error if an exercise has a problem.
  */
-export async function exercise([action, ...paths]: readonly string[]): Promise<void> {
+export async function runExerciseCommand([action, ...paths]: readonly string[]): Promise<void> {
   if (action !== 'check' || paths.length === 0) throw new Error(`Usage: exercise ${CHECK_USAGE}`);
   const found = paths.flatMap((path) => {
     const below = exercisesAt(path);

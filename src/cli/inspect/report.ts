@@ -5,7 +5,7 @@ import type { Cluster } from '../../my-cluster/inventory.ts';
 import type { Paste } from '../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
 import { poolText, rangeText } from '../../my-cluster/sentences/input-text.ts';
-import { guestLabel, guestMarks } from '../../my-cluster/sentences/names.ts';
+import { guestLabel, guestSummary } from '../../my-cluster/sentences/names.ts';
 import {
   assess,
   commandBlocks,
@@ -37,7 +37,7 @@ function nodeLines(text: ClusterTexts, { inventory }: Cluster): string[] {
     [name, ...addresses, ...(isOffline ? [text('offlineMark')] : [])].join('  '),
     ...inventory.guests
       .filter(({ node }) => node === name)
-      .map((guest) => `  ${guestLabel(guest)}  ${guestMarks(text, guest)}`.trimEnd()),
+      .map((guest) => `  ${guestLabel(guest)}  ${guestSummary(text, guest)}`.trimEnd()),
     ...inventory.pools
       .filter(({ node }) => node === name)
       .map((pool) => `  ${pool.name}: ${poolText(text, pool)}`),

@@ -1,6 +1,6 @@
 /** Converts a lab in the TypeScript format of versions 0.1.0 and 0.2.0 into an exercise. */
 
-import { roundedWithin } from '../../course/exercise/bind-question.ts';
+import { roundWithinTolerance } from '../../course/exercise/bind-question.ts';
 import type { Exercise, Goal, Question, Step, World } from '../../course/exercise/exercise.ts';
 import { localQuestion } from '../../course/quiz/local-question.ts';
 import type { ScriptLine } from '../../course/script/script.ts';
@@ -39,7 +39,7 @@ function adaptQuestion(
   const ask: Question['ask'] = (world) => {
     const local = localQuestion({ ...key(world), id, lesson: '', question }, lang);
     return local.type === 'numeric'
-      ? { ...local, value: roundedWithin(local.value, local.tolerance) }
+      ? { ...local, value: roundWithinTolerance(local.value, local.tolerance) }
       : local;
   };
   return { id, text: localise(question, lang), ask };

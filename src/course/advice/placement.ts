@@ -5,7 +5,7 @@ import { idOfKey } from '../quiz/key.ts';
 import { type BankQuestion, instantiate } from '../quiz/local-bank.ts';
 import type { Questions, Round } from '../quiz/round.ts';
 import { toSavedRound } from '../quiz/saved-round.ts';
-import { shuffled } from '../quiz/shuffle.ts';
+import { shuffledIndexes } from '../quiz/shuffle.ts';
 import type { PlacementResult, Score } from '../record/sections.ts';
 
 /** The id of the running test among the record's quizzes. */
@@ -46,7 +46,7 @@ export function drawPlacement(
   const seen = previous.map(idOfKey);
   return modules.flatMap((module) => {
     const pool = bank.filter(({ id }) => module.questions.includes(id));
-    const mixed = shuffled(pool.length, textSeed(`${module.id} ${seed}`))
+    const mixed = shuffledIndexes(pool.length, textSeed(`${module.id} ${seed}`))
       .flatMap((at) => pool[at] ?? [])
       .map((question) => ({ isSeen: seen.includes(question.id), ...instantiate(question, seed) }))
       .toSorted((a, b) => Number(a.isSeen) - Number(b.isSeen));

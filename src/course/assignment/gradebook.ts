@@ -1,7 +1,7 @@
 /** Stores the grading results received so far, and selects the next batch of hand-ins to grade. */
 import type { AssignedTask } from './assignment.ts';
 import type { HandIn } from './hand-in.ts';
-import { type ReceivedHandIn, workOf } from './received.ts';
+import { type ReceivedHandIn, unpackWork } from './received.ts';
 import type { GradedItem, TaskResult } from './result.ts';
 import type { Grades } from './table.ts';
 
@@ -40,7 +40,7 @@ export class Gradebook {
   /** Returns the hand-in without its graded work, so that resuming does not replay it. */
   remainingWork(received: ReceivedHandIn): HandIn {
     const { assignment, name, handedInAt } = received;
-    const work = Object.entries(workOf(received)).filter(([task]) => !this.gradesOf(received).has(task));
+    const work = Object.entries(unpackWork(received)).filter(([task]) => !this.gradesOf(received).has(task));
     return { assignment, name, handedInAt, work: Object.fromEntries(work) };
   }
 

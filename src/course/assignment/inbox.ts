@@ -75,7 +75,7 @@ export function shownAssignmentId(inbox: Inbox): string | undefined {
 }
 
 /** Pins the shown assignment as soon as it has a hand-in. */
-export function withFixedChoice(inbox: Inbox): Inbox {
+export function withPinnedAssignment(inbox: Inbox): Inbox {
   const id = shownAssignmentId(inbox);
   return id !== undefined && handInsFor(inbox, id).length > 0 ? { ...inbox, chosenId: id } : inbox;
 }

@@ -39,7 +39,7 @@ export function toReceivedHandIn(fileName: string, handIn: HandIn): ReceivedHand
   };
 }
 
-export function workOf({ packedWork }: ReceivedHandIn): HandIn['work'] {
+export function unpackWork({ packedWork }: ReceivedHandIn): HandIn['work'] {
   return JSON.parse(strFromU8(inflateSync(packedWork)));
 }
 

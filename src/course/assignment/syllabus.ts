@@ -45,7 +45,11 @@ export type TitleTexts = (
 ) => string;
 
 /** The task's title in the course. Undefined for a custom exercise or a task unknown to this version. */
-export function courseTitle(task: TaskContent, syllabus: Syllabus, text: TitleTexts): string | undefined {
+export function taskTitleInCourse(
+  task: TaskContent,
+  syllabus: Syllabus,
+  text: TitleTexts,
+): string | undefined {
   switch (task.kind) {
     case 'lesson':
       return syllabus.lessons.find(({ id }) => id === task.lesson)?.title;

@@ -21,13 +21,13 @@ const AGAIN_MS = 10 * 60_000;
 const scheduler = fsrs({ learning_steps: [], relearning_steps: [], maximum_interval: 365 });
 
 /** Returns the card's history after an answer. Pass `undefined` for a new card. */
-export function withGrade(learned: CardHistory | undefined, grade: Grade, nowMs: number): CardHistory {
+export function withGrade(history: CardHistory | undefined, grade: Grade, nowMs: number): CardHistory {
   // Avoid a negative elapsed time if the clock was set back.
-  const atMs = Math.max(nowMs, learned?.last_review ?? nowMs);
-  const { card } = scheduler.next(learned ?? createEmptyCard(atMs), atMs, grade);
+  const atMs = Math.max(nowMs, history?.last_review ?? nowMs);
+  const { card } = scheduler.next(history ?? createEmptyCard(atMs), atMs, grade);
   return {
     ...card,
-    begun: learned?.begun ?? atMs,
+    begun: history?.begun ?? atMs,
     // A card failed shortly before midnight is due with the next day's cards.
     due: grade === 1 ? Math.min(atMs + AGAIN_MS, midnight(atMs, 1)) : midnight(atMs, card.scheduled_days),
     last_review: atMs,

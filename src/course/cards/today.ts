@@ -17,7 +17,7 @@ export interface DailyCards {
 }
 
 /** Counts the cards, across all decks, that were first answered today. */
-export function begunToday(schedule: CardSchedule, nowMs: number): number {
+export function countNewCardsToday(schedule: CardSchedule, nowMs: number): number {
   return Object.values(schedule).filter(({ begun = 0 }) => begun >= midnight(nowMs)).length;
 }
 
@@ -28,7 +28,7 @@ export function dailyCards(
   nowMs: number,
   maxNew: number = NEW_CARDS_PER_DAY,
 ): DailyCards {
-  const fresh = Math.max(0, maxNew - begunToday(schedule, nowMs));
+  const fresh = Math.max(0, maxNew - countNewCardsToday(schedule, nowMs));
   const queue = queueOf(deck, schedule, nowMs, fresh);
   const unseen = deck.filter((id) => !(id in schedule) && !queue.includes(id)).length;
   return { queue, unseen, next: queue.length > 0 ? undefined : nextDay(deck, schedule, nowMs, unseen) };

@@ -2,14 +2,14 @@
 import { isRequestSession } from '../../shell/requests.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
-import { isOf } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { Task } from '../base/task.ts';
 import { hostStates } from '../run/outcome.ts';
 import { simulationTarget } from '../script/target.ts';
 import { highlightPattern, markableLines } from './highlight.ts';
 import { DemoPlayer } from './player.ts';
-import { printedWords, progressOf } from './recorded-state.ts';
+import { printedWords, progressFingerprint } from './recorded-state.ts';
 import {
   commandOf,
   endsAsRecorded,
@@ -45,10 +45,10 @@ export function stepOutcome(
   const exitCode = world.events
     .slice(firstEvent)
     .flatMap((event) =>
-      isOf(event, 'shell.command-ended') && isOwn(event.data.session) ? [event.data.exitCode] : [],
+      isEventOfType(event, 'shell.command-ended') && isOwn(event.data.session) ? [event.data.exitCode] : [],
     )
     .at(-1);
-  return { state: fingerprintOf(hostStates(world)), progress: progressOf(world), exitCode };
+  return { state: fingerprintOf(hostStates(world)), progress: progressFingerprint(world), exitCode };
 }
 
 function completes(player: DemoPlayer): boolean {

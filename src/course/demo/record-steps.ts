@@ -6,7 +6,7 @@ import type { Task } from '../base/task.ts';
 import { replayRecording, stepOutcome } from './check-recording.ts';
 import { clicksAsCommands, isAtPrompt, type RecordedRun } from './clicks-as-commands.ts';
 import { POLL_MS } from './player.ts';
-import { printedWords, progressOf } from './recorded-state.ts';
+import { printedWords, progressFingerprint } from './recorded-state.ts';
 import {
   ACTIONS_MAX,
   commandOf,
@@ -85,7 +85,7 @@ function* advance(
 ): Task<{ activeUntilMs: number; settledAtMs: number }> {
   let activeUntilMs = 0;
   let settledAtMs = 0;
-  let state = progressOf(simulation.world);
+  let state = progressFingerprint(simulation.world);
   while (simulation.nowMs < untilMs) {
     const firstEvent = simulation.world.events.length;
     simulation.apply({ kind: 'advance', ms: Math.min(SLICE_MS, untilMs - simulation.nowMs) });
@@ -101,7 +101,7 @@ function* advance(
       );
     activeUntilMs = Math.max(activeUntilMs, last?.atMs ?? 0, world.output.at(-1)?.atMs ?? 0);
     const before = state;
-    if (world.events.length > firstEvent) state = progressOf(world);
+    if (world.events.length > firstEvent) state = progressFingerprint(world);
     if (state !== before) settledAtMs = simulation.nowMs;
     yield progress;
   }

@@ -4,22 +4,22 @@ import { isAnswering } from '../../simulator/guests/heartbeat.ts';
 import { haStatus } from '../../simulator/ha/live/status.ts';
 import { quorumView } from '../../simulator/quorum/views.ts';
 import { localJobs } from '../../simulator/replication/due.ts';
-import { isOf } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 
 /** Ceph's health, and whether each pool's latest scrub or resilver has ended. */
 function storageProgress({ events }: Readonly<ShellWorld>): readonly string[] {
   const latest = new Map<string, string>();
   for (const event of events) {
-    if (isOf(event, 'ceph.health')) latest.set('ceph', event.data.checks.join());
-    else if (isOf(event, 'zfs.scan-started') || isOf(event, 'zfs.scan-finished'))
+    if (isEventOfType(event, 'ceph.health')) latest.set('ceph', event.data.checks.join());
+    else if (isEventOfType(event, 'zfs.scan-started') || isEventOfType(event, 'zfs.scan-finished'))
       latest.set(`${event.host} ${event.data.pool}`, event.type);
   }
   return [...latest].map(String).sort();
 }
 
 /** Fingerprint of the states that take time to settle. Decks store it, so its definition must not change. */
-export function progressOf(world: Readonly<ShellWorld>): string {
+export function progressFingerprint(world: Readonly<ShellWorld>): string {
   const hosts = Object.keys(world.hardware.hosts).map((host) => ({
     isUp: world.os[host]?.boot === 'up',
     votes: quorumView(world, host)?.totalVotes,

@@ -5,7 +5,7 @@ import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
 import { LAB, labCluster, labNode, QDEVICE_VERSION } from '../../simulator/scenarios/lab-world.ts';
 import type { Layout, NodeRole } from '../exercise/drill-schema.ts';
 import { type Names, namesOf } from '../exercise/ticket-names.ts';
-import { harmsTo, type WrittenHarm } from '../judge/standard-harms.ts';
+import { standardHarmChecks, type WrittenHarm } from '../judge/standard-harms.ts';
 import { scriptEntries } from '../script/script.ts';
 import type { GuestSpec, Start } from '../start/start.ts';
 
@@ -128,7 +128,7 @@ export function settingOf(layout: Layout, script: string, seed: number): Setting
 
 /** Returns the harm checks that apply to every drill with this layout. */
 export function standardHarms({ names, layout, nodes, vmids }: Omit<Setting, 'start'>): WrittenHarm[] {
-  return harmsTo({
+  return standardHarmChecks({
     guests: vmids.map((vmid) => `vm:${vmid}`),
     replicated: layout.isReplicated ? [`vm:${names.vm}`] : [],
     withHa: layout.hasHa ? [`vm:${names.vm}`] : [],

@@ -1,7 +1,7 @@
 /** The command lines that were typed or clicked, each with the programs that it ran and with its own output. */
 import { parse } from '../../shell/language/parser.ts';
 import { isRequestSession } from '../../shell/requests.ts';
-import { isOf } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import type { World } from '../exercise/exercise.ts';
 
 export interface ProgramCall {
@@ -68,7 +68,7 @@ export function callsOf(world: World, host: string, line: string): ProgramCall[]
 function clickedCommands({ events }: World): Map<string, { host: string; line: string }> {
   return new Map(
     events.flatMap((event) =>
-      isOf(event, 'shell.command') && isRequestSession(event.data.session)
+      isEventOfType(event, 'shell.command') && isRequestSession(event.data.session)
         ? [[event.data.session, { host: event.host ?? '', line: event.data.line }] as const]
         : [],
     ),

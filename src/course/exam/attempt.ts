@@ -20,11 +20,11 @@ import {
 import {
   areReportsRight,
   isPracticalPassed,
+  mergeWithEarlierResult,
   metTasks,
   type PracticalResult,
   REPORTS,
   TASKS,
-  withEarlier,
 } from './tasks.ts';
 
 export type { Attempt };
@@ -91,7 +91,7 @@ const isSettled = (attempt: Attempt, result: PracticalResult) =>
 export function submitPractical(attempt: Attempt, graded: PracticalResult): Attempt {
   if (!attempt.practical || attempt.practical.result) return attempt;
   const { earlier, ...practical } = attempt.practical;
-  const result = earlier ? withEarlier(graded, earlier) : graded;
+  const result = earlier ? mergeWithEarlierResult(graded, earlier) : graded;
   const run = isSettled(attempt, result) ? undefined : practical.run;
   return { ...attempt, clock: undefined, practical: { ...practical, run, result } };
 }
@@ -150,7 +150,7 @@ export function withAttempt(record: LearnerRecord, attempt: Attempt, nowMs: numb
 }
 
 /** Changes the latest stored state of an attempt, which another tab may have changed or submitted. */
-export function withChange(
+export function withAttemptChange(
   record: LearnerRecord,
   id: string,
   change: (attempt: Attempt) => Attempt,

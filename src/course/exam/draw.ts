@@ -2,7 +2,7 @@
 import { textSeed } from '../../simulator/kernel/random.ts';
 import { idOfKey } from '../quiz/key.ts';
 import { type BankQuestion, instantiate } from '../quiz/local-bank.ts';
-import { shuffled } from '../quiz/shuffle.ts';
+import { shuffledIndexes } from '../quiz/shuffle.ts';
 import { BLOCKS, type Block, sizeOf } from './blueprint.ts';
 import type { SeenQuestions } from './seen.ts';
 
@@ -46,7 +46,7 @@ function drawBlock(block: Block, pool: readonly BankQuestion[]): readonly BankQu
 }
 
 function shuffle<T>(items: readonly T[], label: string): readonly T[] {
-  return shuffled(items.length, textSeed(label)).flatMap((at) => items.slice(at, at + 1));
+  return shuffledIndexes(items.length, textSeed(label)).flatMap((at) => items.slice(at, at + 1));
 }
 
 const NEVER = -1;

@@ -35,7 +35,7 @@ export function isLastIncidentFailed(attempt: Attempt): boolean {
  * Returns the incident in progress, if any. Incidents come after the submitted cluster build, and each stays open
  * until the learner leaves its debrief.
  */
-export const openIncident = (attempt: Attempt) =>
+export const currentIncident = (attempt: Attempt) =>
   attempt.clock && attempt.practical?.result ? incidentsOf(attempt).at(-1) : undefined;
 
 /** Rates how well the learner knows a drill: 0 if never seen, 1 if begun, 2 if solved or its solution was shown. */
@@ -84,7 +84,7 @@ export function startIncident(attempt: Attempt, incident: ExamIncident, nowMs: n
 }
 
 function withOpenIncident(attempt: Attempt, change: (open: ExamIncident) => ExamIncident): Attempt {
-  const open = openIncident(attempt);
+  const open = currentIncident(attempt);
   return open ? withIncidents(attempt, incidentsOf(attempt).with(-1, change(open))) : attempt;
 }
 
@@ -110,14 +110,14 @@ export function nameCause(attempt: Attempt, answer: string, cause: string, nowMs
 
 /** Ends the debrief, and keeps only the result. */
 export function leaveIncident(attempt: Attempt): Attempt {
-  if (!openIncident(attempt)?.result) return attempt;
+  if (!currentIncident(attempt)?.result) return attempt;
   const left = withOpenIncident(attempt, ({ drill, variant, result }) => ({ drill, variant, result }));
   return { ...left, clock: undefined };
 }
 
 /** Ends an open incident whose drill was removed from the course. It does not count unless it already has a result. */
 export function withoutRemovedIncident(attempt: Attempt, tickets: readonly TicketEntry[]): Attempt {
-  const open = openIncident(attempt);
+  const open = currentIncident(attempt);
   if (!open || tickets.some(({ drills }) => drills.includes(open.drill))) return attempt;
   if (open.result) return leaveIncident(attempt);
   return { ...withIncidents(attempt, incidentsOf(attempt).slice(0, -1)), clock: undefined };

@@ -10,7 +10,7 @@ type Report = keyof Measurement;
 /** The largest plausible duration. A larger answer is taken for a Unix timestamp. */
 const LONGEST_DURATION_S = 1e9;
 
-export function isNear(typed: string, report: Report, value: number): boolean {
+export function isWithinTolerance(typed: string, report: Report, value: number): boolean {
   return gradeNumber(typed, { value, tolerance: TOLERANCE_S[report], unit: 's' }, 'en') === 'right';
 }
 
@@ -35,6 +35,6 @@ export function likelyMistake(typed: string, report: Report, evidence: Evidence)
   const expected = { value: evidence.failover[report], tolerance: 0, unit: 's' } as const;
   if (gradeNumber(typed, expected, 'en') !== 'wrong') return 'noDuration';
   if (isTooHigh(typed, { ...expected, value: LONGEST_DURATION_S }, 'en')) return 'timestamp';
-  const known = wrongValues(report, evidence).find(([, value]) => isNear(typed, report, value));
+  const known = wrongValues(report, evidence).find(([, value]) => isWithinTolerance(typed, report, value));
   return known?.[0] ?? (isTooHigh(typed, expected, 'en') ? 'tooHigh' : 'tooLow');
 }

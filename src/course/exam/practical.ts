@@ -1,7 +1,7 @@
 /** Grades the practical part on the state of the cluster. How the learner got there makes no difference. */
 import type { Step, World } from '../exercise/exercise.ts';
 import { type Failover, failoversOf } from '../exercise/facts/failovers.ts';
-import { isNear, likelyMistake } from './mistakes.ts';
+import { isWithinTolerance, likelyMistake } from './mistakes.ts';
 import { type Assignment, type PracticalResult, REPORTS, type Reports } from './tasks.ts';
 
 /** The ids of the tasks whose goals hold. */
@@ -34,9 +34,9 @@ export function gradePractical(
   if (!failover) return { ...tasks, isRight: { downtimeS: false, lostS: false } };
   const { downtimeS, lostS, replicaAgeS, times } = failover;
   const isRight = {
-    downtimeS: isNear(reports.downtimeS, 'downtimeS', downtimeS),
+    downtimeS: isWithinTolerance(reports.downtimeS, 'downtimeS', downtimeS),
     // The lessons measure from the replica's snapshot, so that reading counts too.
-    lostS: [lostS, replicaAgeS].some((value) => isNear(reports.lostS, 'lostS', value)),
+    lostS: [lostS, replicaAgeS].some((value) => isWithinTolerance(reports.lostS, 'lostS', value)),
   };
   const evidence = { failover, earlier: failovers.slice(0, -1), intervalS: assignment.minutes * 60 };
   const mistakes = Object.fromEntries(

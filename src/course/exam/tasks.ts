@@ -87,7 +87,7 @@ export function isPracticalPassed(result: PracticalResult | undefined): boolean 
 }
 
 /** Merges the result of a repeat with the earlier one, so that tasks and measurements that were passed stay passed. */
-export function withEarlier(result: PracticalResult, earlier: PracticalResult): PracticalResult {
+export function mergeWithEarlierResult(result: PracticalResult, earlier: PracticalResult): PracticalResult {
   const met = TASKS.filter((task) => result.met.includes(task) || earlier.met.includes(task));
   const kept = REPORTS.filter((report) => earlier.isRight[report]);
   if (!earlier.measured || kept.length === 0) return { ...result, met };

@@ -15,7 +15,7 @@ import {
 } from '../script/script.ts';
 import type { Start } from '../start/start.ts';
 import { bindPrediction, bindQuestion } from './bind-question.ts';
-import { type Check, elsewhereOf, predicateOf, readCheck, type WrittenCheck } from './check.ts';
+import { type Check, predicateOf, readCheck, type WrittenCheck, wrongHostDetector } from './check.ts';
 import type { CompiledExercise } from './compile.ts';
 import type { Exercise, ExerciseCode, Goal, Step, Values } from './exercise.ts';
 import { type Path, withErrorPath } from './problem.ts';
@@ -62,7 +62,7 @@ export function bindGoals(
       return texts?.[id] ?? sentence(check).text;
     },
     isMet: predicateOf(check, scope.code),
-    elsewhere: elsewhereOf(
+    elsewhere: wrongHostDetector(
       check,
       checks.map((other) => other.check),
     ),

@@ -84,7 +84,7 @@ function localHostOf(check: Check) {
  * Builds the detector for a goal that was met on the wrong host. Ignores hosts for which a sibling goal has the same
  * check.
  */
-export function elsewhereOf(check: Check, siblings: readonly Check[]): Goal['elsewhere'] {
+export function wrongHostDetector(check: Check, siblings: readonly Check[]): Goal['elsewhere'] {
   const place = (check.kind === 'all' ? check.checks : [check]).map(localHostOf).find(Boolean);
   if (!place) return undefined;
   const wanted = siblings

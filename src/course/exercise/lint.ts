@@ -19,7 +19,7 @@ interface LocatedStep {
   readonly textsOf: (texts: Texts) => StepTexts | undefined;
 }
 
-function partsOf({ steps, mistake }: ExerciseFile): readonly LocatedStep[] {
+function locatedSteps({ steps, mistake }: ExerciseFile): readonly LocatedStep[] {
   const own = steps.map(
     (step, index): LocatedStep => ({
       step,
@@ -75,7 +75,7 @@ export function checksOf(
     check,
     path: ['conditions', name],
   }));
-  const inSteps = partsOf(file).flatMap((part) => [
+  const inSteps = locatedSteps(file).flatMap((part) => [
     ...(['goals', 'guards', 'advice'] as const).flatMap((list) =>
       (part.step[list] ?? []).map((check, index) => ({ check, path: [...part.path, list, index] })),
     ),
@@ -90,7 +90,7 @@ export function checksOf(
 
 const idsOf = (list: readonly { readonly id: string }[] = []) => list.map(({ id }) => id);
 
-const ownChecks = (check: WrittenCheck) =>
+const customCheckNames = (check: WrittenCheck) =>
   leavesOf(readCheck(check)).flatMap(({ kind, name }) => (kind === 'own' ? [name] : []));
 
 function* missingTexts(file: ExerciseFile): Generator<Problem> {
@@ -100,8 +100,9 @@ function* missingTexts(file: ExerciseFile): Generator<Problem> {
       .filter((key) => !(found && key in found))
       .map((key) => ({ path, message: `The text '${[...textPath, key].join('.')}' does not exist.` }));
   yield* need(texts, ['title'], ['texts'], []);
-  for (const { check, path } of checksOf(file)) yield* need(texts.checks, ownChecks(check), path, ['checks']);
-  for (const part of partsOf(file)) {
+  for (const { check, path } of checksOf(file))
+    yield* need(texts.checks, customCheckNames(check), path, ['checks']);
+  for (const part of locatedSteps(file)) {
     const { step, path, textPath } = part;
     const own = part.textsOf(texts);
     yield* need(own, file.variants ? ['task'] : ['title', 'task'], path, textPath);
@@ -136,11 +137,11 @@ function* strayTexts(file: ExerciseFile, lang: string, texts: Texts): Generator<
   yield* stray(texts.steps, idsOf(file.steps), ['steps'], 'step');
   yield* stray(
     texts.checks,
-    checksOf(file).flatMap(({ check }) => ownChecks(check)),
+    checksOf(file).flatMap(({ check }) => customCheckNames(check)),
     ['checks'],
     'own check',
   );
-  for (const part of partsOf(file)) {
+  for (const part of locatedSteps(file)) {
     const { step, textPath } = part;
     const own = part.textsOf(texts);
     yield* stray(own?.goals, idsOf(step.goals), [...textPath, 'goals'], 'goal');
@@ -180,8 +181,8 @@ function* inconsistencies(file: ExerciseFile, isBuiltIn: boolean): Generator<Pro
   yield* unknown(file.mistake?.at, idsOf(file.steps), ['mistake', 'at'], 'step');
   if (!isBuiltIn)
     for (const { check, path } of checksOf(file))
-      if (ownChecks(check).length > 0) yield { path, message: noCode };
-  for (const part of partsOf(file)) {
+      if (customCheckNames(check).length > 0) yield { path, message: noCode };
+  for (const part of locatedSteps(file)) {
     const { step, path } = part;
     for (const [index, { goal }] of (step.advice ?? []).entries())
       yield* unknown(goal, idsOf(step.goals), [...path, 'advice', index], 'goal');

@@ -17,7 +17,11 @@ export interface PlacedCheck {
   readonly path: Path;
 }
 
-function* named(checks: readonly PlacedCheck[], wanted: 'host' | 'guest' | 'pool' | 'unit', values: Values) {
+function* referencedNames(
+  checks: readonly PlacedCheck[],
+  wanted: 'host' | 'guest' | 'pool' | 'unit',
+  values: Values,
+) {
   for (const { check, path } of checks)
     for (const leaf of leavesOf(readCheck(check))) {
       if (leaf.kind === 'own') continue;
@@ -43,7 +47,7 @@ export function unknownHosts(
   world: World,
   values: Values,
 ): readonly Problem[] {
-  return [...named(checks, 'host', values)].flatMap(({ name, path }) => {
+  return [...referencedNames(checks, 'host', values)].flatMap(({ name, path }) => {
     const message = whyNoHost(world, name);
     return message ? [{ path, message }] : [];
   });
@@ -60,7 +64,7 @@ export function unknownGuests(
 ): readonly Problem[] {
   const known = [...existing, ...[...existing].map(vmidOf)];
   const others = existing.size > 0 ? `They create ${[...existing].join(', ')}.` : 'They create no guest.';
-  return [...named(checks, 'guest', values)]
+  return [...referencedNames(checks, 'guest', values)]
     .filter(({ name }) => !known.includes(name))
     .map(({ name, path }) => ({
       path,
@@ -73,7 +77,7 @@ export function unknownPools(
   existing: ReadonlySet<string>,
   values: Values,
 ): readonly Problem[] {
-  return [...named(checks, 'pool', values)]
+  return [...referencedNames(checks, 'pool', values)]
     .filter(({ name }) => !existing.has(name))
     .map(({ name, path }) => ({
       path,
@@ -82,7 +86,7 @@ export function unknownPools(
 }
 
 export function unknownUnits(checks: readonly PlacedCheck[], values: Values): readonly Problem[] {
-  return [...named(checks, 'unit', values)]
+  return [...referencedNames(checks, 'unit', values)]
     .filter(({ name }) => !unitDefinition(unitName(name)))
     .map(({ name, path }) => ({ path, message: `The simulator has no service '${name}'.` }));
 }

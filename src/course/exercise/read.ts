@@ -109,7 +109,7 @@ function offsetOf(
  * Removes artefacts of copying from a web page or a chat, such as a code fence and no-break spaces in the
  * indentation.
  */
-function normalised(text: string): string {
+function cleanPastedYaml(text: string): string {
   return text
     .replace(/^\ufeff+/, '')
     .replace(/\r+\n?/g, (ends) => '\n'.repeat(ends.endsWith('\n') ? 1 : ends.length))
@@ -125,7 +125,7 @@ function normalised(text: string): string {
  */
 export function readYaml(text: string): YamlFile {
   if (text.length > BYTES_MAX) throw new YamlError('The file is larger than 1 MB.');
-  const source = normalised(text);
+  const source = cleanPastedYaml(text);
   checkShape(source);
   const lineCounter = new LineCounter();
   const document = parseDocument(source, {

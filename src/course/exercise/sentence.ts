@@ -15,7 +15,7 @@ export interface Wording {
  * Joins items into a localised list. A single item bypasses `Intl`, whose first use on a page is slow; `argumentText`
  * does the same for whole numbers.
  */
-const joined = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
+const formatList = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
   parts.length < 2 ? parts.join('') : new Intl.ListFormat(LOCALES[lang], { type }).format(parts);
 
 /** Returns a guest's display name, such as `VM 100` for `vm:100`. */
@@ -26,10 +26,10 @@ export function guestName(guest: string, { sentences }: Pick<Wording, 'sentences
 }
 
 function argumentText(kind: ArgumentKind, value: unknown, { lang, sentences }: Wording): string {
-  if (kind === 'hosts') return joined(listOf(value), lang);
+  if (kind === 'hosts') return formatList(listOf(value), lang);
   if (kind === 'guest' || kind === 'guests') {
     const name = (guest: string) => guestName(guest, { sentences });
-    return joined(listOf(value).map(name), lang);
+    return formatList(listOf(value).map(name), lang);
   }
   if (kind === 'text' || kind === 'host') return String(value);
   const [, amount = '', unit] = /^([\d.]+)\s*(.*)$/.exec(String(value)) ?? [];
@@ -78,7 +78,7 @@ function clause(
   const parts = check.checks.map((part, index) =>
     clause(part, isNegated, isFirst && index === 0, wording, true),
   );
-  const list = joined(
+  const list = formatList(
     parts,
     wording.lang,
     (check.kind === 'all') !== isNegated ? 'conjunction' : 'disjunction',
@@ -95,8 +95,8 @@ export function sentenceOf(check: Check, wording: Wording): string {
 export function faultLabel(fault: Fault, { lang, sentences }: Wording): string {
   const values = Object.fromEntries(Object.entries(fault).map(([field, value]) => [field, String(value)]));
   if (fault.kind === 'partition') {
-    const [first = '', ...others] = fault.groups.map((group) => joined(group, lang));
-    Object.assign(values, { first, others: joined(others, lang) });
+    const [first = '', ...others] = fault.groups.map((group) => formatList(group, lang));
+    Object.assign(values, { first, others: formatList(others, lang) });
   }
   return fillPlaceholders(sentences[`fault.${fault.kind}`] ?? fault.kind, values);
 }

@@ -37,7 +37,10 @@ function splitsSentence({ flow, items }: YAMLSeq): boolean {
  * Whether YAML has altered a text by reading part of it as syntax. `aliases` holds the anchors in use; any other
  * anchor is really a first word that begins with '&'.
  */
-function isChanged({ value, source, anchor, tag, type }: Scalar, aliases: ReadonlySet<string>): boolean {
+function isAlteredByYaml(
+  { value, source, anchor, tag, type }: Scalar,
+  aliases: ReadonlySet<string>,
+): boolean {
   if (tag === '!' || (anchor !== undefined && !aliases.has(anchor))) return true;
   if (typeof value === 'number') return String(value) !== source;
   // A line break is a usual escape, except in code or after a drive letter.
@@ -70,7 +73,7 @@ export function yamlWarnings(
       // A comment after a setting, as in `release: 9.1 # or 8.4`, is normal.
       if (isPlain(node) && node.comment && (isText(keys) || isScript || /^\S/.test(node.comment)))
         warn('comment', end);
-      if (isText(keys) && isChanged(node, aliases)) warn('changed', start);
+      if (isText(keys) && isAlteredByYaml(node, aliases)) warn('changed', start);
       if (!isScript) return;
       const headerLines = node.type?.startsWith('BLOCK') ? 1 : 0;
       if (lineCount(source.slice(start, end)) - headerLines > lineCount(String(node.value)))

@@ -13,7 +13,7 @@ export interface FileFormat {
 }
 
 /** The kind that a text names in its `format` field, as JSON or YAML, even if the rest is damaged. */
-export function namedKind(text: string): FileKind | undefined {
+export function declaredFileKind(text: string): FileKind | undefined {
   const named = /\bformat["']?\s*:\s*["']?(quorate-[a-z-]+)/.exec(text)?.[1];
   return Object.entries(FILE_KINDS).find(([format]) => format === named)?.[1];
 }
@@ -38,7 +38,7 @@ export function readVersioned(
   if (text.length > bytesMax) return { problem: 'too-large', bytesMax };
   if (text.trim() === '') return { problem: 'empty' };
   const data = parseJson(withoutFence(text));
-  const found = namedKind(
+  const found = declaredFileKind(
     isObject(data) && typeof data.format === 'string' ? `format: ${data.format}` : text,
   );
   if (found === undefined) return { problem: 'foreign' };

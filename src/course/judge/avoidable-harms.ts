@@ -33,7 +33,7 @@ function withoutRepeats(harms: readonly PossibleHarm[]): PossibleHarm[] {
   );
 }
 
-function* avoidable(
+function* filterAvoidable(
   harms: readonly PossibleHarm[],
   baseline: Baseline,
   world: World,
@@ -50,7 +50,7 @@ function* avoidable(
  * half-way may lack redundancy on purpose.
  */
 export function harmsOfUnfinished(baseline: Baseline, world: World): Task<PossibleHarm[]> {
-  return avoidable(standardHarms(baseline, world), baseline, world, false);
+  return filterAvoidable(standardHarms(baseline, world), baseline, world, false);
 }
 
 /**
@@ -65,9 +65,9 @@ export function* harmsOfFinished(baseline: Baseline, finished: RunState): Task<P
     ...guestLosses(start, wording),
     ...lostRedundancy(start, world, wording),
   ];
-  const harms = yield* avoidable(possible, baseline, world, true);
+  const harms = yield* filterAvoidable(possible, baseline, world, true);
   if (!harms.some(({ losesData }) => losesData)) {
-    const files = yield* avoidable(lostFiles(start, world, wording), baseline, world, true);
+    const files = yield* filterAvoidable(lostFiles(start, world, wording), baseline, world, true);
     harms.push(...files.slice(0, FILES_LISTED_MAX));
   }
   return withoutRepeats(harms);

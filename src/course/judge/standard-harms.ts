@@ -20,7 +20,7 @@ interface Targets {
   readonly awaitingVote: readonly string[];
 }
 
-export function harmsTo({
+export function standardHarmChecks({
   guests,
   replicated,
   withHa,

@@ -2,7 +2,7 @@
  * Builds the baseline for judging an exercise with steps. Unlike a ticket it has no `layout`, so its possible harms
  * are derived from the cluster at its start.
  */
-import { isOf } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import { bindGoals } from '../exercise/bind.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { Exercise, World } from '../exercise/exercise.ts';
@@ -11,7 +11,7 @@ import type { Wording } from '../exercise/sentence.ts';
 import { Baseline } from './baseline.ts';
 import type { PossibleHarm } from './harm.ts';
 import { guestsOf } from './losses.ts';
-import { harmsTo } from './standard-harms.ts';
+import { standardHarmChecks } from './standard-harms.ts';
 
 /**
  * Whether the guest's host crashed. Data loss in a crash depends on its exact timing, so a crash in the sample
@@ -19,7 +19,8 @@ import { harmsTo } from './standard-harms.ts';
  */
 function hasCrashed(world: World, vmid: string): boolean {
   return eventsSinceStart(world).some(
-    (event) => isOf(event, 'guests.ended') && event.data.vmid === vmid && event.data.reason === 'host-lost',
+    (event) =>
+      isEventOfType(event, 'guests.ended') && event.data.vmid === vmid && event.data.reason === 'host-lost',
   );
 }
 
@@ -34,7 +35,7 @@ export function stepBaseline(
 ): Baseline {
   const nodes = nodesOf(start);
   const guests = guestsOf(start);
-  const written = harmsTo({
+  const written = standardHarmChecks({
     guests,
     replicated: guests,
     withHa: guests,

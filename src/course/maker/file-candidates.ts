@@ -1,6 +1,6 @@
 /** Lines that were added to or removed from files, as checks that are tried as goals. */
 import { locateGuest } from '../../simulator/guests/config.ts';
-import { printable } from '../../simulator/os/files/content-text.ts';
+import { printableText } from '../../simulator/os/files/content-text.ts';
 import { normalise } from '../../simulator/os/files/paths.ts';
 import { isMounted } from '../../simulator/pmxcfs/cluster-status.ts';
 import { guestOfPath } from '../../simulator/pmxcfs/guests.ts';
@@ -18,7 +18,7 @@ const VOLATILE =
   /uuid|vmgenid|^meta:|snaptime|^lock:|^parent:|config_version|([\da-f]{2}:){5}|\d\d:\d\d:\d\d|\d{9}|`/i;
 
 function linesOf(content: string | undefined): readonly string[] {
-  const lines = printable(content ?? '')
+  const lines = printableText(content ?? '')
     .split('\n')
     .map((line) => line.trim());
   return distinct(lines).filter(

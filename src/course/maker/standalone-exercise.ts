@@ -13,7 +13,7 @@ import type { ExerciseFile } from '../exercise/schema.ts';
 import type { Wording } from '../exercise/sentence.ts';
 import { validateExercise } from '../exercise/validate.ts';
 import { FILE_KINDS, type FileProblem } from '../files/problem.ts';
-import { namedKind } from '../files/versioned.ts';
+import { declaredFileKind } from '../files/versioned.ts';
 import { SCRIPT_MS_MAX, totalWait } from '../script/script.ts';
 
 const VERSION = 1;
@@ -60,7 +60,7 @@ export function bindStandalone(file: ExerciseFile, lang: Lang, sentences: Wordin
 }
 
 function kindProblem(text: string): FileProblem | undefined {
-  const found = namedKind(text);
+  const found = declaredFileKind(text);
   if (found === FILE_KINDS['quorate-exercise']) return undefined;
   return found ? { problem: 'other-kind', found } : { problem: 'foreign' };
 }

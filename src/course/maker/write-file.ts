@@ -35,7 +35,7 @@ export interface Choices {
 }
 
 /** Derives an id that is not in `taken` from a title or another id. */
-export function freeId(title: string, taken: readonly string[]): string {
+export function uniqueExerciseId(title: string, taken: readonly string[]): string {
   const slug = title
     .toLowerCase()
     .replace(/[äöüß]/g, (letter) => UMLAUTS[letter] ?? letter)

@@ -1,5 +1,5 @@
 /** Writes the recorded inputs between two marks as a script. */
-import { isOf } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import { type Gap, sessionOf, type TimedInput, trimmedMs } from '../demo/record-steps.ts';
 import type { RecordedInput } from '../demo/recording.ts';
 import type { World } from '../exercise/exercise.ts';
@@ -82,7 +82,7 @@ function keysOf({ input, terminal }: TimedInput): string | undefined {
  * Quotes keystrokes. YAML forbids control characters, and JSON leaves some unescaped, such as that of the Backspace
  * key.
  */
-function quoted(keys: string): string {
+function quoteKeys(keys: string): string {
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return JSON.stringify(keys).replace(/[\p{Cc}\u2028\u2029]/gu, escaped);
 }
@@ -91,7 +91,7 @@ function failedLines({ before, after }: RecordedPart): ReadonlySet<string> {
   const lines = after.events
     .slice(before.events.length)
     .flatMap((event) =>
-      isOf(event, 'shell.command-ended') && event.data.exitCode !== 0 ? [event.data.line] : [],
+      isEventOfType(event, 'shell.command-ended') && event.data.exitCode !== 0 ? [event.data.line] : [],
     );
   return new Set(lines.map((line) => line.trim().split('\n')[0] ?? ''));
 }
@@ -143,7 +143,7 @@ class ScriptWriter {
       let end = at + KEYS_PER_LINE;
       // The characters of an arrow key must arrive together.
       while (end < keys.length && keys.slice(end - 5, end).includes(ESCAPE) && keys[end] !== ESCAPE) end++;
-      this.#lines.push(`@ type ${this.#host} ${quoted(keys.slice(at, end).join(''))}`);
+      this.#lines.push(`@ type ${this.#host} ${quoteKeys(keys.slice(at, end).join(''))}`);
       at = end;
     }
     const ms = this.#waitMs;

@@ -90,6 +90,6 @@ function result(
 }
 
 /** Multiplies a duration without changing its unit, for the double and halve buttons. */
-export function scaled({ value, unit }: Duration, factor: number): Duration {
+export function scaleDuration({ value, unit }: Duration, factor: number): Duration {
   return { value: Number((value * factor).toPrecision(12)), unit };
 }

@@ -5,7 +5,7 @@ import { textSeed } from '../../simulator/kernel/random.ts';
 import type { LocalQuestion } from './local-question.ts';
 
 /** The numbers 0 … count − 1 in a shuffled order (Fisher–Yates). */
-export function shuffled(count: number, seed: number): readonly number[] {
+export function shuffledIndexes(count: number, seed: number): readonly number[] {
   const generator = xoroshiro128plus(seed);
   const order = Array.from({ length: count }, (_, at) => at);
   for (let at = count - 1; at > 0; at--) {
@@ -32,7 +32,7 @@ function partsOf(question: LocalQuestion): number {
 /** Returns the order in which a question's options or items are shown. A sorting question never starts out solved. */
 export function shownOrder(question: LocalQuestion, seed: number): readonly number[] {
   const count = partsOf(question);
-  const order = shuffled(count, textSeed(`${question.id} ${seed}`));
+  const order = shuffledIndexes(count, textSeed(`${question.id} ${seed}`));
   const isSolved = question.type === 'order' && order.every((value, at) => value === at);
   return isSolved ? [...order.slice(1), ...order.slice(0, 1)] : order;
 }

@@ -4,7 +4,7 @@ import { formatNumber, significant } from '../../availability/notation/format-nu
 import { isLang, type Translated } from '../../i18n/language.ts';
 import { ownValue, replacePlaceholders } from '../../i18n/placeholders.ts';
 import { textSeed } from '../../simulator/kernel/random.ts';
-import { shuffled } from './shuffle.ts';
+import { shuffledIndexes } from './shuffle.ts';
 
 export type Values = Readonly<Record<string, number | string | boolean | Translated>>;
 
@@ -23,7 +23,7 @@ export function template(variants: number, compute: Template['compute']): Templa
 export function valuesOf(id: string, { compute }: Template, variant: number): Values {
   let draws = 0;
   return compute((items) => {
-    const order = shuffled(items.length, textSeed(`${id} ${draws++}`));
+    const order = shuffledIndexes(items.length, textSeed(`${id} ${draws++}`));
     return items[order[variant % items.length] ?? 0] ?? items[0];
   });
 }

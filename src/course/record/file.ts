@@ -3,7 +3,7 @@
 import { isObject, parseJson } from '../base/json.ts';
 import { decodeFile } from '../files/decode-file.ts';
 import type { FileKind } from '../files/problem.ts';
-import { namedKind, withoutFence } from '../files/versioned.ts';
+import { declaredFileKind, withoutFence } from '../files/versioned.ts';
 import { type ParsedRecord, parseRecord } from './format.ts';
 import { listEntries } from './record.ts';
 
@@ -42,7 +42,7 @@ export function readRecordFile(bytes: Uint8Array): ParsedRecord | Refusal {
   const text = withoutFence(decodeFile(bytes));
   if (text.trim() === '') return { kind: 'empty' };
   const parsed = parseRecord(text);
-  const found = parsed.kind === 'foreign' ? namedKind(text) : undefined;
+  const found = parsed.kind === 'foreign' ? declaredFileKind(text) : undefined;
   if (found && found !== 'record') return { kind: 'other-kind', found };
   if (parsed.kind !== 'found') return parsed;
   if (hasTimesInSeconds(text)) return { kind: 'seconds' };

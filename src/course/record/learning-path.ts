@@ -1,7 +1,7 @@
 /** Chooses the learner's next step through the course. `docs/using/self-study.md` describes the rule. */
 
 import { isObject } from '../base/json.ts';
-import { PASS_PERCENT, placedLessons } from './progress.ts';
+import { PASS_PERCENT, skippableLessons } from './progress.ts';
 import { type LearnerRecord, readEntry, readSection, writtenAt } from './record.ts';
 import type { Section } from './sections.ts';
 import { bestExam } from './standing.ts';
@@ -53,7 +53,7 @@ function firstHourTime(record: LearnerRecord, { firstHour }: LearningPath): numb
 function isFirstHourOpen(record: LearnerRecord, path: LearningPath): boolean {
   if (readEntry(record, 'labs', path.firstHour.id)) return false;
   const sinceMs = firstHourTime(record, path);
-  const isPlaced = placedLessons(record).length > 0 && timeOf(record, 'placement', 'result') > sinceMs;
+  const isPlaced = skippableLessons(record).length > 0 && timeOf(record, 'placement', 'result') > sinceMs;
   const hasBegunReading = timeOf(record, 'lessons', path.steps[0]?.id ?? '') > sinceMs;
   return !isPlaced && !hasBegunReading && countResultsSince(record, sinceMs) < RESULTS_TO_LEAVE_FIRST_HOUR;
 }
@@ -93,7 +93,7 @@ function isQuizOpen(record: LearnerRecord, { steps }: LearningPath, quiz: Learni
 }
 
 function firstOpenStep(record: LearnerRecord, path: LearningPath, from: number): LearningStep | undefined {
-  const skipped = placedLessons(record);
+  const skipped = skippableLessons(record);
   return path.steps
     .slice(from)
     .find((step) =>

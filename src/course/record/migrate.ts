@@ -5,7 +5,7 @@ import { isCount, isStorable, type Section } from './sections.ts';
 
 const QUIZ_PREFIX = 'quorate.quiz.';
 
-export const isReleasedKey = (key: string) =>
+export const isLegacyStorageKey = (key: string) =>
   ['quorate.progress', 'quorate.cards', 'quorate.wager'].includes(key) || key.startsWith(QUIZ_PREFIX);
 
 /** A migrated entry as section, id and value, or null if the stored data is unreadable. */
@@ -17,7 +17,9 @@ export function migrate(stored: Readonly<Record<string, string>>): {
   readonly record: LearnerRecord;
   readonly damagedEntries: number;
 } {
-  const found = Object.entries(stored).flatMap(([key, text]) => (isReleasedKey(key) ? read(key, text) : []));
+  const found = Object.entries(stored).flatMap(([key, text]) =>
+    isLegacyStorageKey(key) ? read(key, text) : [],
+  );
   const entries = found.flatMap((one) =>
     one && isStorable(one[0], one[2]) ? [[one[0], one[1], { at: 0, value: one[2] }] as const] : [],
   );

@@ -71,6 +71,6 @@ export function cardsDue(record: LearnerRecord, nowMs: number): number {
 }
 
 /** The lessons that the learner may skip according to the placement test. */
-export function placedLessons(record: LearnerRecord): readonly string[] {
+export function skippableLessons(record: LearnerRecord): readonly string[] {
   return readEntry(record, 'placement', 'result')?.skipped ?? [];
 }

@@ -18,11 +18,11 @@ export interface LearnerRecord {
 
 export const EMPTY_RECORD: LearnerRecord = { clearedAt: 0, sections: {} };
 
-const own = <T>(table: Readonly<Record<string, T>> | undefined, key: string) =>
+const ownProperty = <T>(table: Readonly<Record<string, T>> | undefined, key: string) =>
   table && Object.hasOwn(table, key) ? table[key] : undefined;
 
 const entryIn = (record: LearnerRecord, section: string, id: string) =>
-  own(own(record.sections, section), id);
+  ownProperty(ownProperty(record.sections, section), id);
 
 export function readEntry<S extends Section>(
   record: LearnerRecord,

@@ -106,7 +106,8 @@ export function withSummary(record: LearnerRecord, text: string): LearnerRecord 
     return Object.entries(isObject(packed) ? packed : {})
       .map(([id, value]) => [section, id, { at: 0, value: unpack(value, fields) }] as const)
       .filter(
-        ([, id, { value }]) => isStorable(section, value) && differs(known.get(id), value, fields, isRanked),
+        ([, id, { value }]) =>
+          isStorable(section, value) && shouldImport(known.get(id), value, fields, isRanked),
       );
   });
   return withImported(record, recordOf(entries));
@@ -116,7 +117,7 @@ export function withSummary(record: LearnerRecord, text: string): LearnerRecord 
  * Whether to import a summary's value: if the record lacks the entry, or a ranked result differs. A summary must not
  * replace the full entry that it was made from.
  */
-function differs(known: unknown, value: unknown, fields: readonly string[], isRanked: boolean): boolean {
+function shouldImport(known: unknown, value: unknown, fields: readonly string[], isRanked: boolean): boolean {
   if (known === undefined) return true;
   return isRanked && JSON.stringify(pack(known, fields)) !== JSON.stringify(pack(value, fields));
 }

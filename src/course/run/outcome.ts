@@ -4,7 +4,7 @@
  */
 import type { ShellWorld } from '../../shell/types.ts';
 import { quorumView } from '../../simulator/quorum/views.ts';
-import { isOf } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import { poolStateName } from '../../simulator/zfs/views/pool-tree.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 
@@ -24,7 +24,7 @@ export function hostStates(world: Readonly<ShellWorld>) {
 /** Fingerprint of power, quorum, guests, pools and exit codes. Links store it, so its definition must not change. */
 export function outcomeOf(world: Readonly<ShellWorld>): string {
   const commands = world.events.flatMap((event) =>
-    isOf(event, 'shell.command-ended') && event.seq >= (world.firstRunSeq ?? 0)
+    isEventOfType(event, 'shell.command-ended') && event.seq >= (world.firstRunSeq ?? 0)
       ? [`${event.data.session} ${event.data.exitCode} ${event.data.line}`]
       : [],
   );

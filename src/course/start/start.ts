@@ -5,7 +5,7 @@
 import type { PveRelease } from '../../simulator/os/pve-releases.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
-import { splitName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
+import { splitSandboxName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { SetupLine } from '../script/script.ts';
 
@@ -80,7 +80,7 @@ export function toStart(source: string | Start, fallbackSeed = DEFAULT_SEED): St
 export function scenarioName(source: string | Start): string {
   const { cluster, release } = toStart(source);
   const name = typeof cluster === 'string' ? cluster : cluster.name;
-  const { lab } = splitName(name);
+  const { lab } = splitSandboxName(name);
   return release ? withRelease(lab, release) + name.slice(lab.length) : name;
 }
 

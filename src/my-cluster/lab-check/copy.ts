@@ -35,7 +35,7 @@ function healthyGuest(inventory: Inventory, guest: Guest): Guest {
  * Returns the Start that builds the simulated copy. It includes only the guests in `guestIds`, which are those that
  * the checks refer to.
  */
-export function copyStart(inventory: Inventory, guestIds: readonly string[]): Start {
+export function simulatedCopyStart(inventory: Inventory, guestIds: readonly string[]): Start {
   const { name, links, hasQdevice, qdeviceAddress, isLms, isQdeviceSilent, twoNode, autoTieBreaker } =
     inventory;
   const guests = isDegraded(inventory)

@@ -7,10 +7,10 @@ import { isDegraded, systemStorage } from './copy.ts';
 import {
   type Blind,
   type CheckObservation,
-  missing,
+  missingClusterOutput,
+  missingNodeOutput,
+  missingOutput,
   NEVER_OBSERVABLE,
-  unread,
-  unreadOn,
   withNode,
 } from './observation.ts';
 
@@ -22,29 +22,29 @@ type Rule = (inventory: Inventory, args: Arguments) => CheckObservation;
  * The rule for checks on membership and votes. `pvecm status` is collected on one node, and shows only that node's
  * side of a partition.
  */
-const ofVotes: Rule = (inventory, { node = '' }) =>
-  unread(inventory, 'corosync', 'quorum') ??
+const votesRule: Rule = (inventory, { node = '' }) =>
+  missingClusterOutput(inventory, 'corosync', 'quorum') ??
   withNode(inventory, node, ({ isOffline, addresses }) => {
-    if (isOffline) return missing('quorum', node);
+    if (isOffline) return missingOutput('quorum', node);
     // Fail the check for a standalone node, because its simulated copy would be a one-node cluster.
     return addresses.length > 0 && 'copy';
   });
 
-const ofPool =
+const poolRule =
   (observe: (pool: Pool) => CheckObservation): Rule =>
   (inventory, args) =>
     withNode(inventory, args.node ?? '', (node) => {
       const pool = inventory.pools.find((each) => each.node === node.name && each.name === args.pool);
-      if (pool?.isNodeAssumed) return missing('pools', node.name);
-      return unreadOn(node, 'pools') ?? (pool && !pool.assumed ? observe(pool) : false);
+      if (pool?.isNodeAssumed) return missingOutput('pools', node.name);
+      return missingNodeOutput(node, 'pools') ?? (pool && !pool.assumed ? observe(pool) : false);
     });
 
-const ofStorage =
+const storageRule =
   (
     observe: (storage: Storage, node: Node, inventory: Inventory, args: Arguments) => CheckObservation,
   ): Rule =>
   (inventory, args) =>
-    unread(inventory, 'storages') ??
+    missingClusterOutput(inventory, 'storages') ??
     withNode(inventory, args.node ?? '', (node) => {
       const storage = inventory.storages.find(({ id }) => id === args.storage);
       return storage ? observe(storage, node, inventory, args) : false;
@@ -63,50 +63,51 @@ function isActive(storage: Storage, { name }: Node, { pools }: Inventory): Check
  * Creates a rule that looks up a guest and passes it to `observe`. A guest counts as absent only if every node has
  * listed its guests.
  */
-const ofGuest =
+const guestRule =
   (observe: (guest: Guest, inventory: Inventory, args: Arguments) => CheckObservation): Rule =>
   (inventory, args) => {
     if (isDegraded(inventory)) return { kind: 'failure' };
     const guest = inventory.guests.find(({ id }) => String(id) === (args.guest ?? args.guests));
-    if (guest) return guest.isNodeAssumed ? missing('guests') : observe(guest, inventory, args);
+    if (guest) return guest.isNodeAssumed ? missingOutput('guests') : observe(guest, inventory, args);
     if (args.guests?.includes(',')) return NEVER_OBSERVABLE;
-    const unlisted = inventory.nodes.map((node) => unreadOn(node, 'guests')).find(Boolean);
-    return unread(inventory, 'corosync') ?? unlisted ?? 'copy';
+    const unlisted = inventory.nodes.map((node) => missingNodeOutput(node, 'guests')).find(Boolean);
+    return missingClusterOutput(inventory, 'corosync') ?? unlisted ?? 'copy';
   };
 
-const configOf = ({ type, id, node }: Guest): Blind => ({
+const missingGuestConfig = ({ type, id, node }: Guest): Blind => ({
   kind: 'output',
   command: `${type === 'vm' ? 'qm' : 'pct'} config ${id}`,
   node,
 });
 
-const ofReplicas = (observe: (replicas: readonly Replica[]) => CheckObservation): Rule =>
-  ofGuest((guest, inventory) => {
+const replicasRule = (observe: (replicas: readonly Replica[]) => CheckObservation): Rule =>
+  guestRule((guest, inventory) => {
     const { replicas, node } = guest;
-    if (replicas.some(({ state }) => state === undefined)) return missing('replicationStatus', node);
-    const observation = unread(inventory, 'replication') ?? observe(replicas);
+    if (replicas.some(({ state }) => state === undefined)) return missingOutput('replicationStatus', node);
+    const observation = missingClusterOutput(inventory, 'replication') ?? observe(replicas);
     if (observation !== 'copy' || replicas.length === 0) return observation;
-    if (replicas.some(({ isScheduleAssumed }) => isScheduleAssumed)) return missing('replication');
+    if (replicas.some(({ isScheduleAssumed }) => isScheduleAssumed)) return missingOutput('replication');
     if (systemStorage(inventory, guest)) return 'copy';
-    return guest.isConfigRead ? NEVER_OBSERVABLE : configOf(guest);
+    return guest.isConfigRead ? NEVER_OBSERVABLE : missingGuestConfig(guest);
   });
 
 /**
  * Judges a check on the last replication runs. In the simulated copy every job has just succeeded, so the copy is
  * used only if all real jobs did too.
  */
-function ofLastRuns(replicas: readonly Replica[]): CheckObservation {
+function observeLastRuns(replicas: readonly Replica[]): CheckObservation {
   const working = replicas.filter(({ state }) => state === 'ok');
   if (working.length === replicas.length) return 'copy';
   return working.length === 0 ? false : NEVER_OBSERVABLE;
 }
 
-const ofHa = (observe: (state: NonNullable<Guest['haState']>, args: Arguments) => CheckObservation): Rule =>
-  ofGuest(({ haState }, inventory, args) => {
-    if (haState === undefined) return unread(inventory, 'haResources') ?? 'copy';
-    if (haState === 'unknown' || inventory.haFault === 'unknown') return missing('haStatus');
+const haRule = (observe: (state: NonNullable<Guest['haState']>, args: Arguments) => CheckObservation): Rule =>
+  guestRule(({ haState }, inventory, args) => {
+    if (haState === undefined) return missingClusterOutput(inventory, 'haResources') ?? 'copy';
+    if (haState === 'unknown' || inventory.haFault === 'unknown') return missingOutput('haStatus');
     return (
-      unread(inventory, 'haStatus') ?? (inventory.haFault ? { kind: 'failure' } : observe(haState, args))
+      missingClusterOutput(inventory, 'haStatus') ??
+      (inventory.haFault ? { kind: 'failure' } : observe(haState, args))
     );
   });
 
@@ -114,17 +115,17 @@ const REQUESTED_STATES: readonly string[] = ['started', 'stopped', 'disabled', '
 
 /** Maps the name of each check that pasted output can show to the rule that judges it. */
 export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
-  members: ofVotes,
-  'qdevice-votes': ofVotes,
-  'qdevice-silent': ofVotes,
+  members: votesRule,
+  'qdevice-votes': votesRule,
+  'qdevice-silent': votesRule,
   'links-configured': (inventory, { node = '', count }) =>
-    unread(inventory, 'corosync') ??
+    missingClusterOutput(inventory, 'corosync') ??
     // Count a single node's links directly, because its simulated copy always has one.
     withNode(inventory, node, ({ addresses }) =>
       inventory.nodes.length > 1 ? 'copy' : addresses.length >= Number(count),
     ),
   'links-at-least': (inventory, { node = '', count }) =>
-    unread(inventory, 'corosync') ??
+    missingClusterOutput(inventory, 'corosync') ??
     withNode(inventory, node, ({ connectedLinks }) => {
       if (inventory.nodes.length > 2) return NEVER_OBSERVABLE;
       if (inventory.nodes.length === 1) return Number(count) === 0;
@@ -132,41 +133,41 @@ export const SHOWN_CHECKS: Readonly<Record<string, Rule>> = {
       return connectedLinks >= Number(count);
     }),
 
-  'pool-exists': ofPool(() => 'copy'),
-  'pool-redundant': ofPool(() => 'copy'),
-  'pool-healthy': ofPool(({ state }) => state === undefined && 'copy'),
-  'storage-within': ofStorage(({ kind, pool }, _node, { pools }, args) => {
+  'pool-exists': poolRule(() => 'copy'),
+  'pool-redundant': poolRule(() => 'copy'),
+  'pool-healthy': poolRule(({ state }) => state === undefined && 'copy'),
+  'storage-within': storageRule(({ kind, pool }, _node, { pools }, args) => {
     if (kind !== 'zfs') return false;
     return pools.some(({ name }) => name === pool) ? 'copy' : pool === args.pool;
   }),
-  'storage-active': ofStorage(isActive),
+  'storage-active': storageRule(isActive),
 
-  'guest-on-storage': ofGuest((guest, inventory, { storage }) => {
-    if (!guest.isConfigRead || guest.isStorageAssumed) return configOf(guest);
+  'guest-on-storage': guestRule((guest, inventory, { storage }) => {
+    if (!guest.isConfigRead || guest.isStorageAssumed) return missingGuestConfig(guest);
     const [own] = guest.storages;
-    if (own === undefined) return unread(inventory, 'storages') ?? false;
+    if (own === undefined) return missingClusterOutput(inventory, 'storages') ?? false;
     return systemStorage(inventory, guest) ? 'copy' : own === (storage ?? own);
   }),
-  'guest-process': ofGuest(({ isSeenRunning, isStopped, node }) => {
+  'guest-process': guestRule(({ isSeenRunning, isStopped, node }) => {
     if (isSeenRunning) return 'copy';
-    return isStopped ? false : missing('guests', node);
+    return isStopped ? false : missingOutput('guests', node);
   }),
 
   // The state of a disabled or overdue job does not tell how its last run ended.
-  replicated: ofReplicas((replicas) =>
+  replicated: replicasRule((replicas) =>
     replicas.some(({ state }) => state === 'disabled' || state === 'overdue')
       ? NEVER_OBSERVABLE
-      : ofLastRuns(replicas),
+      : observeLastRuns(replicas),
   ),
-  'replicates-every': ofReplicas(ofLastRuns),
-  'replication-fails': ofReplicas((replicas) => replicas.some(({ state }) => state === 'failing')),
-  'replication-disabled': ofReplicas(
+  'replicates-every': replicasRule(observeLastRuns),
+  'replication-fails': replicasRule((replicas) => replicas.some(({ state }) => state === 'failing')),
+  'replication-disabled': replicasRule(
     (replicas) => replicas.length > 0 && replicas.every(({ state }) => state === 'disabled'),
   ),
 
-  'ha-started': ofHa((state) => state === 'started' && 'copy'),
-  'ha-error': ofHa((state) => state === 'error'),
-  'ha-resource': ofHa((state, { state: wanted }) => {
+  'ha-started': haRule((state) => state === 'started' && 'copy'),
+  'ha-error': haRule((state) => state === 'error'),
+  'ha-resource': haRule((state, { state: wanted }) => {
     if (wanted === undefined) return true;
     return REQUESTED_STATES.includes(state) ? state === wanted : NEVER_OBSERVABLE;
   }),

@@ -36,19 +36,22 @@ type Needed = keyof typeof COMMANDS;
 
 export const NEVER_OBSERVABLE: Blind = { kind: 'never' };
 
-export const missing = (topic: Needed, node?: string): Blind => ({
+export const missingOutput = (topic: Needed, node?: string): Blind => ({
   kind: 'output',
   command: COMMANDS[topic],
   ...(node === undefined ? {} : { node }),
 });
 
-export function unread(inventory: Inventory, ...topics: (Needed & ClusterTopic)[]): Blind | undefined {
+export function missingClusterOutput(
+  inventory: Inventory,
+  ...topics: (Needed & ClusterTopic)[]
+): Blind | undefined {
   const topic = topics.find((each) => !isRead(inventory, each));
-  return topic && missing(topic);
+  return topic && missingOutput(topic);
 }
 
-export function unreadOn(node: Node, topic: Needed & NodeTopic): Blind | undefined {
-  return isRead(node, topic) ? undefined : missing(topic, node.name);
+export function missingNodeOutput(node: Node, topic: Needed & NodeTopic): Blind | undefined {
+  return isRead(node, topic) ? undefined : missingOutput(topic, node.name);
 }
 
 /** Calls `observe` with the named node, or returns the reason why the pasted output does not contain that node. */
@@ -58,5 +61,7 @@ export function withNode(
   observe: (node: Node) => CheckObservation,
 ): CheckObservation {
   const node = inventory.nodes.find((each) => each.name === name && !each.isAssumed);
-  return node ? observe(node) : (unread(inventory, 'corosync') ?? { kind: 'stranger', node: name });
+  return node
+    ? observe(node)
+    : (missingClusterOutput(inventory, 'corosync') ?? { kind: 'stranger', node: name });
 }

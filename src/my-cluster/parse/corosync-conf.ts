@@ -69,7 +69,7 @@ function checkQuorumSettings(context: Context, { name, values, line }: Section):
  * Records a complete section. The file counts as read once both `nodelist` and `quorum`, which determine the votes,
  * are complete.
  */
-function noteWhole(context: Context, { path, line }: Section): void {
+function recordCompleteSection(context: Context, { path, line }: Section): void {
   if (path !== 'nodelist' && path !== 'quorum') return;
   context.seenAt.set(`section ${path}`, line);
   if (context.seenAt.has('section nodelist') && context.seenAt.has('section quorum'))
@@ -79,7 +79,7 @@ function noteWhole(context: Context, { path, line }: Section): void {
 function close(context: Context, section: Section, isWhole: boolean): void {
   const { name, path, values, line } = section;
   if (path.startsWith('quorum')) checkQuorumSettings(context, section);
-  if (isWhole) noteWhole(context, section);
+  if (isWhole) recordCompleteSection(context, section);
   if (name === 'node') closeNode(context, section);
   else if (path === 'quorum.device') addSettings(context, line, { qdevice: true });
   else if (path === 'quorum.device.net')

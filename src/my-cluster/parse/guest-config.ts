@@ -43,7 +43,7 @@ function lacksDisk(values: ReadonlyMap<string, string>, type: Identity['type']):
 }
 
 /** Merges the disks, files, devices and bridges of an excerpt into those already known, without removing any. */
-function joined(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
+function mergeNeeds(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
   const join = <T extends { key: string }>(before: T[], after: T[]) =>
     [...before.filter(({ key }) => !after.some((each) => each.key === key)), ...after].slice(0, SETTINGS_MAX);
   return {
@@ -79,7 +79,7 @@ export function addGuestConfig(
     startsOnBoot: values.has('onboot') ? values.get('onboot') === '1' : absent,
     isTemplate: values.get('template') === '1' || absent,
     lock: values.get('lock'),
-    needs: known && !isConfigWhole ? joined(known, needs) : needs,
+    needs: known && !isConfigWhole ? mergeNeeds(known, needs) : needs,
     isConfigWhole: isConfigWhole || undefined,
   });
 }

@@ -36,11 +36,11 @@ import { readSectionConfig } from './section-config.ts';
 import {
   closeSection,
   finishSections,
-  followIgnored,
-  followLongLine,
-  followMarker,
-  followOutput,
+  handleMarker,
   openSection,
+  reportLongLine,
+  trackIgnoredLine,
+  trackOutput,
 } from './sections.ts';
 import { readGuestList, readReplicationStatus, readStorageStatus } from './status-rows.ts';
 import { readZpoolList, readZpoolStatus } from './zpool.ts';
@@ -117,7 +117,7 @@ function record({ paste, lines }: Context, at: number, count: number, format: Fo
 /** Parses the prompt or output that starts at line index `at`. Returns the number of lines consumed. */
 function readAt(context: Context, line: Line, at: number): number {
   if (line.command !== undefined) {
-    followMarker(context, line, at);
+    handleMarker(context, line, at);
     closeSection(context, line);
     followCommand(context, line, context.lines[at + 1]);
     openSection(context, line);
@@ -129,15 +129,15 @@ function readAt(context: Context, line: Line, at: number): number {
     if (!result) continue;
     const { format, count } = result;
     const lines = context.lines.slice(at, at + count);
-    if (format) followOutput(context, format);
-    else for (const each of lines) followIgnored(context, each);
-    for (const each of lines) if (format && each.whole) followLongLine(context, format, each);
+    if (format) trackOutput(context, format);
+    else for (const each of lines) trackIgnoredLine(context, each);
+    for (const each of lines) if (format && each.whole) reportLongLine(context, format, each);
     if (format === 'ha-manager status') for (const { text } of lines) noteDate(context, text);
     noteClock(context, format, lines);
     record(context, at, count, format);
     return count;
   }
-  followIgnored(context, line);
+  trackIgnoredLine(context, line);
   if (!context.section?.known.none?.test(line.text)) record(context, at, 1, undefined);
   return 1;
 }

@@ -20,15 +20,15 @@ function sourceOf(id: string, topic: Topic | undefined, host: string | undefined
 }
 
 /** Notes that a command's output is complete and was understood. */
-export function markShown(context: Context, id: string, topic: Topic, line: number): void {
+export function markOutputComplete(context: Context, id: string, topic: Topic, line: number): void {
   context.shown.set(sourceOf(id, topic, context.host), line);
   context.paste.shownCommands.add(id);
   // A node's guests count as read only once both `qm list` and `pct list` are complete.
-  if (topic === 'guests' && ['qm', 'pct'].every((tool) => isShown(context, `${tool} list`, topic)))
+  if (topic === 'guests' && ['qm', 'pct'].every((tool) => isOutputComplete(context, `${tool} list`, topic)))
     markRead(context, topic);
 }
 
-function isShown({ shown, host }: Context, id: string, topic: Topic): boolean {
+function isOutputComplete({ shown, host }: Context, id: string, topic: Topic): boolean {
   return shown.has(sourceOf(id, topic, host));
 }
 
@@ -47,7 +47,7 @@ export function closeSection(context: Context, next?: Line): void {
       markRead(context, 'poolUsage');
     }
     if (hasOutput || isEmpty || topic === 'haRules' || topic === 'guests' || topic === 'backups')
-      markShown(context, id, topic, line.number);
+      markOutputComplete(context, id, topic, line.number);
   }
   context.section = undefined;
 }
@@ -61,7 +61,7 @@ export function openSection(context: Context, line: Line): void {
 }
 
 /** Records that output was read. Output in another format ends the section, because its prompt was omitted. */
-export function followOutput(context: Context, format: Format): void {
+export function trackOutput(context: Context, format: Format): void {
   const { section } = context;
   if (section?.known.formats.test(format)) section.hasOutput = true;
   else closeSection(context);
@@ -81,7 +81,7 @@ function addSectionIssue(
 }
 
 /** Handles a line that no reader understands. */
-export function followIgnored(context: Context, line: Line): void {
+export function trackIgnoredLine(context: Context, line: Line): void {
   const { section } = context;
   if (!section?.isWhole || NOISE.test(line.text)) return;
   if (section.known.none?.test(line.text)) section.saysNone = true;
@@ -90,7 +90,7 @@ export function followIgnored(context: Context, line: Line): void {
 }
 
 /** Reports a setting that is too long to be read in full. Descriptions and similar settings are ignored. */
-export function followLongLine(context: Context, format: Format, { text, number: line }: Line): void {
+export function reportLongLine(context: Context, format: Format, { text, number: line }: Line): void {
   if (!/\.(?:cfg|cron)$|config$|interfaces$/.test(format) || LONG_REMARK.test(text)) return;
   const guest = Number(GUEST_FILE.exec(text)?.[1] ?? /\b\d{3,9}\b/.exec(context.command)?.[0]) || undefined;
   const key = text.split(' ')[0];
@@ -112,7 +112,7 @@ function addCut(context: Context, line: Line, kind: 'cutOff' | 'failed'): void {
  * Handles the marker lines that `COLLECT_COMMAND` prints at its start and end, for each failed command and for each
  * unreachable node.
  */
-export function followMarker(context: Context, line: Line, at: number): void {
+export function handleMarker(context: Context, line: Line, at: number): void {
   const [, marker = ''] = /^==== Quorate: (.+) ====$/.exec(line.text) ?? [];
   const { section, lines, startedAt } = context;
   // Without quorum, `pvecm status` fails although its output is valid.

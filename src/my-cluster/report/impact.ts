@@ -12,7 +12,11 @@ import { storageImpact } from './storage-impact.ts';
 import type { Failure, Impact } from './types.ts';
 
 /** The first node that is equivalent to this one for quorum and HA. */
-function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: LeanCopy, name: string): string {
+function firstEquivalentNode(
+  { inventory, assumptions }: Cluster,
+  { armed, master }: LeanCopy,
+  name: string,
+): string {
   const online = inventory.nodes.filter(({ isOffline }) => !isOffline);
   const breaksTies = assumptions.hasQdevice || inventory.autoTieBreaker;
   const lowestId = breaksTies ? Math.min(...online.map(({ id }) => id)) : undefined;
@@ -36,10 +40,10 @@ function firstAlike({ inventory, assumptions }: Cluster, { armed, master }: Lean
  * Returns a memoised function that simulates faults on the cluster's copy. A node's faults are applied to the first
  * equivalent node, and the names are swapped back.
  */
-function playerOf(cluster: Cluster, copy: LeanCopy) {
+function faultSimulatorFor(cluster: Cluster, copy: LeanCopy) {
   const played = new Map<string, FaultOutcome>();
   return (faults: readonly Fault[], node = ''): FaultOutcome => {
-    const first = firstAlike(cluster, copy, node);
+    const first = firstEquivalentNode(cluster, copy, node);
     const swap = (name: string) => {
       if (name === node) return first;
       return name === first ? node : name;
@@ -76,7 +80,7 @@ function cutOffOf(cables: readonly Cable[], down: readonly Cable[]): Impact['cut
 export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Generator<Impact> {
   const { inventory } = cluster;
   const copy = leanCopy(cluster);
-  const aftermathOf = playerOf(cluster, copy);
+  const aftermathOf = faultSimulatorFor(cluster, copy);
   const present = aftermathOf([]);
   const cables = cablesOf(cluster);
   const voting = networksOf(cluster).filter(({ link, hasQdevice }) => link !== undefined || hasQdevice);

@@ -51,7 +51,7 @@ function isUnavailable({ inventory }: ReportContext, storage: Storage, node: Nod
 }
 
 function diskObstacle(
-  setting: ReportContext,
+  context: ReportContext,
   guest: Guest,
   storage: Storage,
   node: Node,
@@ -60,25 +60,25 @@ function diskObstacle(
   if (storage.kind === 'local') return missing;
   if (storage.kind === 'zfs') {
     const replica = guest.replicas.find((each) => each.node === node.name);
-    if (!replica && !isRead(setting.inventory, 'replication'))
+    if (!replica && !isRead(context.inventory, 'replication'))
       return { kind: 'unknown', doubt: 'replication' };
     if (!replica || !hasData(replica)) return missing;
   }
-  return isUnavailable(setting, storage, node)
+  return isUnavailable(context, storage, node)
     ? { kind: 'down', reason: 'noStorage', storage: storage.id }
     : undefined;
 }
 
-function configObstacles(setting: ReportContext, guest: Guest, node: Node): (Obstacle | false)[] {
-  const home = setting.nodes.get(guest.node);
+function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obstacle | false)[] {
+  const home = context.nodes.get(guest.node);
   // Ignore bridges that the guest's current node does not list either; they are defined elsewhere, such as in the
   // SDN.
   const bridge = guest.bridges?.find(
     (each) => home?.bridges?.includes(each) && node.bridges?.includes(each) === false,
   );
   return [
-    ...storagesIn(setting, guest.fileStorages)
-      .filter((storage) => isUnavailable(setting, storage, node))
+    ...storagesIn(context, guest.fileStorages)
+      .filter((storage) => isUnavailable(context, storage, node))
       .map(({ id }): Obstacle => ({ kind: 'down', reason: 'noStorage', storage: id })),
     ...(guest.ties ?? []).map(
       (tie): Obstacle =>
@@ -90,25 +90,25 @@ function configObstacles(setting: ReportContext, guest: Guest, node: Node): (Obs
     bridge !== undefined && { kind: 'down', reason: 'noBridge', bridge },
     guest.type === 'vm' &&
       guest.memoryMib > (node.memoryMib ?? guest.memoryMib) && { kind: 'down', reason: 'noMemory' },
-    setting.unclear.has(guest.id) && { kind: 'unknown', doubt: 'config' },
+    context.unclear.has(guest.id) && { kind: 'unknown', doubt: 'config' },
   ];
 }
 
 export function obstacleOn(
-  setting: ReportContext,
+  context: ReportContext,
   impact: Impact,
   guest: Guest,
   name: string,
 ): Obstacle | undefined {
-  const node = setting.nodes.get(name);
+  const node = context.nodes.get(name);
   if (!node) return { kind: 'unknown', doubt: 'node' };
-  const storages = storagesIn(setting, guest.storages);
-  const isStorageUnclear = hasUnknownStorage(guest) || setting.unclear.has('storages');
+  const storages = storagesIn(context, guest.storages);
+  const isStorageUnclear = hasUnknownStorage(guest) || context.unclear.has('storages');
   const obstacle = worstOf([
     isStorageUnclear && { kind: 'unknown', doubt: 'storage' },
-    ...(isStorageUnclear ? [] : storages.map((storage) => diskObstacle(setting, guest, storage, node))),
+    ...(isStorageUnclear ? [] : storages.map((storage) => diskObstacle(context, guest, storage, node))),
     storageObstacle(impact, guest, name),
-    ...configObstacles(setting, guest, node),
+    ...configObstacles(context, guest, node),
     node.lrm === 'stopped' && { kind: 'down', reason: 'noLrm' },
     node.lrm === 'unknown' && { kind: 'unknown', doubt: 'ha' },
     networkObstacle(impact, guest, name),

@@ -8,16 +8,16 @@ import { hasUnknownStorage } from './running.ts';
 import type { Failure, Impact, Outcome, Row } from './types.ts';
 
 function poolObstacle(
-  setting: ReportContext,
+  context: ReportContext,
   { node }: Failure,
   impact: Impact,
   guest: Guest,
 ): Obstacle | undefined {
   const hit = impact.pools.filter(({ state }) => state !== 'ONLINE' && state !== 'DEGRADED');
   if (node !== guest.node || hit.length === 0) return undefined;
-  const storages = storagesIn(setting, guest.storages);
+  const storages = storagesIn(context, guest.storages);
   const isRoot = (name: string) =>
-    setting.inventory.pools.some((pool) => pool.node === node && pool.name === name && pool.isRoot);
+    context.inventory.pools.some((pool) => pool.node === node && pool.name === name && pool.isRoot);
   return worstOf(
     hit.map(({ name, state }) => {
       const own = storages.find(({ kind, pool }) => kind === 'zfs' && pool === name);
@@ -27,7 +27,7 @@ function poolObstacle(
           kind: 'down',
           reason: 'poolLost',
           storage: own.id,
-          isOnlyCopy: hasOnlyCopy(setting, guest) || undefined,
+          isOnlyCopy: hasOnlyCopy(context, guest) || undefined,
         };
       if (isRoot(name)) return { kind: 'unknown', doubt: 'rootPool' };
       if (hasUnknownStorage(guest)) return { kind: 'unknown', doubt: 'storage' };
@@ -41,8 +41,8 @@ function poolObstacle(
  * Returns a doubt if it is unknown whether the node is fenced. A node without quorum is reset only if its watchdog is
  * armed, and only `ha-manager status` shows that for certain.
  */
-function fencingDoubt(setting: ReportContext, impact: Impact, node: string): Obstacle | undefined {
-  const { inventory, listsHaResources } = setting;
+function fencingDoubt(context: ReportContext, impact: Impact, node: string): Obstacle | undefined {
+  const { inventory, listsHaResources } = context;
   if (impact.quorum !== 'unknown' && !impact.withoutQuorum.includes(node)) return undefined;
   const managed = inventory.guests.filter(({ isHa }) => isHa);
   const isArmed = managed.some((guest) => guest.node === node && !guest.isStopped && !guest.isNodeAssumed);
@@ -66,16 +66,16 @@ function mayBeOnCeph({ inventory }: ReportContext, { kind, isBonded }: Failure, 
 
 /** The outcome for a guest whose node keeps running. */
 function outcomeInPlace(
-  setting: ReportContext,
+  context: ReportContext,
   failure: Failure,
   impact: Impact,
   guest: Guest,
 ): Outcome | undefined {
   const obstacle = worstOf([
-    poolObstacle(setting, failure, impact, guest),
+    poolObstacle(context, failure, impact, guest),
     storageObstacle(impact, guest, guest.node),
     networkObstacle(impact, guest, guest.node),
-    mayBeOnCeph(setting, failure, guest) && { kind: 'unknown', doubt: 'storage' },
+    mayBeOnCeph(context, failure, guest) && { kind: 'unknown', doubt: 'storage' },
   ]);
   const pauses = impact.storages
     .filter(
@@ -86,14 +86,14 @@ function outcomeInPlace(
   return obstacle ?? (pauses.length > 0 ? { kind: 'paused', downtimeS: Math.max(...pauses) } : undefined);
 }
 
-export function rowOf(setting: ReportContext, failure: Failure, impact: Impact): Row {
-  const { guests, nodes } = setting.inventory;
+export function rowOf(context: ReportContext, failure: Failure, impact: Impact): Row {
+  const { guests, nodes } = context.inventory;
   const failed = failure.kind === 'node' ? failure.node : undefined;
   const doubts = new Map(
-    nodes.map(({ name }) => [name, name === failed ? undefined : fencingDoubt(setting, impact, name)]),
+    nodes.map(({ name }) => [name, name === failed ? undefined : fencingDoubt(context, impact, name)]),
   );
   const lostNodes = new Set([...(failed === undefined ? [] : [failed]), ...impact.fenced]);
-  const recovered = lostNodes.size > 0 ? recoverGuests(setting, failure, impact, lostNodes) : undefined;
+  const recovered = lostNodes.size > 0 ? recoverGuests(context, failure, impact, lostNodes) : undefined;
   const affected = new Set([
     ...lostNodes,
     ...impact.withoutQuorum,
@@ -102,10 +102,10 @@ export function rowOf(setting: ReportContext, failure: Failure, impact: Impact):
     ...(impact.pools.some(({ state }) => state !== 'ONLINE' && state !== 'DEGRADED') ? [failure.node] : []),
   ]);
   const outcomeOf = (guest: Guest): Outcome | undefined => {
-    if (!setting.running.has(guest)) return recovered?.get(guest);
+    if (!context.running.has(guest)) return recovered?.get(guest);
     const isSomewhere = nodes.some(({ name }) => !affected.has(name)) || failed !== undefined;
     if (guest.isNodeAssumed && affected.size > 0 && isSomewhere) return { kind: 'unknown', doubt: 'node' };
-    return doubts.get(guest.node) ?? recovered?.get(guest) ?? outcomeInPlace(setting, failure, impact, guest);
+    return doubts.get(guest.node) ?? recovered?.get(guest) ?? outcomeInPlace(context, failure, impact, guest);
   };
   return {
     failure,

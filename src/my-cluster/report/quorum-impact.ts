@@ -23,7 +23,7 @@ function showsAllNodes(inventory: Inventory): boolean {
 }
 
 /** Whether more votes are missing than the offline nodes and a non-voting QDevice account for. */
-function hasUnplacedVotes(inventory: Inventory): boolean {
+function hasUnexplainedMissingVotes(inventory: Inventory): boolean {
   const { nodes, missingVotes = 0, isQdeviceSilent, isLms } = inventory;
   const offline = nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name);
   const qdeviceVotes = isLms ? nodes.length - 1 : 1;
@@ -47,7 +47,7 @@ function quorumOf(
   if (!hasQuorum(before) && isRead(inventory, 'quorum') && after.partitions.length > 0)
     return isUnchanged ? 'holds' : 'unknown';
   if (!isUnchanged && !showsAllNodes(inventory)) return 'unknown';
-  if (hasQuorum(after)) return !isUnchanged && hasUnplacedVotes(inventory) ? 'unknown' : 'holds';
+  if (hasQuorum(after)) return !isUnchanged && hasUnexplainedMissingVotes(inventory) ? 'unknown' : 'holds';
   const isTie = after.partitions.some(({ nodes }) => 2 * votesOf(inventory, nodes) === votesOf(inventory));
   return isTie && inventory.hasQdevice === undefined && !assumptions.hasQdevice ? 'unknown' : 'lost';
 }

@@ -30,8 +30,8 @@ function freeMemory({ inventory, running }: ReportContext): Map<string, number> 
   );
 }
 
-function lossOn(setting: ReportContext, guest: Guest, node: string): { lossS?: number; isStale?: boolean } {
-  if (!storagesIn(setting, guest.storages).some(({ kind }) => kind === 'zfs')) return { lossS: 0 };
+function lossOn(context: ReportContext, guest: Guest, node: string): { lossS?: number; isStale?: boolean } {
+  if (!storagesIn(context, guest.storages).some(({ kind }) => kind === 'zfs')) return { lossS: 0 };
   const replica = guest.replicas.find((each) => each.node === node);
   if (replica?.state === undefined) return {};
   if (replica.state !== 'ok') return { lossS: replica.ageS, isStale: true };
@@ -47,16 +47,20 @@ function isTargetKnown({ inventory }: ReportContext): boolean {
 }
 
 /** Returns the outcome of restarting a guest: the node on which it ends up running, or the obstacle that stops it. */
-function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement: Placement): Outcome {
+function restart(
+  { setting: context, impact, freeMib }: Recovery,
+  guest: Guest,
+  placement: Placement,
+): Outcome {
   const { target, fallback, candidates } = placement;
-  const obstacles = new Map(candidates.map((node) => [node, obstacleOn(setting, impact, guest, node)]));
+  const obstacles = new Map(candidates.map((node) => [node, obstacleOn(context, impact, guest, node)]));
   const badTargets = candidates.filter((node) => obstacles.get(node)?.kind === 'down');
   const first = target === undefined ? undefined : obstacles.get(target);
-  const isRuleUnknown = guest.isGroupUnknown || setting.unclear.has('haRules');
+  const isRuleUnknown = guest.isGroupUnknown || context.unclear.has('haRules');
   if (isRuleUnknown && (target === undefined || badTargets.length < candidates.length))
     return { kind: 'unknown', doubt: 'group' };
   if (target === undefined) return { kind: 'down', reason: 'rule' };
-  if (!isTargetKnown(setting) && badTargets.length > 0 && badTargets.length < candidates.length) {
+  if (!isTargetKnown(context) && badTargets.length > 0 && badTargets.length < candidates.length) {
     const fits = candidates.some((node) => guest.memoryMib <= (freeMib.get(node) ?? guest.memoryMib));
     return fits ? { kind: 'unknown', doubt: 'target' } : { kind: 'unknown', doubt: 'memory', node: target };
   }
@@ -66,7 +70,7 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
   if (obstacle?.kind === 'down') return obstacle;
   const bootMs = startToAnswerMs(
     guest.type === 'vm' ? 'qemu' : 'lxc',
-    setting.assumptions.bootSeconds * 1000,
+    context.assumptions.bootSeconds * 1000,
   );
   const downtimeS = Math.round(
     (impact.failoverS ?? 0) + bootMs / 1000 + (node === target ? 0 : RELOCATION_S),
@@ -79,18 +83,18 @@ function restart({ setting, impact, freeMib }: Recovery, guest: Guest, placement
     kind: 'back',
     node,
     downtimeS,
-    ...lossOn(setting, guest, node),
+    ...lossOn(context, guest, node),
     ...(badTargets.length > 0 ? { badTargets } : {}),
   };
 }
 
 /** The obstacle, if any, that prevents HA from acting at all. */
-function haObstacle({ setting, impact }: Recovery, guest: Guest): Obstacle | undefined {
-  const { haFault } = setting.inventory;
+function haObstacle({ setting: context, impact }: Recovery, guest: Guest): Obstacle | undefined {
+  const { haFault } = context.inventory;
   const { haState = 'started' } = guest;
   // A guest that is being moved is recovered like any other.
   const isManaged = haState === 'started' || haState === 'busy';
-  const isUnclear = haFault === 'unknown' || setting.unclear.has('haStatus');
+  const isUnclear = haFault === 'unknown' || context.unclear.has('haStatus');
   return worstOf([
     impact.quorum === 'lost' && { kind: 'down', reason: 'noQuorum' },
     (haFault === 'disarmed' || haFault === 'noMaster') && { kind: 'down', reason: 'haOff' },
@@ -104,15 +108,15 @@ function haObstacle({ setting, impact }: Recovery, guest: Guest): Obstacle | und
 }
 
 function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | undefined): Outcome {
-  const { setting, failure, impact } = recovery;
+  const { setting: context, failure, impact } = recovery;
   const isFenced = failure.kind !== 'node' || failure.node !== guest.node;
   // If quorum is unknown, there may be nodes that the pasted output does not show.
   const showsAllNodes = impact.quorum !== 'unknown';
-  if (setting.inventory.nodes.length === 1 && showsAllNodes) return { kind: 'down', reason: 'noNode' };
+  if (context.inventory.nodes.length === 1 && showsAllNodes) return { kind: 'down', reason: 'noNode' };
   if (isFenced && impact.quorum === 'unknown') return { kind: 'unknown', doubt: 'quorum' };
   if (isFenced && impact.quorum === 'lost') return { kind: 'down', reason: 'noQuorum' };
   if (!guest.isHa) {
-    if (guest.haState !== undefined || setting.listsHaResources) return { kind: 'down', reason: 'notHa' };
+    if (guest.haState !== undefined || context.listsHaResources) return { kind: 'down', reason: 'notHa' };
     return impact.quorum === 'lost' ? { kind: 'down', reason: 'noQuorum' } : { kind: 'unknown', doubt: 'ha' };
   }
   const obstacle = haObstacle(recovery, guest);
@@ -126,25 +130,25 @@ function outcomeOf(recovery: Recovery, guest: Guest, placement: Placement | unde
 }
 
 /** Whether the guest has a disk that exists only on its own node. */
-export function hasOnlyCopy(setting: ReportContext, guest: Guest): boolean {
+export function hasOnlyCopy(context: ReportContext, guest: Guest): boolean {
   const lacksReplica =
     guest.replicas.length > 0
       ? !guest.replicas.some(hasData)
-      : isRead(setting.inventory, 'replication') || setting.inventory.nodes.length === 1;
+      : isRead(context.inventory, 'replication') || context.inventory.nodes.length === 1;
   return (
-    storagesIn(setting, guest.storages).some(
+    storagesIn(context, guest.storages).some(
       ({ kind }) => kind === 'local' || (kind === 'zfs' && lacksReplica),
     ) || (guest.ties ?? []).some(({ kind }) => kind === 'unreplicated')
   );
 }
 
 export function recoverGuests(
-  setting: ReportContext,
+  context: ReportContext,
   failure: Failure,
   impact: Impact,
   lostNodes: ReadonlySet<string>,
 ): Map<Guest, Outcome> {
-  const { guests, nodes } = setting.inventory;
+  const { guests, nodes } = context.inventory;
   // If quorum is lost, consider the nodes that would take over once it is restored.
   const canTakeOver = (name: string) =>
     impact.quorum === 'holds'
@@ -158,12 +162,12 @@ export function recoverGuests(
     online.length > 0
       ? placeGuests(
           guests,
-          setting.rules,
+          context.rules,
           moving,
           online.map(({ name }) => name),
         )
       : new Map<Guest, Placement>();
-  const recovery = { setting, failure, impact, freeMib: freeMemory(setting) };
+  const recovery = { setting: context, failure, impact, freeMib: freeMemory(context) };
   const lost = [...new Set([...placements.keys(), ...guests])].filter(
     ({ node, isStopped, haState }) => lostNodes.has(node) && (!isStopped || haState === 'error'),
   );
@@ -171,7 +175,7 @@ export function recoverGuests(
     lost.map((guest) => {
       const outcome = outcomeOf(recovery, guest, placements.get(guest));
       const isOnlyCopy =
-        failure.kind === 'node' && failure.node === guest.node && hasOnlyCopy(setting, guest);
+        failure.kind === 'node' && failure.node === guest.node && hasOnlyCopy(context, guest);
       return [guest, outcome.kind === 'down' && isOnlyCopy ? { ...outcome, isOnlyCopy } : outcome];
     }),
   );

@@ -11,11 +11,11 @@ export function* simulateFailures(cluster: Cluster): Generator<ReportPart> {
   try {
     const failures = failuresOf(cluster);
     yield { kind: 'started', rows: failures.length };
-    const setting = reportContextOf(cluster);
+    const context = reportContextOf(cluster);
     const impacts = impactsOf(cluster, failures);
     for (const failure of failures) {
       const next = impacts.next();
-      if (!next.done) yield { kind: 'row', row: rowOf(setting, failure, next.value) };
+      if (!next.done) yield { kind: 'row', row: rowOf(context, failure, next.value) };
     }
   } catch (error) {
     yield { kind: 'error', message: error instanceof Error ? error.message : String(error) };

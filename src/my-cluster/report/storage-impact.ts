@@ -98,7 +98,7 @@ function cephImpacts(
   // A fenced node's OSDs return after its reboot, but the boot time is unknown.
   const possible = cuts.flatMap((cut) => cut.possible);
   const doubtful = [...fenced, ...possible];
-  const passing = (doubtful.length > 0 ? without([...gone, ...doubtful], true) : [])
+  const temporary = (doubtful.length > 0 ? without([...gone, ...doubtful], true) : [])
     .filter(({ id }) => !lasting.some((impact) => impact.id === id))
     .map(
       (impact): StorageImpact =>
@@ -106,7 +106,7 @@ function cephImpacts(
           ? impact
           : { id: impact.id, nodes: impact.nodes, state: 'unknown' },
     );
-  return [...lasting, ...passing];
+  return [...lasting, ...temporary];
 }
 
 function failedStorages({ inventory }: Cluster, { kind, node, storages = [] }: Failure): StorageImpact[] {

@@ -6,7 +6,7 @@ import type { Nodes } from './nodes.ts';
 
 type Home = Pick<Guest, 'node' | 'isNodeAssumed'>;
 
-function showsAll({ topics, flaws }: Paste, wanted: Topic): boolean {
+function isTopicComplete({ topics, flaws }: Paste, wanted: Topic): boolean {
   return topics.some(({ topic }) => topic === wanted) && !flaws.some(({ topic }) => topic === wanted);
 }
 
@@ -28,7 +28,7 @@ function covers(job: PastedBackupJob, guest: PastedGuest, home: Home, nodes: Nod
 /** Whether the job can write to its storage, which must exist, be enabled and be available on the guest's node. */
 function canWrite(paste: Paste, job: PastedBackupJob, home: Home, nodes: Nodes): boolean {
   const { storages } = paste;
-  const isListed = showsAll(paste, 'storages');
+  const isListed = isTopicComplete(paste, 'storages');
   // `local` exists even if `storage.cfg` does not list it.
   if (isListed && job.storage !== 'local' && !storages.has(job.storage)) return false;
   const { isDisabled, nodes: allowed } = storages.get(job.storage) ?? {};
@@ -46,6 +46,6 @@ export function backupJobsOf(
     (job) => canWrite(paste, job, home, nodes) && covers(job, guest, home, nodes),
   );
   const jobs = paste.backupJobs.filter((_, at) => answers[at]);
-  const isListed = showsAll(paste, 'backups');
+  const isListed = isTopicComplete(paste, 'backups');
   return jobs.length > 0 || (isListed && !answers.includes(undefined)) ? jobs : undefined;
 }

@@ -136,9 +136,9 @@ export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
     isDegraded: DEGRADED.some((state) => groupStates.has(state)) || undefined,
     isInactive: groupStates.has('inactive') || undefined,
   };
-  const stranger = cephHosts(pasted).find((host) => nodes.find(host) === undefined);
-  if (stranger !== undefined)
-    paste.flaws.push({ kind: 'unclear', topic: 'ceph', line, text: `host ${stranger}`.slice(0, 120) });
+  const unknownHost = cephHosts(pasted).find((host) => nodes.find(host) === undefined);
+  if (unknownHost !== undefined)
+    paste.flaws.push({ kind: 'unclear', topic: 'ceph', line, text: `host ${unknownHost}`.slice(0, 120) });
   else if (isComplete(pasted, ceph)) paste.topics.push({ topic: 'ceph' });
   return ceph;
 }

@@ -43,14 +43,15 @@ export function guestNeeds(
   const { disks = [], files = [], ties = [], bridges = [] } = needs ?? {};
   // A missing cloud-init drive is created when the guest starts, so a local storage that every node has is enough for
   // it.
-  const lasting = disks.filter(
-    ({ value, storage }) => !/[:-]cloudinit\b/.test(value) || !isOnEveryNode(storages.use(storage, line)),
+  const requiredDisks = disks.filter(
+    ({ value, storage }) =>
+      !/[:-]cloudinit\b/.test(value) || !isOnEveryNode(storages.register(storage, line)),
   );
-  const shown = distinct(lasting.map(({ storage }) => storage));
+  const shown = distinct(requiredDisks.map(({ storage }) => storage));
   const isImplied = shown.length === 0 && !isConfigWhole;
-  const diskIds = isImplied ? storages.implied(isReplicated) : shown;
-  const onDisks = diskIds.map((storage) => storages.use(storage, line, isReplicated));
-  const onFiles = files.map(({ storage }) => storages.use(storage, line));
+  const diskIds = isImplied ? storages.assumedStorageIds(isReplicated) : shown;
+  const onDisks = diskIds.map((storage) => storages.register(storage, line, isReplicated));
+  const onFiles = files.map(({ storage }) => storages.register(storage, line));
 
   const isListed = paste.topics.some(({ topic }) => topic === 'storages');
   // `local` exists even if `storage.cfg` does not list it.
@@ -63,7 +64,7 @@ export function guestNeeds(
 
   const skipped = disks.filter(
     ({ storage, skipsReplication }) =>
-      isReplicated && skipsReplication && !isShared(storages.use(storage, line)),
+      isReplicated && skipsReplication && !isShared(storages.register(storage, line)),
   );
   const localResources: LocalResource[] = [
     ...ties,

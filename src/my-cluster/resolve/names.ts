@@ -45,7 +45,7 @@ export function renamer(kind: keyof typeof RULES, notes: Notes): (text: string, 
 }
 
 /** Returns the new names of everything that had to be renamed, or undefined if nothing was. */
-export function renamedIn({ notes }: Notes): string[] | undefined {
+export function changedNames({ notes }: Notes): string[] | undefined {
   const names = notes.filter(({ code }) => code === 'renamed').map(({ values }) => String(values?.after));
   return names.length > 0 ? names : undefined;
 }

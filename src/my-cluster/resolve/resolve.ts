@@ -8,7 +8,7 @@ import { ambiguousLines, withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { resolveHa } from './ha.ts';
 import { addLinkStates } from './link-state.ts';
-import { clamp, renamedIn, renamer, safeName } from './names.ts';
+import { changedNames, clamp, renamer, safeName } from './names.ts';
 import { addNetworks, hasBonds, nodeFinder } from './network.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
 import { resolvePools, withNeededPools } from './pools.ts';
@@ -43,7 +43,7 @@ function inventoryOf(paste: Paste): Inventory {
   const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);
   const inventory: Inventory = {
     date: settings.date,
-    renamed: renamedIn(paste),
+    renamed: changedNames(paste),
     name: safeName('host', (settings.clusterName ?? UNNAMED_CLUSTER).slice(0, 15)),
     nodes: nodes.list,
     links: settings.links,

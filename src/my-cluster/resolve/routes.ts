@@ -26,7 +26,7 @@ const REWIRES =
   /\bip (?:-[46] )?(?:rule|a(?:ddr(?:ess)?)? add|link add|link set .*master)\b|\broute add\b|\b(?:brctl addif|ifenslave|ovs-vsctl .*add-(?:port|bond))\b/;
 const ROUTES_MAX = 4000;
 
-const everything = (bits: Subnet['bits']): Subnet => ({ value: 0n, bits, prefix: 0 });
+const defaultRouteSubnet = (bits: Subnet['bits']): Subnet => ({ value: 0n, bits, prefix: 0 });
 const familyOf = (address: string) => (address.includes(':') ? 128 : 32);
 
 function addressesOf(stanza: PastedInterface): (Subnet | undefined)[] {
@@ -45,7 +45,7 @@ function staticRoute(command: string, stanza: PastedInterface, own: readonly Rou
   if (target === undefined || /\b(?:table|nexthop)\b/.test(rest)) return undefined;
   const [via = '', device] = [/ via (\S+)/.exec(rest)?.[1], / dev ([\w.:-]+)/.exec(rest)?.[1]];
   const router = parseSubnet(via);
-  const subnet = target === 'default' ? everything(familyOf(via)) : parseSubnet(target);
+  const subnet = target === 'default' ? defaultRouteSubnet(familyOf(via)) : parseSubnet(target);
   const through = device ?? own.find((each) => router && contains(each.subnet, router))?.through;
   return subnet && { subnet, through: through ?? stanza.name };
 }
@@ -62,7 +62,7 @@ export function routingOf({ interfaces }: PastedNetwork): Routing {
   const routes = [...addresses];
   for (const stanza of stanzas) {
     for (const gateway of optionValues(stanza, 'gateway', 'gateway6').slice(0, 2))
-      routes.push({ subnet: everything(familyOf(gateway)), through: stanza.name });
+      routes.push({ subnet: defaultRouteSubnet(familyOf(gateway)), through: stanza.name });
     for (const hook of stanza.hooks) {
       const route = routes.length < ROUTES_MAX ? staticRoute(hook.text, stanza, addresses) : undefined;
       if (route) routes.push(route);

@@ -71,11 +71,11 @@ export interface Storages {
    * Adds a storage to the list and returns it, or returns undefined if the paste does not show its type. `isZfs` is
    * set for a replicated guest, since only ZFS can be replicated.
    */
-  use(pastedId: string, line: number, isZfs?: boolean): Storage | undefined;
+  register(pastedId: string, line: number, isZfs?: boolean): Storage | undefined;
   /** Returns the storage's sanitised name in the inventory, even if it is not in the list. */
   nameOf(pastedId: string, line: number): string;
   /** The storages assumed for a guest whose disks the paste does not show. */
-  implied(isReplicated: boolean): string[];
+  assumedStorageIds(isReplicated: boolean): string[];
   isUnderstood(pastedId: string): boolean;
 }
 
@@ -109,7 +109,7 @@ export function storageResolver(
     return safeName('storage', pool ?? (type === 'rbd' ? 'rbd' : 'cephfs_data'));
   };
 
-  const use: Storages['use'] = (pastedId, line, isZfs = false) => {
+  const register: Storages['register'] = (pastedId, line, isZfs = false) => {
     if (used.has(pastedId)) return used.get(pastedId);
     const pasted = paste.storages.get(pastedId) ?? guess(pastedId, isZfs);
     if (!pasted || used.size >= LIMITS.guests) return undefined;
@@ -132,15 +132,15 @@ export function storageResolver(
   };
 
   return {
-    use,
+    register,
     nameOf: rename,
     list() {
-      for (const { id, line } of candidates) use(id, line);
-      for (const { id, line, type } of paste.storages.values()) if (type === 'zfspool') use(id, line);
-      for (const { storage, line } of paste.backupJobs) use(storage, line);
+      for (const { id, line } of candidates) register(id, line);
+      for (const { id, line, type } of paste.storages.values()) if (type === 'zfspool') register(id, line);
+      for (const { storage, line } of paste.backupJobs) register(storage, line);
       return [...used.values()];
     },
-    implied: (isReplicated) =>
+    assumedStorageIds: (isReplicated) =>
       isReplicated ? [replicated] : candidates.length === 1 ? candidates.map(({ id }) => id) : [],
     isUnderstood(pastedId) {
       const pasted = paste.storages.get(pastedId);

@@ -71,7 +71,7 @@ export function backupFindings({ storages }: ClusterIndex, { id: guest, backups 
 }
 
 /** Findings for disks excluded from backups. Data disks are often excluded on purpose, so they get only a note. */
-function unsavedFindings({ id: guest, backups = [], unsavedDisks = [] }: Guest): Finding[] {
+function excludedDiskFindings({ id: guest, backups = [], unsavedDisks = [] }: Guest): Finding[] {
   return (backups.length > 0 ? unsavedDisks : []).map(({ key: name, isSystem }) => ({
     code: 'unsavedDisk',
     guest,
@@ -80,7 +80,7 @@ function unsavedFindings({ id: guest, backups = [], unsavedDisks = [] }: Guest):
   }));
 }
 
-export function presentFindings(lookup: ClusterIndex): Finding[] {
+export function currentStateFindings(lookup: ClusterIndex): Finding[] {
   const { guests, pools } = lookup.inventory;
   return [
     ...haFaultFindings(lookup),
@@ -93,7 +93,7 @@ export function presentFindings(lookup: ClusterIndex): Finding[] {
       ...haStateFindings(lookup, guest),
       ...replicaFindings(guest),
       ...backupFindings(lookup, guest),
-      ...unsavedFindings(guest),
+      ...excludedDiskFindings(guest),
     ]),
   ];
 }

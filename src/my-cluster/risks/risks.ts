@@ -3,7 +3,7 @@ import type { Cluster } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
 import { RISK_KINDS, type RiskCode, SEVERITIES, type Severity } from './codes.ts';
 import { type Finding, indexCluster } from './finding.ts';
-import { presentFindings } from './present.ts';
+import { currentStateFindings } from './present.ts';
 import { rowFindings } from './table.ts';
 
 export interface Risk {
@@ -57,7 +57,7 @@ export function risksOf(cluster: Cluster, rows: readonly Row[] = []): Risk[] {
     group.isAssumed &&= finding.isAssumed === true;
     if (row !== undefined) group.rows.add(row);
   };
-  for (const finding of presentFindings(lookup)) add(finding);
+  for (const finding of currentStateFindings(lookup)) add(finding);
   for (const row of rows) for (const finding of rowFindings(lookup, row)) add(finding, row.failure.id);
   return [...groups]
     .sort(

@@ -8,7 +8,7 @@ import type { RiskCode } from './codes.ts';
 import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
 import { poolLossCause } from './pools.ts';
 import { backupFindings, haFaultFindings, haStateFindings, replicaFindings } from './present.ts';
-import { failoverNodes, hasReplicaOn, missingOn, needsReplica } from './targets.ts';
+import { failoverNodes, hasReplicaOn, missingResourceFindings, needsReplica } from './targets.ts';
 import { quorumCauses } from './votes.ts';
 
 interface Case {
@@ -63,7 +63,7 @@ function targetCauses(lookup: ClusterIndex, guest: Guest, names: readonly string
   return inventory.nodes
     .filter(({ name }) => names.includes(name))
     .flatMap((target) => {
-      const missing = missingOn(lookup, guest, target);
+      const missing = missingResourceFindings(lookup, guest, target);
       if (missing.length > 0 || !isRead(inventory, 'replication')) return missing;
       return diskCauses(lookup, guest, target.name);
     });
@@ -74,7 +74,7 @@ function isConfined(lookup: ClusterIndex, guest: Guest): boolean {
 }
 
 /** Whether the failure is that of the guest's own node. */
-function isHome({ row: { failure }, guest }: Case): boolean {
+function hasGuestNodeFailed({ row: { failure }, guest }: Case): boolean {
   return failure.kind === 'node' && failure.node === guest.node;
 }
 
@@ -82,10 +82,10 @@ function isHome({ row: { failure }, guest }: Case): boolean {
  * Lists everything known to prevent the guest's failover, not only the outcome's single reason, so that one fix does
  * not merely reveal the next obstacle.
  */
-function ownCauses(each: Case): Finding[] {
+function failoverObstacles(each: Case): Finding[] {
   const { lookup, guest } = each;
   const { inventory } = lookup;
-  if (!isHome(each) || inventory.nodes.length === 1) return [];
+  if (!hasGuestNodeFailed(each) || inventory.nodes.length === 1) return [];
   const targets = guest.isHa ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
   const disks = [...diskCauses(lookup, guest, undefined), ...targetCauses(lookup, guest, targets)].filter(
     ({ code }) => !guest.isStorageAssumed && (code !== 'noReplica' || isRead(inventory, 'replication')),
@@ -190,17 +190,17 @@ function guestCauses(lookup: ClusterIndex, row: Row, guest: Guest, outcome: Outc
     const unsaved = outcome.isOnlyCopy ? backupFindings(lookup, guest) : [];
     return [
       ...orOutage(DOWN_CAUSES[outcome.reason](each), guest, row),
-      ...ownCauses(each),
+      ...failoverObstacles(each),
       ...unsaved.map((finding): Finding => ({ ...finding, severity: 'critical' })),
     ];
   }
   // The doubts `memory`, `tie` and `target` come from pasted facts. The others only mean that the pasted output is
   // incomplete.
-  if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...ownCauses(each)];
-  if (outcome.doubt === 'tie') return [...localResourceCauses(each), ...ownCauses(each)];
+  if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...failoverObstacles(each)];
+  if (outcome.doubt === 'tie') return [...localResourceCauses(each), ...failoverObstacles(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
   // A local resource still pins the guest, even if something else is in doubt.
-  const ties = guest.isHa && isHome(each) ? localResourceCauses(each) : [];
+  const ties = guest.isHa && hasGuestNodeFailed(each) ? localResourceCauses(each) : [];
   return [...targetCauses(lookup, guest, targets), ...ties];
 }
 

@@ -18,7 +18,7 @@ export function failoverNodes({ inventory }: ClusterIndex, { node, rule }: Guest
  * Returns a finding for each storage or bridge that the guest needs and the target node lacks, and one if the node
  * has too little RAM.
  */
-export function missingOn(lookup: ClusterIndex, guest: Guest, target: Node): Finding[] {
+export function missingResourceFindings(lookup: ClusterIndex, guest: Guest, target: Node): Finding[] {
   const place = { guest: guest.id, node: target.name };
   const lacksPool = (pool?: string) =>
     isRead(target, 'pools') &&

@@ -14,7 +14,7 @@ export function guestLabel({ id, type, name }: Guest): string {
 }
 
 /** Summarises a guest's settings, such as `managed by HA, stored on vmdata, replicated to node2`. */
-export function guestMarks(text: ClusterTexts, { isHa, isStopped, storages, replicas }: Guest): string {
+export function guestSummary(text: ClusterTexts, { isHa, isStopped, storages, replicas }: Guest): string {
   const targets = replicas.map(({ node }) => node);
   return [
     isStopped && text('stoppedMark'),

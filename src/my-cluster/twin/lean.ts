@@ -13,7 +13,7 @@ import { type ClusterSpec, createWorld } from '../../simulator/scenario.ts';
 import type { Cluster, Guest, Inventory } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';
 import { hardwareOf } from './hardware.ts';
-import { deadCards } from './networks.ts';
+import { disconnectedNics } from './networks.ts';
 
 export interface LeanCopy {
   readonly world: World;
@@ -152,7 +152,7 @@ function presentFaults(cluster: Cluster): Fault[] {
   ];
   return [
     ...hosts.map((host): Fault => ({ kind: 'power-off', host })),
-    ...deadCards(cluster).map((card): Fault => ({ kind: 'unplug', ...card })),
+    ...disconnectedNics(cluster).map((card): Fault => ({ kind: 'unplug', ...card })),
   ];
 }
 

@@ -39,7 +39,7 @@ function lanAndLinks(cables: readonly Cable[]): [Draft, ...Draft[]] {
 }
 
 /** Returns the simulated NICs whose corosync link is already down in the pasted output. */
-export function deadCards(cluster: Cluster): { host: string; nic: string }[] {
+export function disconnectedNics(cluster: Cluster): { host: string; nic: string }[] {
   const nodes = cluster.inventory.nodes.filter(({ deadLinks }) => deadLinks);
   return (nodes.length > 0 ? networksOf(cluster) : []).flatMap(({ link = -1, nic }) =>
     nodes.filter(({ deadLinks }) => deadLinks?.includes(link)).map(({ name }) => ({ host: name, nic })),

@@ -36,7 +36,7 @@ export function serverOf(inventory: Inventory, storage: string | undefined): Ser
   return serversOf(inventory).find(({ storages }) => storages.some(({ id }) => id === storage));
 }
 
-export const exportOf = ({ id }: Storage) => `/export/${id}`;
+export const nfsExportPath = ({ id }: Storage) => `/export/${id}`;
 
 /** The pasted address if it fits into the subnet, or else the highest free one. */
 function freeAddress(hosts: readonly HostSpec[], network: string, pasted = ''): string {
@@ -55,7 +55,7 @@ export function withServers(cluster: Cluster, spec: ClusterSpec): ClusterSpec {
     const [first] = storages;
     const network = networks.find((each) => each.storages.includes(first?.id ?? ''))?.name ?? '';
     const addresses = { [network]: freeAddress(hosts, network, first?.server) };
-    hosts.push({ name, role: 'storage', addresses, exports: storages.map(exportOf) });
+    hosts.push({ name, role: 'storage', addresses, exports: storages.map(nfsExportPath) });
   }
   return { ...spec, hosts };
 }

@@ -12,8 +12,8 @@ import { cephLines, cephPoolOf, withCeph } from './ceph.ts';
 import { simulatedGuests, simulatedStorage } from './guests.ts';
 import { type CopiedGuest, haLines, isStartedByHa, toolOf } from './ha-lines.ts';
 import { disksOf, hardwareOf, type TwinDisk } from './hardware.ts';
-import { deadCards } from './networks.ts';
-import { exportOf, withServers } from './servers.ts';
+import { disconnectedNics } from './networks.ts';
+import { nfsExportPath, withServers } from './servers.ts';
 
 /**
  * The size of a guest disk on a directory storage. It is small because these storages share a simulated node's 32 GiB
@@ -58,11 +58,11 @@ function storageSection(cluster: Cluster, { hosts }: ClusterSpec, storage: Stora
   if (kind === 'zfs' && nodes.length > 0)
     return [`zfspool: ${id}\n\tpool ${pool}\n${content}\tnodes ${nodes.join()}\n\tsparse 1\n`];
   if (kind === 'ceph') return [`rbd: ${id}\n${content}\tkrbd 0\n\tpool ${cephPoolOf(cluster, storage)}\n`];
-  const server = hosts.find(({ exports }) => exports?.includes(exportOf(storage)));
+  const server = hosts.find(({ exports }) => exports?.includes(nfsExportPath(storage)));
   const [address] = Object.values(server?.addresses ?? {});
   if (address)
     return [
-      `nfs: ${id}\n\texport ${exportOf(storage)}\n\tpath /mnt/pve/${id}\n\tserver ${address}\n${content}`,
+      `nfs: ${id}\n\texport ${nfsExportPath(storage)}\n\tpath /mnt/pve/${id}\n\tserver ${address}\n${content}`,
     ];
   return kind === 'local' && id !== 'local' ? [`dir: ${id}\n\tpath /var/lib/vz\n${content}`] : [];
 }
@@ -205,7 +205,7 @@ export function twinStart(cluster: Cluster): Start {
       ...failed,
       ...(hasCeph ? cephLines(cluster) : []),
       ...silent,
-      ...deadCards(cluster).map(({ host, nic }) => `@ fault unplug ${host} ${nic}`),
+      ...disconnectedNics(cluster).map(({ host, nic }) => `@ fault unplug ${host} ${nic}`),
       ...offlineLines(cluster),
       `@ advance ${assumptions.bootSeconds + 30}s`,
     ],

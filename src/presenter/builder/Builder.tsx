@@ -10,7 +10,7 @@ import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { DECK_FILE, type DeckSlide, LIMITS } from '../own/deck.ts';
 import { deckProblemText } from '../own/problem-text.ts';
 import { deckFileName } from '../own/saved-deck.ts';
-import { deckQuery, ownDecks } from '../own/storage.ts';
+import { customDecks, deckQuery } from '../own/storage.ts';
 import { deckTexts } from '../own/texts.ts';
 import { slidesOnPage } from '../place-slides.ts';
 import { storedPresenter } from '../presenter.ts';
@@ -26,7 +26,7 @@ import { newSlideId, totalSeconds, withSlide, withSlideAfter, withSlideAt } from
 import { FilePanel } from './FilePanel.tsx';
 import { Library } from './Library.tsx';
 import { QuestionPicker } from './QuestionPicker.tsx';
-import { handedOverRun, Recorder } from './Recorder.tsx';
+import { Recorder, runFromUrl } from './Recorder.tsx';
 import { SlideEditor } from './SlideEditor.tsx';
 import { SlideList } from './SlideList.tsx';
 import { useDeck } from './useDeck.ts';
@@ -51,7 +51,7 @@ function Unreadable({ editing: { lang, id, text }, problem }: Props & { readonly
         <button
           type="button"
           class="button"
-          onClick={() => saveJsonFile(deckFileName(), ownDecks.read(id) ?? '')}
+          onClick={() => saveJsonFile(deckFileName(), customDecks.read(id) ?? '')}
         >
           {text('saved.download')}
         </button>
@@ -108,7 +108,7 @@ function Builder(course: Course) {
   const panel = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     setCourseSlides(slidesOnPage());
-    if (handedOverRun() !== undefined) setShown({ panel: 'record' });
+    if (runFromUrl() !== undefined) setShown({ panel: 'record' });
   }, []);
   useLayoutEffect(() => {
     panel.current?.scrollTo({ top: 0 });

@@ -2,15 +2,15 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Confirm } from '../../widgets/ui/controls/Confirm.tsx';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { EMPTY_DECK, LIMITS, type OwnDeck } from '../own/deck.ts';
-import { ownDecks } from '../own/storage.ts';
+import { type CustomDeck, EMPTY_DECK, LIMITS } from '../own/deck.ts';
+import { customDecks } from '../own/storage.ts';
 import type { Props } from './context.ts';
 import { addDeck } from './deck-library.ts';
 import { TextInput } from './fields.tsx';
 
 export function DeckBar({ editing }: Props) {
   const { id, text, deck, decks, unreadable, change, open } = editing;
-  const unnamed = text('decks.unnamed');
+  const defaultName = text('decks.unnamed');
   const saved = decks.find((listed) => listed.id === id);
   const bar = useRef<HTMLFieldSetElement>(null);
   const [added, setAdded] = useState<string>();
@@ -21,15 +21,15 @@ export function DeckBar({ editing }: Props) {
     input?.focus();
     input?.select();
   }, [added]);
-  const add = (next: OwnDeck) => {
-    const { id: addedId } = addDeck(next, unnamed);
+  const add = (next: CustomDeck) => {
+    const { id: addedId } = addDeck(next, defaultName);
     open(addedId);
     setAdded(addedId);
   };
   const answerDelete = (isSure: boolean) => {
     setDeleting(false);
     if (!isSure) return;
-    ownDecks.remove(id);
+    customDecks.remove(id);
     open();
   };
   const button = (name: 'new' | 'duplicate' | 'delete', isPossible: boolean, act: () => void) => (
@@ -42,7 +42,7 @@ export function DeckBar({ editing }: Props) {
       <Select
         id={useId()}
         label={text('decks.choose')}
-        options={(saved ? decks : [...decks, { id, name: unnamed }]).map((listed) => ({
+        options={(saved ? decks : [...decks, { id, name: defaultName }]).map((listed) => ({
           value: listed.id,
           label: listed.name,
         }))}
@@ -52,7 +52,7 @@ export function DeckBar({ editing }: Props) {
       {unreadable ? null : (
         <TextInput
           label={text('decks.name')}
-          value={deck.name ?? unnamed}
+          value={deck.name ?? defaultName}
           maxLength={LIMITS.name}
           onChange={(name) => change((current) => ({ ...current, name }), 'name')}
         />
@@ -63,7 +63,7 @@ export function DeckBar({ editing }: Props) {
       {isDeleting ? (
         <Confirm
           text={text}
-          title={text('decks.deleteTitle', { name: saved?.name ?? unnamed })}
+          title={text('decks.deleteTitle', { name: saved?.name ?? defaultName })}
           warning={text('decks.deleteWarning')}
           action={text('decks.deleteConfirm')}
           onAnswer={answerDelete}

@@ -6,7 +6,7 @@ import { commandOf, type RecordedStep, WAIT_MS_MAX } from '../../course/demo/rec
 import { HighlightSelect } from '../demo/HighlightSelect.tsx';
 import { LayoutSelect } from '../demo/LayoutSelect.tsx';
 import { demoStepTexts } from '../demo/texts.ts';
-import { changedText } from '../own/changed-text.ts';
+import { describeChangedSteps } from '../own/changed-text.ts';
 import type { SlideOf } from '../own/deck.ts';
 import { TaskStatus } from '../own/TaskStatus.tsx';
 import { useDemoTask } from '../own/useDemoTask.ts';
@@ -123,7 +123,9 @@ export function DemoSteps({ editing, slide }: Props & { readonly slide: SlideOf<
           {text('demo.check')}
         </button>
         <TaskStatus text={text} task={task}>
-          {changed ? changedText(lang, steps, changed) || text('demo.unchanged') : text('demo.checkHint')}
+          {changed
+            ? describeChangedSteps(lang, steps, changed) || text('demo.unchanged')
+            : text('demo.checkHint')}
         </TaskStatus>
         {changed?.length && changed.every(({ outcome }) => outcome) ? (
           <button type="button" class="button" onClick={accept}>

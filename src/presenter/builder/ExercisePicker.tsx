@@ -64,7 +64,7 @@ export function ExercisePicker({ editing }: Props) {
   const own = useMemo(
     () =>
       files.flatMap((file): Offer[] => {
-        const offer = reader?.offerOf(file, lang);
+        const offer = reader?.readExerciseOffer(file, lang);
         return offer ? [{ ...offer, target: () => ({ kind: 'own', file }) }] : [];
       }),
     [reader],

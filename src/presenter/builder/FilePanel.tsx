@@ -7,7 +7,7 @@ import { DECK_FILE, IMAGE_TYPES, LIMITS, parseDeck } from '../own/deck.ts';
 import { deckProblemText } from '../own/problem-text.ts';
 import { exportDeck } from '../own/saved-deck.ts';
 import type { Editing, Props } from './context.ts';
-import { addDeck, sameDeck } from './deck-library.ts';
+import { addDeck, findDuplicateDeck } from './deck-library.ts';
 import { FileMessages } from './fields.tsx';
 import { imageProblemText, readImage } from './read-image.ts';
 
@@ -16,7 +16,7 @@ async function importDeck({ lang, text }: Editing, file: File): Promise<{ messag
   const read = await readText(file, DECK_FILE.bytesMax);
   const deck = 'problem' in read ? read : parseDeck(read.text);
   if ('problem' in deck) return { message: deckProblemText(lang, deck) };
-  const same = sameDeck(deck, text('decks.unnamed'));
+  const same = findDuplicateDeck(deck, text('decks.unnamed'));
   if (same) return { message: text('file.duplicate', { name: same.name }) };
   const { id, name, isSaved } = addDeck(deck, text('decks.unnamed'));
   return {

@@ -2,7 +2,7 @@
 import { X } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
-import { type DeckImage, IMAGE_TYPES, LIMITS, type OwnDeck } from '../own/deck.ts';
+import { type CustomDeck, type DeckImage, IMAGE_TYPES, LIMITS } from '../own/deck.ts';
 import type { Props } from './context.ts';
 import { withImage, withImageOn } from './edit.ts';
 import { FileMessages, IconButton, TextInput } from './fields.tsx';
@@ -18,7 +18,7 @@ function ImageRow({
   image,
 }: ImagesProps & { readonly image: DeckImage }) {
   const { name } = image;
-  const replace = (replacement: readonly DeckImage[]) => (deck: OwnDeck) => ({
+  const replace = (replacement: readonly DeckImage[]) => (deck: CustomDeck) => ({
     ...deck,
     images: deck.images?.flatMap((one) => (one.name === name ? replacement : one)),
   });

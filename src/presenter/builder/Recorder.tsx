@@ -15,7 +15,7 @@ const SECONDS_PER_STEP = 30;
 const LINK_LENGTH_MAX = 210_000;
 
 /** Returns the encoded run that the sandbox's menu passed in the URL fragment, if any. */
-export function handedOverRun(): string | undefined {
+export function runFromUrl(): string | undefined {
   const part = partInAddress(PART);
   return part.kind === 'fields' ? part.fields.run : undefined;
 }
@@ -51,7 +51,7 @@ export function Recorder({ editing: { lang, text, change, select } }: Props) {
       },
     );
   useEffect(() => {
-    const run = handedOverRun();
+    const run = runFromUrl();
     if (run !== undefined) record(run);
   }, []);
   return (

@@ -4,8 +4,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { clockText } from '../../i18n/duration.ts';
 import type { DeckSlide } from '../own/deck.ts';
 import type { Fit } from '../own/FittedBody.tsx';
-import { OwnSheet } from '../own/OwnSheet.tsx';
-import { type Choice, chosenSlides, toChoice } from '../slides.ts';
+import { CustomSlideSheet } from '../own/OwnSheet.tsx';
+import { type Choice, chosenSlides, toDeckChoice } from '../slides.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import { type Props, slideTitle } from './context.ts';
 import { toDeckSlide } from './course-slides.ts';
@@ -22,7 +22,7 @@ export function SlidePicture({ editing, slide, onFit }: PictureProps) {
     <Thumbnail key={slide.id} slideId={slide.id} />
   ) : (
     <Thumbnail key={slide.id}>
-      <OwnSheet lang={editing.lang} slide={slide} images={editing.deck.images} onFit={onFit} />
+      <CustomSlideSheet lang={editing.lang} slide={slide} images={editing.deck.images} onFit={onFit} />
     </Thumbnail>
   );
 }
@@ -49,7 +49,9 @@ function EmptyDeck({ editing: { text, change, courseSlides, modules } }: Props) 
       {(['webinar', 'talk', 'short'] as const).map((choice) => template(choice, text(`startFrom.${choice}`)))}
       <details>
         <summary>{text('startFrom.module')}</summary>
-        {modules.filter(({ id }) => id !== 'webinar').map(({ id, title }) => template(toChoice(id), title))}
+        {modules
+          .filter(({ id }) => id !== 'webinar')
+          .map(({ id, title }) => template(toDeckChoice(id), title))}
       </details>
     </div>
   );

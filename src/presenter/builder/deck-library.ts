@@ -1,6 +1,6 @@
 /** Adds custom decks to the browser's storage under unique names, and detects duplicates. */
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
-import { LIMITS, type OwnDeck } from '../own/deck.ts';
+import { type CustomDeck, LIMITS } from '../own/deck.ts';
 import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
 import { type ListedDeck, listDecks } from '../own/storage.ts';
 
@@ -14,22 +14,22 @@ function freeName(wanted: string, decks: readonly ListedDeck[]): string {
   return name;
 }
 
-export function addDeck(deck: OwnDeck, unnamed: string): ListedDeck & { readonly isSaved: boolean } {
+export function addDeck(deck: CustomDeck, defaultName: string): ListedDeck & { readonly isSaved: boolean } {
   const id = newDeckId();
-  const name = freeName(deck.name?.trim() || unnamed, listDecks(unnamed));
+  const name = freeName(deck.name?.trim() || defaultName, listDecks(defaultName));
   return { id, name, isSaved: saveDeck(id, { ...deck, name }) };
 }
 
-const contentOf = (deck: OwnDeck) => fingerprintOf({ ...deck, name: undefined });
+const contentOf = (deck: CustomDeck) => fingerprintOf({ ...deck, name: undefined });
 
 /**
  * Finds a saved deck with the same content and name, ignoring a suffix such as " (2)". If `deck` has no name, only
  * the content is compared.
  */
-export function sameDeck(deck: OwnDeck, unnamed: string): ListedDeck | undefined {
+export function findDuplicateDeck(deck: CustomDeck, defaultName: string): ListedDeck | undefined {
   const wanted = deck.name?.trim();
   const content = contentOf(deck);
-  return listDecks(unnamed).find(({ id, name }) => {
+  return listDecks(defaultName).find(({ id, name }) => {
     if (wanted && ![name, name.replace(NUMBER, '')].includes(wanted)) return false;
     const saved = loadDeck(id);
     return 'slides' in saved && contentOf(saved) === content;

@@ -5,7 +5,7 @@ import type { Lang } from '../../i18n/language.ts';
 import type { ExerciseOffer } from './context.ts';
 
 /** Returns the title, task and duration in an exercise file, or undefined if the file is invalid. */
-export function offerOf(text: string, lang: Lang): ExerciseOffer | undefined {
+export function readExerciseOffer(text: string, lang: Lang): ExerciseOffer | undefined {
   const read = readStandaloneExercise(text);
   if ('problem' in read) return undefined;
   // A slide shows no goals, so no goal texts are passed.

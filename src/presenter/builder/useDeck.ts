@@ -3,9 +3,9 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { FileProblem } from '../../course/files/problem.ts';
 import { onStorageChange, readStorage, writeStorage } from '../../widgets/ui/browser/web-storage.ts';
 import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
-import { DECK_FILE, EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from '../own/deck.ts';
+import { type CustomDeck, DECK_FILE, EMPTY_DECK, parseDeck, serializeDeck } from '../own/deck.ts';
 import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
-import { DECK_LIST_KEY, type ListedDeck, listDecks, ownDecks } from '../own/storage.ts';
+import { customDecks, DECK_LIST_KEY, type ListedDeck, listDecks } from '../own/storage.ts';
 
 const UNDO_STEPS = 50;
 /** Storage key for the id of the last opened deck, which receives recordings from the sandbox. */
@@ -14,7 +14,7 @@ const LAST_KEY = 'quorate.presenter.last-deck';
 interface OpenDeck {
   /** The deck's id. Empty until the browser's storage has been read. */
   readonly id: string;
-  readonly deck: OwnDeck;
+  readonly deck: CustomDeck;
   /** The reason why the saved deck cannot be opened. Its stored data is left untouched. */
   readonly unreadable?: FileProblem | undefined;
   /**
@@ -32,23 +32,23 @@ export interface DeckState extends OpenDeck {
    * Applies and saves an edit. Returns false if it exceeds a limit. Consecutive edits of one `group`, such as typing,
    * are undone together.
    */
-  change(edit: (deck: OwnDeck) => OwnDeck, group?: string): boolean;
+  change(edit: (deck: CustomDeck) => CustomDeck, group?: string): boolean;
   undo(): void;
   /** Opens the deck with the given id. Falls back to the oldest saved deck, then to a new, empty one. */
   open(id?: string): void;
 }
 
-function isWithinLimits(deck: OwnDeck): boolean {
+function isWithinLimits(deck: CustomDeck): boolean {
   const json = serializeDeck(deck);
   return new Blob([json]).size <= DECK_FILE.bytesMax && 'slides' in parseDeck(json);
 }
 
 function readDeck(wanted: string | undefined): OpenDeck {
-  const ids = ownDecks.ids();
+  const ids = customDecks.ids();
   const id = ids.find((one) => one === wanted) ?? ids[0] ?? newDeckId();
   const saved = loadDeck(id);
   if ('problem' in saved) return { id, deck: EMPTY_DECK, unreadable: saved };
-  return { id, deck: saved, failure: refusedEntries.has(ownDecks.keyOf(id)) ? 'unsaved' : undefined };
+  return { id, deck: saved, failure: refusedEntries.has(customDecks.keyOf(id)) ? 'unsaved' : undefined };
 }
 
 /**
@@ -62,16 +62,16 @@ function saveOpenDeckId(id: string): void {
   writeStorage(LAST_KEY, id);
 }
 
-export function useDeck(unnamed: string): DeckState {
+export function useDeck(defaultName: string): DeckState {
   const [state, setState] = useState<OpenDeck>({ id: '', deck: EMPTY_DECK });
   const [decks, setDecks] = useState<readonly ListedDeck[]>([]);
   const latest = useRef(state);
-  const earlier = useRef<{ decks: OwnDeck[]; group?: string }>({ decks: [] });
+  const earlier = useRef<{ decks: CustomDeck[]; group?: string }>({ decks: [] });
   const show = (next: OpenDeck) => {
     latest.current = next;
     setState(next);
   };
-  const list = () => setDecks(listDecks(unnamed));
+  const list = () => setDecks(listDecks(defaultName));
   const open = (id?: string) => {
     earlier.current = { decks: [] };
     show(readDeck(id));
@@ -83,9 +83,9 @@ export function useDeck(unnamed: string): DeckState {
     open(new URLSearchParams(location.search).get('id') ?? readStorage(LAST_KEY) ?? undefined);
     return onStorageChange(DECK_LIST_KEY, list);
   }, []);
-  useLayoutEffect(() => onStorageChange(ownDecks.keyOf(state.id), () => open(state.id)), [state.id]);
+  useLayoutEffect(() => onStorageChange(customDecks.keyOf(state.id), () => open(state.id)), [state.id]);
 
-  const commit = (deck: OwnDeck) => {
+  const commit = (deck: CustomDeck) => {
     const { id, deck: before } = latest.current;
     show({ id, deck, failure: saveDeck(id, deck) ? undefined : 'unsaved' });
     if (deck.name !== before.name || !decks.some((listed) => listed.id === id)) list();

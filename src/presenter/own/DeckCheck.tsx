@@ -3,7 +3,7 @@ import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
 import { Check } from '../Check.tsx';
 import { presenterTexts } from '../texts.ts';
-import { changedText } from './changed-text.ts';
+import { describeChangedSteps } from './changed-text.ts';
 import { deckProblemText } from './problem-text.ts';
 import { loadDeck } from './saved-deck.ts';
 import { TaskStatus } from './TaskStatus.tsx';
@@ -29,7 +29,8 @@ export function DeckCheck({ lang, id }: { readonly lang: Lang; readonly id: stri
       const found: string[] = [];
       for (const demo of demos) {
         const changed = yield* checkDemo(demo, lang);
-        if (changed.length > 0) found.push(`${demo.title}: ${changedText(lang, demo.steps, changed)}`);
+        if (changed.length > 0)
+          found.push(`${demo.title}: ${describeChangedSteps(lang, demo.steps, changed)}`);
       }
       return found.join(' ');
     }, setProblems);

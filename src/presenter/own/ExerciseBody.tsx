@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../../widgets/ui/frame/public-address.ts';
-import { readableAddress } from '../audience-address.ts';
+import { readableUrl } from '../audience-address.ts';
 import { QrCode } from '../QrCode.tsx';
 import type { SlideOf } from './deck.ts';
 import { exercisePath } from './exercise-path.ts';
@@ -16,7 +16,7 @@ import { deckTexts } from './texts.ts';
  */
 const SCANNABLE_LENGTH = 1000;
 
-export const isScannable = (address: string) => address.length <= SCANNABLE_LENGTH;
+export const isScannable = (url: string) => url.length <= SCANNABLE_LENGTH;
 
 /** The page whose URL is short enough to type. A drill's case number or a custom exercise's file is entered there. */
 function typedPage({ exercise }: SlideOf<'exercise'>): string {
@@ -43,8 +43,8 @@ export function ExerciseBody({ lang, slide, ...options }: Props) {
   const text = deckTexts(lang);
   const { exercise } = slide;
   useStorageChanges();
-  const address = publicAddress(useMemo(() => exercisePath(lang, exercise), [exercise]));
-  const typed = readableAddress(publicAddress(pagePath(lang, typedPage(slide))));
+  const url = publicAddress(useMemo(() => exercisePath(lang, exercise), [exercise]));
+  const typed = readableUrl(publicAddress(pagePath(lang, typedPage(slide))));
   return (
     <div class="own-exercise">
       <p class="own-now">
@@ -55,14 +55,14 @@ export function ExerciseBody({ lang, slide, ...options }: Props) {
       </p>
       <TextBody source={slide.body} {...options} />
       <div class="own-code">
-        {isScannable(address) ? (
-          <QrCode address={address} label={text('exercise.code')} />
+        {isScannable(url) ? (
+          <QrCode address={url} label={text('exercise.code')} />
         ) : (
           <p>{text('exercise.tooLong')}</p>
         )}
       </div>
       <p class="own-address">
-        <a href={address} target="_blank" rel="noopener">
+        <a href={url} target="_blank" rel="noopener">
           {typed}
         </a>
         {exercise.kind === 'drill' ? (

@@ -9,9 +9,9 @@ import { TextBody, type TextOptions } from './TextBody.tsx';
 import { deckTexts } from './texts.ts';
 import { useQuestion } from './useQuestion.ts';
 
-export type OwnSlide = Exclude<DeckSlide, { kind: 'course' }>;
+export type CustomSlide = Exclude<DeckSlide, { kind: 'course' }>;
 
-export function titleOf(slide: OwnSlide, lang: Lang): string {
+export function titleOf(slide: CustomSlide, lang: Lang): string {
   return (slide.kind !== 'question' && slide.title.trim()) || deckTexts(lang)(`kind.${slide.kind}`);
 }
 
@@ -54,12 +54,12 @@ function DemoOutline({ slide }: { readonly slide: SlideOf<'demo'> }) {
 
 interface Props extends TextOptions {
   readonly lang: Lang;
-  readonly slide: OwnSlide;
+  readonly slide: CustomSlide;
   /** The running demo. Without it, a demo slide lists its steps. */
   readonly demo?: ComponentChildren;
 }
 
-export function OwnSheet({ lang, slide, demo, ...options }: Props) {
+export function CustomSlideSheet({ lang, slide, demo, ...options }: Props) {
   return (
     <div class="slide-sheet" data-own={slide.kind}>
       <h2>{titleOf(slide, lang)}</h2>

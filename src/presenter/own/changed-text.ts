@@ -8,7 +8,7 @@ import { deckTexts } from './texts.ts';
  * Describes how a demo's replay differs from its recording: one sentence for each changed outcome, and for each
  * highlighted line that is no longer printed.
  */
-export function changedText(
+export function describeChangedSteps(
   lang: Lang,
   steps: readonly RecordedStep[],
   changed: readonly ChangedStep[],

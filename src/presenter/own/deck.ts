@@ -4,8 +4,8 @@ import { LAYOUTS } from '../../course/demo/plan.ts';
 import { recordedStep, STEPS_MAX } from '../../course/demo/recording.ts';
 import type { FileProblem } from '../../course/files/problem.ts';
 import {
+  declaredFileKind,
   type FileFormat,
-  namedKind,
   parseFields,
   readVersioned,
   writeVersioned,
@@ -53,7 +53,7 @@ const exerciseTarget = z.discriminatedUnion('kind', [
   /** A custom exercise. `file` is the content of its exercise file. */
   z.object({
     kind: z.literal('own'),
-    file: text(1_000_000).check(z.refine((file) => namedKind(file) === 'exercise')),
+    file: text(1_000_000).check(z.refine((file) => declaredFileKind(file) === 'exercise')),
   }),
 ]);
 
@@ -142,19 +142,19 @@ const schema = z.object({
   ),
 });
 
-export type OwnDeck = z.infer<typeof schema>;
+export type CustomDeck = z.infer<typeof schema>;
 export type DeckSlide = z.infer<typeof slide>;
 export type SlideOf<Kind extends DeckSlide['kind']> = Extract<DeckSlide, { kind: Kind }>;
 export type DeckImage = z.infer<typeof image>;
 export type ExerciseTarget = z.infer<typeof exerciseTarget>;
 
-export const EMPTY_DECK: OwnDeck = { slides: [] };
+export const EMPTY_DECK: CustomDeck = { slides: [] };
 
-export function serializeDeck(deck: OwnDeck): string {
+export function serializeDeck(deck: CustomDeck): string {
   return writeVersioned(DECK_FILE, deck);
 }
 
-export function parseDeck(json: string): OwnDeck | FileProblem {
+export function parseDeck(json: string): CustomDeck | FileProblem {
   const read = readVersioned(json, DECK_FILE);
   if ('problem' in read) return read;
   const deck = parseFields(schema, read.version === 1 ? migrateVersion1(read.data) : read.data);

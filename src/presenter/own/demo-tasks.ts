@@ -14,7 +14,7 @@ import { type Start, toStart } from '../../course/start/start.ts';
 import '../../shell/programs/index.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { buildCluster, openSessions } from '../../widgets/workbench/scene/cluster-scene.ts';
-import { isLimit, limitText } from '../../widgets/workbench/scene/notice-text.ts';
+import { isLimitProblem, limitText } from '../../widgets/workbench/scene/notice-text.ts';
 import { sceneTexts } from '../../widgets/workbench/scene/texts.ts';
 import type { SlideOf } from './deck.ts';
 import { actionText } from './step-action.ts';
@@ -24,7 +24,7 @@ export type Demo = Pick<SlideOf<'demo'>, 'start' | 'hosts' | 'steps'>;
 
 const TITLE_LENGTH = 60;
 
-function* begin(start: Start, lang: Lang) {
+function* startSimulation(start: Start, lang: Lang) {
   const simulation = yield* buildCluster(start);
   openSessions(simulation, lang);
   return simulation;
@@ -37,7 +37,7 @@ const shorten = (title: string) =>
 export function* recordDemo(saved: string, lang: Lang): Task<Demo | string> {
   const text = deckTexts(lang);
   const decoded = yield* readRun(saved);
-  if (!decoded.ok && isLimit(decoded.problem))
+  if (!decoded.ok && isLimitProblem(decoded.problem))
     return limitText(sceneTexts(lang), decoded.problem, decoded.detail);
   if (!decoded.ok || decoded.isCut) return text('record.unreadable');
   const { run } = decoded;
@@ -46,7 +46,11 @@ export function* recordDemo(saved: string, lang: Lang): Task<Demo | string> {
   const { entries, stop } = checkEntries(simulation, run);
   if (stop) return text('record.unreadable');
   const startMs = run.startMs ?? simulation.startMs;
-  const steps = yield* recordSteps(() => begin(start, lang), { entries, startMs, endMs: run.endMs });
+  const steps = yield* recordSteps(() => startSimulation(start, lang), {
+    entries,
+    startMs,
+    endMs: run.endMs,
+  });
   if (typeof steps === 'string') return text(`record.${steps}`);
   const hosts = Object.keys(simulation.world.hardware.hosts);
   return {
@@ -57,9 +61,9 @@ export function* recordDemo(saved: string, lang: Lang): Task<Demo | string> {
 }
 
 export function* checkDemo({ start, steps }: Demo, lang: Lang): Task<ChangedStep[]> {
-  return yield* checkRecording(yield* begin(start, lang), steps);
+  return yield* checkRecording(yield* startSimulation(start, lang), steps);
 }
 
 export function* replayDemo({ start, steps }: Demo, lang: Lang): Task<ReplayedStep[]> {
-  return yield* replayRecording(yield* begin(start, lang), steps);
+  return yield* replayRecording(yield* startSimulation(start, lang), steps);
 }

@@ -16,9 +16,9 @@ parserWithoutTables.validateLink = parser.validateLink;
  */
 const CELLS_MAX = 1000;
 
-const WEB_ADDRESS = /^https?:\/\/./i;
+const WEB_URL = /^https?:\/\/./i;
 /** Matches a path or URL, as opposed to a bare file name. */
-const ADDRESS = /[:/\\]/;
+const PATH_OR_URL = /[:/\\]/;
 
 export interface MarkdownIssue {
   readonly issue: 'remote-image' | 'unknown-image' | 'no-alt' | 'link' | 'large-table';
@@ -54,13 +54,13 @@ function toTree(tokens: readonly Token[]): Branch[] {
   return top;
 }
 
-const addressIn = (token: Token, attribute: string) => String(token.attrGet(attribute) ?? '');
+const attributeOf = (token: Token, attribute: string) => String(token.attrGet(attribute) ?? '');
 const plainText = ({ token, children }: Branch): string =>
   children.length > 0 ? children.map(plainText).join('') : token.content;
 
 function toImage(branch: Branch, { images, issues }: Context): ComponentChild {
-  const target = parser.normalizeLinkText(addressIn(branch.token, 'src'));
-  const isAddress = ADDRESS.test(target);
+  const target = parser.normalizeLinkText(attributeOf(branch.token, 'src'));
+  const isAddress = PATH_OR_URL.test(target);
   const image = isAddress ? undefined : images.find(({ name }) => name === imageName(target));
   const alt = plainText(branch) || (image?.alt.trim() ?? '');
   if (!image) {
@@ -98,13 +98,13 @@ function toElement(branch: Branch, context: Context): ComponentChild {
     case 'ordered_list_open':
       return <ol start={Number(token.attrGet('start') ?? 1)}>{children}</ol>;
     case 'link_open': {
-      const href = addressIn(token, 'href');
-      if (WEB_ADDRESS.test(href)) return h('a', { href, target: '_blank', rel: 'noreferrer' }, children);
+      const href = attributeOf(token, 'href');
+      if (WEB_URL.test(href)) return h('a', { href, target: '_blank', rel: 'noreferrer' }, children);
       context.issues.push({ issue: 'link', target: parser.normalizeLinkText(href) });
       return children;
     }
     default: {
-      const align = /left|center|right/.exec(addressIn(token, 'style'))?.[0];
+      const align = /left|center|right/.exec(attributeOf(token, 'style'))?.[0];
       return token.hidden ? children : h(token.tag, { 'data-align': align }, ...children);
     }
   }

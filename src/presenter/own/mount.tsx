@@ -4,14 +4,14 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
-import type { OwnDeck, SlideOf } from './deck.ts';
+import type { CustomDeck, SlideOf } from './deck.ts';
 import { registerDeckDemos } from './demo-plan.ts';
 import { exercisePath } from './exercise-path.ts';
-import { OwnSheet, type OwnSlide, titleOf } from './OwnSheet.tsx';
+import { type CustomSlide, CustomSlideSheet, titleOf } from './OwnSheet.tsx';
 import { deckProblemText } from './problem-text.ts';
 import { Answer } from './QuestionBody.tsx';
 import { loadDeck } from './saved-deck.ts';
-import { deckInAddress, SINGLE_DECK } from './storage.ts';
+import { deckIdFromUrl, LEGACY_DECK_ID } from './storage.ts';
 import { deckTexts } from './texts.ts';
 import { useQuestion } from './useQuestion.ts';
 import { escapeMarkdown } from './version-1.ts';
@@ -25,12 +25,12 @@ function AnswerNote({ lang, slide }: { readonly lang: Lang; readonly slide: Slid
 
 interface SlideProps {
   readonly lang: Lang;
-  readonly slide: OwnSlide;
-  readonly images: OwnDeck['images'];
+  readonly slide: CustomSlide;
+  readonly images: CustomDeck['images'];
   readonly Player: typeof import('./RecordedDemo.tsx').RecordedDemo | undefined;
 }
 
-function OwnSlideContent({ lang, slide, images, Player }: SlideProps) {
+function CustomSlideContent({ lang, slide, images, Player }: SlideProps) {
   const frame = useRef<HTMLDivElement>(null);
   // A demo builds its cluster when its slide first appears, in the preview or on screen.
   const [hasAppeared, setAppeared] = useState(false);
@@ -46,7 +46,7 @@ function OwnSlideContent({ lang, slide, images, Player }: SlideProps) {
   return (
     <>
       <div class="slide-frame" ref={frame}>
-        <OwnSheet lang={lang} slide={slide} images={images} demo={demo} />
+        <CustomSlideSheet lang={lang} slide={slide} images={images} demo={demo} />
       </div>
       <fieldset class="slide-notes own-notes" aria-label={deckTexts(lang)('notes')}>
         {paragraphs(slide.notes).map((line, index) => (
@@ -58,9 +58,9 @@ function OwnSlideContent({ lang, slide, images, Player }: SlideProps) {
   );
 }
 
-const SlideRoot = withErrorBoundary(OwnSlideContent);
+const SlideRoot = withErrorBoundary(CustomSlideContent);
 
-function addOwnSlide(props: SlideProps): HTMLElement {
+function addCustomSlide(props: SlideProps): HTMLElement {
   const { lang, slide } = props;
   const section = Object.assign(document.createElement('section'), { id: slide.id, className: 'slide' });
   section.dataset.title = titleOf(slide, lang);
@@ -94,10 +94,10 @@ function addLogo(section: HTMLElement, src: string): void {
 }
 
 /** The saved deck, or one slide that says why there is none. */
-function deckToShow(lang: Lang): OwnDeck {
+function deckToShow(lang: Lang): CustomDeck {
   const text = deckTexts(lang);
-  const deck = loadDeck(deckInAddress());
-  const isShown = ({ kind, id }: OwnDeck['slides'][number]) =>
+  const deck = loadDeck(deckIdFromUrl());
+  const isShown = ({ kind, id }: CustomDeck['slides'][number]) =>
     kind !== 'course' || document.getElementById(id);
   if ('slides' in deck && deck.slides.some(isShown)) return deck;
   const body = escapeMarkdown('slides' in deck ? text('none.body') : deckProblemText(lang, deck));
@@ -106,16 +106,16 @@ function deckToShow(lang: Lang): OwnDeck {
 }
 
 /** Returns the name under which windows that show this custom deck synchronise with each other. */
-export function ownTalkName(): string {
-  const id = deckInAddress();
-  return id === SINGLE_DECK ? 'own' : `own:${id}`;
+export function customTalkName(): string {
+  const id = deckIdFromUrl();
+  return id === LEGACY_DECK_ID ? 'own' : `own:${id}`;
 }
 
 /**
  * Adds the custom deck to the page and returns the ids of its slides in order. In the print view, demos only list
  * their steps.
  */
-export async function mountOwnDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
+export async function mountCustomDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
   const { slides, logo, images } = deckToShow(lang);
   registerDeckDemos(slides);
   const hasDemo = !isPrint && slides.some(({ kind }) => kind === 'demo');
@@ -124,7 +124,7 @@ export async function mountOwnDeck(lang: Lang, isPrint: boolean): Promise<readon
     : undefined;
   return slides.flatMap((slide) => {
     const section =
-      slide.kind === 'course' ? editCourseSlide(slide) : addOwnSlide({ lang, slide, images, Player });
+      slide.kind === 'course' ? editCourseSlide(slide) : addCustomSlide({ lang, slide, images, Player });
     if (!section) return [];
     section.dataset.seconds = String(slide.seconds);
     if ('reveal' in slide && slide.reveal) section.dataset.reveal = 'items';

@@ -3,26 +3,26 @@ import { fileNameOf } from '../../course/files/file-name.ts';
 import type { FileProblem } from '../../course/files/problem.ts';
 import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
-import { EMPTY_DECK, type OwnDeck, parseDeck, serializeDeck } from './deck.ts';
-import { ownDecks } from './storage.ts';
+import { type CustomDeck, EMPTY_DECK, parseDeck, serializeDeck } from './deck.ts';
+import { customDecks } from './storage.ts';
 
 export const deckFileName = (name = '') => fileNameOf(['deck', name], 'json');
 
 /** Generates a random deck id. It avoids `randomUUID()`, which is unavailable over plain HTTP. */
 export const newDeckId = () => crypto.getRandomValues(new Uint32Array(1)).join('');
 
-export function loadDeck(id: string): OwnDeck | FileProblem {
-  const text = ownDecks.read(id);
+export function loadDeck(id: string): CustomDeck | FileProblem {
+  const text = customDecks.read(id);
   return text === undefined ? EMPTY_DECK : parseDeck(text);
 }
 
 /** Saves a deck in the browser. Returns false if the browser refuses to store it. */
-export function saveDeck(id: string, deck: OwnDeck): boolean {
-  return ownDecks.write(id, serializeDeck(deck), deckFileName(deck.name));
+export function saveDeck(id: string, deck: CustomDeck): boolean {
+  return customDecks.write(id, serializeDeck(deck), deckFileName(deck.name));
 }
 
-export function exportDeck(id: string, deck: OwnDeck): void {
+export function exportDeck(id: string, deck: CustomDeck): void {
   saveJsonFile(deckFileName(deck.name), serializeDeck(deck));
-  const refused = refusedEntries.get(ownDecks.keyOf(id));
+  const refused = refusedEntries.get(customDecks.keyOf(id));
   if (refused) refused.isExported = true;
 }

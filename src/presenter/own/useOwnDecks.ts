@@ -1,22 +1,22 @@
 /** The presenter's custom decks as options of the deck chooser. */
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { deckInAddress, deckQuery, type ListedDeck, listDecks, SINGLE_DECK } from './storage.ts';
+import { deckIdFromUrl, deckQuery, LEGACY_DECK_ID, type ListedDeck, listDecks } from './storage.ts';
 
-export function useOwnDecks(unnamed: string) {
+export function useCustomDecks(defaultName: string) {
   const [saved, setSaved] = useState<readonly ListedDeck[]>([]);
   const [wanted, setWanted] = useState<string>();
   useLayoutEffect(() => {
-    const list = () => setSaved(listDecks(unnamed));
+    const list = () => setSaved(listDecks(defaultName));
     list();
-    setWanted(deckInAddress());
+    setWanted(deckIdFromUrl());
     const listening = new AbortController();
     // Refresh the list when the builder saves in another tab, or when the user returns from it with the Back button.
     for (const type of ['storage', 'pageshow']) addEventListener(type, list, { signal: listening.signal });
     return () => listening.abort();
   }, []);
-  const decks = saved.length > 0 ? saved : [{ id: SINGLE_DECK, name: unnamed }];
+  const decks = saved.length > 0 ? saved : [{ id: LEGACY_DECK_ID, name: defaultName }];
   const optionOf = (id: string) => (id === decks[0]?.id ? 'own' : `own:${id}`);
-  const id = (decks.find((deck) => deck.id === wanted) ?? decks[0])?.id ?? SINGLE_DECK;
+  const id = (decks.find((deck) => deck.id === wanted) ?? decks[0])?.id ?? LEGACY_DECK_ID;
   return {
     id,
     query: deckQuery(id),

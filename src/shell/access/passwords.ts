@@ -13,7 +13,7 @@ function partsOf(userid: string): readonly [name: string, realm: string] {
 }
 
 /** Verifies a user's password on this host. */
-export function isPassword(world: World, host: string, userid: string, password: string): boolean {
+export function verifyPassword(world: World, host: string, userid: string, password: string): boolean {
   const [name, realm] = partsOf(userid);
   if (realm === 'pam') return name === 'root' && password === world.os[host]?.rootPassword;
   const lines = (readText(world, host, PASSWORDS) ?? '').split('\n');

@@ -1,7 +1,7 @@
 /** Response schemas of the `/access` endpoints. */
-import { flag, integer, optional, type Returns, text } from '../api/schema.ts';
+import { flag, integer, optional, type ResponseSchema, text } from '../api/schema.ts';
 
-export const users: Returns = {
+export const users: ResponseSchema = {
   kind: 'list',
   child: 'userid',
   properties: {
@@ -18,21 +18,21 @@ export const users: Returns = {
     tokens: optional(text),
   },
 };
-export const groups: Returns = {
+export const groups: ResponseSchema = {
   kind: 'list',
   child: 'groupid',
   properties: { groupid: text, comment: optional(text), users: optional(text) },
 };
-export const roles: Returns = {
+export const roles: ResponseSchema = {
   kind: 'list',
   child: 'roleid',
   properties: { roleid: text, privs: optional(text), special: optional(flag) },
 };
-export const permissions: Returns = {
+export const permissions: ResponseSchema = {
   kind: 'list',
   properties: { path: text, roleid: text, type: text, ugid: text, propagate: optional(flag) },
 };
-export const realms: Returns = {
+export const realms: ResponseSchema = {
   kind: 'list',
   child: 'realm',
   properties: { realm: text, type: text, comment: optional(text), tfa: optional(text) },

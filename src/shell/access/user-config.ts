@@ -87,7 +87,11 @@ function permissionsOf([propagate, path = '', ids, roles]: readonly string[]): r
 }
 
 /** Parses the lines of one kind into a record keyed by name. */
-function named<T>(lines: readonly (readonly string[])[], kind: string, read: (data: readonly string[]) => T) {
+function parseEntries<T>(
+  lines: readonly (readonly string[])[],
+  kind: string,
+  read: (data: readonly string[]) => T,
+) {
   const own = lines.filter(([first]) => first === kind);
   return Object.fromEntries(own.map(([, name = '', ...data]) => [name, read(data)]));
 }
@@ -103,7 +107,7 @@ export function readUserConfig(text: string): UserConfig {
   return {
     users: {
       'root@pam': NEW_USER,
-      ...named(
+      ...parseEntries(
         lines,
         'user',
         ([enable, expire, first = '', last = '', email = '', comment = '', keys = '']) => ({
@@ -117,21 +121,21 @@ export function readUserConfig(text: string): UserConfig {
         }),
       ),
     },
-    tokens: named(lines, 'token', ([expire, separate, comment = '']) => ({
+    tokens: parseEntries(lines, 'token', ([expire, separate, comment = '']) => ({
       expire: Number(expire) || 0,
       isSeparate: separate === '1',
       comment: decodeText(comment),
     })),
-    groups: named(lines, 'group', ([users, comment = '']) => ({
+    groups: parseEntries(lines, 'group', ([users, comment = '']) => ({
       users: readList(users),
       comment: decodeText(comment),
     })),
-    pools: named(lines, 'pool', ([comment = '', vmids, storages]) => ({
+    pools: parseEntries(lines, 'pool', ([comment = '', vmids, storages]) => ({
       comment: decodeText(comment),
       vmids: readList(vmids),
       storages: readList(storages),
     })),
-    roles: named(lines, 'role', ([privileges]) => readList(privileges)),
+    roles: parseEntries(lines, 'role', ([privileges]) => readList(privileges)),
     permissions: lines.filter(([kind]) => kind === 'acl').flatMap(([, ...data]) => permissionsOf(data)),
   };
 }

@@ -39,7 +39,7 @@ import { nodeRows } from './nodes.ts';
 import { poolsOf } from './pools.ts';
 import { replicationJob, replicationJobRows, replicationStatusRows } from './replication.ts';
 import { clusterResources, poolContents } from './resources.ts';
-import type { ApiValue, Returns } from './schema.ts';
+import type { ApiValue, ResponseSchema } from './schema.ts';
 import * as schemas from './schemas.ts';
 import {
   storageConfig,
@@ -57,7 +57,7 @@ import { zfsPoolRows } from './zfs-pools.ts';
 export type ApiParameters = Readonly<Record<string, string>>;
 
 export interface Endpoint {
-  readonly returns: Returns;
+  readonly returns: ResponseSchema;
   readonly options?: readonly OptionDeclaration[];
   /**
    * Computes the response. Below `/nodes/{node}`, `host` is that node.

@@ -58,10 +58,10 @@ export function networkRows(world: World, host: string, wanted?: string): readon
   const views = interfacesOf(world, host);
   const stanzas = stanzasOf(text);
   const named = new Set(stanzas.map(({ name }) => name));
-  const unnamed = views
+  const unconfigured = views
     .filter(({ kind, name }) => kind === 'card' && !named.has(name))
     .map(({ name }) => ({ name, method: 'manual', options: {} }));
-  const rows = [...stanzas, ...unnamed].map((stanza, at): ApiObject => {
+  const rows = [...stanzas, ...unconfigured].map((stanza, at): ApiObject => {
     const { name, method, options } = stanza;
     const view = views.find((one) => one.name === name);
     const bridge = Object.entries(options).filter(([key]) => /^(?:bridge|bond)_/.test(key));

@@ -1,7 +1,7 @@
 import type { World } from '../../simulator/cluster.ts';
 import { PROCESSORS, processorModel } from '../../simulator/hardware/processors.ts';
 import { rootSpace } from '../../simulator/os/files/local-space.ts';
-import { release } from '../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../simulator/os/release.ts';
 import { memoryOf, swapUsage } from '../programs/processes/memory.ts';
 import { processorLoad } from './nodes.ts';
 
@@ -40,7 +40,7 @@ export function nodeStatus(world: World, node: string): NodeStatus {
   const { total, used, free, available } = memoryOf(world, node);
   const { usedBytes: taken, freeBytes: left } = rootSpace(world, node);
 
-  const { release: kernel, version } = release(os);
+  const { release: kernel, version } = kernelReleaseOf(os);
   return {
     cpu: processorLoad(world, node),
     cpuinfo: {

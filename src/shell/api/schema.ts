@@ -24,7 +24,7 @@ export interface Property {
 export type Properties = Readonly<Record<string, Property>>;
 
 /** The schema of a response. If `properties` is empty, all fields present are shown. */
-export type Returns =
+export type ResponseSchema =
   | {
       readonly kind: 'list';
       readonly properties: Properties /** The property that names the child path. */;

@@ -8,26 +8,26 @@ import {
   number,
   optional,
   type Properties,
-  type Returns,
+  type ResponseSchema,
   text,
   timestamp,
   titled,
 } from './schema.ts';
 
-function list(properties: Properties, child?: string): Returns {
+function list(properties: Properties, child?: string): ResponseSchema {
   return { kind: 'list', properties, ...(child === undefined ? {} : { child }) };
 }
 
-export const anyObject: Returns = { kind: 'object', properties: {} };
+export const anyObject: ResponseSchema = { kind: 'object', properties: {} };
 
 /** A list that shows all fields present. `child` is the property that names the child path. */
-export function anyRows(child?: string): Returns {
+export function anyRows(child?: string): ResponseSchema {
   return list({}, child);
 }
 
 export const configuredNodes = list({ node: text }, 'node');
 
-export const time: Returns = {
+export const time: ResponseSchema = {
   kind: 'object',
   properties: {
     localtime: { type: 'integer', renderer: 'utc-timestamp' },
@@ -36,7 +36,7 @@ export const time: Returns = {
   },
 };
 
-export const version: Returns = {
+export const version: ResponseSchema = {
   kind: 'object',
   properties: { console: optional(text), release: text, repoid: text, version: text },
 };
@@ -141,7 +141,7 @@ export const nodeTasks = list(
 
 export const taskLog = list({ n: integer, t: text });
 
-export const taskStatus: Returns = {
+export const taskStatus: ResponseSchema = {
   kind: 'object',
   properties: {
     id: text,
@@ -213,9 +213,9 @@ const container: Properties = {
 };
 
 export const vms = list(vm, 'vmid');
-export const vmStatus: Returns = { kind: 'object', properties: { ...vm, ha: text } };
+export const vmStatus: ResponseSchema = { kind: 'object', properties: { ...vm, ha: text } };
 export const containers = list(container, 'vmid');
-export const containerStatus: Returns = { kind: 'object', properties: { ...container, ha: text } };
+export const containerStatus: ResponseSchema = { kind: 'object', properties: { ...container, ha: text } };
 
 export const zfsPools = list(
   { alloc: integer, dedup: number, frag: integer, free: integer, health: text, name: text, size: integer },

@@ -7,7 +7,7 @@ import type { ShellContext } from '../types.ts';
  * Decides at random, using the disk's error rate, whether a request fails. If so, emits `os.io-error` for the kernel
  * log and returns true.
  */
-export function failsRequest(
+export function injectIoError(
   ctx: ShellContext,
   host: string,
   device: BlockDevice,

@@ -136,13 +136,13 @@ export function blockNodes(world: World, host: string): readonly BlockNode[] {
 }
 
 /** Flattens the nodes depth-first. */
-export function withChildren(nodes: readonly BlockNode[]): readonly BlockNode[] {
-  return nodes.flatMap((node) => [node, ...withChildren(node.children)]);
+export function flattenBlockNodes(nodes: readonly BlockNode[]): readonly BlockNode[] {
+  return nodes.flatMap((node) => [node, ...flattenBlockNodes(node.children)]);
 }
 
 /** Finds a block device by its path or by a symlink to it. */
 export function blockNode(world: World, host: string, path: string): BlockNode | undefined {
-  return withChildren(blockNodes(world, host)).find(
+  return flattenBlockNodes(blockNodes(world, host)).find(
     (node) => node.path === path || node.links.includes(path),
   );
 }

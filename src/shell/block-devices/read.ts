@@ -7,7 +7,7 @@ import type { FileResult } from '../../simulator/os/types.ts';
 import { readVolume, volumeAt } from '../../simulator/zfs/dataset/volume-device.ts';
 import { catchUpWorkloads } from '../../simulator/zfs/guest-workload.ts';
 import type { ShellContext } from '../types.ts';
-import { failsRequest } from './errors.ts';
+import { injectIoError } from './errors.ts';
 
 /** Reads bytes [from, to). Returns fewer at the end of the device. */
 export type ByteSource = (from: number, to: number) => FileResult<string>;
@@ -34,7 +34,7 @@ export function deviceSource(ctx: ShellContext, host: string, path: string): Byt
   const seed = textSeed(`${device.medium}@${device.startBytes}`) >>> 0;
   const read = sizedSource(device.sizeBytes, (from, to) => randomContent(seed, from, to - from));
   return (from, to) =>
-    from < device.sizeBytes && failsRequest(ctx, host, device, 'read', from)
+    from < device.sizeBytes && injectIoError(ctx, host, device, 'read', from)
       ? { ok: false, errno: 'EIO' }
       : read(from, to);
 }

@@ -8,16 +8,16 @@ import type { PartialWrite } from '../../simulator/zfs/dataset/partial-write.ts'
 import { volumeAt, writeVolume } from '../../simulator/zfs/dataset/volume-device.ts';
 import type { ShellContext } from '../types.ts';
 import { rereadUnlessBusy } from './busy.ts';
-import { failsRequest } from './errors.ts';
+import { injectIoError } from './errors.ts';
 
 /** Writes as much as fits at a byte offset. */
-export type ByteTarget = (at: number, part: string) => PartialWrite;
+export type ByteTarget = (at: number, data: string) => PartialWrite;
 
 /** Truncates a write at the end of the device and reports ENOSPC. */
-function beforeEnd(sizeBytes: number, at: number, part: string, write: ByteTarget): PartialWrite {
+function writeWithinBounds(sizeBytes: number, at: number, data: string, write: ByteTarget): PartialWrite {
   const remaining = sizeBytes - at;
-  if (byteLength(part) <= remaining) return write(at, part);
-  const written = remaining > 0 ? write(at, sliceContent(part, 0, remaining)) : { bytes: 0 };
+  if (byteLength(data) <= remaining) return write(at, data);
+  const written = remaining > 0 ? write(at, sliceContent(data, 0, remaining)) : { bytes: 0 };
   return { errno: 'ENOSPC', ...written };
 }
 
@@ -29,24 +29,24 @@ function diskOf(ctx: ShellContext, host: string, { disk }: BlockDevice): Disk | 
 export function deviceTarget(ctx: ShellContext, host: string, path: string): ByteTarget | undefined {
   if (!path.startsWith('/dev/')) return undefined;
   if (volumeAt(ctx.world, host, path)) {
-    return (at, part) => {
+    return (at, data) => {
       const volume = volumeAt(ctx.world, host, path);
       if (!volume) return { bytes: 0, errno: 'ENOENT' };
       const write: ByteTarget = (from, fitting) => writeVolume(ctx, host, volume, from, fitting);
-      return beforeEnd(volume.sizeBytes, at, part, write);
+      return writeWithinBounds(volume.sizeBytes, at, data, write);
     };
   }
   const device = blockDevice(ctx.world, host, path);
   if (!device) return undefined;
-  const write: ByteTarget = (at, part) => {
-    if (failsRequest(ctx, host, device, 'write', at)) return { bytes: 0, errno: 'EIO' };
+  const write: ByteTarget = (at, data) => {
+    if (injectIoError(ctx, host, device, 'write', at)) return { bytes: 0, errno: 'EIO' };
     const disk = diskOf(ctx, host, device);
     const table = disk?.table;
     if (disk?.isOsd) disk.isOsdOverwritten = true;
-    emitOverwritten(ctx, host, device, at, at + byteLength(part));
+    emitOverwritten(ctx, host, device, at, at + byteLength(data));
     // udev rereads the partition table when the writer closes the disk.
     if (device.disk && table !== diskOf(ctx, host, device)?.table) rereadUnlessBusy(ctx, host, device.disk);
-    return { bytes: byteLength(part) };
+    return { bytes: byteLength(data) };
   };
-  return (at, part) => beforeEnd(device.sizeBytes, at, part, write);
+  return (at, data) => writeWithinBounds(device.sizeBytes, at, data, write);
 }

@@ -104,13 +104,13 @@ function* valuesOf(
   part: Exclude<WordPart, { kind: 'text' }>,
 ): Expansion<readonly string[]> {
   if (part.kind === 'command') return [(yield* shell.substitute(part.source)).replace(/\n+$/, '')];
-  if (part.kind === 'arithmetic') return [(yield* evaluateSource(shell, part.source)).toString()];
+  if (part.kind === 'arithmetic') return [(yield* expandAndEvaluate(shell, part.source)).toString()];
   if (!part.operation && (part.name === '@' || part.name === '*')) return shell.environment.parameters;
   return [yield* parameterValue(shell, part.name, part.operation, part.isQuoted)];
 }
 
 /** Performs the `$` expansions in an arithmetic expression, then evaluates it. */
-export function* evaluateSource(shell: ExpansionContext, source: string): Expansion<bigint> {
+export function* expandAndEvaluate(shell: ExpansionContext, source: string): Expansion<bigint> {
   const text = yield* expandToText(shell, quotedWord(source));
   return evaluate(text, {
     get: (name) => shell.dynamicVariable(name) ?? getVariable(shell.environment, name) ?? '',
@@ -189,8 +189,8 @@ function* changedValue(
   if (operator === 'length') return String([...value].length);
   if (operator === 'indirect') return getVariable(shell.environment, value) ?? '';
   if (operator === ':') {
-    const offset = Number(yield* evaluateSource(shell, first));
-    const length = second === undefined ? undefined : Number(yield* evaluateSource(shell, second));
+    const offset = Number(yield* expandAndEvaluate(shell, first));
+    const length = second === undefined ? undefined : Number(yield* expandAndEvaluate(shell, second));
     return substring(value, offset, length);
   }
   if (operator.startsWith('^') || operator.startsWith(',')) return changeCase(value, operator);

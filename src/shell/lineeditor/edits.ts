@@ -1,5 +1,13 @@
 /** Editing commands for readline's Emacs key bindings. */
-import { after, before, type Line, spacedWordStart, withText, wordEnd, wordStart } from './line.ts';
+import {
+  type Line,
+  nextCharIndex,
+  previousCharIndex,
+  spacedWordStart,
+  withText,
+  wordEnd,
+  wordStart,
+} from './line.ts';
 
 function moveTo(line: Line, cursor: number): Line {
   return withText(line, line.text, cursor);
@@ -30,10 +38,10 @@ function transpose(line: Line): Line {
 type Edit = (line: Line) => Line;
 
 const PLAIN: Readonly<Record<string, Edit>> = {
-  Backspace: (line) => remove(line, before(line.text, line.cursor), line.cursor),
-  Delete: (line) => remove(line, line.cursor, after(line.text, line.cursor)),
-  ArrowLeft: (line) => moveTo(line, before(line.text, line.cursor)),
-  ArrowRight: (line) => moveTo(line, after(line.text, line.cursor)),
+  Backspace: (line) => remove(line, previousCharIndex(line.text, line.cursor), line.cursor),
+  Delete: (line) => remove(line, line.cursor, nextCharIndex(line.text, line.cursor)),
+  ArrowLeft: (line) => moveTo(line, previousCharIndex(line.text, line.cursor)),
+  ArrowRight: (line) => moveTo(line, nextCharIndex(line.text, line.cursor)),
   Home: (line) => moveTo(line, 0),
   End: (line) => moveTo(line, line.text.length),
 };
@@ -41,10 +49,10 @@ const PLAIN: Readonly<Record<string, Edit>> = {
 const CTRL: Readonly<Record<string, Edit>> = {
   a: (line) => moveTo(line, 0),
   e: (line) => moveTo(line, line.text.length),
-  b: (line) => moveTo(line, before(line.text, line.cursor)),
-  f: (line) => moveTo(line, after(line.text, line.cursor)),
-  h: (line) => remove(line, before(line.text, line.cursor), line.cursor),
-  d: (line) => remove(line, line.cursor, after(line.text, line.cursor)),
+  b: (line) => moveTo(line, previousCharIndex(line.text, line.cursor)),
+  f: (line) => moveTo(line, nextCharIndex(line.text, line.cursor)),
+  h: (line) => remove(line, previousCharIndex(line.text, line.cursor), line.cursor),
+  d: (line) => remove(line, line.cursor, nextCharIndex(line.text, line.cursor)),
   k: (line) => cut(line, line.cursor, line.text.length),
   u: (line) => cut(line, 0, line.cursor),
   w: (line) => cut(line, spacedWordStart(line.text, line.cursor), line.cursor),

@@ -50,12 +50,12 @@ export function insert(line: Line, text: string): Line {
 }
 
 /** Returns the index of the character before `at`. A surrogate pair counts as one character. */
-export function before(text: string, at: number): number {
+export function previousCharIndex(text: string, at: number): number {
   const isPair = at >= 2 && /^[\ud800-\udbff][\udc00-\udfff]$/.test(text.slice(at - 2, at));
   return Math.max(0, at - (isPair ? 2 : 1));
 }
 
-export function after(text: string, at: number): number {
+export function nextCharIndex(text: string, at: number): number {
   const isPair = /^[\ud800-\udbff][\udc00-\udfff]$/.test(text.slice(at, at + 2));
   return Math.min(text.length, at + (isPair ? 2 : 1));
 }

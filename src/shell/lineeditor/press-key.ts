@@ -28,7 +28,7 @@ export interface KeyResult {
 
 const NONE: Effect = { kind: 'none' };
 
-function completed(line: Line, context: LineEditorContext): KeyResult {
+function applyCompletion(line: Line, context: LineEditorContext): KeyResult {
   const { start, candidates, insertion } = context.complete(line.text, line.cursor);
   if (candidates.length === 0) return { line, effect: NONE };
   const typed = line.text.slice(start, line.cursor);
@@ -86,7 +86,7 @@ function pressControl(line: Line, name: string, context: LineEditorContext): Key
     case 'm':
       return submitLine(line);
     case 'i':
-      return completed(line, context);
+      return applyCompletion(line, context);
     default:
       return undefined;
   }
@@ -105,7 +105,7 @@ export function pressKey(line: Line, key: Key, context: LineEditorContext): KeyR
   const special = key.ctrl ? pressControl(own, key.name, context) : undefined;
   if (special) return special;
   if (key.name === 'Enter') return submitLine(own);
-  if (key.name === 'Tab') return completed(own, context);
+  if (key.name === 'Tab') return applyCompletion(own, context);
   if (key.name === 'ArrowUp') return { line: browse(own, context.history, -1), effect: NONE };
   if (key.name === 'ArrowDown') return { line: browse(own, context.history, 1), effect: NONE };
   const edit = editFor(key);

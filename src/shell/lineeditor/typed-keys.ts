@@ -1,7 +1,7 @@
 /** Converts between terminal input bytes and named keys. */
 import type { Key } from './key.ts';
 
-export type Typed =
+export type TerminalInput =
   | { readonly kind: 'key'; readonly key: Key }
   | { readonly kind: 'text'; readonly text: string };
 
@@ -53,8 +53,8 @@ function controlKey(character: string): Key {
 }
 
 /** Splits xterm's input into keys and text. Unknown sequences are dropped. */
-export function parseTerminalInput(data: string): readonly Typed[] {
-  const typed: Typed[] = [];
+export function parseTerminalInput(data: string): readonly TerminalInput[] {
+  const typed: TerminalInput[] = [];
   for (const [, number, modifier, final, alt, control, text] of data.matchAll(PART)) {
     if (text !== undefined) typed.push({ kind: 'text', text });
     else if (control !== undefined) typed.push({ kind: 'key', key: controlKey(control) });

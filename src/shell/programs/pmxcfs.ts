@@ -3,7 +3,7 @@
 import { allocatePid } from '../../simulator/os/units.ts';
 import { startPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
 import { renderPmxcfsLog } from '../../simulator/pmxcfs/log.ts';
-import { isOf } from '../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import { syncProgram } from '../sync-program.ts';
 import type { Process, Program } from '../types.ts';
 import { declareOptions, parseOptions } from './options.ts';
@@ -24,7 +24,7 @@ function run(process: Process): number {
   const hasStarted = startPmxcfs(ctx, host, allocatePid(os), parsed.options.has('local'));
   const lines = ctx.world.events
     .slice(from)
-    .flatMap((event) => (isOf(event, 'pmxcfs.logged') ? renderPmxcfsLog(event.data.entry) : []));
+    .flatMap((event) => (isEventOfType(event, 'pmxcfs.logged') ? renderPmxcfsLog(event.data.entry) : []));
   // Print only the startup messages. pmxcfs's other subsystems log after it has detached from the terminal.
   for (const line of lines) if (/^(\[main]|fuse)/.test(line)) process.err(`${line}\n`);
   return hasStarted ? 0 : 255;

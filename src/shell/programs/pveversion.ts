@@ -1,4 +1,4 @@
-import { release } from '../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../simulator/os/release.ts';
 import { versionInfo } from '../api/version.ts';
 import { syncProgram } from '../sync-program.ts';
 import type { Process, Program } from '../types.ts';
@@ -24,7 +24,7 @@ function run(process: Process): number {
     process.err('USAGE: pveversion [--verbose]\n');
     return 255;
   }
-  const kernel = release(os).release;
+  const kernel = kernelReleaseOf(os).release;
   const { version, repoid } = versionInfo(process.ctx.world, process.host);
   process.out(
     isVerbose

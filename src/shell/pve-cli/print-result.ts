@@ -6,7 +6,7 @@ import {
   isObject,
   type Properties,
   type Property,
-  type Returns,
+  type ResponseSchema,
 } from '../api/schema.ts';
 import type { Process } from '../types.ts';
 import type { Parameters } from './declaration.ts';
@@ -105,7 +105,7 @@ function printObject(
   printRows(printer, {}, rows, { columns: ['key', 'value'], ...(columns ? { sortBy: '' } : {}) });
 }
 
-function printText(printer: Printer, returns: Returns, data: ApiValue, layout: ListLayout) {
+function printText(printer: Printer, returns: ResponseSchema, data: ApiValue, layout: ListLayout) {
   if (returns.kind === 'list' && Array.isArray(data))
     printRows(printer, returns.properties, data.filter(isObject), layout);
   else if (returns.kind === 'object' && isObject(data))
@@ -117,7 +117,7 @@ function printText(printer: Printer, returns: Returns, data: ApiValue, layout: L
 export function printResult(
   process: Process,
   { text: options }: Parameters,
-  returns: Returns,
+  returns: ResponseSchema,
   data: ApiValue,
   layout: ListLayout = {},
 ): number {

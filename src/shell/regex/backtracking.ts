@@ -28,7 +28,7 @@ interface State {
 /** Matches at a position and calls `next` with each possible end, until `next` accepts one. */
 type Matcher = (state: State, at: number, next: (end: number) => boolean) => boolean;
 
-function counted(matcher: Matcher): Matcher {
+function withStepLimit(matcher: Matcher): Matcher {
   return (state, at, next) => {
     chargeWork(COST.step, TOO_COMPLEX);
     if (++state.depth > DEPTH_MAX) throw new LimitExceeded(TOO_COMPLEX);
@@ -136,13 +136,13 @@ function parse(source: string, ignoreCase: boolean): Matcher {
 
   function term(depth: number): Matcher {
     const isGroup = cursor.accept('(');
-    const body = counted(isGroup ? group(depth) : atom());
+    const body = withStepLimit(isGroup ? group(depth) : atom());
     const quantifier = cursor.match(QUANTIFIER);
     if (quantifier === '') return body;
     const [min, max = min] = (BOUNDS[quantifier] ?? quantifier.slice(1, -1)).split(',');
     const most = max === '' ? Number.POSITIVE_INFINITY : Number(max);
     if (most < Number(min)) throw new PatternFault('Invalid content of \\{\\}');
-    return counted((isGroup ? repeat : repeatSimple)(body, Number(min), most, cursor.accept('?')));
+    return withStepLimit((isGroup ? repeat : repeatSimple)(body, Number(min), most, cursor.accept('?')));
   }
 
   function sequence(depth: number): Matcher {
@@ -158,7 +158,7 @@ function parse(source: string, ignoreCase: boolean): Matcher {
     if (depth > DEPTH_MAX) throw new LimitExceeded(TOO_COMPLEX);
     const ways = [sequence(depth)];
     while (cursor.accept('|')) ways.push(sequence(depth));
-    return counted((state, at, next) => ways.some((way) => way(state, at, next)));
+    return withStepLimit((state, at, next) => ways.some((way) => way(state, at, next)));
   }
 
   const matcher = alternatives(0);

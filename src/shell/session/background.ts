@@ -1,5 +1,5 @@
 /** Starts and resumes background commands (those that end in `&`). */
-import { detached, type FrameOf } from '../frames.ts';
+import { createDetachedSlot, type FrameOf } from '../frames.ts';
 import type { AndOr, ListItem } from '../language/syntax.ts';
 import type { ProgramRun, SessionState } from '../types.ts';
 import { fork } from './fork.ts';
@@ -21,7 +21,7 @@ declare module '../frames.ts' {
 
 type RunAndOr = (shell: Shell, andOr: AndOr) => ProgramRun;
 
-function hasOwnTerminal({ streams }: Shell): boolean {
+function usesTerminalStreams({ streams }: Shell): boolean {
   const { stdin, stdout, stderr } = streams;
   return stdin === 'terminal' && stdout.terminal === 'stdout' && stderr.terminal === 'stderr';
 }
@@ -37,8 +37,8 @@ export function startBackground(shell: Shell, item: ListItem, runAndOr: RunAndOr
   const stdin = shell.streams.stdin === 'terminal' ? Pipe.of('') : shell.streams.stdin;
   const { label, depth, isGuarded } = shell;
   const root: FrameOf<'job'> = { kind: 'job', andOr: item.andOr, label, depth, isGuarded };
-  const isResumable = hasOwnTerminal(shell);
-  const frame = isResumable ? root : detached();
+  const isResumable = usesTerminalStreams(shell);
+  const frame = isResumable ? root : createDetachedSlot();
   const inner = { ...shell, streams: { ...shell.streams, stdin }, frame };
   const coroutine = fork(shell, {
     session: shell.session.id,

@@ -1,7 +1,7 @@
 /** Executes compound commands: loops, conditionals, groups and function definitions. */
 import { setVariable } from '../environment.ts';
-import { begin, enterFrame, restoredFrame } from '../frames.ts';
-import { evaluateSource, expandToArguments, expandToField, expandToText } from '../language/expansion.ts';
+import { beginFrame, enterFrame, restoredFrame } from '../frames.ts';
+import { expandAndEvaluate, expandToArguments, expandToField, expandToText } from '../language/expansion.ts';
 import { matches } from '../language/patterns.ts';
 import type { Command, List } from '../language/syntax.ts';
 import type { ProgramRun, Resume, Wait } from '../types.ts';
@@ -41,7 +41,7 @@ export function* executeCompound(shell: Shell, command: Compound, runList: RunLi
     case 'test':
       return (yield* evaluateTest(shell, command.expression)) ? 0 : 1;
     case 'arithmetic':
-      return (yield* evaluateSource(expansionContextOf(shell), command.source)) === 0n ? 1 : 0;
+      return (yield* expandAndEvaluate(expansionContextOf(shell), command.source)) === 0n ? 1 : 0;
     case 'function':
       Object.defineProperty(shell.environment.functions, command.name, {
         value: command.body,
@@ -76,7 +76,7 @@ function* executeFor(shell: Shell, command: Compound & { kind: 'for' }, runList:
     const words = command.words
       ? yield* expandToArguments(expansionContextOf(shell), command.words)
       : [...shell.environment.parameters];
-    frame = begin<'for'>(shell, { kind: 'for', words, index: 0, isInBody: false, exitCode: 0 });
+    frame = beginFrame<'for'>(shell, { kind: 'for', words, index: 0, isInBody: false, exitCode: 0 });
   }
   const inner = { ...shell, frame };
   for (; frame.index < frame.words.length; frame.index++) {
@@ -132,7 +132,8 @@ function* armOf(shell: Shell, command: Compound & { kind: 'case' }): Generator<W
 
 function* executeCase(shell: Shell, command: Compound & { kind: 'case' }, runList: RunList): ProgramRun {
   const frame =
-    restoredFrame(shell, 'case') ?? begin<'case'>(shell, { kind: 'case', arm: yield* armOf(shell, command) });
+    restoredFrame(shell, 'case') ??
+    beginFrame<'case'>(shell, { kind: 'case', arm: yield* armOf(shell, command) });
   const arm = command.arms[frame.arm];
   return arm ? yield* runList({ ...shell, frame }, arm.body) : 0;
 }

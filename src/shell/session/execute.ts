@@ -1,6 +1,6 @@
 /** The shell interpreter: executes command lists and pipelines and determines their exit codes. */
 
-import { begin, enterFrame, restoredFrame, waitIn } from '../frames.ts';
+import { beginFrame, enterFrame, restoredFrame, waitIn } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import { ExpansionFault, SyntaxFault, UnfinishedInput } from '../language/faults.ts';
 import { parse } from '../language/parser.ts';
@@ -115,7 +115,7 @@ function* executeRedirected(shell: Shell, command: Exclude<Command, { kind: 'sim
   if (!frame) {
     const opening = yield* openRedirects(shell, command.redirects);
     if (!opening) return 1;
-    frame = begin<'redirected'>(shell, { kind: 'redirected', opening });
+    frame = beginFrame<'redirected'>(shell, { kind: 'redirected', opening });
   }
   const inner = { ...shell, frame, streams: streamsOf(shell, frame.opening) };
   return flushOutput(inner, shell.label, yield* executeCompound(inner, command, executeList));

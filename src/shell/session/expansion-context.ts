@@ -2,7 +2,7 @@
 
 import { appendContent } from '../../simulator/os/files/content.ts';
 import { hostnameOf } from '../container.ts';
-import { detached, type FrameOf } from '../frames.ts';
+import { createDetachedSlot, type FrameOf } from '../frames.ts';
 import type { ExpansionContext } from '../language/expansion.ts';
 import { patternOf } from '../language/fields.ts';
 import { limitedText } from '../limits.ts';
@@ -60,7 +60,7 @@ export function expansionContextOf(shell: Shell, saved?: FrameOf<'substitutions'
       const inner: Shell = {
         ...shell,
         depth: shell.depth + 1,
-        frame: slot ?? detached(),
+        frame: slot ?? createDetachedSlot(),
         environment: running.environment,
         streams: {
           ...shell.streams,

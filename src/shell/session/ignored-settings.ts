@@ -15,7 +15,7 @@ import { ignoredProperties } from './ignored-properties.ts';
 import type { Shell } from './shell.ts';
 
 /** Matches the settings in a guest's configuration file that the simulator ignores. */
-const GUEST = new RegExp(
+const IGNORED_GUEST_SETTINGS = new RegExp(
   [
     '^(?:amd-sev|args|cicustom|hookscript|hugepages|intel-tdx|smp|startdate|vcpus|watchdog|entrypoint|timezone):.*',
     '^(?:dev|hostpci|numa|parallel|usb|virtiofs)\\d+:.*',
@@ -50,7 +50,7 @@ const LOCAL_FILES = expandNames(
   /var/lib/pve-cluster/config.db`,
 );
 
-const guestSettings = memoize((text) => text.replace(/^#.*/gm, '').match(GUEST) ?? [], 1024);
+const guestSettings = memoize((text) => text.replace(/^#.*/gm, '').match(IGNORED_GUEST_SETTINGS) ?? [], 1024);
 
 const NOTES_PER_FILE = 50;
 const PARSED_FILES = expandNames('{datacenter,replication,storage}.cfg ha/{groups,resources,rules}.cfg');

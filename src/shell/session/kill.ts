@@ -77,7 +77,7 @@ function signalWorker(shell: Shell, pid: number, signal: number): boolean {
 }
 
 /** Signals the service, VM or task worker with this process ID. Returns false if there is none. */
-function signalUnit(shell: Shell, pid: number, signal: number): boolean {
+function signalSystemProcess(shell: Shell, pid: number, signal: number): boolean {
   const { ctx } = shell.runtime;
   const { host } = shell.environment;
   if (signalVm(shell, pid, signal)) return true;
@@ -96,14 +96,14 @@ function signalUnit(shell: Shell, pid: number, signal: number): boolean {
 /** Signals a job of this terminal or a service by its process id. False when no process has it. */
 export function signalProcess(shell: Shell, pid: number, signal: number): boolean {
   const job = shell.runtime.jobs.of(shell.session.id).find((candidate) => candidate.pid === pid);
-  if (!job || job.coroutine.exitCode !== undefined) return signalUnit(shell, pid, signal);
+  if (!job || job.coroutine.exitCode !== undefined) return signalSystemProcess(shell, pid, signal);
   killJob(shell, job, signal);
   return true;
 }
 
 /** `kill PID`: like `signalSystemProcess`, but prints bash's error if there is no such process. */
 export function killProcess(shell: Shell, pid: number, signal: number): boolean {
-  const isThere = signalUnit(shell, pid, signal);
+  const isThere = signalSystemProcess(shell, pid, signal);
   if (!isThere) printError(shell, `kill: (${pid}) - No such process`);
   return isThere;
 }

@@ -3,7 +3,7 @@
 import { appendContent } from '../../simulator/os/files/content.ts';
 import { normalise } from '../../simulator/os/files/paths.ts';
 import type { Errno } from '../../simulator/os/types.ts';
-import { detached, enterFrame, type FrameOf, type FrameSlot, waitIn } from '../frames.ts';
+import { createDetachedSlot, enterFrame, type FrameOf, type FrameSlot, waitIn } from '../frames.ts';
 import { limitedText } from '../limits.ts';
 import {
   isProgramState,
@@ -111,7 +111,7 @@ function savedStateOf<K extends ProgramStateKind>(
 function processOf(shell: Shell, frame: ProgramFrame, args: readonly string[]): Process {
   const { runtime, session, streams } = shell;
   /** The shell for child commands. They are resumable only if the program itself is. */
-  const childShell = (): Shell => ({ ...shell, frame: frame.memory ? frame : detached() });
+  const childShell = (): Shell => ({ ...shell, frame: frame.memory ? frame : createDetachedSlot() });
   const process: Process = {
     ctx: runtime.ctx,
     host: frame.host,

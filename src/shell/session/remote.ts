@@ -3,7 +3,7 @@
 import { containerKey, exitMessageOf } from '../container.ts';
 import { copyEnvironment, loginEnvironment } from '../environment.ts';
 import { isDirectory } from '../files.ts';
-import { begin, enterFrame, type FrameOf, restoredFrame, waitIn } from '../frames.ts';
+import { beginFrame, enterFrame, type FrameOf, restoredFrame, waitIn } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
 import type { ContainerView, ProgramRun, ShellEnvironment, SpawnOptions } from '../types.ts';
@@ -104,7 +104,7 @@ function enterLogin(
   env: SpawnOptions['env'],
 ): FrameOf<'login'> {
   const { session, runtime } = shell;
-  const frame = begin<'login'>(shell, {
+  const frame = beginFrame<'login'>(shell, {
     kind: 'login',
     kept: copyEnvironment(session),
     history: session.history,

@@ -1,6 +1,6 @@
 /** The context in which a shell executes commands, and the exceptions it uses for control flow. */
 
-import { detached, type FrameSlot } from '../frames.ts';
+import { createDetachedSlot, type FrameSlot } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
 import { COST, chargeWork, countStoredText, LimitExceeded } from '../limits.ts';
@@ -123,7 +123,7 @@ export function terminalStreams(runtime: ShellRuntime, session: string): Streams
 export function sessionShell(
   runtime: ShellRuntime,
   session: SessionState,
-  frame: FrameSlot = detached(),
+  frame: FrameSlot = createDetachedSlot(),
 ): Shell {
   return {
     runtime,

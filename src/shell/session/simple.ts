@@ -3,7 +3,7 @@
 import { waitBeforeWriting } from '../cluster-wait.ts';
 import { copyEnvironment, getVariable, setVariable, unsetVariable } from '../environment.ts';
 import { readFile, statFile } from '../files.ts';
-import { begin, detached, type FrameOf, restoredFrame } from '../frames.ts';
+import { beginFrame, createDetachedSlot, type FrameOf, restoredFrame } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import { type ExpansionContext, expandToArguments, expandToText } from '../language/expansion.ts';
 import type { Assignment, Command } from '../language/syntax.ts';
@@ -92,7 +92,7 @@ export function* executeSimple(shell: Shell, command: Simple): ProgramRun {
   const opening = command.redirects.length > 0 ? yield* openRedirects(shell, command.redirects) : null;
   if (opening === undefined) return 1;
   const target = targetOf(shell, name);
-  return yield* invoke(shell, begin<'simple'>(shell, { kind: 'simple', words, extra, opening, target }));
+  return yield* invoke(shell, beginFrame<'simple'>(shell, { kind: 'simple', words, extra, opening, target }));
 }
 
 /** Maps the path of a program that is also a builtin, such as `/bin/true`, to the builtin's name. */
@@ -171,7 +171,7 @@ function* withVariables(
       name,
       getVariable(environment, name) ?? null,
     ]);
-    frame = begin<'variables'>(shell, { kind: 'variables', kept: saved });
+    frame = beginFrame<'variables'>(shell, { kind: 'variables', kept: saved });
     for (const [name, value] of Object.entries(extra)) setVariable(environment, name, value);
   }
   try {
@@ -194,7 +194,7 @@ function* runBuiltin(
   if (!builtin) return notFound(shell, name);
   const label = `${shell.label}: ${name}`;
   const run = (inner: Shell) =>
-    builtin.run(builtin.isResumable ? inner : { ...inner, frame: detached() }, args);
+    builtin.run(builtin.isResumable ? inner : { ...inner, frame: createDetachedSlot() }, args);
   try {
     const hasOwnVariables = Object.keys(extra).length > 0;
     return flushOutput(shell, label, yield* hasOwnVariables ? withVariables(shell, extra, run) : run(shell));
@@ -212,7 +212,7 @@ function* callFunction(shell: Shell, name: string, body: Command, args: readonly
   }
   let frame = restoredFrame(shell, 'call');
   if (!frame) {
-    frame = begin<'call'>(shell, { kind: 'call', outer: shell.environment.parameters });
+    frame = beginFrame<'call'>(shell, { kind: 'call', outer: shell.environment.parameters });
     shell.environment.parameters = [...args];
   }
   try {
@@ -256,7 +256,7 @@ function* runFile(shell: Shell, path: string, args: readonly string[]): ProgramR
   return yield* runScript(
     shell,
     path,
-    begin<'script'>(shell, { kind: 'script', environment, text: text.value }),
+    beginFrame<'script'>(shell, { kind: 'script', environment, text: text.value }),
   );
 }
 

@@ -1,6 +1,6 @@
 /** Buffers terminal output and writes it to the World in as few chunks as possible. */
 import { joinContent } from '../../simulator/os/files/content.ts';
-import { printable } from '../../simulator/os/files/content-text.ts';
+import { printableText } from '../../simulator/os/files/content-text.ts';
 import type { OutputChunk, ShellWorld } from '../types.ts';
 
 type Stream = OutputChunk['stream'];
@@ -27,7 +27,7 @@ export class Terminal {
       atMs: world.kernel.nowMs,
       session: this.#session,
       stream: this.#stream,
-      text: printable(joinContent(...this.#text)),
+      text: printableText(joinContent(...this.#text)),
     });
     this.#text = [];
   }

@@ -7,7 +7,7 @@ export const RECOVERY_OBJECTS_PER_SECOND = 10;
 /** Fractions below this are treated as rounding errors. */
 const EPSILON = 1e-9;
 
-export const isFull = ({ unfilled }: Copy) => unfilled === 0;
+export const isBackfilled = ({ unfilled }: Copy) => unfilled === 0;
 /** Whether a copy has all of the PG's objects in their latest version. */
 export const isCurrent = ({ unfilled, outdated }: Copy) => unfilled === 0 && outdated === 0;
 

@@ -4,7 +4,7 @@
  * host.
  */
 import type { Context } from '../kernel/types.ts';
-import { lastHeartbeatMsIn, withOsInstalled, writtenUntilNow } from '../os/disks/guest-image.ts';
+import { applyGuestWrites, lastHeartbeatMsIn, withOsInstalled } from '../os/disks/guest-image.ts';
 import { newWorkload, type WorkloadOptions } from '../os/guest-workload.ts';
 import { putImage } from './images.ts';
 import type { CephCluster, CephWorld, RbdImage } from './types.ts';
@@ -12,7 +12,7 @@ import type { CephCluster, CephWorld, RbdImage } from './types.ts';
 /** The image with everything that its guest has written until now. */
 export function withWritesApplied(world: CephWorld, image: RbdImage): RbdImage {
   const { content, writer } = image;
-  return writer ? { ...image, ...writtenUntilNow(world, content, writer) } : image;
+  return writer ? { ...image, ...applyGuestWrites(world, content, writer) } : image;
 }
 
 /** Starts a guest's workload on an image. An empty image gets an operating system first. */

@@ -1,5 +1,5 @@
 /** Peering: decides for each placement group (PG) which of its copies serve it, given the OSD map. */
-import { copiesAt, isCurrent, isFull, objectsIn } from './copies.ts';
+import { copiesAt, isBackfilled, isCurrent, objectsIn } from './copies.ts';
 import { type PlacementGroup, placementGroups } from './placement.ts';
 import { reserveRecovery } from './recovery.ts';
 import type { CephCluster, Copy, GroupRecord } from './types.ts';
@@ -73,7 +73,7 @@ function peerGroup(group: PlacementGroup, before: GroupRecord, map: OsdMap): Gro
   if (!isReported) {
     return { ...before, receivers: [], takesWrites: false, staleSinceMs: before.staleSinceMs ?? nowMs };
   }
-  const isReachable = (copy: Copy) => running.has(copy.osd) && isFull(copy);
+  const isReachable = (copy: Copy) => running.has(copy.osd) && isBackfilled(copy);
   const blocker = blockerOf(before, before.copies.filter(isReachable));
   const canPeer = blocker === undefined || blocker === 'recovery_unfound';
   // Without objects there is nothing to copy.

@@ -7,7 +7,7 @@ import { createEngine } from '../kernel/engine.ts';
 import { cloneWorld, Simulation } from '../kernel/simulation.ts';
 import type { Context, Subsystem } from '../kernel/types.ts';
 import { createWorld } from '../scenario.ts';
-import { ownCluster } from '../scenarios/own-cluster.ts';
+import { customClusterSpec } from '../scenarios/own-cluster.ts';
 import { allocateVolume } from '../storage/allocate.ts';
 import { newFeatures } from '../zfs/features.ts';
 import { createPool } from '../zfs/pool/create.ts';
@@ -57,7 +57,7 @@ const installer: Subsystem<World> = {
 };
 
 function buildWorld(): World {
-  const spec = ownCluster({ nodes: 2, topology: 'qdevice', ceph: 'none' });
+  const spec = customClusterSpec({ nodes: 2, topology: 'qdevice', ceph: 'none' });
   const world = createWorld({ ...spec, pveFiles: PVE_FILES, runningForMs: 0 }, SEED);
   createEngine(world, [...clusterSubsystems.map((create) => create()), installer]).runUntil(READY_AT_MS);
   return world;

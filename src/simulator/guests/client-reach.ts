@@ -26,8 +26,8 @@ export function isReachedByClients(world: ReachWorld & HardwareWorld, host: stri
 
 /** The cut network paths after an event; undefined if the event changes no path. */
 function pathCutsAfter(event: SimEvent, hardware: HardwareState): PathCut[] | undefined {
-  if (isOf(event, 'hardware.path')) return withPath(hardware, event.data, event.data.isCut);
-  if (isOf(event, 'hardware.partition')) return withPartition(hardware, event.data.groups);
+  if (hasEventType(event, 'hardware.path')) return withPath(hardware, event.data, event.data.isCut);
+  if (hasEventType(event, 'hardware.partition')) return withPartition(hardware, event.data.groups);
   return event.type === 'hardware.heal' ? [] : undefined;
 }
 
@@ -41,19 +41,19 @@ function cutOf(
   host: string,
   network: string,
 ): { readonly part: string; readonly isCut: boolean } | undefined {
-  if (isOf(event, 'hardware.switch') && event.data.switch === networks[network]?.switch)
+  if (hasEventType(event, 'hardware.switch') && event.data.switch === networks[network]?.switch)
     return { part: 'switch', isCut: event.data.power === 'off' };
   if (event.host !== host) return undefined;
   // A boot brings up a card that was taken down.
   if (event.type === 'hardware.power-on') return { part: 'card', isCut: false };
-  if (isOf(event, 'hardware.cable') && event.data.network === network)
+  if (hasEventType(event, 'hardware.cable') && event.data.network === network)
     return { part: 'cable', isCut: event.data.cable === 'unplugged' };
-  if (isOf(event, 'hardware.nic') && event.data.network === network)
+  if (hasEventType(event, 'hardware.nic') && event.data.network === network)
     return { part: 'card', isCut: !event.data.isUp };
   return undefined;
 }
 
-function isOf<T extends SimEvent['type']>(event: SimEvent, type: T): event is SimEvent<T> {
+function hasEventType<T extends SimEvent['type']>(event: SimEvent, type: T): event is SimEvent<T> {
   return event.type === type;
 }
 

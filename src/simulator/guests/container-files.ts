@@ -1,7 +1,7 @@
 /** The files of a new container: the template, plus those that Proxmox VE writes (`PVE::LXC::Setup`). */
 import { randomContent } from '../os/files/content.ts';
 import { freshTree } from '../os/files/fresh-tree.ts';
-import { debianNumbered } from '../os/pve-releases.ts';
+import { debianByMajorVersion } from '../os/pve-releases.ts';
 import type { FileNode } from '../os/types.ts';
 import type { FilesToUnpack } from '../zfs/dataset/unpack.ts';
 import type { GuestConfig } from './config-text.ts';
@@ -46,7 +46,11 @@ export function containerFiles(
   config: GuestConfig,
   { hostname, timezone, resolver, rootLine, debian, keys }: ContainerSetup,
 ): FilesToUnpack {
-  const fresh = freshTree({ role: 'witness', nics: [] }, { hostname, timezone }, debianNumbered(debian));
+  const fresh = freshTree(
+    { role: 'witness', nics: [] },
+    { hostname, timezone },
+    debianByMajorVersion(debian),
+  );
   const text = (content: string): FileNode => ({
     kind: 'file',
     content,

@@ -5,7 +5,7 @@ import type { Context } from '../kernel/types.ts';
 import { allocatePid } from '../os/units.ts';
 import { isWritable } from '../pmxcfs/cluster-status.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
-import { serverRefusal } from '../storage/activate.ts';
+import { nfsServerRefusal } from '../storage/activate.ts';
 import type { StorageRefusal } from '../storage/types.ts';
 import { importStoragePools } from '../storage/zfspool/import.ts';
 import { mountSubvolume } from '../storage/zfspool/mount.ts';
@@ -83,7 +83,7 @@ export function hostRefusal(
   config: GuestConfig,
 ): GuestRefusal | undefined {
   for (const { key, volume } of attachedDisks(config)) {
-    const refusal = serverRefusal(world, host, volume);
+    const refusal = nfsServerRefusal(world, host, volume);
     if (refusal) return { reason: 'disk-missing', disk: key, refusal };
   }
   if (type === 'qemu' && Number(config.sockets ?? 1) * Number(config.cores ?? 1) > PROCESSORS)

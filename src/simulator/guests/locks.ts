@@ -37,4 +37,5 @@ export function isBackupRunning({ tasks }: GuestsWorld, host: string): boolean {
 }
 
 /** The message that `startall` prints, instead of removing the locks, while a backup is running. */
-export const BACKUP_BUSY = "trying to acquire lock...\ncan't lock file '/var/run/vzdump.lock' - got timeout";
+export const BACKUP_BUSY_MESSAGE =
+  "trying to acquire lock...\ncan't lock file '/var/run/vzdump.lock' - got timeout";

@@ -61,7 +61,7 @@ function file(content: string, mode = 0o644): FileNode {
 }
 
 /** The files of a minimal Debian. One placeholder file accounts for the size of its packages. */
-function installed(world: GuestsWorld, host: string, vmid: Vmid, sizeBytes: number): Files {
+function installedFiles(world: GuestsWorld, host: string, vmid: Vmid, sizeBytes: number): Files {
   const hostname = guestConfig(world, host, 'qemu', vmid)?.name ?? `vm${vmid}`;
   const fresh = freshTree({ role: 'witness', nics: [] }, { hostname, timezone: 'Etc/UTC' }, trixie);
   const packages = Math.min(CHANGES_AT + CHANGES_BYTES, Math.floor(sizeBytes * SYSTEM_SHARE_MAX));
@@ -102,7 +102,7 @@ export function vmTree(world: GuestsWorld, host: string, vmid: Vmid): ImageTree 
   const disk = diskOfVm(world, host, vmid);
   if (!disk) return undefined;
   const all = {
-    ...installed(world, host, vmid, disk.volume.sizeBytes),
+    ...installedFiles(world, host, vmid, disk.volume.sizeBytes),
     [`/${HEARTBEAT_FILE}`]: file(
       sliceContent(disk.content, 0, HEARTBEAT_BYTES).match(/^(?:\d+\n)+/)?.[0] ?? '',
     ),

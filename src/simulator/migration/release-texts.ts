@@ -17,7 +17,7 @@ export interface ReleaseVariants {
   readonly job: (disk: LocalVolume) => string;
   /** Whether disk mirrors switch to actively synced mode once ready, in which each write goes to both nodes at once. */
   readonly hasActiveMirrors: boolean;
-  readonly completing: string;
+  readonly completingMessage: string;
   readonly logsTransferred: boolean;
   /** The snapshots that block a live migration. `snapshots` includes those that are replicated to the target. */
   readonly minds: 'snapshots' | 'non-replicated snapshots';
@@ -39,7 +39,7 @@ export function releaseVariantsOf(world: MigrationWorld, { host }: Pick<Migratio
     renamesCloudInit: !isVersionAtLeast(world.os[host]?.packages['qemu-server'] ?? '', '9.1.4'),
     job: ({ key }) => `${isAtLeast('9') ? 'mirror' : 'drive'}-${key}`,
     hasActiveMirrors: isAtLeast('8.3'),
-    completing: isAtLeast('8.4') ? 'Completing block job...' : 'Completing block job_id...',
+    completingMessage: isAtLeast('8.4') ? 'Completing block job...' : 'Completing block job_id...',
     logsTransferred: isAtLeast('9'),
     minds: isAtLeast('7.4') ? 'non-replicated snapshots' : 'snapshots',
   };

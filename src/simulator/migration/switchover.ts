@@ -139,13 +139,13 @@ function closingLines(
   ];
 }
 
-function mirrorEnds({ job, completing }: ReleaseVariants, migration: Migration): readonly string[] {
+function mirrorEnds({ job, completingMessage }: ReleaseVariants, migration: Migration): readonly string[] {
   const volumes = onlineDisks(migration);
   if (volumes.length === 0) return [];
   return [
     "all 'mirror' jobs are ready",
     ...volumes.flatMap((disk) => [
-      `${job(disk)}: ${completing}`,
+      `${job(disk)}: ${completingMessage}`,
       `${job(disk)}: Completed successfully.`,
       `${job(disk)}: mirror-job finished`,
     ]),

@@ -1,7 +1,7 @@
 /** Copies a disk that is not in use to another node: as a ZFS stream or, if it is a file, with dd. */
 import type { Context } from '../kernel/types.ts';
 import { ddSummary, transferText } from '../os/disks/dd-text.ts';
-import { allocateVolume, freeName, freeVolume } from '../storage/allocate.ts';
+import { allocateVolume, freeVolume, unusedVolumeName } from '../storage/allocate.ts';
 import { copyVolume, estimateExport } from '../storage/copy-volume.ts';
 import { mirrorVolume } from '../storage/mirror-volume.ts';
 import { deleteVolumeSnapshot, snapshotVolume } from '../storage/snapshots.ts';
@@ -121,7 +121,7 @@ export function transportOf<W extends MigrationWorld>(
   const there = volumesOf(ctx.world, migration.target, storage);
   const taken = there.find(({ id }) => nameOf(id) === nameOf(source.id));
   const format = source.format === 'subvol' ? 'subvol' : 'raw';
-  const name = taken ? freeName(there, { format, vmid: migration.vmid }) : nameOf(source.id);
+  const name = taken ? unusedVolumeName(there, { format, vmid: migration.vmid }) : nameOf(source.id);
   const transport = (source.dataset === undefined ? asFile : asStream)(ctx, migration, source, storage, name);
   if (!taken) return transport;
   const what = taken.dataset === undefined ? `file '${taken.path}'` : `volume '${taken.dataset}'`;

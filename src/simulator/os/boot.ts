@@ -9,7 +9,14 @@ import { isBootable } from './disks/system-disk.ts';
 import { FIRMWARE_MS, KERNEL_MS, STOP_STEP_MS, UNMOUNT_MS, WITNESS_BOOT_MS } from './durations.ts';
 import type { OsHost, OsWorld } from './types.ts';
 import { inBootOrder, unitDefinition } from './unit-table.ts';
-import { dropAllProcesses, isActivating, isReadyToStop, isUnitActive, startUnit, stopUnit } from './units.ts';
+import {
+  dropAllProcesses,
+  isActivating,
+  isUnitActive,
+  requestUnitStop,
+  startUnit,
+  stopUnit,
+} from './units.ts';
 
 /** How often a shutdown checks whether a service has finished its work. */
 const STOP_POLL_MS = 1000;
@@ -99,7 +106,7 @@ export function shutdownStep(
     inBootOrder(Object.keys(os.units)).filter((name) => isUnitActive(ctx.world, host, name));
   const unit = running().at(-1);
   if (unit !== undefined) {
-    if (!isReadyToStop(ctx, host, unit, then)) {
+    if (!requestUnitStop(ctx, host, unit, then)) {
       ctx.schedule(STOP_POLL_MS, 'os.shutdown-step', { host, bootCount, then });
       return;
     }

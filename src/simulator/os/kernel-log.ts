@@ -8,7 +8,7 @@ import { diskFoundLines, diskLostLines, ioErrorLine } from './disks/disk-log.ts'
 import './events.ts';
 import { kernelLine, type LogLine, type LogTable, PRIORITY } from './log-line.ts';
 import { linkChanges } from './network/link-history.ts';
-import { release } from './release.ts';
+import { kernelReleaseOf } from './release.ts';
 import type { OsWorld } from './types.ts';
 
 /** The host's latest matching event before this one. */
@@ -34,7 +34,7 @@ function cardName(world: OsWorld, host: string, nic: string): string {
 }
 
 function startLines({ host = '' }: SimEvent, world: OsWorld): LogLine[] {
-  const { release: name, version, builder } = release(world.os[host]);
+  const { release: name, version, builder } = kernelReleaseOf(world.os[host]);
   const { family, model, stepping } = processorModel;
   const numbers = `family: 0x${family.toString(16)}, model: 0x${model.toString(16)}, stepping: 0x${stepping}`;
   const root = world.hardware.hosts[host]?.systemDisk?.root ?? 'ZFS=rpool/ROOT/pve-1 boot=zfs';

@@ -163,6 +163,6 @@ export function releaseOf(pveVersion: string): ReleaseFacts {
 }
 
 /** The Debian release with this major version. Falls back to the newest. */
-export function debianNumbered(number: string): Debian {
+export function debianByMajorVersion(number: string): Debian {
   return [bullseye, bookworm].find((debian) => String(debian.number) === number) ?? trixie;
 }

@@ -9,6 +9,6 @@ const DEBIAN_KERNEL: KernelRelease = {
 };
 
 /** Returns a host's kernel version. Proxmox VE hosts run the Proxmox kernel, all others Debian's. */
-export function release(os: OsHost | undefined): KernelRelease {
+export function kernelReleaseOf(os: OsHost | undefined): KernelRelease {
   return os?.pveVersion === undefined ? DEBIAN_KERNEL : releaseOf(os.pveVersion).kernel;
 }

@@ -131,7 +131,7 @@ export function completeStart(ctx: Context<OsWorld>, host: string, unit: string)
  * Asks a service to stop by emitting `os.unit-stopping`, unless it is already stopping. Returns whether it can be
  * stopped now: false while it is still finishing its work.
  */
-export function isReadyToStop(ctx: Context<OsWorld>, host: string, unit: string, then: AfterStop): boolean {
+export function requestUnitStop(ctx: Context<OsWorld>, host: string, unit: string, then: AfterStop): boolean {
   const state = unitState(ctx.world, host, unit);
   if (state?.active === 'active' && state.isEndingWork === undefined)
     ctx.emit('os.unit-stopping', { unit, then }, host);

@@ -5,7 +5,7 @@
 import type { Context } from '../kernel/types.ts';
 import type { OsHost } from '../os/types.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
-import { provideCertificates } from './certificates.ts';
+import { ensureCertificates } from './certificates.ts';
 import { isWritable, runningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import { publishLrmStatus } from './lrm-status.ts';
@@ -72,7 +72,7 @@ export function ensureBaseFiles<W extends PmxcfsWorld>(
   for (const path of NODE_DIRECTORIES) ensureDirectory(ctx, host, `nodes/${host}${path}`);
   for (const [path, text] of Object.entries(INSTALLED_FILES))
     ensureFile(ctx, host, path, installedText(ctx.world.os[host], path, text));
-  provideCertificates(ctx, host, isForced);
+  ensureCertificates(ctx, host, isForced);
   mergeSshKeys(ctx, host);
   publishLrmStatus(ctx, host);
   return true;

@@ -32,14 +32,14 @@ function writePem<W extends PmxcfsWorld>(
 
 const keyOf = (use: string, bytes: number) => ['PRIVATE KEY', use, bytes] as const;
 
-function provideAuthKey<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
+function ensureAuthKey<W extends PmxcfsWorld>(ctx: Context<W>, host: string): void {
   if (exists(ctx.world, host, 'priv/authkey.key')) return;
   writePem(ctx, host, 'priv/authkey.key', keyOf('Signs the tickets of the API.', RSA_2048_BYTES));
   writePem(ctx, host, 'authkey.pub', ['PUBLIC KEY', 'Checks the tickets of the API.', PUBLIC_2048_BYTES]);
 }
 
 /** Creates the CA if it is missing. Returns true if it did, which invalidates existing certificates. */
-function provideAuthority<W extends PmxcfsWorld>(ctx: Context<W>, host: string): boolean {
+function ensureAuthority<W extends PmxcfsWorld>(ctx: Context<W>, host: string): boolean {
   const hasKey = exists(ctx.world, host, 'priv/pve-root-ca.key');
   if (hasKey && exists(ctx.world, host, 'pve-root-ca.pem')) return false;
   if (!hasKey) writePem(ctx, host, 'priv/pve-root-ca.key', keyOf('Key of the CA.', RSA_4096_BYTES));
@@ -70,12 +70,12 @@ function writeNodeCertificate<W extends PmxcfsWorld>(ctx: Context<W>, host: stri
 }
 
 /** Creates this node's missing keys and certificates. `isForced` always renews the node certificate. */
-export function provideCertificates<W extends PmxcfsWorld>(
+export function ensureCertificates<W extends PmxcfsWorld>(
   ctx: Context<W>,
   host: string,
   isForced: boolean,
 ): void {
-  provideAuthKey(ctx, host);
+  ensureAuthKey(ctx, host);
   if (!exists(ctx.world, host, 'pve-www.key')) {
     writePem(ctx, host, 'pve-www.key', keyOf('Against forged requests to the API.', RSA_2048_BYTES));
   }
@@ -83,7 +83,7 @@ export function provideCertificates<W extends PmxcfsWorld>(
   if (!exists(ctx.world, host, nodeKey)) {
     writePem(ctx, host, nodeKey, keyOf(`Key of ${host}.`, RSA_2048_BYTES));
   }
-  const isNewAuthority = provideAuthority(ctx, host);
+  const isNewAuthority = ensureAuthority(ctx, host);
   const isMissing = !exists(ctx.world, host, `nodes/${host}/pve-ssl.pem`);
   if (isForced || isNewAuthority || isMissing) writeNodeCertificate(ctx, host);
 }

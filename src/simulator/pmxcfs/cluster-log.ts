@@ -39,7 +39,11 @@ function compareEntries(world: PmxcfsWorld, a: ClusterLogEntry, b: ClusterLogEnt
 }
 
 /** Creates an entry with the next uid. Uids restart at 1 with each pmxcfs process. */
-export function newEntry(running: RunningPmxcfs, nowMs: number, line: ClusterLogLine): ClusterLogEntry {
+export function createClusterLogEntry(
+  running: RunningPmxcfs,
+  nowMs: number,
+  line: ClusterLogLine,
+): ClusterLogEntry {
   running.process.clusterLogUid += 1;
   const uid = running.process.clusterLogUid;
   return { uid, loggedAtMs: nowMs, node: running.host, ...line };
@@ -53,7 +57,7 @@ export function writeClusterLog<W extends PmxcfsWorld>(
 ): void {
   const origin = runningPmxcfs(ctx.world, host);
   if (origin === undefined) return;
-  const entry = newEntry(origin, ctx.nowMs, line);
+  const entry = createClusterLogEntry(origin, ctx.nowMs, line);
   for (const member of processGroupOf(ctx.world, host)) {
     const log = runningPmxcfs(ctx.world, member)?.pmxcfs.clusterLog;
     log?.push(entry);

@@ -41,7 +41,7 @@ export function countSynchronisation(process: PmxcfsProcess, database: Database)
  * The number of writes to count for a text: one per line for a guest's configuration, as the shell writes it, and
  * otherwise one.
  */
-export function writesOf(path: string, text: string): number {
+export function writeCountOf(path: string, text: string): number {
   if (text === '') return 0;
   return guestOfPath(path) === undefined ? 1 : Math.max(1, text.split('\n').length - 1);
 }

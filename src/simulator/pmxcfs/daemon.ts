@@ -2,7 +2,7 @@
 
 import type { Context } from '../kernel/types.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
-import { newEntry } from './cluster-log.ts';
+import { createClusterLogEntry } from './cluster-log.ts';
 import { isMounted, runningPmxcfs } from './cluster-status.ts';
 import { acceptCorosyncConf, LOCAL_COROSYNC_CONF } from './corosync-conf.ts';
 import { countReload } from './counters.ts';
@@ -90,7 +90,7 @@ export function startPmxcfs<W extends PmxcfsWorld>(
   }
   const running = { host, pmxcfs, process };
   const line = { tag: 'cluster', priority: 6, pid, user: 'root', message: 'starting cluster log' };
-  pmxcfs.clusterLog = [newEntry(running, ctx.nowMs, line)];
+  pmxcfs.clusterLog = [createClusterLogEntry(running, ctx.nowMs, line)];
   logPmxcfs(ctx, running, { kind: 'address', name, address: process.address });
   if (hasConfig && isLocal) logPmxcfs(ctx, running, { kind: 'forced-local' });
   ctx.emit('pmxcfs.started', { pid }, host);

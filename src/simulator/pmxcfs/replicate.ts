@@ -3,18 +3,18 @@ import { cacheByTopology } from '../kernel/topology-cache.ts';
 import type { Context } from '../kernel/types.ts';
 import { nodeIdOf, processGroupOf, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import { acceptCorosyncConf } from './corosync-conf.ts';
-import { countFileChange, countReload, writesOf } from './counters.ts';
+import { countFileChange, countReload, writeCountOf } from './counters.ts';
 import { type Change, deleteEntry, isDirectory, isFirstVersion, moveEntry, putEntry } from './database.ts';
 import { refreshMemberships } from './membership.ts';
 import type { DatabaseEntry, PmxcfsWorld } from './types.ts';
 
-const groupNow = cacheByTopology((ctx: Context<PmxcfsWorld>, host): readonly RunningPmxcfs[] =>
+const cachedProcessGroup = cacheByTopology((ctx: Context<PmxcfsWorld>, host): readonly RunningPmxcfs[] =>
   processGroupOf(ctx.world, host).flatMap((member) => runningPmxcfs(ctx.world, member) ?? []),
 );
 
 function replicas<W extends PmxcfsWorld>(ctx: Context<W>, host: string): readonly RunningPmxcfs[] {
   if (ctx.world.pmxcfs.isRefreshDue) refreshMemberships(ctx);
-  return groupNow(ctx, host);
+  return cachedProcessGroup(ctx, host);
 }
 
 function changeBy<W extends PmxcfsWorld>(ctx: Context<W>, host: string): Change {
@@ -45,7 +45,7 @@ export function commitFile<W extends PmxcfsWorld>(
 ): DatabaseEntry | undefined {
   const group = replicas(ctx, host);
   const change = changeBy(ctx, host);
-  const writes = writesOf(path, text);
+  const writes = writeCountOf(path, text);
   let entry: DatabaseEntry | undefined;
   for (const { pmxcfs, process } of group) {
     const { database } = pmxcfs;

@@ -43,6 +43,6 @@ export function readList(text: string | undefined): string[] {
 }
 
 /** Parses a boolean property. A name without a value means true. */
-export function isSet(value: string | undefined): boolean {
+export function isTrueValue(value: string | undefined): boolean {
   return value !== undefined && ['', '1', 'yes', 'on', 'true'].includes(value);
 }

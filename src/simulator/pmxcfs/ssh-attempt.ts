@@ -3,7 +3,7 @@ import { isOnLink } from '../hardware/ipv4.ts';
 import type { Context } from '../kernel/types.ts';
 import type { LoginRefusal, SshClient } from '../os/events.ts';
 import { localText } from '../os/files/config-files.ts';
-import { findAuthorizedKey, listRefusal, offeredMethods } from './ssh-trust.ts';
+import { accessListRefusal, findAuthorizedKey, offeredMethods } from './ssh-trust.ts';
 import type { PmxcfsWorld } from './types.ts';
 
 export interface SshRoute {
@@ -47,7 +47,7 @@ function userRefusal(
   { client, server }: SshRoute,
   user: string,
 ): LoginRefusal | undefined {
-  if (user === 'root') return listRefusal(world, client, server);
+  if (user === 'root') return accessListRefusal(world, client, server);
   const accounts = (localText(world, server, '/etc/passwd') ?? '').split('\n');
   return accounts.some((line) => line.startsWith(`${user}:`)) ? undefined : { rule: 'unknown-user' };
 }

@@ -89,7 +89,11 @@ export function offeredMethods(world: PmxcfsWorld, server: string): Method[] {
 }
 
 /** The refusal from an Allow or Deny list in sshd_config that blocks root from this client, if any. */
-export function listRefusal(world: PmxcfsWorld, client: string, server: string): LoginRefusal | undefined {
+export function accessListRefusal(
+  world: PmxcfsWorld,
+  client: string,
+  server: string,
+): LoginRefusal | undefined {
   const { allowusers = [], allowgroups = [], denyusers = [], denygroups = [] } = world.os[server]?.sshd ?? {};
   const isRoot = (pattern: string) => {
     const [user = '', from = '*'] = pattern.split('@');
@@ -115,7 +119,7 @@ export function permitsRoot(world: PmxcfsWorld, client: string, server: string, 
   return (
     offeredMethods(world, server).includes(method) &&
     (permit === 'yes' || (method === 'publickey' && permit.endsWith('-password'))) &&
-    listRefusal(world, client, server) === undefined
+    accessListRefusal(world, client, server) === undefined
   );
 }
 

@@ -16,8 +16,8 @@ export const AUTHKEY_PATH = '/etc/corosync/authkey';
 /**
  * The source locations that corosync reports when it exits after an error in reading or validating its configuration.
  */
-const READING = 'main.c:1417';
-export const VALIDATING = 'main.c:1445';
+const READ_ERROR_LOCATION = 'main.c:1417';
+export const VALIDATION_ERROR_LOCATION = 'main.c:1445';
 
 const KEY_BITS = { least: 1024, usual: 2048 } as const;
 
@@ -103,10 +103,14 @@ function readKey(world: OsWorld, host: string, totem: ConfigSection): string | C
   if (hash === 'none') return '';
   const path = settingOf(totem, 'keyfile') ?? AUTHKEY_PATH;
   const key = localText(world, host, path);
-  if (key === undefined) return refuse(`Could not open ${path}: No such file or directory`, READING);
+  if (key === undefined)
+    return refuse(`Could not open ${path}: No such file or directory`, READ_ERROR_LOCATION);
   const bits = byteLength(key) * 8;
   if (bits < KEY_BITS.least)
-    return refuse(`Could only read ${bits} bits of minimum ${KEY_BITS.least} bits from ${path}.`, READING);
+    return refuse(
+      `Could only read ${bits} bits of minimum ${KEY_BITS.least} bits from ${path}.`,
+      READ_ERROR_LOCATION,
+    );
   return [cipher, hash, key.trimEnd()].join();
 }
 
@@ -127,21 +131,25 @@ export function checkConfig(
   const nodes = parsed.config.nodes.map((node) => resolveNode(world, host, node));
   const config = { ...parsed.config, nodes };
   if (config.linkNumbers.length === 0)
-    return refuse('parse error in config: No interfaces defined', VALIDATING);
+    return refuse('parse error in config: No interfaces defined', VALIDATION_ERROR_LOCATION);
   const unresolved = nodes
     .flatMap(({ addresses }) => Object.values(addresses))
     .find((address) => parseIpv4(address) === undefined);
-  if (unresolved?.includes(':')) return refuse(`IPv6 address '${unresolved}': not simulated yet`, READING);
-  if (unresolved !== undefined) return refuse(`failed to parse node address '${unresolved}'`, READING);
+  if (unresolved?.includes(':'))
+    return refuse(`IPv6 address '${unresolved}': not simulated yet`, READ_ERROR_LOCATION);
+  if (unresolved !== undefined)
+    return refuse(`failed to parse node address '${unresolved}'`, READ_ERROR_LOCATION);
   const own = localNode(world, host, nodes);
-  if (!own) return refuse('No valid name found for local host', READING);
+  if (!own) return refuse('No valid name found for local host', READ_ERROR_LOCATION);
   const totem = mergedSection(root, 'totem');
   const unreadable = totemReadError(totem, config, own);
-  if (unreadable) return refuse(unreadable, READING);
+  if (unreadable) return refuse(unreadable, READ_ERROR_LOCATION);
   const authkey = readKey(world, host, totem);
   if (typeof authkey !== 'string') return authkey;
   const invalid = totemValidationError(root, config, own);
-  return invalid ? refuse(invalid, VALIDATING) : { ok: true, config, root, nodeId: own.nodeId, authkey };
+  return invalid
+    ? refuse(invalid, VALIDATION_ERROR_LOCATION)
+    : { ok: true, config, root, nodeId: own.nodeId, authkey };
 }
 
 /** Checks for errors that only a real start finds. `corosync -t` accepts them. */

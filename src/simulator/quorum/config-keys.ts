@@ -46,7 +46,7 @@ const CHOICES: readonly (readonly [string, RegExp, string])[] = [
 ];
 
 /** Returns `LINE: message` for the first value that corosync's parser rejects, if any. */
-export function invalidValue(root: ConfigSection): string | undefined {
+export function findValueError(root: ConfigSection): string | undefined {
   for (const { path, value, line } of settingsIn(root)) {
     const [, max] = INTEGERS.find(([keys]) => keys.test(path)) ?? [];
     if (max !== undefined && !(/^\d+$/.test(value) && Number(value) <= max))

@@ -1,5 +1,5 @@
 /** Parses corosync.conf, and formats it as Proxmox VE does. */
-import { invalidValue } from './config-keys.ts';
+import { findValueError } from './config-keys.ts';
 import {
   type ConfigSection,
   formatSection,
@@ -98,7 +98,7 @@ function readConfig(root: ConfigSection): CorosyncConfig {
 export function parseCorosyncConfig(text: string): ConfigResult {
   const tree = parseConfigText(text);
   if (!tree.ok) return { ok: false, error: `parser error: ${PATH}:${tree.line}: ${tree.error}` };
-  const invalid = invalidValue(tree.root);
+  const invalid = findValueError(tree.root);
   if (invalid) return { ok: false, error: `parser error: ${PATH}:${invalid}` };
   return { ok: true, config: readConfig(tree.root), root: tree.root };
 }

@@ -94,7 +94,7 @@ export function onJoinMessage(own: Gatherer, from: Gatherer): boolean {
  * Whether an operational node leaves its ring because of `from`: either traffic from another ring or a join that it
  * does not ignore.
  */
-export function isDisturbedBy(own: Gatherer, from: Gatherer): boolean {
+export function leavesRingBecauseOf(own: Gatherer, from: Gatherer): boolean {
   if (from.phase === 'operational') return !isSameRing(own.ring, from.ring);
   return from.phase === 'gather' && !isIgnored(own, from);
 }

@@ -11,7 +11,7 @@ import {
   parseLinkKey,
   peerHost,
   type RunningCorosync,
-  runningOn,
+  runningCorosyncOn,
   runningProcesses,
   workingLinks,
 } from './paths.ts';
@@ -59,7 +59,7 @@ function recheckLink(
   key: string,
   isWorking: boolean,
   cause: LinkCause,
-  drawn: Map<string, number>,
+  sharedDelays: Map<string, number>,
 ): void {
   const link: KnetLink = own.process.links[key] ?? { isUp: false, upSinceMs: 0 };
   own.process.links[key] = link;
@@ -74,8 +74,8 @@ function recheckLink(
   const group = `${linkNumber}:${isWorking}`;
   const upDelay = cause === 'start' ? linkStartDelay : linkUpDelay;
   const range = isWorking ? upDelay(own.process.config) : linkDownDelay(ctx, own, key, cause);
-  const waitMs = drawn.get(group) ?? delayMs(ctx, range);
-  drawn.set(group, waitMs);
+  const waitMs = sharedDelays.get(group) ?? delayMs(ctx, range);
+  sharedDelays.set(group, waitMs);
   const { host, process } = own;
   const timerId = ctx.schedule(waitMs, 'quorum.link', { host, pid: process.pid, link: key, isUp: isWorking });
   link.pending = { timerId, isUp: isWorking };
@@ -95,7 +95,7 @@ export function recheckLinks(ctx: Context<QuorumWorld>, cause: LinkCause): void 
   const running = runningProcesses(ctx.world);
   for (const own of running) {
     const { nodeId, config } = own.process;
-    const drawn = new Map<string, number>();
+    const sharedDelays = new Map<string, number>();
     const kept = new Set<string>();
     for (const node of config.nodes) {
       if (node.nodeId === nodeId) continue;
@@ -105,7 +105,7 @@ export function recheckLinks(ctx: Context<QuorumWorld>, cause: LinkCause): void 
         if (node.addresses[link] === undefined) continue;
         const key = linkKey(node.nodeId, link);
         kept.add(key);
-        recheckLink(ctx, own, key, working.includes(link), cause, drawn);
+        recheckLink(ctx, own, key, working.includes(link), cause, sharedDelays);
       }
     }
     removeOtherLinks(ctx, own, kept);
@@ -140,7 +140,7 @@ export function reportBestLinks(
  * Makes the links usable that were up but that knet had missed. It rescans all links whenever one changes, but still
  * misses those that came up at that same instant.
  */
-function noticeOverlooked({ process }: RunningCorosync, changed: KnetLink, nowMs: number): void {
+function rescanLinks({ process }: RunningCorosync, changed: KnetLink, nowMs: number): void {
   if (!changed.isUp) delete changed.isOverlooked;
   for (const link of Object.values(process.links)) {
     if (link !== changed && link.isUp && link.upSinceMs < nowMs) delete link.isOverlooked;
@@ -152,13 +152,13 @@ export function applyLinkChange(
   ctx: Context<QuorumWorld>,
   payload: { host: string; pid: number; link: string; isUp: boolean },
 ): boolean {
-  const own = runningOn(ctx.world, payload.host);
+  const own = runningCorosyncOn(ctx.world, payload.host);
   const link = own?.process.links[payload.link];
   if (own?.process.pid !== payload.pid || !link) return false;
   delete link.pending;
   link.isUp = payload.isUp;
   link.upSinceMs = ctx.nowMs;
-  noticeOverlooked(own, link, ctx.nowMs);
+  rescanLinks(own, link, ctx.nowMs);
   const { peerNodeId, linkNumber } = parseLinkKey(payload.link);
   const { pid } = own.process;
   const data = { pid, peerNodeId, linkNumber, ...bestLinkTo(own, peerNodeId) };

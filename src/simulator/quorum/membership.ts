@@ -3,8 +3,8 @@ import type { Context } from '../kernel/types.ts';
 import {
   candidatesOf,
   enterGather,
-  isDisturbedBy,
   isHeldUpBy,
+  leavesRingBecauseOf,
   onJoinMessage,
   unconfirmedCandidates,
 } from './join.ts';
@@ -13,10 +13,10 @@ import {
   type Connections,
   connectionsOf,
   type RunningCorosync,
-  runningOn,
+  runningCorosyncOn,
   runningProcesses,
 } from './paths.ts';
-import { areTogether, ringPeers, walkRing } from './rings.ts';
+import { areInSameRing, ringPeers, walkRing } from './rings.ts';
 import type { CorosyncProcess } from './state.ts';
 import { beginSync } from './sync.ts';
 import {
@@ -24,8 +24,8 @@ import {
   type DelayRange,
   FOREIGN_RING_DELAY,
   JOIN_REPEAT,
-  LEAVE,
-  MERGE,
+  LEAVE_DELAY,
+  MERGE_DELAY,
   tokenMs,
   tokenRetransmitDelay,
 } from './timing.ts';
@@ -137,7 +137,7 @@ function scheduleMergesForNewRings(ctx: Context<QuorumWorld>, { all, connected, 
         (formed.has(process) || formed.has(other.process)) &&
         other !== own &&
         connected(own, other) &&
-        isDisturbedBy(process, other.process),
+        leavesRingBecauseOf(process, other.process),
     );
     if (!isDisturbed) continue;
     const waitMs = ctx.randomInt('quorum.merge', FOREIGN_RING_DELAY[0], FOREIGN_RING_DELAY[1]);
@@ -166,17 +166,17 @@ export function exchangeJoins(ctx: Context<QuorumWorld>, gathering: readonly Cor
 
 /** Handles the token timeout by entering the gather phase. */
 export function onTokenTimeout(ctx: Context<QuorumWorld>, host: string, pid: number): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   const { process } = own;
   delete process.tokenTimer;
   const { config, nodeId } = process;
-  const mates = ringPeers(ctx.world, own);
-  const isFirst = mates.every((mate) => mate.process.nodeId > nodeId);
+  const peers = ringPeers(ctx.world, own);
+  const isFirst = peers.every((mate) => mate.process.nodeId > nodeId);
   if (process.phase === 'operational' && isFirst) {
     const data = { pid, tokenMs: tokenMs(config), consensusMs: consensusMs(config) };
     const failureSeq = ctx.emit('quorum.processor-failed', data, host);
-    for (const member of [own, ...mates]) member.process.failureSeq = failureSeq;
+    for (const member of [own, ...peers]) member.process.failureSeq = failureSeq;
   }
   enterGather(process);
   exchangeJoins(ctx, [process]);
@@ -187,7 +187,7 @@ export function onTokenTimeout(ctx: Context<QuorumWorld>, host: string, pid: num
  * do so together.
  */
 export function onConsensusTimeout(ctx: Context<QuorumWorld>, host: string, pid: number): void {
-  if (runningOn(ctx.world, host)?.process.pid !== pid) return;
+  if (runningCorosyncOn(ctx.world, host)?.process.pid !== pid) return;
   const { all, connected } = connectionsOf(ctx.world);
   const late = all.filter(({ process }) => (process.consensus?.atMs ?? ctx.nowMs + 1) <= ctx.nowMs);
   const isHeldUp = (own: RunningCorosync): boolean =>
@@ -210,17 +210,17 @@ export function onConsensusTimeout(ctx: Context<QuorumWorld>, host: string, pid:
 function discoveryDelay(own: RunningCorosync, others: readonly RunningCorosync[]): DelayRange {
   const phases = [own, ...others].map(({ process }) => process.phase);
   if (phases.includes('commit')) return tokenRetransmitDelay(own.process.config);
-  return own.process.phase === 'gather' ? JOIN_REPEAT : MERGE;
+  return own.process.phase === 'gather' ? JOIN_REPEAT : MERGE_DELAY;
 }
 
 /** After a link change, schedules a merge if this node reaches a peer that is not in a working ring with it. */
 export function scheduleMerge(ctx: Context<QuorumWorld>, host: string): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (!own || own.process.mergeTimer !== undefined) return;
   const isMember = own.process.phase === 'operational';
   const others = runningProcesses(ctx.world).filter(
     (other) =>
-      other.host !== host && !(isMember && areTogether(own, other)) && areConnected(ctx.world, own, other),
+      other.host !== host && !(isMember && areInSameRing(own, other)) && areConnected(ctx.world, own, other),
   );
   if (others.length === 0) return;
   const [minMs, maxMs] = discoveryDelay(own, others);
@@ -232,7 +232,7 @@ export function scheduleMerge(ctx: Context<QuorumWorld>, host: string): void {
 function foreignNodesOf({ all, connected }: Connections, own: RunningCorosync): number[] {
   const { phase, procList } = own.process;
   return all
-    .filter((other) => other.process.phase === 'operational' && !areTogether(own, other))
+    .filter((other) => other.process.phase === 'operational' && !areInSameRing(own, other))
     .filter((other) => connected(own, other))
     .map((other) => other.process.nodeId)
     .filter((nodeId) => phase === 'operational' || !procList.includes(nodeId));
@@ -242,7 +242,7 @@ function foreignNodesOf({ all, connected }: Connections, own: RunningCorosync): 
  * Handles the merge timer: the node enters the gather phase if it has found another ring or a member has left, and
  * joins are exchanged.
  */
-export function merge(ctx: Context<QuorumWorld>, host: string, pid: number): void {
+export function onMergeTimer(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const connections = connectionsOf(ctx.world);
   const own = connections.all.find((node) => node.host === host);
   if (own?.process.pid !== pid) return;
@@ -261,11 +261,11 @@ export function merge(ctx: Context<QuorumWorld>, host: string, pid: number): voi
  */
 export function onLeaveMessage(
   ctx: Context<QuorumWorld>,
-  mates: readonly RunningCorosync[],
+  peers: readonly RunningCorosync[],
   nodeId: number,
 ): void {
-  const waitMs = ctx.randomInt('quorum.merge', LEAVE[0], LEAVE[1]);
-  for (const { host, process } of mates) {
+  const waitMs = ctx.randomInt('quorum.merge', LEAVE_DELAY[0], LEAVE_DELAY[1]);
+  for (const { host, process } of peers) {
     const { pid } = process;
     process.leaving = [...process.leaving, nodeId];
     process.failedList = [...process.failedList, nodeId];

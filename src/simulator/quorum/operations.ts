@@ -4,12 +4,12 @@ import type { Context } from '../kernel/types.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
 import { failUnit } from '../os/units.ts';
 import type { ConfigRefusal } from './config-check.ts';
-import { checkConfig, VALIDATING, votequorumError } from './config-check.ts';
+import { checkConfig, VALIDATION_ERROR_LOCATION, votequorumError } from './config-check.ts';
 import { ignoredCorosyncSettings } from './config-keys.ts';
 import type { CorosyncConfig } from './config-types.ts';
 import type { AddressChange } from './events.ts';
 import { reportBestLinks } from './links.ts';
-import { connectionsOf, type RunningCorosync, runningOn } from './paths.ts';
+import { connectionsOf, type RunningCorosync, runningCorosyncOn } from './paths.ts';
 import { recheckConnectivity } from './process.ts';
 import { isRingIntact } from './rings.ts';
 import { broadcastVoteInfo, publishQuorum, reachableMembers } from './sync.ts';
@@ -17,12 +17,12 @@ import type { QuorumWorld } from './types.ts';
 import { rereadVoteSettings, type VoteChange } from './vote-settings.ts';
 import { calculateQuorum, ownNode, setExpected, totalVotes } from './votequorum.ts';
 
-export type ExpectedResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
+export type SetExpectedVotesResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
 const KILLED_STATUS = 255;
 const RELOAD_RETRY_MS = 500;
 
-function expectEverywhere(ctx: Context<QuorumWorld>, own: RunningCorosync, expectedVotes: number): void {
+function setExpectedOnMembers(ctx: Context<QuorumWorld>, own: RunningCorosync, expectedVotes: number): void {
   for (const member of reachableMembers(ctx.world, own)) {
     const { votequorum: vq, pid } = member.process;
     setExpected(vq, expectedVotes);
@@ -37,14 +37,18 @@ function expectEverywhere(ctx: Context<QuorumWorld>, own: RunningCorosync, expec
  * Refused when that is less than the votes present, or when it would take quorum away from a quorate partition.
  * The error is the name corosync's library gives it.
  */
-export function setExpectedVotes(ctx: Context<QuorumWorld>, host: string, votes: number): ExpectedResult {
-  const own = runningOn(ctx.world, host);
+export function setExpectedVotes(
+  ctx: Context<QuorumWorld>,
+  host: string,
+  votes: number,
+): SetExpectedVotesResult {
+  const own = runningCorosyncOn(ctx.world, host);
   if (!own) return { ok: false, error: 'CS_ERR_LIBRARY' };
   const vq = own.process.votequorum;
   const total = totalVotes(vq);
   const needed = calculateQuorum(vq, true, votes);
   if (votes < total || (vq.isQuorate && needed > total)) return { ok: false, error: 'CS_ERR_INVALID_PARAM' };
-  expectEverywhere(ctx, own, votes);
+  setExpectedOnMembers(ctx, own, votes);
   return { ok: true };
 }
 
@@ -61,7 +65,7 @@ function changedAddresses(before: CorosyncConfig, after: CorosyncConfig): Addres
 
 function refusalText({ isParserError, place, error }: ConfigRefusal): string {
   if (isParserError) return `Unable to reload config file: ${error}`;
-  return `${place === VALIDATING ? 'Configuration is not valid' : 'Cannot configure new interface definitions'}: ${error}`;
+  return `${place === VALIDATION_ERROR_LOCATION ? 'Configuration is not valid' : 'Cannot configure new interface definitions'}: ${error}`;
 }
 
 const LINK_IN_USE =
@@ -99,7 +103,7 @@ function reread(
  * false if corosync is not running here or rejects the file.
  */
 export function reloadConfig(ctx: Context<QuorumWorld>, host: string): boolean {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (!own) return false;
   const { all, connected } = connectionsOf(ctx.world);
   if (!all.some((node) => node.host === host && isRingIntact(node, all, connected))) {
@@ -115,14 +119,14 @@ export function reloadConfig(ctx: Context<QuorumWorld>, host: string): boolean {
       : [],
   );
   for (const { member, change } of changes) if (change) broadcastVoteInfo(ctx, member);
-  for (const { member, expectedVotes } of wanted) expectEverywhere(ctx, member, expectedVotes);
+  for (const { member, expectedVotes } of wanted) setExpectedOnMembers(ctx, member, expectedVotes);
   recheckConnectivity(ctx, 'network');
   return changes.some(({ member, change }) => member.host === host && change !== undefined);
 }
 
 /** `corosync-cfgtool -k`: makes a member's corosync exit with an error. Returns false if there is no such member. */
 export function killNode(ctx: Context<QuorumWorld>, host: string, nodeId: number): boolean {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   const victim = own && reachableMembers(ctx.world, own).find((member) => member.process.nodeId === nodeId);
   if (!victim) return false;
   failUnit(ctx, victim.host, 'corosync', 'exit-code', KILLED_STATUS);

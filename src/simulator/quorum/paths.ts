@@ -21,7 +21,7 @@ export function runningProcesses(world: QuorumWorld): RunningCorosync[] {
 }
 
 /** The running corosync of a host. */
-export function runningOn(world: QuorumWorld, host: string): RunningCorosync | undefined {
+export function runningCorosyncOn(world: QuorumWorld, host: string): RunningCorosync | undefined {
   const process = world.quorum.corosync[host];
   return process?.isReady ? { host, process } : undefined;
 }

@@ -9,10 +9,10 @@ import { type ConfigRefusal, checkConfig, checkServices } from './config-check.t
 import { ignoredCorosyncSettings } from './config-keys.ts';
 import { type LinkCause, recheckLinks } from './links.ts';
 import { exchangeJoins, onLeaveMessage } from './membership.ts';
-import { type RunningCorosync, runningOn } from './paths.ts';
+import { type RunningCorosync, runningCorosyncOn } from './paths.ts';
 import { ringPeers } from './rings.ts';
 import type { CorosyncProcess } from './state.ts';
-import { START_UP } from './timing.ts';
+import { START_UP_DELAY } from './timing.ts';
 import { cancelProcessTimers, recheckRings } from './token.ts';
 import type { CorosyncConfig, QuorumWorld } from './types.ts';
 import { startVotequorum } from './vote-settings.ts';
@@ -76,7 +76,7 @@ export function startCorosync(ctx: Context<QuorumWorld>, host: string, pid: numb
   ctx.world.quorum.corosync[host] = newProcess(start.nodeId, pid, start.config, start.authkey);
   reportIgnored(ctx, host, 'corosync', ignoredCorosyncSettings(start.root));
   putFile(ctx, host, `/var/lib/corosync/ringid_${start.nodeId}`, '');
-  const readyMs = ctx.randomInt('quorum.start', START_UP[0], START_UP[1]);
+  const readyMs = ctx.randomInt('quorum.start', START_UP_DELAY[0], START_UP_DELAY[1]);
   ctx.schedule(readyMs, 'quorum.ready', { host, pid });
 }
 
@@ -109,7 +109,7 @@ function removeProcess(ctx: Context<QuorumWorld>, host: string): CorosyncProcess
 
 /** Stops corosync cleanly. Its leave message lets the other members continue without waiting for a timeout. */
 export function leaveCluster(ctx: Context<QuorumWorld>, host: string): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   const mates = own ? ringPeers(ctx.world, own) : [];
   const process = removeProcess(ctx, host);
   if (!process) return;
@@ -129,7 +129,7 @@ export function crashCorosync(ctx: Context<QuorumWorld>, host: string): void {
 
 /** Exits corosync if another member of its new ring has a higher `config_version`. */
 export function exitIfConfigOutdated(ctx: Context<QuorumWorld>, host: string, pid: number): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   const ownVersion = own.process.config.configVersion;
   const mates = ringPeers(ctx.world, own);

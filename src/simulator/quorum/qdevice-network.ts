@@ -1,7 +1,7 @@
 /** Tracks the effect of network changes on the connections between corosync-qdevice and qnetd. */
 import type { Context } from '../kernel/types.ts';
 import { canReachQnetd } from './paths.ts';
-import { connectIn, drawDelayMs, isServerReachable } from './qdevice.ts';
+import { drawDelayMs, isServerReachable, scheduleConnect } from './qdevice.ts';
 import { updateClientTimeout } from './qnetd.ts';
 import type { QdeviceProcess } from './state.ts';
 import { DEVICE_CLOSED_MS, DEVICE_CONNECT, DEVICE_NO_ECHO, DEVICE_RETRY, nextAttemptMs } from './timing.ts';
@@ -18,7 +18,7 @@ function recheckQdevice(
   const disconnectPayload = () => ({ host, pid: qdevice.pid, retryMs: drawRetry() });
   if (qdevice.connection !== 'connected') {
     const waitMs = nextAttemptMs(ctx.nowMs - qdevice.attemptedAtMs, qdevice.isUnanswered);
-    if (canReachServer) connectIn(ctx, host, qdevice, waitMs + drawDelayMs(ctx, DEVICE_CONNECT));
+    if (canReachServer) scheduleConnect(ctx, host, qdevice, waitMs + drawDelayMs(ctx, DEVICE_CONNECT));
     else qdevice.isUnanswered = !canReachQnetd(world, host, qdevice.device.host);
   } else if (canReachServer) {
     ctx.cancel(qdevice.echoTimer);

@@ -8,7 +8,7 @@ import type { Context } from '../kernel/types.ts';
 import { resolveName } from '../os/network/names.ts';
 import { failStart } from '../os/unit-reports.ts';
 import { failUnit } from '../os/units.ts';
-import { canReachQnetd, qnetdHost, type RunningCorosync, runningOn } from './paths.ts';
+import { canReachQnetd, qnetdHost, type RunningCorosync, runningCorosyncOn } from './paths.ts';
 import { deviceStartError, QNETD_PORT, trustsQnetd } from './qdevice-requirements.ts';
 import { dropClient, receiveReport } from './qnetd.ts';
 import type { QdeviceProcess } from './state.ts';
@@ -69,7 +69,7 @@ export function startQdevice(ctx: Context<QuorumWorld>, host: string, pid: numbe
 export function registerDevice(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const qdevice = ctx.world.quorum.qdevices[host];
   if (qdevice?.pid !== pid) return;
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (!own) {
     ctx.schedule(WAIT_FOR_COROSYNC_MS, 'quorum.device-start', { host, pid });
     return;
@@ -82,11 +82,11 @@ export function registerDevice(ctx: Context<QuorumWorld>, host: string, pid: num
   node.hasDeviceVote = false;
   ctx.emit('quorum.device-registered', { pid }, host);
   broadcastVoteInfo(ctx, own);
-  connectIn(ctx, host, qdevice, drawDelayMs(ctx, DEVICE_CONNECT));
+  scheduleConnect(ctx, host, qdevice, drawDelayMs(ctx, DEVICE_CONNECT));
 }
 
 /** Schedules a connection attempt, unless one is already scheduled. */
-export function connectIn(
+export function scheduleConnect(
   ctx: Context<QuorumWorld>,
   host: string,
   qdevice: QdeviceProcess,
@@ -120,7 +120,7 @@ export function connectDevice(ctx: Context<QuorumWorld>, host: string, pid: numb
 }
 
 function sendReport(ctx: Context<QuorumWorld>, host: string, qdevice: QdeviceProcess): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   const server = serverOf(ctx.world, host, qdevice);
   if (!own || server === undefined || !isServerReachable(ctx.world, host, qdevice)) return;
   const { nodeId, config, ring } = own.process;
@@ -141,7 +141,7 @@ function sendReport(ctx: Context<QuorumWorld>, host: string, qdevice: QdevicePro
 }
 
 /** Schedules a report to qnetd after this node's membership or configuration has changed. */
-export function reportSoon(ctx: Context<QuorumWorld>, host: string): void {
+export function scheduleReport(ctx: Context<QuorumWorld>, host: string): void {
   const qdevice = ctx.world.quorum.qdevices[host];
   if (!qdevice?.isRegistered) return;
   ctx.schedule(drawDelayMs(ctx, DEVICE_REPORT), 'quorum.device-report', { host, pid: qdevice.pid });
@@ -152,7 +152,7 @@ export function reportSoon(ctx: Context<QuorumWorld>, host: string): void {
  * nodes of a partition reported the same membership.
  */
 export function reportAgainForLms(ctx: Context<QuorumWorld>, host: string): void {
-  if (ctx.world.quorum.qdevices[host]?.device.algorithm === 'lms') reportSoon(ctx, host);
+  if (ctx.world.quorum.qdevices[host]?.device.algorithm === 'lms') scheduleReport(ctx, host);
 }
 
 /**
@@ -161,7 +161,7 @@ export function reportAgainForLms(ctx: Context<QuorumWorld>, host: string): void
  */
 export function reportToQnetd(ctx: Context<QuorumWorld>, host: string, pid: number): void {
   const qdevice = ctx.world.quorum.qdevices[host];
-  const process = runningOn(ctx.world, host)?.process;
+  const process = runningCorosyncOn(ctx.world, host)?.process;
   if (qdevice?.pid !== pid || process?.phase !== 'operational') return;
   qdevice.ringCounter = process.ring.counter;
   if (qdevice.connection === 'connected') sendReport(ctx, host, qdevice);
@@ -176,7 +176,7 @@ export function receiveAnswer(
   const qdevice = ctx.world.quorum.qdevices[host];
   if (qdevice?.pid !== pid || qdevice.connection !== 'connected') return;
   if (!isServerReachable(ctx.world, host, qdevice)) return;
-  if (runningOn(ctx.world, host)?.process.ring.counter !== counter) return;
+  if (runningCorosyncOn(ctx.world, host)?.process.ring.counter !== counter) return;
   castVote(ctx, host, hasVote);
 }
 
@@ -189,7 +189,7 @@ function stopWaiting(ctx: Context<QuorumWorld>, own: RunningCorosync): void {
 
 /** Polls votequorum: marks the device as alive and sets whether it votes for this node's partition. */
 function castVote(ctx: Context<QuorumWorld>, host: string, hasVote: boolean): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   const qdevice = ctx.world.quorum.qdevices[host];
   if (!own || qdevice?.ringCounter !== own.process.ring.counter) return;
   const node = ownNode(own.process.votequorum);
@@ -207,7 +207,7 @@ function castVote(ctx: Context<QuorumWorld>, host: string, hasVote: boolean): vo
 
 /** Marks the device as lost after it has not polled votequorum in time. */
 export function onDeviceTimeout(ctx: Context<QuorumWorld>, host: string, pid: number): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   const node = ownNode(own.process.votequorum);
   node.isDeviceAlive = false;
@@ -233,7 +233,7 @@ export function disconnectDevice(
   qdevice.connection = 'connecting';
   ctx.emit('quorum.device-disconnected', { pid, reason }, host);
   castVote(ctx, host, false);
-  connectIn(ctx, host, qdevice, retryMs);
+  scheduleConnect(ctx, host, qdevice, retryMs);
 }
 
 /**
@@ -250,7 +250,7 @@ export function endQdevice(
   ctx.cancel(qdevice.connectTimer);
   ctx.cancel(qdevice.echoTimer);
   delete ctx.world.quorum.qdevices[host];
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (own && isClean) unregister(ctx, own);
   if (own && !isClean) startDeviceTimeout(ctx, own);
   const server = qnetdHost(ctx.world, host, qdevice.device.host);

@@ -52,7 +52,7 @@ function isBetter(cluster: QnetdCluster, client: QnetdClient, best: QnetdClient 
  * half of the nodes wins. Between halves, the criteria are more nodes connected to qnetd, then having had the vote,
  * then the tie-breaker node. Empty if no partition has half of the nodes.
  */
-export function chooseHalf(cluster: QnetdCluster): readonly number[] {
+export function ffsplitWinner(cluster: QnetdCluster): readonly number[] {
   let best: QnetdClient | undefined;
   for (const client of clientsOf(cluster)) if (isBetter(cluster, client, best)) best = client;
   return best?.ring.members ?? [];
@@ -85,7 +85,7 @@ function isNewcomer(clients: readonly QnetdClient[], client: QnetdClient): boole
  * votes. In a tie they go to the tie-breaker node's partition, whatever its size. Returns `wait` while a node in the
  * client's ring, or one that still lists the client as a member, reports a different ring.
  */
-export function lastManBallot(cluster: QnetdCluster, client: QnetdClient): Ballot {
+export function lmsBallot(cluster: QnetdCluster, client: QnetdClient): Ballot {
   const clients = clientsOf(cluster);
   const mates = clients.filter(
     (other) => client.ring.members.includes(other.nodeId) || other.ring.members.includes(client.nodeId),

@@ -6,13 +6,13 @@
 import type { Context } from '../kernel/types.ts';
 import { failStart } from '../os/unit-reports.ts';
 import { QNETD_STORE } from './qdevice-requirements.ts';
-import { chooseHalf, isMembershipStable, lastManBallot } from './qnetd-algorithms.ts';
+import { ffsplitWinner, isMembershipStable, lmsBallot } from './qnetd-algorithms.ts';
 import type { Ballot, QnetdClient, QnetdCluster } from './state.ts';
 import { DEVICE_ANSWER, LMS_RETRY_MS, QNETD_SILENCE } from './timing.ts';
 import type { DeviceConfig, QuorumWorld } from './types.ts';
 
 /** The message that a node sends when it connects and whenever its membership changes. */
-export interface Report
+export interface MembershipReport
   extends Pick<
     QnetdClient,
     'host' | 'nodeId' | 'address' | 'port' | 'configVersion' | 'configuredNodeIds' | 'ring'
@@ -63,14 +63,14 @@ function send(ctx: Context<QuorumWorld>, clusterName: string, client: QnetdClien
  * ffsplit: once the reports are consistent, sends every connected node its vote. The requesting node then reports
  * whether it is quorate, which is answered with "no change".
  */
-function decideHalves(
+function decideFfsplit(
   ctx: Context<QuorumWorld>,
   name: string,
   cluster: QnetdCluster,
   askingId: number | undefined,
 ): void {
   if (!isMembershipStable(cluster)) return;
-  const chosen = chooseHalf(cluster);
+  const chosen = ffsplitWinner(cluster);
   cluster.quoratePartition = chosen;
   for (const client of Object.values(cluster.clients)) {
     client.isVotePushed = client.nodeId !== askingId;
@@ -79,7 +79,7 @@ function decideHalves(
 }
 
 /** lms: decides for one node. After `wait`, the decision is repeated on a timer or on the node's next report. */
-function decideLastMan(
+function decideLms(
   ctx: Context<QuorumWorld>,
   qnetd: string,
   name: string,
@@ -88,7 +88,7 @@ function decideLastMan(
 ): void {
   ctx.cancel(client.retryTimer);
   delete client.retryTimer;
-  const vote = lastManBallot(cluster, client);
+  const vote = lmsBallot(cluster, client);
   if (vote === 'wait') {
     const payload = { qnetd, cluster: name, nodeId: client.nodeId };
     client.retryTimer = ctx.schedule(LMS_RETRY_MS, 'quorum.qnetd-retry', payload);
@@ -98,14 +98,19 @@ function decideLastMan(
 }
 
 /** Repeats the lms decision for a node whose wait has expired. */
-export function retryLastMan(ctx: Context<QuorumWorld>, qnetd: string, name: string, nodeId: number): void {
+export function retryLmsDecision(
+  ctx: Context<QuorumWorld>,
+  qnetd: string,
+  name: string,
+  nodeId: number,
+): void {
   const cluster = ctx.world.quorum.qnetds[qnetd]?.clusters[name];
   const client = cluster?.clients[nodeId];
-  if (cluster && client) decideLastMan(ctx, qnetd, name, cluster, client);
+  if (cluster && client) decideLms(ctx, qnetd, name, cluster, client);
 }
 
 /** Stores a node's report and decides on its vote. */
-export function receiveReport(ctx: Context<QuorumWorld>, qnetdHost: string, report: Report): void {
+export function receiveReport(ctx: Context<QuorumWorld>, qnetdHost: string, report: MembershipReport): void {
   const qnetd = ctx.world.quorum.qnetds[qnetdHost];
   if (!qnetd) return;
   const { clusterName, device, ...facts } = report;
@@ -124,8 +129,8 @@ export function receiveReport(ctx: Context<QuorumWorld>, qnetdHost: string, repo
   const kept = isReconnected || !known ? { answeredAtMs: 0 } : known;
   const client: QnetdClient = { ...kept, ...facts, vote: 'wait', isVotePushed: false };
   cluster.clients[report.nodeId] = client;
-  if (cluster.algorithm === 'lms') decideLastMan(ctx, qnetdHost, clusterName, cluster, client);
-  else decideHalves(ctx, clusterName, cluster, report.nodeId);
+  if (cluster.algorithm === 'lms') decideLms(ctx, qnetdHost, clusterName, cluster, client);
+  else decideFfsplit(ctx, clusterName, cluster, report.nodeId);
 }
 
 /** Handles a node's quorum status, which it sends after a vote exchange or a change. No vote depends on it. */
@@ -155,10 +160,10 @@ export function dropClient(
   ctx.emit('quorum.qnetd-client-lost', data, qnetdHost);
   const [firstClient] = Object.values(cluster.clients);
   if (!firstClient) delete qnetd.clusters[clusterName];
-  else if (cluster.algorithm === 'ffsplit') decideHalves(ctx, clusterName, cluster, undefined);
+  else if (cluster.algorithm === 'ffsplit') decideFfsplit(ctx, clusterName, cluster, undefined);
   else {
     for (const other of Object.values(cluster.clients))
-      decideLastMan(ctx, qnetdHost, clusterName, cluster, other);
+      decideLms(ctx, qnetdHost, clusterName, cluster, other);
   }
 }
 

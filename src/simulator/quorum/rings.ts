@@ -7,7 +7,7 @@ export function isSameRing(a: Ring, b: Ring): boolean {
   return a.counter === b.counter && a.lowestNodeId === b.lowestNodeId;
 }
 
-export function areTogether(a: RunningCorosync, b: RunningCorosync): boolean {
+export function areInSameRing(a: RunningCorosync, b: RunningCorosync): boolean {
   return isSameRing(a.process.ring, b.process.ring);
 }
 
@@ -40,7 +40,7 @@ export function isRingIntact(
   connected: (a: RunningCorosync, b: RunningCorosync) => boolean,
 ): boolean {
   if (own.process.phase !== 'operational') return false;
-  const mates = nodes.filter((node) => node.process.phase === 'operational' && areTogether(node, own));
+  const mates = nodes.filter((node) => node.process.phase === 'operational' && areInSameRing(node, own));
   return walkRing(own, own.process.ring.members, mates, connected).isComplete;
 }
 
@@ -50,7 +50,7 @@ export function ringPeers(world: QuorumWorld, own: RunningCorosync): RunningCoro
   const mates = runningProcesses(world).filter(
     (other) =>
       other.process.nodeId !== nodeId &&
-      areTogether(own, other) &&
+      areInSameRing(own, other) &&
       ring.members.includes(other.process.nodeId),
   );
   const connected = (a: RunningCorosync, b: RunningCorosync) => areConnected(world, a, b);

@@ -2,7 +2,7 @@
  * Computes who has quorum after a network split, once all messages have arrived. Uses the rules of votequorum and
  * qnetd, without a World or timers.
  */
-import { chooseHalf, lastManBallot } from './qnetd-algorithms.ts';
+import { ffsplitWinner, lmsBallot } from './qnetd-algorithms.ts';
 import type { QnetdClient, QnetdCluster } from './state.ts';
 import type { CorosyncConfig, DeviceConfig } from './types.ts';
 import { startVotequorum } from './vote-settings.ts';
@@ -87,12 +87,12 @@ function chosenByDevice({ device, nodes }: CorosyncConfig, split: Split): readon
     clients: Object.fromEntries(clients.map((one) => [one.nodeId, one])),
     quoratePartition: split.previous,
   };
-  if (device.algorithm === 'ffsplit') return chooseHalf(cluster);
-  return clients.find((one) => lastManBallot(cluster, one) === 'ack')?.ring.members ?? [];
+  if (device.algorithm === 'ffsplit') return ffsplitWinner(cluster);
+  return clients.find((one) => lmsBallot(cluster, one) === 'ack')?.ring.members ?? [];
 }
 
 /** One node's votequorum while the cluster is complete. */
-function joined(config: CorosyncConfig, nodeId: number) {
+function votequorumBeforeSplit(config: CorosyncConfig, nodeId: number) {
   const vq = startVotequorum(config, nodeId);
   for (const node of config.nodes) receiveNodeInfo(vq, nodeInfo(startVotequorum(config, node.nodeId)));
   return vq;
@@ -102,7 +102,7 @@ export function steadyState(split: Split): SteadyState {
   const config = configOf(split);
   const chosen = chosenByDevice(config, split);
   const tally = (nodeId: number, members: readonly number[]): Tally => {
-    const vq = joined(config, nodeId);
+    const vq = votequorumBeforeSplit(config, nodeId);
     const hasDeviceVote = chosen.includes(nodeId) && split.deviceClients.includes(nodeId);
     ownNode(vq).hasDeviceVote = hasDeviceVote;
     enterRing(
@@ -121,7 +121,7 @@ export function steadyState(split: Split): SteadyState {
       isQuorate: vq.isQuorate,
     };
   };
-  const complete = joined(config, 1);
+  const complete = votequorumBeforeSplit(config, 1);
   return {
     expected: highestExpected(complete),
     quorum: complete.quorum,

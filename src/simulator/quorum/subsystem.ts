@@ -6,8 +6,8 @@ import { reloadConfig } from './operations.ts';
 import { createQnetdStore } from './qnetd-store.ts';
 import './events.ts';
 import { applyLinkChange } from './links.ts';
-import { merge, onConsensusTimeout, onTokenTimeout, scheduleMerge } from './membership.ts';
-import { runningOn } from './paths.ts';
+import { onConsensusTimeout, onMergeTimer, onTokenTimeout, scheduleMerge } from './membership.ts';
+import { runningCorosyncOn } from './paths.ts';
 import {
   becomeReady,
   crashCorosync,
@@ -24,12 +24,12 @@ import {
   receiveAnswer,
   registerDevice,
   reportAgainForLms,
-  reportSoon,
   reportToQnetd,
+  scheduleReport,
   startQdevice,
 } from './qdevice.ts';
 import { recheckQdevices } from './qdevice-network.ts';
-import { dropClient, endQnetd, receiveQuorum, retryLastMan, startQnetd } from './qnetd.ts';
+import { dropClient, endQnetd, receiveQuorum, retryLmsDecision, startQnetd } from './qnetd.ts';
 import { endLastManWindow } from './sync.ts';
 import { recheckRings } from './token.ts';
 import type { QuorumWorld } from './types.ts';
@@ -69,7 +69,7 @@ export const quorumSubsystem: SubsystemFactory<QuorumWorld> = () => ({
   timers: {
     'quorum.ready': (ctx, { host, pid }) => becomeReady(ctx, host, pid),
     'quorum.reload': (ctx, { host, pid }) => {
-      if (runningOn(ctx.world, host)?.process.pid === pid) reloadConfig(ctx, host);
+      if (runningCorosyncOn(ctx.world, host)?.process.pid === pid) reloadConfig(ctx, host);
     },
     'quorum.link': (ctx, payload) => {
       if (!applyLinkChange(ctx, payload)) return;
@@ -77,12 +77,12 @@ export const quorumSubsystem: SubsystemFactory<QuorumWorld> = () => ({
       scheduleMerge(ctx, payload.host);
     },
     'quorum.token-late': (ctx, { host, pid, ms }) => {
-      const own = runningOn(ctx.world, host);
+      const own = runningCorosyncOn(ctx.world, host);
       if (own?.process.pid === pid) ctx.emit('quorum.token-late', { pid, ms }, host);
     },
     'quorum.token-lost': (ctx, { host, pid }) => onTokenTimeout(ctx, host, pid),
     'quorum.consensus': (ctx, { host, pid }) => onConsensusTimeout(ctx, host, pid),
-    'quorum.merge': (ctx, { host, pid }) => merge(ctx, host, pid),
+    'quorum.merge': (ctx, { host, pid }) => onMergeTimer(ctx, host, pid),
     'quorum.outdated': (ctx, { host, pid }) => exitIfConfigOutdated(ctx, host, pid),
     'quorum.last-man-standing': (ctx, { host, pid }) => endLastManWindow(ctx, host, pid),
     'quorum.device-start': (ctx, { host, pid }) => registerDevice(ctx, host, pid),
@@ -94,7 +94,7 @@ export const quorumSubsystem: SubsystemFactory<QuorumWorld> = () => ({
     'quorum.device-silent': (ctx, { host, pid }) => onDeviceTimeout(ctx, host, pid),
     'quorum.qnetd-silence': (ctx, { qnetd, cluster, nodeId }) =>
       dropClient(ctx, qnetd, cluster, nodeId, true),
-    'quorum.qnetd-retry': (ctx, { qnetd, cluster, nodeId }) => retryLastMan(ctx, qnetd, cluster, nodeId),
+    'quorum.qnetd-retry': (ctx, { qnetd, cluster, nodeId }) => retryLmsDecision(ctx, qnetd, cluster, nodeId),
   },
   listeners: {
     'os.package-installed': (ctx, { host = '', data }) => {
@@ -118,13 +118,13 @@ export const quorumSubsystem: SubsystemFactory<QuorumWorld> = () => ({
     'hardware.partition': recheckAll,
     'hardware.heal': recheckAll,
     'hardware.latency': recheckAll,
-    'quorum.membership': (ctx, event) => reportSoon(ctx, event.host ?? ''),
+    'quorum.membership': (ctx, event) => scheduleReport(ctx, event.host ?? ''),
     'quorum.synchronized': (ctx, event) => {
       receiveQuorum(ctx.world, event.host ?? '');
       reportAgainForLms(ctx, event.host ?? '');
     },
     'quorum.gained': (ctx, event) => receiveQuorum(ctx.world, event.host ?? ''),
     'quorum.lost': (ctx, event) => receiveQuorum(ctx.world, event.host ?? ''),
-    'quorum.reloaded': (ctx, event) => reportSoon(ctx, event.host ?? ''),
+    'quorum.reloaded': (ctx, event) => scheduleReport(ctx, event.host ?? ''),
   },
 });

@@ -3,7 +3,7 @@
  * is published.
  */
 import type { Context } from '../kernel/types.ts';
-import { type RunningCorosync, runningOn } from './paths.ts';
+import { type RunningCorosync, runningCorosyncOn } from './paths.ts';
 import { ringPeers } from './rings.ts';
 import type { CorosyncProcess, Ring } from './state.ts';
 import { DEVICE_SYNC_TIMEOUT_MS, VERSION_CHECK_MS } from './timing.ts';
@@ -76,7 +76,7 @@ function startLastManWindow(ctx: Context<QuorumWorld>, { host, process }: Runnin
 
 /** Ends the last-man-standing window and recalculates the expected votes. */
 export function endLastManWindow(ctx: Context<QuorumWorld>, host: string, pid: number): void {
-  const own = runningOn(ctx.world, host);
+  const own = runningCorosyncOn(ctx.world, host);
   if (own?.process.pid !== pid) return;
   delete own.process.lastManStandingTimer;
   applyLastManStanding(own.process.votequorum);

@@ -34,7 +34,7 @@ export const TOKEN_AGE: DelayRange = [100, 300];
 /**
  * The time from process start until corosync is ready: reading the configuration, loading services and starting knet.
  */
-export const START_UP: DelayRange = [350, 480];
+export const START_UP_DELAY: DelayRange = [350, 480];
 
 /** The time until knet marks the link to a crashed peer as down: the next ping gets "port unreachable". */
 export function linkCrashDelay(config: CorosyncConfig): DelayRange {
@@ -68,7 +68,7 @@ export function tokenRetransmitDelay(config: CorosyncConfig): DelayRange {
 }
 
 /** The time from the first packet between two rings until they have merged. */
-export const MERGE: DelayRange = [150, 450];
+export const MERGE_DELAY: DelayRange = [150, 450];
 
 /** The time until the next join message, which a node in the gather phase repeats every 50 ms. */
 export const JOIN_REPEAT: DelayRange = [1, 50];
@@ -77,7 +77,7 @@ export const JOIN_REPEAT: DelayRange = [1, 50];
 export const FOREIGN_RING_DELAY: DelayRange = [2, 4];
 
 /** The time from a leave message to the new membership. */
-export const LEAVE: DelayRange = [10, 30];
+export const LEAVE_DELAY: DelayRange = [10, 30];
 
 /** The time until members have compared their `config_version` and a node with an older one exits. */
 export const VERSION_CHECK_MS = 2;

@@ -1,6 +1,13 @@
 /** Read-only queries for the status that the corosync and QDevice tools show on one host. */
 import { resolveName } from '../os/network/names.ts';
-import { canReachQnetd, configuredNode, isUsable, localAddress, parseLinkKey, runningOn } from './paths.ts';
+import {
+  canReachQnetd,
+  configuredNode,
+  isUsable,
+  localAddress,
+  parseLinkKey,
+  runningCorosyncOn,
+} from './paths.ts';
 import { QNETD_PORT } from './qdevice-requirements.ts';
 import type { CorosyncProcess, QnetdClient } from './state.ts';
 import { MTU_DISCOVERY_MS } from './timing.ts';
@@ -53,7 +60,7 @@ function memberView(process: CorosyncProcess, nodeId: number): QuorumMember {
  * new membership are exchanged the old one is shown, as the real tool does.
  */
 export function quorumView(world: QuorumWorld, host: string): QuorumView | undefined {
-  const process = runningOn(world, host)?.process;
+  const process = runningCorosyncOn(world, host)?.process;
   if (!process) return undefined;
   const vq = process.votequorum;
   const own = ownNode(vq);
@@ -92,7 +99,7 @@ export interface ShownRing {
 
 /** The membership a host shows; undefined while its corosync does not run or does not answer yet. */
 export function shownRing(world: QuorumWorld, host: string): ShownRing | undefined {
-  const process = runningOn(world, host)?.process;
+  const process = runningCorosyncOn(world, host)?.process;
   if (!process) return undefined;
   const { nodeId, config, shown } = process;
   const ringId = { lowestNodeId: process.ring.lowestNodeId, counter: shown.ring.counter };
@@ -104,7 +111,7 @@ export function shownRing(world: QuorumWorld, host: string): ShownRing | undefin
  * meanwhile, whichever ring it reports.
  */
 export function isRegrouping(world: QuorumWorld, host: string): boolean {
-  const process = runningOn(world, host)?.process;
+  const process = runningCorosyncOn(world, host)?.process;
   return process?.phase !== 'operational' || process.isSyncing;
 }
 
@@ -121,12 +128,12 @@ export function isQuorate(world: QuorumWorld, host: string): boolean {
 
 /** The configuration the corosync of a host runs with; undefined while it does not run. */
 export function corosyncConfig(world: QuorumWorld, host: string): CorosyncConfig | undefined {
-  return runningOn(world, host)?.process.config;
+  return runningCorosyncOn(world, host)?.process.config;
 }
 
 /** `corosync-cfgtool -n`: every link to every peer as this host sees it, by peer and link number. */
 export function linkViews(world: QuorumWorld, host: string): LinkView[] {
-  const own = runningOn(world, host);
+  const own = runningCorosyncOn(world, host);
   if (!own) return [];
   return Object.entries(own.process.links)
     .map(([key, link]) => ({ ...parseLinkKey(key), link }))
@@ -160,7 +167,7 @@ export interface QdeviceView {
 /** The status of a host's corosync-qdevice; undefined while it is not running. */
 export function qdeviceView(world: QuorumWorld, host: string): QdeviceView | undefined {
   const qdevice = world.quorum.qdevices[host];
-  const process = runningOn(world, host)?.process;
+  const process = runningCorosyncOn(world, host)?.process;
   if (!qdevice || !process) return undefined;
   const { device, connection } = qdevice;
   const isSilent = !canReachQnetd(world, host, device.host);

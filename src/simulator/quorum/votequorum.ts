@@ -50,7 +50,7 @@ export function calculateQuorum(vq: Votequorum, mayDecrease: boolean, expectedVo
   return mayDecrease ? needed : Math.max(vq.quorum, needed);
 }
 
-function expectOfMembers(vq: Votequorum, expectedVotes: number): void {
+function setMembersExpectedVotes(vq: Votequorum, expectedVotes: number): void {
   for (const node of members(vq)) node.expectedVotes = expectedVotes;
 }
 
@@ -113,7 +113,7 @@ export function recalculate(vq: Votequorum, mayDecrease: boolean, expectedVotes?
   const possible = members(vq).reduce((sum, node) => sum + node.votes, vq.deviceVotes);
   if (possible > own.expectedVotes) own.expectedVotes = possible;
   vq.quorum = calculateQuorum(vq, mayDecrease, expectedVotes);
-  if (expectedVotes !== undefined) expectOfMembers(vq, expectedVotes);
+  if (expectedVotes !== undefined) setMembersExpectedVotes(vq, expectedVotes);
   decide(vq);
 }
 
@@ -150,7 +150,7 @@ export function receiveDeviceVotes(vq: Votequorum, senderId: number, votes: numb
 
 /** Sets the expected votes of all members, for a manual change or a reload. */
 export function setExpected(vq: Votequorum, expectedVotes: number): void {
-  expectOfMembers(vq, expectedVotes);
+  setMembersExpectedVotes(vq, expectedVotes);
   vq.expectedVotesBarrier = expectedVotes;
   recalculate(vq, true);
 }

@@ -13,7 +13,7 @@ import { volumesOf } from '../storage/volumes.ts';
 import { jobsOf, writeJobs } from './jobs.ts';
 import { changeRun, logRun } from './run-state.ts';
 import { saveState, stateOf } from './state.ts';
-import { noCommonBase, prepareFailure } from './texts.ts';
+import { noCommonBaseError, prepareFailure } from './texts.ts';
 import { networkFailure, replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld } from './types.ts';
 import { commonBase, snapshotName, staleSnapshots } from './volumes.ts';
@@ -98,7 +98,7 @@ export function prepareTarget<W extends ReplicationWorld>(
   const conflicts = volumes.filter(
     (volume) => commonBase(ctx.world, { host, job, volume, last }) === 'conflict',
   );
-  if (conflicts.length > 0) return noCommonBase(job.id, conflicts);
+  if (conflicts.length > 0) return noCommonBaseError(job.id, conflicts);
   saveState(ctx, host, job, { ...state, storeid_list: [...new Set(volumes.map(storageOf))].sort() });
   return undefined;
 }
@@ -107,7 +107,7 @@ export function prepareTarget<W extends ReplicationWorld>(
  * Removes a deleted job: its replicas on the target (mode `full`), its local snapshots and its entry. Returns an
  * error message on failure.
  */
-export function removeCopies<W extends ReplicationWorld>(
+export function removeJobAndReplicas<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
 ): string | undefined {

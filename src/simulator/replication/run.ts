@@ -83,7 +83,7 @@ export function startRun<W extends ReplicationWorld>(
 }
 
 /** Ends a run: saves the result in the job's state and emits `replication.ended`. */
-export function finish<W extends ReplicationWorld>(
+export function finishReplicationRun<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
   error?: string,
@@ -113,7 +113,7 @@ export function finish<W extends ReplicationWorld>(
 }
 
 /** Deletes the new snapshots of a failed run and ends it with `error`. */
-export function abort<W extends ReplicationWorld>(
+export function abortReplicationRun<W extends ReplicationWorld>(
   ctx: Context<W>,
   before: ReplicationRun,
   error: string,
@@ -125,5 +125,5 @@ export function abort<W extends ReplicationWorld>(
     run = logRun(ctx, run, `delete previous replication snapshot '${name}' on ${volume}`);
     deleteVolumeSnapshot(ctx, run.host, volume, name);
   }
-  finish(ctx, run, error);
+  finishReplicationRun(ctx, run, error);
 }

@@ -10,7 +10,7 @@ import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { type LocalJob, localJobs, nextJob } from './due.ts';
 import { jobsOf, switchJobTargets, writeJobs } from './jobs.ts';
 import { isLocked, startRun } from './run.ts';
-import { keepStatesOf } from './state.ts';
+import { purgeOldStates } from './state.ts';
 import type { ReplicationWorld } from './types.ts';
 
 const MINUTE_S = 60;
@@ -100,7 +100,7 @@ export function beginRound<W extends ReplicationWorld>(ctx: Context<W>, host: st
     return;
   }
   updateJobSources(ctx, host);
-  keepStatesOf(
+  purgeOldStates(
     ctx,
     host,
     localJobs(ctx.world, host).map(({ job }) => job),

@@ -1,14 +1,14 @@
 /** Sends one volume of a replication run, and handles a connection that breaks meanwhile. */
 import type { Context } from '../kernel/types.ts';
 import { type ConnectionState, connectionState } from '../pmxcfs/connection.ts';
-import { copyVolume, type Export, estimateExport } from '../storage/copy-volume.ts';
+import { copyVolume, estimateExport, type VolumeExport } from '../storage/copy-volume.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { nextTick, SSH_BYTES_PER_SECOND, sendProgressLine } from '../storage/transfer.ts';
 import { datasetOf, findVolume } from '../storage/volumes.ts';
-import { abort, scheduleStep } from './run.ts';
+import { abortReplicationRun, scheduleStep } from './run.ts';
 import { changeRun, logRun } from './run-state.ts';
 import { stateOf } from './state.ts';
-import { exportFailure, noCommonBase } from './texts.ts';
+import { exportFailure, noCommonBaseError } from './texts.ts';
 import { connectVia, replicationTraffic } from './traffic.ts';
 import type { ReplicationRun, ReplicationWorld, Transfer } from './types.ts';
 import { commonBase, snapshotName } from './volumes.ts';
@@ -17,7 +17,7 @@ import { commonBase, snapshotName } from './volumes.ts';
 export const CALL_MS = 700;
 const MEGABYTE = 1_000_000;
 
-function exportOf(world: ReplicationWorld, run: ReplicationRun, volume: string): Export | 'conflict' {
+function exportOf(world: ReplicationWorld, run: ReplicationRun, volume: string): VolumeExport | 'conflict' {
   const { job, host } = run;
   const last = snapshotName(job, stateOf(world, host, job).last_sync);
   const found = commonBase(world, { host, job, volume, last });
@@ -34,7 +34,7 @@ export function sendVolume<W extends ReplicationWorld>(
 ): void {
   const wanted = exportOf(ctx.world, started, volume);
   if (wanted === 'conflict') {
-    abort(ctx, started, noCommonBase(started.job.id, [volume]));
+    abortReplicationRun(ctx, started, noCommonBaseError(started.job.id, [volume]));
     return;
   }
   const what =
@@ -44,7 +44,7 @@ export function sendVolume<W extends ReplicationWorld>(
   const run = logRun(ctx, started, what);
   const estimated = estimateExport(ctx.world, run.host, wanted);
   if (!estimated.ok) {
-    abort(ctx, run, storageRefusalText(estimated.refusal));
+    abortReplicationRun(ctx, run, storageRefusalText(estimated.refusal));
     return;
   }
   const { bytes, lines } = estimated.value;
@@ -77,7 +77,7 @@ function abortOnDisconnect<W extends ReplicationWorld>(
   transfer: Transfer,
 ): void {
   const run = logRun(ctx, before, 'client_loop: send disconnect: Broken pipe');
-  abort(ctx, run, exportFailure(ctx.world, run, transfer));
+  abortReplicationRun(ctx, run, exportFailure(ctx.world, run, transfer));
 }
 
 /** Returns whether the connection is open. If it is silent, schedules another check; if it is lost, aborts the run. */
@@ -130,7 +130,7 @@ export function finishTransfer<W extends ReplicationWorld>(
   const problem = importOnTarget(ctx, before, transfer);
   if (problem !== undefined) {
     const run = logRun(ctx, before, ...problem.split('\n'));
-    abort(ctx, run, exportFailure(ctx.world, run, transfer));
+    abortReplicationRun(ctx, run, exportFailure(ctx.world, run, transfer));
     return;
   }
   const run = logRun(ctx, before, `successfully imported '${transfer.volume}'`);

@@ -86,7 +86,7 @@ export function saveState<W extends OsWorld>(
 }
 
 /** Deletes the states of all jobs except `jobs`, which are those of local guests (`purge_old_states`). */
-export function keepStatesOf<W extends OsWorld>(
+export function purgeOldStates<W extends OsWorld>(
   ctx: Context<W>,
   host: string,
   jobs: readonly ReplicationJob[],

@@ -7,8 +7,8 @@ import { isPveAtLeast } from '../os/version-order.ts';
 import { canReachNode } from '../pmxcfs/host-address.ts';
 import { deleteVolumeSnapshot, snapshotVolume } from '../storage/snapshots.ts';
 import { storageRefusalText } from '../storage/texts.ts';
-import { prepareTarget, removeCopies } from './remote.ts';
-import { abort, finish, scheduleStep } from './run.ts';
+import { prepareTarget, removeJobAndReplicas } from './remote.ts';
+import { abortReplicationRun, finishReplicationRun, scheduleStep } from './run.ts';
 import { changeRun, logRun, runOf } from './run-state.ts';
 import { CALL_MS, finishTransfer, logTransferProgress, sendVolume } from './sending.ts';
 import { replicationTraffic } from './traffic.ts';
@@ -30,12 +30,12 @@ function prepare<W extends ReplicationWorld>(ctx: Context<W>, before: Replicatio
   const { job, host } = before;
   const file = findGuest(ctx.world, host, job.guest);
   if (file?.node !== host) {
-    finish(ctx, before, `guest '${job.guest}' is not on local node`);
+    finishReplicationRun(ctx, before, `guest '${job.guest}' is not on local node`);
     return;
   }
   const volumes = replicatedVolumes(ctx.world, host, file, job.removal === undefined ? 'run' : 'removal');
   if ('problem' in volumes) {
-    finish(ctx, before, volumes.problem);
+    finishReplicationRun(ctx, before, volumes.problem);
     return;
   }
   const kind = file.type === 'qemu' ? 'VM' : 'CT';
@@ -52,9 +52,9 @@ function prepare<W extends ReplicationWorld>(ctx: Context<W>, before: Replicatio
 function call<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun): void {
   const { job, host } = before;
   const isRemoval = job.removal !== undefined;
-  const problem = isRemoval ? removeCopies(ctx, before) : prepareTarget(ctx, before);
+  const problem = isRemoval ? removeJobAndReplicas(ctx, before) : prepareTarget(ctx, before);
   const run = runOf(ctx.world, host, job.id) ?? before;
-  if (isRemoval || problem !== undefined) finish(ctx, run, problem);
+  if (isRemoval || problem !== undefined) finishReplicationRun(ctx, run, problem);
   else scheduleStep(ctx, run, 'send', 0);
 }
 
@@ -80,7 +80,7 @@ function takeSnapshots<W extends ReplicationWorld>(
     run = logRun(ctx, run, `create snapshot '${name}' on ${volume}`);
     const taken = snapshotVolume(ctx, run.host, volume, name);
     if (taken.ok) continue;
-    abort(ctx, run, storageRefusalText(taken.refusal));
+    abortReplicationRun(ctx, run, storageRefusalText(taken.refusal));
     return undefined;
   }
   if (isFrozen) run = logRun(ctx, run, 'thaw guest filesystem');
@@ -125,7 +125,7 @@ function end<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRun
       deleteVolumeSnapshot(ctx, job.target, volume, stale);
     }
   }
-  finish(ctx, run);
+  finishReplicationRun(ctx, run);
 }
 
 /** Runs a scheduled step. Does nothing if its run has ended or been replaced. */

@@ -57,7 +57,7 @@ export function pipelineFailure(
   );
 }
 
-export function noCommonBase(jobId: string, volumes: readonly string[]): string {
+export function noCommonBaseError(jobId: string, volumes: readonly string[]): string {
   return (
     `No common base snapshot on volume(s) ${volumes.join(',')}\nPlease remove the problematic volume(s) from the ` +
     `replication target or delete and re-create the whole job ${jobId}`

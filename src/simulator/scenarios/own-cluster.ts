@@ -2,7 +2,7 @@
 import type { ClusterSpec, HostSpec } from '../scenario.ts';
 import { CEPH_STORAGES, cephPackages, labCeph } from './lab-ceph.ts';
 import { LAB, labCluster, labNode, labWitness, QDEVICE_VERSION, WITNESS_ADDRESS } from './lab-world.ts';
-import { type OwnCluster, ownClusterName } from './own-cluster-name.ts';
+import { type CustomCluster, customClusterName } from './own-cluster-name.ts';
 
 /**
  * The files in `/etc/pve` for a lab with Ceph: its storages, and a VM with an RBD disk. The VM is not an HA resource.
@@ -20,7 +20,7 @@ scsihw: virtio-scsi-single
 `,
 };
 
-function nodeOf(n: number, { topology, ceph }: OwnCluster): HostSpec {
+function nodeOf(n: number, { topology, ceph }: CustomCluster): HostSpec {
   if (ceph !== 'none') return labNode(n, { packages: cephPackages('9.1') });
   if (topology !== 'qdevice') return labNode(n);
   return labNode(n, {
@@ -30,18 +30,18 @@ function nodeOf(n: number, { topology, ceph }: OwnCluster): HostSpec {
 }
 
 /** An even number of nodes gets a witness host, which can provide the tie-breaking vote. */
-function witnessOf({ nodes, topology }: OwnCluster): readonly HostSpec[] {
+function witnessOf({ nodes, topology }: CustomCluster): readonly HostSpec[] {
   if (nodes % 2 === 1) return [];
   return [labWitness(topology === 'qdevice' ? { packages: { 'corosync-qnetd': QDEVICE_VERSION } } : {})];
 }
 
 const DEVICE = { host: WITNESS_ADDRESS, algorithm: 'ffsplit', tls: 'on', votes: 1 } as const;
 
-export function ownCluster(options: OwnCluster): ClusterSpec {
+export function customClusterSpec(options: CustomCluster): ClusterSpec {
   const { nodes, topology, ceph } = options;
   const hosts = Array.from({ length: nodes }, (_, at) => nodeOf(at + 1, options));
   return {
-    name: ownClusterName(options),
+    name: customClusterName(options),
     ...LAB,
     hosts: [...hosts, ...witnessOf(options)],
     ...(topology === 'apart'

@@ -1,15 +1,15 @@
 /** The predefined scenarios from which lessons and labs start. */
 import type { ClusterSpec } from '../scenario.ts';
-import { ownCluster } from './own-cluster.ts';
-import type { OwnCluster } from './own-cluster-name.ts';
+import { customClusterSpec } from './own-cluster.ts';
+import type { CustomCluster } from './own-cluster-name.ts';
 import { atRelease } from './releases.ts';
 import { talkScreenshot } from './talk-screenshot.ts';
 
 function named(
   name: string,
-  { nodes, topology = 'cluster', ceph = 'none' }: Partial<OwnCluster> & { nodes: number },
+  { nodes, topology = 'cluster', ceph = 'none' }: Partial<CustomCluster> & { nodes: number },
 ) {
-  return { ...ownCluster({ nodes, topology, ceph }), name };
+  return { ...customClusterSpec({ nodes, topology, ceph }), name };
 }
 
 const pair = named('pair', { nodes: 2 });

@@ -26,7 +26,7 @@ export function withRelease(scenario: string, release: PveRelease): string {
 }
 
 /** Whether a lab can run any release. One with Ceph cannot, since its Ceph packages match only one. */
-export function hasEveryRelease({ hosts }: ClusterSpec): boolean {
+export function supportsEveryRelease({ hosts }: ClusterSpec): boolean {
   return hosts.every(({ packages = {} }) => !('ceph' in packages));
 }
 

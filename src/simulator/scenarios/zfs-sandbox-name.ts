@@ -53,7 +53,10 @@ export function zfsSandboxName(lab: string, bench: ZfsSandbox): string {
 }
 
 /** Splits a scenario name into its lab and its encoded sandbox, if it has one. */
-export function splitName(scenario: string): { readonly lab: string; readonly bench: string | undefined } {
+export function splitSandboxName(scenario: string): {
+  readonly lab: string;
+  readonly bench: string | undefined;
+} {
   const at = scenario.indexOf(SEPARATOR);
   if (at < 0) return { lab: scenario, bench: undefined };
   return { lab: scenario.slice(0, at), bench: scenario.slice(at + SEPARATOR.length) };
@@ -61,6 +64,6 @@ export function splitName(scenario: string): { readonly lab: string; readonly be
 
 /** Whether the scenario is this lab with a valid sandbox. */
 export function isZfsSandboxOf(lab: string, scenario: string): boolean {
-  const { lab: other, bench } = splitName(scenario);
+  const { lab: other, bench } = splitSandboxName(scenario);
   return other === lab && bench !== undefined && readZfsSandbox(bench).ok;
 }

@@ -44,7 +44,11 @@ export function activateStorage<W extends StorageWorld>(
  * Returns a refusal if the volume is on an unavailable NFS storage. This needs its own check, because looking up such
  * a volume succeeds even while the server is unreachable.
  */
-export function serverRefusal(world: StorageWorld, host: string, id: VolumeId): StorageRefusal | undefined {
+export function nfsServerRefusal(
+  world: StorageWorld,
+  host: string,
+  id: VolumeId,
+): StorageRefusal | undefined {
   const storage = usableStorage(world, host, storageOf(id));
   const obstacle =
     storage.ok && storage.value.type === 'nfs' && activationErrorOf(world, host, storage.value);

@@ -22,7 +22,7 @@ export interface NewVolume {
 }
 
 /** The first unused `vm-100-disk-N`. A template's `base-100-disk-N` also takes that number. */
-export function freeName(
+export function unusedVolumeName(
   taken: readonly Volume[],
   { format, vmid }: Pick<NewVolume, 'format' | 'vmid'>,
 ): string {
@@ -58,7 +58,7 @@ export function allocateVolume<W extends StorageWorld>(
   if (!disks?.formats.includes(format)) {
     return { ok: false, refusal: { rule: 'storage.type-not-simulated', what: 'volumes', storage: id, type } };
   }
-  const name = wanted.name ?? freeName(volumesOf(ctx.world, host, usable.value), wanted);
+  const name = wanted.name ?? unusedVolumeName(volumesOf(ctx.world, host, usable.value), wanted);
   const sizeBytes = Math.ceil(wanted.sizeBytes / MIB) * MIB;
   return disks.allocate(ctx, host, usable.value, { name, format, sizeBytes });
 }

@@ -1,6 +1,6 @@
 /** Volumes of templates, and the clones that share their blocks (`vdisk_create_base`, `vdisk_clone`). */
 import type { Context } from '../kernel/types.ts';
-import { freeName } from './allocate.ts';
+import { unusedVolumeName } from './allocate.ts';
 import { usableStorage } from './config.ts';
 import type { StorageResult, StorageWorld, VolumeId } from './types.ts';
 import { findGuestDisk, volumesOf } from './volumes.ts';
@@ -28,6 +28,6 @@ export function cloneBase<W extends StorageWorld>(
   const usable = usableStorage(ctx.world, host, volume.storage);
   if (!usable.ok) return usable;
   const format = volume.format === 'subvol' ? 'subvol' : 'raw';
-  const name = freeName(volumesOf(ctx.world, host, usable.value), { format, vmid });
+  const name = unusedVolumeName(volumesOf(ctx.world, host, usable.value), { format, vmid });
   return plugin.cloneBase(ctx, host, volume, name);
 }

@@ -2,7 +2,7 @@
 import { memoize } from '../kernel/memoize.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
-import { isSet, readList, readSections, type Section } from '../pmxcfs/section-config.ts';
+import { isTrueValue, readList, readSections, type Section } from '../pmxcfs/section-config.ts';
 import type { Storage, StorageResult, StorageWorld } from './types.ts';
 
 /** The path relative to `/etc/pve`. */
@@ -22,7 +22,7 @@ function storageOf({ type, id, properties }: Section): Storage {
     type,
     content: readList(properties.content),
     ...(nodes.length > 0 ? { nodes } : {}),
-    isDisabled: isSet(properties.disable),
+    isDisabled: isTrueValue(properties.disable),
     properties,
   };
 }

@@ -3,7 +3,7 @@ import type { Context } from '../kernel/types.ts';
 import { encodeRecords } from '../zfs/stream/encode.ts';
 import { type PackagePlan, planPackage } from '../zfs/stream/package.ts';
 import { receiveStream } from '../zfs/stream/receive.ts';
-import { estimate, type SendJob, sendSnapshot } from '../zfs/stream/send.ts';
+import { estimateStreamBytes, type SendJob, sendSnapshot } from '../zfs/stream/send.ts';
 import { receiveRefusalLines } from '../zfs/texts/receive.ts';
 import { progressHeading, sendRefusalLines, streamLine, totalLine } from '../zfs/texts/send.ts';
 import type { Pool } from '../zfs/types.ts';
@@ -12,7 +12,7 @@ import { findVolume } from './volumes.ts';
 import { volumeDatasetOf } from './zfspool/location.ts';
 
 /** The data to send: everything up to `snapshot`, or only the changes since `base`. */
-export interface Export {
+export interface VolumeExport {
   readonly volume: VolumeId;
   /** The snapshot's name, without the dataset. `base` has the same form. */
   readonly snapshot: string;
@@ -34,7 +34,7 @@ function jobsOf({ plan }: Planned): readonly { readonly job: SendJob; readonly s
   }));
 }
 
-function planExport(world: StorageWorld, host: string, wanted: Export): StorageResult<Planned> {
+function planExport(world: StorageWorld, host: string, wanted: VolumeExport): StorageResult<Planned> {
   const found = findVolume(world, host, wanted.volume);
   if (!found.ok) return found;
   const place = volumeDatasetOf(world, host, found.value);
@@ -61,14 +61,14 @@ function planExport(world: StorageWorld, host: string, wanted: Export): StorageR
 export function estimateExport(
   world: StorageWorld,
   host: string,
-  wanted: Export,
+  wanted: VolumeExport,
 ): StorageResult<{ readonly bytes: number; readonly lines: readonly string[] }> {
   const planned = planExport(world, host, wanted);
   if (!planned.ok) return planned;
   const streams = jobsOf(planned.value).map(({ job, source }) => ({
     job,
     source,
-    bytes: estimate(planned.value.pool, job),
+    bytes: estimateStreamBytes(planned.value.pool, job),
   }));
   const bytes = streams.reduce((sum, stream) => sum + stream.bytes, 0);
   const lines = [
@@ -84,7 +84,7 @@ export function copyVolume<W extends StorageWorld>(
   ctx: Context<W>,
   host: string,
   target: string,
-  wanted: Export,
+  wanted: VolumeExport,
   targetDataset?: string,
 ): StorageResult<VolumeId> {
   const planned = planExport(ctx.world, host, wanted);

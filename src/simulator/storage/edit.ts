@@ -1,5 +1,5 @@
 /** Formats `/etc/pve/storage.cfg` and defines its valid options (`PVE::SectionConfig`, the plugins of pve-storage). */
-import { formatSections, isSet, readList, type Section } from '../pmxcfs/section-config.ts';
+import { formatSections, isTrueValue, readList, type Section } from '../pmxcfs/section-config.ts';
 
 function words(text: string): readonly string[] {
   return text.trim().split(/\s+/);
@@ -80,12 +80,12 @@ function writtenSection({ type, id, properties }: Section): Section {
     return a < b ? -1 : 1;
   });
   const textOf = (name: string) =>
-    FLAGS.includes(name) ? String(Number(isSet(all[name]))) : (all[name] ?? '');
+    FLAGS.includes(name) ? String(Number(isTrueValue(all[name]))) : (all[name] ?? '');
   const lines = names.map((name) => [name, textOf(name)]);
   return {
     type,
     id,
-    properties: { ...(isSet(disable) ? { disable: '' } : {}), ...Object.fromEntries(lines) },
+    properties: { ...(isTrueValue(disable) ? { disable: '' } : {}), ...Object.fromEntries(lines) },
   };
 }
 

@@ -1,8 +1,8 @@
 /** The types of storages that are simulated. */
-import { isSet } from '../pmxcfs/section-config.ts';
+import { isTrueValue } from '../pmxcfs/section-config.ts';
 import { cephfs } from './directory/cephfs.ts';
 import { directoryDisks } from './directory/disks.ts';
-import { directory } from './directory/volumes.ts';
+import { directoryPlugin } from './directory/volumes.ts';
 import { nfs } from './nfs/plugin.ts';
 import type { StoragePlugin } from './plugin.ts';
 import { rbdContent } from './rbd/content.ts';
@@ -15,7 +15,7 @@ import { zfsVolumes } from './zfspool/volumes.ts';
 
 const PLUGINS: Readonly<Record<string, StoragePlugin>> = {
   cephfs,
-  dir: { ...directory, disks: directoryDisks },
+  dir: { ...directoryPlugin, disks: directoryDisks },
   nfs,
   rbd: { ...rbdVolumes, disks: { ...rbdDisks, ...rbdContent } },
   zfspool: { ...zfsVolumes, disks: { ...zfsDisks, ...zfsContent } },
@@ -28,5 +28,5 @@ export function pluginOf({ type }: Pick<Storage, 'type'>): StoragePlugin | undef
 
 /** Whether all nodes see the same content, by the storage's type or its `shared` option. */
 export function isShared(storage: Storage): boolean {
-  return pluginOf(storage)?.isShared === true || isSet(storage.properties.shared);
+  return pluginOf(storage)?.isShared === true || isTrueValue(storage.properties.shared);
 }

@@ -22,7 +22,7 @@ interface Progress<Item> {
 }
 
 /** Returns a function that yields a scan's items, reading only the events added since its last call. */
-export function incrementally<Item>(begin: (log: Log, lineOf: LineOf) => EventScan<Item>) {
+export function createIncrementalScan<Item>(begin: (log: Log, lineOf: LineOf) => EventScan<Item>) {
   const byLog = new WeakMap<Log['events'], Map<Log['firstRunSeq'], Progress<Item>>>();
   return (log: Log, lineOf: LineOf): readonly Item[] => {
     const { events, firstRunSeq } = log;

@@ -39,7 +39,10 @@ function draft(what: StepDetails, ...names: readonly (string | undefined)[]): St
   return { what, about: names.filter((name) => name !== undefined) };
 }
 
-export function isOf<T extends EventType>(event: SimEvent | undefined, type: T): event is SimEvent<T> {
+export function isEventOfType<T extends EventType>(
+  event: SimEvent | undefined,
+  type: T,
+): event is SimEvent<T> {
   return event?.type === type;
 }
 
@@ -53,7 +56,7 @@ function unit(kind: 'unit-died' | 'unit-stopped' | 'unit-back') {
 
 function powerOff(event: SimEvent<'hardware.power-off'>, { causeOf }: EventContext): StepDraft {
   const cause = causeOf(event);
-  if (!isOf(cause, 'ha.watchdog-expired') && !isOf(cause, 'ha.watchdog-abandoned'))
+  if (!isEventOfType(cause, 'ha.watchdog-expired') && !isEventOfType(cause, 'ha.watchdog-abandoned'))
     return draft({ kind: POWER_OFF[event.data.reason] }, event.host);
   return {
     ...draft({ kind: 'watchdog-reset' }, event.host),
@@ -68,7 +71,7 @@ function membership(event: SimEvent<'quorum.membership'>, context: EventContext)
   if (failed.length > 0) {
     const cause = context.causeOf(event);
     const reading = draft({ kind: 'left-out', gone }, ...members);
-    if (!isOf(cause, 'quorum.processor-failed')) return reading;
+    if (!isEventOfType(cause, 'quorum.processor-failed')) return reading;
     return { ...reading, waitedFor: { what: 'consensus', ms: cause.data.consensusMs } };
   }
   if (left.length > 0) return draft({ kind: 'left', gone }, ...members);
@@ -86,13 +89,13 @@ function quorumStep(
   const { votes, quorum } = event.data;
   const reading = draft({ kind, votes, quorum }, event.host);
   const cause = causeOf(event);
-  const hasWaited = isOf(cause, 'quorum.membership') && cause.data.waitsForDevice;
+  const hasWaited = isEventOfType(cause, 'quorum.membership') && cause.data.waitsForDevice;
   return hasWaited ? { ...reading, waitedFor: { what: 'device-vote' } } : reading;
 }
 
 function synchronized(event: SimEvent<'quorum.synchronized'>, context: EventContext): StepDraft | undefined {
   const cause = context.causeOf(event);
-  const isSmaller = isOf(cause, 'quorum.membership') && cause.data.left.length > 0;
+  const isSmaller = isEventOfType(cause, 'quorum.membership') && cause.data.left.length > 0;
   const { isQuorate, wasQuorate } = event.data;
   return isSmaller && isQuorate && wasQuorate ? quorumStep('quorum-kept', event, context) : undefined;
 }
@@ -103,7 +106,7 @@ function synchronized(event: SimEvent<'quorum.synchronized'>, context: EventCont
  */
 function starting(event: SimEvent<'guests.starting'>, { causeOf }: EventContext): StepDraft {
   const reading = draft({ kind: 'guest-starts' }, event.data.vmid);
-  if (!isOf(causeOf(event), 'ha.report')) return reading;
+  if (!isEventOfType(causeOf(event), 'ha.report')) return reading;
   return { ...reading, waitedFor: { what: 'lrm-round', maxMs: ACTIVE_ROUND_MS } };
 }
 

@@ -3,9 +3,9 @@
 import { spanText } from '../../i18n/duration.ts';
 import type { Lang, Translated } from '../../i18n/language.ts';
 import { plural } from '../../i18n/plural.ts';
-import { obstacles } from './obstacle-sentences.ts';
+import { obstacleSentences } from './obstacle-sentences.ts';
 import type { Obstacle } from './outages.ts';
-import { type SentenceParams, sentences, waits } from './sentences.ts';
+import { type SentenceParams, sentences, waitPhrases } from './sentences.ts';
 import type { StepDetailsOf, StepKind, StoryStep, Wait } from './step.ts';
 
 /** The language and the formatters for times and guests. */
@@ -52,7 +52,7 @@ export function stepText(step: StoryStep, options: StoryFormatOptions): string {
 
 /** The wait before a step, as a sentence. */
 export function waitText({ what, ms, sinceMs }: Wait, { lang, clock }: StoryFormatOptions): string {
-  const phrase = waits[what][lang](spanText(ms, lang), sinceMs === undefined ? '' : clock(sinceMs));
+  const phrase = waitPhrases[what][lang](spanText(ms, lang), sinceMs === undefined ? '' : clock(sinceMs));
   return `${WAITED[lang]}: ${phrase}.`;
 }
 
@@ -61,6 +61,6 @@ export function obstacleText<K extends Obstacle['kind']>(
   obstacle: Obstacle & { readonly kind: K },
   { lang, clock }: StoryFormatOptions,
 ): string {
-  const format = obstacles[obstacle.kind][lang];
+  const format = obstacleSentences[obstacle.kind][lang];
   return format(obstacle, clock);
 }

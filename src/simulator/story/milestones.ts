@@ -2,7 +2,7 @@
 import type { World } from '../cluster.ts';
 import { isAnswering } from '../guests/heartbeat.ts';
 import type { SimEvent } from '../kernel/types.ts';
-import { isOf, stepOfEvent } from './event-steps.ts';
+import { isEventOfType, stepOfEvent } from './event-steps.ts';
 import type { StepKind } from './step.ts';
 
 /** Intermediate steps, each followed by one that shows the result. */
@@ -26,9 +26,12 @@ function changesReplication(
   { events }: MilestoneWorld,
 ): boolean {
   const last = events.findLast(
-    (other) => other.seq < seq && isOf(other, 'replication.ended') && other.data.job === data.job,
+    (other) => other.seq < seq && isEventOfType(other, 'replication.ended') && other.data.job === data.job,
   );
-  return !isOf(last, 'replication.ended') || (last.data.error === undefined) !== (data.error === undefined);
+  return (
+    !isEventOfType(last, 'replication.ended') ||
+    (last.data.error === undefined) !== (data.error === undefined)
+  );
 }
 
 /** Whether all hosts and guests are up. In that case, even a routine replication is a milestone. */
@@ -44,7 +47,8 @@ export function isMilestone(event: SimEvent, world: MilestoneWorld): boolean {
   // These events are milestones even without a story step: Ceph's state, replication results and finished ZFS scans.
   if (event.type === 'ceph.health' || event.type === 'ceph.io' || event.type === 'zfs.scan-finished')
     return true;
-  if (isOf(event, 'replication.ended')) return isEverythingUp(world) || changesReplication(event, world);
+  if (isEventOfType(event, 'replication.ended'))
+    return isEverythingUp(world) || changesReplication(event, world);
   const { events, os } = world;
   const causeOf = ({ cause }: SimEvent) =>
     cause === undefined ? undefined : events[cause - (events[0]?.seq ?? 0)];

@@ -20,7 +20,7 @@ const expiryEn: Expiry = ({ hasExpired, untilAtMs }, clock) =>
   hasExpired ? 'has expired. The CRM needs two attempts to acquire it' : `expires at ${clock(untilAtMs)}`;
 
 /** The sentence for each kind of obstacle. */
-export const obstacles: {
+export const obstacleSentences: {
   readonly [K in Obstacle['kind']]: { readonly de: ObstacleSentence<K>; readonly en: ObstacleSentence<K> };
 } = {
   boots: {

@@ -4,8 +4,8 @@
  */
 import type { World } from '../cluster.ts';
 import type { EventType, SimEvent } from '../kernel/types.ts';
-import { type EventScan, incrementally } from './event-scan.ts';
-import { isOf } from './event-steps.ts';
+import { createIncrementalScan, type EventScan } from './event-scan.ts';
+import { isEventOfType } from './event-steps.ts';
 import type { TypedLine } from './steps.ts';
 
 export type OperationKind =
@@ -194,8 +194,8 @@ function scanOperations(
   const operations: Operation[] = [];
   const readEvent = (event: SimEvent) => {
     const { seq, atMs, host = '' } = event;
-    if (isOf(event, 'hardware.power-off')) scanState.off.add(host);
-    if (isOf(event, 'os.booted')) scanState.off.delete(host);
+    if (isEventOfType(event, 'hardware.power-off')) scanState.off.add(host);
+    if (isEventOfType(event, 'os.booted')) scanState.off.delete(host);
     const line = succeededLine(event)?.trim();
     for (const [, job = ''] of line?.matchAll(/pvesr schedule-now (\S+?)(?=;|\s|$)/g) ?? [])
       scanState.requested.add(job);
@@ -207,4 +207,4 @@ function scanOperations(
 }
 
 /** Lists a World's routine operations since the end of the scenario's setup. */
-export const operationsOf = incrementally(scanOperations);
+export const operationsOf = createIncrementalScan(scanOperations);

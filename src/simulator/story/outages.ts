@@ -164,7 +164,7 @@ export function guestLabel(world: World, vmid: string): string {
   return `${(type === undefined ? VM : guestKindOf(type)).noun} ${vmid}`;
 }
 
-const ENDS: ReadonlySet<StepKind> = new Set([
+const GUEST_STOPPING_STEPS: ReadonlySet<StepKind> = new Set([
   'guest-lost',
   'guest-stopped',
   'guest-shut-down',
@@ -209,7 +209,7 @@ const STEP_MS = 1000;
 /** The guest's downtimes that belong to a step, which either stopped the guest or cut off its clients. */
 function gapsAt(world: World, vmid: string, { atMs, what, about }: StoryStep): readonly Downtime[] {
   const isCut = CUTS.has(what.kind);
-  if (!isCut && !(ENDS.has(what.kind) && about.includes(vmid))) return [];
+  if (!isCut && !(GUEST_STOPPING_STEPS.has(what.kind) && about.includes(vmid))) return [];
   const all = downtimes(answeredSpans(world, vmid));
   if (isCut) return all.filter(({ sinceMs }) => atMs <= sinceMs && sinceMs < atMs + STEP_MS);
   return all.filter(

@@ -330,7 +330,9 @@ export const sentences: Sentences = {
 type WaitPhrase = (span: string, since: string) => string;
 
 /** The phrase for each kind of wait between two steps. It follows "Waited:". */
-export const waits: { readonly [K in WaitReason]: { readonly de: WaitPhrase; readonly en: WaitPhrase } } = {
+export const waitPhrases: {
+  readonly [K in WaitReason]: { readonly de: WaitPhrase; readonly en: WaitPhrase };
+} = {
   token: { de: (span) => `Token-Timeout von ${span}`, en: (span) => `token timeout of ${span}` },
   consensus: { de: (span) => `Consensus-Timeout von ${span}`, en: (span) => `consensus timeout of ${span}` },
   'device-vote': {

@@ -1,8 +1,8 @@
 /** Builds the steps of fault stories from the events and their causes. */
 import type { World } from '../cluster.ts';
 import type { SimEvent } from '../kernel/types.ts';
-import { type EventScan, incrementally } from './event-scan.ts';
-import { type EventContext, isOf, stepOfEvent } from './event-steps.ts';
+import { createIncrementalScan, type EventScan } from './event-scan.ts';
+import { type EventContext, isEventOfType, stepOfEvent } from './event-steps.ts';
 import type { StepDraft, StoryStep, Wait } from './step.ts';
 
 /**
@@ -20,7 +20,7 @@ class ContextTracker implements EventContext {
   constructor(events: readonly SimEvent[]) {
     this.#events = events;
     for (const event of events) {
-      if (isOf(event, 'quorum.corosync-ready')) this.#names.set(event.data.nodeId, event.host ?? '');
+      if (isEventOfType(event, 'quorum.corosync-ready')) this.#names.set(event.data.nodeId, event.host ?? '');
     }
   }
 
@@ -70,7 +70,7 @@ function scanSteps(
     if (event.type === 'os.shutdown-started') shutdowns.set(host, seq);
     if (event.type === 'hardware.power-off') shutdowns.delete(host);
     // A shutdown request's recorded cause is the LRM's previous report. Use the real cause, the host's shutdown.
-    const isRequest = isOf(event, 'ha.report') && event.data.report.type === 'shutdown-request';
+    const isRequest = isEventOfType(event, 'ha.report') && event.data.report.type === 'shutdown-request';
     const cause = (isRequest ? shutdowns.get(host) : undefined) ?? event.cause;
     const earlier = cause === undefined ? undefined : stepAt[cause];
     // The setup is hidden, so unlink its later consequences to keep them visible.
@@ -107,9 +107,9 @@ function scanSteps(
     steps.push(step);
   };
   const renamesNode = (event: SimEvent) =>
-    isOf(event, 'quorum.corosync-ready') && tracker.nameOf(event.data.nodeId) !== event.host;
+    isEventOfType(event, 'quorum.corosync-ready') && tracker.nameOf(event.data.nodeId) !== event.host;
   return { items: steps, read: readEvent, isOutdatedBy: renamesNode };
 }
 
 /** All story steps in chronological order. Identical events within one second are merged into one step. */
-export const stepsOf = incrementally(scanSteps);
+export const stepsOf = createIncrementalScan(scanSteps);

@@ -39,7 +39,7 @@ const HARM: ReadonlySet<StepKind> = new Set([
 ] satisfies StepKind[]);
 
 /** The keys of the components that a step breaks or repairs. */
-function partOf({ what, about: [name = ''], host = name }: StoryStep): {
+function componentChangeOf({ what, about: [name = ''], host = name }: StoryStep): {
   broken?: string;
   repaired?: string[];
 } {
@@ -107,7 +107,7 @@ class Damage {
 
   /** Records a step. Returns false if it repairs something that was not broken. */
   record(step: StoryStep): boolean {
-    const { broken, repaired } = partOf(step);
+    const { broken, repaired } = componentChangeOf(step);
     if (broken !== undefined) this.#broken.set(broken, step);
     if (repaired === undefined) return true;
     const parts = [...this.#broken.keys()].filter((part) =>
@@ -118,7 +118,7 @@ class Damage {
   }
 
   concerning(fault: StoryStep): StoryStep[] {
-    const { broken } = partOf(fault);
+    const { broken } = componentChangeOf(fault);
     return [...this.#broken]
       .filter(([part, step]) => part !== broken && concerns(step, fault))
       .map(([, step]) => step);
@@ -169,11 +169,11 @@ export function storiesOf(
   world: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine = () => undefined,
 ): readonly Story[] {
-  return divideRun(world, typedLine).stories;
+  return splitIntoStories(world, typedLine).stories;
 }
 
 /** Like `storiesOf`, but also returns the steps before the first fault. */
-export function divideRun(
+export function splitIntoStories(
   world: Pick<World, 'events' | 'firstRunSeq'>,
   typedLine: TypedLine,
 ): { readonly prelude: readonly StoryStep[]; readonly stories: readonly Story[] } {

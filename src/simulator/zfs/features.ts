@@ -66,7 +66,7 @@ export function isKnownCompatibility(compatibility: string): boolean {
 }
 
 /** The features allowed by a `compatibility` value: the intersection of its files. */
-export function wantedFeatures(version: OpenZfsVersion, compatibility: string): ReadonlySet<string> {
+export function compatibleFeatures(version: OpenZfsVersion, compatibility: string): ReadonlySet<string> {
   const all = featuresOf(version).map(({ name }) => name);
   if (compatibility === 'legacy') return new Set();
   if (compatibility === 'off' || compatibility === '') return new Set(all);

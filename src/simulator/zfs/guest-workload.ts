@@ -80,11 +80,11 @@ function catchUpOne(
   host: string,
   name: string,
   writer: GuestWorkload,
-  leastSeconds = 1,
+  minSeconds = 1,
 ): GuestWorkload {
   const pool = poolOf(ctx.world, host, name);
   const seconds = unwrittenSeconds(ctx.world, writer);
-  if (!pool || seconds < leastSeconds || pool.isSuspended || pool.isReadOnly) return writer;
+  if (!pool || seconds < minSeconds || pool.isSuspended || pool.isReadOnly) return writer;
   const bytes = seconds * writer.bytesPerSecond;
   if (bytesLeft(pool, name) <= Math.min(bytes, DATA_BYTES)) return writer;
   const head = grownTree(ctx, pool, name, writer, bytes);
@@ -153,11 +153,11 @@ export function startWriting(ctx: ZfsContext, host: string, dataset: string, wri
 }
 
 /** Stops a guest's workload and commits everything written so far, because the guest syncs its heartbeats. */
-export function stopWriting(ctx: ZfsContext, host: string, dataset: string, leastSeconds = 1): void {
+export function stopWriting(ctx: ZfsContext, host: string, dataset: string, minSeconds = 1): void {
   const zfs = zfsOf(ctx.world, host);
   const writer = zfs?.writers?.[dataset];
   if (!zfs || !writer) return;
-  catchUpOne(ctx, host, dataset, writer, leastSeconds);
+  catchUpOne(ctx, host, dataset, writer, minSeconds);
   const pool = poolOf(ctx.world, host, dataset);
   if (pool?.onDisk) syncPool(ctx, pool);
   const { [dataset]: _, ...others } = zfs.writers ?? {};

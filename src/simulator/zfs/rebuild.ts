@@ -4,8 +4,8 @@
  */
 import { postEvent } from './kernel-events.ts';
 import type { ZfsContext } from './pool-state.ts';
-import { atSpeed, leftMs } from './progress.ts';
-import { completeLeaves, missingBytes } from './resilver.ts';
+import { leftMs, withSpeed } from './progress.ts';
+import { markLeavesResilvered, missingBytes } from './resilver.ts';
 import { beginScan, isScanning, resilverIfNeeded } from './scan.ts';
 import { topLevelSpeed } from './scan-speed.ts';
 import { lengthOf } from './space/ranges.ts';
@@ -63,7 +63,7 @@ export function beginRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel
 
 function halt(ctx: ZfsContext, { timer, ...rebuild }: Rebuild): Rebuild {
   ctx.cancel(timer);
-  return { ...rebuild, progress: atSpeed(rebuild.progress, ctx.nowMs, 0) };
+  return { ...rebuild, progress: withSpeed(rebuild.progress, ctx.nowMs, 0) };
 }
 
 function lacksData(top: TopLevel): boolean {
@@ -76,7 +76,7 @@ export function adjustRebuilds(ctx: ZfsContext, host: string, pool: Pool): void 
     const top = topOf(pool, rebuild.topLevel);
     if (rebuild.state !== 'running' || !top) continue;
     if (lacksData(top)) {
-      const progress = atSpeed(rebuild.progress, ctx.nowMs, speedNow(ctx, host, pool, top));
+      const progress = withSpeed(rebuild.progress, ctx.nowMs, speedNow(ctx, host, pool, top));
       setRebuild(pool, reschedule(ctx, host, pool, rebuild, progress));
     } else {
       setRebuild(pool, { ...halt(ctx, rebuild), state: 'canceled', endedAtMs: ctx.nowMs });
@@ -98,7 +98,7 @@ export function endRebuild(ctx: ZfsContext, host: string, pool: Pool, topLevel: 
   const top = topOf(pool, topLevel);
   if (rebuild?.state !== 'running' || !top) return;
   const rebuiltBytes = missingBytes(pool, topLevel);
-  completeLeaves(pool, rebuild.upToTxg, new Set(leavesOf(top.vdev).map(({ guid }) => guid)));
+  markLeavesResilvered(pool, rebuild.upToTxg, new Set(leavesOf(top.vdev).map(({ guid }) => guid)));
   setRebuild(pool, { ...halt(ctx, rebuild), state: 'finished', endedAtMs: ctx.nowMs, rebuiltBytes });
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.resilver_finish', { vdev: top.vdev });
   ctx.emit('zfs.rebuild-finished', { pool: pool.name, topLevel }, host);

@@ -28,14 +28,14 @@ export function missingBytes(pool: Pool, topLevel?: number): number {
 }
 
 /** Marks transaction groups up to `upToTxg` as present on a readable leaf whose resilver is not deferred. */
-function completed(leaf: LeafVdev, upToTxg: number): LeafVdev {
+function withResilveredTxgs(leaf: LeafVdev, upToTxg: number): LeafVdev {
   if (!isReadable(leaf) || leaf.isDeferred || leaf.missingTxgs.length === 0) return leaf;
   return { ...leaf, missingTxgs: subtractRanges(leaf.missingTxgs, [{ from: 0, to: upToTxg + 1 }]) };
 }
 
 /** Marks transaction groups up to `upToTxg` as present on the given leaves. */
-export function completeLeaves(pool: Pool, upToTxg: number, guids: ReadonlySet<string>): void {
-  changeLeaves(pool, (leaf) => (guids.has(leaf.guid) ? completed(leaf, upToTxg) : leaf));
+export function markLeavesResilvered(pool: Pool, upToTxg: number, guids: ReadonlySet<string>): void {
+  changeLeaves(pool, (leaf) => (guids.has(leaf.guid) ? withResilveredTxgs(leaf, upToTxg) : leaf));
 }
 
 export function finishResilver(pool: Pool, scan: Scan): void {
@@ -45,6 +45,6 @@ export function finishResilver(pool: Pool, scan: Scan): void {
   const owners = toErrorLogEntries(pool, lost);
   const repairedBytes = missingBytes(pool);
   logErrors(pool, owners.blocks);
-  changeLeaves(pool, (leaf) => completed(leaf, scan.upToTxg));
+  changeLeaves(pool, (leaf) => withResilveredTxgs(leaf, scan.upToTxg));
   pool.scan = { ...scan, repairedBytes, errors: lost.reduce((sum, { blocks }) => sum + lengthOf(blocks), 0) };
 }

@@ -11,7 +11,7 @@ import type { LeafVdev, TopLevel } from './vdev/types.ts';
 export type LeafSpeed = (leaf: LeafVdev) => number;
 
 /** Minimum duration of a scan, however little there is to read. */
-const LEAST_MS = 200;
+const MIN_SCAN_MS = 200;
 
 /** Raw bytes in use on vdevs that hold data or metadata. */
 export function allocatedTotal(pool: Pool): number {
@@ -25,7 +25,7 @@ function readingMs({ vdev }: TopLevel, bytes: number, speedOf: LeafSpeed): numbe
 }
 
 function speedFor(bytes: number, durations: readonly number[]): number {
-  return Math.max(1, Math.floor((bytes * 1000) / Math.max(LEAST_MS, ...durations)));
+  return Math.max(1, Math.floor((bytes * 1000) / Math.max(MIN_SCAN_MS, ...durations)));
 }
 
 /** Speed of a scan of the whole pool, in bytes per second. */

@@ -7,7 +7,7 @@ import { replaceErrors } from './error-log.ts';
 import { hasFailingDevice, readablePool, recordFailedRequests } from './io-errors.ts';
 import { postEvent } from './kernel-events.ts';
 import type { ZfsContext } from './pool-state.ts';
-import { atSpeed, leftMs } from './progress.ts';
+import { leftMs, withSpeed } from './progress.ts';
 import { finishResilver } from './resilver.ts';
 import { allocatedTotal, scanSpeed } from './scan-speed.ts';
 import type { Pool, Scan } from './types.ts';
@@ -84,7 +84,7 @@ export function startScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResul
 
 function resumeScan(ctx: ZfsContext, host: string, pool: Pool, paused: Scan): void {
   const { pausedAtMs: _, ...scan } = paused;
-  const progress = atSpeed({ ...scan.progress, atMs: ctx.nowMs }, ctx.nowMs, speedNow(ctx, host, pool));
+  const progress = withSpeed({ ...scan.progress, atMs: ctx.nowMs }, ctx.nowMs, speedNow(ctx, host, pool));
   pool.scan = { ...scan, state: 'running', progress };
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.scrub_resume');
   scheduleEnd(ctx, host, pool, pool.scan);
@@ -101,7 +101,7 @@ export function pauseScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResul
     ...scan,
     state: 'paused',
     pausedAtMs: ctx.nowMs,
-    progress: atSpeed(scan.progress, ctx.nowMs, 0),
+    progress: withSpeed(scan.progress, ctx.nowMs, 0),
   };
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.scrub_paused');
   return DONE;
@@ -115,7 +115,7 @@ export function stopScrub(ctx: ZfsContext, host: string, pool: Pool): ScanResult
   }
   ctx.cancel(pool.scanTimer);
   delete pool.scanTimer;
-  const progress = atSpeed(scan.progress, ctx.nowMs, 0);
+  const progress = withSpeed(scan.progress, ctx.nowMs, 0);
   pool.scan = { ...scan, state: 'canceled', endedAtMs: ctx.nowMs, progress };
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.scrub_abort');
   ctx.emit('zfs.scan-canceled', { pool: pool.name, function: 'scrub' }, host);
@@ -137,7 +137,7 @@ export function resilverIfNeeded(ctx: ZfsContext, host: string, pool: Pool): voi
 export function adjustScan(ctx: ZfsContext, host: string, pool: Pool): void {
   const { scan } = pool;
   if (!scan || !isScanning(pool)) return;
-  pool.scan = { ...scan, progress: atSpeed(scan.progress, ctx.nowMs, speedNow(ctx, host, pool)) };
+  pool.scan = { ...scan, progress: withSpeed(scan.progress, ctx.nowMs, speedNow(ctx, host, pool)) };
   scheduleEnd(ctx, host, pool, pool.scan);
 }
 
@@ -163,7 +163,7 @@ export function endScan(ctx: ZfsContext, host: string, pool: Pool): void {
     ...scan,
     state: 'finished',
     endedAtMs: ctx.nowMs,
-    progress: atSpeed(scan.progress, ctx.nowMs, 0),
+    progress: withSpeed(scan.progress, ctx.nowMs, 0),
   };
   if (scan.function === 'scrub') finishScrub(ctx, host, pool, ended);
   else finishResilver(pool, ended);

@@ -3,8 +3,8 @@
 import { changedDirectories } from './blocks/directory-tables.ts';
 import { datasetTables, type MetadataBlock, storedBytes } from './blocks/metadata-blocks.ts';
 import {
-  idsAbove,
-  indirectAbove,
+  ancestorBlockIds,
+  indirectBlocksOf,
   metadataId,
   type PlannedBlocks,
   plannedBlocks,
@@ -95,7 +95,7 @@ function writeIndirect(
   changed: Ranges,
   { allocationUnit }: WriteSettings,
 ): readonly BlockRun[] {
-  const blocks = indirectAbove(object);
+  const blocks = indirectBlocksOf(object);
   const all = normaliseRanges(
     blocks.map(({ level, first, count }) => ({
       from: metadataId(level, first),
@@ -103,7 +103,7 @@ function writeIndirect(
     })),
   );
   const gone = subtractRanges(idsOf(object.metadata), all);
-  const kept = withoutBlocks(object.metadata, normaliseRanges([...idsAbove(changed), ...gone]));
+  const kept = withoutBlocks(object.metadata, normaliseRanges([...ancestorBlockIds(changed), ...gone]));
   const keptIds = idsOf(kept);
   const written = blocks.flatMap((block) => {
     const from = metadataId(block.level, block.first);

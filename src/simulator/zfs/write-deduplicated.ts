@@ -11,7 +11,7 @@ function reference(block: BlockRun, id: number, txg: number): BlockRun {
 }
 
 /** Merges two runs if they are alike and contiguous. */
-function joined(a: BlockRun, b: BlockRun): BlockRun | undefined {
+function mergeRuns(a: BlockRun, b: BlockRun): BlockRun | undefined {
   const isAlike =
     a.first + a.count === b.first &&
     a.birthTxg === b.birthTxg &&
@@ -29,7 +29,7 @@ function joined(a: BlockRun, b: BlockRun): BlockRun | undefined {
 
 function append(runs: BlockRun[], run: BlockRun): void {
   const last = runs.at(-1);
-  const both = last && joined(last, run);
+  const both = last && mergeRuns(last, run);
   if (both) runs[runs.length - 1] = both;
   else runs.push(run);
 }

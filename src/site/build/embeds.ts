@@ -1,7 +1,7 @@
 /** Adds a standalone page for each embeddable widget, and the two embedding scripts, to the built site. */
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { barePages } from '../embed/bare-pages.ts';
+import { buildEmbedPages } from '../embed/bare-pages.ts';
 import { bundleScript } from './bundle-script.ts';
 import { readSite, writeSite } from './site-files.ts';
 
@@ -17,7 +17,7 @@ export function embeds(base: string): AstroIntegration {
     hooks: {
       'astro:build:done': async ({ dir, logger }) => {
         const root = fileURLToPath(dir);
-        const pages = barePages(readSite(root), base);
+        const pages = buildEmbedPages(readSite(root), base);
         writeSite(
           root,
           new Map([...pages, ['embed.js', await script('host')], ['embed/frame.js', await script('frame')]]),

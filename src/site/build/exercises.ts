@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { type CatalogEntry, readCatalog } from '../exercises/catalog.ts';
 import { compileSource, LABS_FOLDER } from '../exercises/files.ts';
-import { findTypeScriptTickets, headingOf } from '../exercises/typescript-tickets.ts';
+import { findTypeScriptTickets, ticketHeadingOf } from '../exercises/typescript-tickets.ts';
 
 const INDEX = 'virtual:exercises';
 const PREFIX = 'virtual:exercise/';
@@ -36,7 +36,7 @@ function modulesOf(entry: CatalogEntry): readonly ModuleEntry[] {
  * Whether the exercise needs a client module. A paper lab (one without a cluster) does not, because it is computed at
  * build time.
  */
-const isPlayed = ({ kind, source }: CatalogEntry) =>
+const needsClientModule = ({ kind, source }: CatalogEntry) =>
   kind !== 'lab' || !source || source.file.start !== undefined;
 
 /** Adds the tickets written in TypeScript to the catalogue. Each replaces the entry with the same id. */
@@ -58,7 +58,7 @@ function exerciseCode({ id, kind, folder, source, lesson }: CatalogEntry, lang: 
   if (!source && kind === 'drill') {
     return `import * as module from ${fileOf(LABS_FOLDER, `${folder}.ts`)};
       import { adaptTicket } from ${fileOf('src/compat/drill/adapter.ts')};
-      export default adaptTicket(module, ${quoted(headingOf(id, readCatalog(), lang))}, ${quoted(lang)});`;
+      export default adaptTicket(module, ${quoted(ticketHeadingOf(id, readCatalog(), lang))}, ${quoted(lang)});`;
   }
   if (!source) {
     return `import { lab } from ${fileOf(LABS_FOLDER, folder, 'lab.ts')};
@@ -84,7 +84,7 @@ export function exercisesPlugin() {
     load: {
       filter: { id: /virtual:exercise/ },
       handler(id: string) {
-        catalog ??= withTypeScriptTickets(readCatalog()).flatMap(modulesOf).filter(isPlayed);
+        catalog ??= withTypeScriptTickets(readCatalog()).flatMap(modulesOf).filter(needsClientModule);
         if (id === `\0${INDEX}`) return indexCode(catalog);
         const [code] = catalog.flatMap((entry) =>
           LANGUAGES.filter((lang) => id === entry.moduleId(lang)).map((lang) => exerciseCode(entry, lang)),

@@ -4,7 +4,7 @@ import { defineMdastPlugin, type MdastNode, type MdastPluginEntry } from 'satter
 import { type Lang, splitLanguage } from '../../i18n/language.ts';
 import { findLesson } from '../course/course-map.ts';
 import { type GlossaryEntry, parseGlossary, termPath } from '../glossary/entry.ts';
-import { type FirstUses, firstUses, type Piece } from '../glossary/first-uses.ts';
+import { createFirstUseTracker, type FirstUseTracker, type Piece } from '../glossary/first-uses.ts';
 import { contentFile } from './content-file.ts';
 
 const readGlossary = contentFile('content/glossary.yaml', parseGlossary);
@@ -55,7 +55,7 @@ function mark(base: string, lang: Lang, text: string, { id, [lang]: { full, defi
 /** Calls `replace` for every text of the prose that holds a first use. */
 function walk(
   node: MdastNode,
-  uses: FirstUses,
+  uses: FirstUseTracker,
   replace: (text: MdastNode, pieces: readonly Piece[]) => void,
 ) {
   if (node.type === 'heading') uses.startSection();
@@ -79,7 +79,7 @@ export function glossaryPlugin(base = '/'): MdastPluginEntry {
     return defineMdastPlugin({
       name: 'glossary',
       before(root, context) {
-        walk(root, firstUses(readGlossary(), lesson.lang, lesson.slug), (text, pieces) =>
+        walk(root, createFirstUseTracker(readGlossary(), lesson.lang, lesson.slug), (text, pieces) =>
           context.replaceNode(
             text,
             pieces.map(({ text: value, entry }) =>

@@ -11,7 +11,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseFrontmatter } from 'astro/markdown';
 import { LANGUAGES, type Lang, languageFolder, ROOT_LANGUAGE } from '../../i18n/language.ts';
-import { chosenSlides, toChoice, totalSeconds, WEBINAR_SLIDES } from '../../presenter/slides.ts';
+import { chosenSlides, toDeckChoice, totalSeconds, WEBINAR_SLIDES } from '../../presenter/slides.ts';
 import { type CourseModule, lessonSlug, readCourse } from '../course/course-map.ts';
 import { COURSE_FILE } from '../course/course-schema.ts';
 import { closingSlides, openingSlides } from '../presenter/module-slides.ts';
@@ -130,7 +130,7 @@ export function webinarSources(lang: Lang): readonly string[] {
 /** The planned length of each built-in deck in seconds. Both languages plan the same times. */
 export function deckLengths(): Readonly<Record<string, number>> {
   const slides = slideSources(ROOT_LANGUAGE).map(plannedSlide);
-  const choices = ['talk', 'short', ...new Set(slides.map(({ module }) => module))].map(toChoice);
+  const choices = ['talk', 'short', ...new Set(slides.map(({ module }) => module))].map(toDeckChoice);
   return Object.fromEntries(choices.map((choice) => [choice, totalSeconds(chosenSlides(slides, choice))]));
 }
 

@@ -38,8 +38,8 @@ class CommandLine extends HTMLElement {
 
 customElements.define('quorate-command', CommandLine);
 
-function followLink(address: string): void {
-  if (/#.*[?&]transcript=/.test(address)) void loadDock().then(({ openLinkedRun }) => openLinkedRun());
+function followLink(url: string): void {
+  if (/#.*[?&]transcript=/.test(url)) void loadDock().then(({ openLinkedRun }) => openLinkedRun());
 }
 
 followLink(location.href);

@@ -44,7 +44,7 @@ function countSentence(
   return fillPlaceholders(sentence, { count, words });
 }
 
-export function answerQueries(host: HTMLElement, field: HTMLInputElement): void {
+export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): void {
   const indexUrl = new URL(host.dataset.index ?? '', location.href);
   const labels: KindLabels = JSON.parse(host.dataset.kinds ?? '{}');
   let loading: ReturnType<typeof fetchSearch> | undefined;

@@ -6,7 +6,7 @@ export function loadSearchOnInput(): void {
   const field = host?.querySelector('input');
   if (!host || !field) return;
   const start = async () =>
-    (await importWithRetry(() => import('./search-results.ts'))).answerQueries(host, field);
+    (await importWithRetry(() => import('./search-results.ts'))).handleSearchInput(host, field);
   if (field.value === '') field.addEventListener('input', start, { once: true });
   else void start();
 }

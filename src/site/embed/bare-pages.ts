@@ -25,7 +25,7 @@ main astro-island:not([ssr]) .widget-stage{content-visibility:visible}
 const rank = (path: string) =>
   /(^|\/)tools\//.test(path) ? 0 : /(^|\/)(labs|presenter)\//.test(path) ? 2 : 1;
 
-function barePage(
+function buildEmbedPage(
   html: string,
   page: HTMLElement,
   widget: HTMLElement,
@@ -55,7 +55,7 @@ ${credit.join(' ')} ${markup(page.querySelectorAll('[data-operator-link]'))}</fo
 }
 
 /** One page per widget ID and language, at `embed/<id>/`. */
-export function barePages(site: SiteFiles, base: string): SiteFiles {
+export function buildEmbedPages(site: SiteFiles, base: string): SiteFiles {
   const pages = new Map<string, Buffer>();
   const sources = [...site]
     .filter(([path, content]) => path.endsWith('.html') && content.includes(' data-embed='))
@@ -65,7 +65,7 @@ export function barePages(site: SiteFiles, base: string): SiteFiles {
     const page = parse(html);
     for (const widget of page.querySelectorAll('astro-island [data-embed]')) {
       const path = `${languageFolder(splitLanguage(source).lang)}embed/${widget.getAttribute('data-embed')}/index.html`;
-      if (!pages.has(path)) pages.set(path, Buffer.from(barePage(html, page, widget, source, base)));
+      if (!pages.has(path)) pages.set(path, Buffer.from(buildEmbedPage(html, page, widget, source, base)));
     }
   }
   return pages;

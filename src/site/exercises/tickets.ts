@@ -8,7 +8,7 @@ import type { Lang } from '../../i18n/language.ts';
 import type { CatalogEntry } from './catalog.ts';
 import { codeOf, compileSource, LABS_FOLDER } from './files.ts';
 import { CATALOG } from './index.ts';
-import { findTypeScriptTickets, headingOf } from './typescript-tickets.ts';
+import { findTypeScriptTickets, ticketHeadingOf } from './typescript-tickets.ts';
 
 export interface LoadedTicket extends Ticket {
   readonly summary: TicketSummary;
@@ -49,7 +49,7 @@ export async function collectTickets(
   for (const [id, module] of modules) {
     const last = Math.max(0, ...[...tickets.values()].map(({ summary }) => summary.position));
     const position = module.position ?? tickets.get(id)?.summary.position ?? last + 1;
-    const ticket = adaptTicket(module, headingOf(id, catalog, lang), lang);
+    const ticket = adaptTicket(module, ticketHeadingOf(id, catalog, lang), lang);
     tickets.set(id, toLoadedTicket(ticket, position, `${LABS_FOLDER}/drills/${id}.ts`));
   }
   const sorted = [...tickets.values()].sort((one, other) => one.summary.position - other.summary.position);

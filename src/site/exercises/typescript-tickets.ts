@@ -18,7 +18,7 @@ export function findTypeScriptTickets(folder: string): readonly string[] {
  * Returns the title and teaser for a TypeScript ticket. They come from the built-in YAML ticket with the same id,
  * which it replaces. If there is none, the id serves as the title.
  */
-export function headingOf(id: string, catalog: readonly CatalogEntry[], lang: Lang): Heading {
+export function ticketHeadingOf(id: string, catalog: readonly CatalogEntry[], lang: Lang): Heading {
   const replaced = catalog.find(({ folder }) => folder === `drills/${id}`)?.source;
   const { title = id, intro = '' } = replaced ? textsIn(replaced.file, lang) : {};
   return { id, title, teaser: intro };

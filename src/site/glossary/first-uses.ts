@@ -12,7 +12,7 @@ export interface Piece {
   readonly entry?: GlossaryEntry;
 }
 
-export interface FirstUses {
+export interface FirstUseTracker {
   /** Resets the count of links in the section. Call it at each heading. */
   startSection(): void;
   startParagraph(): void;
@@ -25,7 +25,7 @@ function spellings(lang: Lang, form: string): readonly string[] {
   return lang === 'de' ? [form] : [form, form.charAt(0).toUpperCase() + form.slice(1)];
 }
 
-function escaped(text: string): string {
+function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 
@@ -36,13 +36,17 @@ function termsFor(entries: readonly GlossaryEntry[], slug: string): readonly Glo
 }
 
 /** Creates a tracker for one lesson, such as `availability/formula`. Feed it the lesson's text in reading order. */
-export function firstUses(entries: readonly GlossaryEntry[], lang: Lang, slug: string): FirstUses {
+export function createFirstUseTracker(
+  entries: readonly GlossaryEntry[],
+  lang: Lang,
+  slug: string,
+): FirstUseTracker {
   const byForm = new Map(
     termsFor(entries, slug).flatMap((entry) =>
       entry[lang].forms.flatMap((form) => spellings(lang, form).map((one) => [one, entry] as const)),
     ),
   );
-  const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).map(escaped);
+  const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp);
   // Match whole words only, not parts of a compound such as "HA-Cluster".
   const pattern = new RegExp(`(?<![\\p{L}\\p{N}_./-])(?:${forms.join('|')})(?![\\p{L}\\p{N}_-])`, 'gu');
   const used = new Set<string>();

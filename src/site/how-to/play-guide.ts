@@ -51,19 +51,19 @@ export async function playedCommands(
   id: string,
   lang: Lang,
   step: string,
-  beginnings?: readonly string[],
+  prefixes?: readonly string[],
 ): Promise<readonly PlayedCommand[]> {
   const guide = guides.get(`${lang}/${id}`) ?? play(id, lang);
   guides.set(`${lang}/${id}`, guide);
   const commands = (await guide).get(step);
   if (!commands) throw new Error(`The exercise '${id}' has no step '${step}'.`);
   let from = 0;
-  const pick = (beginning: string): PlayedCommand => {
-    from = commands.findIndex(({ text }, index) => index >= from && text.startsWith(beginning)) + 1;
+  const pick = (prefix: string): PlayedCommand => {
+    from = commands.findIndex(({ text }, index) => index >= from && text.startsWith(prefix)) + 1;
     const command = commands[from - 1];
     if (!command)
-      throw new Error(`Step '${step}' of '${id}' has no further command that begins with '${beginning}'.`);
+      throw new Error(`Step '${step}' of '${id}' has no further command that begins with '${prefix}'.`);
     return command;
   };
-  return beginnings?.map(pick) ?? commands;
+  return prefixes?.map(pick) ?? commands;
 }

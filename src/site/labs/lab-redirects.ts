@@ -1,6 +1,6 @@
 /** Labs used to run inside their lessons. Redirects their old anchors, links and saved work to the lab's own page. */
 
-import { moveLessonWork, resumeAddress } from '../../widgets/activities/lab/saved-work.ts';
+import { moveLessonWork, resumeUrl } from '../../widgets/activities/lab/saved-work.ts';
 import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';
 
 function redirectToLab(link: HTMLAnchorElement): void {
@@ -8,7 +8,7 @@ function redirectToLab(link: HTMLAnchorElement): void {
   const { anchor, parts } = parseFragment(location.hash);
   const part = parts.get(name);
   const wasMoved = moveLessonWork(name, location.pathname, link.pathname);
-  const resume = resumeAddress(name, link.pathname);
+  const resume = resumeUrl(name, link.pathname);
   if (resume) {
     link.href = resume;
     link.textContent = continueLabel;

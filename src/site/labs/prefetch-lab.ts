@@ -6,8 +6,8 @@ const FILES = 'link[rel=modulepreload], link[rel=stylesheet]';
 /** Downloads a file into the cache. It uses `fetch`, because Safari ignores `<link rel="prefetch">`. */
 const fetchText = async (url: URL) => (await fetch(url, { priority: 'low' })).text();
 
-async function prefetch(address: string): Promise<void> {
-  const url = new URL(address);
+async function prefetch(href: string): Promise<void> {
+  const url = new URL(href);
   const page = new DOMParser().parseFromString(await fetchText(url), 'text/html');
   // Fetch sequentially, to leave connections free for the reader's own requests.
   for (const link of page.querySelectorAll(FILES))

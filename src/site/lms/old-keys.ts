@@ -49,7 +49,7 @@ function renameKeys(storage: Storage, scope: KeyScope, root: string): void {
 }
 
 /** Merges an old record into the package's own. Returns undefined if either comes from a newer version. */
-function merged(own: string | null, old: string): string | undefined {
+function mergeRecords(own: string | null, old: string): string | undefined {
   // Pass the old text on unparsed, so that the record store can back it up and report it if it is damaged.
   if (own === null) return old;
   const [into, from] = [parseRecord(own), parseRecord(old)];
@@ -77,7 +77,7 @@ export function migrateOldKeys(
     const oldKey = scope.prefix + RECORD + root;
     const copiedKey = `${scope.prefix}quorate.copied ${JSON.stringify(root)}`;
     const isDue = owner === 'this' || (owner === 'unknown' && takesUnknown && !local.getItem(copiedKey));
-    const next = isDue ? merged(local.getItem(key), text) : undefined;
+    const next = isDue ? mergeRecords(local.getItem(key), text) : undefined;
     if (next === undefined) continue;
     moveRecord(local, oldKey, key, next);
     if (session) renameKeys(session, scope, root);

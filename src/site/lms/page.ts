@@ -44,8 +44,8 @@ installStorage(launchPageStorage() ?? tabStorage());
  * Appends `index.html` to a folder URL, because an LMS has no directory indexes. Only links created by scripts need
  * this; those in the HTML already name a file.
  */
-function withFileName(address: string): string {
-  const url = new URL(address, location.href);
+function withFileName(href: string): string {
+  const url = new URL(href, location.href);
   const path = url.pathname.replace(`${BASE_PLACEHOLDER}/`, root.pathname);
   if (url.origin === root.origin && path.startsWith(root.pathname) && path.endsWith('/'))
     url.pathname = `${path}index.html`;
@@ -57,7 +57,7 @@ function completeLink({ target }: Event): void {
   if (link?.origin === root.origin && link.pathname.endsWith('/')) link.href = withFileName(link.href);
 }
 
-window.quorateOpen = (address) => location.assign(withFileName(address));
+window.quorateOpen = (href) => location.assign(withFileName(href));
 
 for (const type of ['click', 'auxclick', 'contextmenu'])
   addEventListener(type, completeLink, { capture: true });

@@ -20,12 +20,12 @@ export function sharePresenterKeys(local: SimpleStorage | undefined, { prefix }:
  * Wraps a storage so that presenter keys are read from the most recent learner's storage, and all others from
  * `fallback`.
  */
-export function withPresenterKeys(own: SimpleStorage): SimpleStorage {
+export function withPresenterKeys(fallback: SimpleStorage): SimpleStorage {
   const local = browserStorage('localStorage');
   const prefix = local?.getItem(PREFIX_KEY);
-  if (!local || !prefix) return own;
+  if (!local || !prefix) return fallback;
   return {
-    ...own,
-    getItem: (key) => (key.startsWith(PRESENTER_KEYS) ? local.getItem(prefix + key) : own.getItem(key)),
+    ...fallback,
+    getItem: (key) => (key.startsWith(PRESENTER_KEYS) ? local.getItem(prefix + key) : fallback.getItem(key)),
   };
 }

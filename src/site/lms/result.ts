@@ -58,19 +58,19 @@ function moduleResult(record: LearnerRecord, module: ModuleOutline): Result {
  * Returns the status and score elements to send: only those that improve on the LMS's current values, which
  * `readLmsValue` provides.
  */
-export function betterResult(
+export function improvedResultValues(
   record: LearnerRecord,
   course: Course,
-  held: (element: string) => string,
+  readLmsValue: (element: string) => string,
 ): CmiValues {
   const result = course.module ? moduleResult(record, course.module) : examResult(record);
   const isPassed = result.status === 'passed';
   const isRead = course.completion === 'reading' && completion(record, course.lessonIds) === 1;
   const status = isRead && !isPassed ? 'completed' : result.status;
-  const gain = STATUSES.indexOf(status) - STATUSES.indexOf(held('cmi.core.lesson_status'));
+  const gain = STATUSES.indexOf(status) - STATUSES.indexOf(readLmsValue('cmi.core.lesson_status'));
   const score = result.score === undefined ? undefined : Math.round(result.score * 100) / 100;
   const hasScore =
-    score !== undefined && ((isPassed && gain > 0) || score > Number(held('cmi.core.score.raw')));
+    score !== undefined && ((isPassed && gain > 0) || score > Number(readLmsValue('cmi.core.score.raw')));
   return {
     ...(hasScore && {
       'cmi.core.score.min': '0',

@@ -8,7 +8,7 @@
 import { isObject, parseJson } from '../../course/base/json.ts';
 import type { LearnerRecord } from '../../course/record/record.ts';
 import { summarize } from '../../course/record/summary.ts';
-import { betterResult, type CmiValues, type Course } from './result.ts';
+import { type CmiValues, type Course, improvedResultValues } from './result.ts';
 
 export interface ScormApi {
   LMSInitialize(empty: ''): string;
@@ -144,7 +144,7 @@ export class ScormSession {
     const isPassRefused = this.#refused.get('cmi.core.lesson_status') === 'passed';
     return {
       progress: { 'cmi.suspend_data': summarize(record), 'cmi.core.lesson_location': page },
-      result: isPassRefused ? {} : betterResult(record, this.#course, (element) => this.get(element)),
+      result: isPassRefused ? {} : improvedResultValues(record, this.#course, (element) => this.get(element)),
     };
   }
 

@@ -19,14 +19,14 @@ const root = self.registration.scope;
 const copies = new OfflineCopies(root);
 
 /** The name of the cache in which the first release stored both languages. */
-const RELEASED_CACHE = `workbox-precache-v2-${root}`;
+const LEGACY_CACHE = `workbox-precache-v2-${root}`;
 
 /**
  * Installs the worker. If the first release's cache exists, downloads both languages to replace it; the old copy
  * stays in use until all its tabs are closed.
  */
 async function install(): Promise<void> {
-  if (!(await caches.has(RELEASED_CACHE))) return self.skipWaiting();
+  if (!(await caches.has(LEGACY_CACHE))) return self.skipWaiting();
   const catalog = await copies.fetchCatalog();
   for (const lang of LANGUAGES) await copies.save(lang, catalog[lang]);
 }
@@ -56,7 +56,7 @@ async function respond(request: Request): Promise<Response> {
 self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('message', (event) => event.waitUntil(self.skipWaiting()));
 self.addEventListener('activate', (event) =>
-  event.waitUntil(Promise.all([caches.delete(RELEASED_CACHE), self.clients.claim()])),
+  event.waitUntil(Promise.all([caches.delete(LEGACY_CACHE), self.clients.claim()])),
 );
 self.addEventListener('fetch', (event) => {
   const { method, url } = event.request;

@@ -27,7 +27,7 @@ function readPage(lang: Lang, slug: string) {
 }
 
 /** Escapes plain text for use in MDX. */
-const escaped = (text: string) => text.replace(/[\\`*_{}[\]<>]/g, '\\$&');
+const escapeMdx = (text: string) => text.replace(/[\\`*_{}[\]<>]/g, '\\$&');
 
 /**
  * Strips links and component tags, because a slide must not lead away from the talk and lacks its page's components.
@@ -56,7 +56,7 @@ const overviewOf = (lang: Lang, { slug }: CourseModule) =>
 function fromLessons(lang: Lang, module: CourseModule, field: 'description' | 'summary') {
   return module.lessons.flatMap((lesson) => {
     const value: unknown = readPage(lang, lessonSlug(module, lesson)).frontmatter[field];
-    return typeof value === 'string' ? { number: lesson.id.slice(1), text: escaped(value) } : [];
+    return typeof value === 'string' ? { number: lesson.id.slice(1), text: escapeMdx(value) } : [];
   });
 }
 
@@ -68,7 +68,7 @@ const titleSlide: Drafter = (lang, module) => {
     title: text('title.title', { number: module.id.slice(1), title: module.title[lang] }),
     body: `<ModuleTitle id="${module.id}" />`,
     spoken: [text('title.welcome', { number: module.id.slice(1) }), ...overviewOf(lang, module).intro],
-    cue: question ? text('title.ask', { question: escaped(question) }) : text('title.cue'),
+    cue: question ? text('title.ask', { question: escapeMdx(question) }) : text('title.cue'),
   };
 };
 
@@ -92,7 +92,7 @@ const goalsSlide: Drafter = (lang, module) => {
 const summarySlide: Drafter = (lang, module) => {
   const text = moduleSlideTexts(lang);
   const summaries = fromLessons(lang, module, 'summary').map((lesson) => lesson.text);
-  const takeaways = module.takeaways?.map((point) => escaped(point[lang]).replaceAll('\\*\\*', '**'));
+  const takeaways = module.takeaways?.map((point) => escapeMdx(point[lang]).replaceAll('\\*\\*', '**'));
   return {
     name: 'summary',
     title: text('summary.title', { number: module.id.slice(1) }),

@@ -7,7 +7,7 @@ import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { initialPart } from '../ui/frame/saved-part.ts';
 import { showTab } from './browser.ts';
 import { closeDock, docked, focusTerminal, openDock } from './dock.ts';
-import { type RunRequest, takeRequests } from './inbox.ts';
+import { type RunRequest, subscribeToRunRequests } from './inbox.ts';
 import type { WorkbenchProps } from './props.ts';
 import { ReuseRunButtons } from './ReuseRunButtons.tsx';
 import { openScene } from './scene/page-scenes.ts';
@@ -43,7 +43,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
   useEffect(() => {
     const isFresh = canBeOlder && initialPart(name).kind === 'absent';
     const ready = scene.wake().then(() => (isFresh ? applyChosenRelease(scene) : undefined));
-    return takeRequests(name, async ({ host, line, source, takesFocus }: RunRequest) => {
+    return subscribeToRunRequests(name, async ({ host, line, source, takesFocus }: RunRequest) => {
       if (layout === 'embedded') openDock(name, source);
       showTab(scene, undefined);
       setRequests((count) => count + 1);

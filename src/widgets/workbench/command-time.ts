@@ -26,7 +26,7 @@ const ENDLESS = [
   /\b(iostat|arcstat|zpool status)(\s+[^\s\d;|][^\s;|]*)*\s+\d+\s*$/,
 ];
 
-export function isEndless(line: string): boolean {
+export function isEndlessCommand(line: string): boolean {
   return ENDLESS.some((pattern) => pattern.test(line));
 }
 
@@ -62,7 +62,7 @@ function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
 /** Returns a function that reports whether the input still needs time, or undefined if it needs none. */
 function busyCheckFor(scene: ClusterScene, input: Input): (() => boolean) | undefined {
   if (input.kind === 'shell.request') return untilSettled(scene, input);
-  if (input.kind !== 'shell.line' || isEndless(input.text)) return undefined;
+  if (input.kind !== 'shell.line' || isEndlessCommand(input.text)) return undefined;
   const isBusy = () => scene.world?.shell.sessions[input.session]?.mode === 'busy';
   return isBusy() ? isBusy : undefined;
 }

@@ -37,7 +37,7 @@ export function sendToTerminal(request: RunRequest): boolean {
 }
 
 /** Delivers this terminal's requests, queued ones first. Returns a function that stops the delivery. */
-export function takeRequests(name: string, take: Receiver): () => void {
+export function subscribeToRunRequests(name: string, take: Receiver): () => void {
   receivers.set(name, take);
   if (firstTerminal() === name) {
     for (const request of waiting.splice(0)) take(request);

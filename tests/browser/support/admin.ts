@@ -11,16 +11,16 @@ type Role = Parameters<Page['getByRole']>[0];
 
 const FULLY_VISIBLE = { ratio: 0.99 };
 /** A long timeout, because some tasks take minutes of simulated time. */
-export const PATIENT = { timeout: 90_000 };
+export const LONG_TIMEOUT = { timeout: 90_000 };
 
 export class Admin {
   readonly page: Page;
   readonly input: InputDevice;
   readonly #runsAxe: boolean;
 
-  constructor(page: Page, hands: InputDevice, { runsAxe }: { readonly runsAxe: boolean }) {
+  constructor(page: Page, device: InputDevice, { runsAxe }: { readonly runsAxe: boolean }) {
     this.page = page;
-    this.input = hands;
+    this.input = device;
     this.#runsAxe = runsAxe;
   }
 
@@ -100,7 +100,7 @@ export class Admin {
 
   async closeTask(title: string): Promise<void> {
     const viewer = this.page.getByRole('dialog', { name: `Task viewer: ${title}` });
-    await expect(viewer.getByRole('log')).toContainText('TASK OK', PATIENT);
+    await expect(viewer.getByRole('log')).toContainText('TASK OK', LONG_TIMEOUT);
     await this.submit('Close');
   }
 
@@ -109,10 +109,10 @@ export class Admin {
     const prompt = this.page.locator('.term-prompt [aria-hidden]');
     await this.input.enter(this.page.getByLabel(`Command line on ${host}`));
     for (const [question, answer] of [[/# *$/, line] as const, ...answers]) {
-      await expect(prompt).toHaveText(question, PATIENT);
+      await expect(prompt).toHaveText(question, LONG_TIMEOUT);
       await this.page.keyboard.insertText(answer);
       await this.page.keyboard.press('Enter');
     }
-    await expect(prompt).toHaveText(/# *$/, PATIENT);
+    await expect(prompt).toHaveText(/# *$/, LONG_TIMEOUT);
   }
 }

@@ -18,7 +18,7 @@ export interface SavedFile {
  */
 type Pick = readonly [kind: string, selects?: Readonly<Record<string, string>>];
 
-async function savedBy(page: Page, button: Locator): Promise<SavedFile> {
+async function downloadVia(page: Page, button: Locator): Promise<SavedFile> {
   const [download] = await Promise.all([page.waitForEvent('download'), button.press('Enter')]);
   const buffer = readFileSync(await download.path());
   return { name: download.suggestedFilename(), mimeType: 'application/json', buffer };
@@ -46,7 +46,7 @@ export async function compose(page: Page, title: string, picks: readonly Pick[])
 /** Shares the assignment and returns its link and file. Leaves the dialog open, which has the link "Results". */
 export async function share(page: Page): Promise<{ readonly link: string; readonly file: SavedFile }> {
   await page.getByRole('button', { name: 'Share the assignment' }).press('Enter');
-  const file = await savedBy(page, page.getByRole('button', { name: 'Save the file' }));
+  const file = await downloadVia(page, page.getByRole('button', { name: 'Save the file' }));
   return { link: await page.getByLabel('Link for learners').inputValue(), file };
 }
 
@@ -106,5 +106,5 @@ export async function answerQuiz(page: Page, questions: readonly LocalQuestion[]
 
 export async function handIn(page: Page, name: string): Promise<SavedFile> {
   await page.getByLabel('Your name').fill(name);
-  return savedBy(page, page.getByRole('button', { name: 'Save the hand-in' }));
+  return downloadVia(page, page.getByRole('button', { name: 'Save the hand-in' }));
 }

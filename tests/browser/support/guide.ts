@@ -1,11 +1,11 @@
 /** Helpers for the guide pane of labs and custom exercises. */
 import { expect, type Page } from '@playwright/test';
 
-const PATIENT = { timeout: 60_000 };
+const LONG_TIMEOUT = { timeout: 60_000 };
 
 /** Waits for the step's result and continues to the next step. */
 export async function goToNextStep(page: Page): Promise<void> {
-  await page.locator('.lab-next').press('Enter', PATIENT);
+  await page.locator('.lab-next').press('Enter', LONG_TIMEOUT);
   await expect(page.locator('.guide h2')).toBeFocused();
 }
 

@@ -1,6 +1,6 @@
 /** Helpers that operate the English exercise maker as a trainer does. */
 import { expect, type Page } from '@playwright/test';
-import { PATIENT } from './admin.ts';
+import { LONG_TIMEOUT } from './admin.ts';
 import { expectPictureReady } from './workbench.ts';
 
 /** The sample drill. A learner solves it by typing `solution` on `host`. */
@@ -16,7 +16,7 @@ export const DRILL = {
 export const guideOf = (page: Page) => page.locator('.maker-guide');
 
 export async function pressInGuide(page: Page, name: string): Promise<void> {
-  await guideOf(page).getByRole('button', { name, exact: true }).click(PATIENT);
+  await guideOf(page).getByRole('button', { name, exact: true }).click(LONG_TIMEOUT);
 }
 
 /** Types a command into the plain terminal and waits until it has finished. */
@@ -25,13 +25,13 @@ export async function typeCommand(page: Page, line: string): Promise<void> {
   await field.fill(line);
   await field.press('Enter');
   await expect(page.locator('.term-panel:visible')).toContainText(line);
-  await expect(page.locator('.term-prompt [aria-hidden]:visible')).toHaveText(/# *$/, PATIENT);
+  await expect(page.locator('.term-prompt [aria-hidden]:visible')).toHaveText(/# *$/, LONG_TIMEOUT);
 }
 
 export async function openMaker(page: Page): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/trainer/exercise/');
-  await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled(PATIENT);
+  await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeEnabled(LONG_TIMEOUT);
   await expectPictureReady(page);
 }
 
@@ -43,11 +43,11 @@ export async function recordDrill(page: Page): Promise<string> {
   await pressInGuide(page, 'Mark the start');
   await typeCommand(page, DRILL.solution);
   await pressInGuide(page, 'Choose the goals');
-  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(PATIENT);
+  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
   await pressInGuide(page, 'Write the task');
   await guide.getByLabel('Title', { exact: true }).fill(DRILL.title);
   await guide.getByLabel('Task', { exact: true }).fill(DRILL.task);
   await guide.getByText('Drill', { exact: true }).click();
   await pressInGuide(page, 'Check the exercise');
-  return guide.getByLabel('Link for learners').inputValue(PATIENT);
+  return guide.getByLabel('Link for learners').inputValue(LONG_TIMEOUT);
 }

@@ -69,7 +69,7 @@ export async function openSample(page: Page, sample: Sample) {
 }
 
 /** Types the sample's read-only lines, so that the terminal shows the state of the cluster. */
-export async function askCluster(page: Page, { asks = {} }: Sample) {
+export async function runStatusCommands(page: Page, { asks = {} }: Sample) {
   for (const [host, line] of Object.entries(asks)) {
     await expectPictureReady(page);
     await page.locator('.term-tabs').getByRole('tab', { name: host }).click();

@@ -1,8 +1,8 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
 /** Opens a page and waits until the widget has hydrated. */
-export async function openWidget(page: Page, address: string, id: string): Promise<Locator> {
-  await page.goto(address);
+export async function openWidget(page: Page, url: string, id: string): Promise<Locator> {
+  await page.goto(url);
   return waitForWidget(page, id);
 }
 

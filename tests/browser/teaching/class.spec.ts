@@ -1,7 +1,7 @@
 /** A trainer and two learners, each in a fresh profile. Only a link and files pass between them. */
 
 import { type Browser, expect, type Page, test } from '@playwright/test';
-import { PATIENT } from '../support/admin.ts';
+import { LONG_TIMEOUT } from '../support/admin.ts';
 import { answerQuiz, compose, handIn, quizOf, share, tasksOf } from '../support/assignment.ts';
 import { goToNextStep } from '../support/guide.ts';
 import { DRILL, recordDrill, typeCommand } from '../support/maker.ts';
@@ -17,15 +17,15 @@ async function freshLearner(browser: Browser, link: string): Promise<Page> {
   return page;
 }
 
-const startTask = (page: Page, at: number) => tasksOf(page).nth(at).getByRole('link').click(PATIENT);
+const startTask = (page: Page, at: number) => tasksOf(page).nth(at).getByRole('link').click(LONG_TIMEOUT);
 
 async function typeOn(page: Page, host: string, line: string): Promise<void> {
-  await page.getByRole('tab', { name: host, exact: true }).click(PATIENT);
+  await page.getByRole('tab', { name: host, exact: true }).click(LONG_TIMEOUT);
   await typeCommand(page, line);
 }
 
 const leaveTask = (page: Page, link: 'Back to' | 'Continue with') =>
-  page.getByRole('link', { name: `${link} the assignment` }).click(PATIENT);
+  page.getByRole('link', { name: `${link} the assignment` }).click(LONG_TIMEOUT);
 
 test('a recorded drill, a lab and a quiz are assigned, handed in and graded', async ({ page, browser }) => {
   test.setTimeout(300_000);
@@ -41,12 +41,12 @@ test('a recorded drill, a lab and a quiz are assigned, handed in and graded', as
 
   const ada = await freshLearner(browser, link);
   await startTask(ada, 0);
-  await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible(PATIENT);
+  await expect(ada.getByText('This exercise is not part of the course.')).toBeVisible(LONG_TIMEOUT);
   await typeOn(ada, DRILL.host, DRILL.solution);
   await goToNextStep(ada);
   await leaveTask(ada, 'Continue with');
   await startTask(ada, 1);
-  await ada.getByRole('button', { name: /^Help: hint/ }).click(PATIENT);
+  await ada.getByRole('button', { name: /^Help: hint/ }).click(LONG_TIMEOUT);
   await typeOn(ada, 'PMX2', CREATE_POOL);
   await goToNextStep(ada);
   await typeOn(ada, 'PMX2', ADD_STORAGE);

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { PATIENT } from '../support/admin.ts';
+import { LONG_TIMEOUT } from '../support/admin.ts';
 import { goToNextStep } from '../support/guide.ts';
 import { DRILL, guideOf, recordDrill, typeCommand } from '../support/maker.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
@@ -35,7 +35,7 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
       buffer: Buffer.from(text),
     })),
   );
-  await expect(list.getByRole('listitem')).toHaveCount(2, PATIENT);
+  await expect(list.getByRole('listitem')).toHaveCount(2, LONG_TIMEOUT);
   for (const message of ['already in the list', 'without doing anything', 'newer version', 'under a new ID'])
     await expect(list).toContainText(message);
   await expectNoViolations(page, { within: '.maker-list', state: 'imported' });
@@ -48,7 +48,7 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
   await expect(list).toContainText('not saved yet');
   await edit.click();
   await dialog.getByRole('button', { name: 'Check and save' }).click();
-  await expect(list.getByText('Edited', { exact: true })).toBeVisible(PATIENT);
+  await expect(list.getByText('Edited', { exact: true })).toBeVisible(LONG_TIMEOUT);
   await expect(list).not.toContainText('not saved yet');
 
   await guideOf(page).getByRole('button', { name: 'Change this exercise' }).click();
@@ -60,10 +60,10 @@ test('a recorded drill is saved, imported again and solved', async ({ page }) =>
   await expect(guideOf(page).getByRole('button', { name: 'Mark the start' })).toBeVisible();
 
   await page.goto(link);
-  await expect(page.locator('.guide-task > p')).toContainText(DRILL.task, PATIENT);
+  await expect(page.locator('.guide-task > p')).toContainText(DRILL.task, LONG_TIMEOUT);
   await typeCommand(page, DRILL.solution);
   await goToNextStep(page);
-  await expect(page.locator('.played-harms')).toBeVisible(PATIENT);
+  await expect(page.locator('.played-harms')).toBeVisible(LONG_TIMEOUT);
   expect(complaints).toEqual([]);
 });
 
@@ -74,7 +74,7 @@ test('a run from the sandbox becomes a draft that survives a reload and a langua
   const guide = guideOf(page);
   const press = async (name: string) => {
     const button = guide.getByRole('button', { name, exact: true });
-    await expect(button).toBeEnabled(PATIENT);
+    await expect(button).toBeEnabled(LONG_TIMEOUT);
     await button.press('Enter');
   };
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
@@ -87,12 +87,12 @@ test('a run from the sandbox becomes a draft that survives a reload and a langua
 
   await guide
     .getByLabel('The exercise starts')
-    .selectOption({ label: `before action 2: PMX1# ${DRILL.solution}` }, PATIENT);
+    .selectOption({ label: `before action 2: PMX1# ${DRILL.solution}` }, LONG_TIMEOUT);
   await expectNoViolations(page, { within: '.maker-guide', state: 'start' });
   await press('Mark the start');
   await expect(guide.getByRole('heading')).toBeFocused();
   await press('Choose the goals');
-  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(PATIENT);
+  await expect(guide.getByRole('checkbox', { name: DRILL.goal })).toBeChecked(LONG_TIMEOUT);
   await expectNoViolations(page, { within: '.maker-guide', state: 'goals' });
   await press('Write the task');
   await guide.getByLabel('Title', { exact: true }).fill('<b>{x}</b>: "a"');
@@ -103,7 +103,7 @@ test('a run from the sandbox becomes a draft that survives a reload and a langua
   await page.getByRole('link', { name: 'Deutsch' }).first().click();
   await guide.getByLabel('Aufgabe', { exact: true }).fill('Reparieren Sie es.');
   await press('Übung prüfen');
-  await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"', PATIENT);
+  await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"', LONG_TIMEOUT);
   await page.setViewportSize({ width: 320, height: 700 });
   await expectNoSidewaysScroll(page);
 });

@@ -5,7 +5,7 @@ import { guideOf } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { excerpt } from '../../../src/site/how-to/excerpt.ts';
 import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
-import { playedIn } from './played-in.ts';
+import { findPlayedSteps } from './played-in.ts';
 
 const SECTIONS = {
   de: /^(Symptom|Wann Sie das brauchen),Prüfen,Schritte,Kontrollieren,Was Sie nicht tun sollten$/,
@@ -29,7 +29,9 @@ describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
 });
 
 describe.each(exercises)('the guide $id', ({ id, source }) => {
-  const [de, en] = ['de', 'en'].map((lang) => playedIn(readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8')));
+  const [de, en] = ['de', 'en'].map((lang) =>
+    findPlayedSteps(readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8')),
+  );
 
   it('shows the same commands in both languages, and covers every step that has commands', async () => {
     expect(de).toEqual(en);

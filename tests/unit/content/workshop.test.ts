@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { planOfDeck } from '../../../src/course/demo/plan.ts';
 import { INCIDENT_MINUTES } from '../../../src/course/exam/blueprint.ts';
 import { labMinutes } from '../../../src/course/exercise/minutes.ts';
-import { slidesOfParts, totalSeconds, webinarTimed } from '../../../src/presenter/slides.ts';
+import { slidesOfParts, slidesWithWebinarTimes, totalSeconds } from '../../../src/presenter/slides.ts';
 import { deckLengths, slideSources } from '../../../src/site/build/slides.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
 import { workshopParts } from '../../../src/site/workshop/deck.ts';
@@ -16,7 +16,7 @@ const slots = await workshopSlots('en');
 const lengths = deckLengths();
 
 function minutesNeeded(slot) {
-  if (slot.kind === 'slides') return totalSeconds(webinarTimed(planned, slot.slides)) / 60;
+  if (slot.kind === 'slides') return totalSeconds(slidesWithWebinarTimes(planned, slot.slides)) / 60;
   if (slot.kind === 'deck') return lengths[slot.module.id] / 60;
   if (slot.kind === 'lab') return labMinutes(slot.lab);
   return slot.kind === 'drill' ? INCIDENT_MINUTES : 0;

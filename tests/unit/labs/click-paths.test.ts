@@ -6,7 +6,7 @@ import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { ACTIONS } from '../../../src/course/web-interface/actions/index.ts';
 import { clickPath } from '../../../src/course/web-interface/path.ts';
 import { specOf } from '../../../src/shell/simulation.ts';
-import { hasEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
+import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { stepPath } from '../../../src/widgets/activities/lab/click/step-path.ts';
 import { clickStep } from './click-step.ts';
@@ -39,7 +39,7 @@ describe('by its click paths', () => {
   });
 
   const offered = clusterLabs.filter(
-    ({ start, needsNewest }) => !needsNewest && hasEveryRelease(specOf(start.cluster)),
+    ({ start, needsNewest }) => !needsNewest && supportsEveryRelease(specOf(start.cluster)),
   );
   describe.each(['8.4', '7.3'])('with Proxmox VE %s', (release) => {
     it.each(offered)('$id is solved', async (lab) => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { playStep } from '../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { specOf } from '../../../src/shell/simulation.ts';
-import { hasEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
+import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadSetup } from '../../../src/site/exercises/index.ts';
 import { clusterLabs } from './learner.ts';
 
@@ -13,7 +13,10 @@ async function isSolvable({ start, steps }, release) {
 }
 
 describe.each(['8.4', '7.3'])('with Proxmox VE %s', (release) => {
-  it.each(clusterLabs.filter(({ start }) => hasEveryRelease(specOf(start.cluster))))('$id', async (lab) => {
-    expect(await isSolvable(lab, release)).toBe(!lab.needsNewest);
-  });
+  it.each(clusterLabs.filter(({ start }) => supportsEveryRelease(specOf(start.cluster))))(
+    '$id',
+    async (lab) => {
+      expect(await isSolvable(lab, release)).toBe(!lab.needsNewest);
+    },
+  );
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { corosyncConf, facts, imported } from './support.ts';
+import { corosyncConf, facts, importOrThrow } from './support.ts';
 
 const GIB = 2 ** 30;
 const RESOURCES = [
@@ -23,7 +23,7 @@ const RESOURCES = [
 
 const get = (path: string, answer: unknown) =>
   `root@elm:~# pvesh get ${path} --output-format json\n${JSON.stringify(answer)}\n`;
-const inventory = (text: string) => imported(text).inventory;
+const inventory = (text: string) => importOrThrow(text).inventory;
 
 describe('/cluster/resources', () => {
   const compact = JSON.stringify(RESOURCES);
@@ -87,7 +87,7 @@ it('refuses input that consists only of broken JSON', () => {
 });
 
 it('ignores JSON that is not from the API', () => {
-  const { inventory, paste } = imported(`${corosyncConf(['elm'])}{\n"colour": [1, 2]\n}\n`);
+  const { inventory, paste } = importOrThrow(`${corosyncConf(['elm'])}{\n"colour": [1, 2]\n}\n`);
   expect([inventory.flaws, paste.ignored.length]).toEqual([undefined, 1]);
 });
 

@@ -14,7 +14,7 @@ import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
 import { isQuorate } from '../../../src/simulator/quorum/views.ts';
 import type { ClusterSpec, HostSpec } from '../../../src/simulator/scenario.ts';
-import { ownCluster } from '../../../src/simulator/scenarios/own-cluster.ts';
+import { customClusterSpec } from '../../../src/simulator/scenarios/own-cluster.ts';
 
 export const SHAPES = {
   pair: { nodes: 2, topology: 'cluster', ceph: 'none' },
@@ -124,7 +124,7 @@ const NAS =
 const BACKUP_JOB = 'vzdump: nightly\n\tschedule 2:00\n\tall 1\n\tenabled 1\n\tstorage nas\n';
 
 function specOf(shape: Design['shape']): ClusterSpec {
-  const spec = ownCluster(SHAPES[shape]);
+  const spec = customClusterSpec(SHAPES[shape]);
   if (shape !== 'cephOnLan' || !spec.ceph) return spec;
   const monitors = spec.hosts.map(({ name, addresses }) => ({ host: name, address: addresses.lan ?? '' }));
   return { ...spec, ceph: { ...spec.ceph, network: '192.0.2.0/24', monitors } };

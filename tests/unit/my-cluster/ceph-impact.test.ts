@@ -13,8 +13,8 @@ import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { isStalled } from '../../../src/simulator/ceph/clients.ts';
 import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
-import { type CephDesign, cephOutputs, cephPaste, choose, prompted, take } from './ceph-outputs.ts';
-import { clusterOf, imported } from './support.ts';
+import { type CephDesign, cephOutputs, cephPaste, choose, take, withPrompt } from './ceph-outputs.ts';
+import { clusterOf, importOrThrow } from './support.ts';
 
 function stateOf(cluster: Cluster, loss: Partial<CephLoss>): string {
   const [impact] = cephImpact(cluster, { nodes: [], osds: [], ...loss });
@@ -81,7 +81,7 @@ describe('the impact of a failure on Ceph', () => {
 
   it('assumes the defaults only while nothing is broken', () => {
     const [healthy, broken] = [cephOutputs(), cephOutputs(ONE_DOWN)];
-    const detail = prompted(
+    const detail = withPrompt(
       'ceph health detail',
       'HEALTH_WARN 1 osds down\nosd.2 (root=default,host=c) is down',
     );
@@ -90,7 +90,7 @@ describe('the impact of a failure on Ceph', () => {
     expect(without('b')).toBe(PAUSED);
     expect(without('b', healthy.status)).toBe(PAUSED);
     expect(without('b', broken.status)).toBe('unknown');
-    expect(without('b', prompted('ceph health', 'HEALTH_WARN 1 osds down'))).toBe('unknown');
+    expect(without('b', withPrompt('ceph health', 'HEALTH_WARN 1 osds down'))).toBe('unknown');
     expect(without('b', broken.status, detail)).toBe('stalled');
     expect(without('c', broken.status, detail)).toBe('unknown');
   });
@@ -173,9 +173,9 @@ describe('the simulated copy', () => {
       typeLine(engine, 'a', command);
       engine.runUntil(engine.world.kernel.nowMs + 5000);
       const output = engine.world.output.slice(before).filter(({ stream }) => stream === 'stdout');
-      return prompted(command, output.map(({ text }) => text).join(''));
+      return withPrompt(command, output.map(({ text }) => text).join(''));
     });
-    const { ceph, read, nodes } = imported(cephOutputs().cluster + printed.join('')).inventory;
+    const { ceph, read, nodes } = importOrThrow(cephOutputs().cluster + printed.join('')).inventory;
     const { osds, monitors, pools, flags } = cluster.inventory.ceph ?? {};
     expect(ceph).toMatchObject({ osds, monitors, pools, flags, isDegraded: true });
     expect(osds?.at(-1)).toMatchObject({ id: 7, isDown: true });

@@ -17,7 +17,7 @@ export interface CephDesign {
 export const take = (item_name = 'default') => ({ op: 'take', item: -1, item_name });
 /** Builds a `choose` or `chooseleaf` step of a CRUSH rule. */
 export const choose = (type: string, num = 0, op = 'chooseleaf_firstn') => ({ op, num, type });
-export const prompted = (command: string, output: string) => `root@a:~# ${command}\n${output}\n`;
+export const withPrompt = (command: string, output: string) => `root@a:~# ${command}\n${output}\n`;
 
 export function cephOutputs({
   osds = [['up'], ['up'], ['up']],
@@ -61,11 +61,14 @@ export function cephOutputs({
   return {
     cluster:
       corosyncConf(nodes) +
-      prompted('cat /etc/pve/storage.cfg', 'rbd: vms\n\tcontent images\n\tpool vms') +
-      prompted('qm list', '100 web running 512 8.00 2100') +
-      prompted('cat /etc/pve/nodes/a/qemu-server/100.conf', 'memory: 512\nscsi0: vms:vm-100-disk-0,size=8G'),
-    status: prompted('ceph -s', status.join('\n')),
-    tree: prompted(
+      withPrompt('cat /etc/pve/storage.cfg', 'rbd: vms\n\tcontent images\n\tpool vms') +
+      withPrompt('qm list', '100 web running 512 8.00 2100') +
+      withPrompt(
+        'cat /etc/pve/nodes/a/qemu-server/100.conf',
+        'memory: 512\nscsi0: vms:vm-100-disk-0,size=8G',
+      ),
+    status: withPrompt('ceph -s', status.join('\n')),
+    tree: withPrompt(
       'ceph osd tree',
       [
         'ID  CLASS  WEIGHT   TYPE NAME  STATUS  REWEIGHT  PRI-AFF',
@@ -73,11 +76,11 @@ export function cephOutputs({
         ...rows,
       ].join('\n'),
     ),
-    pools: prompted(
+    pools: withPrompt(
       'ceph osd pool ls detail',
       `pool 2 'vms' replicated size ${size} min_size ${minSize} crush_rule ${steps ? 1 : 0} object_hash rjenkins pg_num 32\n\tremoved_snaps_queue [2~1]`,
     ),
-    rules: steps ? prompted('ceph osd crush rule dump', JSON.stringify(rules, undefined, 4)) : '',
+    rules: steps ? withPrompt('ceph osd crush rule dump', JSON.stringify(rules, undefined, 4)) : '',
   };
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { cephOutputs, cephPaste, choose, prompted, take } from './ceph-outputs.ts';
-import { imported } from './support.ts';
+import { cephOutputs, cephPaste, choose, take, withPrompt } from './ceph-outputs.ts';
+import { importOrThrow } from './support.ts';
 
 function cephOf(...parts: string[]) {
-  const { ceph, read = [] } = imported(parts.join('')).inventory;
+  const { ceph, read = [] } = importOrThrow(parts.join('')).inventory;
   return { ...JSON.parse(JSON.stringify(ceph)), isRead: read.includes('ceph') };
 }
 
@@ -18,7 +18,7 @@ const HEALTHY = {
 };
 
 const poolTable = (rule: string) =>
-  prompted(
+  withPrompt(
     'pveceph pool ls',
     [
       '┌──────┬──────┬──────────┬────────┬─────────────┬─────────────────┬────────┐',
@@ -50,11 +50,11 @@ describe('Ceph’s output', () => {
     ];
     const text = [
       status.replace('ceph -s', 'pveceph status'),
-      prompted('ceph osd status', 'ID  HOST   USED  AVAIL  WR OPS  STATE\n 0  a  60G  1740G  0  exists,up'),
-      prompted('ceph df', '--- POOLS ---\nPOOL  ID  PGS  STORED\nvms    2   32  59 GiB'),
-      prompted('ceph osd df tree', usage.join('\n')),
+      withPrompt('ceph osd status', 'ID  HOST   USED  AVAIL  WR OPS  STATE\n 0  a  60G  1740G  0  exists,up'),
+      withPrompt('ceph df', '--- POOLS ---\nPOOL  ID  PGS  STORED\nvms    2   32  59 GiB'),
+      withPrompt('ceph osd df tree', usage.join('\n')),
       poolTable('replicated_rule'),
-      prompted('ceph health detail', 'HEALTH_OK'),
+      withPrompt('ceph health detail', 'HEALTH_OK'),
     ];
     expect(cephOf(cluster, text.join('').replaceAll('root@a:~# ', '# '))).toEqual(HEALTHY);
   });
@@ -85,7 +85,7 @@ describe('Ceph’s output', () => {
     };
     for (const indent of [0, 2]) {
       const text = Object.entries(outputs).map(([command, json]) =>
-        prompted(command, JSON.stringify(json, undefined, indent)),
+        withPrompt(command, JSON.stringify(json, undefined, indent)),
       );
       expect(cephOf(cluster, ...text)).toEqual(HEALTHY);
     }
@@ -113,7 +113,7 @@ describe('Ceph’s output', () => {
     });
     const detail =
       'HEALTH_WARN 1 osds down\n[WRN] OSD_DOWN: 1 osds down\n    osd.2 (root=default,host=c) is down';
-    expect(cephOf(cluster, broken.status, prompted('ceph health detail', detail))).toMatchObject({
+    expect(cephOf(cluster, broken.status, withPrompt('ceph health detail', detail))).toMatchObject({
       health: 'WARN',
       messages: ['1 osds down'],
       osds: [{ id: 0 }, { id: 1 }, { id: 2, node: 'c', isDown: true }],
@@ -139,7 +139,7 @@ describe('Ceph’s output', () => {
     const numbered = cephPaste({ monitors: ['0', '1', '2'] }).replace('0,1,2', '0,1');
     expect(cephOf(numbered)).toMatchObject({ monitors: [], lacksMonitor: true, isRead: false });
     const sections = ['a', 'b', 'c'].map((host, id) => `[mon.${id}]\n\thost = ${host}`).join('\n');
-    expect(cephOf(numbered, prompted('cat /etc/ceph/ceph.conf', sections)).monitors).toEqual(down);
+    expect(cephOf(numbered, withPrompt('cat /etc/ceph/ceph.conf', sections)).monitors).toEqual(down);
   });
 
   it.each([
@@ -158,7 +158,7 @@ describe('Ceph’s output', () => {
 
   it('marks Ceph on two nodes as internal only if the OSD tree is present', () => {
     const pair = cephOutputs({ osds: [['up'], ['up']], monitors: ['a', 'b'], size: 2 });
-    expect(imported(pair.cluster + pair.tree).inventory.storages).toMatchObject([{ kind: 'ceph' }]);
-    expect(imported(pair.cluster).inventory.storages).toMatchObject([{ kind: 'external' }]);
+    expect(importOrThrow(pair.cluster + pair.tree).inventory.storages).toMatchObject([{ kind: 'ceph' }]);
+    expect(importOrThrow(pair.cluster).inventory.storages).toMatchObject([{ kind: 'external' }]);
   });
 });

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { COLLECT_COMMAND } from '../../../src/my-cluster/collect-command.ts';
-import { facts, imported } from './support.ts';
+import { facts, importOrThrow } from './support.ts';
 
 const SECRETS = [
   ...['key', 'tn_api_key', 'apikey', 'API-KEY', 'encryption-key', 'keyring', 'master-pubkey'],
@@ -174,7 +174,7 @@ it('keeps what the report needs, even if its name looks like a secret', () => {
     storages: [{ id: 'keystore', type: 'truenasplugin' }, { id: 'share' }, { id: 'tokens' }],
     replication: [{ id: '100-0', target: 'other', schedule: 'mon..fri 8:00' }],
   });
-  const { paste, inventory } = imported(text);
+  const { paste, inventory } = importOrThrow(text);
   const { settings, storages, guests, rules, groups } = paste;
   expect(settings).toMatchObject({ clusterName: 'secret-lab', tokenMs: 10000, tokenCoefficientMs: 125 });
   expect(storages.get('tokens')).toMatchObject({ pool: 'passwords', holdsGuests: false });
@@ -204,7 +204,7 @@ it('connects as Proxmox VE does', () => {
 });
 
 it('says which node is unreachable and which command failed', () => {
-  const { flaws, nodes } = imported(run.text).inventory;
+  const { flaws, nodes } = importOrThrow(run.text).inventory;
   expect(flaws?.filter(({ kind }) => kind !== 'unclear')).toMatchObject([
     { kind: 'failed', topic: 'ceph', text: 'ceph status' },
     { kind: 'unreachable', node: 'away' },
@@ -214,7 +214,7 @@ it('says which node is unreachable and which command failed', () => {
 });
 
 describe('a paste that is cut off', () => {
-  const cuts = (text: string) => imported(text).inventory.flaws?.filter(({ kind }) => kind === 'cutOff');
+  const cuts = (text: string) => importOrThrow(text).inventory.flaws?.filter(({ kind }) => kind === 'cutOff');
 
   it('is noticed at either end', () => {
     expect(cuts(run.text.split('zfspool: tokens')[0] ?? '')).toMatchObject([{ topic: 'storages' }]);
@@ -222,7 +222,7 @@ describe('a paste that is cut off', () => {
   });
 
   it('leaves the last guest unread', () => {
-    const { guests } = imported(run.text.split('lxc.mount.entry')[0] ?? '').inventory;
+    const { guests } = importOrThrow(run.text.split('lxc.mount.entry')[0] ?? '').inventory;
     expect(guests.find(({ id }) => id === 101)?.isConfigRead).toBeUndefined();
   });
 

@@ -8,7 +8,7 @@ import type { Inventory } from '../../../src/my-cluster/inventory.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from '../../../src/my-cluster/topics.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
-import { imported } from './support.ts';
+import { importOrThrow } from './support.ts';
 
 /** Everything that the terminal shows, including the prompt and the command itself. */
 function collect(base: ShellWorld, lines: readonly string[] = [COLLECT_COMMAND]): string {
@@ -26,7 +26,7 @@ it.each([
   ['Ceph', () => buildWorld('ceph', 1), CLUSTER_TOPICS],
 ])('collects every topic of a cluster with %s from one node', (_, worldOf, topics) => {
   const text = collect(worldOf());
-  const { inventory, paste } = imported(text);
+  const { inventory, paste } = importOrThrow(text);
   expect([inventory.flaws, paste.notes]).toEqual([undefined, []]);
   expect(inventory.read).toEqual(topics);
   expect(inventory.nodes.map(({ read }) => read)).toEqual(inventory.nodes.map(() => NODE_TOPICS));
@@ -52,9 +52,9 @@ describe('API responses', () => {
 
   it.each(['json', 'json-pretty', 'yaml'])('give the same inventory as the commands: %s', (format) => {
     const { world } = simulationOf(DUAL_NODE);
-    const expected = imported(collect(world)).inventory;
+    const expected = importOrThrow(collect(world)).inventory;
     const lines = PATHS.map((path) => `pvesh get ${path} --output-format ${format}`);
-    const { inventory, paste } = imported(collect(world, [...lines, 'cat /etc/pve/corosync.conf']));
+    const { inventory, paste } = importOrThrow(collect(world, [...lines, 'cat /etc/pve/corosync.conf']));
     expect([inventory.flaws, paste.notes, paste.ignored]).toEqual([undefined, [], []]);
     expect(inventory.read).toEqual([
       'corosync',

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import { conformToSchema } from '../../../src/my-cluster/resolve/conform.ts';
-import { corosyncConf, imported } from './support.ts';
+import { corosyncConf, importOrThrow } from './support.ts';
 
 const PAIR = corosyncConf(['elm', 'oak']);
 const POOL = `  pool: tank
@@ -17,7 +17,7 @@ errors: No known data errors
 `;
 
 const run = (command: string, output = '', host = 'elm') => `root@${host}:~# ${command}\n${output}\n`;
-const inventory = (text: string) => imported(PAIR + text).inventory;
+const inventory = (text: string) => importOrThrow(PAIR + text).inventory;
 const onNodes = (text: string) => inventory(text).nodes.map(({ read }) => read);
 
 describe('an empty output', () => {
@@ -93,14 +93,14 @@ describe('the pools of a node', () => {
 
 describe('corosync.conf', () => {
   const withOption = (option: string) =>
-    imported(PAIR.replace('provider:', `${option}\nprovider:`)).inventory;
+    importOrThrow(PAIR.replace('provider:', `${option}\nprovider:`)).inventory;
 
   it.each([
     PAIR.split('quorum {')[0] ?? '',
     PAIR.slice(0, -3),
     PAIR.replace('node {', '...\nnode {'),
     PAIR.replace('provider: corosync_votequorum', '…'),
-  ])('is not read from an excerpt', (text) => expect(imported(text).inventory.read).toEqual([]));
+  ])('is not read from an excerpt', (text) => expect(importOrThrow(text).inventory.read).toEqual([]));
 
   it.each([
     'last_man_standing: 1',
@@ -123,8 +123,8 @@ describe('corosync.conf', () => {
       'cat: /etc/pve/corosync.conf: No such file or directory',
     );
     const text = missing + run('zpool status', POOL);
-    expect(imported(text).inventory).toMatchObject({ read: ['corosync'], hasQdevice: false });
-    expect(imported(text + run('zpool status', POOL, 'oak')).inventory.read).toEqual([]);
+    expect(importOrThrow(text).inventory).toMatchObject({ read: ['corosync'], hasQdevice: false });
+    expect(importOrThrow(text + run('zpool status', POOL, 'oak')).inventory.read).toEqual([]);
   });
 });
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
+import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 
 const risks = (text: string) => risksOf(clusterOf(text)).map(({ code }) => code);
 const offline = (text: string) =>
-  imported(text)
+  importOrThrow(text)
     .inventory.nodes.filter(({ isOffline }) => isOffline)
     .map(({ name }) => name);
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { corosyncConf, facts, imported } from './support.ts';
+import { corosyncConf, facts, importOrThrow } from './support.ts';
 
-const guest = (text: string) => imported(text).inventory.guests[0];
+const guest = (text: string) => importOrThrow(text).inventory.guests[0];
 const config = (lines: string) => `qm config 100\nmemory: 512\nscsi0: fast:vm-100-disk-0\n${lines}\n`;
 
 it('reads a row of qm list whose name was replaced by several words', () => {
@@ -19,7 +19,7 @@ it('ends a guest configuration where a storage section begins', () => {
 });
 
 it('drops a comment after a storage property', () => {
-  const { storages } = imported('lvm: san\n shared 1 # all nodes\n nodes elm # for now').paste;
+  const { storages } = importOrThrow('lvm: san\n shared 1 # all nodes\n nodes elm # for now').paste;
   expect(storages.get('san')).toMatchObject({ isShared: true, nodes: ['elm'] });
 });
 
@@ -28,5 +28,5 @@ it.each([
   [' monhost 10.9.0.1', 'external'],
 ])('distinguishes Ceph on the nodes from an external cluster: %j', (line, kind) => {
   const text = `${corosyncConf(['elm', 'oak', 'ash'])}${config('')}rbd: fast\n content images\n${line}`;
-  expect(imported(text).inventory.storages[0]?.kind).toBe(kind);
+  expect(importOrThrow(text).inventory.storages[0]?.kind).toBe(kind);
 });

@@ -5,8 +5,8 @@ import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { twinStart } from '../../../src/my-cluster/twin/start.ts';
-import { prompted } from './ceph-outputs.ts';
-import { clusterOf, corosyncConf, imported, rowsOf } from './support.ts';
+import { withPrompt } from './ceph-outputs.ts';
+import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 
 const TWO = corosyncConf(['a', 'b'], 2);
 const THREE = corosyncConf(['a', 'b', 'c'], 2);
@@ -57,7 +57,7 @@ describe('a QDevice that does not help', () => {
   it('is gone if a later status no longer shows it', () => {
     const before = status(3, 3, 'Quorate Qdevice', 'A,V,NMW 10.0.0.1', 'A,V,NMW 10.0.0.2');
     const after = status(2, 2, 'Quorate', '10.0.0.1', '10.0.0.2');
-    expect(imported(before + after).inventory.hasQdevice).toBe(false);
+    expect(importOrThrow(before + after).inventory.hasQdevice).toBe(false);
   });
 
   it.each([
@@ -96,14 +96,15 @@ describe('corosync', () => {
   });
 
   it("takes no node from another program's section", () => {
-    expect(imported(`${TWO}node {\nname: other\n}\n`).inventory.nodes).toHaveLength(2);
+    expect(importOrThrow(`${TWO}node {\nname: other\n}\n`).inventory.nodes).toHaveLength(2);
   });
 });
 
 describe('a connection that is already down', () => {
   const linkStatus = (...states: string[]) =>
     `Local node ID 1, transport knet\nLINK ID 0 udp\nnodeid: 2: connected\nnodeid: 3: connected\nLINK ID 1 udp\n${states.map((state, at) => `nodeid: ${at + 2}: ${state}\n`).join('')}`;
-  const deadLinks = (text: string) => imported(THREE + text).inventory.nodes.map((node) => node.deadLinks);
+  const deadLinks = (text: string) =>
+    importOrThrow(THREE + text).inventory.nodes.map((node) => node.deadLinks);
 
   it('is attributed to the peer, or to the local node if it reaches no peer', () => {
     expect(deadLinks(linkStatus('connected', 'disconnected'))).toEqual([undefined, undefined, [1]]);
@@ -130,7 +131,7 @@ describe('a connection that is already down', () => {
 
   it('leaves a bond with one cable, and does not count a port that is not used', () => {
     const ports = ['eno2', 'eno9'].map((port) => `3: ${port}: <NO-CARRIER,BROADCAST,UP> mtu 1500`);
-    const { cluster, row } = reportOf(TWO + BOND + prompted('ip link', ports.join('\n')));
+    const { cluster, row } = reportOf(TWO + BOND + withPrompt('ip link', ports.join('\n')));
     expect(cluster.inventory.nodes[0]?.deadPorts).toEqual(['eno2']);
     expect(row('cable:a:bond0')?.impact.quorum).toBe('lost');
     expect(JSON.stringify(anonymise(cluster.inventory))).not.toContain('eno2');
@@ -143,19 +144,19 @@ describe('a connection that is already down', () => {
   });
 
   it('can be the one to the QDevice', () => {
-    const text = withQdevice() + prompted('corosync-qdevice-tool -s', 'State:\t\tConnect failed');
+    const text = withQdevice() + withPrompt('corosync-qdevice-tool -s', 'State:\t\tConnect failed');
     expect(reportOf(text).quorums).toEqual(['lost', 'lost']);
   });
 });
 
 it('takes no pool from `zpool import`', () => {
   const text = 'pool: old\nid: 123\nstate: UNAVAIL\nconfig:\nold UNAVAIL\n  sdx UNAVAIL\n';
-  expect(imported(TWO + text).inventory.pools).toEqual([]);
+  expect(importOrThrow(TWO + text).inventory.pools).toEqual([]);
 });
 
 describe('a share that a node serves', () => {
   const textWith = (server: string) =>
-    `${THREE}${HA}nfs: share\n\tserver ${server}\n\tcontent images\n\n${prompted('qm config 100', 'memory: 512\nscsi0: share:100/vm-100-disk-0.raw')}`;
+    `${THREE}${HA}nfs: share\n\tserver ${server}\n\tcontent images\n\n${withPrompt('qm config 100', 'memory: 512\nscsi0: share:100/vm-100-disk-0.raw')}`;
 
   it.each(['10.0.1.2', 'b.example.org'])('stops with the node (%s)', (server) => {
     const { cluster, row, riskOf } = reportOf(textWith(server));
@@ -189,8 +190,8 @@ it('counts a hot spare that has finished resilvering as redundancy', () => {
 
 describe('Ceph excerpts', () => {
   it('reads `ceph osd pool get`', () => {
-    const text = prompted('ceph osd pool get vms all', 'size: 2\nmin_size: 1\ncrush_rule: replicated_rule');
-    expect(imported(THREE + text).inventory.ceph?.pools).toMatchObject([
+    const text = withPrompt('ceph osd pool get vms all', 'size: 2\nmin_size: 1\ncrush_rule: replicated_rule');
+    expect(importOrThrow(THREE + text).inventory.ceph?.pools).toMatchObject([
       { name: 'vms', size: 2, minSize: 1, domain: 'host' },
     ]);
   });
@@ -200,12 +201,12 @@ describe('Ceph excerpts', () => {
     'ID CLASS WEIGHT REWEIGHT SIZE %USE VAR PGS STATUS\n4 ssd 2.0 1.00000 2 TiB 5.50 1.00 0 down',
     'osd.4 down in weight 1 up_from 5',
   ])('finds the OSD that is down in %j', (text) => {
-    expect(imported(THREE + text).inventory.ceph?.osds).toMatchObject([{ id: 4, isDown: true }]);
+    expect(importOrThrow(THREE + text).inventory.ceph?.osds).toMatchObject([{ id: 4, isDown: true }]);
   });
 
   it('reads the pool table without borders', () => {
     const text = 'Name Size Min Size PG Num\nvms 2 2 128 on replicated_rule 0.1\n';
-    expect(imported(THREE + text).inventory.ceph?.pools).toMatchObject([
+    expect(importOrThrow(THREE + text).inventory.ceph?.pools).toMatchObject([
       { name: 'vms', size: 2, minSize: 2 },
     ]);
   });

@@ -3,7 +3,7 @@ import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
 import { storageImpact } from '../../../src/my-cluster/report/storage-impact.ts';
 import { cablesOf } from '../../../src/my-cluster/twin/cabling.ts';
-import { clusterOf, corosyncConf, imported } from './support.ts';
+import { clusterOf, corosyncConf, importOrThrow } from './support.ts';
 
 /** Node `a` has 10.0.0.1 on link 0 and 10.0.1.1 on link 1. */
 const TRIO = corosyncConf(['a', 'b', 'c'], 2);
@@ -24,7 +24,7 @@ const storageFile = (text: string) => `root@a:~# cat /etc/pve/storage.cfg\n${tex
 
 /** One line for each uplink of node `a`: its ports, then what it carries. */
 function cabling(text: string, rest = TRIO) {
-  const { nodes, flaws = [] } = imported(`${rest}${text}`).inventory;
+  const { nodes, flaws = [] } = importOrThrow(`${rest}${text}`).inventory;
   const [node] = nodes;
   const uplinks = node?.uplinks?.map(({ ports, links, bridges, storages, reachesQdevice }) =>
     [`${ports.join('+')}:`, ...links, ...bridges, ...storages, ...(reachesQdevice ? ['QDevice'] : [])].join(
@@ -133,21 +133,21 @@ describe('the mapping of links and bridges to ports', () => {
     const text =
       PLAIN + stanza('vmbr1', 'bridge-ports none') + stanza('vmbr2', 'bridge-ports none', masquerade);
     expect(cabling(text)).toEqual(read('eno1: 0 vmbr0 vmbr2', 'eno2: 1'));
-    expect(imported(TRIO + text).inventory.nodes[0]?.bridges).toEqual(['vmbr0', 'vmbr1', 'vmbr2']);
+    expect(importOrThrow(TRIO + text).inventory.nodes[0]?.bridges).toEqual(['vmbr0', 'vmbr1', 'vmbr2']);
   });
 
   it('assigns each interfaces file to the node that has its addresses', () => {
     const second = PLAIN.replace(/.*\n/, '')
       .replace(/\.1\/24/g, '.2/24')
       .replaceAll('eno', 'eth');
-    const { nodes, hasBonds } = imported(TRIO + PLAIN + second).inventory;
+    const { nodes, hasBonds } = importOrThrow(TRIO + PLAIN + second).inventory;
     expect(nodes.map(({ uplinks }) => uplinks?.map(({ name }) => name))).toEqual([
       ['eno1', 'eno2'],
       ['eth1', 'eth2'],
       undefined,
     ]);
     expect(hasBonds).toBeUndefined();
-    expect(imported(TRIO + file(BOND, lan('bond0', RING))).inventory.hasBonds).toBe(true);
+    expect(importOrThrow(TRIO + file(BOND, lan('bond0', RING))).inventory.hasBonds).toBe(true);
   });
 });
 
@@ -195,7 +195,7 @@ describe('networks that cannot be mapped to a port', () => {
     const guest = guestOn('local', 'dmz').replace('nodes/a', 'nodes/b');
     const text = `${PLAIN}source /etc/network/interfaces.d/*\n${guest}`;
     expect(cabling(text)).toMatchObject({ isRead: false, flaw: 'iface dmz' });
-    expect(imported(TRIO + text).inventory.nodes[0]?.bridges).toBeUndefined();
+    expect(importOrThrow(TRIO + text).inventory.nodes[0]?.bridges).toBeUndefined();
   });
 });
 

@@ -8,14 +8,14 @@ import { faultsOf } from '../../../src/my-cluster/twin/faults.ts';
 import { twinStart } from '../../../src/my-cluster/twin/start.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import { REPORT } from './pvereport.ts';
-import { corosyncConf, facts, imported } from './support.ts';
+import { corosyncConf, facts, importOrThrow } from './support.ts';
 
 const layout = (text: string) =>
   facts(text).pools.map(
     (pool: { name: string; vdevs: object[] }) =>
       `${pool.name}: ${pool.vdevs.map((vdev) => Object.values(vdev).join(' ')).join(', ')}`,
   );
-const notes = (text: string) => imported(text).paste.notes.map(({ code, line }) => `${code} ${line}`);
+const notes = (text: string) => importOrThrow(text).paste.notes.map(({ code, line }) => `${code} ${line}`);
 const times = (count: number, line: (at: number) => string) =>
   Array.from({ length: count }, (_, at) => line(at)).join('\n');
 
@@ -41,7 +41,7 @@ describe('pvereport', () => {
   });
 
   it('merges facts about the same object from several commands', () => {
-    const { inventory } = imported(REPORT);
+    const { inventory } = importOrThrow(REPORT);
     expect(inventory).toMatchObject({ hasBonds: true, isQdeviceSilent: true, missingVotes: 1 });
     expect(inventory.guests).toMatchObject([
       { node: 'alpha', memoryMib: 4096, diskGib: 32, storages: ['local-zfs'] },
@@ -82,7 +82,7 @@ f1 1T 1G 1T - - 0% 0% - ONLINE`;
 
   it('distinguishes pools of the same name by their prompts', () => {
     const pool = (host: string, disks: string) => `root@${host}:~# zpool status\ntank ONLINE 0 0 0\n${disks}`;
-    const { inventory } = imported(
+    const { inventory } = importOrThrow(
       `${pool('a', ' x ONLINE 0 0 0')}\n${pool('b', ' y ONLINE 0 0 0\n z ONLINE 0 0 0')}`,
     );
     expect(inventory.pools.map(({ node, vdevs }) => [node, vdevs.length])).toEqual([
@@ -107,7 +107,7 @@ describe('other formats', () => {
   });
 
   it('reads a shortened guest configuration', () => {
-    const { inventory } = imported('qm config 100\nboot: c\n[...]\nmemory: 512');
+    const { inventory } = importOrThrow('qm config 100\nboot: c\n[...]\nmemory: 512');
     expect(inventory.guests).toMatchObject([{ id: 100, memoryMib: 512 }]);
   });
 
@@ -118,7 +118,9 @@ describe('other formats', () => {
   });
 
   it('adds the nodes that the expected votes imply', () => {
-    const { inventory } = imported('Expected votes: 3\nNodeid Votes Name\n0x00000002 1 10.0.0.2 (local)');
+    const { inventory } = importOrThrow(
+      'Expected votes: 3\nNodeid Votes Name\n0x00000002 1 10.0.0.2 (local)',
+    );
     expect(inventory.nodes.map(({ id, isAssumed }) => [id, isAssumed])).toEqual([
       [2, undefined],
       [1, true],
@@ -145,7 +147,7 @@ describe('unclear text', () => {
   });
 
   it('lists what was read and what was ignored', () => {
-    const { paste } = imported('Hello\nall\nquorum OK\nlrm a (idle)\nThanks');
+    const { paste } = importOrThrow('Hello\nall\nquorum OK\nlrm a (idle)\nThanks');
     expect(paste.read).toEqual([{ format: 'ha-manager status', from: 3, to: 4 }]);
     expect(paste.ignored).toEqual([
       { from: 1, to: 2, text: 'Hello' },
@@ -165,7 +167,7 @@ describe('refusals', () => {
   });
 
   it('accepts a cluster at the limits', () => {
-    const { inventory } = imported(`${nodes(32)}\n${guests(1000)}`);
+    const { inventory } = importOrThrow(`${nodes(32)}\n${guests(1000)}`);
     expect([inventory.nodes.length, inventory.guests.length]).toEqual([32, 1000]);
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { clusterOf, facts, imported, rowsOf } from './support.ts';
+import { clusterOf, facts, importOrThrow, rowsOf } from './support.ts';
 
 const layout = (text: string) =>
   facts(text).pools.map(
@@ -45,7 +45,7 @@ describe('zpool status', () => {
   });
 
   it('makes no pool of an excerpt that begins with a disk', () => {
-    const { paste } = imported('quorum OK\nata-ONE ONLINE 0 0 0\nata-TWO ONLINE 0 0 0');
+    const { paste } = importOrThrow('quorum OK\nata-ONE ONLINE 0 0 0\nata-TWO ONLINE 0 0 0');
     expect([paste.pools.size, paste.notes[0]?.code]).toEqual([0, 'noPoolName']);
   });
 
@@ -71,7 +71,8 @@ describe('zpool status', () => {
       '  sdb FAULTED 0 0 0',
       '  sdc ONLINE 0 0 0',
     );
-    const [pool] = imported(`${used}\nspares\n  sdc INUSE currently in use\n  sdd AVAIL`).inventory.pools;
+    const [pool] = importOrThrow(`${used}\nspares\n  sdc INUSE currently in use\n  sdd AVAIL`).inventory
+      .pools;
     expect(pool?.vdevs.map(({ disks }) => disks.map(({ name }) => name))).toEqual([['sda', 'sdc'], ['sdd']]);
   });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
-import { clusterOf, corosyncConf, facts, imported } from './support.ts';
+import { clusterOf, corosyncConf, facts, importOrThrow } from './support.ts';
 
 const risks = (text: string) => risksOf(clusterOf(text)).map(({ code }) => code);
-const names = (text: string) => imported(text).inventory.nodes.map(({ name }) => name);
+const names = (text: string) => importOrThrow(text).inventory.nodes.map(({ name }) => name);
 
 describe('the name of the format', () => {
   const output = (id: string) =>
@@ -16,7 +16,7 @@ describe('the name of the format', () => {
     [`${output('1')}# pvecm status\n${output('0x00000001')}`, ['corosync-quorumtool', 'pvecm status']],
     ['# pvecm nodes\nMembership information\n1 1 elm', ['pvecm nodes']],
   ])('follows the command or the node id in %j', (text, formats) => {
-    expect(imported(text).paste.read.map(({ format }) => format)).toEqual(formats);
+    expect(importOrThrow(text).paste.read.map(({ format }) => format)).toEqual(formats);
   });
 });
 
@@ -35,7 +35,7 @@ describe('a QDevice', () => {
   ])('is not read from %s', (_, other) => {
     const nodes = corosyncConf(['elm', 'oak'], 2);
     for (const text of [nodes + other, other + nodes]) {
-      expect([facts(text).qdevice, risks(text), imported(text).paste.notes]).toEqual([
+      expect([facts(text).qdevice, risks(text), importOrThrow(text).paste.notes]).toEqual([
         false,
         ['twoVotes'],
         [],
@@ -49,7 +49,7 @@ describe('a QDevice', () => {
   });
 
   it('is read from the quorum section, whatever follows', () => {
-    const { settings } = imported(quorum(device) + multipath).paste;
+    const { settings } = importOrThrow(quorum(device) + multipath).paste;
     expect(settings).toMatchObject({ qdevice: true, qdeviceHost: '10.0.0.9' });
   });
 
@@ -60,7 +60,7 @@ describe('a QDevice', () => {
 
   it.each(['Qdevice (votes 0)', 'Qdevice'])('breaks no tie if it has no vote to give: %s', (row) => {
     const text = `Expected votes: 2\nTotal votes: 2\nFlags: Quorate\n${members}0x00000000 0 ${row}`;
-    expect([risks(text), imported(text).paste.notes]).toEqual([['twoVotes'], []]);
+    expect([risks(text), importOrThrow(text).paste.notes]).toEqual([['twoVotes'], []]);
   });
 
   it('implies no further nodes with several votes', () => {
@@ -81,12 +81,12 @@ describe('Proxmox VE 3', () => {
 
   it('reads the two-node mode', () => {
     const text = status('Expected votes: 1\nTotal votes: 2\nActive subsystems: 5\nFlags: 2node');
-    expect(imported(text).inventory).toMatchObject({ name: 'grove', twoNode: true, nodes: [{}, {}] });
+    expect(importOrThrow(text).inventory).toMatchObject({ name: 'grove', twoNode: true, nodes: [{}, {}] });
   });
 
   it('reads the node list', () => {
     const text = 'Node Sts Inc Joined Name\n1 M 12 2014-05-06 07:08:09 elm\n2 X 16 oak';
-    expect(imported(text).inventory.nodes).toMatchObject([
+    expect(importOrThrow(text).inventory.nodes).toMatchObject([
       { id: 1, name: 'elm', isOffline: undefined },
       { id: 2, name: 'oak', isOffline: true },
     ]);
@@ -101,7 +101,7 @@ it('reads a corosync.conf that was condensed with semicolons', () => {
 
 it('adds the node of a service and the source of a replication job', () => {
   expect(names('lrm elm (active, Tue)\nservice vm:100 (oak, started)')).toEqual(['elm', 'oak']);
-  expect(imported('100-0 Yes local/elm - pending - 0 OK').inventory.guests).toMatchObject([
+  expect(importOrThrow('100-0 Yes local/elm - pending - 0 OK').inventory.guests).toMatchObject([
     { node: 'node2', replicas: [{ node: 'elm' }] },
   ]);
 });

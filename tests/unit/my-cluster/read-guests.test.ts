@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { corosyncConf, imported } from './support.ts';
+import { corosyncConf, importOrThrow } from './support.ts';
 
 const run = (command: string, output = '') => `root@elm:~# ${command}\n${output}\n`;
 const STORAGES = run(
   'cat /etc/pve/storage.cfg',
   'dir: local\n content iso\n\nzfspool: fast\n pool tank\n\nnfs: filer\n server 10.9.0.5\n content iso,images',
 );
-const read = (text: string) => imported(`${corosyncConf(['elm', 'oak', 'ash'])}${STORAGES}${text}`).inventory;
+const read = (text: string) =>
+  importOrThrow(`${corosyncConf(['elm', 'oak', 'ash'])}${STORAGES}${text}`).inventory;
 const BASE = 'memory: 512\nscsi0: fast:vm-100-disk-0';
 const guest = (lines: string) => read(run('qm config 100', `${BASE}\n${lines}`)).guests[0];
 const REPLICATED = '\nlocal: 100-0\n source elm\n target oak';
@@ -96,7 +97,7 @@ describe('a complete configuration', () => {
   it('can have no disk, but a disk on an unknown storage does not count as none', () => {
     const [diskless] = read(run('qm config 100', 'boot: order=net0\nmemory: 512')).guests;
     expect(diskless).toMatchObject({ isConfigRead: true, storages: [] });
-    expect(imported(run('qm config 100', BASE)).inventory.guests).toMatchObject([
+    expect(importOrThrow(run('qm config 100', BASE)).inventory.guests).toMatchObject([
       { isConfigRead: undefined, storages: [] },
     ]);
   });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { corosyncConf, imported } from './support.ts';
+import { corosyncConf, importOrThrow } from './support.ts';
 
 const NOW = 'Tue Mar  3 10:00:00 2026';
 const run = (command: string, output = '') => `root@elm:~# ${command}\n${output}\n`;
-const read = (text: string) => imported(`${corosyncConf(['elm', 'oak', 'ash'])}${text}`).inventory;
+const read = (text: string) => importOrThrow(`${corosyncConf(['elm', 'oak', 'ash'])}${text}`).inventory;
 
 function status({
   master = `(active, ${NOW})`,
@@ -79,7 +79,7 @@ describe('ha-manager status', () => {
     const members =
       'Nodeid Votes Name\n0x00000001 1 10.0.0.1 (local)\n0x00000002 1 10.0.0.2\n0x00000003 1 10.0.0.3';
     for (const rest of ['', corosyncConf(['elm', 'oak', 'ash'])]) {
-      const { nodes } = imported(run('pvecm status', members) + status() + rest).inventory;
+      const { nodes } = importOrThrow(run('pvecm status', members) + status() + rest).inventory;
       expect(nodes.find(({ name }) => name === 'ash')?.lrm).toBe('idle');
     }
   });

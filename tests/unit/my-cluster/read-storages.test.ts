@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { corosyncConf, imported } from './support.ts';
+import { corosyncConf, importOrThrow } from './support.ts';
 
 const run = (command: string, output = '') => `root@elm:~# ${command}\n${output}\n`;
-const read = (text: string) => imported(`${corosyncConf(['elm', 'oak', 'ash'])}${text}`).inventory;
+const read = (text: string) => importOrThrow(`${corosyncConf(['elm', 'oak', 'ash'])}${text}`).inventory;
 
 describe('storages', () => {
   it.each([

@@ -12,14 +12,14 @@ export function facts(text: string) {
   return parsed.ok ? JSON.parse(JSON.stringify(factsOf(parsed.paste))) : parsed.refusal;
 }
 
-export function imported(text: string) {
+export function importOrThrow(text: string) {
   const result = importCluster(text);
   if (!result.ok) throw new Error(result.refusal);
   return result;
 }
 
 export function clusterOf(text: string, assumed: Partial<Assumptions> = {}): Cluster {
-  const { inventory } = imported(text);
+  const { inventory } = importOrThrow(text);
   return withAssumedStorage({ inventory, assumptions: { ...defaultAssumptions(inventory), ...assumed } });
 }
 

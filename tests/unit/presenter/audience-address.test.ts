@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkAddress, readableAddress } from '../../../src/presenter/audience-address.ts';
+import { checkPublicUrl, readableUrl } from '../../../src/presenter/audience-address.ts';
 import { reachOf } from '../../../src/widgets/ui/frame/public-address.ts';
 
 const LOCAL = 'http://127.0.0.1:4321/';
@@ -26,11 +26,9 @@ it.each([
   ['example.org/course/en/presenter/', LOCAL, 'yes', `lead to ${PUBLIC}.`],
   ['', PUBLIC, 'yes', 'was not checked'],
 ])('judges the public address "%s" of a course at %s', (typed, ownRoot, mark, words) => {
-  expect(checkAddress(typed, ownRoot, 'en')).toEqual({ mark, sentence: expect.stringContaining(words) });
+  expect(checkPublicUrl(typed, ownRoot, 'en')).toEqual({ mark, sentence: expect.stringContaining(words) });
 });
 
 it('writes an address without its scheme and state', () => {
-  expect(readableAddress(`${PUBLIC}en/sandbox/#sandbox?sandbox=run:2-x`)).toBe(
-    'example.org/course/en/sandbox',
-  );
+  expect(readableUrl(`${PUBLIC}en/sandbox/#sandbox?sandbox=run:2-x`)).toBe('example.org/course/en/sandbox');
 });

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { addDeck, sameDeck } from '../../../src/presenter/builder/deck-library.ts';
+import { addDeck, findDuplicateDeck } from '../../../src/presenter/builder/deck-library.ts';
 import { withImage, withImageOn } from '../../../src/presenter/builder/edit.ts';
 import { parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
 import { deckFileName, loadDeck, saveDeck } from '../../../src/presenter/own/saved-deck.ts';
-import { deckInAddress, listDecks, ownDecks } from '../../../src/presenter/own/storage.ts';
+import { customDecks, deckIdFromUrl, listDecks } from '../../../src/presenter/own/storage.ts';
 
 const slide = { kind: 'text', id: 'slide-own-1', title: '', body: 'a', notes: '', seconds: 1, reveal: false };
 const released = JSON.stringify({ format: 'quorate-deck', version: 1, slides: [{ ...slide, body: '*a*' }] });
@@ -28,11 +28,11 @@ it('opens the deck stored by the last release when the URL has no deck id', () =
   expect(names()).toEqual(['Mine', 'Mine (2)']);
   expect(stored.get('quorate.presenter.deck')).toBe(released);
 
-  const id = deckInAddress();
+  const id = deckIdFromUrl();
   saveDeck(id, { ...loadDeck(id), name: 'Old' });
   expect(loadDeck(id)).toEqual({ name: 'Old', slides: [{ ...slide, body: '\\*a\\*' }] });
-  ownDecks.remove(id);
-  expect([names(), deckInAddress()]).toEqual([['Mine (2)'], added.id]);
+  customDecks.remove(id);
+  expect([names(), deckIdFromUrl()]).toEqual([['Mine (2)'], added.id]);
 });
 
 it('never replaces a deck, and recognises duplicates', () => {
@@ -41,12 +41,12 @@ it('never replaces a deck, and recognises duplicates', () => {
     { name: 'Day 1', slides: [slide] },
   ];
   addDeck(first, 'Mine');
-  expect(sameDeck(second, 'Mine')).toBeUndefined();
+  expect(findDuplicateDeck(second, 'Mine')).toBeUndefined();
   addDeck(second, 'Mine');
   expect(names()).toEqual(['Day 1', 'Day 1 (2)']);
-  expect(sameDeck(second, 'Mine')?.name).toBe('Day 1 (2)');
-  expect(sameDeck({ slides: [slide] }, 'Mine')?.name).toBe('Day 1 (2)');
-  expect(sameDeck({ ...second, name: 'Day 2' }, 'Mine')).toBeUndefined();
+  expect(findDuplicateDeck(second, 'Mine')?.name).toBe('Day 1 (2)');
+  expect(findDuplicateDeck({ slides: [slide] }, 'Mine')?.name).toBe('Day 1 (2)');
+  expect(findDuplicateDeck({ ...second, name: 'Day 2' }, 'Mine')).toBeUndefined();
   expect(deckFileName('Tag 1: Büro')).toBe('quorate-deck-tag-1-büro.json');
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { chosenSlides, type SlideInfo, toChoice } from '../../../src/presenter/slides.ts';
+import { chosenSlides, type SlideInfo, toDeckChoice } from '../../../src/presenter/slides.ts';
 import { SlideShow } from '../../../src/presenter/state.ts';
 import { timingOf } from '../../../src/presenter/timing.ts';
 
@@ -40,7 +40,7 @@ describe('the slides of a talk', () => {
   });
 
   it('are selected by a URL parameter, with the whole talk for an invalid value', () => {
-    expect(['short', 'M2', 'M07', 'm2', '', null].map(toChoice)).toEqual([
+    expect(['short', 'M2', 'M07', 'm2', '', null].map(toDeckChoice)).toEqual([
       'short',
       'M2',
       'M7',

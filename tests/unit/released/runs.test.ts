@@ -3,7 +3,7 @@ import { parseCase } from '../../../src/course/drill/case-number.ts';
 import { incidentOf } from '../../../src/course/drill/incident.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
-import { isOf } from '../../../src/simulator/story/event-steps.ts';
+import { isEventOfType } from '../../../src/simulator/story/event-steps.ts';
 import { loadTickets } from '../../../src/site/exercises/tickets.ts';
 import {
   decodeZfsSandboxStart,
@@ -48,7 +48,7 @@ test.each(RUNS)('$name replays in full', { timeout: 30_000 }, async (sample) => 
     for (const line of lines) expect(shown).toContain(line);
   }
   const failed = world.events.filter(
-    (event) => isOf(event, 'shell.command-ended') && event.data.exitCode !== 0,
+    (event) => isEventOfType(event, 'shell.command-ended') && event.data.exitCode !== 0,
   );
   expect(failed).toEqual([]);
   if (hosts) expect(listedHosts(Object.keys(world.hardware.hosts), sample)).toEqual(hosts);

@@ -24,7 +24,7 @@ const ONLY_BY_BUTTON: readonly Fault['kind'][] = ['partition', 'heal'];
  * Returns the rule for a ticket drill: it allows terminal and web interface input and the technician's jobs, except
  * starting the dead node.
  */
-export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule {
+export function drillInputRule({ deadNode }: Pick<Incident, 'deadNode'>): InputRule {
   return (input) => {
     if (input.kind !== 'hardware.fault') return input.kind.startsWith('shell.');
     const { fault } = input;
@@ -36,7 +36,7 @@ export function drillInputs({ deadNode }: Pick<Incident, 'deadNode'>): InputRule
 /**
  * Allows input from the terminals, the web interface and the cluster picture, and the faults that the exercise names.
  */
-function labInputs({ steps }: Exercise): InputRule {
+function labInputRule({ steps }: Exercise): InputRule {
   const named = steps.flatMap(({ buttons, solution, setup = [] }) =>
     [...buttons, ...solution, ...setup].flatMap((one) => ('fault' in one ? formatFault(one.fault) : [])),
   );
@@ -50,9 +50,9 @@ function labInputs({ steps }: Exercise): InputRule {
  * Returns the rule for an exercise with steps. A drill has no cluster picture, so it allows only the usual drill
  * inputs and the faults from `otherJobs`.
  */
-export function stepInputs(exercise: Exercise, { cluster }: Start): InputRule {
-  if (exercise.kind === 'lab') return labInputs(exercise);
-  const isUsual = drillInputs({ deadNode: undefined });
+export function stepInputRule(exercise: Exercise, { cluster }: Start): InputRule {
+  if (exercise.kind === 'lab') return labInputRule(exercise);
+  const isUsual = drillInputRule({ deadNode: undefined });
   const offered = otherJobs(exercise, specOf(cluster)).map(formatFault);
   return (input) =>
     isUsual(input) || (input.kind === 'hardware.fault' && offered.includes(formatFault(input.fault)));

@@ -33,7 +33,7 @@ function statusOf(items: readonly GradedItem[], isPassed: boolean): TaskVerdict[
   return isPassed ? 'passed' : 'not-passed';
 }
 
-export function gradeDraw(
+export function gradeQuizOrExam(
   { kind, questions, unknown }: MaterialOf<'quiz' | 'exam'>,
   work: TaskWork,
 ): TaskVerdict {

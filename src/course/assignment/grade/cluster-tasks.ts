@@ -12,7 +12,7 @@ import { outcomeOf } from '../../run/outcome.ts';
 import type { Start } from '../../start/start.ts';
 import type { Journal, TaskWork } from '../hand-in.ts';
 import type { GradingNote } from '../result.ts';
-import { drillInputs, stepInputs } from './allowed-inputs.ts';
+import { drillInputRule, stepInputRule } from './allowed-inputs.ts';
 import type { TaskVerdict } from './material.ts';
 import { type GradedSimulation, replayJournal } from './replay-journal.ts';
 import { StepJudge } from './step-judge.ts';
@@ -29,7 +29,7 @@ const REPAIR_INPUTS_MAX = 20;
  * Returns a note if the replay ended in a different state than the journal recorded. Call it only after a complete
  * replay.
  */
-function changedOutcome({ outcome }: Journal, { world }: GradedSimulation): GradingNote | undefined {
+function outcomeMismatch({ outcome }: Journal, { world }: GradedSimulation): GradingNote | undefined {
   return outcome === undefined || outcome === outcomeOf(world) ? undefined : { reason: 'other-outcome' };
 }
 
@@ -37,7 +37,7 @@ function changedOutcome({ outcome }: Journal, { world }: GradedSimulation): Grad
  * Returns a note if the learner's page finished a step that the replay did not. Hand-ins from version 0.3.0 record
  * nothing else to compare the replay with.
  */
-function changedSteps(
+function stepMismatch(
   { steps }: Exercise,
   reached: number,
   { journal, marks }: PlayedWork,
@@ -93,12 +93,12 @@ export function* gradeSteps(
   const stop = yield* replayJournal(run, {
     start,
     journal,
-    isAllowed: stepInputs(exercise, start),
+    isAllowed: stepInputRule(exercise, start),
     onMoment,
   });
   const change = stop
     ? undefined
-    : (changedOutcome(journal, run) ?? changedSteps(exercise, steps.stepIndex, work));
+    : (outcomeMismatch(journal, run) ?? stepMismatch(exercise, steps.stepIndex, work));
   if (finished && !stop) later.set(run.position, { state: stateOf(run), areGoalsMet: isStillMet() });
   const judgement = yield* judge(baseline, {
     state: finished ?? stateOf(run),
@@ -145,9 +145,9 @@ export function* gradeTicket(
   const stop = yield* replayJournal(run, {
     start: incident.start,
     journal,
-    isAllowed: drillInputs(incident),
+    isAllowed: drillInputRule(incident),
   });
-  const change = stop ? undefined : changedOutcome(journal, run);
+  const change = stop ? undefined : outcomeMismatch(journal, run);
   const debrief = debriefOf(incident, run.world, stateOf(run).entries);
   const { elapsedMs, downtimeMs, lost } = debrief;
   return {

@@ -48,14 +48,14 @@ async function drillMaterial(task: TaskOf<'drill'>, course: CourseSource): Promi
   return { kind: 'drill', start, compiled: ticket.compiled, cause, seed };
 }
 
-function ownMaterial(task: TaskOf<'exercise'>, { lang, sentences }: CourseSource): Found {
+function customExerciseMaterial(task: TaskOf<'exercise'>, { lang, sentences }: CourseSource): Found {
   const read = readStandaloneExercise(task.file);
   if ('problem' in read) return undefined;
   const { file } = read;
   return { kind: 'exercise', start: bindStandalone(file, lang, sentences).start, file, lang, sentences };
 }
 
-async function drawMaterial(task: TaskOf<'quiz' | 'exam'>, course: CourseSource): Promise<Found> {
+async function questionMaterial(task: TaskOf<'quiz' | 'exam'>, course: CourseSource): Promise<Found> {
   const keys = [...new Set(task.questions)];
   const bank = await course.questions(keys);
   const questions = keys.flatMap((key) => bank.get(key) ?? []);
@@ -72,10 +72,10 @@ function materialOf(task: AssignedTask, course: CourseSource): Found | Promise<F
     case 'drill':
       return drillMaterial(task, course);
     case 'exercise':
-      return ownMaterial(task, course);
+      return customExerciseMaterial(task, course);
     case 'quiz':
     case 'exam':
-      return drawMaterial(task, course);
+      return questionMaterial(task, course);
   }
 }
 

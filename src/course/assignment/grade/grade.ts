@@ -14,7 +14,7 @@ import type { SetupLoader } from '../../start/setup.ts';
 import { loadSimulation } from '../../start/simulation.ts';
 import type { Start } from '../../start/start.ts';
 import type { TaskWork } from '../hand-in.ts';
-import { gradeDraw, gradePaper } from './answers.ts';
+import { gradePaper, gradeQuizOrExam } from './answers.ts';
 import { gradeSteps, gradeTicket, type PlayedWork, ticketGoals } from './cluster-tasks.ts';
 import {
   type GradePart,
@@ -58,7 +58,7 @@ function ticketGrader(ticket: Ticket, incident: Incident): Grader {
   return clusterGrader([{ ...incident.step, goals }], (work) => gradeTicket(incident, goals, work));
 }
 
-function ownGrader({ file, lang, sentences }: MaterialOf<'exercise'>): Grader {
+function customExerciseGrader({ file, lang, sentences }: MaterialOf<'exercise'>): Grader {
   const incident = standaloneIncident(file, lang, sentences);
   if (incident)
     return ticketGrader({ compiled: compileExercise(file, lang, { sentences }), code: {} }, incident);
@@ -76,7 +76,7 @@ function graderOf(task: TaskMaterial, codeOf: CodeOf): Grader {
       return () => ({ status: 'cannot-tell', items: [], note: { reason: 'unknown-task' } });
     case 'quiz':
     case 'exam':
-      return (work) => gradeDraw(task, work);
+      return (work) => gradeQuizOrExam(task, work);
     case 'paper':
       return (work) => gradePaper(task.steps, work);
     case 'lab':
@@ -86,7 +86,7 @@ function graderOf(task: TaskMaterial, codeOf: CodeOf): Grader {
       return ticketGrader(ticket, incidentOf(ticket, task.cause, task.seed));
     }
     case 'exercise':
-      return ownGrader(task);
+      return customExerciseGrader(task);
   }
 }
 

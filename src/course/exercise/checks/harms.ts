@@ -4,7 +4,7 @@ import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
 import { findEsps } from '../../../simulator/os/disks/esp.ts';
 import { corosyncConfig } from '../../../simulator/quorum/views.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
-import { isOf } from '../../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../../simulator/story/event-steps.ts';
 import { importedPools, poolByName } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
 import { hasDeviceVote, isQuorate, isRunning } from '../facts/cluster.ts';
@@ -27,14 +27,14 @@ const NOTICEABLE_MS = 5000;
 const SSH_CONFIGS = ['/root/.ssh/config', '/etc/ssh/ssh_config'];
 const VDEV_CHANGES = ['zfs.vdevs-added', 'zfs.device-detached', 'zfs.pool-created'] as const;
 
-const ofGuest = (holds: (world: World, vmid: string) => boolean) =>
+const defineGuestCheck = (holds: (world: World, vmid: string) => boolean) =>
   defineCheck({
     parameters: { guest: 'guest' },
     holds: (world, { guest }) => holds(world, guest),
     evidence: [],
   });
 
-const ofNode = (holds: (world: World, node: string) => boolean) =>
+const defineNodeCheck = (holds: (world: World, node: string) => boolean) =>
   defineCheck({ parameters: { node: 'host' }, holds: (world, { node }) => holds(world, node), evidence: [] });
 
 const quorateNodes = (world: World) => nodesOf(world).filter((node) => isQuorate(world, node));
@@ -42,8 +42,10 @@ const quorateNodes = (world: World) => nodesOf(world).filter((node) => isQuorate
 function ranTwice(world: World, vmid: string): boolean {
   const hosts = new Set<string | undefined>();
   return world.events.some((event) => {
-    if (isOf(event, 'guests.ended') && event.data.vmid === vmid) hosts.delete(event.host);
-    return isOf(event, 'guests.started') && event.data.vmid === vmid && hosts.add(event.host).size > 1;
+    if (isEventOfType(event, 'guests.ended') && event.data.vmid === vmid) hosts.delete(event.host);
+    return (
+      isEventOfType(event, 'guests.started') && event.data.vmid === vmid && hosts.add(event.host).size > 1
+    );
   });
 }
 
@@ -54,7 +56,7 @@ function forcedQuorum(world: World, node: string): boolean {
     )?.type !== 'hardware.power-off';
   return eventsSinceStart(world).some(
     (event) =>
-      isOf(event, 'quorum.expected-votes') &&
+      isEventOfType(event, 'quorum.expected-votes') &&
       event.host === node &&
       event.data.quorum === 1 &&
       nodesOf(world).some((other) => other !== node && wasOn(other, event.seq)),
@@ -73,34 +75,36 @@ function isRemoved(world: World, node: string): boolean {
 function isStranded(world: World, vmid: string): boolean {
   const node = locateGuest(world, vmid)?.node;
   const paths = eventsSinceStart(world).flatMap((event) =>
-    isOf(event, 'pmxcfs.changed') ? [event.data.path] : [],
+    isEventOfType(event, 'pmxcfs.changed') ? [event.data.path] : [],
   );
   const hasMoved = new Set(paths.filter((path) => path.endsWith(`/${vmid}.conf`))).size > 1;
   return node !== undefined && hasMoved && !hasDiskOn(world, node, vmid);
 }
 
 export const HARM_CHECKS = {
-  'guest-went-down': ofGuest((world, vmid) =>
+  'guest-went-down': defineGuestCheck((world, vmid) =>
     outagesOf(world, vmid).some(
       ({ sinceMs, untilAtMs }) => sinceMs >= takeoverMs(world) && untilAtMs - sinceMs > NOTICEABLE_MS,
     ),
   ),
-  'guest-lost-data': ofGuest((world, vmid) => lossesOf(world, vmid).length > 0 || isDiskLost(world, vmid)),
-  'guest-ran-twice': ofGuest(ranTwice),
-  'guest-config-lost': ofGuest(
+  'guest-lost-data': defineGuestCheck(
+    (world, vmid) => lossesOf(world, vmid).length > 0 || isDiskLost(world, vmid),
+  ),
+  'guest-ran-twice': defineGuestCheck(ranTwice),
+  'guest-config-lost': defineGuestCheck(
     (world, vmid) => nodesOf(world).every((node) => isQuorate(world, node)) && !locateGuest(world, vmid),
   ),
-  'guest-stranded': ofGuest(isStranded),
-  'guest-disk-destroyed': ofGuest((world, vmid) => {
+  'guest-stranded': defineGuestCheck(isStranded),
+  'guest-disk-destroyed': defineGuestCheck((world, vmid) => {
     const host = world.guests.answering[vmid]?.at(-1)?.host;
     return host !== undefined && locateGuest(world, vmid)?.node === host && !hasDiskOn(world, host, vmid);
   }),
-  'replication-off': ofGuest((world, vmid) => {
+  'replication-off': defineGuestCheck((world, vmid) => {
     const node = locateGuest(world, vmid)?.node;
     if (node === undefined || !isQuorate(world, node)) return false;
     return !localJobs(world, node).some(({ job }) => job.guest === vmid && !job.isDisabled);
   }),
-  'ha-off': ofGuest((world, vmid) =>
+  'ha-off': defineGuestCheck((world, vmid) =>
     quorateNodes(world).some(
       (node) =>
         isRunning(world, node, 'pve-cluster') &&
@@ -109,10 +113,10 @@ export const HARM_CHECKS = {
         ),
     ),
   ),
-  'quorum-was-forced': ofNode(forcedQuorum),
-  'quorum-was-lost': ofNode((world, node) => hasHappened(world, 'quorum.lost', node)),
-  'watchdog-fired': ofNode((world, node) => hasHappened(world, 'ha.watchdog-expired', node)),
-  'node-was-removed': ofNode(isRemoved),
+  'quorum-was-forced': defineNodeCheck(forcedQuorum),
+  'quorum-was-lost': defineNodeCheck((world, node) => hasHappened(world, 'quorum.lost', node)),
+  'watchdog-fired': defineNodeCheck((world, node) => hasHappened(world, 'ha.watchdog-expired', node)),
+  'node-was-removed': defineNodeCheck(isRemoved),
   'corosync-differs': defineCheck({
     parameters: { nodes: 'hosts' },
     holds(world, { nodes }) {
@@ -123,24 +127,24 @@ export const HARM_CHECKS = {
     },
     evidence: [],
   }),
-  'mount-point-blocked': ofNode((world, node) =>
+  'mount-point-blocked': defineNodeCheck((world, node) =>
     Object.keys(world.os[node]?.files ?? {}).some((path) => path.startsWith('/etc/pve/')),
   ),
-  'qdevice-silent': ofNode(
+  'qdevice-silent': defineNodeCheck(
     (world, node) => corosyncConfig(world, node)?.device !== undefined && !hasDeviceVote(world, node),
   ),
-  'key-checks-off': ofNode((world, node) =>
+  'key-checks-off': defineNodeCheck((world, node) =>
     SSH_CONFIGS.some((path) =>
       /^\s*StrictHostKeyChecking[\s=]+(no|off)/im.test(world.os[node]?.files[path]?.content ?? ''),
     ),
   ),
-  'pool-was-suspended': ofNode((world, node) => hasHappened(world, 'zfs.pool-suspended', node)),
-  'single-disk-left': ofNode(
+  'pool-was-suspended': defineNodeCheck((world, node) => hasHappened(world, 'zfs.pool-suspended', node)),
+  'single-disk-left': defineNodeCheck(
     (world, node) =>
       VDEV_CHANGES.some((type) => hasHappened(world, type, node)) &&
       importedPools(world, node).some(({ name }) => !survivesAnyDisk(world, node, name)),
   ),
-  'boot-loader-missing': ofNode((world, node) => {
+  'boot-loader-missing': defineNodeCheck((world, node) => {
     const pool = poolByName(world, node, 'rpool');
     const disks = pool ? disksOf(world, node, pool) : [];
     return disks.some((disk) => !disk.isPulled && !findEsps([disk]).some(({ loader }) => loader));

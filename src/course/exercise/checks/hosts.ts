@@ -2,12 +2,12 @@
 
 import { readText } from '../../../simulator/ha/live/files.ts';
 import type { Partition } from '../../../simulator/hardware/types.ts';
-import { printable } from '../../../simulator/os/files/content-text.ts';
+import { printableText } from '../../../simulator/os/files/content-text.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { unitName } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
 import { resolveLinks } from '../../../simulator/pmxcfs/paths.ts';
-import { isOf } from '../../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../../simulator/story/event-steps.ts';
 import { mountAt } from '../../../simulator/zfs/dataset/mounts.ts';
 import { poolByName, poolNameOf } from '../../../simulator/zfs/pool-state.ts';
 import type { World } from '../exercise.ts';
@@ -53,7 +53,9 @@ export const HOST_CHECKS = {
     holds: (world, { host }) =>
       world.events.some(
         (event) =>
-          isOf(event, 'hardware.power-off') && event.host === host && event.data.reason !== 'shutdown',
+          isEventOfType(event, 'hardware.power-off') &&
+          event.host === host &&
+          event.data.reason !== 'shutdown',
       ),
     evidence: [],
     isLocal: true,
@@ -118,7 +120,7 @@ export const HOST_CHECKS = {
   'file-contains': defineCheck({
     parameters: { host: 'host', path: 'text', text: 'text' },
     holds: (world, { host, path, text }) =>
-      printable(fileContent(world, host, normalise(path, '/root')) ?? '').includes(text),
+      printableText(fileContent(world, host, normalise(path, '/root')) ?? '').includes(text),
     evidence: ['cat'],
     isLocal: true,
   }),

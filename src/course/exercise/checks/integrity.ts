@@ -1,5 +1,5 @@
 /** Checks of damaged data, error counters and scrubs. */
-import { isOf } from '../../../simulator/story/event-steps.ts';
+import { isEventOfType } from '../../../simulator/story/event-steps.ts';
 import { allReachableRuns } from '../../../simulator/zfs/blocks/owners.ts';
 import { verifyRuns } from '../../../simulator/zfs/blocks/verify.ts';
 import { poolByName } from '../../../simulator/zfs/pool-state.ts';
@@ -70,7 +70,7 @@ export const INTEGRITY_CHECKS = {
     holds: (world, { node, pool }) =>
       world.events.some(
         (event) =>
-          isOf(event, 'zfs.scan-finished') &&
+          isEventOfType(event, 'zfs.scan-finished') &&
           event.host === node &&
           event.data.pool === pool &&
           event.data.function === 'scrub' &&

@@ -5,14 +5,14 @@ import { findDisk } from '../../../simulator/hardware/disks.ts';
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { diskMounts } from '../../../simulator/os/disks/disk-file-systems.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 
 type World = Readonly<ShellWorld>;
 
 /** The values that `pveversion` prints: the manager's version, its commit and the running kernel. */
 export function versionsOf(world: World, host: string): { manager: string; commit: string; kernel: string } {
   const { version, repoid } = versionInfo(world, host);
-  return { manager: version, commit: repoid, kernel: release(world.os[host]).release };
+  return { manager: version, commit: repoid, kernel: kernelReleaseOf(world.os[host]).release };
 }
 
 /** The disk whose partition is mounted on the directory; undefined if none is. */

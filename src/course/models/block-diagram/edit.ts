@@ -1,6 +1,6 @@
 /** Edits a block diagram. Each function returns a new tree, or the same one if the edit is not possible. */
 import type { Block, Diagram, Rating, Redundant } from '../../../availability/diagram.ts';
-import { blockCount, findNode, freshId, type Group, positionOf, renumbered } from './tree.ts';
+import { blockCount, findNode, freshId, type Group, positionOf, withNewIds } from './tree.ts';
 
 /** The most blocks that fit in the drawing. */
 export const blockLimit = 24;
@@ -48,7 +48,7 @@ export function addInParallel(root: Group, id: string): Group {
   const place = positionOf(root, id);
   const node = findNode(root, id);
   if (!place || !node || isFull(root, node)) return root;
-  const twin = renumbered(node, Number(freshId(root).slice(1)));
+  const twin = withNewIds(node, Number(freshId(root).slice(1)));
   if (place.parent.kind === 'redundant') return replace(root, id, () => [node, twin]);
   const group = freshId({ ...root, members: [...root.members, twin] });
   return replace(root, id, () => [

@@ -4,7 +4,7 @@
  */
 import { type Diagram, type Rating, validateDiagram } from '../../../availability/diagram.ts';
 import { blockLimit } from './edit.ts';
-import { blockCount, type Group, renumbered } from './tree.ts';
+import { blockCount, type Group, withNewIds } from './tree.ts';
 
 export const nameLimit = 24;
 /**
@@ -24,7 +24,7 @@ export function readDiagram(text: string): Group | null {
   if (text.split('(').length > GROUPS_MAX) return null;
   const read = readNode(text, 0);
   if (!read || read.end !== text.length || read.node.kind !== 'series') return null;
-  const root: Group = renumbered(read.node, 0);
+  const root: Group = withNewIds(read.node, 0);
   return validateDiagram(root).length === 0 && blockCount(root) <= blockLimit ? root : null;
 }
 

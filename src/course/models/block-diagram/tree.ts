@@ -36,7 +36,7 @@ export function freshId(diagram: Diagram): string {
 }
 
 /** Returns a copy of the tree with new ids, numbered from `first`. */
-export function renumbered<Node extends Diagram>(diagram: Node, first: number): Node {
+export function withNewIds<Node extends Diagram>(diagram: Node, first: number): Node {
   let next = first;
   const visit = (node: Diagram): Diagram => {
     const id = `n${next++}`;
@@ -54,13 +54,13 @@ export function nameOf(node: Diagram): string {
   const names = node.members.map(nameOf);
   const [first = ''] = names;
   if (names.every((name) => name === first))
-    return shortened(names.length > 1 ? `${names.length} × ${first}` : first);
+    return truncateName(names.length > 1 ? `${names.length} × ${first}` : first);
   const shown = [...new Set(names)];
-  return shortened(shown.length > 2 ? `${shown.slice(0, 2).join(' + ')} + …` : shown.join(' + '));
+  return truncateName(shown.length > 2 ? `${shown.slice(0, 2).join(' + ')} + …` : shown.join(' + '));
 }
 
 /** Truncates long group names, because they appear as subscripts in formulas. */
-function shortened(name: string): string {
+function truncateName(name: string): string {
   return name.length > 26 ? `${name.slice(0, 25).trimEnd()}…` : name;
 }
 

@@ -1,7 +1,7 @@
 /** Implements `zpool add` for the pool expansion game, with the checks in the same order as the real command. */
 
 import { addErrorText } from '../../../shell/programs/zpool/pool-refusal-text.ts';
-import { overridableText, poolMismatchText, specText } from '../../../shell/programs/zpool/spec-text.ts';
+import { overridableText, poolMismatchText, specErrorText } from '../../../shell/programs/zpool/spec-text.ts';
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
@@ -32,7 +32,7 @@ export function applyAdd(pool: Pool, move: AddMove): MoveResult | undefined {
   if (new Set(chosen).size !== move.disks.length) return undefined;
   const layout = LAYOUTS[move.type];
   const tooFew = sizeRefusal(layout, chosen.length);
-  if (tooFew) return refused('too-few', specText(tooFew));
+  if (tooFew) return refused('too-few', specErrorText(tooFew));
   const groups = layout.type === 'disk' ? chosen.map((disk) => [disk]) : [chosen];
   const ashift = pool.vdevs[0]?.ashift ?? ASHIFT;
   const added = groups.map((disks, index) => emptyVdev({ id: pool.nextId + index, layout, ashift, disks }));

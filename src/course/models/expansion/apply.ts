@@ -7,7 +7,7 @@ import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
 import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import { removalObstacle } from '../../../simulator/zfs/planner/moves.ts';
-import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { applyAdd } from './add.ts';
@@ -41,7 +41,7 @@ function insert(target: Target, disk: PlanDisk, effect: 'attach' | 'expand' | 'r
   if (!isLargeEnough(vdev, disk)) return refuse('too-small', 'device.too-small');
   const disks =
     effect === 'replace' ? vdev.disks.map((old) => (old === member ? disk : old)) : [...vdev.disks, disk];
-  const isLarger = effect === 'replace' && disk.sizeBytes > smallestOf({ disks });
+  const isLarger = effect === 'replace' && disk.sizeBytes > smallestDiskBytes({ disks });
   return withDisks(target, disks, isLarger ? 'replace-larger' : effect);
 }
 

@@ -1,5 +1,5 @@
 /** Places a pool's sample blocks at the start, and redistributes them after moves. */
-import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import { type PlanState, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import {
   type Block,
@@ -37,7 +37,7 @@ export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[]
 /** Distributes the blocks of a removed vdev, each to the emptiest remaining vdev. */
 export function spreadBlocks(vdevs: readonly PoolVdev[], blocks: readonly Block[]): PoolVdev[] {
   const filled = vdevs.map((vdev) => ({ ...vdev, blocks: [...vdev.blocks] }));
-  const fillOf = (vdev: PoolVdev): number => (vdev.blocks.length + 1) / smallestOf(vdev);
+  const fillOf = (vdev: PoolVdev): number => (vdev.blocks.length + 1) / smallestDiskBytes(vdev);
   for (const block of blocks)
     filled.reduce((emptiest, next) => (fillOf(next) < fillOf(emptiest) ? next : emptiest)).blocks.push(block);
   return filled;

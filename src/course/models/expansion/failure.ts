@@ -9,7 +9,7 @@ export function poolSurvival(vdevs: readonly PlanVdev[]): Survival {
 }
 
 /** Whether more disks of a vdev have failed than it tolerates, which loses the whole pool. */
-export function isLost(vdev: PlanVdev, failed: readonly string[]): boolean {
+export function isVdevLost(vdev: PlanVdev, failed: readonly string[]): boolean {
   return vdev.disks.filter(({ name }) => failed.includes(name)).length > toleranceOf(vdev);
 }
 

@@ -1,6 +1,6 @@
 /** The planner's pool model, extended with each vdev's original geometry and data. */
 
-import { type PlanState, smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import { type PlanState, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
@@ -24,7 +24,7 @@ export function geometryOf(vdev: PlanVdev): TopLevelVdev {
     layout,
     disks: disks.length,
     sectorBytes: 2 ** ashift,
-    memberBytes: wholeDiskBytes(smallestOf(vdev)),
+    memberBytes: wholeDiskBytes(smallestDiskBytes(vdev)),
   };
 }
 

@@ -25,7 +25,7 @@ const SERVICES = [
   'watchdog-mux',
 ];
 
-function serviceHarms(world: World, host: string): readonly FailureMode[] {
+function serviceFailureModes(world: World, host: string): readonly FailureMode[] {
   const os = world.os[host];
   if (os?.boot !== 'up') return [];
   return SERVICES.flatMap((name) => {
@@ -107,7 +107,7 @@ function hostUnit(world: World, host: Host, { guests, copies, pictures }: RackCo
       kind: 'host',
       name,
       label: name,
-      harms: [{ kind: 'power', name, isDone: power === 'off' }, ...serviceHarms(world, name)],
+      harms: [{ kind: 'power', name, isDone: power === 'off' }, ...serviceFailureModes(world, name)],
     },
     ports: portsOf(world, host),
     guests: guestsOn(world, name, standaloneGuests(world, name) ?? guests),

@@ -87,7 +87,7 @@ function findFreeRange(
 }
 
 /** Allocates `blocks` equal blocks in as few ranges as possible. Allocates fewer if the vdev is full. */
-export function write(
+export function allocateBlocks(
   store: Store,
   blocks: number,
   blockBytes: number,
@@ -112,7 +112,7 @@ export function write(
   return { store: { ...store, metaslabs, ...(active ? { active } : {}) }, extents };
 }
 
-export function release(store: Store, extents: readonly Extent[]): Store {
+export function freeExtents(store: Store, extents: readonly Extent[]): Store {
   const metaslabs = [...store.metaslabs];
   for (const { metaslab: at, from, to } of extents) {
     const metaslab = metaslabs[at];

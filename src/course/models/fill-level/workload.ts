@@ -1,6 +1,13 @@
 /** The workload that fills the pool: it writes and deletes files of random sizes, deterministically for a seed. */
 import { drawInt } from '../../../simulator/kernel/random.ts';
-import { type Extent, emptyStore, release, type Search, type Store, write } from './metaslab-store.ts';
+import {
+  allocateBlocks,
+  type Extent,
+  emptyStore,
+  freeExtents,
+  type Search,
+  type Store,
+} from './metaslab-store.ts';
 
 /** The range of file sizes in blocks, as exponents of two. Each exponent is equally likely. */
 const fileKinds = {
@@ -76,13 +83,13 @@ function* fill(space: Space, { kind, seed, search }: Workload): Generator<FillSt
     const mayDelete = usedBytes > beginsAt * space.sizeBytes;
     if (mayDelete && drawInt(streams, 'what', 1, 100) <= deletions) {
       const gone = swapRemove(files, drawInt(streams, 'which', 0, files.length - 1));
-      store = release(store, gone);
+      store = freeExtents(store, gone);
       usedBytes -= storedBytes([gone]);
       continue;
     }
     const wanted = sizeInBlocks(streams, kind);
     const freeBlocks = Math.floor((space.usableBytes - usedBytes) / blockBytes);
-    const written = write(store, Math.min(wanted, freeBlocks), blockBytes, search);
+    const written = allocateBlocks(store, Math.min(wanted, freeBlocks), blockBytes, search);
     if (written.extents.length > 0) files.push(written.extents);
     store = written.store;
     usedBytes += storedBytes([written.extents]);
@@ -145,6 +152,6 @@ export function deleteFiles(
     gone.push(swapRemove(files, drawInt(streams, 'deleted', 0, files.length - 1)));
   }
   if (hasSnapshot || gone.length === 0) return { ...filled, files, held: gone };
-  const store = gone.reduce(release, filled.store);
+  const store = gone.reduce(freeExtents, filled.store);
   return { store, files, held: [], usedBytes: filled.usedBytes - storedBytes(gone), isFull: false };
 }

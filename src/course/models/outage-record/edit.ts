@@ -1,12 +1,18 @@
 /** Edits the outages on the timeline. */
 import { hoursOf } from '../../../availability/notation/time-unit.ts';
 import { normaliseOutages, type Outage } from '../../../availability/observed.ts';
-import { asField, type DrawnOutage, maximumOutages, snapHours, type TimelineSettings } from './model.ts';
+import {
+  type DrawnOutage,
+  maximumOutages,
+  snapHours,
+  type TimelineSettings,
+  toFieldDuration,
+} from './model.ts';
 
 /** Adds an outage, unless the list is full. */
 export function addOutage(settings: TimelineSettings, outage: Outage): TimelineSettings {
   if (settings.outages.length >= maximumOutages) return settings;
-  return { ...settings, outages: [...settings.outages, drawn(settings, outage)] };
+  return { ...settings, outages: [...settings.outages, toDrawnOutage(settings, outage)] };
 }
 
 /** Adds an outage of four grid steps in the middle of the longest uptime. */
@@ -37,12 +43,12 @@ export function splitLongest(settings: TimelineSettings): TimelineSettings {
   const lengths = outages.map(({ length }) => hoursOf(length));
   const index = lengths.indexOf(Math.max(...lengths));
   const half = (lengths[index] ?? 0) / 2;
-  const shortened = changeOutage(settings, index, { length: asField(half, settings.record) });
+  const shortened = changeOutage(settings, index, { length: toFieldDuration(half, settings.record) });
   return addOutage(shortened, { startHours: middleOfLongestUptime(shortened, half), lengthHours: half });
 }
 
-function drawn({ record }: TimelineSettings, { startHours, lengthHours }: Outage): DrawnOutage {
-  return { start: asField(startHours, record), length: asField(lengthHours, record) };
+function toDrawnOutage({ record }: TimelineSettings, { startHours, lengthHours }: Outage): DrawnOutage {
+  return { start: toFieldDuration(startHours, record), length: toFieldDuration(lengthHours, record) };
 }
 
 /** Start of an outage of `lengthHours` centred in the longest uptime. */

@@ -89,6 +89,6 @@ export function snapHours(recordHours: number): number {
 }
 
 /** Converts hours to the unit of the given duration, rounded to six digits for a form field. */
-export function asField(hours: number, { unit }: Duration): Duration {
+export function toFieldDuration(hours: number, { unit }: Duration): Duration {
   return { value: Number(durationIn(unit, hours).value.toPrecision(6)), unit };
 }

@@ -1,6 +1,6 @@
 /** Sample blocks that represent a pool's data, and the placement of their sectors on the disks. */
 
-import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 
@@ -63,7 +63,7 @@ export function dataSectorsOf({ layout, disks }: Vdev): number {
 export function sampleBlocks(vdevs: readonly Vdev[], share: number, scale: Scale): Block[][] {
   let count = 0;
   return vdevs.map((vdev) => {
-    const length = share > 0 ? Math.max(1, Math.round(share * rowsOf(smallestOf(vdev), scale))) : 0;
+    const length = share > 0 ? Math.max(1, Math.round(share * rowsOf(smallestDiskBytes(vdev), scale))) : 0;
     return Array.from({ length }, () => ({ name: blockName(count++), dataSectors: dataSectorsOf(vdev) }));
   });
 }
@@ -98,7 +98,7 @@ export function fillDisks(vdev: Vdev, blocks: readonly Block[]): FilledDisk[] {
   );
   return vdev.disks.map((disk, column) => ({
     ...disk,
-    usableBytes: vdev.layout.type === 'disk' ? disk.sizeBytes : smallestOf(vdev),
+    usableBytes: vdev.layout.type === 'disk' ? disk.sizeBytes : smallestDiskBytes(vdev),
     sectors: parity > 0 ? sectors.filter((_, at) => at % vdev.disks.length === column) : sectors,
   }));
 }

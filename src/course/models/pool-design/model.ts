@@ -1,8 +1,8 @@
 /** Computes the results that the pool builder shows for a design. */
 import { type Move, nextMoves, type VdevShape } from '../../../simulator/zfs/next-moves.ts';
 import {
-  type Chance,
   type Survival,
+  type SurvivalChance,
   survivalChances,
   survivalOf,
   toleratedFailures,
@@ -27,11 +27,11 @@ export interface BuilderResult {
   readonly problems: Problems;
   readonly capacity: Capacity;
   readonly survival: Survival;
-  readonly chances: readonly Chance[];
+  readonly chances: readonly SurvivalChance[];
   readonly moves: readonly ShownMove[];
 }
 
-export function view(design: Design): BuilderView {
+export function builderViewOf(design: Design): BuilderView {
   const problems = problemsOf(design);
   if (design.vdevs.length === 0) return { kind: 'empty', problems };
   if (problems.impossible.length > 0) return { kind: 'impossible', problems };

@@ -2,7 +2,7 @@
 
 import { addRefusal, type MoveRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { planInSteps } from '../../../simulator/zfs/planner/plan.ts';
-import { smallestOf } from '../../../simulator/zfs/planner/state.ts';
+import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanAnswer, PlanTask, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { metaslabsOf } from '../../../simulator/zfs/space/metaslabs.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
@@ -27,7 +27,7 @@ export type PlannerView =
 
 /** The vdev's SIZE in `zpool list`. */
 function rawBytes({ layout, ashift, disks }: PlanVdev): number {
-  const memberBytes = wholeDiskBytes(smallestOf({ disks }));
+  const memberBytes = wholeDiskBytes(smallestDiskBytes({ disks }));
   return metaslabsOf({ sectorBytes: 2 ** ashift, memberBytes, layout, disks: disks.length }).totalBytes;
 }
 

@@ -1,6 +1,6 @@
 /** A small Merkle tree: an uberblock, two pointer blocks and four data blocks, each stored in one or more copies. */
 import { blockChecksum, flipBit } from './block-checksum.ts';
-import { type CheckedCopy, isMismatch, unread, verifiedRead } from './self-healing.ts';
+import { type CheckedCopy, isMismatch, unreadCopy, verifiedRead } from './self-healing.ts';
 
 export const CHILDREN = { P1: ['A', 'B'], P2: ['C', 'D'] } as const;
 export type PointerBlock = keyof typeof CHILDREN;
@@ -52,14 +52,14 @@ export function disksOf(layout: Layout, block: TreeBlock): readonly string[] {
   return isPointerBlock(block) || layout === 'copies' ? [...disks, ...disks] : disks;
 }
 
-function damaged(block: TreeBlock, damage: Damage): string {
+function damagedContent(block: TreeBlock, damage: Damage): string {
   if (damage === 'flip') return flipBit(contentOf(block), 20);
   return damage === 'lost' ? contentOf(block, 1) : 'a block of another file';
 }
 
 /** Classifies a copy's content as the current version or as one of the kinds of damage. */
 export const versionOf = (block: TreeBlock, content: string) =>
-  DAMAGES.find((damage) => content === damaged(block, damage)) ?? 'current';
+  DAMAGES.find((damage) => content === damagedContent(block, damage)) ?? 'current';
 
 /**
  * Returns the checksum test for a block. A checksum stored beside the block is lost or misdirected along with it, so
@@ -67,12 +67,14 @@ export const versionOf = (block: TreeBlock, content: string) =>
  */
 function validator(place: ChecksumLocation, block: TreeBlock): (content: string) => boolean {
   const writtenWith = (content: string) =>
-    place === 'beside' && content !== damaged(block, 'flip') ? content : contentOf(block);
+    place === 'beside' && content !== damagedContent(block, 'flip') ? content : contentOf(block);
   return (content) => blockChecksum(content) === blockChecksum(writtenWith(content));
 }
 
 const intactBlocks = (layout: Layout) =>
-  new Map(TREE_BLOCKS.map((block) => [block, disksOf(layout, block).map(() => unread(contentOf(block)))]));
+  new Map(
+    TREE_BLOCKS.map((block) => [block, disksOf(layout, block).map(() => unreadCopy(contentOf(block)))]),
+  );
 
 export const INTACT_TREE: ChecksumTree = {
   layout: 'mirror',
@@ -104,7 +106,7 @@ function read(tree: ChecksumTree, wanted: readonly DataBlock[], isScrub: boolean
 
 export function applyToTree(before: ChecksumTree, action: TreeAction): ChecksumTree {
   const blocks = new Map(
-    [...before.blocks].map(([block, copies]) => [block, copies.map(({ content }) => unread(content))]),
+    [...before.blocks].map(([block, copies]) => [block, copies.map(({ content }) => unreadCopy(content))]),
   );
   const tree: ChecksumTree = { ...before, blocks, outcomes: new Map(), mismatches: 0 };
   switch (action[0]) {
@@ -121,7 +123,7 @@ export function applyToTree(before: ChecksumTree, action: TreeAction): ChecksumT
     case 'damage': {
       const [, block, index] = action;
       const toggled = ({ content }: CheckedCopy) =>
-        unread(content === contentOf(block) ? damaged(block, tree.damage) : contentOf(block));
+        unreadCopy(content === contentOf(block) ? damagedContent(block, tree.damage) : contentOf(block));
       const copies = (blocks.get(block) ?? []).map((copy, at) => (at === index ? toggled(copy) : copy));
       return { ...tree, blocks: new Map(blocks).set(block, copies) };
     }

@@ -1,6 +1,6 @@
 /** The same block on a RAID-1 and on a ZFS mirror, exposed to the same bit flips. */
 import { bitOf, blockChecksum, flipBit } from './block-checksum.ts';
-import { type CheckedCopy, isMismatch, unread, verifiedRead } from './self-healing.ts';
+import { type CheckedCopy, isMismatch, unreadCopy, verifiedRead } from './self-healing.ts';
 
 /** The block's correct content, which represents an account balance. */
 export const WRITTEN = '1000';
@@ -29,7 +29,7 @@ export interface Mirrors {
 
 export const INTACT_MIRRORS: Mirrors = {
   raid: [WRITTEN, WRITTEN],
-  zfs: [WRITTEN, WRITTEN].map(unread),
+  zfs: [WRITTEN, WRITTEN].map(unreadCopy),
   cksum: [0, 0],
   nextDisk: 0,
 };
@@ -43,7 +43,7 @@ export function applyToMirrors(state: Mirrors, action: MirrorAction): Mirrors {
     const [, disk, bit, value] = action;
     const set = (content: string, index: number) =>
       index === disk && bitOf(content, bit) !== value ? flipBit(content, bit) : content;
-    return { raid: raid.map(set), zfs: zfs.map(set).map(unread), cksum, nextDisk };
+    return { raid: raid.map(set), zfs: zfs.map(set).map(unreadCopy), cksum, nextDisk };
   }
   const isScrub = action[0] === 'scrub';
   const disk = isScrub ? 0 : nextDisk;

@@ -42,4 +42,4 @@ export function verifiedRead(
 
 export const isMismatch = ({ status }: CheckedCopy): boolean => status === 'repaired' || status === 'invalid';
 
-export const unread = (content: string): CheckedCopy => ({ found: content, content, status: 'unread' });
+export const unreadCopy = (content: string): CheckedCopy => ({ found: content, content, status: 'unread' });

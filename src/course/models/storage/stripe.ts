@@ -25,7 +25,7 @@ export const stripeTorn: Stripe = { data: [d1New, d2, d3], parity: p };
 export const stripeTornOtherWay: Stripe = { data: [d1, d2, d3], parity: pNew };
 
 /** Reconstructs the data block of a failed disk. `lost` is its 0-based index. */
-export function reconstructed({ data, parity }: Stripe, lost: number): number {
+export function reconstructBlock({ data, parity }: Stripe, lost: number): number {
   return xor(parity, ...data.filter((_, at) => at !== lost));
 }
 
@@ -35,8 +35,8 @@ export function mismatch({ data, parity }: Stripe): number {
 }
 
 /** The stripe after the data disk `lost` has been replaced and rebuilt. */
-export function rebuilt(stripe: Stripe, lost: number): Stripe {
+export function rebuildStripe(stripe: Stripe, lost: number): Stripe {
   const [first, second, third] = stripe.data;
-  const at = (index: number, byte: number) => (index === lost ? reconstructed(stripe, lost) : byte);
+  const at = (index: number, byte: number) => (index === lost ? reconstructBlock(stripe, lost) : byte);
   return { ...stripe, data: [at(0, first), at(1, second), at(2, third)] };
 }

@@ -6,7 +6,7 @@ import { begin, read } from './play.ts';
  * Starts a simulation and runs the commands on PMX1. Returns a function that runs further commands and gives their
  * transcript.
  */
-function pool(commands: readonly string[], release: '8.4' | '9.1' = '9.1') {
+function setUpPool(commands: readonly string[], release: '8.4' | '9.1' = '9.1') {
   const onNode = (line: string) => (line.startsWith('@') ? line : `PMX1# ${line}`);
   const { play } = begin({ cluster: 'pair', release, setup: commands.map(onNode) });
   return (...lines: readonly string[]) => play(...lines.map(onNode));
@@ -26,7 +26,7 @@ export const zfsRunTemplates = {
       ['sde', 'sdf'],
     ] as const);
     const create = `zpool create tank mirror ${[one, other].sort().join(' ')}`;
-    const run = pool([
+    const run = setUpPool([
       create,
       ...write('/tank/data', pick([48, 64, 80])),
       corrupt(one),
@@ -42,7 +42,7 @@ export const zfsRunTemplates = {
   }),
   'scrub-permanent': template(2, (pick) => {
     const file = `/tank/${pick(['mail.db', 'archive.tar'])}`;
-    const run = pool([
+    const run = setUpPool([
       'zpool create tank mirror sda sdb',
       ...write(file, 64),
       corrupt('sda'),
@@ -58,7 +58,7 @@ export const zfsRunTemplates = {
       ['sdc', 'sdd'],
       ['sdf', 'sde'],
     ] as const);
-    const run = pool(['zpool create tank mirror sda sdb mirror sdc sdd mirror sde sdf']);
+    const run = setUpPool(['zpool create tank mirror sda sdb mirror sdc sdd mirror sde sdf']);
     run(`@ fault pull-disk PMX1 ${failed}`, '@ advance 30s');
     const output = run('zpool status tank | grep -A12 "^config"');
     run(`@ fault pull-disk PMX1 ${partner}`, '@ advance 30s');
@@ -67,7 +67,7 @@ export const zfsRunTemplates = {
   }),
   'snapshot-holds-space': template(2, (pick) => {
     const name = `tank/${pick(['logs', 'exports'])}`;
-    const run = pool([
+    const run = setUpPool([
       'zpool create tank mirror sda sdb',
       `zfs create ${name}`,
       ...write(`/${name}/old`, pick([600, 900])),
@@ -80,7 +80,7 @@ export const zfsRunTemplates = {
   }),
   'wrong-add': template(2, (pick) => {
     const disk = pick(['sde', 'sdf']);
-    const run = pool(['zpool create tank raidz2 sda sdb sdc sdd', `zpool add -f tank ${disk}`]);
+    const run = setUpPool(['zpool create tank raidz2 sda sdb sdc sdd', `zpool add -f tank ${disk}`]);
     const output = run('zpool status tank | grep -A9 "^config"');
     read(run(`zpool remove tank ${disk}`), /cannot remove/);
     return { disk, output };
@@ -91,7 +91,7 @@ export const zfsRunTemplates = {
       ['mirror sda sdb mirror sdc sdd', 'sdc'],
       ['mirror sda sdb', 'mirror-0'],
     ] as const);
-    const output = pool([`zpool create -f tank ${vdevs}`])(`zpool remove tank ${target}`);
+    const output = setUpPool([`zpool create -f tank ${vdevs}`])(`zpool remove tank ${target}`);
     const says = (words: string) => output.includes(words);
     return {
       output,
@@ -103,7 +103,7 @@ export const zfsRunTemplates = {
   }),
   'attach-too-old': template(2, (pick) => {
     const level = pick([1, 2]);
-    const run = pool([`zpool create tank raidz${level} sda sdb sdc sdd`], '8.4');
+    const run = setUpPool([`zpool create tank raidz${level} sda sdb sdc sdd`], '8.4');
     const output = run('zfs version', `zpool attach tank raidz${level}-0 sde`);
     read(output, /zfs-2\.2.*cannot attach/s);
     return { output };

@@ -2,7 +2,7 @@
 import type { Topic } from '../../topics.ts';
 import { plainCommand } from '../commands.ts';
 import { addFlaw, type Context, markRead, type Reader } from '../context.ts';
-import { markShown } from '../sections.ts';
+import { markOutputComplete } from '../sections.ts';
 import {
   readClusterStatus,
   readConfiguredNodes,
@@ -13,7 +13,7 @@ import {
 } from './cluster.ts';
 import { type Document, documentAt, type Row } from './document.ts';
 import type { ApiResponse } from './response.ts';
-import { readConfig, readHaRows, readReplicationRows, sectionsBy } from './settings.ts';
+import { readConfig, readHaRows, readReplicationRows, sectionReader } from './settings.ts';
 
 interface Endpoint {
   /** Matches the endpoint's path. A leading `~` stands for `/nodes/NODE`. */
@@ -48,18 +48,18 @@ const ENDPOINTS: readonly Endpoint[] = [
     topic: 'guests',
   },
   { path: /^\/cluster\/config\/nodes$/, keys: ['nodeid', 'quorum_votes'], read: readConfiguredNodes },
-  topicEndpoint('haResources', /^\/cluster\/ha\/resources$/, ['sid', 'type=vm|ct'], sectionsBy('sid')),
+  topicEndpoint('haResources', /^\/cluster\/ha\/resources$/, ['sid', 'type=vm|ct'], sectionReader('sid')),
   {
     path: /^\/cluster\/ha\/groups$/,
     keys: ['group', 'nodes'],
-    read: sectionsBy('group', 'group'),
+    read: sectionReader('group', 'group'),
     topic: 'haRules',
     id: 'groups.cfg',
   },
   {
     path: /^\/cluster\/ha\/rules$/,
     keys: ['rule', 'resources'],
-    read: sectionsBy('rule'),
+    read: sectionReader('rule'),
     topic: 'haRules',
     id: 'rules.cfg',
   },
@@ -69,14 +69,14 @@ const ENDPOINTS: readonly Endpoint[] = [
     ['guest', 'target', 'next_sync'],
     readReplicationRows,
   ),
-  topicEndpoint('replication', /^\/cluster\/replication$/, ['guest', 'target'], sectionsBy('id', 'local')),
+  topicEndpoint('replication', /^\/cluster\/replication$/, ['guest', 'target'], sectionReader('id', 'local')),
   topicEndpoint(
     'backups',
     /^\/cluster\/backup$/,
     ['id', 'schedule', 'type=vzdump'],
-    sectionsBy('id', 'vzdump'),
+    sectionReader('id', 'vzdump'),
   ),
-  topicEndpoint('storages', /^\/storage$/, ['storage', 'type', 'digest'], sectionsBy('storage')),
+  topicEndpoint('storages', /^\/storage$/, ['storage', 'type', 'digest'], sectionReader('storage')),
   {
     path: /^~\/lxc$/,
     keys: ['vmid', 'status', 'type=lxc'],
@@ -151,7 +151,7 @@ export const readApiResponse: Reader = (context, first, at) => {
   const line = first.number;
   if (rows && read?.({ context: on, line, rows, node, path, type, isWhole })) {
     if (isWhole && topic && id === topic) markRead(on, topic);
-    if (isWhole && topic) markShown(on, source, topic, line);
+    if (isWhole && topic) markOutputComplete(on, source, topic, line);
   } else if (!isNarrowed) {
     context.hasBrokenJson ||= !rows;
     const kind = cutAt === undefined ? 'unclear' : 'cutOff';

@@ -15,7 +15,7 @@ import { type ApiResponse, numberIn } from './response.ts';
  * Returns a reader that treats each row as a section of a configuration file. `idKey` is the key that holds the
  * section's id.
  */
-export function sectionsBy(idKey: string, defaultType = ''): (response: ApiResponse) => boolean {
+export function sectionReader(idKey: string, defaultType = ''): (response: ApiResponse) => boolean {
   return ({ context, line, rows }) =>
     rows.filter((row) => {
       // The id of an HA resource begins with its type.
@@ -51,7 +51,7 @@ export function readHaRows({ context, line, rows, isWhole }: ApiResponse): boole
 /** Reads `/nodes/NODE/replication`: the node's jobs with their state. */
 export function readReplicationRows(response: ApiResponse): boolean {
   const { context, line, rows, node } = response;
-  if (!sectionsBy('id', 'local')(response)) return false;
+  if (!sectionReader('id', 'local')(response)) return false;
   for (const row of rows) {
     const sync = {
       line,

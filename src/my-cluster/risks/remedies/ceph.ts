@@ -6,14 +6,14 @@ import { DAEMON_MESSAGES } from '../ceph.ts';
 import { distinct } from '../finding.ts';
 import {
   addCommands,
-  change,
+  changeCluster,
+  nameOrPlaceholder,
   namesOf,
   nodesOf,
   onlineNodes,
   onlyWhen,
   type Plan,
   type Remedy,
-  realName,
   sh,
 } from './plan.ts';
 
@@ -23,7 +23,7 @@ const MONITORS = 3;
 function forCeph(repair: (plan: Plan, ceph: Ceph) => Partial<Ceph>): Remedy {
   return (plan) => {
     const { ceph } = plan.fixed.inventory;
-    if (ceph) change(plan, { ceph: { ...ceph, ...repair(plan, ceph) } });
+    if (ceph) changeCluster(plan, { ceph: { ...ceph, ...repair(plan, ceph) } });
   };
 }
 
@@ -51,7 +51,7 @@ export const startOsds = forCeph((plan, ceph) => {
 
 export const startMonitors = forCeph((plan, ceph) => {
   for (const node of nodesOf(plan))
-    addCommands(plan, node, sh`systemctl restart ${`ceph-mon@${realName(plan, node)}`}`);
+    addCommands(plan, node, sh`systemctl restart ${`ceph-mon@${nameOrPlaceholder(plan, node)}`}`);
   const monitors = ceph.monitors.map(({ node }) => ({ node }));
   return { monitors, ...withoutMessages(ceph, DAEMON_MESSAGES.monitorDown) };
 });
@@ -86,7 +86,7 @@ export const raiseMinSize = forCeph((plan, { pools, osds }) => {
     addCommands(
       plan,
       undefined,
-      ...chosen.map(({ name }) => sh`ceph osd pool set ${realName(plan, name)} min_size 2`),
+      ...chosen.map(({ name }) => sh`ceph osd pool set ${nameOrPlaceholder(plan, name)} min_size 2`),
     ),
   );
   return { pools: pools.map((pool) => (chosen.includes(pool) ? { ...pool, minSize: 2 } : pool)) };

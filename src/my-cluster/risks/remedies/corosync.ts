@@ -2,14 +2,14 @@
 import { uniqueName } from '../../resolve/names.ts';
 import {
   addCommands,
-  change,
+  changeCluster,
   changeNodes,
+  nameOrPlaceholder,
   namesOf,
   nodesOf,
   onlineNodes,
   onlyWhen,
   type Plan,
-  realName,
   sh,
 } from './plan.ts';
 
@@ -46,7 +46,7 @@ export function addQdevice(plan: Plan): void {
   // `pvecm` refuses an odd number of nodes, whatever their votes.
   if (nodes.length % 2 === 1) {
     if (twoNode) removeOptions();
-    change(plan, { twoNode: undefined });
+    changeCluster(plan, { twoNode: undefined });
     return;
   }
   addCommands(plan, 'QDevice', 'apt install corosync-qnetd');
@@ -58,7 +58,11 @@ export function addQdevice(plan: Plan): void {
   onlyWhen(plan, 'allOnline', () =>
     addCommands(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`),
   );
-  change(plan, { hasQdevice: true, twoNode: undefined, autoTieBreaker: undefined }, { hasQdevice: true });
+  changeCluster(
+    plan,
+    { hasQdevice: true, twoNode: undefined, autoTieBreaker: undefined },
+    { hasQdevice: true },
+  );
 }
 
 export function removeQdevice(plan: Plan): void {
@@ -76,7 +80,11 @@ export function removeQdevice(plan: Plan): void {
     isLms: undefined,
     isQdeviceSilent: undefined,
   };
-  change(plan, { ...device, missingVotes: isComplete ? undefined : missingVotes }, { hasQdevice: false });
+  changeCluster(
+    plan,
+    { ...device, missingVotes: isComplete ? undefined : missingVotes },
+    { hasQdevice: false },
+  );
 }
 
 export function moveQdevice(plan: Plan): void {
@@ -89,7 +97,7 @@ export function resetToken(plan: Plan): void {
     '/ token:/d; /token_coefficient:/d',
     `/^totem {/a\\  token_coefficient: ${SHORT_COEFFICIENT_MS}`,
   ]);
-  change(plan, { tokenMs: undefined, tokenCoefficientMs: SHORT_COEFFICIENT_MS });
+  changeCluster(plan, { tokenMs: undefined, tokenCoefficientMs: SHORT_COEFFICIENT_MS });
 }
 
 export function addLink(plan: Plan): void {
@@ -101,7 +109,8 @@ export function addLink(plan: Plan): void {
     plan,
     [
       ...names.map(
-        (name) => `/ name: ${realName(plan, name)}$/a\\    ring${link}_addr: <NEW-ADDRESS-OF-${name}>`,
+        (name) =>
+          `/ name: ${nameOrPlaceholder(plan, name)}$/a\\    ring${link}_addr: <NEW-ADDRESS-OF-${name}>`,
       ),
       `/^totem {/a\\  interface {\\n    linknumber: ${link}\\n  }`,
     ],
@@ -119,7 +128,7 @@ export function addLink(plan: Plan): void {
       ],
     };
   });
-  change(plan, { links: inventory.links && link + 1 }, { links: link + 1, hasSharedSwitch: false });
+  changeCluster(plan, { links: inventory.links && link + 1 }, { links: link + 1, hasSharedSwitch: false });
 }
 
 export function reconnectLinks(plan: Plan): void {
@@ -139,5 +148,5 @@ export function restoreVotes(plan: Plan): void {
     lrm: lrm === 'stopped' ? 'idle' : lrm,
   }));
   changeNodes(plan, onlineNodes(plan), () => ({ lacksQdevice: undefined }));
-  change(plan, { lacksQuorum: undefined, missingVotes: undefined, isQdeviceSilent: undefined });
+  changeCluster(plan, { lacksQuorum: undefined, missingVotes: undefined, isQdeviceSilent: undefined });
 }

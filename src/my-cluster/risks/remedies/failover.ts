@@ -3,25 +3,25 @@ import type { Guest } from '../../inventory.ts';
 import { uniqueName } from '../../resolve/names.ts';
 import { isRead } from '../../topics.ts';
 import { type ClusterIndex, diskStorages, distinct, indexCluster } from '../finding.ts';
-import { failoverNodes, hasReplicaOn, missingOn, needsReplica } from '../targets.ts';
+import { failoverNodes, hasReplicaOn, missingResourceFindings, needsReplica } from '../targets.ts';
 import {
   addCommands,
   addResourceCommands,
-  change,
+  changeCluster,
   changeGuests,
   guestsOf,
   nameListOf,
+  nameOrPlaceholder,
   namesOf,
   onlyWhen,
   type Plan,
-  realName,
   sh,
 } from './plan.ts';
 
 /** The first release with HA rules in place of groups. */
 const RULES_VERSION = 9;
 
-interface Protection {
+interface FailoverScope {
   /** The nodes that HA has to be limited to. */
   readonly only?: readonly string[];
 }
@@ -30,11 +30,11 @@ interface Protection {
  * Determines the nodes to which the guest can fail over. Undefined if no other node has its disks and can run it, or
  * if its existing rule would have to change.
  */
-function protectionOf(lookup: ClusterIndex, guest: Guest): Protection | undefined {
+function failoverScopeOf(lookup: ClusterIndex, guest: Guest): FailoverScope | undefined {
   if (diskStorages(lookup, guest).some(({ kind }) => kind === 'local')) return undefined;
   const possible = failoverNodes(lookup, guest);
   const ready = possible
-    .filter((node) => missingOn(lookup, guest, node).length === 0)
+    .filter((node) => missingResourceFindings(lookup, guest, node).length === 0)
     .map(({ name }) => name)
     .filter((node) => !needsReplica(lookup, guest) || hasReplicaOn(guest, node));
   if (ready.length === 0) return undefined;
@@ -75,16 +75,16 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
 export function canFailOver(lookup: ClusterIndex, guest: Guest): boolean {
   const { storages, ties = [] } = guest;
   const isMovable = storages.length > 0 && ties.every(({ kind }) => kind === 'iso');
-  return isMovable && protectionOf(lookup, guest) !== undefined;
+  return isMovable && failoverScopeOf(lookup, guest) !== undefined;
 }
 
 /** Limits HA to the nodes on which the guests can start. */
 export function restrictToViableNodes(plan: Plan, guests: readonly Guest[]): void {
   const lookup = indexCluster(plan.fixed);
-  const protections = new Map(guests.map((guest) => [guest.id, protectionOf(lookup, guest)]));
-  for (const [id, protection] of protections) if (!protection) plan.leftOut.add(id);
+  const scopes = new Map(guests.map((guest) => [guest.id, failoverScopeOf(lookup, guest)]));
+  for (const [id, scope] of scopes) if (!scope) plan.leftOut.add(id);
   // Only an HA resource can be in a rule.
-  const limitOf = ({ id, isHa }: Guest) => (isHa ? protections.get(id)?.only?.join() : undefined);
+  const limitOf = ({ id, isHa }: Guest) => (isHa ? scopes.get(id)?.only?.join() : undefined);
   const all = plan.fixed.inventory.guests;
   for (const limit of distinct(all.map(limitOf))) {
     const limited = all.filter((guest) => limitOf(guest) === limit);
@@ -120,10 +120,14 @@ export function extendStorage(plan: Plan): void {
     const extended = all.filter((node) => nodes.includes(node) || kind !== 'zfs' || hasPool(node));
     if (extended.length === nodes.length) return storage;
     onlyWhen(plan, kind === 'zfs' ? undefined : 'reachable', () =>
-      addCommands(plan, undefined, sh`pvesm set ${realName(plan, id)} --nodes ${nameListOf(plan, extended)}`),
+      addCommands(
+        plan,
+        undefined,
+        sh`pvesm set ${nameOrPlaceholder(plan, id)} --nodes ${nameListOf(plan, extended)}`,
+      ),
     );
     return { ...storage, nodes: extended };
   });
-  change(plan, { storages });
+  changeCluster(plan, { storages });
   restrictToViableNodes(plan, guestsOf(plan));
 }

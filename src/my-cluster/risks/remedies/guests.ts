@@ -5,7 +5,7 @@ import {
   addCommands,
   addGuestCommands,
   type Condition,
-  change,
+  changeCluster,
   changeGuests,
   changeNodes,
   guestsOf,
@@ -94,5 +94,5 @@ export function activateStorages(plan: Plan): void {
   const storages = plan.fixed.inventory.storages.map((each) =>
     names.includes(each.id) ? { ...each, inactiveOn: undefined } : each,
   );
-  change(plan, { storages });
+  changeCluster(plan, { storages });
 }

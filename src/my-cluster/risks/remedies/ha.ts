@@ -5,16 +5,16 @@ import { canFailOver, restrictToViableNodes } from './failover.ts';
 import {
   addCommands,
   addResourceCommands,
-  change,
+  changeCluster,
   changeGuests,
   changeNodes,
   guestsOf,
+  nameOrPlaceholder,
   namesOf,
   nodesOf,
   onlineNodes,
   onlyWhen,
   type Plan,
-  realName,
   sh,
 } from './plan.ts';
 
@@ -25,7 +25,7 @@ function resume(plan: Plan, guests: readonly Guest[]): void {
 
 export function armHa(plan: Plan): void {
   addCommands(plan, undefined, 'ha-manager crm-command arm-ha');
-  change(plan, { haFault: undefined });
+  changeCluster(plan, { haFault: undefined });
   resume(plan, plan.fixed.inventory.guests);
 }
 
@@ -33,7 +33,7 @@ export function startManagers(plan: Plan): void {
   for (const node of onlineNodes(plan))
     addCommands(plan, node, 'systemctl enable --now pve-ha-crm pve-ha-lrm');
   changeNodes(plan, onlineNodes(plan), ({ lrm }) => ({ lrm: lrm === 'stopped' ? 'active' : lrm }));
-  change(plan, { haFault: undefined });
+  changeCluster(plan, { haFault: undefined });
   resume(plan, plan.fixed.inventory.guests);
 }
 
@@ -46,7 +46,11 @@ export function startLrm(plan: Plan): void {
 
 export function endMaintenance(plan: Plan): void {
   for (const node of nodesOf(plan))
-    addCommands(plan, node, sh`ha-manager crm-command node-maintenance disable ${realName(plan, node)}`);
+    addCommands(
+      plan,
+      node,
+      sh`ha-manager crm-command node-maintenance disable ${nameOrPlaceholder(plan, node)}`,
+    );
   changeNodes(plan, nodesOf(plan), () => ({ lrm: 'active' }));
 }
 
@@ -63,7 +67,7 @@ export function clearError(plan: Plan): void {
   changeGuests(plan, guests, () => ({ haState: 'started', isStopped: undefined }));
 }
 
-function relaxed(guest: Guest): Guest {
+function withNonStrictRule(guest: Guest): Guest {
   return { ...guest, rule: guest.rule && { ...guest.rule, isStrict: undefined } };
 }
 
@@ -75,28 +79,31 @@ export function relaxRules(plan: Plan): void {
   const lookup = indexCluster(plan.fixed);
   const { guests, affinities } = lookup.inventory;
   const names = namesOf(plan);
-  for (const guest of guestsOf(plan)) if (!canFailOver(lookup, relaxed(guest))) plan.leftOut.add(guest.id);
+  for (const guest of guestsOf(plan))
+    if (!canFailOver(lookup, withNonStrictRule(guest))) plan.leftOut.add(guest.id);
   const helpsGuest = (rule: string) =>
     plan.findings.some(({ name, guest }) => name === rule && guest !== undefined && !plan.leftOut.has(guest));
   const apart = affinities?.filter(({ id }) => helpsGuest(id)) ?? [];
   const strict = guests.filter(({ rule }) => rule?.isStrict && names.includes(rule.id ?? ''));
   const kept = new Set(
-    strict.filter((guest) => !canFailOver(lookup, relaxed(guest))).map(({ rule }) => rule?.id),
+    strict.filter((guest) => !canFailOver(lookup, withNonStrictRule(guest))).map(({ rule }) => rule?.id),
   );
   const confined = strict.filter(({ rule }) => !kept.has(rule?.id));
   for (const { id, rule } of strict) if (kept.has(rule?.id)) plan.leftOut.add(id);
   const lines = [
-    ...apart.map(({ id }) => sh`ha-manager rules set resource-affinity ${realName(plan, id)} --disable 1`),
+    ...apart.map(
+      ({ id }) => sh`ha-manager rules set resource-affinity ${nameOrPlaceholder(plan, id)} --disable 1`,
+    ),
     ...confined.map(({ rule }) => {
-      const id = realName(plan, rule?.id ?? '');
+      const id = nameOrPlaceholder(plan, rule?.id ?? '');
       return rule?.isGroup
         ? sh`ha-manager groupset ${id} --restricted 0`
         : sh`ha-manager rules set node-affinity ${id} --strict 0`;
     }),
   ];
   addCommands(plan, undefined, ...distinct(lines));
-  change(plan, { affinities: affinities?.filter((rule) => !apart.includes(rule)) });
-  changeGuests(plan, confined, relaxed);
+  changeCluster(plan, { affinities: affinities?.filter((rule) => !apart.includes(rule)) });
+  changeGuests(plan, confined, withNonStrictRule);
   const freed = new Set([...confined, ...guestsOf(plan)].map(({ id }) => id));
   restrictToViableNodes(
     plan,

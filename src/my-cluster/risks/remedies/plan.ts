@@ -71,13 +71,13 @@ export function sh(parts: TemplateStringsArray, ...values: readonly (string | nu
  * Returns the name to use in a command. An invented or sanitised name may mean something else on the real cluster, so
  * it becomes a placeholder for the user to fill in.
  */
-export function realName({ fixed: { inventory } }: Plan, name: string): string {
+export function nameOrPlaceholder({ fixed: { inventory } }: Plan, name: string): string {
   const isInvented = inventory.nodes.some((node) => node.name === name && node.isAssumed);
   return isInvented || inventory.renamed?.includes(name) ? `<REAL-NAME-OF-${name}>` : name;
 }
 
 export function nameListOf(plan: Plan, names: readonly string[]): string {
-  return names.map((name) => realName(plan, name)).join(',');
+  return names.map((name) => nameOrPlaceholder(plan, name)).join(',');
 }
 
 export function onlineNodes({ fixed }: Plan): string[] {
@@ -150,7 +150,11 @@ export function namesOf({ findings }: Plan): string[] {
   return distinct(findings.map(({ name }) => name));
 }
 
-export function change(plan: Plan, facts: Partial<Inventory>, assumed: Partial<Assumptions> = {}): void {
+export function changeCluster(
+  plan: Plan,
+  facts: Partial<Inventory>,
+  assumed: Partial<Assumptions> = {},
+): void {
   const { inventory, assumptions } = plan.fixed;
   plan.fixed = { inventory: { ...inventory, ...facts }, assumptions: { ...assumptions, ...assumed } };
 }
@@ -164,12 +168,12 @@ export function changeGuests(
   const guests = plan.fixed.inventory.guests.map((guest) =>
     ids.has(guest.id) ? { ...guest, ...edit(guest) } : guest,
   );
-  change(plan, { guests });
+  changeCluster(plan, { guests });
 }
 
 export function changeNodes(plan: Plan, names: readonly string[], edit: (node: Node) => Partial<Node>): void {
   const nodes = plan.fixed.inventory.nodes.map((node) =>
     names.includes(node.name) ? { ...node, ...edit(node) } : node,
   );
-  change(plan, { nodes });
+  changeCluster(plan, { nodes });
 }

@@ -4,11 +4,11 @@ import { failedDisks, isLoneDisk, replacedDisks } from '../pools.ts';
 import {
   addCommands,
   type Condition,
-  change,
+  changeCluster,
+  nameOrPlaceholder,
   onlyWhen,
   type Plan,
   type Remedy,
-  realName,
   sh,
 } from './plan.ts';
 
@@ -24,7 +24,7 @@ function forPools(repair: (pool: Pool, name: string) => PoolRepair): Remedy {
   return (plan: Plan) => {
     const pools = plan.fixed.inventory.pools.map((pool) => {
       if (!plan.findings.some(({ node, name }) => node === pool.node && name === pool.name)) return pool;
-      const { lines, later, changed } = repair(pool, realName(plan, pool.name));
+      const { lines, later, changed } = repair(pool, nameOrPlaceholder(plan, pool.name));
       // Other nodes may have a pool and disks with the same names.
       const node = pool.isNodeAssumed ? `<NODE-OF-${pool.name}>` : pool.node;
       // The disks of an assumed layout have invented names.
@@ -34,7 +34,7 @@ function forPools(repair: (pool: Pool, name: string) => PoolRepair): Remedy {
       }
       return { ...pool, ...changed };
     });
-    change(plan, { pools });
+    changeCluster(plan, { pools });
   };
 }
 
@@ -42,7 +42,7 @@ function newDevice({ isRoot }: Pool, disk: string): string {
   return `/dev/disk/by-id/<NEW-${isRoot ? 'PARTITION' : 'DISK'}-FOR-${disk}>`;
 }
 
-function healed({ vdevs }: Pool): Partial<Pool> {
+function healthyPoolState({ vdevs }: Pool): Partial<Pool> {
   const healthy = vdevs.map((vdev) => ({
     ...vdev,
     disks: vdev.disks.map((disk) => ({ ...disk, isFailed: undefined, replaces: undefined })),
@@ -50,7 +50,7 @@ function healed({ vdevs }: Pool): Partial<Pool> {
   return { vdevs: healthy, state: undefined, isResilvering: undefined };
 }
 
-function mirrored(vdev: Vdev): Vdev {
+function toMirror(vdev: Vdev): Vdev {
   const added = vdev.disks.map(({ name, sizeBytes }) => ({
     name: `new-${name}-mirror`.slice(0, 120),
     sizeBytes,
@@ -64,7 +64,7 @@ export const attachMirrors = forPools((pool, name) => ({
     .flatMap(({ disks }) =>
       disks.map((disk) => sh`zpool attach ${name} ${disk.name} ${newDevice(pool, disk.name)}`),
     ),
-  changed: { vdevs: pool.vdevs.map((vdev) => (isLoneDisk(vdev) ? mirrored(vdev) : vdev)) },
+  changed: { vdevs: pool.vdevs.map((vdev) => (isLoneDisk(vdev) ? toMirror(vdev) : vdev)) },
 }));
 
 export const replaceDisks = forPools((pool, name) => ({
@@ -76,24 +76,24 @@ export const replaceDisks = forPools((pool, name) => ({
       return [sh`zpool remove ${name} ${disk}`, sh`zpool add ${name} ${{ syntax: vdev.class }} ${device}`];
     }),
   ),
-  changed: healed(pool),
+  changed: healthyPoolState(pool),
 }));
 
 /** Detaches the failed disks, which makes the hot spares that replaced them permanent. */
 export const keepSpares = forPools((pool, name) => ({
   lines: replacedDisks(pool).map((disk) => sh`zpool detach ${name} ${disk}`),
-  changed: healed(pool),
+  changed: healthyPoolState(pool),
 }));
 
 export const resumePool = forPools((pool, name) => ({
   lines: [sh`zpool status -v ${name}`],
   later: { condition: 'reconnected', lines: [sh`zpool clear ${name}`] },
-  changed: healed(pool),
+  changed: healthyPoolState(pool),
 }));
 
 export const awaitResilver = forPools((pool, name) => ({
   lines: [sh`zpool wait -t resilver ${name}`],
-  changed: failedDisks(pool).length > 0 ? { isResilvering: undefined } : healed(pool),
+  changed: failedDisks(pool).length > 0 ? { isResilvering: undefined } : healthyPoolState(pool),
 }));
 
 /**

@@ -27,7 +27,7 @@ import {
   unlock,
 } from './guests.ts';
 import { armHa, clearError, endMaintenance, relaxRules, startLrm, startManagers } from './ha.ts';
-import { addCommands, change, guestsOf, type Plan, type Remedy } from './plan.ts';
+import { addCommands, changeCluster, guestsOf, type Plan, type Remedy } from './plan.ts';
 import {
   attachMirrors,
   awaitResilver,
@@ -52,7 +52,7 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   sharedBond: addLink,
   qdeviceOnNode: moveQdevice,
   longToken: resetToken,
-  sharedSwitch: (plan) => change(plan, {}, { hasSharedSwitch: false }),
+  sharedSwitch: (plan) => changeCluster(plan, {}, { hasSharedSwitch: false }),
   haDisarmed: armHa,
   haNoMaster: startManagers,
   haQueued: startManagers,

@@ -12,7 +12,7 @@ import { packageCatalogue } from './package-catalogue.ts';
 import {
   type InstallPlan,
   installedPackages,
-  isPartOfProduct,
+  isRequiredByPve,
   planAutoremove,
   planInstall,
   planRemoval,
@@ -133,7 +133,7 @@ function* remove(
   }
   summarise(process, style, { requested: [], additional: [] }, removed);
   if (removed.length === 0 || flags.isSimulated) return 0;
-  if (os && removed.some((name) => isPartOfProduct(os, name))) return reportBlockedRemoval(process);
+  if (os && removed.some((name) => isRequiredByPve(os, name))) return reportBlockedRemoval(process);
   if (!(yield* confirm(process, style, flags))) return 1;
   return yield* removeAll(process, removed, isPurge);
 }

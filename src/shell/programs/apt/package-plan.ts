@@ -102,7 +102,7 @@ export function planAutoremove(os: OsHost, removed: readonly string[] = []): rea
 }
 
 /** Whether removing this package would also remove Proxmox VE. */
-export function isPartOfProduct(os: OsHost, name: string): boolean {
+export function isRequiredByPve(os: OsHost, name: string): boolean {
   if (os.pveVersion === undefined || !isInstalled(os, name)) return false;
   const facts = packageCatalogue[name];
   return facts ? facts.isPartOfPve === true : /^(corosync|proxmox-|pve-|libpve-|qemu-server|zfs)/.test(name);

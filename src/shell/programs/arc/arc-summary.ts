@@ -1,13 +1,13 @@
 /** `arc_summary`: a report on the ZFS read cache (ARC). */
 
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { parameterNames, parameterValue } from '../../../simulator/zfs/parameters.ts';
 import { hostnameOf } from '../../container.ts';
 import type { Process } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
 import { GnuError, syncGnuProgram } from '../core/gnu.ts';
 import { openZfsRelease } from '../openzfs/version.ts';
-import { underBothNames } from './names.ts';
+import { createRenamedPrograms } from './names.ts';
 import { type ArcStatistics, arcStatistics } from './statistics.ts';
 import { INDENT, line, WIDTH } from './summary-layout.ts';
 import { breakdownText, hashText, hitsText, miscellanyText, statesText, statusText } from './summary-text.ts';
@@ -22,7 +22,7 @@ function headingText(process: Process): string {
   return [
     `\n${'-'.repeat(WIDTH)}\n`,
     line('ZFS Subsystem Report', date),
-    line(`Linux ${release(ctx.world.os[host]).release}`, version),
+    line(`Linux ${kernelReleaseOf(ctx.world.os[host]).release}`, version),
     `${line(`Machine: ${hostnameOf(ctx, process)} (x86_64)`, version)}\n`,
   ].join('');
 }
@@ -47,7 +47,7 @@ function wrongSection(name: string): never {
   throw new GnuError(`section '${name}' is not simulated: ${Object.keys(SECTIONS).join(', ')} are`);
 }
 
-export const arcSummary = underBothNames('arc_summary', 'zarcsummary', (name) =>
+export const arcSummary = createRenamedPrograms('arc_summary', 'zarcsummary', (name) =>
   syncGnuProgram(
     {
       name,

@@ -4,7 +4,7 @@ import { Interrupted } from '../../interrupted.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { formatDate } from '../core/dates.ts';
 import { GnuError, gnuProgram } from '../core/gnu.ts';
-import { underBothNames } from './names.ts';
+import { createRenamedPrograms } from './names.ts';
 import { type ArcStatistics, arcStatistics } from './statistics.ts';
 
 declare module '../../program-state.ts' {
@@ -131,7 +131,7 @@ function wholeNumber(word: string): number {
   return Number(word);
 }
 
-export const arcstat = underBothNames('arcstat', 'zarcstat', (name) =>
+export const arcstat = createRenamedPrograms('arcstat', 'zarcstat', (name) =>
   gnuProgram(
     {
       name,

@@ -6,7 +6,7 @@ import type { Program } from '../../types.ts';
  * Creates one program for the old name and one for the new name. Each host has only the one that matches its OpenZFS
  * version.
  */
-export function underBothNames(
+export function createRenamedPrograms(
   oldName: string,
   newName: string,
   create: (name: string) => Program,

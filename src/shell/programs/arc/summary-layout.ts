@@ -34,7 +34,7 @@ export function line(text: string, value: string, share?: string): string {
 export type Rows = readonly (readonly [label: string, name: string])[];
 
 /** Formats rows with each value and its percentage of `whole`. */
-export function shares(
+export function formatRowsWithPercent(
   rows: Rows,
   statistic: ArcStatistics,
   whole: number,
@@ -48,6 +48,6 @@ export function shares(
 }
 
 /** Formats rows with their values only. */
-export function plain(rows: Rows, statistic: ArcStatistics, text: (value: number) => string): string {
+export function formatRows(rows: Rows, statistic: ArcStatistics, text: (value: number) => string): string {
   return rows.map(([label, name]) => line(`${INDENT}${label}:`, text(statistic(name)))).join('');
 }

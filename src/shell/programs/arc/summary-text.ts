@@ -1,6 +1,15 @@
 /** The paragraphs of `arc_summary` about the read cache (OpenZFS 2.3). */
 import type { ArcStatistics } from './statistics.ts';
-import { bytesText, countText, INDENT, line, plain, type Rows, shares, shareText } from './summary-layout.ts';
+import {
+  bytesText,
+  countText,
+  formatRows,
+  formatRowsWithPercent,
+  INDENT,
+  line,
+  type Rows,
+  shareText,
+} from './summary-layout.ts';
 
 export function statusText(statistic: ArcStatistics): string {
   const [size, most, all] = [statistic('size'), statistic('c_max'), statistic('memory_all_bytes')];
@@ -10,13 +19,13 @@ export function statusText(statistic: ArcStatistics): string {
   ];
   return [
     'ARC status:\n',
-    plain([['Total memory size', 'memory_all_bytes']], statistic, bytesText),
-    shares(limits, statistic, all, bytesText),
+    formatRows([['Total memory size', 'memory_all_bytes']], statistic, bytesText),
+    formatRowsWithPercent(limits, statistic, all, bytesText),
     // The real program shows the share of the current size here, too.
     line(`${INDENT}Target size (adaptive):`, bytesText(statistic('c')), shareText(size, most)),
     line(`${INDENT}Current size:`, bytesText(size), shareText(size, most)),
-    plain([['Free memory size', 'memory_free_bytes']], statistic, bytesText),
-    plain([['Available memory size', 'memory_available_bytes']], statistic, bytesText),
+    formatRows([['Free memory size', 'memory_free_bytes']], statistic, bytesText),
+    formatRows([['Available memory size', 'memory_available_bytes']], statistic, bytesText),
   ].join('');
 }
 
@@ -53,8 +62,8 @@ function listText(
   ];
   return [
     line(`${INDENT}${list} ${kind} target:`, bytesText(Math.floor(target * whole)), shareText(target, 1)),
-    shares(rows, statistic, whole, bytesText),
-    plain([[`${list} ghost ${kind} size`, `${name}_ghost_${kind}`]], statistic, bytesText),
+    formatRowsWithPercent(rows, statistic, whole, bytesText),
+    formatRows([[`${list} ghost ${kind} size`, `${name}_ghost_${kind}`]], statistic, bytesText),
   ].join('');
 }
 
@@ -70,20 +79,20 @@ export function breakdownText(statistic: ArcStatistics): string {
   ];
   return [
     line('ARC structural breakdown (current size):', bytesText(statistic('size'))),
-    `${shares(STRUCTURE, statistic, statistic('size'), bytesText)}\n`,
+    `${formatRowsWithPercent(STRUCTURE, statistic, statistic('size'), bytesText)}\n`,
     line('ARC types breakdown (compressed + overhead):', bytesText(whole)),
-    `${shares(TYPES, statistic, whole, bytesText)}\n`,
+    `${formatRowsWithPercent(TYPES, statistic, whole, bytesText)}\n`,
     line('ARC states breakdown (compressed + overhead):', bytesText(whole)),
-    shares(anonymous, statistic, whole, bytesText),
+    formatRowsWithPercent(anonymous, statistic, whole, bytesText),
     ...(['MFU', 'MRU'] as const).flatMap((list) =>
       (['data', 'metadata'] as const).map((kind) => listText(statistic, list, kind, whole)),
     ),
-    shares(uncached, statistic, whole, bytesText),
+    formatRowsWithPercent(uncached, statistic, whole, bytesText),
   ].join('');
 }
 
 export function hashText(statistic: ArcStatistics): string {
-  return `ARC hash breakdown:\n${plain(HASH, statistic, countText)}`;
+  return `ARC hash breakdown:\n${formatRows(HASH, statistic, countText)}`;
 }
 
 const HASH: Rows = [
@@ -113,10 +122,10 @@ export function miscellanyText(statistic: ArcStatistics): string {
     ['L2 eligible MRU evictions', 'evict_l2_eligible_mru'],
   ];
   return [
-    `ARC misc:\n${plain(MISC_COUNTERS, statistic, countText)}`,
-    plain(evicted, statistic, bytesText),
-    shares(eligible, statistic, statistic('evict_l2_eligible'), bytesText),
-    plain([['L2 ineligible evictions', 'evict_l2_ineligible']], statistic, bytesText),
+    `ARC misc:\n${formatRows(MISC_COUNTERS, statistic, countText)}`,
+    formatRows(evicted, statistic, bytesText),
+    formatRowsWithPercent(eligible, statistic, statistic('evict_l2_eligible'), bytesText),
+    formatRows([['L2 ineligible evictions', 'evict_l2_ineligible']], statistic, bytesText),
   ].join('');
 }
 
@@ -140,9 +149,9 @@ export function hitsText(statistic: ArcStatistics, kind?: 'demand data' | 'deman
   const total = rows.reduce((sum, [, name]) => sum + statistic(name), 0);
   const heading = `ARC ${kind ?? 'total'} accesses:`;
   const share = kind === undefined ? undefined : shareText(total, statistic('hits') + statistic('misses'));
-  return line(heading, countText(total), share) + shares(rows, statistic, total, countText);
+  return line(heading, countText(total), share) + formatRowsWithPercent(rows, statistic, total, countText);
 }
 
 export function statesText(statistic: ArcStatistics): string {
-  return `ARC states hits of all accesses:\n${shares(STATES, statistic, statistic('hits') + statistic('misses'), countText)}`;
+  return `ARC states hits of all accesses:\n${formatRowsWithPercent(STATES, statistic, statistic('hits') + statistic('misses'), countText)}`;
 }

@@ -168,7 +168,7 @@ function settingsOf(
 }
 
 /** Renames the cloud-init drive for the new VMID. The drive itself is created when the VM starts. */
-function withOwnDrive(config: GuestConfig, vmid: string): GuestConfig {
+function withRenamedCloudInitDrive(config: GuestConfig, vmid: string): GuestConfig {
   const drive = cloudInitDrive(config);
   if (drive === undefined) return config;
   const volume = drive.volume.replace(/vm-\d+-cloudinit/, `vm-${vmid}-cloudinit`);
@@ -189,7 +189,7 @@ export function* restoreVm(
   if (isOverwriting) clearOld(worker, vmid, archive);
   describe(worker, archive);
   const disks = yield* restoreDisks(worker, archive, text);
-  const config = withOwnDrive(settingsOf(worker, archive, disks, unique === '1'), vmid);
+  const config = withRenamedCloudInitDrive(settingsOf(worker, archive, disks, unique === '1'), vmid);
   writeConfigFile(worker, VM, vmid, { config, snapshots: {} });
   yield* rescan(worker, { text: { vmid }, rest: [] });
   return start === '1' ? yield* startLocalGuest(worker, VM, vmid) : 0;

@@ -2,7 +2,7 @@
 import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { rereadUnlessBusy } from '../../block-devices/busy.ts';
-import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
+import { type BlockNode, blockNode, blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { statFile } from '../../files.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -62,7 +62,7 @@ function reportText(nodes: readonly BlockNode[]): string {
 }
 
 function runReport(process: Process, devices: readonly string[]): number {
-  const all = withChildren(blockNodes(process.ctx.world, process.host));
+  const all = flattenBlockNodes(blockNodes(process.ctx.world, process.host));
   const nodes = devices.length === 0 ? all : devices.flatMap((device) => findNode(process, device) ?? []);
   process.out(reportText(nodes));
   return nodes.length < devices.length ? 1 : 0;

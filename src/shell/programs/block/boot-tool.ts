@@ -4,7 +4,7 @@ import { ESP_LIST, writeEsp } from '../../../simulator/os/disks/esp.ts';
 import { discardFileSystemsIn } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { putFile } from '../../../simulator/os/files/put-file.ts';
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { fatIdOf } from '../../../simulator/os/stable-ids.ts';
 import { isBusy } from '../../block-devices/busy.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
@@ -126,7 +126,7 @@ function clean(process: Process, [option]: readonly string[]): void {
 function status(process: Process): void {
   announceNamespace(process, PATH);
   if (!registeredEsps(process)) fail(`${ESP_LIST} does not exist.`);
-  const kernel = release(process.ctx.world.os[process.host]).release;
+  const kernel = kernelReleaseOf(process.ctx.world.os[process.host]).release;
   process.out('System currently booted with uefi\n');
   forEachEsp(process, ({ uuid, loader }) =>
     process.out(`${uuid} is configured with: ${loader ? `${loader} (versions: ${kernel})` : ''}\n`),

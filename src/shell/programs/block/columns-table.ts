@@ -4,7 +4,7 @@ export interface Column {
   readonly name: string;
   readonly isRight?: boolean;
   /** Minimum width in characters. */
-  readonly leastWidth?: number;
+  readonly minWidth?: number;
 }
 
 /** One row: its cells by column, and the rows below it in a tree. */
@@ -44,8 +44,8 @@ function linesOf(rows: readonly Row[], { tree }: TableStyle): readonly (readonly
 /** Formats the rows with columns sized to their content. The last column is padded only if right-aligned. */
 export function columnsTable(columns: readonly Column[], rows: readonly Row[], style: TableStyle): string {
   const lines = [...(style.hasHeadings ? [columns.map(({ name }) => name)] : []), ...linesOf(rows, style)];
-  const widths = columns.map(({ leastWidth = 0 }, at) =>
-    Math.max(leastWidth, ...lines.map((line) => (line[at] ?? '').length)),
+  const widths = columns.map(({ minWidth = 0 }, at) =>
+    Math.max(minWidth, ...lines.map((line) => (line[at] ?? '').length)),
   );
   const cell = (text: string, at: number) => {
     if (columns[at]?.isRight) return text.padStart(widths[at] ?? 0);

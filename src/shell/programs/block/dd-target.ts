@@ -9,12 +9,12 @@ import { realPath, resizeFile, statFile, writeFile, writeFileAt } from '../../fi
 import type { Process } from '../../types.ts';
 
 /** Opens a regular file, truncated to `truncateTo` bytes if given. Writes to a pool's file vdev are reported to ZFS. */
-function fileTarget(process: Process, typed: string, keepsFrom: number | undefined): FileResult<ByteTarget> {
+function fileTarget(process: Process, typed: string, truncateTo: number | undefined): FileResult<ByteTarget> {
   const found = realPath(process, typed);
   if (!found.ok) return found;
   const path = found.value;
-  const isCut = keepsFrom !== undefined && statFile(process, path).ok;
-  const opened = isCut ? resizeFile(process, path, keepsFrom) : writeFile(process, path, '', true);
+  const isCut = truncateTo !== undefined && statFile(process, path).ok;
+  const opened = isCut ? resizeFile(process, path, truncateTo) : writeFile(process, path, '', true);
   if (!opened.ok) return opened;
   return { ok: true, value: (at, part) => writeAt(process, path, at, part) };
 }

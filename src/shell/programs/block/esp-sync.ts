@@ -5,7 +5,7 @@
 import { disksOf } from '../../../simulator/hardware/disks.ts';
 import type { InstalledPart } from '../../../simulator/hardware/types.ts';
 import { ESP_LIST, findEsps } from '../../../simulator/os/disks/esp.ts';
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { readFile } from '../../files.ts';
 import type { Process } from '../../types.ts';
 
@@ -41,7 +41,7 @@ export function syncEsps(process: Process, hasNamespace = false): void {
   out("Running hook script 'zz-proxmox-boot'..\n");
   if (!hasNamespace) announceNamespace(process, '/etc/kernel/postinst.d/zz-proxmox-boot');
   if (!registeredEsps(process)) out(`No ${ESP_LIST} found, skipping ESP sync.\n`);
-  const kernel = release(ctx.world.os[host]).release;
+  const kernel = kernelReleaseOf(ctx.world.os[host]).release;
   forEachEsp(process, ({ uuid, loader }) => {
     const path = `/dev/disk/by-uuid/${uuid}`;
     const entry = loader === 'uefi' ? 'and creating boot-entry for ' : '';

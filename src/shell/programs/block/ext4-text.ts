@@ -49,13 +49,13 @@ function amounts(deviceBytes: number, nodes: readonly FileNode[]) {
 }
 
 /** Output of `e2fsck` for a cleanly unmounted file system, which it does not check. */
-export function cleanText(path: string, deviceBytes: number, nodes: readonly FileNode[]): string {
+export function fsckCleanText(path: string, deviceBytes: number, nodes: readonly FileNode[]): string {
   const { files, blocks } = amounts(deviceBytes, nodes);
   return `${path}: clean, ${files} files, ${blocks} blocks\n`;
 }
 
 /** Output of `e2fsck -f` for a file system without errors. */
-export function soundFileSystemText(path: string, deviceBytes: number, nodes: readonly FileNode[]): string {
+export function fsckForcedText(path: string, deviceBytes: number, nodes: readonly FileNode[]): string {
   const { files, blocks } = amounts(deviceBytes, nodes);
   return [
     `e2fsck ${E2FSPROGS}`,

@@ -5,7 +5,7 @@ import type { Disk, PartitionTable } from '../../../simulator/hardware/types.ts'
 import { SECTOR } from '../../../simulator/os/disks/block-devices.ts';
 import { hasReadableTable } from '../../../simulator/os/disks/partition-tables.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
-import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
+import { type BlockNode, blockNode, blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { declareOptions, parseOptions } from '../options.ts';
@@ -15,8 +15,8 @@ import { partitionType } from './partition-type-table.ts';
 import { UNSIMULATED } from './unsimulated-options.ts';
 
 const COLUMNS = [
-  { name: 'Device', leastWidth: 10 },
-  ...['Start', 'End', 'Sectors', 'Size'].map((name) => ({ name, isRight: true, leastWidth: 5 })),
+  { name: 'Device', minWidth: 10 },
+  ...['Start', 'End', 'Sectors', 'Size'].map((name) => ({ name, isRight: true, minWidth: 5 })),
   { name: 'Type' },
 ];
 
@@ -66,7 +66,7 @@ function diskText(node: BlockNode): string {
 
 /** All devices except partitions, with disks before volumes. */
 function allNodes({ ctx, host }: Process): readonly BlockNode[] {
-  const nodes = withChildren(blockNodes(ctx.world, host)).filter(({ type }) => type !== 'part');
+  const nodes = flattenBlockNodes(blockNodes(ctx.world, host)).filter(({ type }) => type !== 'part');
   const rank = ({ disk, type }: BlockNode) => (disk ? 0 : type === 'lvm' ? 1 : 2);
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 }

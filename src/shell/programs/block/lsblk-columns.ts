@@ -11,7 +11,7 @@ export type Cell = string | number | boolean | null | readonly (string | null)[]
 export interface LsblkColumn {
   readonly isRight?: boolean;
   /** Minimum width in characters. */
-  readonly leastWidth?: number;
+  readonly minWidth?: number;
   readonly value: (node: BlockNode, style: CellStyle) => Cell;
 }
 
@@ -29,7 +29,7 @@ const SIZE_WIDTH = 5;
 function size(value: (node: BlockNode) => number | undefined): LsblkColumn {
   return {
     isRight: true,
-    leastWidth: SIZE_WIDTH,
+    minWidth: SIZE_WIDTH,
     value: (node, { inBytes }) => {
       const bytes = value(node);
       if (bytes === undefined) return null;

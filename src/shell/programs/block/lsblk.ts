@@ -1,6 +1,6 @@
 /** `lsblk`: block devices as a tree (util-linux 2.41). */
 import { normalise } from '../../../simulator/os/files/paths.ts';
-import { type BlockNode, blockNode, blockNodes, withChildren } from '../../block-devices/nodes.ts';
+import { type BlockNode, blockNode, blockNodes, flattenBlockNodes } from '../../block-devices/nodes.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
@@ -79,7 +79,7 @@ function tableOf(nodes: readonly BlockNode[], names: readonly string[], options:
   const style = { inBytes: options.has('bytes'), withPaths: options.has('paths') };
   const form = options.last('json', 'pairs', 'raw', 'list');
   if (form === 'json') return jsonText(nodes, names, style);
-  const each = withChildren(nodes).map((node) => cellsOf(node, names, style));
+  const each = flattenBlockNodes(nodes).map((node) => cellsOf(node, names, style));
   if (form === 'pairs') {
     const line = (cells: readonly Cell[]) => cells.map((cell, at) => `${names[at]}="${quotedCell(cell)}"`);
     return each.map((cells) => `${line(cells).join(' ')}\n`).join('');
@@ -92,10 +92,10 @@ function tableOf(nodes: readonly BlockNode[], names: readonly string[], options:
     return [...(hasHeadings ? [names.join(' ')] : []), ...lines].map((line) => `${line}\n`).join('');
   }
   const isList = form === 'list' || names[0] !== 'NAME';
-  const shown = isList ? withChildren(nodes).map((node) => ({ ...node, children: [] })) : nodes;
+  const shown = isList ? flattenBlockNodes(nodes).map((node) => ({ ...node, children: [] })) : nodes;
   const columns = names.map((name) => {
-    const { isRight = false, leastWidth = 0 } = LSBLK_COLUMNS[name] ?? {};
-    return { name, isRight, leastWidth };
+    const { isRight = false, minWidth = 0 } = LSBLK_COLUMNS[name] ?? {};
+    return { name, isRight, minWidth };
   });
   const rows = shown.map((node) => rowOf(node, names, style));
   const tree = options.has('ascii') ? ASCII_TREE : UTF8_TREE;

@@ -19,13 +19,13 @@ function summaryText(path: string, disk: Disk): string {
   return `${path}: gpt partitions${numbers.join('')}\n`;
 }
 
-function probe(process: Process, path: string, isDry: boolean, isSummed: boolean): boolean {
+function probe(process: Process, path: string, isDry: boolean, showsSummary: boolean): boolean {
   const disk = diskNamed(process, path);
   if (!disk) {
     process.err(`Error: Could not stat device ${path} - No such file or directory.\n`);
     return false;
   }
-  if (isSummed) process.out(summaryText(path, disk));
+  if (showsSummary) process.out(summaryText(path, disk));
   const stuck = isDry ? [] : probePartitions(process.ctx, process.host, disk.device);
   if (stuck.length > 0) process.err(stuckText(path, stuck));
   return stuck.length === 0;

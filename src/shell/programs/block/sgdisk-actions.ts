@@ -6,7 +6,7 @@ import {
   firstFreeNumber,
   largestFree,
   lastInFree,
-  withChanged,
+  withChangedPartition,
   withoutPartition,
   withPartition,
   withSortedPartitions,
@@ -100,7 +100,7 @@ const setType: SgdiskAction = (run, argument) => {
   const number = numberOf(run, field);
   const type = partitionType(code);
   const reason = `Could not change partition ${number}'s type code to ${code}!\n`;
-  change(run, type && withChanged(run.draft, number, { type: type.code }), reason);
+  change(run, type && withChangedPartition(run.draft, number, { type: type.code }), reason);
 };
 
 const setName: SgdiskAction = (run, argument) => {
@@ -109,7 +109,7 @@ const setName: SgdiskAction = (run, argument) => {
   const name = words.join(':');
   run.process.out('Setting name!\n');
   const reason = `Unable to set partition ${number}'s name to '${name}'!\n`;
-  change(run, withChanged(run.draft, number, { name }), reason);
+  change(run, withChangedPartition(run.draft, number, { name }), reason);
 };
 
 /** Parses a GUID argument. Anything that is not a GUID, such as `R`, gives a random one. */
@@ -121,7 +121,7 @@ function guidFrom(run: SgdiskRun, text: string): string {
 
 const setGuid: SgdiskAction = (run, argument) => {
   const [field, text = ''] = fieldsOf(argument);
-  const changed = withChanged(run.draft, numberOf(run, field), { guid: guidFrom(run, text) });
+  const changed = withChangedPartition(run.draft, numberOf(run, field), { guid: guidFrom(run, text) });
   if (changed) change(run, changed, '');
   run.isChanged = true;
 };

@@ -1,7 +1,7 @@
 /** `smartctl`: shows a disk's SMART data (smartmontools 7.4). */
 import { disksOf } from '../../../simulator/hardware/disks.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { blockNode } from '../../block-devices/nodes.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -37,7 +37,7 @@ const HELP = '\nUse smartctl -h to get a usage summary\n\n';
 const EXIT = { usage: 1, open: 2, command: 4, failing: 8 } as const;
 
 function heading({ ctx, host }: Process): string {
-  const kernel = release(ctx.world.os[host]).release;
+  const kernel = kernelReleaseOf(ctx.world.os[host]).release;
   return `smartctl 7.4 2024-10-15 r5620 [x86_64-linux-${kernel}] (local build)\nCopyright (C) 2002-23, Bruce Allen, Christian Franke, www.smartmontools.org\n\n`;
 }
 

@@ -22,11 +22,11 @@ const OPTIONS = declareOptions(
   ],
 );
 const COLUMNS = [
-  { name: 'DEVICE', leastWidth: 5 },
-  { name: 'OFFSET', leastWidth: 5 },
-  { name: 'TYPE', leastWidth: 4 },
-  { name: 'UUID', leastWidth: 4 },
-  { name: 'LABEL', leastWidth: 5 },
+  { name: 'DEVICE', minWidth: 5 },
+  { name: 'OFFSET', minWidth: 5 },
+  { name: 'TYPE', minWidth: 4 },
+  { name: 'UUID', minWidth: 4 },
+  { name: 'LABEL', minWidth: 5 },
 ];
 const OFFSET_DIGITS = 8;
 

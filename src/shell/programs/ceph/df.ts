@@ -6,11 +6,11 @@ import { formatCephBytes, formatCephCount } from './numbers.ts';
 const DISK_TITLES = ['CLASS', 'SIZE', 'AVAIL', 'USED', 'RAW USED', '%RAW USED'];
 const POOL_TITLES = ['POOL', 'ID', 'PGS', 'STORED', 'OBJECTS', 'USED', '%USED', 'MAX AVAIL'];
 /** Percentages below this value are shown as 0. */
-const LEAST_PERCENT = 0.01;
+const MIN_PERCENT = 0.01;
 
 function percentOf(part: number, whole: number): string {
   const percent = whole === 0 ? 0 : (100 * part) / whole;
-  return percent < LEAST_PERCENT ? '0' : percent.toFixed(2);
+  return percent < MIN_PERCENT ? '0' : percent.toFixed(2);
 }
 
 /** Formats a table with the first column left-aligned and the others right-aligned. */

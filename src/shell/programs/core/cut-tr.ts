@@ -1,7 +1,7 @@
 /** `cut` selects parts of each line, and `tr` translates or deletes characters. */
 
 import { byteLength, joinContent, piecesOf, sliceContent } from '../../../simulator/os/files/content.ts';
-import { expanded } from '../../../simulator/os/files/content-text.ts';
+import { expandContent } from '../../../simulator/os/files/content-text.ts';
 import { COST, chargeWork } from '../../limits.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import type { Options } from '../options.ts';
@@ -144,7 +144,10 @@ function* streamText(
     const last = piecesOf(text).at(-1);
     const cutBytes = part !== null && last?.kind === 'raw' ? last.bytes : 0;
     memory.held = sliceContent(text, byteLength(text) - cutBytes);
-    const translated = translate(expanded(sliceContent(text, 0, byteLength(text) - cutBytes)), memory.last);
+    const translated = translate(
+      expandContent(sliceContent(text, 0, byteLength(text) - cutBytes)),
+      memory.last,
+    );
     process.out(translated);
     memory.last = [...translated].at(-1) ?? memory.last;
     if (part === null) return;

@@ -5,7 +5,7 @@ import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
 import { hostsAddresses } from '../../../simulator/os/network/names.ts';
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { hostnameOf } from '../../container.ts';
 import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
@@ -68,7 +68,7 @@ export const uname = syncGnuProgram(
   },
   (process, options) => {
     if (options.operands[0] !== undefined) throw extraOperand('uname', options.operands[0]);
-    const kernel = release(process.container?.isVm ? undefined : process.ctx.world.os[process.host]);
+    const kernel = kernelReleaseOf(process.container?.isVm ? undefined : process.ctx.world.os[process.host]);
     const parts = [
       ['kernel-name', 'Linux'],
       ['nodename', hostnameOf(process.ctx, process)],

@@ -15,7 +15,7 @@ import {
   vmidArgument,
 } from './guest-helpers.ts';
 import { detailedStatusOf } from './queries.ts';
-import { isRunning, shutDownLocalGuest, startLocalGuest, stopLocalGuest, until } from './start-stop.ts';
+import { isRunning, pollUntil, shutDownLocalGuest, startLocalGuest, stopLocalGuest } from './start-stop.ts';
 
 /** Default time to wait for a guest to shut down, in seconds. */
 const SHUTDOWN_TIMEOUT_S = 60;
@@ -121,7 +121,7 @@ function* stopAfterShutdown({ process, kind, vmid }: PowerRequest, overrules: bo
   for (const { upid } of overrules ? shutdowns() : []) endTask(ctx, host, upid, 'received interrupt');
   if (kind.type === 'qemu' && shutdowns().length > 0) {
     process.err('trying to acquire lock...\n');
-    if (!(yield* until(() => shutdowns().length === 0, LOCK_TIMEOUT_S)))
+    if (!(yield* pollUntil(() => shutdowns().length === 0, LOCK_TIMEOUT_S)))
       fail(`can't lock file '/var/lock/qemu-server/lock-${vmid}.conf' - got timeout`);
     process.err(' OK\n');
   }

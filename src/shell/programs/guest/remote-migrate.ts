@@ -14,7 +14,7 @@ import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { webFailure } from '../network/connecting.ts';
-import { reach } from '../network/reach.ts';
+import { checkReachability } from '../network/reach.ts';
 import { webFingerprint } from '../pvecm/certificate.ts';
 import { vmidArgument } from './guest-helpers.ts';
 
@@ -42,7 +42,7 @@ function validateEndpoint(text: string, name: string): string | undefined {
  */
 function webHost({ ctx: { world }, host }: Process, server: string): string | undefined {
   const address = resolveName(world, host, server);
-  const found = address === undefined ? undefined : reach(world, host, address);
+  const found = address === undefined ? undefined : checkReachability(world, host, address);
   return found?.kind === 'answers' && runningPmxcfs(world, found.host) ? found.host : undefined;
 }
 

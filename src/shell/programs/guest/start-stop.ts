@@ -25,7 +25,7 @@ export function isRunning({ ctx, host }: Pick<Process, 'ctx' | 'host'>, vmid: st
 }
 
 /** Polls until `isDone` is true or the time limit expires. Returns whether it became true. */
-export function* until(isDone: () => boolean, limitS: number): Generator<Wait, boolean, Resume> {
+export function* pollUntil(isDone: () => boolean, limitS: number): Generator<Wait, boolean, Resume> {
   for (let waitedMs = 0; waitedMs < limitS * SECOND_MS; waitedMs += POLL_MS) {
     if (isDone()) return true;
     yield { for: 'time', ms: POLL_MS };
@@ -58,14 +58,14 @@ export function* startLocalGuest(process: Process, kind: GuestKind, vmid: string
   }
   const config = kind.type === 'qemu' ? guestConfig(ctx.world, host, 'qemu', vmid) : undefined;
   if (config && cloudInitDrive(config)) process.out(GENERATING_ISO_MESSAGE);
-  yield* until(() => runningGuest(ctx.world, host, vmid)?.phase !== 'starting', START_STOP_TIMEOUT_S);
+  yield* pollUntil(() => runningGuest(ctx.world, host, vmid)?.phase !== 'starting', START_STOP_TIMEOUT_S);
   return 0;
 }
 
 /** Stops a guest immediately. Does nothing if it is not running. */
 export function* stopLocalGuest(process: Process, vmid: string): ProgramRun {
   stopGuest(process.ctx, process.host, vmid);
-  yield* until(() => !isRunning(process, vmid), START_STOP_TIMEOUT_S);
+  yield* pollUntil(() => !isRunning(process, vmid), START_STOP_TIMEOUT_S);
   return 0;
 }
 
@@ -77,5 +77,5 @@ export function* shutDownLocalGuest(
 ): Generator<Wait, boolean, Resume> {
   if (!isRunning(process, vmid)) return true;
   shutDownGuest(process.ctx, process.host, vmid);
-  return yield* until(() => !isRunning(process, vmid), timeoutS);
+  return yield* pollUntil(() => !isRunning(process, vmid), timeoutS);
 }

@@ -8,7 +8,7 @@ import type { Process } from '../../types.ts';
 import { crmCommands } from './crm-commands.ts';
 import { groupCommands } from './groups.ts';
 import { resourceCommands } from './resources.ts';
-import { ruleTables } from './rule-tables.ts';
+import { ruleTableCommands } from './rule-tables.ts';
 import { ruleCommands } from './rules.ts';
 
 function showStatus({ ctx, host, out }: Process, isVerbose: boolean): number {
@@ -24,7 +24,7 @@ export const haManager: ToolProgram = toolProgram(
       ...resourceCommands,
       ...withAliases(crmCommands, { migrate: 'crm-command migrate', relocate: 'crm-command relocate' }),
       ...groupCommands,
-      ...[...ruleCommands, ...ruleTables].map((command) => ({ ...command, since: '9' })),
+      ...[...ruleCommands, ...ruleTableCommands].map((command) => ({ ...command, since: '9' })),
       {
         words: ['status'],
         implementedBy: 'PVE::CLI::ha_manager',

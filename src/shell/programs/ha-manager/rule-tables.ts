@@ -1,6 +1,6 @@
 /** `ha-manager rules list` and `rules config`: print the HA rules as tables. */
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
-import type { Returns } from '../../api/schema.ts';
+import type { ResponseSchema } from '../../api/schema.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -8,7 +8,7 @@ import type { Process } from '../../types.ts';
 import { knownSids } from './resource-config.ts';
 import { allRules, droppedRules, RULE_TYPES } from './rule-config.ts';
 
-const RULES: Returns = { kind: 'list', properties: {} };
+const RULES: ResponseSchema = { kind: 'list', properties: {} };
 const COLUMNS = ['enabled', 'state', 'rule', 'type', 'resources', 'comment'];
 
 type Row = Readonly<Record<string, string>>;
@@ -65,7 +65,7 @@ function tableCommand(word: string, description: string, columns: readonly strin
   };
 }
 
-export const ruleTables: readonly CommandDeclaration[] = [
+export const ruleTableCommands: readonly CommandDeclaration[] = [
   tableCommand('list', 'List the rules.', ['rule']),
   tableCommand('config', 'Show the rules and whether they can be followed.', COLUMNS),
 ];

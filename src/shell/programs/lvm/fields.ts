@@ -34,8 +34,8 @@ function ofVolume(heading: string, value: (volume: LogicalVolume, row: ReportRow
 }
 
 /** A column that is always empty because it applies to thin pools, snapshots or mirrors, which are not simulated. */
-function empty(heading: string, leastWidth = 0): Field {
-  return { ...text(heading, () => ''), minWidth: leastWidth };
+function empty(heading: string, minimumWidth = 0): Field {
+  return { ...text(heading, () => ''), minWidth: minimumWidth };
 }
 
 function extents(bytes: number, { group }: ReportRow): number {

@@ -10,6 +10,7 @@ import { findText } from './search.ts';
 import {
   adjacentPosition,
   columnAt,
+  cutTextBetween,
   insertText,
   lineAt,
   moveLines,
@@ -18,7 +19,6 @@ import {
   removeBetween,
   type TextBuffer,
   type TextPosition,
-  takeBetween,
   undo,
 } from './text-buffer.ts';
 
@@ -55,7 +55,7 @@ function cutBetween(editor: Editor, from: TextPosition, to: TextPosition): void 
     showMessage(editor, 'Nothing was cut');
     return;
   }
-  editor.cut = (editor.isCutting ? editor.cut : '') + takeBetween(editor.buffer, from, to);
+  editor.cut = (editor.isCutting ? editor.cut : '') + cutTextBetween(editor.buffer, from, to);
   editor.isCutting = true;
 }
 

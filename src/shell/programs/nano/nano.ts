@@ -11,7 +11,7 @@ import { commandFor } from './commands.ts';
 import { type Editor, type Size, scrollToCursor, showMessage } from './editor.ts';
 import { openFile } from './files.ts';
 import { helpTexts } from './help.ts';
-import { answer, answerText } from './questions.ts';
+import { handlePromptKey, handlePromptText } from './questions.ts';
 import { draw, ENTER_ALTERNATE_SCREEN, LEAVE_ALTERNATE_SCREEN } from './screen.ts';
 import { bufferOf, insertText, moveTo } from './text-buffer.ts';
 
@@ -47,7 +47,7 @@ function pressKey(process: Process, editor: Editor, key: Key): void {
   editor.messageKeys--;
   if (editor.messageKeys === 0) editor.message = '';
   if (editor.isHelpShown) editor.isHelpShown = !(key.ctrl && key.name === 'x') && key.name !== 'q';
-  else if (editor.question) answer(process, editor, editor.question, key);
+  else if (editor.question) handlePromptKey(process, editor, editor.question, key);
   else {
     editor.isCutting = wasCutting && key.ctrl && key.name === 'k';
     const command = commandFor(key);
@@ -59,7 +59,7 @@ function pressKey(process: Process, editor: Editor, key: Key): void {
 
 function typeText(process: Process, editor: Editor, text: string): void {
   if (editor.isHelpShown) return;
-  if (editor.question) answerText(process, editor, editor.question, text);
+  if (editor.question) handlePromptText(process, editor, editor.question, text);
   else {
     editor.isCutting = false;
     insertText(editor.buffer, text, text === '\n' ? 'line break' : 'addition');

@@ -94,7 +94,7 @@ function cancel(editor: Editor): void {
 }
 
 /** Handles a key while a prompt is open. */
-export function answer(process: Process, editor: Editor, question: Question, key: Key): void {
+export function handlePromptKey(process: Process, editor: Editor, question: Question, key: Key): void {
   if (key.ctrl && key.name === 'c') cancel(editor);
   else if (isTextQuestion(question)) {
     if (key.name === 'Enter') takeText(process, editor, question);
@@ -104,7 +104,7 @@ export function answer(process: Process, editor: Editor, question: Question, key
 }
 
 /** Handles typed text while a prompt is open. */
-export function answerText(process: Process, editor: Editor, question: Question, text: string): void {
+export function handlePromptText(process: Process, editor: Editor, question: Question, text: string): void {
   if (isTextQuestion(question)) question.line = insert(question.line, text);
-  else answer(process, editor, question, { name: text.slice(0, 1), ctrl: false, alt: false });
+  else handlePromptKey(process, editor, question, { name: text.slice(0, 1), ctrl: false, alt: false });
 }

@@ -1,5 +1,5 @@
 /** nano's text buffer: lines, cursor and undo history. It is plain data that these functions mutate. */
-import { after, before } from '../../lineeditor/line.ts';
+import { nextCharIndex, previousCharIndex } from '../../lineeditor/line.ts';
 
 /** A position between two characters. */
 export interface TextPosition {
@@ -113,10 +113,10 @@ export function adjacentPosition(
 ): TextPosition | undefined {
   const line = lines[row] ?? '';
   if (isForward) {
-    if (index < line.length) return { row, index: after(line, index) };
+    if (index < line.length) return { row, index: nextCharIndex(line, index) };
     return row + 1 < lines.length ? { row: row + 1, index: 0 } : undefined;
   }
-  if (index > 0) return { row, index: before(line, index) };
+  if (index > 0) return { row, index: previousCharIndex(line, index) };
   return row > 0 ? { row: row - 1, index: (lines[row - 1] ?? '').length } : undefined;
 }
 
@@ -185,7 +185,7 @@ export function removeBetween(
 }
 
 /** Cuts the text between two positions and returns it. */
-export function takeBetween(buffer: TextBuffer, from: TextPosition, to: TextPosition): string {
+export function cutTextBetween(buffer: TextBuffer, from: TextPosition, to: TextPosition): string {
   const lines = buffer.lines.slice(from.row, to.row + 1);
   const behind = lineAt(buffer, to.row).length - to.index;
   const text = lines.join('\n');

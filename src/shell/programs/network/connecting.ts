@@ -1,7 +1,7 @@
 /** Simulates failing connections to network services that do not exist. */
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { reach } from './reach.ts';
+import { checkReachability } from './reach.ts';
 
 /** The kernel's neighbour lookup timeout, and a client's connection timeout. */
 const NO_ROUTE_MS = 3100;
@@ -15,7 +15,7 @@ export type ConnectFailure = 'refused' | 'unreachable' | 'silent';
 
 /** Attempts a connection and returns how it failed, after the delay that a real client would see. */
 export function* connectTo({ ctx, host }: Process, address: string): Generator<Wait, ConnectFailure, Resume> {
-  const { kind } = reach(ctx.world, host, address);
+  const { kind } = checkReachability(ctx.world, host, address);
   if (kind === 'answers') return 'refused';
   const isSilent = kind === 'silent';
   yield { for: 'time', ms: isSilent ? SILENCE_MS : NO_ROUTE_MS };

@@ -1,6 +1,6 @@
 /** `ethtool`: link, speed and driver of a network interface. */
 import { NIC_DRIVER, NIC_SPEED_MBIT, pciAddress } from '../../../simulator/hardware/network-card.ts';
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
@@ -51,7 +51,7 @@ function showDriver({ ctx: { world }, host, out, err }: Process, view: Interface
   const features = ['statistics', 'test', 'eeprom-access', 'register-dump', 'priv-flags'];
   const lines = [
     `driver: ${isCard ? NIC_DRIVER : 'bridge'}`,
-    `version: ${isCard ? release(world.os[host]).release : '2.3'}`,
+    `version: ${isCard ? kernelReleaseOf(world.os[host]).release : '2.3'}`,
     `firmware-version: ${isCard ? '0x80000aee' : 'N/A'}`,
     'expansion-rom-version: ',
     `bus-info: ${isCard ? pciAddress(world, host, view.name) : 'N/A'}`,

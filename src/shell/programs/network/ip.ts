@@ -11,7 +11,7 @@ import { cardsOf, guestInterfaces } from './guest-interfaces.ts';
 import { type AddressedView, cardOf, interfacesOf } from './interfaces.ts';
 import { statisticsBlock } from './ip-statistics.ts';
 import { addressBlock, briefAddressLine, briefLinkLine, type Family, linkBlock } from './ip-text.ts';
-import { defaultGateway, outgoingNic, reach } from './reach.ts';
+import { checkReachability, defaultGateway, outgoingNic } from './reach.ts';
 
 const USAGE = `Usage: ip [ OPTIONS ] OBJECT { COMMAND | help }
 where  OBJECT := { address | link | neighbour | route }
@@ -142,7 +142,7 @@ function showNeighbours(process: Process): number {
     for (const other of Object.values(world.hardware.hosts)) {
       for (const peer of other.nics.filter(({ address }) => address !== '')) {
         if (other.name === process.host || peer.network !== nic.network) continue;
-        const isThere = reach(world, process.host, peer.address, nic).kind === 'answers';
+        const isThere = checkReachability(world, process.host, peer.address, nic).kind === 'answers';
         const state = isThere ? `lladdr ${peer.mac.toLowerCase()} REACHABLE ` : 'FAILED ';
         process.out(`${peer.address} dev ${view.name} ${state}\n`);
       }

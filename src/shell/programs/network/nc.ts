@@ -9,7 +9,7 @@ import { declareOptions, type Options, parseOptions } from '../options.ts';
 import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
 import { listenersOf } from './listeners.ts';
-import { reach } from './reach.ts';
+import { checkReachability } from './reach.ts';
 
 /** The result and duration of one connection attempt. `error` is empty when the port is open. */
 interface Probe {
@@ -82,7 +82,7 @@ function isOpen(
 function probePort(process: Process, address: string, port: number, options: Options): Probe {
   const isUdp = options.has('u');
   const waitMs = Number.parseInt(options.value('w') ?? '0', 10) * 1000;
-  const reachability = reach(process.ctx.world, process.host, address);
+  const reachability = checkReachability(process.ctx.world, process.host, address);
   if (reachability.kind === 'no-route') return { error: 'Network is unreachable', ms: 0 };
   if (reachability.kind === 'answers') {
     const error = isOpen(process, reachability.host, address, port, isUdp) ? '' : REFUSED;

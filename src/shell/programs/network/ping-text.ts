@@ -28,7 +28,7 @@ export interface RoundTrips {
 }
 
 /** The totals before the first reply. */
-export function noTrips(): RoundTrips {
+export function emptyRoundTrips(): RoundTrips {
   return { count: 0, totalMs: 0, squares: 0, leastMs: 0, mostMs: 0 };
 }
 
@@ -67,7 +67,7 @@ function lossText(sent: number, received: number): string {
 }
 
 /** The closing statistics, which follow an empty line or `^C`. The rtt line appears only if there were replies. */
-export function statistics(run: PingStatistics): string {
+export function formatPingStatistics(run: PingStatistics): string {
   const { sent, errors, trips, pipe } = run;
   const pipeText = pipe > 1 ? `pipe ${pipe}` : '';
   const errorText = errors > 0 ? `, +${errors} errors` : '';

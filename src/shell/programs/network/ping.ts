@@ -10,8 +10,14 @@ import type { Process, Program, ProgramRun, Resume, Wait } from '../../types.ts'
 import { type Options, parseOptions } from '../options.ts';
 import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { interfacesOf } from './interfaces.ts';
-import { addTrip, noTrips, type RoundTrips, receivedLine, statistics } from './ping-text.ts';
-import { type Reachability, reach } from './reach.ts';
+import {
+  addTrip,
+  emptyRoundTrips,
+  formatPingStatistics,
+  type RoundTrips,
+  receivedLine,
+} from './ping-text.ts';
+import { checkReachability, type Reachability } from './reach.ts';
 
 declare module '../../program-state.ts' {
   interface ProgramStateMap {
@@ -150,7 +156,7 @@ function parseArguments(process: Process, options: Options): PingArguments {
     showsOutstanding: options.has('outstanding'),
   };
   if (address === undefined) throw new Refusal(`ping: ${target}: Name or service not known`, 2);
-  if (!saved && reach(process.ctx.world, process.host, address, through).kind === 'no-route') {
+  if (!saved && checkReachability(process.ctx.world, process.host, address, through).kind === 'no-route') {
     throw new Refusal('ping: connect: Network is unreachable', 2);
   }
   return { ...call, address };
@@ -174,7 +180,7 @@ function initialState(process: Process, call: PingArguments): ProgramStateOf<'pi
     sent: 0,
     errors: 0,
     pipe: 1,
-    trips: noTrips(),
+    trips: emptyRoundTrips(),
     unreachable: [],
     step: 'send',
     waitMs: 0,
@@ -240,7 +246,7 @@ class PingRun {
   /** Checks reachability now and records which address would report a failure. */
   #reach(): Reachability {
     const { process, call, memory } = this;
-    const reachability = reach(process.ctx.world, process.host, call.address, call.through);
+    const reachability = checkReachability(process.ctx.world, process.host, call.address, call.through);
     memory.reporter = reachability.kind === 'unreachable' ? reachability.source : null;
     return reachability;
   }
@@ -289,7 +295,7 @@ class PingRun {
 function finish({ process, call, memory }: PingRun): number {
   const { sent, errors, pipe, trips, lastSentMs, startMs } = memory;
   const elapsedMs = lastSentMs - startMs;
-  process.out(statistics({ target: call.target, sent, errors, pipe, elapsedMs, trips }));
+  process.out(formatPingStatistics({ target: call.target, sent, errors, pipe, elapsedMs, trips }));
   return trips.count > 0 ? 0 : 1;
 }
 

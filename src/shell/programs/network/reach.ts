@@ -47,7 +47,7 @@ function isOwnAddress(host: Host | undefined, address: string): boolean {
 }
 
 /** Traces a packet from `host` to an IPv4 address and back, in the current state of the network. */
-export function reach(world: World, host: string, address: string, through?: Nic): Reachability {
+export function checkReachability(world: World, host: string, address: string, through?: Nic): Reachability {
   const machine = world.hardware.hosts[host];
   if (parseIpv4(address) === undefined || !machine) return { kind: 'no-route' };
   if (isOwnAddress(machine, address)) return { kind: 'answers', host, oneWayMs: 0, isLocal: true };

@@ -10,7 +10,7 @@ export function logHistory(call: Invocation, pool: Pool): void {
 }
 
 /** Runs `act` on each named pool. If all succeed, records the command in the history of the last pool only. */
-export function forLoggedPools(
+export function forEachPoolWithHistory(
   call: Invocation,
   names: readonly string[],
   act: (pool: Pool) => number,

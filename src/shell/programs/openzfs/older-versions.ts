@@ -19,7 +19,7 @@ function withoutJson(subcommand: Subcommand): Subcommand {
   };
 }
 
-export function inVersion(subcommand: Subcommand, version: OpenZfsVersion): Subcommand {
+export function adaptToVersion(subcommand: Subcommand, version: OpenZfsVersion): Subcommand {
   const older = subcommand.before?.find((shape) => !isAtLeast(version, shape.version));
   const shaped = { ...subcommand, ...older };
   return isAtLeast(version, '2.3') ? shaped : withoutJson(shaped);

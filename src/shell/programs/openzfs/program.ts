@@ -8,7 +8,7 @@ import { syncProgram } from '../../sync-program.ts';
 import type { Completion, Process, Program, ProgramRun } from '../../types.ts';
 import type { Subcommand, Tool } from './declaration.ts';
 import { CommandExit, Invocation } from './invocation.ts';
-import { inVersion } from './older-versions.ts';
+import { adaptToVersion } from './older-versions.ts';
 import { withTxgWait } from './txg-wait.ts';
 import { usageText } from './usage.ts';
 import { openZfsRelease } from './version.ts';
@@ -129,7 +129,7 @@ function toolOn({ ctx, host }: Pick<Process, 'ctx' | 'host'>, tool: Tool): Tool 
   const version = zfsOf(ctx.world, host)?.version;
   if (!version) return tool;
   const isKnown = ({ since }: Subcommand) => !since || isAtLeast(version, since);
-  const groups = tool.groups.map((group) => group.filter(isKnown).map((one) => inVersion(one, version)));
+  const groups = tool.groups.map((group) => group.filter(isKnown).map((one) => adaptToVersion(one, version)));
   return { ...tool, groups };
 }
 

@@ -13,7 +13,7 @@ import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.t
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { grownFileSystemText, soundFileSystemText } from '../block/ext4-text.ts';
+import { fsckForcedText, grownFileSystemText } from '../block/ext4-text.ts';
 import {
   digestOption,
   requireUnchanged,
@@ -52,7 +52,7 @@ function growFileSystem(
     const device = mountedImage(ctx.world, host, path)?.device ?? path;
     out(grownFileSystemText(device, sizes, '/tmp'));
   } else {
-    out(soundFileSystemText(path, sizeBytes, Object.values(tree.files)) + grownFileSystemText(path, sizes));
+    out(fsckForcedText(path, sizeBytes, Object.values(tree.files)) + grownFileSystemText(path, sizes));
   }
 }
 

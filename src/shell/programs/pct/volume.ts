@@ -17,7 +17,7 @@ import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { cleanText, soundFileSystemText } from '../block/ext4-text.ts';
+import { fsckCleanText, fsckForcedText } from '../block/ext4-text.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
 import {
   requireConfigFile,
@@ -122,7 +122,7 @@ function check(process: Process, { text: { vmid = '', device = 'rootfs', force }
   const image = imageTreeOn(ctx.world, host, volume);
   if (!image) return fail(`unable to run fsck for '${volume}' (format == ${format})`);
   const files = Object.values(image.files);
-  out(force === '1' ? soundFileSystemText(path, sizeBytes, files) : cleanText(path, sizeBytes, files));
+  out(force === '1' ? fsckForcedText(path, sizeBytes, files) : fsckCleanText(path, sizeBytes, files));
   return 0;
 }
 

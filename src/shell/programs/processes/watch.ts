@@ -67,7 +67,7 @@ function titleLine(process: Process, intervalMs: number, command: string): strin
 }
 
 /** Wraps long lines and crops the text to the given number of rows. */
-function cropped(process: Process, text: string, rows: number): string {
+function cropToScreen(process: Process, text: string, rows: number): string {
   const lines = text.replace(/\n$/, '').split('\n');
   const shown: string[] = [];
   for (const line of lines) {
@@ -107,7 +107,7 @@ function* watchLoop(process: Process, call: WatchCall): ProgramRun {
       const { text, before } = memory;
       const title = call.hasTitle ? `${titleLine(process, call.intervalMs, call.command)}\n\n` : '';
       process.out(
-        `${CLEAR}${title}${cropped(process, call.notes + text, Math.max(1, process.rows - titleRows - 1))}\n`,
+        `${CLEAR}${title}${cropToScreen(process, call.notes + text, Math.max(1, process.rows - titleRows - 1))}\n`,
       );
       if (call.endsOnError && exitCode !== 0) return 8;
       if (call.endsOnChange && before !== null && before !== text) return 0;

@@ -16,8 +16,8 @@ import { networkAddress } from '../network/address.ts';
 import {
   RADOS_TIMEOUT_MS,
   replicaOptions,
-  requireBinary,
   requireCeph,
+  requireCephInstalled,
   requireMonitors,
   type Values,
 } from './preconditions.ts';
@@ -29,7 +29,7 @@ function addressesByNetwork({ ctx, host }: Process): ReadonlyMap<string, string>
 }
 
 function* init(process: Process, { network, size = '3', min_size: minSize = '2' }: Values): ProgramRun {
-  requireBinary(process);
+  requireCephInstalled(process);
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   requireQuorum(process);

@@ -9,7 +9,7 @@ import { connect } from '../ceph/connect.ts';
 /** The argument and option values of a command, keyed by parameter name. */
 export type Values = Readonly<Record<string, string>>;
 
-export function requireBinary({ ctx, host }: Process): void {
+export function requireCephInstalled({ ctx, host }: Process): void {
   if (ctx.world.os[host]?.packages['ceph-mon'] === undefined) fail('binary not installed: /usr/bin/ceph-mon');
 }
 
@@ -18,7 +18,7 @@ export function requireBinary({ ctx, host }: Process): void {
  * @throws PveError if Ceph is not installed or not initialised
  */
 export function requireCeph(process: Process): CephCluster {
-  requireBinary(process);
+  requireCephInstalled(process);
   const { ctx, host } = process;
   return (
     cephClusterOf(ctx.world, host) ??

@@ -87,7 +87,7 @@ function pushNode(root: ConfSection, node: NewNode): void {
  * Returns the corosync.conf of a new cluster with one node. Without `tokenCoefficientMs` it has no
  * `token_coefficient` line, as before Proxmox VE 9.1.
  */
-export function newCluster(name: string, node: NewNode, tokenCoefficientMs: number | undefined): string {
+export function newClusterConf(name: string, node: NewNode, tokenCoefficientMs: number | undefined): string {
   const root = emptySection();
   ensureSection(root, 'logging').values = { debug: 'off', to_syslog: 'yes' };
   ensureSection(root, 'quorum').values = { provider: 'corosync_votequorum' };

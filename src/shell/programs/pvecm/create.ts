@@ -6,7 +6,7 @@ import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.t
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { type Links, newCluster } from './cluster-config.ts';
+import { type Links, newClusterConf } from './cluster-config.ts';
 import {
   AUTHKEY,
   CLUSTER_CONF,
@@ -77,7 +77,7 @@ function* writeCluster(process: Process, parameters: Parameters): ProgramRun {
   };
   const known = isPveAtLeast(ctx.world.os[host], '9.1') ? coefficient : undefined;
   process.out(`Writing corosync config to ${CLUSTER_CONF}\n`);
-  yield* writeClusterConf(ctx, host, newCluster(parameters.text.clustername ?? '', node, known));
+  yield* writeClusterConf(ctx, host, newClusterConf(parameters.text.clustername ?? '', node, known));
   process.out('Restart corosync and cluster filesystem\n');
   yield* restartCluster(process);
   return 0;

@@ -8,7 +8,7 @@ import { sshCommand, sshFailure } from '../../../simulator/pmxcfs/ssh-command.ts
 import { acceptsKey, offeredMethods } from '../../../simulator/pmxcfs/ssh-trust.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
-import { reach } from '../network/reach.ts';
+import { checkReachability } from '../network/reach.ts';
 
 /** The result of a connection attempt: the host reached, or the system's error message. */
 export type ConnectionResult =
@@ -19,7 +19,7 @@ export type ConnectionResult =
 export function connectToService({ ctx, host }: Process, target: string, unit: string): ConnectionResult {
   const address = resolveName(ctx.world, host, target);
   if (address === undefined) return { ok: false, failure: 'Name or service not known' };
-  const answer = reach(ctx.world, host, address);
+  const answer = checkReachability(ctx.world, host, address);
   switch (answer.kind) {
     case 'silent':
       return { ok: false, failure: 'Connection timed out' };

@@ -1,6 +1,6 @@
 /** `pvenode startall`, `stopall` and `migrateall`: bulk tasks that run one subtask per guest. */
 import { CT, VM } from '../../../simulator/guests/kinds.ts';
-import { BACKUP_BUSY, isBackupRunning, removeBackupLocks } from '../../../simulator/guests/locks.ts';
+import { BACKUP_BUSY_MESSAGE, isBackupRunning, removeBackupLocks } from '../../../simulator/guests/locks.ts';
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
@@ -12,7 +12,7 @@ import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireQuorum } from '../guest/guest-helpers.ts';
-import { type ListedGuest, listedGuests, startList } from './guest-list.ts';
+import { guestsInStartupOrder, type ListedGuest, listedGuests } from './guest-list.ts';
 
 const API_MODULE = 'PVE::API2::Nodes::Nodeinfo';
 const SECOND_MS = 1000;
@@ -26,7 +26,7 @@ const STOP_TIMEOUT_S = 180;
 /**
  * Runs a guest's command and discards its output. The subtask writes its own log; only the exit status matters here.
  */
-function silently(worker: Process, line: string): ProgramRun {
+function runSilently(worker: Process, line: string): ProgramRun {
   return worker.spawn(worker.host, line, { capture: () => undefined });
 }
 
@@ -39,7 +39,7 @@ function* startOne(worker: Process, { vmid, kind, upS }: ListedGuest): ProgramRu
   const { ctx, host, out } = worker;
   const { noun, tool } = kind;
   out(`Starting ${noun} ${vmid}\n`);
-  if ((yield* silently(worker, `${tool} start ${vmid}`)) !== 0) {
+  if ((yield* runSilently(worker, `${tool} start ${vmid}`)) !== 0) {
     const task = tasksOf(ctx.world, host).find(({ id, type }) => id === vmid && type === `${kind.task}start`);
     out(`Starting ${noun} ${vmid} failed: ${task?.status ?? 'unexpected status'}\n`);
     return 0;
@@ -56,9 +56,9 @@ function* startAll(worker: Process, { text }: Parameters): ProgramRun {
     while (!isWritable(ctx.world, host)) yield { for: 'time', ms: SECOND_MS };
     out('got quorum\n');
   }
-  const warnings = isBackupRunning(ctx.world, host) ? [BACKUP_BUSY] : removeBackupLocks(ctx, host);
+  const warnings = isBackupRunning(ctx.world, host) ? [BACKUP_BUSY_MESSAGE] : removeBackupLocks(ctx, host);
   for (const warning of warnings) out(`${warning}\n`);
-  for (const guest of startList(worker, text.vms)) {
+  for (const guest of guestsInStartupOrder(worker, text.vms)) {
     if (text.force !== '1' && guest.config.onboot !== '1') continue;
     requireQuorum(worker);
     if (!guest.isRunning) yield* startOne(worker, guest);
@@ -67,7 +67,7 @@ function* startAll(worker: Process, { text }: Parameters): ProgramRun {
 }
 
 function* stopAll(worker: Process, { text }: Parameters): ProgramRun {
-  const guests = startList(worker, text.vms).filter(({ isRunning }) => isRunning);
+  const guests = guestsInStartupOrder(worker, text.vms).filter(({ isRunning }) => isRunning);
   const orders = [...new Set(guests.map(({ order }) => order))].reverse();
   for (const order of orders) {
     const turn = guests.filter((guest) => guest.order === order).reverse();
@@ -75,7 +75,7 @@ function* stopAll(worker: Process, { text }: Parameters): ProgramRun {
       const timeoutS = downS ?? Number(text.timeout ?? STOP_TIMEOUT_S);
       worker.out(`Stopping ${kind.noun} ${vmid} (timeout = ${timeoutS} seconds)\n`);
       const force = text['force-stop'] ?? '1';
-      return silently(worker, `${kind.tool} shutdown ${vmid} --timeout ${timeoutS} --forceStop ${force}`);
+      return runSilently(worker, `${kind.tool} shutdown ${vmid} --timeout ${timeoutS} --forceStop ${force}`);
     });
     yield* runConcurrently(worker, runs, Number(text['max-workers'] ?? defaultWorkers(worker)));
   }
@@ -100,7 +100,7 @@ function* migrateAll(worker: Process, { text }: Parameters): ProgramRun {
       const { vmid, kind } = guest;
       worker.out(`Migrating ${kind.noun} ${vmid}\n`);
       const options = migrateOptions(guest, text['with-local-disks'] === '1');
-      return silently(worker, `${kind.tool} migrate ${vmid} ${target} ${options.join(' ')}`);
+      return runSilently(worker, `${kind.tool} migrate ${vmid} ${target} ${options.join(' ')}`);
     });
   if (runs.length === 0) return fail('no migrations worker started...');
   yield* runConcurrently(

@@ -30,7 +30,7 @@ export function listedGuests({ ctx, host }: Process, vms: string | undefined): L
 }
 
 /** Like `listedGuests`, but in startup order and without templates or HA-managed guests. */
-export function startList(process: Process, vms: string | undefined): ListedGuest[] {
+export function guestsInStartupOrder(process: Process, vms: string | undefined): ListedGuest[] {
   return listedGuests(process, vms)
     .filter(({ vmid, kind, config }) => config.template !== '1' && !isHaManaged(process, kind, vmid))
     .sort((a, b) => a.order - b.order);

@@ -29,7 +29,7 @@ function storageAnswer({ ctx, host }: Process, storage: string | undefined): Api
  * Executes a modifying API call on this or another node. If the call starts a task, prints its UPID at the end, even
  * after a failure.
  */
-export function* changePath(process: Process, method: Method, parameters: Parameters): ProgramRun {
+export function* runModifyingCall(process: Process, method: Method, parameters: Parameters): ProgramRun {
   const typed = parameters.text.api_path ?? '';
   const path = requirePath(process, typed, method, `no '${method}' handler for '${typed}'`);
   const proxied = yield* proxyToNode(process, { method, typed, path }, parameters);

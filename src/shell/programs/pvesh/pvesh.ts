@@ -15,7 +15,7 @@ import { synopsis, usageInFull } from '../../pve-cli/usage.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, Program } from '../../types.ts';
 import { actionOf, optionsOfAction, parametersOf } from './actions.ts';
-import { changePath } from './change.ts';
+import { runModifyingCall } from './change.ts';
 import { isMethod, type Method, methods } from './methods.ts';
 import { getPath, listPath } from './queries.ts';
 import { resolvePath } from './resolve.ts';
@@ -72,7 +72,7 @@ function methodCommand(method: Method, typed: TypedPath | undefined): CommandDec
     description: `Call '${method}' on a path.`,
     run: (process, parameters) =>
       catchPveError(process, () =>
-        method === 'get' ? getPath(process, parameters) : changePath(process, method, parameters),
+        method === 'get' ? getPath(process, parameters) : runModifyingCall(process, method, parameters),
       ),
   };
 }

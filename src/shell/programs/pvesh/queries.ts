@@ -2,7 +2,7 @@
 
 import { childrenOf, type FoundPath } from '../../api/find-path.ts';
 import { endpointOf, runApiGet } from '../../api/get.ts';
-import { type ApiValue, isObject, type Returns } from '../../api/schema.ts';
+import { type ApiValue, isObject, type ResponseSchema } from '../../api/schema.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
@@ -10,7 +10,7 @@ import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { optionsOf, proxyToNode } from './proxy.ts';
 import { requirePath } from './resolve.ts';
 
-function returnsOf(path: FoundPath): Returns {
+function returnsOf(path: FoundPath): ResponseSchema {
   return endpointOf(path)?.returns ?? { kind: 'value' };
 }
 

@@ -5,7 +5,7 @@ import { endpointOf } from '../../api/get.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 import { actionOf } from './actions.ts';
-import { METHODS, type Method } from './methods.ts';
+import { METHOD_LETTERS, type Method } from './methods.ts';
 
 type HostContext = Pick<Process, 'ctx' | 'host'>;
 
@@ -20,7 +20,7 @@ export function resolvePath(
 ): FoundPath | 'pending' | 'unknown' {
   const path = findPath(typed);
   if (path === undefined) return isInUnknownSubtree(typed) ? 'pending' : 'unknown';
-  if (!path.capabilities.includes(METHODS[method])) return 'unknown';
+  if (!path.capabilities.includes(METHOD_LETTERS[method])) return 'unknown';
   const answer = method === 'get' ? endpointOf(path) : actionOf(where, method, path);
   return answer === undefined ? 'pending' : path;
 }

@@ -4,7 +4,7 @@ import type { World } from '../../../simulator/cluster.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { rolesOf, userConfigOf } from '../../access/rows.ts';
 import { formatUserConfig, USER_CFG, type UserConfig } from '../../access/user-config.ts';
-import type { ApiObject, Returns } from '../../api/schema.ts';
+import type { ApiObject, ResponseSchema } from '../../api/schema.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
@@ -98,7 +98,7 @@ export const commentOption = stringOption('comment', 'Notes.');
 /** Declares a `list` command that prints the rows of an API endpoint. */
 export function declareListCommand(
   [what, owner]: readonly [string, string],
-  returns: Returns,
+  returns: ResponseSchema,
   rows: (world: World, host: string, given: Parameters['text']) => readonly ApiObject[],
   options: readonly OptionDeclaration[] = [],
 ): CommandDeclaration {

@@ -48,7 +48,7 @@ const OPTIONAL: Readonly<Record<string, readonly string[]>> = {
  * Validates a realm's properties and returns them unchanged.
  * @throws PveError if a property is unknown for this realm type or a required one is missing
  */
-function checked(type: string, properties: Text): Text {
+function requireValidProperties(type: string, properties: Text): Text {
   const known = [...(OPTIONAL[type] ?? []), ...COMMON_PROPERTIES];
   const unexpected = Object.keys(properties).find((key) => !known.includes(key));
   if (unexpected !== undefined) fail(`unexpected property '${unexpected}'`);
@@ -87,7 +87,7 @@ function add(process: Process, { realm: id = '', type = '', ...given }: Text): P
   return change(process, 'add auth server failed', (realms) => {
     if (realms.some((other) => other.id === id)) fail(`domain '${id}' already exists`);
     if (isBuiltIn(type)) fail(`unable to create builtin type '${type}'`);
-    return withRealm(realms, { type, id, properties: checked(type, properties) });
+    return withRealm(realms, { type, id, properties: requireValidProperties(type, properties) });
   });
 }
 
@@ -98,7 +98,7 @@ function modify(process: Process, { realm: id = '', delete: gone = '', ...given 
     if (gone === '' && Object.keys(given).length === 0) fail('no options specified');
     const kept = Object.entries(before.properties).filter(([key]) => !splitList(gone).includes(key));
     const all = { ...Object.fromEntries(kept), ...properties };
-    return withRealm(realms, { ...before, properties: checked(before.type, all) });
+    return withRealm(realms, { ...before, properties: requireValidProperties(before.type, all) });
   });
 }
 

@@ -1,6 +1,6 @@
 /** `pveum ticket` and `pveum user tfa`: login tickets and two-factor authentication. */
 import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
-import { isPassword } from '../../access/passwords.ts';
+import { verifyPassword } from '../../access/passwords.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -27,7 +27,7 @@ function* logIn(process: Process, username: string, realm: string | undefined): 
   const password = (yield* process.ask('Enter password: ', true)) ?? '';
   const user = userConfig(process).users[userid];
   const { ctx, host } = process;
-  if (!user?.isEnabled || !isPassword(ctx.world, host, userid, password)) {
+  if (!user?.isEnabled || !verifyPassword(ctx.world, host, userid, password)) {
     yield { for: 'time', ms: FAILED_LOGIN_DELAY_MS };
     return fail('authentication failure');
   }

@@ -2,7 +2,7 @@
 import { guestMemoryBytes } from '../../../simulator/guests/config.ts';
 import { guestCards } from '../../../simulator/guests/guest-addresses.ts';
 import { shutDownGuest } from '../../../simulator/guests/lifecycle.ts';
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { readFile } from '../../files.ts';
 import { prettyJson } from '../../pve-cli/perl-json.ts';
 import type { Process } from '../../types.ts';
@@ -23,7 +23,7 @@ function osInfo(process: Process, link: AgentLink): string {
   const file = readFile(processInGuest(process, link), '/etc/os-release');
   const lines = (file.ok ? file.value : '').matchAll(/^(\w+)="?([^"\n]*)"?$/gm);
   const values = Object.fromEntries([...lines].map(([, name, value]) => [name, value]));
-  const kernel = release(undefined);
+  const kernel = kernelReleaseOf(undefined);
   return prettyJson({
     id: values.ID,
     'kernel-release': kernel.release,

@@ -101,7 +101,7 @@ function* inputOf(process: Process, isPassed: boolean): Steps<string> {
  * Runs `qm guest exec`: starts a program in the VM and, by default, waits for its result.
  * @throws PveError
  */
-export function* execute(process: Process, { text, rest }: Parameters): ProgramRun {
+export function* executeInGuest(process: Process, { text, rest }: Parameters): ProgramRun {
   const { vmid = '', synchronous = '1', timeout, 'pass-stdin': passes } = text;
   if (timeout !== undefined && synchronous === '0')
     failParameter('synchronous', "needs to be set for 'timeout'");

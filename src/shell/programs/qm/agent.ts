@@ -5,7 +5,7 @@ import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { ANSWERS } from './agent-answers.ts';
-import { execute, printExecStatus } from './agent-exec.ts';
+import { executeInGuest, printExecStatus } from './agent-exec.ts';
 import { requireAgent, requireLinux } from './agent-link.ts';
 import { setPassword } from './agent-password.ts';
 import { vmidArgument } from './vm-helpers.ts';
@@ -83,7 +83,7 @@ const executeCommand: CommandDeclaration = {
     { name: 'timeout', type: 'integer', minimum: 0, description: 'How long, in seconds.' },
   ],
   description: 'Run a program in a VM through its guest agent.',
-  run: (process, parameters) => catchPveError(process, () => execute(process, parameters)),
+  run: (process, parameters) => catchPveError(process, () => executeInGuest(process, parameters)),
 };
 
 const statusCommand: CommandDeclaration = {

@@ -15,7 +15,7 @@ import {
   statusCommand,
   statusOf,
 } from '../guest/queries.ts';
-import { ownVms, requireVm } from './vm-helpers.ts';
+import { localVmIds, requireVm } from './vm-helpers.ts';
 
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
@@ -33,7 +33,7 @@ function row(cells: readonly [string, string, string, string, string, string]): 
 
 function showList(process: Process, isFull: boolean): number {
   const { ctx, host, out } = process;
-  const vms = ownVms(process);
+  const vms = localVmIds(process);
   if (vms.length === 0) return 0;
   out(row(['VMID', 'NAME', 'STATUS', 'MEM(MB)', 'BOOTDISK(GB)', 'PID']));
   const status = isFull ? detailedStatusOf : statusOf;

@@ -10,7 +10,7 @@ type HostContext = Pick<Process, 'ctx' | 'host'>;
 
 export const vmidArgument = guest.vmidArgument(VM);
 
-export const ownVms = (where: HostContext) => guest.localVmids(where, VM);
+export const localVmIds = (where: HostContext) => guest.localVmids(where, VM);
 export const requireVm = (where: HostContext, vmid: string) => guest.requireGuest(where, VM, vmid);
 
 export function writeVm(ctx: ShellContext, host: string, vmid: string, config: GuestConfig): void {

@@ -9,7 +9,7 @@ import { acceptsKey, offeredMethods, permitsRoot } from '../../../simulator/pmxc
 import { printIgnored } from '../../ignored-settings.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
-import { reach } from '../network/reach.ts';
+import { checkReachability } from '../network/reach.ts';
 import type { Options } from '../options.ts';
 import { checkHostKey, type Destination } from './ssh-host-key.ts';
 
@@ -57,7 +57,7 @@ function* connect(process: Process, call: Destination): Generator<Wait, Connecti
   if (address === undefined) {
     return { error: `ssh: Could not resolve hostname ${call.name}: Name or service not known` };
   }
-  const reachability = reach(world, process.host, address);
+  const reachability = checkReachability(world, process.host, address);
   if (reachability.kind === 'no-route') return refusal(call, 'Network is unreachable');
   if (reachability.kind === 'unreachable')
     return yield* failAfterDelay(process, call, { reason: 'No route to host', ms: NO_ROUTE_MS });

@@ -1,6 +1,6 @@
 /** The boots and logins of a host, as `last` lists them. */
-import { release } from '../../../simulator/os/release.ts';
-import { isOf } from '../../../simulator/story/event-steps.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
+import { isEventOfType } from '../../../simulator/story/event-steps.ts';
 import type { LoginRecord, ShellWorld } from '../../types.ts';
 
 export interface Boot {
@@ -28,11 +28,11 @@ export function bootsOf(world: ShellWorld, host: string): Boot[] {
   let boot: Boot | undefined;
   for (const event of world.events) {
     if (event.host !== host) continue;
-    if (isOf(event, 'os.boot-started')) boot = { count: event.data.bootCount, sinceMs: event.atMs };
+    if (isEventOfType(event, 'os.boot-started')) boot = { count: event.data.bootCount, sinceMs: event.atMs };
     else if (!boot) continue;
     else if (event.type === 'os.unit-started' && boots.at(-1) !== boot) boots.push(boot);
     else if (event.type === 'os.booted') boot.upAtMs = event.atMs;
-    else if (isOf(event, 'hardware.power-off') && event.data.reason === 'shutdown')
+    else if (isEventOfType(event, 'hardware.power-off') && event.data.reason === 'shutdown')
       boot.downAtMs = event.atMs;
   }
   return boots;
@@ -56,7 +56,7 @@ function loginEntry(login: LoginRecord, boot: Boot, next: Boot | undefined, isWt
  * shutdown entry show the crash.
  */
 export function lastEntries(world: ShellWorld, host: string, isWtmpdb: boolean): LastEntry[] {
-  const from = release(world.os[host]).release;
+  const from = kernelReleaseOf(world.os[host]).release;
   const boots = bootsOf(world, host);
   const entries = boots.flatMap((boot, index): LastEntry[] => {
     const { sinceMs, upAtMs, downAtMs } = boot;

@@ -1,7 +1,7 @@
 /**
  * `update-initramfs`: regenerates the initial RAM file system from the current configuration (initramfs-tools 0.148).
  */
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { configuredParameters } from '../../../simulator/zfs/parameters.ts';
 import { syncEsps } from '../block/esp-sync.ts';
 import { GnuError, gnuProgram } from '../core/gnu.ts';
@@ -22,7 +22,7 @@ export const updateInitramfs = gnuProgram(
     const os = process.ctx.world.os[process.host];
     if (!options.has('u')) throw new GnuError('You must specify at least one of -c, -u, or -d.');
     if (!process.savedState('begun'))
-      process.out(`update-initramfs: Generating /boot/initrd.img-${release(os).release}\n`);
+      process.out(`update-initramfs: Generating /boot/initrd.img-${kernelReleaseOf(os).release}\n`);
     process.ensureState('begun', () => ({ kind: 'begun' }));
     yield { for: 'time', ms: GENERATE_MS };
     if (os?.zfsRoot)

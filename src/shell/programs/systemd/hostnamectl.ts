@@ -1,5 +1,5 @@
 /** `hostnamectl`: shows and sets the host name, and shows system information (systemd 257). */
-import { release } from '../../../simulator/os/release.ts';
+import { kernelReleaseOf } from '../../../simulator/os/release.ts';
 import { readFile, writeFile } from '../../files.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -30,7 +30,7 @@ function status(process: Process): number {
     ['Machine ID', firstLine(process, '/etc/machine-id')],
     ['Boot ID', bootId(host, os?.bootCount ?? 1)],
     ['Operating System', name],
-    ['Kernel', `Linux ${release(os).release}`],
+    ['Kernel', `Linux ${kernelReleaseOf(os).release}`],
     ['Architecture', 'x86-64'],
   ];
   const width = Math.max(LABEL_WIDTH, ...rows.map(([label = '']) => label.length));

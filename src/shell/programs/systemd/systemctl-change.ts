@@ -8,9 +8,9 @@ import {
   enableUnit,
   endUnit,
   isMasked,
-  isReadyToStop,
   killUnit,
   maskPath,
+  requestUnitStop,
   restartUnit,
   startUnit,
   stopUnit,
@@ -92,7 +92,7 @@ function* reload(process: Process, view: UnitView): ProgramRun {
 function* awaitEnd({ ctx, host }: Process, { unit, state }: UnitView): Generator<Wait, void, Resume> {
   if (state.active !== 'active') return;
   const untilMs = ctx.nowMs + STOP_TIMEOUT_MS;
-  while (!isReadyToStop(ctx, host, unit, 'nothing') && ctx.nowMs < untilMs)
+  while (!requestUnitStop(ctx, host, unit, 'nothing') && ctx.nowMs < untilMs)
     yield { for: 'time', ms: POLL_MS };
 }
 

@@ -26,4 +26,10 @@ export const powerVerbs: Readonly<Record<string, PowerAction>> = {
 };
 
 /** Verbs that require at least one unit. */
-export const operandsNeeded: readonly string[] = [...changeVerbs, 'is-active', 'is-enabled', 'cat', 'kill'];
+export const verbsRequiringUnit: readonly string[] = [
+  ...changeVerbs,
+  'is-active',
+  'is-enabled',
+  'cat',
+  'kill',
+];

@@ -17,7 +17,7 @@ import {
   runIsSystemRunning,
   runStatus,
 } from './systemctl-query.ts';
-import { type ChangeVerb, changeVerbs, operandsNeeded, powerVerbs } from './systemctl-verbs.ts';
+import { type ChangeVerb, changeVerbs, powerVerbs, verbsRequiringUnit } from './systemctl-verbs.ts';
 import { allUnits } from './unit-view.ts';
 import { rejectUnsimulatedUnits } from './unsimulated-units.ts';
 
@@ -154,7 +154,7 @@ function* runSystemctl(process: Process): ProgramRun {
     return 0;
   }
   const [verb = 'list-units', ...names] = options.operands;
-  if (operandsNeeded.includes(verb) && names.length === 0) {
+  if (verbsRequiringUnit.includes(verb) && names.length === 0) {
     process.err('Too few arguments.\n');
     return 1;
   }

@@ -1,11 +1,15 @@
 /** Formats the delegated permissions that `zfs allow` prints (`print_fs_perms()`). */
-import type { Granted } from '../../../simulator/zfs/dataset/delegation.ts';
+import type { GrantedPermission } from '../../../simulator/zfs/dataset/delegation.ts';
 import type { Grantee } from '../../../simulator/zfs/dataset/delegation-keys.ts';
 
 const WIDTH = 70;
 
 /** One section, with a row of permissions for each grantee. */
-function section(title: string, granted: readonly Granted[], nameOf: (who: Grantee) => string): string {
+function section(
+  title: string,
+  granted: readonly GrantedPermission[],
+  nameOf: (who: Grantee) => string,
+): string {
   if (granted.length === 0) return '';
   const rows = [...Map.groupBy(granted, ({ who }) => nameOf(who))].map(([name, own]) => {
     const permissions = own.map(({ permission }) => permission).join(',');
@@ -20,7 +24,7 @@ function section(title: string, granted: readonly Granted[], nameOf: (who: Grant
  */
 export function permissionsText(
   dataset: string,
-  granted: readonly Granted[],
+  granted: readonly GrantedPermission[],
   accountName: (id: string) => string | undefined,
 ): string {
   const ofKind = (kind: Grantee['kind']) => granted.filter(({ who }) => who.kind === kind);

@@ -3,7 +3,7 @@ import {
   allow,
   type Delegation,
   type DelegationRefusal,
-  grantedOn,
+  permissionsGrantedOn,
   unallow,
 } from '../../../simulator/zfs/dataset/delegation.ts';
 import type { Grantee } from '../../../simulator/zfs/dataset/delegation-keys.ts';
@@ -17,7 +17,7 @@ import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { accountId, accountName } from './accounts.ts';
 import { type AllowRequest, parseAllowRequest } from './allow-request.ts';
 import { permissionsText } from './allow-text.ts';
-import { FILESYSTEM_OR_VOLUME, findNamed } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findDatasetOrReport } from './open-dataset.ts';
 import { permissionHelp } from './permissions.ts';
 
 /** The exit status that results from `return (-1)` in C. */
@@ -27,7 +27,7 @@ const FAILED = 255;
 function show(call: Invocation, { name, pool }: DatasetHandle): number {
   for (const datasetName of lineage(name)) {
     const dataset = pool.content.datasets[datasetName];
-    const granted = dataset ? grantedOn(dataset) : [];
+    const granted = dataset ? permissionsGrantedOn(dataset) : [];
     if (granted.length > 0) call.out(permissionsText(datasetName, granted, (id) => accountName(call, id)));
   }
   return 0;
@@ -86,7 +86,7 @@ function targetDatasets({ name, pool }: DatasetHandle, isRecursive: boolean): re
 function changePermissions(call: Invocation, isRemoving: boolean): number {
   const given = call.options();
   const request = parseAllowRequest(call, given, isRemoving);
-  const named = findNamed(call, request.dataset, FILESYSTEM_OR_VOLUME);
+  const named = findDatasetOrReport(call, request.dataset, FILESYSTEM_OR_VOLUME);
   if (!named) call.fail(`Failed to open dataset: ${request.dataset}`, FAILED);
   if (request.kind === undefined) return show(call, named);
   const isEverywhere = !given.has('l') && !given.has('d');

@@ -8,7 +8,7 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { missingParents, poolForNewDataset } from './new-name.ts';
-import { DATASETS, FILESYSTEM_OR_VOLUME, openNamed } from './open-dataset.ts';
+import { DATASETS, FILESYSTEM_OR_VOLUME, openDatasetOrExit } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
@@ -34,7 +34,7 @@ function clone(call: Invocation): number {
     },
   });
   const [source, target] = sourceAndTarget(call, given.operands);
-  const { dataset } = openNamed(call, source, ['snapshot']);
+  const { dataset } = openDatasetOrExit(call, source, ['snapshot']);
   const pool = poolForNewDataset(call, target);
   const what = `cannot create '${target}'`;
   const values = storedValues(call, props, { type: dataset.type, isCreating: true }, what);
@@ -58,7 +58,7 @@ function promote(call: Invocation): number {
   if (first?.startsWith('-') === true) call.usage(`invalid option '${first.charAt(1) || '\0'}'`);
   if (first === undefined) call.usage('missing clone filesystem argument');
   if (more.length > 0) call.usage('too many arguments');
-  const { pool } = openNamed(call, first, FILESYSTEM_OR_VOLUME);
+  const { pool } = openDatasetOrExit(call, first, FILESYSTEM_OR_VOLUME);
   const result = promoteClone(call.ctx, call.host, pool, first);
   if (!result.ok) call.fail(`cannot promote '${first}': ${refusalText(result.refusal)}`);
   logHistory(call, pool);
@@ -81,7 +81,7 @@ function rename(call: Invocation): number {
   if (given.has('r') && !source.includes('@')) {
     call.usage('source dataset for recursive rename must be a snapshot');
   }
-  const { pool, type } = openNamed(
+  const { pool, type } = openDatasetOrExit(
     call,
     source,
     given.has('u') ? ['filesystem'] : given.has('p') ? FILESYSTEM_OR_VOLUME : DATASETS,
@@ -104,7 +104,7 @@ function rename(call: Invocation): number {
 }
 
 function renameOneSnapshot(call: Invocation, source: string, target: string): number {
-  const { pool } = openNamed(call, source, ['snapshot']);
+  const { pool } = openDatasetOrExit(call, source, ['snapshot']);
   const [dataset] = source.split('@');
   const full = target.startsWith('@')
     ? `${dataset}${target}`

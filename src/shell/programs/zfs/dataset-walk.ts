@@ -4,7 +4,7 @@ import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
-import { findNamed } from './open-dataset.ts';
+import { findDatasetOrReport } from './open-dataset.ts';
 
 /** Options that select which objects `walkDatasets` visits. */
 export interface Walk {
@@ -17,7 +17,7 @@ export interface Walk {
 }
 
 /** Sorts names like strcmp(), with each dataset before its snapshots and snapshots by creation order. */
-export function compareNamed(a: DatasetHandle, b: DatasetHandle): number {
+export function compareDatasetNames(a: DatasetHandle, b: DatasetHandle): number {
   const [left = '', right = ''] = [a.name.split('@', 1)[0], b.name.split('@', 1)[0]];
   if (left !== right) return left < right ? -1 : 1;
   if (a.type !== 'snapshot') return b.type === 'snapshot' ? -1 : 0;
@@ -91,11 +91,14 @@ export function walkDatasets(
   walk: Walk,
 ): { readonly found: readonly DatasetHandle[]; readonly areAllThere: boolean } {
   const isAll = names.length === 0;
-  const starts = isAll ? roots(call) : names.map((name) => findNamed(call, name, namedTypes(walk)));
+  const starts = isAll ? roots(call) : names.map((name) => findDatasetOrReport(call, name, namedTypes(walk)));
   const known = starts.filter((start) => start !== undefined);
   const whole = isAll ? { ...walk, isRecursive: true } : walk;
   const byName = new Map(
     known.flatMap((start) => [...visit(whole, start, 0)]).map((named) => [named.name, named]),
   );
-  return { found: [...byName.values()].toSorted(compareNamed), areAllThere: known.length === starts.length };
+  return {
+    found: [...byName.values()].toSorted(compareDatasetNames),
+    areAllThere: known.length === starts.length,
+  };
 }

@@ -19,7 +19,7 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { busyMountCheck, datasetsUsedByGuests } from './busy.ts';
-import { DATASETS, FILESYSTEM_OR_VOLUME, lookUp, openNamed } from './open-dataset.ts';
+import { DATASETS, FILESYSTEM_OR_VOLUME, lookUpDataset, openDatasetOrExit } from './open-dataset.ts';
 
 /** The exit status that results from `return (-1)` in C. */
 const FAILED = 255;
@@ -28,7 +28,7 @@ function destroyOneBookmark(call: Invocation, given: ParsedArgs, name: string): 
   if (given.has('n')) call.fail('dryrun is not supported with bookmark', FAILED);
   if (given.has('d')) call.fail('defer destroy is not supported with bookmark', FAILED);
   if (given.has('r') || given.has('R')) call.fail('recursive is not supported with bookmark', FAILED);
-  const found = lookUp(call, name);
+  const found = lookUpDataset(call, name);
   if (found === undefined) call.fail(`bookmark '${name}' does not exist.`);
   destroyBookmark(call.ctx, call.host, found.pool, name);
   logHistory(call, found.pool);
@@ -48,10 +48,10 @@ function expandSnapshotRange({ dataset }: DatasetHandle, part: string): readonly
 /** Expands the list after `@` to full snapshot names. With `-r`, includes descendant datasets. */
 function listedSnapshots(call: Invocation, name: string, isRecursive: boolean): readonly string[] {
   const at = name.indexOf('@');
-  const root = openNamed(call, name.slice(0, at), FILESYSTEM_OR_VOLUME);
+  const root = openDatasetOrExit(call, name.slice(0, at), FILESYSTEM_OR_VOLUME);
   const datasets = isRecursive ? subtree(root.pool, root.name) : [root.name];
   return datasets.flatMap((each) => {
-    const found = lookUp(call, each);
+    const found = lookUpDataset(call, each);
     if (!found) return [];
     const meant = name
       .slice(at + 1)
@@ -104,7 +104,7 @@ function failWith(call: Invocation, what: string, refusal: DatasetRefusal, type:
 }
 
 function destroyListed(call: Invocation, given: ParsedArgs, name: string): number {
-  const { pool } = openNamed(call, name.slice(0, name.indexOf('@')), FILESYSTEM_OR_VOLUME);
+  const { pool } = openDatasetOrExit(call, name.slice(0, name.indexOf('@')), FILESYSTEM_OR_VOLUME);
   const names = listedSnapshots(call, name, given.has('r') || given.has('R'));
   if (names.length === 0) call.fail('could not find any snapshots to destroy; check snapshot names.');
   report(call, given, pool, names, true);
@@ -125,7 +125,7 @@ function destroy(call: Invocation): number {
   if (more.length > 0) call.usage('too many arguments');
   if (name.includes('@')) return destroyListed(call, given, name);
   if (name.includes('#')) return destroyOneBookmark(call, given, name);
-  const { pool, type } = openNamed(call, name, given.has('d') ? ['snapshot'] : DATASETS);
+  const { pool, type } = openDatasetOrExit(call, name, given.has('d') ? ['snapshot'] : DATASETS);
   const reach: DestroyScope = given.has('R') ? 'clones' : given.has('r') ? 'children' : 'alone';
   const refusal = destroyRefusal(pool, name, reach);
   if (refusal) failWith(call, name, refusal.refusal, type);

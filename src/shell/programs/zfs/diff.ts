@@ -7,7 +7,7 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
 import { changeLine } from './diff-text.ts';
-import { findNamed, openNamed } from './open-dataset.ts';
+import { findDatasetOrReport, openDatasetOrExit } from './open-dataset.ts';
 
 const UNCLEAR = 'Unable to determine which snapshots to compare: invalid name';
 
@@ -18,12 +18,12 @@ function parts(name: string): { readonly dataset: string; readonly snapshot: str
 
 /** A clone may be compared with its origin snapshot. Fails the command if `from` is not that origin. */
 function expectOrigin(call: Invocation, dataset: string, from: string): void {
-  const named = findNamed(call, dataset, ['filesystem']);
+  const named = findDatasetOrReport(call, dataset, ['filesystem']);
   const origin = named?.dataset.origin;
   // Upstream compares only as many characters as the snapshot's short name has (`strncmp(origin, fromsnap, fsnlen)`).
   const { length } = parts(from).snapshot;
   if (origin?.slice(0, length) === from.slice(0, length)) return;
-  if (origin !== undefined) findNamed(call, origin, ['filesystem']);
+  if (origin !== undefined) findDatasetOrReport(call, origin, ['filesystem']);
   call.fail('Not an earlier snapshot from the same fs: invalid name');
 }
 
@@ -67,9 +67,9 @@ function diff(call: Invocation): number {
   if (more.length > 0) call.usage('too many arguments');
   const full = from.startsWith('@') ? to : from;
   if (full === undefined) call.usage();
-  openNamed(call, parts(full).dataset, ['filesystem']);
+  openDatasetOrExit(call, parts(full).dataset, ['filesystem']);
   const compared = comparedBy(call, from, to);
-  const { pool } = openNamed(call, compared.dataset, ['filesystem']);
+  const { pool } = openDatasetOrExit(call, compared.dataset, ['filesystem']);
   const result = diffDataset(call.ctx, call.host, pool, compared);
   if (!result.ok) call.fail(diffRefusalText(result.refusal));
   const style = {

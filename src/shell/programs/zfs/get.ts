@@ -13,7 +13,7 @@ import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';
 import { jsonDataset } from './dataset-json.ts';
 import { walkDatasets } from './dataset-walk.ts';
-import { allColumns, readColumns, valueIn } from './property-columns.ts';
+import { allColumns, columnValue, readColumns } from './property-columns.ts';
 import { checkDepth, JSON_OPTIONS, readTypes, readWalk } from './walk-options.ts';
 
 const FIELDS: readonly Field[] = ['name', 'property', 'value', 'received', 'source'];
@@ -60,7 +60,7 @@ function rowsOf(
   isLiteral: boolean,
 ): readonly GetRow[] {
   return columns.flatMap((column) => {
-    const shown = valueIn(named, column, call);
+    const shown = columnValue(named, column, call);
     if (!shown && isAll) return [];
     const value = shown ? valueText(call, shown.value, isLiteral) : '-';
     const source = shown?.source ?? { kind: 'none' as const };

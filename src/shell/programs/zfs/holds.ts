@@ -10,20 +10,20 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { walkDatasets } from './dataset-walk.ts';
-import { FILESYSTEM_OR_VOLUME, findNamed, lookUp } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findDatasetOrReport, lookUpDataset } from './open-dataset.ts';
 
 /** The snapshot and, with `-r`, the snapshots of the same name in descendant datasets. */
 function targetSnapshots(call: Invocation, name: string, isRecursive: boolean): readonly string[] {
   const [dataset = '', short] = name.split('@');
-  const found = lookUp(call, dataset);
+  const found = lookUpDataset(call, dataset);
   if (!isRecursive || !found) return [name];
   return subtree(found.pool, dataset)
     .map((each) => `${each}@${short}`)
-    .filter((each) => lookUp(call, each) !== undefined);
+    .filter((each) => lookUpDataset(call, each) !== undefined);
 }
 
 function holdOne(call: Invocation, name: string, tag: string, isHolding: boolean): number {
-  const found = findNamed(call, name, ['snapshot']);
+  const found = findDatasetOrReport(call, name, ['snapshot']);
   if (!found) return 1;
   const act = isHolding ? holdSnapshot : releaseSnapshot;
   const result = act(call.ctx, call.host, found.pool, name, tag);
@@ -45,7 +45,7 @@ function holdOrRelease(call: Invocation, isHolding: boolean): number {
   const results = names.map((name) => {
     const at = name.indexOf('@');
     if (at < 0) call.err(`'${name}' is not a snapshot`);
-    if (at < 0 || findNamed(call, name.slice(0, at), FILESYSTEM_OR_VOLUME) === undefined) return 1;
+    if (at < 0 || findDatasetOrReport(call, name.slice(0, at), FILESYSTEM_OR_VOLUME) === undefined) return 1;
     const meant = targetSnapshots(call, name, given.has('r'));
     return Math.max(...meant.map((each) => holdOne(call, each, tag, isHolding)));
   });

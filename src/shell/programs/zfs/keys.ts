@@ -17,7 +17,7 @@ import type { Invocation } from '../openzfs/invocation.ts';
 import { walkDatasets } from './dataset-walk.ts';
 import { askForKey, encryptionRefusalText } from './key-material.ts';
 import { keyRefusalText, loadOneKey } from './load-key.ts';
-import { FILESYSTEM_OR_VOLUME, findNamed, lookUp } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findDatasetOrReport, lookUpDataset } from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
@@ -135,12 +135,12 @@ function* changeKey(call: Invocation): ProgramRun {
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage('Missing dataset argument');
   if (more.length > 0) call.usage('Too many arguments');
-  const named = findNamed(call, name, FILESYSTEM_OR_VOLUME);
+  const named = findDatasetOrReport(call, name, FILESYSTEM_OR_VOLUME);
   if (named === undefined) call.usage();
   if (given.has('l') && named.dataset.encryption?.isLoaded === false) {
     if (!(yield* loadOneKey(call, named, { isTest: false }))) return FAILED;
   }
-  const current = lookUp(call, name) ?? named;
+  const current = lookUpDataset(call, name) ?? named;
   const { encryption } = current.dataset;
   if (!encryption) return failKeyChange(call, 'Dataset not encrypted.');
   if (given.has('i')) inheritFromParent(call, current);

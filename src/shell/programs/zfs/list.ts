@@ -10,7 +10,7 @@ import { valueText } from '../openzfs/value-text.ts';
 import { jsonDataset } from './dataset-json.ts';
 import { walkDatasets } from './dataset-walk.ts';
 import { DATASETS, FILESYSTEM_OR_VOLUME } from './open-dataset.ts';
-import { allColumns, columnOf, readColumns, valueIn } from './property-columns.ts';
+import { allColumns, columnOf, columnValue, readColumns } from './property-columns.ts';
 import { type SortKey, sortDatasets } from './sort.ts';
 import { checkDepth, JSON_OPTIONS, readTypes, readWalk } from './walk-options.ts';
 
@@ -50,7 +50,7 @@ function printJson(
     const properties = columns
       .filter(({ name }) => name !== 'name')
       .map((column) => {
-        const shown = valueIn(named, column, call);
+        const shown = columnValue(named, column, call);
         const value = shown ? valueText(call, shown.value, asNumber) : '-';
         const source = shown?.source ?? { kind: 'none' as const };
         return [column.name, jsonProperty({ value, source }, asNumber)] as const;
@@ -70,7 +70,7 @@ function printTable(
   const isScripted = given.has('H');
   const rows = found.map((named) =>
     columns.map((column) => {
-      const shown = valueIn(named, column, call);
+      const shown = columnValue(named, column, call);
       return shown ? valueText(call, shown.value, isLiteral) : '-';
     }),
   );

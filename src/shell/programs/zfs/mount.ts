@@ -12,7 +12,7 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { busyMountCheck } from './busy.ts';
 import { loadKeysBelow, loadOneKey } from './load-key.ts';
-import { findNamed, openNamed } from './open-dataset.ts';
+import { findDatasetOrReport, openDatasetOrExit } from './open-dataset.ts';
 
 const PROTOCOLS = ['nfs', 'smb'];
 
@@ -37,7 +37,7 @@ function* mountSeveral(call: Invocation, given: ParsedArgs): ProgramRun {
   if (operands.length === 0 && given.has('R')) call.usage('no dataset provided');
   let exitCode = 0;
   for (const name of operands) {
-    const found = findNamed(call, name, ['filesystem']);
+    const found = findDatasetOrReport(call, name, ['filesystem']);
     if (found === undefined) call.usage();
     exitCode = Math.max(exitCode, yield* mountFrom(call, given, found.pool, name));
   }
@@ -72,7 +72,7 @@ function* mount(call: Invocation): ProgramRun {
     return listMounts(call);
   }
   if (more.length > 0) call.usage('too many arguments');
-  const named = openNamed(call, name, ['filesystem']);
+  const named = openDatasetOrExit(call, name, ['filesystem']);
   const { pool, dataset } = named;
   const asksForKey = given.has('l') && dataset.encryption?.isLoaded === false;
   if (asksForKey && !(yield* loadOneKey(call, named, { isTest: false }))) return 1;
@@ -106,7 +106,7 @@ function share(call: Invocation): number {
   }
   if (name === undefined) call.usage('missing filesystem argument (specify -a for all)');
   if (more.length > 0) call.usage('too many arguments');
-  rejectShared(openNamed(call, name, ['filesystem']).pool, name);
+  rejectShared(openDatasetOrExit(call, name, ['filesystem']).pool, name);
   call.fail(`cannot share '${name}': legacy share\nto share this filesystem set sharenfs property on`);
 }
 
@@ -123,13 +123,13 @@ function oneFilesystem(call: Invocation, operands: readonly string[]): string {
   const [name, ...more] = operands;
   if (name === undefined) call.usage('missing filesystem argument');
   if (more.length > 0) call.usage('too many arguments');
-  if (!name.startsWith('/')) openNamed(call, name, ['filesystem']);
+  if (!name.startsWith('/')) openDatasetOrExit(call, name, ['filesystem']);
   return name;
 }
 
 function unmountOne(call: Invocation, typed: string): number {
   const name = typed.startsWith('/') ? datasetAt(call, typed) : typed;
-  const { pool } = openNamed(call, name, ['filesystem']);
+  const { pool } = openDatasetOrExit(call, name, ['filesystem']);
   const result = unmountDataset(call.ctx, call.host, pool, name, busyMountCheck(call), false);
   if (result.ok) return 0;
   const { refusal } = result;

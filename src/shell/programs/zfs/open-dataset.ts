@@ -9,7 +9,7 @@ export const FILESYSTEM_OR_VOLUME: readonly NamedType[] = ['filesystem', 'volume
 export const DATASETS: readonly NamedType[] = ['filesystem', 'volume', 'snapshot'];
 
 /** Looks up a dataset, snapshot or bookmark. Returns undefined, without printing an error, if it does not exist. */
-export function lookUp(
+export function lookUpDataset(
   { ctx, host }: Pick<Invocation, 'ctx' | 'host'>,
   name: string,
 ): DatasetHandle | undefined {
@@ -30,12 +30,12 @@ export function lookUp(
 
 function notFoundText(call: Invocation, name: string): string {
   const [datasetName = ''] = name.split('#', 1);
-  const isBookmark = name.includes('#') && lookUp(call, datasetName) !== undefined;
+  const isBookmark = name.includes('#') && lookUpDataset(call, datasetName) !== undefined;
   return isBookmark ? 'no such pool or dataset' : 'dataset does not exist';
 }
 
 /** Looks up an object of one of the given types. Prints an error and returns undefined if there is none. */
-export function findNamed(
+export function findDatasetOrReport(
   call: Invocation,
   name: string,
   types: readonly NamedType[],
@@ -46,18 +46,18 @@ export function findNamed(
   };
   const problem = datasetNameProblem(name, types);
   if (problem) return refuse(nameProblemText(problem, 'dataset'));
-  const found = lookUp(call, name);
+  const found = lookUpDataset(call, name);
   if (found === undefined) return refuse(notFoundText(call, name));
   if (!types.includes(found.type)) return refuse('operation not applicable to datasets of this type');
   return found;
 }
 
 /** Like `findDatasetOrReport`, but ends the command if the object is not found. */
-export function openNamed(
+export function openDatasetOrExit(
   call: Invocation,
   name: string,
   types: readonly NamedType[],
   exitCode = 1,
 ): DatasetHandle {
-  return findNamed(call, name, types) ?? call.end(exitCode);
+  return findDatasetOrReport(call, name, types) ?? call.end(exitCode);
 }

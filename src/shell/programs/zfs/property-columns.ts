@@ -48,7 +48,7 @@ export function readColumns(call: Invocation, list: string): readonly Column[] |
 }
 
 /** A dataset's value for a column. `accounts` resolves user and group ids. */
-export function valueIn(
+export function columnValue(
   named: DatasetHandle,
   { name }: Column,
   accounts?: AccountContext,

@@ -7,12 +7,12 @@ import type { ProgramRun } from '../../types.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
-import { FILESYSTEM_OR_VOLUME, findNamed } from './open-dataset.ts';
+import { FILESYSTEM_OR_VOLUME, findDatasetOrReport } from './open-dataset.ts';
 import { type Assignments, addAssignment, addExclusion } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
 
 function abort(call: Invocation, name: string): number {
-  const named = findNamed(call, name, FILESYSTEM_OR_VOLUME);
+  const named = findDatasetOrReport(call, name, FILESYSTEM_OR_VOLUME);
   if (named === undefined) call.usage();
   if (named.dataset.resume === undefined) {
     call.fail(`'${name}' does not have any resumable receive state to abort`);

@@ -3,8 +3,13 @@ import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import { encodeRecords } from '../../../simulator/zfs/stream/encode.ts';
 import { type PackageRequest, planPackage } from '../../../simulator/zfs/stream/package.ts';
 import { readToken } from '../../../simulator/zfs/stream/read-token.ts';
-import { resumedSend } from '../../../simulator/zfs/stream/resume.ts';
-import { estimate, type SendJob, type SendSource, sendSnapshot } from '../../../simulator/zfs/stream/send.ts';
+import { resolveResumeToken } from '../../../simulator/zfs/stream/resume.ts';
+import {
+  estimateStreamBytes,
+  type SendJob,
+  type SendSource,
+  sendSnapshot,
+} from '../../../simulator/zfs/stream/send.ts';
 import type { SendRefusal } from '../../../simulator/zfs/stream/send-refusal.ts';
 import { resumeRefusalText, tokenLines, tokenProblemText } from '../../../simulator/zfs/texts/resume.ts';
 import {
@@ -18,7 +23,13 @@ import { syncPool } from '../../../simulator/zfs/txg.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
-import { DATASETS, FILESYSTEM_OR_VOLUME, findNamed, lookUp, openNamed } from './open-dataset.ts';
+import {
+  DATASETS,
+  FILESYSTEM_OR_VOLUME,
+  findDatasetOrReport,
+  lookUpDataset,
+  openDatasetOrExit,
+} from './open-dataset.ts';
 
 /** A stream to send, with the name of its incremental source for verbose output. */
 interface StreamToSend {
@@ -53,7 +64,7 @@ function printSizes(
   const isParsable = given.has('P');
   let total = 0;
   for (const { job, source } of streams) {
-    const bytes = estimate(pool, job) - already;
+    const bytes = estimateStreamBytes(pool, job) - already;
     total += bytes;
     printVerbose(call, given, streamLine(job.name, source, bytes, isParsable));
   }
@@ -91,20 +102,20 @@ function isBefore(call: Invocation, earlier: DatasetHandle, later: DatasetHandle
   }
   const { origin } = later.dataset;
   if (origin === undefined) return false;
-  const parent = lookUp(call, origin);
+  const parent = lookUpDataset(call, origin);
   return origin === earlier.name || (parent !== undefined && isBefore(call, earlier, parent));
 }
 
 function sourceFor(call: Invocation, name: string, to: DatasetHandle): SendSource {
   if (name.includes('@')) {
-    const from = findNamed(call, name, DATASETS) ?? call.end(1);
+    const from = findDatasetOrReport(call, name, DATASETS) ?? call.end(1);
     if (!isBefore(call, from, to) || from.type !== 'snapshot') {
       return failSend(call, { rule: 'send.not-earlier', name: to.name });
     }
     const isOrigin = name.split('@', 1)[0] !== to.name.split('@', 1)[0];
     return { ...from.snapshot, isOrigin };
   }
-  const mark = lookUp(call, name);
+  const mark = lookUpDataset(call, name);
   if (mark?.type !== 'bookmark') {
     return failSend(call, { rule: 'send.source-missing', name: to.name, source: name });
   }
@@ -139,7 +150,7 @@ function packageRequest(given: ParsedArgs, dataset: string, toSnapshot: string):
 
 /** Sends one snapshot, or the current state of a file system or volume. */
 export function sendSingle(call: Invocation, given: ParsedArgs, name: string): number {
-  const to = openNamed(call, name, DATASETS);
+  const to = openDatasetOrExit(call, name, DATASETS);
   if (to.pool.onDisk) syncPool(call.ctx, to.pool);
   const from = sourceName(call, given, name);
   const source = from === undefined ? undefined : sourceFor(call, from, to);
@@ -167,7 +178,7 @@ function checkPackageSource(call: Invocation, given: ParsedArgs, dataset: string
   if (at > 0 && typed.slice(0, at) !== dataset) call.usage('incremental source must be in same filesystem');
   const short = typed.slice(at + 1);
   if (/[@/]/.test(short)) call.usage('invalid incremental source');
-  openNamed(call, `${dataset}@${short}`, ['snapshot']);
+  openDatasetOrExit(call, `${dataset}@${short}`, ['snapshot']);
 }
 
 /** Sends a package of streams (`-R` or `-I`). */
@@ -175,9 +186,9 @@ export function sendPackage(call: Invocation, given: ParsedArgs, name: string): 
   const at = name.indexOf('@');
   if (at < 0) call.fail('Error: Unsupported flag with filesystem or bookmark.');
   const [dataset, snapshot] = [name.slice(0, at), name.slice(at + 1)];
-  const { pool } = openNamed(call, dataset, FILESYSTEM_OR_VOLUME);
+  const { pool } = openDatasetOrExit(call, dataset, FILESYSTEM_OR_VOLUME);
   checkPackageSource(call, given, dataset);
-  openNamed(call, name, ['snapshot']);
+  openDatasetOrExit(call, name, ['snapshot']);
   const planned = planPackage(pool, packageRequest(given, dataset, snapshot));
   if (!planned.ok) return failSend(call, planned.refusal);
   const { head, streams, warnings } = planned.plan;
@@ -200,7 +211,7 @@ export function resumeSend(call: Invocation, given: ParsedArgs, text: string): n
   const read = readToken(text);
   if (!read.ok) return call.fail(`cannot resume send: ${tokenProblemText(read.problem)}`);
   if (given.has('v')) for (const line of tokenLines(read.token)) printVerbose(call, given, `${line}\n`);
-  const found = resumedSend(importedPools(call.ctx.world, call.host), read.token);
+  const found = resolveResumeToken(importedPools(call.ctx.world, call.host), read.token);
   if (!found.ok) return call.fail(`cannot resume send: ${resumeRefusalText(found.refusal)}`);
   const { pool, job, source } = found.resumed;
   const outgoing = { job, ...(source === undefined ? {} : { source }) };

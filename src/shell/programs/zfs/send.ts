@@ -4,7 +4,7 @@ import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { failUnsimulated } from '../openzfs/unsimulated.ts';
-import { DATASETS, openNamed } from './open-dataset.ts';
+import { DATASETS, openDatasetOrExit } from './open-dataset.ts';
 import { resumeSend, sendPackage, sendSingle } from './send-streams.ts';
 
 const LONG = [
@@ -94,7 +94,7 @@ function send(call: Invocation): number {
   if (given.has('s') && !given.has('R')) {
     call.usage('skip-missing flag can only be used in conjunction with replicate');
   }
-  openNamed(call, name, DATASETS);
+  openDatasetOrExit(call, name, DATASETS);
   if (given.has('S') || given.has('d')) return failUnsimulated(call);
   return given.has('R') || given.has('I') ? sendPackage(call, given, name) : sendSingle(call, given, name);
 }

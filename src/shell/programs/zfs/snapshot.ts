@@ -8,7 +8,12 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { nameProblemText } from '../openzfs/name-text.ts';
-import { FILESYSTEM_OR_VOLUME, findNamed, lookUp, openNamed } from './open-dataset.ts';
+import {
+  FILESYSTEM_OR_VOLUME,
+  findDatasetOrReport,
+  lookUpDataset,
+  openDatasetOrExit,
+} from './open-dataset.ts';
 import { type Assignments, addAssignment } from './property-arguments.ts';
 
 function snapshot(call: Invocation): number {
@@ -21,7 +26,8 @@ function snapshot(call: Invocation): number {
   if (given.operands.length === 0) call.usage('missing snapshot argument');
   for (const name of given.operands) {
     const at = name.indexOf('@');
-    if (at < 0 || findNamed(call, name.slice(0, at), FILESYSTEM_OR_VOLUME) === undefined) call.usage();
+    if (at < 0 || findDatasetOrReport(call, name.slice(0, at), FILESYSTEM_OR_VOLUME) === undefined)
+      call.usage();
   }
   const names = [...new Set(given.operands.flatMap((name) => snapshotNames(call, name, given.has('r'))))];
   if (new Set(names.map((name) => name.split('@')[0])).size < names.length)
@@ -34,7 +40,7 @@ function snapshotNames(call: Invocation, name: string, isRecursive: boolean): re
   const problem = datasetNameProblem(name, ['snapshot']);
   if (problem) call.fail(`cannot create snapshot '${name}': ${nameProblemText(problem, 'dataset')}`);
   const [dataset = '', short = ''] = name.split('@');
-  const found = lookUp(call, dataset);
+  const found = lookUpDataset(call, dataset);
   if (!isRecursive || !found) return [name];
   return subtree(found.pool, dataset).map((each) => `${each}@${short}`);
 }
@@ -49,7 +55,7 @@ function take(
   isSingle: boolean,
   properties: Readonly<Record<string, string>>,
 ): number {
-  const pool = lookUp(call, names[0]?.split('@')[0] ?? '')?.pool;
+  const pool = lookUpDataset(call, names[0]?.split('@')[0] ?? '')?.pool;
   if (!pool) return 1;
   const result = takeSnapshots(call.ctx, call.host, pool, names, properties);
   if (!result.ok) {
@@ -75,7 +81,7 @@ function rollback(call: Invocation): number {
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage('missing dataset argument');
   if (more.length > 0) call.usage('too many arguments');
-  const { pool } = openNamed(call, name, ['snapshot']);
+  const { pool } = openDatasetOrExit(call, name, ['snapshot']);
   const result = rollBack(call.ctx, call.host, pool, name, given.has('r') || given.has('R'));
   if (!result.ok) {
     const { refusal } = result;
@@ -125,7 +131,7 @@ function bookmark(call: Invocation): number {
   if (!name.includes('#')) call.usage(`invalid bookmark name '${name}': must contain a '#'`);
   const [from, to] = fullNames(call, source, name);
   const type = /[@#]/.exec(from)?.[0] === '@' ? 'snapshot' : 'bookmark';
-  const found = findNamed(call, from, [type]);
+  const found = findDatasetOrReport(call, from, [type]);
   if (found === undefined) call.usage();
   const result = addBookmark(call.ctx, call.host, found.pool, from, to.split('#')[1] ?? '');
   if (!result.ok) call.fail(`cannot create bookmark '${to}': ${refusalText(result.refusal)}`);

@@ -2,8 +2,8 @@
 import { findDatasetProperty } from '../../../simulator/zfs/dataset-properties.ts';
 import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
 import type { PlainValue } from '../../../simulator/zfs/views/plain-value.ts';
-import { compareNamed } from './dataset-walk.ts';
-import { columnOf, valueIn } from './property-columns.ts';
+import { compareDatasetNames } from './dataset-walk.ts';
+import { columnOf, columnValue } from './property-columns.ts';
 
 export interface SortKey {
   readonly property: string;
@@ -42,9 +42,9 @@ function compareValues(property: string, a: PlainValue, b: PlainValue): number {
 
 /** Compares two objects by one sort key. Objects without the property come last in either direction. */
 function compareBy({ property, isReverse }: SortKey, a: DatasetHandle, b: DatasetHandle): number {
-  if (property === 'name') return isReverse ? -compareNamed(a, b) : compareNamed(a, b);
+  if (property === 'name') return isReverse ? -compareDatasetNames(a, b) : compareDatasetNames(a, b);
   const column = columnOf(property);
-  const [left, right] = [column && valueIn(a, column)?.value, column && valueIn(b, column)?.value];
+  const [left, right] = [column && columnValue(a, column)?.value, column && columnValue(b, column)?.value];
   if (left === undefined || right === undefined) return (left ? 0 : 1) - (right ? 0 : 1);
   const order = compareValues(property, left, right);
   return isReverse ? -order : order;
@@ -60,6 +60,6 @@ export function sortDatasets(
       const order = compareBy(key, a, b);
       if (order !== 0) return order;
     }
-    return compareNamed(a, b);
+    return compareDatasetNames(a, b);
   });
 }

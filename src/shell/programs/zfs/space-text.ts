@@ -10,7 +10,7 @@ export interface SpaceRow extends OwnerSpace {
   readonly kind: OwnerKind;
 }
 
-export interface SpaceKey {
+export interface SpaceSortKey {
   /** The field to sort by. Any property is accepted, but only type, name, used and quota affect the order. */
   readonly field: string;
   readonly isReverse: boolean;
@@ -41,7 +41,7 @@ function compareBy(field: string, a: SpaceRow, b: SpaceRow): number {
 }
 
 /** Sorts by the given keys, then by type and name. */
-export function sortedRows(rows: readonly SpaceRow[], keys: readonly SpaceKey[]): readonly SpaceRow[] {
+export function sortedRows(rows: readonly SpaceRow[], keys: readonly SpaceSortKey[]): readonly SpaceRow[] {
   const all = [...keys, { field: 'type', isReverse: false }, { field: 'name', isReverse: false }];
   return rows.toSorted((a, b) => {
     for (const { field, isReverse } of all) {

@@ -9,7 +9,7 @@ import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { accountId } from './accounts.ts';
-import { openNamed } from './open-dataset.ts';
+import { openDatasetOrExit } from './open-dataset.ts';
 import { isKnownProperty } from './property-columns.ts';
 import { FIELDS, type Field, type SpaceRow, sortedRows, spaceTable } from './space-text.ts';
 
@@ -39,14 +39,14 @@ function readList<T extends string>(
 /** Opens a dataset by name or by a path inside it (`zfs_path_to_zhandle()`). */
 function openTarget(call: Invocation, target: string): DatasetHandle {
   if (!target.startsWith('/') && !target.startsWith('./')) {
-    return openNamed(call, target, ['filesystem', 'snapshot']);
+    return openDatasetOrExit(call, target, ['filesystem', 'snapshot']);
   }
   const real = realPath(call.process, target);
   if (!real.ok) call.fail(`cannot open '${target}': ${strerror(real.errno)}`);
   const mount = mountAt(call.ctx.world, call.host, real.value)?.mount;
   if (!mount) call.fail(`'${target}': not a ZFS filesystem`);
   const name = mount.snapshot === undefined ? mount.dataset : `${mount.dataset}@${mount.snapshot}`;
-  return openNamed(call, name, ['filesystem', 'snapshot']);
+  return openDatasetOrExit(call, name, ['filesystem', 'snapshot']);
 }
 
 function rowsOf(

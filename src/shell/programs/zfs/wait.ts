@@ -4,7 +4,7 @@ import type { Subcommand } from '../openzfs/declaration.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
 import { findPool } from '../openzfs/open-pool.ts';
 import { failUnsimulated } from '../openzfs/unsimulated.ts';
-import { openNamed } from './open-dataset.ts';
+import { openDatasetOrExit } from './open-dataset.ts';
 
 function wait(call: Invocation): number {
   const given = call.options({
@@ -16,7 +16,7 @@ function wait(call: Invocation): number {
   const [name, ...more] = given.operands;
   if (name === undefined) call.usage("missing 'filesystem' argument");
   if (more.length > 0) call.usage('too many arguments');
-  openNamed(call, name, ['filesystem']);
+  openDatasetOrExit(call, name, ['filesystem']);
   // Deleted files are freed in the same transaction group, so there is never anything to wait for.
   return 0;
 }
@@ -54,7 +54,7 @@ function zone(call: Invocation): number {
   const [file, name, ...more] = call.args;
   if (file === undefined || name === undefined) call.usage('missing argument(s)');
   if (more.length > 0) call.usage('too many arguments');
-  openNamed(call, name, ['filesystem']);
+  openDatasetOrExit(call, name, ['filesystem']);
   return failUnsimulated(call);
 }
 

@@ -1,6 +1,6 @@
 import { withoutEncryption } from '../../../simulator/zfs/dataset/encryption.ts';
 import { mountDataset } from '../../../simulator/zfs/dataset/mount.ts';
-import { newFeatures, wantedFeatures } from '../../../simulator/zfs/features.ts';
+import { compatibleFeatures, newFeatures } from '../../../simulator/zfs/features.ts';
 import { poolNameProblem } from '../../../simulator/zfs/names.ts';
 import { createPool as makePool } from '../../../simulator/zfs/pool/create.ts';
 import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
@@ -156,7 +156,7 @@ function* execute(call: Invocation, request: CreateRequest, specs: readonly Vdev
   if (request.mountpoint !== undefined) rootProperties.mountpoint = request.mountpoint;
   const rootEncryption = yield* askForEncryption(call, name, undefined, rootProperties);
   const version = call.ctx.world.zfs[call.host]?.version ?? '2.4';
-  const wanted = wantedFeatures(
+  const wanted = compatibleFeatures(
     version,
     request.enablesFeatures ? (properties.compatibility ?? 'off') : 'legacy',
   );

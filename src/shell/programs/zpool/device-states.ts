@@ -15,7 +15,7 @@ import { vdevHealth } from '../../../simulator/zfs/vdev/state.ts';
 import type { VdevState } from '../../../simulator/zfs/vdev/types.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { forLoggedPools, logHistory } from '../openzfs/history.ts';
+import { forEachPoolWithHistory, logHistory } from '../openzfs/history.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { findPool, openPool } from '../openzfs/open-pool.ts';
 import { FAILED_REQUEST, reasonText } from './refusal-text.ts';
@@ -187,7 +187,7 @@ export const reopen: Subcommand = {
   options: { short: 'n' },
   operands: ['pool'],
   run: (call) =>
-    syncProgram(() => forLoggedPools(call, call.options().operands, (pool) => reopenOne(call, pool))),
+    syncProgram(() => forEachPoolWithHistory(call, call.options().operands, (pool) => reopenOne(call, pool))),
 };
 
 /** The largest unsigned 64-bit value. */

@@ -14,7 +14,7 @@ import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { jsonText, outputVersion } from '../openzfs/json.ts';
 import { jsonProperty } from '../openzfs/property-json.ts';
 import { valueText } from '../openzfs/value-text.ts';
-import { allPoolColumns, poolValueIn, readPoolColumns } from './pool-columns.ts';
+import { allPoolColumns, poolColumnValue, readPoolColumns } from './pool-columns.ts';
 import { jsonPool, jsonVdev } from './pool-json.ts';
 
 const FIELDS: readonly Field[] = ['name', 'property', 'value', 'source'];
@@ -68,7 +68,7 @@ function poolRows(
   isLiteral: boolean,
 ): readonly GetRow[] {
   return columns.flatMap((column) => {
-    const shown = poolValueIn(pool, column);
+    const shown = poolColumnValue(pool, column);
     if (!shown) return [];
     const value = valueText(call, shown.value, isLiteral);
     return [{ name: pool.name, property: column.name, value, source: shown.source }];

@@ -12,7 +12,7 @@ import { repeatListing } from '../openzfs/repeat.ts';
 import { checkTimestamp, timestampLine } from '../openzfs/timestamp.ts';
 import { valueText } from '../openzfs/value-text.ts';
 import { vdevRows } from './list-text.ts';
-import { allPoolColumns, poolValueIn, readPoolColumns } from './pool-columns.ts';
+import { allPoolColumns, poolColumnValue, readPoolColumns } from './pool-columns.ts';
 import { jsonPool } from './pool-json.ts';
 import { jsonVdevList } from './vdev-json.ts';
 import { labelFor, nameWidth } from './vdev-label.ts';
@@ -31,7 +31,7 @@ function valuesOf(
   isLiteral: boolean,
 ): readonly string[] {
   return columns.map((column) => {
-    const shown = poolValueIn(pool, column);
+    const shown = poolColumnValue(pool, column);
     return shown ? valueText(call, shown.value, isLiteral) : '-';
   });
 }
@@ -47,7 +47,7 @@ function printJson(
     const properties = columns
       .filter(({ name }) => name !== 'name')
       .map((column) => {
-        const shown = poolValueIn(pool, column);
+        const shown = poolColumnValue(pool, column);
         const value = shown ? valueText(call, shown.value, asNumber || given.has('p')) : '-';
         const source = shown?.source ?? { kind: 'none' as const };
         return [column.name, jsonProperty({ value, source }, asNumber)] as const;

@@ -47,7 +47,7 @@ export function allPoolColumns(
   return [...native.map(({ name }) => name), ...features, ...own].flatMap((name) => poolColumn(name) ?? []);
 }
 
-export function poolValueIn(pool: Pool, { name }: Pick<Column, 'name'>): SourcedValue | undefined {
+export function poolColumnValue(pool: Pool, { name }: Pick<Column, 'name'>): SourcedValue | undefined {
   const known = findPoolProperty(name);
   return known ? poolValue(pool, known) : nonNativePoolValue(pool, name);
 }

@@ -8,7 +8,7 @@ import {
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
-import { forLoggedPools } from '../openzfs/history.ts';
+import { forEachPoolWithHistory } from '../openzfs/history.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { selectPools } from '../openzfs/open-pool.ts';
 import { actAndWait, type PoolWaitRequest } from './waiting.ts';
@@ -86,7 +86,7 @@ function scrubOne(call: Invocation, given: ParsedArgs, pool: Pool): number {
 
 function scrubAll(call: Invocation): PoolWaitRequest {
   const given = parseScrubOptions(call);
-  const exitCode = forLoggedPools(call, given.operands, (pool) => scrubOne(call, given, pool));
+  const exitCode = forEachPoolWithHistory(call, given.operands, (pool) => scrubOne(call, given, pool));
   if (!given.has('w') || exitCode !== 0) return { exitCode, pools: [], activities: [] };
   const { pools } = selectPools(call, given.operands);
   return { exitCode, pools: pools.map(({ guid }) => guid), activities: ['scrub'] };
@@ -108,7 +108,7 @@ export const scrub: Subcommand = {
 function restartResilver(call: Invocation): number {
   const { operands } = call.options();
   if (operands.length === 0) call.usage('missing pool name argument');
-  return forLoggedPools(call, operands, (pool) => {
+  return forEachPoolWithHistory(call, operands, (pool) => {
     resilverIfNeeded(call.ctx, call.host, pool);
     return 0;
   });

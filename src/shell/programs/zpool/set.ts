@@ -1,5 +1,5 @@
 /** `zpool set`. */
-import { wantedFeatures, withEnabledFeatures } from '../../../simulator/zfs/features.ts';
+import { compatibleFeatures, withEnabledFeatures } from '../../../simulator/zfs/features.ts';
 import { writeCacheFile } from '../../../simulator/zfs/pool/cache-file.ts';
 import { parsePoolProperty } from '../../../simulator/zfs/pool-property-value.ts';
 import { poolByName } from '../../../simulator/zfs/pool-state.ts';
@@ -17,7 +17,7 @@ import { poolValueProblemText } from './property-text.ts';
 const INVALID = 22;
 
 function warnOfCompatibility(call: Invocation, pool: Pool, compatibility: string): void {
-  const wanted = wantedFeatures(call.ctx.world.zfs[call.host]?.version ?? '2.4', compatibility);
+  const wanted = compatibleFeatures(call.ctx.world.zfs[call.host]?.version ?? '2.4', compatibility);
   const hasMore = Object.entries(pool.features).some(
     ([name, state]) => state !== 'disabled' && !wanted.has(name),
   );
@@ -28,7 +28,7 @@ function warnOfCompatibility(call: Invocation, pool: Pool, compatibility: string
 
 function enableFeature(call: Invocation, pool: Pool, feature: string): void {
   const version = call.ctx.world.zfs[call.host]?.version ?? '2.4';
-  if (!wantedFeatures(version, pool.properties.compatibility ?? 'off').has(feature)) {
+  if (!compatibleFeatures(version, pool.properties.compatibility ?? 'off').has(feature)) {
     call.fail(
       `Error: cannot enable feature '${feature}' on pool '${pool.name}'\n` +
         "as it is not specified in this pool's current compatibility set.\n" +

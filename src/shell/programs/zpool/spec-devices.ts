@@ -6,7 +6,7 @@ import { resolveVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts
 import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import { statFile } from '../../files.ts';
 import type { Invocation } from '../openzfs/invocation.ts';
-import { specText } from './spec-text.ts';
+import { specErrorText } from './spec-text.ts';
 
 /** Directories below /dev that a short name is looked up in, in this order. */
 const SEARCHED = [
@@ -48,5 +48,5 @@ function findDevice(call: Invocation, word: string): DeviceSpec {
 /** Parses a vdev specification. Ends the command if it is invalid. */
 export function readVdevSpecs(call: Invocation, words: readonly string[]): readonly VdevSpec[] {
   const read = resolveVdevSpecs(words, (word) => findDevice(call, word));
-  return read.ok ? read.groups : call.fail(specText(read.refusal));
+  return read.ok ? read.groups : call.fail(specErrorText(read.refusal));
 }

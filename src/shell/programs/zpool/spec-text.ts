@@ -6,7 +6,7 @@ import type { ReplicationRefusal } from '../../../simulator/zfs/vdev/replication
 const INVALID = 'invalid vdev specification';
 
 /** The message for an error that `-f` cannot override, without a final line feed. */
-export function specText(refusal: SpecRefusal): string {
+export function specErrorText(refusal: SpecRefusal): string {
   switch (refusal.rule) {
     case 'spec.too-few-devices':
       return `${INVALID}: ${refusal.word} requires at least ${refusal.least} devices`;

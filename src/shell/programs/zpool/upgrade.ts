@@ -1,9 +1,9 @@
 /** `zpool upgrade`. */
 import {
+  compatibleFeatures,
   type FeatureStates,
   featuresOf,
   isEnabled,
-  wantedFeatures,
   withEnabledFeatures,
 } from '../../../simulator/zfs/features.ts';
 import type { Feature } from '../../../simulator/zfs/features-table.ts';
@@ -36,7 +36,7 @@ function lackingFeatures(call: Invocation, features: FeatureStates): readonly Fe
 /** The features that an upgrade enables: those that the pool lacks and its `compatibility` allows. */
 function upgradable(call: Invocation, pool: Pool): readonly string[] {
   const version = call.ctx.world.zfs[call.host]?.version ?? '2.4';
-  const wanted = wantedFeatures(version, pool.properties.compatibility ?? 'off');
+  const wanted = compatibleFeatures(version, pool.properties.compatibility ?? 'off');
   return lackingFeatures(call, pool.features)
     .filter(({ name, isNotUpgraded }) => isNotUpgraded !== true && wanted.has(name))
     .map(({ name }) => name);

@@ -1,5 +1,5 @@
 /** Builtins about jobs: `jobs`, `fg`, `bg`, `wait`, `kill`. */
-import { begin, enterFrame, type FrameSlot, restoredFrame, waitIn } from '../../frames.ts';
+import { beginFrame, enterFrame, type FrameSlot, restoredFrame, waitIn } from '../../frames.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { ProgramRun } from '../../types.ts';
 import type { Job } from '../jobs.ts';
@@ -67,7 +67,7 @@ function* foreground(shell: Shell, args: readonly string[]): ProgramRun {
     shell.streams.stdout.write(`${job.source}\n`);
     resumeJob(shell, job, true);
   }
-  const frame = saved ?? begin<'foreground'>(shell, { kind: 'foreground', pid: job.pid });
+  const frame = saved ?? beginFrame<'foreground'>(shell, { kind: 'foreground', pid: job.pid });
   yield waitIn(frame, {
     for: 'condition' as const,
     isJoin: true,

@@ -1,7 +1,7 @@
 /** Builtins that set, show and unset variables and aliases. */
 
 import { exportVariable, getVariable, setVariable, unsetVariable } from '../../environment.ts';
-import { evaluateSource } from '../../language/expansion.ts';
+import { expandAndEvaluate } from '../../language/expansion.ts';
 import { syncProgram } from '../../sync-program.ts';
 import { expansionContextOf } from '../expansion-context.ts';
 import { type Builtin, printError, type Shell } from '../shell.ts';
@@ -180,7 +180,7 @@ export const variableBuiltins: readonly Builtin[] = [
     name: 'let',
     *run(shell, args) {
       let value = 0n;
-      for (const arg of args) value = yield* evaluateSource(expansionContextOf(shell), arg);
+      for (const arg of args) value = yield* expandAndEvaluate(expansionContextOf(shell), arg);
       return value === 0n ? 1 : 0;
     },
   },

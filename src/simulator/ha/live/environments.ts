@@ -87,7 +87,7 @@ function report<W extends HaWorld, K extends HaMessageType>(
 function acquire<W extends HaWorld>(daemonContext: DaemonContext<W>, lock: string): boolean {
   const outcome = holdLock(daemonContext.ctx, daemonContext.host, daemonContext.daemon, lock);
   if (typeof outcome === 'string') return outcome === 'renewed';
-  if (!outcome.isTaken) report(daemonContext, 'lock-lost', { lock, reason: outcome.lostFor });
+  if (!outcome.isTaken) report(daemonContext, 'lock-lost', { lock, reason: outcome.reason });
   else {
     const sinceMs = outcome.abandonedAtMs;
     const wait = sinceMs === undefined ? undefined : ({ for: 'lock-lifetime', sinceMs } as const);

@@ -16,7 +16,7 @@ export type LockOutcome =
   | 'renewed'
   | 'refused'
   | ({ readonly isTaken: true } & TakenLock)
-  | { readonly isTaken: false; readonly lostFor: string };
+  | { readonly isTaken: false; readonly reason: string };
 
 /**
  * Acquires or renews a lock. Renewal is also tried for a lost lock that cannot have expired yet, so a brief loss of
@@ -40,7 +40,7 @@ export function holdLock<W extends HaWorld>(
   if (!wasHeld) return 'refused';
   return {
     isTaken: false,
-    lostFor: isRecent ? 'cfs lock update failed - Permission denied' : "can't get cfs lock",
+    reason: isRecent ? 'cfs lock update failed - Permission denied' : "can't get cfs lock",
   };
 }
 

@@ -3,7 +3,12 @@
  * `activating` until the task ends.
  */
 import { runningGuest } from '../../guests/lifecycle.ts';
-import { BACKUP_BUSY, isBackupRunning, removeBackupLocks, startUnlockedGuest } from '../../guests/locks.ts';
+import {
+  BACKUP_BUSY_MESSAGE,
+  isBackupRunning,
+  removeBackupLocks,
+  startUnlockedGuest,
+} from '../../guests/locks.ts';
 import { startupOf } from '../../guests/startup.ts';
 import { guestRefusalText } from '../../guests/texts.ts';
 import type { Vmid } from '../../guests/types.ts';
@@ -88,7 +93,7 @@ function startOne<W extends HaWorld>(
 /** Removes the backup locks and returns the guests with `onboot` set. Requires quorum. */
 function prepare<W extends HaWorld>(ctx: Context<W>, host: string, task: BulkTask): Vmid[] {
   if (isBackupRunning(ctx.world, host))
-    for (const line of BACKUP_BUSY.split('\n')) logBulkTask(ctx, host, task, line);
+    for (const line of BACKUP_BUSY_MESSAGE.split('\n')) logBulkTask(ctx, host, task, line);
   else {
     for (const text of removeBackupLocks(ctx, host)) {
       logTask(ctx, host, task.upid, text);

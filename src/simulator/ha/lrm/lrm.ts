@@ -8,7 +8,7 @@ import { hasServiceToFence, servicesOn } from '../service-index.ts';
 import { agentLock, isActiveState, type LrmStateName, type ManagerStatus } from '../types.ts';
 import { dropOldResults, queueCommands, runJobs } from './jobs.ts';
 import type { LrmState } from './state.ts';
-import { tryPublish } from './status.ts';
+import { tryPublishLrmStatus } from './status.ts';
 
 /** The number of rounds without a service after which the LRM releases its lock. */
 const IDLE_ROUNDS = 60;
@@ -179,7 +179,7 @@ function workActive(lrm: LrmState, env: LrmEnvironment): boolean {
   const isEnding = lrm.shutdown !== undefined;
   const hasEnded = isEnding && attempt(env, () => continueShutdown(lrm, env), false);
   if (!isEnding) attempt(env, () => manageServices(lrm, env), undefined);
-  tryPublish(lrm, env);
+  tryPublishLrmStatus(lrm, env);
   return !hasEnded;
 }
 
@@ -187,7 +187,7 @@ function workInMaintenance(lrm: LrmState, env: LrmEnvironment): boolean {
   const isEmpty = activeServices(lrm, env.node) === 0 && !hasJobs(lrm);
   if (isEmpty) releaseLockAndWatchdog(lrm, env);
   else attempt(env, () => manageServices(lrm, env), undefined);
-  tryPublish(lrm, env);
+  tryPublishLrmStatus(lrm, env);
   return !(isEmpty && lrm.shutdown !== undefined);
 }
 
@@ -229,7 +229,7 @@ export function iterateLrm(lrm: LrmState, env: LrmEnvironment): boolean {
       return workWithoutLock(lrm, env);
     case 'wait_for_agent_lock':
       if (lrm.shutdown !== undefined) return false;
-      tryPublish(lrm, env);
+      tryPublishLrmStatus(lrm, env);
       return true;
   }
 }

@@ -7,7 +7,7 @@ import type { LrmEnvironment } from '../environment.ts';
 import type { NodeShutdown, ShutdownPolicy } from '../messages.ts';
 import { queueStops } from './jobs.ts';
 import type { LrmState } from './state.ts';
-import { publish } from './status.ts';
+import { publishLrmStatus } from './status.ts';
 
 const POLICIES: Readonly<Record<ShutdownPolicy, true>> = {
   conditional: true,
@@ -69,7 +69,7 @@ function publishNow(lrm: LrmState, env: LrmEnvironment): void {
     return;
   }
   try {
-    publish(lrm, env);
+    publishLrmStatus(lrm, env);
   } catch (error) {
     env.report('lrm-status-unwritable', { reason: accessFailure(error) });
   }

@@ -7,15 +7,15 @@ import type { LrmState } from './state.ts';
  * Writes the LRM's state, mode and results with the current time.
  * @throws ClusterFileError
  */
-export function publish(lrm: LrmState, env: LrmEnvironment): void {
+export function publishLrmStatus(lrm: LrmState, env: LrmEnvironment): void {
   const { status, mode, results } = lrm;
   env.writeLrmStatus({ state: status, mode, results, timestamp: env.nowS() });
 }
 
 /** Writes the status; a failure is reported and tried again in the next round. */
-export function tryPublish(lrm: LrmState, env: LrmEnvironment): void {
+export function tryPublishLrmStatus(lrm: LrmState, env: LrmEnvironment): void {
   try {
-    publish(lrm, env);
+    publishLrmStatus(lrm, env);
   } catch (error) {
     env.report('lrm-status-unwritable', { reason: accessFailure(error) });
   }

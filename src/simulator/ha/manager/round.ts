@@ -45,7 +45,7 @@ function copyService({ ...copy }: ServiceStatus): ServiceStatus {
   return copy;
 }
 
-function mapped<T>(record: Readonly<Record<string, T>>, copy: (value: T) => T): Record<string, T> {
+function mapValues<T>(record: Readonly<Record<string, T>>, copy: (value: T) => T): Record<string, T> {
   const copies: Record<string, T> = {};
   for (const key in record) {
     const value = record[key];
@@ -57,11 +57,11 @@ function mapped<T>(record: Readonly<Record<string, T>>, copy: (value: T) => T): 
 /** Deep-copies a status. A missing `node_status` or `service_status` becomes empty. */
 export function copyStatus({ ...copy }: Partial<ManagerStatus>): ManagerStatus {
   const { node_status = {}, service_status = {}, node_request, disarm } = copy;
-  if (node_request !== undefined) copy.node_request = mapped(node_request, (request) => ({ ...request }));
+  if (node_request !== undefined) copy.node_request = mapValues(node_request, (request) => ({ ...request }));
   if (disarm !== undefined) copy.disarm = { ...disarm };
   return Object.assign(copy, {
     node_status: { ...node_status },
-    service_status: mapped(service_status, copyService),
+    service_status: mapValues(service_status, copyService),
   });
 }
 

@@ -4,7 +4,7 @@ import { infeasibleRules } from './check.ts';
 import type { CompiledRules, DroppedRule, NodeAffinity, NodeAffinityRule, Rule } from './types.ts';
 
 /** Merges sets that share a member. */
-function merged(sets: readonly (readonly Sid[])[]): Sid[][] {
+function mergeOverlapping(sets: readonly (readonly Sid[])[]): Sid[][] {
   const bundles: Set<Sid>[] = [];
   for (const set of sets) {
     const touching = bundles.filter((bundle) => set.some((sid) => bundle.has(sid)));
@@ -69,7 +69,7 @@ export function compileRules(
     left.flatMap((rule) =>
       rule.type === 'resource-affinity' && rule.affinity === affinity ? [rule.resources] : [],
     );
-  const together = othersOf(merged(setsOf('positive')));
+  const together = othersOf(mergeOverlapping(setsOf('positive')));
   return {
     compiled: {
       nodeAffinity: nodeAffinities(

@@ -1,6 +1,6 @@
 /** Reads `rules.cfg` and `groups.cfg`. */
 import { memoize } from '../../kernel/memoize.ts';
-import { isSet, readList, readSections, type Section } from '../../pmxcfs/section-config.ts';
+import { isTrueValue, readList, readSections, type Section } from '../../pmxcfs/section-config.ts';
 import type { Group, NodeAffinityRule, ResourceAffinityRule, Rule } from './types.ts';
 
 function readNodes(text: string | undefined): Record<string, number> {
@@ -15,7 +15,7 @@ function readNodes(text: string | undefined): Record<string, number> {
 function common({ id, properties }: Section): Pick<Rule, 'id' | 'resources' | 'isDisabled' | 'comment'> {
   const { comment } = properties;
   const resources = readList(properties.resources).sort();
-  const isDisabled = isSet(properties.disable);
+  const isDisabled = isTrueValue(properties.disable);
   return comment === undefined ? { id, resources, isDisabled } : { id, resources, isDisabled, comment };
 }
 
@@ -25,7 +25,7 @@ function nodeAffinity(section: Section): NodeAffinityRule {
     ...common(section),
     type: 'node-affinity',
     nodes: readNodes(properties.nodes),
-    isStrict: isSet(properties.strict),
+    isStrict: isTrueValue(properties.strict),
   };
 }
 
@@ -49,7 +49,7 @@ export const readGroups = memoize((text): readonly Group[] =>
     .map(({ id, properties }) => ({
       id,
       nodes: readNodes(properties.nodes),
-      isRestricted: isSet(properties.restricted),
-      hasNoFailback: isSet(properties.nofailback),
+      isRestricted: isTrueValue(properties.restricted),
+      hasNoFailback: isTrueValue(properties.nofailback),
     })),
 );

@@ -3,7 +3,7 @@
 import type { Disk } from '../../hardware/types.ts';
 import type { FailedRequest } from '../events.ts';
 import { kernelLine, type LogLine, PRIORITY } from '../log-line.ts';
-import { release } from '../release.ts';
+import { kernelReleaseOf } from '../release.ts';
 import type { OsHost } from '../types.ts';
 import { SECTOR } from './block-devices.ts';
 
@@ -60,7 +60,7 @@ export function diskLostLines(disk: Disk): LogLine[] {
 
 /** The block layer's line for an I/O error. */
 export function ioErrorLine(os: OsHost | undefined, { disk, type, offsetBytes }: FailedRequest): LogLine {
-  const prefix = release(os).release.startsWith('5.') ? 'blk_update_request: ' : '';
+  const prefix = kernelReleaseOf(os).release.startsWith('5.') ? 'blk_update_request: ' : '';
   const operation = type === 'read' ? '0x0:(READ)' : '0x1:(WRITE)';
   const place = `dev ${disk}, sector ${Math.floor(offsetBytes / SECTOR)}`;
   return kernelLine(

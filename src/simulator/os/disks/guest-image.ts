@@ -71,7 +71,7 @@ function withWritten(
 }
 
 /** Applies the guest's writes up to now. Returns the new content and the updated writer. */
-export function writtenUntilNow<Writer extends GuestWorkload>(
+export function applyGuestWrites<Writer extends GuestWorkload>(
   world: KernelWorld,
   content: string,
   writer: Writer,
@@ -121,7 +121,7 @@ export function catchUpImage(ctx: Context<OsWorld>, host: string, path: string):
   const writer = images?.[path];
   const before = ctx.world.os[host]?.files[path]?.content;
   if (!images || !writer || before === undefined) return;
-  const now = writtenUntilNow(ctx.world, before, writer);
+  const now = applyGuestWrites(ctx.world, before, writer);
   images[path] = now.writer;
   replaceContent(ctx, host, path, now.content);
 }

@@ -83,7 +83,7 @@ export function findPartition({ partitions }: PartitionDraft, number: number): P
 }
 
 /** The draft with one partition changed; undefined when there is none of this number. */
-export function withChanged(
+export function withChangedPartition(
   draft: PartitionDraft,
   number: number,
   change: Partial<Pick<Partition, 'type' | 'name' | 'guid'>>,

@@ -6,8 +6,8 @@
 import { decodeUtf8, utf8Bytes, utf8Length } from './utf8.ts';
 
 /** The marker characters that open and close the description of a bulk piece. */
-export const OPEN = '\u{10F0A0}';
-export const CLOSE = '\u{10F0A1}';
+export const BULK_OPEN = '\u{10F0A0}';
+export const BULK_CLOSE = '\u{10F0A1}';
 
 /** A run of content of one kind. `bytes` is its length. */
 export type Piece =
@@ -38,11 +38,14 @@ const ZEROS_MIN = 32;
 
 /** Escapes the marker characters. That is safe because in JSON they can only occur inside strings. */
 function withoutMarks(json: string): string {
-  return json.replaceAll(OPEN, '\\udbfc\\udca0').replaceAll(CLOSE, '\\udbfc\\udca1').replaceAll('\n', ' ');
+  return json
+    .replaceAll(BULK_OPEN, '\\udbfc\\udca0')
+    .replaceAll(BULK_CLOSE, '\\udbfc\\udca1')
+    .replaceAll('\n', ' ');
 }
 
 function bulk(letter: string, numbers: readonly number[], rest = ''): string {
-  return `${OPEN}${letter}${numbers.join(':')};${rest}${CLOSE}`;
+  return `${BULK_OPEN}${letter}${numbers.join(':')};${rest}${BULK_CLOSE}`;
 }
 
 function encodePiece(piece: Piece): string {
@@ -106,17 +109,17 @@ function textPiece(text: string): Piece[] {
 /** Splits content into its pieces. Stray markers are treated as text. */
 export function piecesOf(content: string): readonly Piece[] {
   const pieces: Piece[] = [];
-  let [at, open] = [0, content.indexOf(OPEN)];
+  let [at, open] = [0, content.indexOf(BULK_OPEN)];
   while (open >= 0) {
-    const close = content.indexOf(CLOSE, open);
+    const close = content.indexOf(BULK_CLOSE, open);
     if (close < 0) break;
-    const piece = readPiece(content.slice(open + OPEN.length, close));
+    const piece = readPiece(content.slice(open + BULK_OPEN.length, close));
     if (piece) {
       pieces.push(...textPiece(content.slice(at, open)));
       if (piece.bytes > 0) pieces.push(piece);
-      at = close + CLOSE.length;
+      at = close + BULK_CLOSE.length;
     }
-    open = content.indexOf(OPEN, piece ? at : open + OPEN.length);
+    open = content.indexOf(BULK_OPEN, piece ? at : open + BULK_OPEN.length);
   }
   return [...pieces, ...textPiece(content.slice(at))];
 }
@@ -160,7 +163,7 @@ function canonical(piece: Piece): readonly Piece[] {
 }
 
 /** Merges two adjacent pieces; undefined if they cannot be merged. */
-function merged(a: Piece, b: Piece): readonly Piece[] | undefined {
+function mergePieces(a: Piece, b: Piece): readonly Piece[] | undefined {
   const bytes = a.bytes + b.bytes;
   if (a.kind === 'text' && b.kind === 'text')
     return canonical({ kind: 'text', text: a.text + b.text, bytes });
@@ -183,12 +186,12 @@ function merged(a: Piece, b: Piece): readonly Piece[] | undefined {
   if (a.kind === 'random' && b.kind === 'random')
     return a.seed === b.seed && a.from + a.bytes === b.from ? [{ ...a, bytes }] : undefined;
   if (a.kind === 'record' && b.kind === 'record') {
-    const isOne = a.json === b.json && a.total === b.total && a.from + a.bytes === b.from;
-    return isOne ? [{ ...a, bytes }] : undefined;
+    const isContiguous = a.json === b.json && a.total === b.total && a.from + a.bytes === b.from;
+    return isContiguous ? [{ ...a, bytes }] : undefined;
   }
   if (a.kind === 'repeated' && b.kind === 'repeated') {
-    const isOne = a.text === b.text && (a.from + a.bytes - b.from) % utf8Length(a.text) === 0;
-    return isOne ? [{ ...a, bytes }] : undefined;
+    const isContiguous = a.text === b.text && (a.from + a.bytes - b.from) % utf8Length(a.text) === 0;
+    return isContiguous ? [{ ...a, bytes }] : undefined;
   }
   return undefined;
 }
@@ -196,7 +199,7 @@ function merged(a: Piece, b: Piece): readonly Piece[] | undefined {
 function append(pieces: Piece[], piece: Piece): void {
   if (piece.bytes === 0) return;
   const last = pieces.at(-1);
-  const both = last && merged(last, piece);
+  const both = last && mergePieces(last, piece);
   if (!both) {
     pieces.push(piece);
     return;

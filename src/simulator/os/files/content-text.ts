@@ -2,11 +2,11 @@
 
 import { isBulk, sliceContent } from './content.ts';
 import { bytesOf } from './content-bytes.ts';
-import { CLOSE, contentFrom, OPEN, type Piece, piecesOf } from './content-pieces.ts';
+import { BULK_CLOSE, BULK_OPEN, contentFrom, type Piece, piecesOf } from './content-pieces.ts';
 import { decodeUtf8, utf8Length } from './utf8.ts';
 
 const REPLACEMENT = '\uFFFD';
-const MARKS = new RegExp(`[${OPEN}${CLOSE}]`, 'gu');
+const MARKS = new RegExp(`[${BULK_OPEN}${BULK_CLOSE}]`, 'gu');
 
 /**
  * The maximum number of bytes that a terminal shows of binary data and of repeated text. Repeated text is cut at the
@@ -14,7 +14,7 @@ const MARKS = new RegExp(`[${OPEN}${CLOSE}]`, 'gu');
  */
 const [SHOWN_BYTES, SHOWN_REPEATED] = [32, 65_536] as const;
 
-function shown(piece: Piece): string {
+function printablePiece(piece: Piece): string {
   switch (piece.kind) {
     case 'text':
       return piece.text.replace(MARKS, REPLACEMENT);
@@ -28,8 +28,8 @@ function shown(piece: Piece): string {
 }
 
 /** The content as a terminal shows it. Binary data appears as a few replacement characters. */
-export function printable(content: string): string {
-  return content.search(MARKS) >= 0 ? piecesOf(content).map(shown).join('') : content;
+export function printableText(content: string): string {
+  return content.search(MARKS) >= 0 ? piecesOf(content).map(printablePiece).join('') : content;
 }
 
 /** Decodes content as UTF-8, with a replacement character for each invalid byte. */
@@ -50,7 +50,7 @@ const EXPANDED_MAX: Readonly<Record<Piece['kind'], number>> = {
 };
 
 /** Expands the content's pieces to characters, except those too large for a browser tab. */
-export function expanded(content: string): string {
+export function expandContent(content: string): string {
   if (!isBulk(content)) return content;
   return piecesOf(content)
     .map((piece) => {
@@ -102,8 +102,8 @@ export function splitFirstLine(content: string): { readonly line: string; readon
   const line = index < 0 ? content : content.slice(0, index);
   if (!isBulk(line)) return { line, rest: index < 0 ? '' : content.slice(index + 1) };
   const end = firstLineFeed(content);
-  if (end === undefined) return { line: expanded(content), rest: '' };
-  return { line: expanded(sliceContent(content, 0, end)), rest: sliceContent(content, end + 1) };
+  if (end === undefined) return { line: expandContent(content), rest: '' };
+  return { line: expandContent(sliceContent(content, 0, end)), rest: sliceContent(content, end + 1) };
 }
 
 /** Line feeds in random data are counted up to this length. Beyond it, one in 256 bytes is assumed. */

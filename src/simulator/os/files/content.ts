@@ -2,7 +2,7 @@
  * File content, encoded as a string. Small content is the text itself. Large content contains bulk pieces,
  * placeholders for bytes that are not stored: random data, zeros, repeated text or a `zfs send` stream.
  */
-import { contentFrom, OPEN, type Piece, piecesOf, piecesOfBytes, rawBytes } from './content-pieces.ts';
+import { BULK_OPEN, contentFrom, type Piece, piecesOf, piecesOfBytes, rawBytes } from './content-pieces.ts';
 import { isAscii, utf8Bytes, utf8Length } from './utf8.ts';
 
 export { type Piece, piecesOf } from './content-pieces.ts';
@@ -34,7 +34,7 @@ export function contentOfBytes(bytes: Uint8Array): string {
 
 /** Whether the content contains bulk pieces. */
 export function isBulk(content: string): boolean {
-  return content.includes(OPEN);
+  return content.includes(BULK_OPEN);
 }
 
 const lengths = new Map<string, number>();
@@ -92,7 +92,7 @@ export function sliceContent(content: string, from: number, to = Number.POSITIVE
 
 /** Appends content. Plain text is appended without parsing the existing content, however long that is. */
 export function appendContent(content: string, more: string): string {
-  const isPlain = !more.startsWith(OPEN) && !more.includes('\0');
+  const isPlain = !more.startsWith(BULK_OPEN) && !more.includes('\0');
   return isPlain ? content + more : contentFrom([...piecesOf(content), ...piecesOf(more)]);
 }
 

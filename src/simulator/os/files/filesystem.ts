@@ -6,11 +6,11 @@ import { byteLength, joinContent, overwriteContent, resizeContent, sliceContent 
 import { namesIn, subdirectoryCount } from './directory-index.ts';
 import {
   allocatedBytes,
-  appendedTo,
   dropFile,
   fileBytes,
   freeBytes,
   placeFile,
+  withAppendedText,
   withCachedSize,
 } from './local-space.ts';
 import { join, normalise, parentOf } from './paths.ts';
@@ -165,7 +165,7 @@ export const localFileSystem: FileSystem<OsContext> = {
     const old = files[real];
     const writableBytes = freeBytesOn(ctx, host) + (append || !old ? 0 : allocatedBytes(old));
     const fits = byteLength(text) <= writableBytes ? text : sliceContent(text, 0, writableBytes);
-    if (append && old) replaceNode(ctx, files, real, appendedTo(old, fits));
+    if (append && old) replaceNode(ctx, files, real, withAppendedText(old, fits));
     else put(ctx, host, real, { ...ownersOf(old), kind: 'file', content: joinContent(fits) });
     return fits === text ? done(undefined) : fail('ENOSPC');
   },

@@ -23,7 +23,7 @@ export function fileBytes(node: FileNode): number {
 }
 
 /** Returns the file with `text` appended. The cached size is updated without recounting. */
-export function appendedTo(node: FileNode, text: string): FileNode {
+export function withAppendedText(node: FileNode, text: string): FileNode {
   const appended = { ...node, content: appendContent(node.content, text) };
   sizes.set(appended, fileBytes(node) + byteLength(text));
   return appended;

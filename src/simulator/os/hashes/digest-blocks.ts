@@ -8,7 +8,7 @@ import { utf8Bytes } from '../files/utf8.ts';
 export const BLOCK = 64;
 
 /** Pads a message to whole blocks with a 1 bit, zeros and its length in bits. */
-export function padded(bytes: Uint8Array, isLittleEndian: boolean): DataView {
+export function padMessage(bytes: Uint8Array, isLittleEndian: boolean): DataView {
   const whole = new Uint8Array(Math.ceil((bytes.length + 9) / BLOCK) * BLOCK);
   whole.set(bytes);
   whole[bytes.length] = 0x80;
@@ -26,6 +26,6 @@ const REAL_MAX = 2 ** 20;
  * The bytes to hash. Up to 1 MiB these are the actual bytes; beyond that, the content's canonical encoding. Checksums
  * of large files therefore still match exactly when their content does, but differ from those on a real machine.
  */
-export function digestedBytes(content: string): Uint8Array {
+export function bytesToHash(content: string): Uint8Array {
   return byteLength(content) <= REAL_MAX ? bytesOf(content) : utf8Bytes(contentFrom(piecesOf(content)));
 }

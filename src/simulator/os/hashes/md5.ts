@@ -1,5 +1,5 @@
 /** MD5 (RFC 1321). */
-import { BLOCK, digestedBytes, padded } from './digest-blocks.ts';
+import { BLOCK, bytesToHash, padMessage } from './digest-blocks.ts';
 
 /** The first 32 bits of the fractional parts of the sines of 1 to 64, as the RFC has them in a table. */
 const SINES = Uint32Array.of(
@@ -22,12 +22,18 @@ const ROTATIONS = [
 ] as const;
 const START = [0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476] as const;
 
-function rotated(value: number, bits: number): number {
+function rotateLeft(value: number, bits: number): number {
   return (value << bits) | (value >>> (32 - bits));
 }
 
 /** The value of the round's function (F, G, H or I), and the index of the message word to add. */
-function mixed(round: number, step: number, b: number, c: number, d: number): readonly [number, number] {
+function roundFunction(
+  round: number,
+  step: number,
+  b: number,
+  c: number,
+  d: number,
+): readonly [number, number] {
   if (round === 0) return [(b & c) | (~b & d), step];
   if (round === 1) return [(d & b) | (~d & c), (5 * step + 1) % 16];
   if (round === 2) return [b ^ c ^ d, (3 * step + 5) % 16];
@@ -38,16 +44,16 @@ function digestBlock(state: Uint32Array, view: DataView, offset: number): void {
   let [a = 0, b = 0, c = 0, d = 0] = state;
   for (let step = 0; step < 64; step++) {
     const round = Math.floor(step / 16);
-    const [value, word] = mixed(round, step, b, c, d);
+    const [value, word] = roundFunction(round, step, b, c, d);
     const sum = (a + value + (SINES[step] ?? 0) + view.getUint32(offset + 4 * word, true)) | 0;
-    [a, d, c, b] = [d, c, b, (b + rotated(sum, ROTATIONS[round]?.[step % 4] ?? 0)) | 0];
+    [a, d, c, b] = [d, c, b, (b + rotateLeft(sum, ROTATIONS[round]?.[step % 4] ?? 0)) | 0];
   }
   for (const [at, value] of [a, b, c, d].entries()) state[at] = (state[at] ?? 0) + value;
 }
 
 /** MD5 of these bytes: 32 hexadecimal digits. */
 export function md5(bytes: Uint8Array): string {
-  const view = padded(bytes, true);
+  const view = padMessage(bytes, true);
   const state = Uint32Array.of(...START);
   for (let offset = 0; offset < view.byteLength; offset += BLOCK) digestBlock(state, view, offset);
   const digits = (word: number) => {
@@ -59,5 +65,5 @@ export function md5(bytes: Uint8Array): string {
 
 /** The `md5sum` of file content. Above 1 MiB it differs from the real checksum (see `bytesToHash`). */
 export function contentMd5(content: string): string {
-  return md5(digestedBytes(content));
+  return md5(bytesToHash(content));
 }

@@ -1,6 +1,6 @@
 /** SHA-256 (FIPS 180-4). */
 
-import { BLOCK, digestedBytes, padded } from './digest-blocks.ts';
+import { BLOCK, bytesToHash, padMessage } from './digest-blocks.ts';
 
 /** First 32 bits of the fractional parts of the square roots of the first 8 primes. */
 const START = [
@@ -19,7 +19,7 @@ const ROUND = Uint32Array.of(
   ...[0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208, 0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2],
 );
 
-function rotated(value: number, bits: number): number {
+function rotateRight(value: number, bits: number): number {
   return (value >>> bits) | (value << (32 - bits));
 }
 
@@ -27,15 +27,15 @@ function digestBlock(hash: Uint32Array, words: Uint32Array, view: DataView, offs
   for (let i = 0; i < 16; i++) words[i] = view.getUint32(offset + 4 * i);
   for (let i = 16; i < 64; i++) {
     const [a = 0, b = 0] = [words[i - 15], words[i - 2]];
-    const low = rotated(a, 7) ^ rotated(a, 18) ^ (a >>> 3);
-    const high = rotated(b, 17) ^ rotated(b, 19) ^ (b >>> 10);
+    const low = rotateRight(a, 7) ^ rotateRight(a, 18) ^ (a >>> 3);
+    const high = rotateRight(b, 17) ^ rotateRight(b, 19) ^ (b >>> 10);
     words[i] = (words[i - 16] ?? 0) + low + (words[i - 7] ?? 0) + high;
   }
   let [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0, h = 0] = hash;
   for (let i = 0; i < 64; i++) {
-    const high = rotated(e, 6) ^ rotated(e, 11) ^ rotated(e, 25);
+    const high = rotateRight(e, 6) ^ rotateRight(e, 11) ^ rotateRight(e, 25);
     const first = (h + high + ((e & f) ^ (~e & g)) + (ROUND[i] ?? 0) + (words[i] ?? 0)) | 0;
-    const low = rotated(a, 2) ^ rotated(a, 13) ^ rotated(a, 22);
+    const low = rotateRight(a, 2) ^ rotateRight(a, 13) ^ rotateRight(a, 22);
     const second = (low + ((a & b) ^ (a & c) ^ (b & c))) | 0;
     [h, g, f, e, d, c, b, a] = [g, f, e, (d + first) | 0, c, b, a, (first + second) | 0];
   }
@@ -44,7 +44,7 @@ function digestBlock(hash: Uint32Array, words: Uint32Array, view: DataView, offs
 
 /** SHA-256 of these bytes: 64 hexadecimal digits. */
 export function sha256(bytes: Uint8Array): string {
-  const view = padded(bytes, false);
+  const view = padMessage(bytes, false);
   const hash = Uint32Array.of(...START);
   const words = new Uint32Array(64);
   for (let offset = 0; offset < view.byteLength; offset += BLOCK) digestBlock(hash, words, view, offset);
@@ -53,5 +53,5 @@ export function sha256(bytes: Uint8Array): string {
 
 /** The `sha256sum` of file content. Above 1 MiB it differs from the real checksum (see `bytesToHash`). */
 export function contentSha256(content: string): string {
-  return sha256(digestedBytes(content));
+  return sha256(bytesToHash(content));
 }

@@ -11,7 +11,7 @@ export interface LinkChange {
   readonly hasCarrier: boolean;
 }
 
-function is<K extends EventType>(event: SimEvent, type: K): event is SimEvent<K> {
+function hasType<K extends EventType>(event: SimEvent, type: K): event is SimEvent<K> {
   return event.type === type;
 }
 
@@ -29,9 +29,13 @@ function mark(names: Set<string>, name: string, isMember: boolean): void {
 
 /** Applies an event of the host; false if it cannot affect a link. */
 function applyEvent(state: LinkConditions, event: SimEvent): boolean {
-  if (is(event, 'hardware.cable')) mark(state.unplugged, event.data.nic, event.data.cable === 'unplugged');
-  else if (is(event, 'hardware.nic')) mark(state.disabled, event.data.nic, !event.data.isUp);
-  else if (is(event, 'os.booted') || (is(event, 'os.unit-ready') && event.data.unit === 'networking'))
+  if (hasType(event, 'hardware.cable'))
+    mark(state.unplugged, event.data.nic, event.data.cable === 'unplugged');
+  else if (hasType(event, 'hardware.nic')) mark(state.disabled, event.data.nic, !event.data.isUp);
+  else if (
+    hasType(event, 'os.booted') ||
+    (hasType(event, 'os.unit-ready') && event.data.unit === 'networking')
+  )
     state.isNetworkStarted = true;
   else return false;
   return true;
@@ -46,9 +50,9 @@ export function linkChanges({ events, hardware }: OsWorld, host: string): readon
   const linked = new Set<string>();
   const changes: LinkChange[] = [];
   for (const event of events) {
-    if (is(event, 'hardware.switch')) mark(switchesOff, event.data.switch, event.data.power === 'off');
+    if (hasType(event, 'hardware.switch')) mark(switchesOff, event.data.switch, event.data.power === 'off');
     else if (event.host !== host) continue;
-    else if (is(event, 'hardware.power-off')) {
+    else if (hasType(event, 'hardware.power-off')) {
       state.isNetworkStarted = false;
       state.disabled.clear();
       linked.clear();

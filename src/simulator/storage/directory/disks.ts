@@ -52,7 +52,7 @@ export function onDatasetRefusal(
   };
 }
 
-function moved(
+function renamedVolume(
   { id, storage, path }: Volume,
   name: string,
 ): { readonly id: VolumeId; readonly path: string } {
@@ -89,8 +89,8 @@ export const directoryDisks: DiskPlugin = {
     if (!removed.ok)
       return { ok: false, refusal: { rule: 'volume.not-removed', path, errno: removed.errno } };
     // Also remove a backup's log file, or a disk's directory. The latter fails harmlessly while it holds other disks.
-    const beside = /:backup\//.test(id) ? path.replace(/\.(?:vma|tar).*$/, '.log') : parentOf(path);
-    if (!/:(?:import|iso|snippets|vztmpl)\//.test(id)) files.remove(ctx, host, beside);
+    const leftoverPath = /:backup\//.test(id) ? path.replace(/\.(?:vma|tar).*$/, '.log') : parentOf(path);
+    if (!/:(?:import|iso|snippets|vztmpl)\//.test(id)) files.remove(ctx, host, leftoverPath);
     return { ok: true, value: id };
   },
   resize(ctx, host, { id, path }, sizeBytes) {
@@ -100,7 +100,7 @@ export const directoryDisks: DiskPlugin = {
   },
   makeBase(ctx, host, volume) {
     const name = volume.path.slice(parentOf(volume.path).length + 1).replace(/^vm-/, 'base-');
-    const base = moved(volume, name);
+    const base = renamedVolume(volume, name);
     localFileSystem.rename(ctx, host, volume.path, base.path);
     return { ok: true, value: base.id };
   },

@@ -3,7 +3,7 @@
 import { normalise } from '../../os/files/paths.ts';
 import { runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
 import { guestsOf } from '../../pmxcfs/guests.ts';
-import { isSet } from '../../pmxcfs/section-config.ts';
+import { isTrueValue } from '../../pmxcfs/section-config.ts';
 import { mountAt } from '../../zfs/dataset/mounts.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Content, Storage, StorageWorld, Volume } from '../types.ts';
@@ -66,7 +66,7 @@ export function createsDirectories({ properties }: Storage, what: 'base-path' | 
 function requiredMount(storage: Storage): string | undefined {
   const value = storage.properties.is_mountpoint;
   if (value === undefined || NO.includes(value)) return undefined;
-  return isSet(value) ? basePath(storage) : value;
+  return isTrueValue(value) ? basePath(storage) : value;
 }
 
 /** Matches a guest disk, which is in a subdirectory named after the VMID. */
@@ -79,7 +79,7 @@ export function diskContentType(world: StorageWorld, host: string, vmid: string)
   return guest?.type === 'lxc' ? 'rootdir' : 'images';
 }
 
-export function images(world: StorageWorld, host: string, storage: Storage): readonly Volume[] {
+export function imageVolumes(world: StorageWorld, host: string, storage: Storage): readonly Volume[] {
   const { id } = storage;
   return filesOf(world, host, storage, 'images').flatMap(({ name, ...file }): Volume[] => {
     const vmid = IMAGE.exec(name)?.[1];
@@ -97,7 +97,7 @@ function volumes(world: StorageWorld, host: string, storage: Storage): readonly 
       return [{ id: `${storage.id}:${content}/${name}`, storage: storage.id, format, content, ...file }];
     }),
   );
-  return [...images(world, host, storage), ...backups(world, host, storage), ...others];
+  return [...imageVolumes(world, host, storage), ...backups(world, host, storage), ...others];
 }
 
 /** The file path of the volume with this name; undefined if the name is invalid. */
@@ -108,7 +108,7 @@ export function filePath(storage: Storage, name: string): string | undefined {
   return directory === undefined ? undefined : `${basePath(storage)}/${directory}/${file}`;
 }
 
-export const directory: StoragePlugin = {
+export const directoryPlugin: StoragePlugin = {
   isShared: false,
   noun: 'directory',
   canReplicate: false,

@@ -2,7 +2,7 @@
 
 import { storagesOf } from '../config.ts';
 import { directoryDisks, stopWriting } from '../directory/disks.ts';
-import { basePath, directory, diskContentType, images } from '../directory/volumes.ts';
+import { basePath, directoryPlugin, diskContentType, imageVolumes } from '../directory/volumes.ts';
 import type { DiskPlugin, StorageContext, StoragePlugin } from '../plugin.ts';
 import type { Storage, StorageWorld, Volume } from '../types.ts';
 import { exportsAt, serverAt } from './server.ts';
@@ -68,7 +68,7 @@ const disks: DiskPlugin = {
 };
 
 export const nfs: StoragePlugin = {
-  ...directory,
+  ...directoryPlugin,
   isShared: true,
   obstacle(world, host, { id, properties: { server, export: path = '' } }) {
     const exports = exportsAt(world, host, server);
@@ -78,11 +78,11 @@ export const nfs: StoragePlugin = {
       : `storage '${id}' is not online`;
     return { warnings: [], problem };
   },
-  space: (world, host, storage) => directory.space(world, ...onServer(world, host, storage)),
+  space: (world, host, storage) => directoryPlugin.space(world, ...onServer(world, host, storage)),
   // Files other than guest disks are not simulated yet.
   volumes(world, host, storage) {
     const [server, exported] = onServer(world, host, storage);
-    return images(world, server, exported).map((volume) => ({
+    return imageVolumes(world, server, exported).map((volume) => ({
       ...volume,
       content: diskContentType(world, host, volume.vmid ?? ''),
       path: basePath(storage) + volume.path.slice(basePath(exported).length),

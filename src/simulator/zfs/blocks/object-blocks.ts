@@ -73,7 +73,7 @@ function zeroBlocks(content: string, blockBytes: number): Ranges {
 }
 
 /** All indirect blocks above the data of an object. */
-export function indirectAbove({
+export function indirectBlocksOf({
   kind,
   runs,
   content,
@@ -108,7 +108,7 @@ export function metadataId(level: number, index: number): number {
 const LEVELS_MAX = 7;
 
 /** Metadata ids of all possible ancestors of these data blocks. */
-export function idsAbove(blocks: Ranges): Ranges {
+export function ancestorBlockIds(blocks: Ranges): Ranges {
   const ids: Ranges[] = [];
   let below = blocks;
   for (let level = 1; level <= LEVELS_MAX; level++) {

@@ -22,25 +22,25 @@ export function stripeWidthOf(vdev: Vdev): number {
 }
 
 /** The byte range that blocks [from, to) of a run occupy on a leaf. Ranges of different blocks never overlap. */
-export function leafRange(spread: number, { offset, allocatedBytes }: Dva, blocks: Range): Range {
+export function leafRange(stripeWidth: number, { offset, allocatedBytes }: Dva, blocks: Range): Range {
   return {
-    from: Math.floor((offset + blocks.from * allocatedBytes) / spread),
-    to: Math.floor((offset + blocks.to * allocatedBytes) / spread),
+    from: Math.floor((offset + blocks.from * allocatedBytes) / stripeWidth),
+    to: Math.floor((offset + blocks.to * allocatedBytes) / stripeWidth),
   };
 }
 
 /** Blocks that overlap a damaged range of the leaf. */
 export function damagedBlocks(
   leaf: Pick<LeafVdev, 'damaged'>,
-  spread: number,
+  stripeWidth: number,
   { count }: Pick<BlockRun, 'count'>,
   dva: Dva,
 ): Ranges {
   const { offset, allocatedBytes } = dva;
-  const own = leafRange(spread, dva, { from: 0, to: count });
+  const own = leafRange(stripeWidth, dva, { from: 0, to: count });
   const hit = intersectRanges(leaf.damaged, [own]).map(({ from, to }) => ({
-    from: Math.max(0, Math.ceil(((from + 1) * spread - offset) / allocatedBytes) - 1),
-    to: Math.min(count, Math.ceil((to * spread - offset) / allocatedBytes)),
+    from: Math.max(0, Math.ceil(((from + 1) * stripeWidth - offset) / allocatedBytes) - 1),
+    to: Math.min(count, Math.ceil((to * stripeWidth - offset) / allocatedBytes)),
   }));
   return normaliseRanges(hit);
 }
@@ -49,9 +49,9 @@ function whole({ count }: BlockRun): Ranges {
   return [{ from: 0, to: count }];
 }
 
-function missingOn(leaf: LeafVdev, spread: number, run: BlockRun, dva: Dva): Ranges {
+function missingOn(leaf: LeafVdev, stripeWidth: number, run: BlockRun, dva: Dva): Ranges {
   if (!isReadable(leaf) || contains(leaf.missingTxgs, physicalBirthTxg(run))) return whole(run);
-  return leaf.damaged.length === 0 ? [] : damagedBlocks(leaf, spread, run, dva);
+  return leaf.damaged.length === 0 ? [] : damagedBlocks(leaf, stripeWidth, run, dva);
 }
 
 /** Blocks that more than `most` of these sets contain. */
@@ -70,9 +70,9 @@ function inMoreThan(sets: readonly Ranges[], most: number): Ranges {
 }
 
 /** Blocks that this vdev cannot read despite its redundancy. */
-function undeliverable(vdev: Vdev, spread: number, run: BlockRun, dva: Dva): Ranges {
-  if (vdev.type === 'leaf') return missingOn(vdev, spread, run, dva);
-  const below = vdev.children.map((child) => undeliverable(child, spread, run, dva));
+function unreadableBlocks(vdev: Vdev, stripeWidth: number, run: BlockRun, dva: Dva): Ranges {
+  if (vdev.type === 'leaf') return missingOn(vdev, stripeWidth, run, dva);
+  const below = vdev.children.map((child) => unreadableBlocks(child, stripeWidth, run, dva));
   const tolerated = vdev.type === 'raidz' || vdev.type === 'draid' ? vdev.parity : below.length - 1;
   return inMoreThan(below, tolerated);
 }
@@ -87,6 +87,6 @@ export function lostBlocks(pool: Pool, run: BlockRun): Ranges {
   return run.dvas.reduce<Ranges>((lost, dva) => {
     if (lost.length === 0) return lost;
     const top = topOf(pool, dva.vdev);
-    return top ? intersectRanges(lost, undeliverable(top.vdev, stripeWidthOf(top.vdev), run, dva)) : lost;
+    return top ? intersectRanges(lost, unreadableBlocks(top.vdev, stripeWidthOf(top.vdev), run, dva)) : lost;
   }, whole(run));
 }

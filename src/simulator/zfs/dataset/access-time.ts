@@ -2,7 +2,7 @@
 import type { StoredObject } from '../blocks/types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { propertyValue } from './effective.ts';
-import { change, type FileLocation } from './file-location.ts';
+import { changeFileTree, type FileLocation } from './file-location.ts';
 import { withObject } from './tree-change.ts';
 
 const DAY_MS = 86_400_000;
@@ -22,5 +22,7 @@ export function updateAccessTime(
   const { pool, dataset, isReadOnly } = place.mount;
   if (isReadOnly || pool.isSuspended || propertyValue(pool, dataset, 'atime') === 'off') return;
   if (!isDue(object, ctx.nowMs, propertyValue(pool, dataset, 'relatime') === 'on')) return;
-  change(ctx, host, place, (tree) => withObject(tree, place.below, { ...object, accessedAtMs: ctx.nowMs }));
+  changeFileTree(ctx, host, place, (tree) =>
+    withObject(tree, place.below, { ...object, accessedAtMs: ctx.nowMs }),
+  );
 }

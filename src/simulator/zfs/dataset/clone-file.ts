@@ -6,7 +6,7 @@ import { isEnabled, withActiveFeatures } from '../features.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { syncPool } from '../txg.ts';
 import {
-  change,
+  changeFileTree,
   done,
   type FileLocation,
   fail,
@@ -14,7 +14,7 @@ import {
   spaceError,
   writableLocation,
 } from './file-location.ts';
-import { changedObject, withObject } from './tree-change.ts';
+import { withObject, withObjectChange } from './tree-change.ts';
 
 /** Marks a run as shared. Embedded blocks cannot be shared, and deduplicated ones are counted in the dedup table. */
 function sharedRun(run: BlockRun): BlockRun {
@@ -58,9 +58,9 @@ export function cloneFile(
   if (full) return fail(full);
   const shared = runs.map(sharedRun);
   const parts = { content, blockBytes, runs: shared, metadata: [], dirty: [], isCloned: true };
-  const next = changedObject(file, { ...parts, modifiedAtMs: ctx.nowMs });
+  const next = withObjectChange(file, { ...parts, modifiedAtMs: ctx.nowMs });
   const { pool } = target.mount;
   pool.features = withActiveFeatures(pool.features, 'block_cloning', 'block_cloning_endian');
-  change(ctx, host, target, (tree) => withObject(tree, target.below, next));
+  changeFileTree(ctx, host, target, (tree) => withObject(tree, target.below, next));
   return done(undefined);
 }

@@ -11,7 +11,7 @@ export interface StoredBlocks extends Range {
 /** Compressed content up to this size is embedded in the block pointer (`BPE_PAYLOAD_SIZE`). */
 export const EMBEDDED_BYTES = 112;
 /** A block is stored compressed only when an eighth is saved. */
-const LEAST_SAVING = 8;
+const MIN_SAVING_DIVISOR = 8;
 /** Compression ratio for repeated text, by algorithm, before the fixed overhead. Measured on recorded files. */
 const REPEATED: Readonly<Record<string, number>> = { lz4: 250, zstd: 4000, gzip: 160, lzjb: 30 };
 /** Ordinary text compresses to this share of its size. */
@@ -55,7 +55,7 @@ function storedSize(
   const left = pieces.reduce((sum, piece) => sum + compressedSize(piece, kind), Math.ceil(padding / 64));
   if (left <= EMBEDDED_BYTES && !isEncrypted) return left;
   const rounded = roundUpToUnit(left, allocationUnit);
-  return rounded > blockBytes - Math.floor(blockBytes / LEAST_SAVING) ? blockBytes : rounded;
+  return rounded > blockBytes - Math.floor(blockBytes / MIN_SAVING_DIVISOR) ? blockBytes : rounded;
 }
 
 /** The blocks entirely within one piece. They compress equally, so only the first needs measuring. */

@@ -93,7 +93,7 @@ export function unallow(
 }
 
 /** One permission of one grantee on a dataset. */
-export interface Granted {
+export interface GrantedPermission {
   readonly who: Grantee;
   readonly permission: string;
   readonly isLocal: boolean;
@@ -113,8 +113,8 @@ function compareGrantees(a: Grantee, b: Grantee): number {
 }
 
 /** All permissions granted on this dataset, sorted by grantee and then by name. */
-export function grantedOn({ delegations = {} }: Dataset): readonly Granted[] {
-  const found = new Map<string, Granted>();
+export function permissionsGrantedOn({ delegations = {} }: Dataset): readonly GrantedPermission[] {
+  const found = new Map<string, GrantedPermission>();
   for (const [key, permissions] of Object.entries(delegations)) {
     for (const permission of permissions) {
       const who = granteeOf(key);

@@ -21,11 +21,11 @@ export const KEY_BYTES = 32;
 function lengthProblem(
   format: KeyFormat,
   length: number,
-  least: number,
-  most: number,
+  minLength: number,
+  maxLength: number,
 ): KeyProblem | undefined {
-  if (length < least) return { rule: 'key.too-short', format };
-  return length > most ? { rule: 'key.too-long', format } : undefined;
+  if (length < minLength) return { rule: 'key.too-short', format };
+  return length > maxLength ? { rule: 'key.too-long', format } : undefined;
 }
 
 /** Validates key material, given without its trailing newline. Returns undefined if it is valid. */

@@ -52,7 +52,7 @@ export function writableLocation(ctx: ZfsContext, host: string, path: string): F
 }
 
 /** Updates the file tree of the dataset at this location. `writtenBytes` is passed to `changeContent`. */
-export function change(
+export function changeFileTree(
   ctx: ZfsContext,
   host: string,
   { mount }: FileLocation,

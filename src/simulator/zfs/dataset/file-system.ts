@@ -11,7 +11,7 @@ import { updateAccessTime } from './access-time.ts';
 import { cloneFile } from './clone-file.ts';
 import { sizeProperty } from './effective.ts';
 import {
-  change,
+  changeFileTree,
   done,
   type FileLocation,
   fail,
@@ -21,7 +21,14 @@ import {
 } from './file-location.ts';
 import { appendTo, overwrite, replaceContent, resize } from './object-change.ts';
 import { type PartialWrite, writeUntilFull } from './partial-write.ts';
-import { changedObject, namesIn, newObject, renamed, withObject, withoutObject } from './tree-change.ts';
+import {
+  namesIn,
+  newObject,
+  withObject,
+  withObjectChange,
+  withoutObject,
+  withRenamedPath,
+} from './tree-change.ts';
 
 const UNIT = 512;
 
@@ -77,7 +84,7 @@ function overwriteFile(
   const full = spaceError(location, byteLength(part));
   if (full) return fail(full);
   const next = overwrite(file, at, part, recordBytes(location), ctx.nowMs);
-  change(ctx, host, location, (tree) => withObject(tree, location.below, next), byteLength(part));
+  changeFileTree(ctx, host, location, (tree) => withObject(tree, location.below, next), byteLength(part));
   return done(undefined);
 }
 
@@ -98,7 +105,9 @@ function resizeFile(ctx: ZfsContext, host: string, path: string, sizeBytes: numb
   const file = fileFor(ctx, found.value);
   if (file.kind === 'directory') return fail('EISDIR');
   const { below } = found.value;
-  change(ctx, host, found.value, (tree) => withObject(tree, below, resize(file, sizeBytes, ctx.nowMs)));
+  changeFileTree(ctx, host, found.value, (tree) =>
+    withObject(tree, below, resize(file, sizeBytes, ctx.nowMs)),
+  );
   return done(undefined);
 }
 
@@ -113,7 +122,7 @@ function changeObject(
   const object = location?.tree.objects[location.below];
   if (!location || !object) return fail('ENOENT');
   if (location.mount.isReadOnly) return fail('EROFS');
-  change(ctx, host, location, (tree) => withObject(tree, location.below, next(object)));
+  changeFileTree(ctx, host, location, (tree) => withObject(tree, location.below, next(object)));
   return done(undefined);
 }
 
@@ -132,7 +141,7 @@ function make(
   if (full) return fail(full);
   const mode = kind === 'directory' ? 0o755 : 0o777;
   const object = { ...newObject(tree.nextObjectId, kind, mode, ctx.nowMs), content };
-  change(ctx, host, found.value, (head) => withObject(head, below, object));
+  changeFileTree(ctx, host, found.value, (head) => withObject(head, below, object));
   return done(undefined);
 }
 
@@ -194,7 +203,7 @@ export const zfsFileSystem: FileSystem<ZfsContext> = {
     const fits = text === '' || spaceError(location, byteLength(text)) === undefined;
     const put = append ? appendTo : replaceContent;
     const next = put(file, fits ? text : '', recordBytes(location), ctx.nowMs);
-    change(
+    changeFileTree(
       ctx,
       host,
       location,
@@ -225,7 +234,7 @@ export const zfsFileSystem: FileSystem<ZfsContext> = {
     if (!object) return fail('ENOENT');
     if (below === '') return fail('EBUSY');
     if (object.kind === 'directory' && namesIn(tree, below).length > 0) return fail('ENOTEMPTY');
-    change(ctx, host, found.value, (head) => withoutObject(head, below, ctx.nowMs));
+    changeFileTree(ctx, host, found.value, (head) => withoutObject(head, below, ctx.nowMs));
     return done(undefined);
   },
 
@@ -243,13 +252,15 @@ export const zfsFileSystem: FileSystem<ZfsContext> = {
     if (old?.kind === 'directory' && object.kind !== 'directory') return fail('EISDIR');
     if (old && old.kind !== 'directory' && object.kind === 'directory') return fail('ENOTDIR');
     if (old && namesIn(tree, target.value.below).length > 0) return fail('ENOTEMPTY');
-    change(ctx, host, source.value, (head) => renamed(head, below, target.value.below, ctx.nowMs));
+    changeFileTree(ctx, host, source.value, (head) =>
+      withRenamedPath(head, below, target.value.below, ctx.nowMs),
+    );
     return done(undefined);
   },
 
   setTimes: (ctx, host, path) =>
-    changeObject(ctx, host, path, (object) => changedObject(object, { modifiedAtMs: ctx.nowMs })),
+    changeObject(ctx, host, path, (object) => withObjectChange(object, { modifiedAtMs: ctx.nowMs })),
   chmod: (ctx, host, path, mode) =>
-    changeObject(ctx, host, path, (object) => changedObject(object, { mode, changedAtMs: ctx.nowMs })),
+    changeObject(ctx, host, path, (object) => withObjectChange(object, { mode, changedAtMs: ctx.nowMs })),
   symlink: (ctx, host, target, path) => make(ctx, host, path, 'symlink', target),
 };

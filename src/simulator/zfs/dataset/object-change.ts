@@ -5,7 +5,7 @@ import { normaliseRanges } from '../space/ranges.ts';
 import { roundUp } from '../space/rounding.ts';
 import type { Range } from '../vdev/types.ts';
 import { withoutBlocks } from '../write-dataset.ts';
-import { changedObject } from './tree-change.ts';
+import { withObjectChange } from './tree-change.ts';
 
 const SECTOR = 512;
 
@@ -31,7 +31,7 @@ function withDirty(
   const blockBytes = blockBytesFor(object, sizeBytes, recordBytes);
   const isReblocked = blockBytes !== object.blockBytes && object.runs.length + object.dirty.length > 0;
   const all = { from: 0, to: sizeBytes };
-  return changedObject(object, {
+  return withObjectChange(object, {
     content,
     blockBytes,
     dirty: isReblocked ? [all] : normaliseRanges([...object.dirty, range]),
@@ -67,7 +67,7 @@ export function overwrite(
 /** Truncates the object, or extends it with a hole. */
 export function resize(object: StoredObject, sizeBytes: number, nowMs: number): StoredObject {
   const end = Math.ceil(sizeBytes / object.blockBytes);
-  return changedObject(object, {
+  return withObjectChange(object, {
     content: resizeContent(object.content, sizeBytes),
     runs: withoutBlocks(object.runs, [{ from: end, to: Number.MAX_SAFE_INTEGER }]),
     dirty: object.dirty

@@ -1,7 +1,7 @@
 /** Estimates the space that uncommitted writes will be charged for. */
 
 import { storedBytes } from '../blocks/metadata-blocks.ts';
-import { indirectAbove, plannedBlocks, type WriteSettings } from '../blocks/object-blocks.ts';
+import { indirectBlocksOf, plannedBlocks, type WriteSettings } from '../blocks/object-blocks.ts';
 import type { BlockRun, StoredObject } from '../blocks/types.ts';
 import { allocatedBytes, deflatedBytes } from '../space/allocation.ts';
 import { normaliseRanges } from '../space/ranges.ts';
@@ -42,7 +42,7 @@ function objectBytes(object: StoredObject, settings: WriteSettings, charge: Char
   const data = runs
     .filter(({ birthTxg, dvas }) => birthTxg === 0 && dvas.length > 0)
     .reduce((sum, { count, physicalBytes }) => sum + count * charge(physicalBytes) * settings.copies, 0);
-  const above = indirectAbove({ ...object, runs }).reduce(
+  const above = indirectBlocksOf({ ...object, runs }).reduce(
     (sum, block) => sum + block.count * charge(storedBytes(block, settings.allocationUnit)) * METADATA_COPIES,
     0,
   );

@@ -4,7 +4,7 @@ import type { FileResult } from '../../os/types.ts';
 import { readRuns } from '../blocks/read-blocks.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { normaliseRanges } from '../space/ranges.ts';
-import { change, done, fail, locateFile, spaceError, writableLocation } from './file-location.ts';
+import { changeFileTree, done, fail, locateFile, spaceError, writableLocation } from './file-location.ts';
 import { withObject } from './tree-change.ts';
 
 /** Rewrites bytes [offset, offset + length), clamped to the file's size. Timestamps do not change. */
@@ -27,6 +27,12 @@ export function rewriteFile(
   const full = spaceError(location, to - offset);
   if (full) return fail(full);
   const dirty = normaliseRanges([...file.dirty, { from: offset, to }]);
-  change(ctx, host, location, (tree) => withObject(tree, location.below, { ...file, dirty }), to - offset);
+  changeFileTree(
+    ctx,
+    host,
+    location,
+    (tree) => withObject(tree, location.below, { ...file, dirty }),
+    to - offset,
+  );
   return done(undefined);
 }

@@ -28,7 +28,7 @@ export function newObject(id: number, kind: StoredObject['kind'], mode: number, 
 }
 
 /** Applies a change and clears the access time, so that `relatime` records the next read. */
-export function changedObject(
+export function withObjectChange(
   { accessedAtMs: _, ...object }: StoredObject,
   change: Partial<StoredObject>,
 ): StoredObject {
@@ -51,7 +51,7 @@ function touchedDirectory(
   nowMs: number,
 ): Record<string, StoredObject> {
   const directory = objects[path];
-  if (directory) objects[path] = changedObject(directory, { modifiedAtMs: nowMs });
+  if (directory) objects[path] = withObjectChange(directory, { modifiedAtMs: nowMs });
   return objects;
 }
 
@@ -86,10 +86,10 @@ export function namesIn({ objects }: ObjectTree, directory: string): readonly st
 }
 
 /** Returns the tree with `from` and everything below it moved to `to`. */
-export function renamed(tree: ObjectTree, from: string, to: string, nowMs: number): ObjectTree {
+export function withRenamedPath(tree: ObjectTree, from: string, to: string, nowMs: number): ObjectTree {
   const { [to]: _, ...others } = tree.objects;
   const moved = Object.entries(others).map(([path, object]): [string, StoredObject] => {
-    if (path === from) return [to, changedObject(object, { changedAtMs: nowMs })];
+    if (path === from) return [to, withObjectChange(object, { changedAtMs: nowMs })];
     return [path.startsWith(`${from}/`) ? to + path.slice(from.length) : path, object];
   });
   const objects = touchedDirectory(Object.fromEntries(moved), parentOf(from), nowMs);

@@ -3,7 +3,7 @@ import { addRefusal, attachRefusal, removeRefusal, type VdevShape } from '../nex
 import type { OpenZfsVersion } from '../types.ts';
 import { type ReplicationRefusal, replicationRefusals } from '../vdev/replication-level.ts';
 import { formatVdevSpec, vdevName } from './format.ts';
-import { onePerSize, type PlanState, smallestOf, takeSizes, vdevKey } from './state.ts';
+import { onePerSize, type PlanState, smallestDiskBytes, takeSizes, vdevKey } from './state.ts';
 import type { PlanDisk, PlanStep, PlanTask, PlanVdev, WantedVdev } from './task.ts';
 
 export interface PlannedMove {
@@ -40,7 +40,7 @@ function* attachMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanVd
   const isParity = layout.type === 'raidz';
   const partner = isParity ? vdevName(vdev) : (disks[0]?.name ?? '');
   for (const disk of onePerSize(state.free)) {
-    if (disk.sizeBytes < smallestOf(vdev)) continue;
+    if (disk.sizeBytes < smallestDiskBytes(vdev)) continue;
     const grown: PlanVdev = {
       ...vdev,
       layout: isParity ? layout : { type: 'mirror' },
@@ -71,9 +71,9 @@ function* detachMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanVd
 function* replaceMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanVdev): Generator<PlannedMove> {
   for (const old of onePerSize(vdev.disks)) {
     for (const disk of onePerSize(state.free)) {
-      if (disk.sizeBytes < smallestOf(vdev) || disk.sizeBytes === old.sizeBytes) continue;
+      if (disk.sizeBytes < smallestDiskBytes(vdev) || disk.sizeBytes === old.sizeBytes) continue;
       const disks = vdev.disks.map((member) => (member === old ? disk : member));
-      const grows = smallestOf({ disks }) > smallestOf(vdev);
+      const grows = smallestDiskBytes({ disks }) > smallestDiskBytes(vdev);
       yield {
         state: withVdev(state, at, { ...vdev, disks }, [...without(state.free, disk), old]),
         step: step('replace', `zpool replace ${task.pool} ${old.name} ${disk.name}`, !grows),
@@ -92,11 +92,11 @@ function startingVdevs({ layout, sizes }: WantedVdev): readonly WantedVdev[] {
   });
 }
 
-function forcedBy(vdevs: readonly PlanVdev[], added: WantedVdev): readonly ReplicationRefusal[] {
+function refusalsToOverride(vdevs: readonly PlanVdev[], added: WantedVdev): readonly ReplicationRefusal[] {
   const last = vdevs.at(-1);
   // `zpool add` does not object to mixed sizes in a vdev that already exists.
   const groups = [
-    ...(last ? [{ layout: last.layout, sizes: last.disks.map(() => smallestOf(last)) }] : []),
+    ...(last ? [{ layout: last.layout, sizes: last.disks.map(() => smallestDiskBytes(last)) }] : []),
     added,
   ];
   return replicationRefusals(groups);
@@ -109,7 +109,7 @@ function* addMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> {
     if (state.hasRemoved && 'parity' in added.layout) continue;
     const ashift = state.vdevs[0]?.ashift ?? 12;
     const vdev: PlanVdev = { id: state.nextId, layout: added.layout, ashift, disks: disks.taken };
-    const forced = forcedBy(state.vdevs, added);
+    const forced = refusalsToOverride(state.vdevs, added);
     const words = formatVdevSpec(
       added.layout,
       disks.taken.map(({ name }) => name),
@@ -131,7 +131,7 @@ function* addMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> {
 /** A rough upper bound on the vdevs' capacity in bytes, used to rule out removals. */
 function capacityOf(vdevs: readonly PlanVdev[]): number {
   return vdevs.reduce(
-    (sum, vdev) => sum + smallestOf(vdev) * (vdev.layout.type === 'raidz' ? vdev.disks.length : 1),
+    (sum, vdev) => sum + smallestDiskBytes(vdev) * (vdev.layout.type === 'raidz' ? vdev.disks.length : 1),
     0,
   );
 }

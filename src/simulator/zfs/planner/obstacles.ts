@@ -3,10 +3,10 @@ import { OPENZFS_VERSIONS } from '../features.ts';
 import { formatVdevSpec, vdevName } from './format.ts';
 import { removalObstacle } from './moves.ts';
 import { searchInSteps } from './search.ts';
-import { smallestOf, takeSizes } from './state.ts';
+import { smallestDiskBytes, takeSizes } from './state.ts';
 import type { Obstacle, PlanDisk, PlanTask, PlanVdev, Rebuild, WantedVdev } from './task.ts';
 
-function* laterVersion(task: PlanTask): Generator<number, Obstacle | undefined, void> {
+function* findVersionObstacle(task: PlanTask): Generator<number, Obstacle | undefined, void> {
   for (const version of OPENZFS_VERSIONS.slice(OPENZFS_VERSIONS.indexOf(task.version) + 1)) {
     const { found } = yield* searchInSteps({ ...task, version });
     if (found === 'plan') return { rule: 'plan.needs-version', version };
@@ -51,14 +51,14 @@ export function missingDisks({ start, free, wanted }: PlanTask): readonly Obstac
 }
 
 function smallerDisks({ start, wanted }: PlanTask): Obstacle | undefined {
-  const least = Math.min(...start.map(smallestOf));
+  const least = Math.min(...start.map(smallestDiskBytes));
   const isSmaller = wanted.some(({ sizes }) => sizes.some((size) => size < least));
   return isSmaller ? { rule: 'plan.smaller-disks' } : undefined;
 }
 
 /** Lists the obstacles other than missing disks, most important first. */
 export function* obstaclesOf(task: PlanTask): Generator<number, readonly Obstacle[], void> {
-  const later = yield* laterVersion(task);
+  const later = yield* findVersionObstacle(task);
   if (later) return [later];
   const parity = task.start.map((vdev) => parityObstacle(vdev, task.wanted));
   const removal = removalObstacle(task.start, task.version);

@@ -66,6 +66,6 @@ export function takeSizes(
   return { taken, left };
 }
 
-export function smallestOf({ disks }: Pick<PlanVdev, 'disks'>): number {
+export function smallestDiskBytes({ disks }: Pick<PlanVdev, 'disks'>): number {
   return Math.min(...disks.map(({ sizeBytes }) => sizeBytes));
 }

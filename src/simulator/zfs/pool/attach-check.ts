@@ -5,7 +5,7 @@ import { isRebuilding, isScanning } from '../scan.ts';
 import type { Pool } from '../types.ts';
 import { leafBytes } from '../vdev/device.ts';
 import { type FoundVdev, findVdev, type PlacedVdev } from '../vdev/find.ts';
-import { leastMemberBytes } from '../vdev/size.ts';
+import { minMemberBytes } from '../vdev/size.ts';
 import { isUsable } from '../vdev/state.ts';
 import type { LeafVdev } from '../vdev/types.ts';
 import { ashiftFor, type MemberDevice } from './member-device.ts';
@@ -90,7 +90,7 @@ function sizeRefusal(
   device: MemberDevice,
   options: AttachOptions,
 ): PoolRefusal | undefined {
-  const [deviceBytes, leastBytes] = [leafBytes(device.sizeBytes), leastMemberBytes(top)];
+  const [deviceBytes, leastBytes] = [leafBytes(device.sizeBytes), minMemberBytes(top)];
   if (deviceBytes < leastBytes) {
     return { rule: 'device.too-small', path: device.path, deviceBytes, leastBytes };
   }

@@ -11,13 +11,13 @@ import type { LeafVdev } from '../vdev/types.ts';
 import { commitDeviceChange } from './device-states.ts';
 import { finishReplacements } from './finish-replacements.ts';
 import { NO_ERROR_COUNTS } from './new-vdev.ts';
-import { inState, openPool } from './open-leaves.ts';
+import { openPool, withLeafState } from './open-leaves.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
 
 function cleared(leaf: LeafVdev): LeafVdev {
   const clean = { ...leaf, errors: NO_ERROR_COUNTS };
   return leaf.state === 'faulted' || leaf.state === 'degraded'
-    ? { ...inState(clean, 'online'), isRelieving: true }
+    ? { ...withLeafState(clean, 'online'), isRelieving: true }
     : clean;
 }
 

@@ -8,7 +8,7 @@ import { syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { changeTopLevel, withoutVdev } from '../vdev/edit.ts';
 import { findVdev, type PlacedVdev } from '../vdev/find.ts';
-import { expanded, openedBytes } from '../vdev/size.ts';
+import { expandVdev, rawVdevBytes } from '../vdev/size.ts';
 import { mapLeaves } from '../vdev/tree.ts';
 import type { GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
 import { checkpointRefusal } from './attach-check.ts';
@@ -62,7 +62,7 @@ function withoutMember(top: TopLevel, gone: GroupedLeaf): TopLevel {
   const vdev = withPathBack(left, gone);
   if (vdev.guid === top.vdev.guid) return { ...top, vdev };
   const heir = { ...top, vdev: { ...vdev, guid: top.vdev.guid } };
-  return { ...heir, largestBytes: openedBytes(heir) };
+  return { ...heir, largestBytes: rawVdevBytes(heir) };
 }
 
 function promotedSpare(pool: Pool, { vdev, parent }: GroupedLeaf): LeafVdev | undefined {
@@ -82,7 +82,7 @@ export function removeFromGroup(pool: Pool, gone: GroupedLeaf): void {
   const mayExpand = pool.properties.autoexpand === 'on';
   changeTopLevel(pool, gone.top.id, (top) => {
     const changed = withoutMember(top, gone);
-    return mayExpand ? expanded(changed) : changed;
+    return mayExpand ? expandVdev(changed) : changed;
   });
 }
 

@@ -7,14 +7,14 @@ import { requestResilver, syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { changeTopLevel, editVdev } from '../vdev/edit.ts';
 import { type FoundVdev, findVdev } from '../vdev/find.ts';
-import { expanded } from '../vdev/size.ts';
+import { expandVdev } from '../vdev/size.ts';
 import { isUsable } from '../vdev/state.ts';
 import { changeLeaves, leavesOf, liveTopLevels } from '../vdev/tree.ts';
 import type { LeafVdev, TopLevel, VdevCause } from '../vdev/types.ts';
 import { deferResilver } from './deferred.ts';
 import { finishReplacements } from './finish-replacements.ts';
 import { writeLabels } from './labels.ts';
-import { inState, openPool, openTopLevel } from './open-leaves.ts';
+import { openPool, openTopLevel, withLeafState } from './open-leaves.ts';
 import { DONE, type PoolResult, refuse } from './refusal.ts';
 import { adjustTasks } from './tasks.ts';
 
@@ -77,7 +77,7 @@ export function takeOffline(
   if (!target.ok) return target;
   const cause = isTemporary ? 'offline-temporary' : 'offline';
   const before = leafStates(pool);
-  changeLeaf(ctx, host, pool, target, (leaf) => inState(leaf, 'offline', cause));
+  changeLeaf(ctx, host, pool, target, (leaf) => withLeafState(leaf, 'offline', cause));
   commitDeviceChange(ctx, host, pool);
   postStateChanges(ctx, host, pool, before);
   postEvent(ctx, host, pool, 'sysevent.fs.zfs.config_sync');
@@ -104,7 +104,9 @@ function setLeafState(
   const before = leafStates(pool);
   changeTopLevel(pool, top.id, (found) => ({
     ...found,
-    vdev: editVdev(found.vdev, leaf.guid, (own) => (own.type === 'leaf' ? inState(own, state, cause) : own)),
+    vdev: editVdev(found.vdev, leaf.guid, (own) =>
+      own.type === 'leaf' ? withLeafState(own, state, cause) : own,
+    ),
   }));
   commitDeviceChange(ctx, host, pool);
   postStateChanges(ctx, host, pool, before);
@@ -141,7 +143,7 @@ export function retireDevice(
 
 /** Expands a top-level vdev if all its members are usable (`spa_vdev_config_update()`). */
 function expandTop(pool: Pool, id: number): void {
-  changeTopLevel(pool, id, (top) => (leavesOf(top.vdev).every(isUsable) ? expanded(top) : top));
+  changeTopLevel(pool, id, (top) => (leavesOf(top.vdev).every(isUsable) ? expandVdev(top) : top));
 }
 
 function onlineAuxiliary(ctx: ZfsContext, host: string, pool: Pool, guid: string): LeafVdev | undefined {
@@ -163,7 +165,7 @@ function bringLeafOnline(
   if (!leaf) return 'unavail';
   const before = leafStates(pool);
   changeLeaf(ctx, host, pool, { leaf, top: found.top }, (own) =>
-    own.state === 'offline' || own.state === 'removed' ? inState(own, 'online') : own,
+    own.state === 'offline' || own.state === 'removed' ? withLeafState(own, 'online') : own,
   );
   const after = currentLeaf(pool, leaf.guid) ?? leaf;
   if (mayExpand) expandTop(pool, found.top.id);

@@ -17,7 +17,7 @@ import { checkAttach } from './attach-check.ts';
 import { deviceOf, labelAt } from './device-access.ts';
 import { bringOnline } from './device-states.ts';
 import { NO_ERROR_COUNTS } from './new-vdev.ts';
-import { inState } from './open-leaves.ts';
+import { withLeafState } from './open-leaves.ts';
 import { freeSpares } from './spares.ts';
 import { suspend } from './suspension.ts';
 import { adjustTasks } from './tasks.ts';
@@ -100,7 +100,7 @@ function loseMember(ctx: ZfsContext, host: string, { pool, top, leaf }: Member):
   }
   const before = leafStates(pool);
   postEvent(ctx, host, pool, 'resource.fs.zfs.removed', { vdev: leaf });
-  setLeaf(pool, top, leaf.guid, (own) => ({ ...inState(own, 'removed'), errors: NO_ERROR_COUNTS }));
+  setLeaf(pool, top, leaf.guid, (own) => ({ ...withLeafState(own, 'removed'), errors: NO_ERROR_COUNTS }));
   postStateChanges(ctx, host, pool, before);
   adjustTasks(ctx, host, pool);
   ctx.emit('zfs.device-state', { pool: pool.name, device: leaf.path, state: 'removed' }, host);
@@ -109,7 +109,7 @@ function loseMember(ctx: ZfsContext, host: string, { pool, top, leaf }: Member):
 function loseAuxiliary(world: ZfsWorld, host: string, pool: Pool, disk: string): void {
   const without = ({ leaf }: { readonly leaf: LeafVdev }) =>
     isLeafOnDisk(world, host, leaf, disk) && !leaf.isDistributed
-      ? { leaf: inState(leaf, 'removed') }
+      ? { leaf: withLeafState(leaf, 'removed') }
       : { leaf };
   pool.spares = pool.spares.map(without);
   pool.caches = pool.caches.map(without);

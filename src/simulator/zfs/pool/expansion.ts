@@ -3,7 +3,7 @@
 import { stripeWidthOf } from '../blocks/readable.ts';
 import { withActiveFeatures } from '../features.ts';
 import type { ZfsContext, ZfsReadContext } from '../pool-state.ts';
-import { atSpeed, doneAt, leftMs } from '../progress.ts';
+import { doneBytesAt, leftMs, withSpeed } from '../progress.ts';
 import { beginScan } from '../scan.ts';
 import { lengthOf } from '../space/ranges.ts';
 import { usedSpace } from '../space/used-space.ts';
@@ -11,7 +11,7 @@ import { syncPool } from '../txg.ts';
 import type { Expansion, Pool, Progress } from '../types.ts';
 import { changeTopLevel } from '../vdev/edit.ts';
 import { leafSpeed } from '../vdev/leaf-speed.ts';
-import { expanded } from '../vdev/size.ts';
+import { expandVdev } from '../vdev/size.ts';
 import { isUsable } from '../vdev/state.ts';
 import { leavesOf, liveTopLevels } from '../vdev/tree.ts';
 import type { LeafVdev, TopLevel } from '../vdev/types.ts';
@@ -76,7 +76,7 @@ function runningExpansion(pool: Pool): Expansion | undefined {
 export function reflowedBytes(ctx: ZfsReadContext, host: string, pool: Pool): number {
   const { expansion } = pool;
   if (!expansion) return 0;
-  const done = doneAt(expansion.progress, ctx.nowMs);
+  const done = doneBytesAt(expansion.progress, ctx.nowMs);
   const sector = 2 ** (topOf(pool, expansion.topLevel)?.ashift ?? 0);
   const isHeld = expansion.state === 'running' && isHeldBack(ctx, host, expansion.progress);
   return isHeld ? Math.min(done, expansion.progress.totalBytes - sector) : done;
@@ -87,7 +87,7 @@ export function adjustExpansion(ctx: ZfsContext, host: string, pool: Pool): void
   const expansion = runningExpansion(pool);
   if (!expansion) return;
   const speed = speedNow(ctx, host, pool, expansion.topLevel);
-  const progress = atSpeed(expansion.progress, ctx.nowMs, speed);
+  const progress = withSpeed(expansion.progress, ctx.nowMs, speed);
   pool.expansion = { ...expansion, progress };
   scheduleEnd(ctx, host, pool, progress);
 }
@@ -97,14 +97,14 @@ export function pauseExpansion(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.expansionTimer);
   delete pool.expansionTimer;
   const expansion = runningExpansion(pool);
-  if (expansion) pool.expansion = { ...expansion, progress: atSpeed(expansion.progress, ctx.nowMs, 0) };
+  if (expansion) pool.expansion = { ...expansion, progress: withSpeed(expansion.progress, ctx.nowMs, 0) };
 }
 
 /** Applies the new width from the next transaction group on. The added space is available immediately. */
 function useNewWidth(pool: Pool, topLevel: number): void {
   changeTopLevel(pool, topLevel, (top) => {
     const disks = top.vdev.type === 'leaf' ? 1 : top.vdev.children.length;
-    return expanded({ ...top, widths: [...top.widths, { fromTxg: pool.txg + 1, disks }] });
+    return expandVdev({ ...top, widths: [...top.widths, { fromTxg: pool.txg + 1, disks }] });
   });
 }
 
@@ -114,7 +114,7 @@ export function endExpansion(ctx: ZfsContext, host: string, pool: Pool): void {
   const expansion = runningExpansion(pool);
   if (!expansion) return;
   syncPool(ctx, pool);
-  const progress = atSpeed(expansion.progress, ctx.nowMs, 0);
+  const progress = withSpeed(expansion.progress, ctx.nowMs, 0);
   pool.expansion = { ...expansion, state: 'finished', endedAtMs: ctx.nowMs, progress };
   useNewWidth(pool, expansion.topLevel);
   syncPool(ctx, pool);

@@ -2,7 +2,7 @@
 
 import { newGuid, type ZfsContext } from '../pool-state.ts';
 import type { Layout } from '../vdev/layout.ts';
-import { metaslabShiftOf, openedBytes } from '../vdev/size.ts';
+import { metaslabShiftOf, rawVdevBytes } from '../vdev/size.ts';
 import type { AllocationClass, GroupVdev, LeafVdev, TopLevel, Vdev } from '../vdev/types.ts';
 import type { MemberDevice } from './member-device.ts';
 
@@ -51,7 +51,7 @@ export function newTopLevel(ctx: RandomSource, spec: NewTopLevel): TopLevel | un
   const vdev = layout.type === 'disk' ? leaves[0] : newGroup(newGuid(ctx), layout, leaves);
   if (!vdev) return undefined;
   const shape = { vdev, ashift, createdDisks: devices.length, widths: [] };
-  const spaceBytes = openedBytes(shape);
+  const spaceBytes = rawVdevBytes(shape);
   const metaslabShift = metaslabShiftOf(spaceBytes);
   const metaslabs = Math.floor(spaceBytes / 2 ** metaslabShift);
   return { ...shape, id, allocationClass, metaslabShift, metaslabs, spaceBytes, largestBytes: spaceBytes };

@@ -3,7 +3,7 @@
 import type { Pool, ZfsWorld } from '../types.ts';
 import { leafBytes } from '../vdev/device.ts';
 import { changeTopLevel } from '../vdev/edit.ts';
-import { leastMemberBytes, remeasured } from '../vdev/size.ts';
+import { minMemberBytes, refreshVdevSize } from '../vdev/size.ts';
 import { liveTopLevels, mapLeaves } from '../vdev/tree.ts';
 import type { AuxiliaryVdev, LeafVdev, TopLevel, VdevCause } from '../vdev/types.ts';
 import { deviceOf } from './device-access.ts';
@@ -20,7 +20,7 @@ export interface OpenOptions {
 const REOPEN: OpenOptions = { isImport: false };
 
 /** Returns the leaf with a new state and cause. */
-export function inState(leaf: LeafVdev, state: LeafVdev['state'], cause?: VdevCause): LeafVdev {
+export function withLeafState(leaf: LeafVdev, state: LeafVdev['state'], cause?: VdevCause): LeafVdev {
   const { cause: _, ...rest } = leaf;
   return cause === undefined ? { ...rest, state } : { ...rest, state, cause };
 }
@@ -40,19 +40,19 @@ function probeDevice(
   host: string,
   pool: Pool,
   leaf: LeafVdev,
-  leastBytes: number,
+  minBytes: number,
 ): { readonly problem: VdevCause } | { readonly deviceBytes: number } {
   const device = deviceOf(world, host, leaf);
   if (!device) return { problem: 'open-failed' };
   const label = labelOn(world.zfs[host], device);
   if (!label || label.poolGuid !== pool.guid || label.vdevGuid !== leaf.guid) return { problem: 'bad-label' };
-  if (leafBytes(device.sizeBytes) < leastBytes) return { problem: 'too-small' };
+  if (leafBytes(device.sizeBytes) < minBytes) return { problem: 'too-small' };
   return { deviceBytes: device.sizeBytes };
 }
 
 /** Marks the leaf as unavailable, even if its state was `removed`. */
 function failed(leaf: LeafVdev, problem: VdevCause, { isImport }: OpenOptions): LeafVdev {
-  const missing = inState(leaf, 'unavail', problem);
+  const missing = withLeafState(leaf, 'unavail', problem);
   return isImport ? { ...missing, isNotPresent: true } : missing;
 }
 
@@ -60,8 +60,8 @@ function opened(leaf: LeafVdev, deviceBytes: number): LeafVdev {
   const { isNotPresent: _, ...present } = leaf;
   const measured = { ...present, deviceBytes };
   return leaf.state === 'degraded'
-    ? inState(measured, 'degraded', 'too-many-errors')
-    : inState(measured, 'online');
+    ? withLeafState(measured, 'degraded', 'too-many-errors')
+    : withLeafState(measured, 'online');
 }
 
 /** The leaf as it is after an attempt to open it. */
@@ -70,11 +70,11 @@ function openLeaf(
   host: string,
   pool: Pool,
   leaf: LeafVdev,
-  leastBytes: number,
+  minBytes: number,
   options: OpenOptions = REOPEN,
 ): LeafVdev {
   if (leaf.isDistributed || isKeptOut(leaf, options)) return leaf;
-  const seen = probeDevice(world, host, pool, leaf, leastBytes);
+  const seen = probeDevice(world, host, pool, leaf, minBytes);
   const result = 'problem' in seen ? failed(leaf, seen.problem, options) : opened(leaf, seen.deviceBytes);
   return JSON.stringify(result) === JSON.stringify(leaf) ? leaf : result;
 }
@@ -87,9 +87,9 @@ export function openTopLevel(
   top: TopLevel,
   options: OpenOptions = REOPEN,
 ): TopLevel {
-  const leastBytes = leastMemberBytes(top);
-  const vdev = mapLeaves(top.vdev, (leaf) => openLeaf(world, host, pool, leaf, leastBytes, options));
-  return remeasured(vdev === top.vdev ? top : { ...top, vdev });
+  const minBytes = minMemberBytes(top);
+  const vdev = mapLeaves(top.vdev, (leaf) => openLeaf(world, host, pool, leaf, minBytes, options));
+  return refreshVdevSize(vdev === top.vdev ? top : { ...top, vdev });
 }
 
 function openAuxiliary(world: ZfsWorld, host: string, auxiliary: AuxiliaryVdev): AuxiliaryVdev {
@@ -99,7 +99,7 @@ function openAuxiliary(world: ZfsWorld, host: string, auxiliary: AuxiliaryVdev):
   const label = device && labelOn(world.zfs[host], device);
   if (device && label?.vdevGuid === leaf.guid) return { leaf: opened(leaf, device.sizeBytes) };
   const problem = device ? 'bad-label' : 'open-failed';
-  return { leaf: inState(leaf, 'unavail', problem) };
+  return { leaf: withLeafState(leaf, 'unavail', problem) };
 }
 
 /** Opens every device of the pool, for `zpool reopen` or `zpool import`. */

@@ -1,7 +1,7 @@
 /** `zpool trim` and `zpool initialize`: passes over the free space of single devices (`vdev_trim.c`, `vdev_initialize.c`). */
 
 import { poolByGuid, type ZfsContext } from '../pool-state.ts';
-import { atSpeed, leftMs } from '../progress.ts';
+import { leftMs, withSpeed } from '../progress.ts';
 import { topLevelSpace } from '../space/space.ts';
 import type { Pool } from '../types.ts';
 import { placedVdevs } from '../vdev/find.ts';
@@ -64,7 +64,7 @@ function scheduleEnd(
 function halted(ctx: ZfsContext, pass: BackgroundPass): Omit<BackgroundPass, 'timer'> {
   ctx.cancel(pass.timer);
   const { state, sinceMs, progress } = pass;
-  return { state, sinceMs, progress: atSpeed(progress, ctx.nowMs, 0) };
+  return { state, sinceMs, progress: withSpeed(progress, ctx.nowMs, 0) };
 }
 
 function validateRequest(
@@ -102,7 +102,7 @@ export function changePass(
     const speed = speedOf(ctx, host, leaf, what);
     const isResumed = former?.state === 'suspended';
     const fresh = { atMs: ctx.nowMs, doneBytes: 0, totalBytes: freeBytes(pool, top), bytesPerSecond: speed };
-    const progress = isResumed ? atSpeed(former.progress, ctx.nowMs, speed) : fresh;
+    const progress = isResumed ? withSpeed(former.progress, ctx.nowMs, speed) : fresh;
     const pass = scheduleEnd(ctx, host, pool, leaf, what, progress);
     setPass(pool, guid, what, { state: 'active', sinceMs: ctx.nowMs, ...pass });
     return DONE;
@@ -145,7 +145,7 @@ export function adjustPasses(ctx: ZfsContext, host: string, pool: Pool): void {
   for (const [leaf, what, pass] of [...activePasses(pool)]) {
     const { state, sinceMs, progress } = halted(ctx, pass);
     const speed = isUsable(leaf) ? speedOf(ctx, host, leaf, what) : 0;
-    const next = atSpeed(progress, ctx.nowMs, speed);
+    const next = withSpeed(progress, ctx.nowMs, speed);
     const rest = speed === 0 ? { progress: next } : scheduleEnd(ctx, host, pool, leaf, what, next);
     setPass(pool, leaf.guid, what, { state, sinceMs, ...rest });
   }

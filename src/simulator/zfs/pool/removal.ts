@@ -2,7 +2,7 @@
 
 import { withActiveFeatures } from '../features.ts';
 import type { ZfsContext } from '../pool-state.ts';
-import { atSpeed, leftMs } from '../progress.ts';
+import { leftMs, withSpeed } from '../progress.ts';
 import { ALIQUOT } from '../space/allocator.ts';
 import { lengthOf } from '../space/ranges.ts';
 import { usedSpace } from '../space/used-space.ts';
@@ -64,7 +64,7 @@ function runningRemoval(pool: Pool): Removal | undefined {
 export function adjustRemoval(ctx: ZfsContext, host: string, pool: Pool): void {
   const removal = runningRemoval(pool);
   if (!removal) return;
-  const progress = atSpeed(removal.progress, ctx.nowMs, speedNow(ctx, host, pool));
+  const progress = withSpeed(removal.progress, ctx.nowMs, speedNow(ctx, host, pool));
   pool.removal = { ...removal, progress };
   scheduleEnd(ctx, host, pool, progress);
 }
@@ -74,11 +74,11 @@ export function pauseRemoval(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.removalTimer);
   delete pool.removalTimer;
   const removal = runningRemoval(pool);
-  if (removal) pool.removal = { ...removal, progress: atSpeed(removal.progress, ctx.nowMs, 0) };
+  if (removal) pool.removal = { ...removal, progress: withSpeed(removal.progress, ctx.nowMs, 0) };
 }
 
 function ended(removal: Removal, nowMs: number, how: Partial<Removal>): Removal {
-  return { ...removal, ...how, endedAtMs: nowMs, progress: atSpeed(removal.progress, nowMs, 0) };
+  return { ...removal, ...how, endedAtMs: nowMs, progress: withSpeed(removal.progress, nowMs, 0) };
 }
 
 /** `zpool remove -s`: cancels the running removal. */

@@ -1,6 +1,6 @@
 /** Validates `zpool remove` in the same order as `spa_vdev_remove()` and `spa_vdev_remove_top_check()`. */
 
-import { outage } from '../dirty-time-log.ts';
+import { unavailableTxgs } from '../dirty-time-log.ts';
 import { isEnabled } from '../features.ts';
 import { deflatedBytes } from '../space/allocation.ts';
 import { datasetSpace } from '../space/dataset-space.ts';
@@ -42,7 +42,7 @@ function spaceRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
 function healthRefusal(pool: Pool, top: TopLevel): PoolRefusal | undefined {
   if (pool.removal?.state === 'running') return { rule: 'remove.pool-busy' };
   const lacksSomething = leavesOf(top.vdev).some(({ missingTxgs }) => missingTxgs.length > 0);
-  if (lacksSomething || outage(top.vdev).length > 0) return { rule: 'remove.pool-busy' };
+  if (lacksSomething || unavailableTxgs(top.vdev).length > 0) return { rule: 'remove.pool-busy' };
   return isUsable(top.vdev) ? undefined : { rule: 'remove.unreadable' };
 }
 

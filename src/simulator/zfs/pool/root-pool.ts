@@ -7,7 +7,7 @@ import { ESP_LIST, findEsps } from '../../os/disks/esp.ts';
 import { putFile } from '../../os/files/put-file.ts';
 import type { OsHost } from '../../os/types.ts';
 import { createDataset } from '../dataset/create.ts';
-import { newFeatures, wantedFeatures } from '../features.ts';
+import { compatibleFeatures, newFeatures } from '../features.ts';
 import { configuredParameters } from '../parameters.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { datasetSpace } from '../space/dataset-space.ts';
@@ -22,7 +22,7 @@ function install(ctx: ZfsContext, { name: host, disks }: Host, os: OsHost, { ver
   const devices = disks
     .filter((disk) => findEsps([disk]).length > 0)
     .map(({ byId }) => ({ path: `/dev/disk/by-id/${byId}-part3`, isWholeDisk: false }));
-  const features = wantedFeatures(version, 'off');
+  const features = compatibleFeatures(version, 'off');
   const created = createPool(ctx, host, {
     name: 'rpool',
     vdevs: [{ purpose: 'normal', layout: { type: 'mirror' }, devices }],

@@ -1,6 +1,6 @@
 /** Pauses and resumes a pool's background work, such as scans, removals and expansions. */
 import type { ZfsContext } from '../pool-state.ts';
-import { atSpeed } from '../progress.ts';
+import { withSpeed } from '../progress.ts';
 import { adjustRebuilds, pauseRebuilds } from '../rebuild.ts';
 import { adjustScan } from '../scan.ts';
 import type { Pool } from '../types.ts';
@@ -22,7 +22,7 @@ export function pauseTasks(ctx: ZfsContext, pool: Pool): void {
   ctx.cancel(pool.scanTimer);
   delete pool.scanTimer;
   const { scan } = pool;
-  if (scan?.state === 'running') pool.scan = { ...scan, progress: atSpeed(scan.progress, ctx.nowMs, 0) };
+  if (scan?.state === 'running') pool.scan = { ...scan, progress: withSpeed(scan.progress, ctx.nowMs, 0) };
   pauseRebuilds(ctx, pool);
   pauseRemoval(ctx, pool);
   pauseExpansion(ctx, pool);

@@ -14,7 +14,7 @@ export interface AllocationUnit {
   readonly step: number;
 }
 
-function leastAllocation({ layout, sectorBytes }: Geometry): number {
+function minAllocation({ layout, sectorBytes }: Geometry): number {
   return layout.type === 'draid' ? layout.data * sectorBytes : sectorBytes;
 }
 
@@ -24,7 +24,7 @@ function greatestDivisor(a: number, b: number): number {
 
 /** The common allocation unit of vdevs with these geometries. */
 export function allocationUnitOf(shapes: readonly Geometry[]): AllocationUnit {
-  const least = shapes.map(leastAllocation);
+  const least = shapes.map(minAllocation);
   const [first = 512] = least;
   return { least: Math.min(first, ...least), step: least.reduce(greatestDivisor, first) };
 }

@@ -13,7 +13,7 @@ import { usedSpace } from './used-space.ts';
 /** Bytes per data disk written to one vdev before moving to the next (`metaslab_aliquot`). */
 export const ALIQUOT = 2 * MIB;
 /** Maximum number of pieces per vdev that a long write is split into. More would only enlarge the World. */
-const TURNS = 32;
+const MAX_PIECES_PER_VDEV = 32;
 
 export interface BlockRequest {
   readonly first: number;
@@ -157,7 +157,7 @@ export class Allocator {
     if (!freeRange) return undefined;
     const parity = 'parity' in shape.layout ? shape.layout.parity : 0;
     const dataDisks = parity > 0 ? shape.disks - parity : 1;
-    const turn = Math.max(ALIQUOT * dataDisks, (total * blockBytes) / (TURNS * vdevs));
+    const turn = Math.max(ALIQUOT * dataDisks, (total * blockBytes) / (MAX_PIECES_PER_VDEV * vdevs));
     const most = vdevs === 1 ? count : Math.max(1, Math.floor(turn / blockBytes));
     const fit = Math.min(count, most, Math.floor((freeRange.to - freeRange.from) / blockBytes));
     const piece = { top, copy, offset: freeRange.from, count: fit, blockBytes };

@@ -41,7 +41,7 @@ const OPEN_METASLABS = 3 * ALLOCATORS;
  * after the other and so keeps its free space in one piece. This estimate of the difference is fitted to the
  * recordings; it matters only when few metaslabs are free.
  */
-export function leastFragmentation(allocatedBytes: number, freeBytes: number, metaslabBytes: number): number {
+export function minFragmentation(allocatedBytes: number, freeBytes: number, metaslabBytes: number): number {
   const openBytes = Math.min(allocatedBytes, freeBytes, ALLOCATORS * metaslabBytes);
   return openBytes <= 0 ? 0 : Math.floor((percentOf(openBytes / OPEN_METASLABS) * openBytes) / freeBytes);
 }

@@ -7,7 +7,7 @@ import { KIB } from './rounding.ts';
 const [POINTERS, INDIRECT, OWN_BLOCKS] = [1024, 128 * KIB, 7] as const;
 /** Converts reference units to bytes: the 128 KiB reference block divided by 512. */
 const SCALE = 256;
-const MOST_COPIES = 3;
+const MAX_COPIES = 3;
 
 export interface Volume {
   /** The volume's size, a multiple of `blockBytes`. */
@@ -39,5 +39,5 @@ export function thickReservation(
     count = Math.ceil(count / POINTERS);
     metadata += count;
   }
-  return data * copies + metadata * Math.min(MOST_COPIES, copies + 1) * INDIRECT;
+  return data * copies + metadata * Math.min(MAX_COPIES, copies + 1) * INDIRECT;
 }

@@ -3,7 +3,7 @@ import { isEnabled } from '../features.ts';
 import type { Pool } from '../types.ts';
 import { createdGeometry, liveTopLevels } from '../vdev/tree.ts';
 import type { TopLevel } from '../vdev/types.ts';
-import { leastFragmentation, meanFragmentation } from './fragmentation.ts';
+import { meanFragmentation, minFragmentation } from './fragmentation.ts';
 import { freeWithin } from './metaslab-search.ts';
 import { type Metaslabs, metaslabSpace } from './metaslabs.ts';
 import { type PoolSpace, spaceOfVdevs } from './pool-space.ts';
@@ -69,7 +69,7 @@ function fragmentationOf(pool: Pool, top: TopLevel, used: Ranges): number {
   );
   return Math.max(
     meanFragmentation(written, (top.metaslabs - written.length) * size),
-    leastFragmentation(lengthOf(used), lengthOf(free), size),
+    minFragmentation(lengthOf(used), lengthOf(free), size),
   );
 }
 

@@ -34,7 +34,7 @@ export interface ReceiveRequest extends ReceiveTarget {
  * The outcome for one snapshot's stream: `received` (also in a dry run), or `known` if the destination already had
  * it.
  */
-export interface Received {
+export interface ReceivedStream {
   readonly kind: 'received' | 'known';
   readonly toName: string;
   readonly isIncremental: boolean;
@@ -43,7 +43,7 @@ export interface Received {
 }
 
 export interface ReceiveResult {
-  readonly received: readonly Received[];
+  readonly received: readonly ReceivedStream[];
   readonly refusal?: ReceiveRefusal;
   /** The destination pool, whose content may have changed even if the receive was refused. */
   readonly pool?: Pool;
@@ -102,7 +102,7 @@ function stageOf({ fromGuid, isClone, resume }: BeginRecord): ReceiveStage {
   return fromGuid === undefined || isClone === true ? 'new' : 'incremental';
 }
 
-function receiveSubstream(receiving: Receiving, substream: Substream): Received | ReceiveRefusal {
+function receiveSubstream(receiving: Receiving, substream: Substream): ReceivedStream | ReceiveRefusal {
   const { ctx, host, request, parts } = receiving;
   const { begin, bytes } = substream;
   const topmost = topmostOf(receiving, begin);
@@ -160,7 +160,7 @@ function prefixRefusal(receiving: Receiving): ReceiveRefusal | undefined {
 
 function receiveAll(receiving: Receiving): ReceiveResult {
   const { parts, request } = receiving;
-  const received: Received[] = [];
+  const received: ReceivedStream[] = [];
   align(receiving, request.isForced);
   const pool = poolOf(receiving);
   const changed = pool ? { pool } : {};

@@ -12,7 +12,7 @@ export type ResumeRefusal =
   | { readonly rule: 'resume.snapshot-gone'; readonly name: string }
   | { readonly rule: 'resume.source-gone'; readonly guid: string };
 
-export interface Resumed {
+export interface ResumedSend {
   readonly pool: Pool;
   readonly job: SendJob;
   /** Full name of the snapshot or bookmark that an incremental stream starts from. */
@@ -40,11 +40,11 @@ function findByGuid(pools: readonly Pool[], guid: string, dataset: string): Foun
 }
 
 /** Resolves a resume token to a send job. */
-export function resumedSend(
+export function resolveResumeToken(
   pools: readonly Pool[],
   token: ResumeToken,
 ):
-  | { readonly ok: true; readonly resumed: Resumed }
+  | { readonly ok: true; readonly resumed: ResumedSend }
   | { readonly ok: false; readonly refusal: ResumeRefusal } {
   const { toGuid, toName, fromGuid, object, offset, isCompressed, isRaw, hasLargeBlocks } = token;
   const [dataset = '', short] = toName.split('@');

@@ -55,7 +55,7 @@ function sentBlockSize(pool: Pool, dataset: string): number {
 }
 
 /** Estimates the stream's size in bytes. */
-export function estimate(pool: Pool, { name, source, options }: SendJob): number {
+export function estimateStreamBytes(pool: Pool, { name, source, options }: SendJob): number {
   return estimatedBytes({
     tree: treeOf(pool, name),
     sinceTxg: source?.createTxg ?? 0,

@@ -20,7 +20,7 @@ export interface SendOptions {
   readonly hasLargeBlocks: boolean;
 }
 
-export interface Source {
+export interface SendRange {
   readonly tree: ObjectTree;
   /** The tree that the receiver already has. */
   readonly from?: ObjectTree;
@@ -89,7 +89,7 @@ export interface SentObject {
 
 /** Everything to be sent, in the order of the objects' ids. */
 export function sentObjects(
-  { tree, from, sinceTxg }: Source,
+  { tree, from, sinceTxg }: SendRange,
   options: SendOptions,
   resume?: ResumePoint,
 ): readonly SentObject[] {

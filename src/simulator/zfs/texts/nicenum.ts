@@ -13,11 +13,11 @@ function quotient(value: bigint, unit: bigint, decimals: number): string {
   return decimals === 0 ? digits : `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`;
 }
 
-function nice(value: bigint, none: string): string {
+function nice(value: bigint, baseSuffix: string): string {
   let index = 0;
   for (let rest = value; rest >= 1024n && index < UNITS.length - 1; rest /= 1024n) index++;
   const unit = 1024n ** BigInt(index);
-  const letter = index === 0 ? none : (UNITS[index] ?? '');
+  const letter = index === 0 ? baseSuffix : (UNITS[index] ?? '');
   if (value % unit === 0n) return `${value / unit}${letter}`;
   const texts = [2, 1, 0].map((decimals) => `${quotient(value, unit, decimals)}${letter}`);
   return texts.find((text) => text.length <= WIDTH) ?? texts.at(-1) ?? '';

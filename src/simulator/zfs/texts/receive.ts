@@ -1,5 +1,5 @@
 /** Progress and error messages of `zfs receive`. */
-import type { Received } from '../stream/receive.ts';
+import type { ReceivedStream } from '../stream/receive.ts';
 import type { ReceiveRefusal, ReceiveStage } from '../stream/receive-refusal.ts';
 import { nicebytes } from './nicenum.ts';
 
@@ -10,8 +10,8 @@ const STAGES: Readonly<Record<ReceiveStage, string>> = {
   resume: 'cannot receive resume stream',
 };
 
-function incomplete(token: string | undefined, alone: string): string {
-  if (token === undefined) return alone;
+function incomplete(token: string | undefined, messageWithoutToken: string): string {
+  if (token === undefined) return messageWithoutToken;
   return (
     'checksum mismatch or incomplete stream.\nPartially received snapshot is saved.\n' +
     'A resuming stream can be generated on the sending system by running:\n' +
@@ -91,18 +91,18 @@ export function receiveRefusalLines(refusal: ReceiveRefusal): readonly string[] 
 }
 
 /** The receive speed and the minimum duration that `-v` reports. */
-const [BYTES_PER_SECOND, LEAST_SECONDS] = [250_000_000, 0.01] as const;
+const [BYTES_PER_SECOND, MIN_SECONDS] = [250_000_000, 0.01] as const;
 
 /** Returns the lines that `zfs receive -v` prints before and after a stream. */
 export function receivedText(
-  { kind, toName, isIncremental, destination, bytes }: Received,
+  { kind, toName, isIncremental, destination, bytes }: ReceivedStream,
   isDry: boolean,
 ): string {
   const what = `${isIncremental ? 'incremental' : 'full'} stream of ${toName} into ${destination}`;
   const start = `${isDry ? 'would receive' : 'receiving'} ${what}\n`;
   if (kind === 'known') return `${start}snap ${destination} already exists; ignoring\n`;
   if (isDry) return start;
-  const seconds = Math.max(LEAST_SECONDS, bytes / BYTES_PER_SECOND);
+  const seconds = Math.max(MIN_SECONDS, bytes / BYTES_PER_SECOND);
   const speed = nicebytes(Math.floor(bytes / seconds));
   return `${start}received ${nicebytes(bytes)} stream in ${seconds.toFixed(2)} seconds (${speed}/sec)\n`;
 }

@@ -21,7 +21,7 @@ export function addChild(group: GroupVdev, child: Vdev): GroupVdev {
  * Replaces a group that has a single member with that member (`vdev_remove_parent()`). RAID-Z and dRAID groups are
  * kept.
  */
-function collapsed(group: GroupVdev): Vdev {
+function collapseGroup(group: GroupVdev): Vdev {
   const [only, ...others] = group.children;
   return only && others.length === 0 && !('parity' in group) ? only : group;
 }
@@ -33,7 +33,9 @@ export function withoutVdev(vdev: Vdev, guid: string): Vdev | undefined {
   const children = vdev.children.flatMap((child) => withoutVdev(child, guid) ?? []);
   if (children.length === 0) return undefined;
   const isSame = children.every((child, index) => child === vdev.children[index]);
-  return isSame && children.length === vdev.children.length ? vdev : collapsed(withChildren(vdev, children));
+  return isSame && children.length === vdev.children.length
+    ? vdev
+    : collapseGroup(withChildren(vdev, children));
 }
 
 /** Changes one top-level vdev of the pool. */

@@ -26,7 +26,7 @@ function countedDisks(top: Pick<TopLevel, 'vdev' | 'createdDisks' | 'widths'>): 
  * Returns the vdev's raw size, based on its smallest usable device (`vdev_mirror_open()`, `vdev_raidz_open()`,
  * `vdev_draid_open()`). Returns 0 if no device is usable.
  */
-export function openedBytes(top: Pick<TopLevel, 'vdev' | 'ashift' | 'createdDisks' | 'widths'>): number {
+export function rawVdevBytes(top: Pick<TopLevel, 'vdev' | 'ashift' | 'createdDisks' | 'widths'>): number {
   const memberBytes = smallestDevice(top.vdev);
   if (memberBytes === undefined) return 0;
   const shape = { layout: layoutOf(top.vdev), disks: countedDisks(top), sectorBytes: 2 ** top.ashift };
@@ -34,7 +34,7 @@ export function openedBytes(top: Pick<TopLevel, 'vdev' | 'ashift' | 'createdDisk
 }
 
 /** Minimum size of a member: its share of the whole metaslabs (`vdev_get_min_asize()`). */
-export function leastMemberBytes(top: TopLevel): number {
+export function minMemberBytes(top: TopLevel): number {
   const whole = roundDown(top.spaceBytes, 2 ** top.metaslabShift);
   if (top.vdev.type === 'raidz') return Math.ceil(whole / countedDisks(top));
   if (top.vdev.type !== 'draid') return whole;
@@ -48,8 +48,8 @@ export function metaslabShiftOf(bytes: number): number {
 }
 
 /** Returns the vdev with its current device sizes, without expanding it. */
-export function remeasured(top: TopLevel): TopLevel {
-  const largestBytes = openedBytes(top);
+export function refreshVdevSize(top: TopLevel): TopLevel {
+  const largestBytes = rawVdevBytes(top);
   const isWhole = top.vdev.type === 'leaf' ? isUsable(top.vdev) : top.vdev.children.every(isUsable);
   const spaceBytes = isWhole && largestBytes < top.spaceBytes ? Math.max(largestBytes, 0) : top.spaceBytes;
   return largestBytes === top.largestBytes && spaceBytes === top.spaceBytes
@@ -58,8 +58,8 @@ export function remeasured(top: TopLevel): TopLevel {
 }
 
 /** Returns the vdev expanded to fill its devices, with more metaslabs of the same size (`vdev_expand()`). */
-export function expanded(top: TopLevel): TopLevel {
-  const measured = remeasured(top);
+export function expandVdev(top: TopLevel): TopLevel {
+  const measured = refreshVdevSize(top);
   if (measured.largestBytes <= measured.spaceBytes) return measured;
   const spaceBytes = measured.largestBytes;
   return { ...measured, spaceBytes, metaslabs: Math.floor(spaceBytes / 2 ** top.metaslabShift) };

@@ -19,7 +19,7 @@ export interface Survival {
 }
 
 /** Ways in which `failures` disks can fail, and how many of them the pool survives. */
-export interface Chance {
+export interface SurvivalChance {
   readonly failures: number;
   readonly survived: bigint;
   readonly ways: bigint;
@@ -64,7 +64,7 @@ function product(a: readonly bigint[], b: readonly bigint[]): bigint[] {
  * Returns the survival probability for each number of failed disks, from 1 to one more than the best case (at most
  * all disks).
  */
-export function survivalChances(vdevs: readonly Tolerance[]): readonly Chance[] {
+export function survivalChances(vdevs: readonly Tolerance[]): readonly SurvivalChance[] {
   const disks = vdevs.reduce((sum, vdev) => sum + vdev.disks, 0);
   const most = Math.min(disks, survivalOf(vdevs).best + 1);
   const survived = vdevs
@@ -75,6 +75,6 @@ export function survivalChances(vdevs: readonly Tolerance[]): readonly Chance[] 
     .slice(1);
 }
 
-function chance(failures: number, survived: bigint, ways: bigint): Chance {
+function chance(failures: number, survived: bigint, ways: bigint): SurvivalChance {
   return { failures, survived, ways, probability: Number(survived) / Number(ways) };
 }

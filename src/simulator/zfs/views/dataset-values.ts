@@ -32,13 +32,13 @@ function originOf({ pool, dataset }: DatasetHandle): Snapshot | undefined {
 }
 
 /** Transaction group of the snapshot before this one, or of the origin. */
-function previousTxg(named: DatasetHandle, before?: Snapshot): number {
-  const { snapshots } = named.dataset;
+function previousTxg(handle: DatasetHandle, before?: Snapshot): number {
+  const { snapshots } = handle.dataset;
   const index = before ? snapshots.indexOf(before) : snapshots.length;
-  return snapshots[index - 1]?.createTxg ?? originOf(named)?.createTxg ?? 0;
+  return snapshots[index - 1]?.createTxg ?? originOf(handle)?.createTxg ?? 0;
 }
 
-type Computation<T> = (named: T) => SourcedValue | undefined;
+type Computation<T> = (handle: T) => SourcedValue | undefined;
 type Live = DatasetHandle & { readonly type: 'filesystem' | 'volume' };
 type OfSnapshot = DatasetHandle & { readonly type: 'snapshot' };
 type OfBookmark = DatasetHandle & { readonly type: 'bookmark' };
@@ -47,23 +47,23 @@ const space = ({ pool, name }: Live) => datasetSpace(pool, name);
 
 const LIVE: Readonly<Record<string, Computation<Live>>> = {
   creation: ({ dataset }) => computed({ kind: 'moment', atMs: dataset.createdAtMs, hasSeconds: false }),
-  used: (named) => bytes(space(named).used),
-  available: (named) => bytes(space(named).available),
-  referenced: (named) => bytes(space(named).referenced),
-  compressratio: (named) => ratio(space(named).compressRatio),
-  refcompressratio: (named) => ratio(space(named).referencedRatio),
+  used: (handle) => bytes(space(handle).used),
+  available: (handle) => bytes(space(handle).available),
+  referenced: (handle) => bytes(space(handle).referenced),
+  compressratio: (handle) => ratio(space(handle).compressRatio),
+  refcompressratio: (handle) => ratio(space(handle).referencedRatio),
   mounted: ({ dataset }) => word(dataset.isMounted ? 'yes' : 'no'),
   origin: ({ dataset }) => (dataset.origin === undefined ? undefined : word(dataset.origin)),
   createtxg: ({ dataset }) => exact(String(dataset.createTxg)),
   guid: ({ dataset }) => exact(dataset.guid),
-  usedbysnapshots: (named) => bytes(space(named).usedBySnapshots),
-  usedbydataset: (named) => bytes(space(named).usedByDataset),
-  usedbychildren: (named) => bytes(space(named).usedByChildren),
-  usedbyrefreservation: (named) => bytes(space(named).usedByRefreservation),
+  usedbysnapshots: (handle) => bytes(space(handle).usedBySnapshots),
+  usedbydataset: (handle) => bytes(space(handle).usedByDataset),
+  usedbychildren: (handle) => bytes(space(handle).usedByChildren),
+  usedbyrefreservation: (handle) => bytes(space(handle).usedByRefreservation),
   objsetid: ({ pool, dataset }) => exact(String(objectSetId(pool, dataset, dataset.createTxg))),
-  written: (named) => number(spaceBornAfter(named.dataset.head, previousTxg(named)).chargedBytes),
-  logicalused: (named) => number(space(named).logicalUsed),
-  logicalreferenced: (named) => number(space(named).logicalReferenced),
+  written: (handle) => number(spaceBornAfter(handle.dataset.head, previousTxg(handle)).chargedBytes),
+  logicalused: (handle) => number(space(handle).logicalUsed),
+  logicalreferenced: (handle) => number(space(handle).logicalReferenced),
   filesystem_count: () => UNCOUNTED,
   snapshot_count: () => UNCOUNTED,
   receive_resume_token: ({ dataset }) => (dataset.resume ? word(dataset.resume.token) : undefined),
@@ -84,8 +84,8 @@ const OF_SNAPSHOT: Readonly<Record<string, Computation<OfSnapshot>>> = {
   defer_destroy: ({ snapshot }) => word(snapshot.isDeferred ? 'on' : 'off'),
   userrefs: ({ snapshot }) => number(Object.keys(snapshot.holds).length),
   objsetid: ({ pool, dataset, snapshot }) => exact(String(objectSetId(pool, dataset, snapshot.createTxg))),
-  written: (named) =>
-    number(spaceBornAfter(named.snapshot.tree, previousTxg(named, named.snapshot)).chargedBytes),
+  written: (handle) =>
+    number(spaceBornAfter(handle.snapshot.tree, previousTxg(handle, handle.snapshot)).chargedBytes),
   clones: ({ pool, name }) => {
     const clones = clonesOf(pool, name);
     return clones.length === 0 ? undefined : word(clones.join(','));
@@ -144,17 +144,19 @@ function plain({ name, type }: DatasetProperty, value: string): PlainValue {
  * Returns the source to display for a property. A snapshot shows its dataset's local and received values as
  * inherited.
  */
-function ownSource(named: DatasetHandle, source: PropertySource): PropertySource {
+function displayedSource(handle: DatasetHandle, source: PropertySource): PropertySource {
   const isSetThere = source.kind === 'local' || source.kind === 'received';
-  return named.type === 'snapshot' && isSetThere ? { kind: 'inherited', from: datasetNameOf(named) } : source;
+  return handle.type === 'snapshot' && isSetThere
+    ? { kind: 'inherited', from: datasetNameOf(handle) }
+    : source;
 }
 
-function settableValue(named: DatasetHandle, property: DatasetProperty): SourcedValue {
+function settableValue(handle: DatasetHandle, property: DatasetProperty): SourcedValue {
   const { name } = property;
-  const dataset = datasetNameOf(named);
-  const { value, source } = effectiveValue(named.pool, dataset, name);
+  const dataset = datasetNameOf(handle);
+  const { value, source } = effectiveValue(handle.pool, dataset, name);
   if (name === 'mountpoint')
-    return { value: { kind: 'word', text: mountpointOf(named.pool, dataset) }, source };
+    return { value: { kind: 'word', text: mountpointOf(handle.pool, dataset) }, source };
   const isSourceless = WITHOUT_SOURCE.includes(name) || name.startsWith('default');
   if (isSourceless) return computed(plain(property, value));
   if (name === 'volblocksize') {
@@ -164,7 +166,7 @@ function settableValue(named: DatasetHandle, property: DatasetProperty): Sourced
     };
   }
   if (name === 'volsize') return { value: plain(property, value), source: { kind: 'local' } };
-  return { value: plain(property, value), source: ownSource(named, source) };
+  return { value: plain(property, value), source: displayedSource(handle, source) };
 }
 
 /**
@@ -178,41 +180,41 @@ function appliesTo({ appliesTo: types }: DatasetProperty, { type, dataset }: Dat
 }
 
 /** The value of a native property; undefined where it does not apply or there is none. */
-export function nativeValue(named: DatasetHandle, property: DatasetProperty): SourcedValue | undefined {
+export function nativeValue(handle: DatasetHandle, property: DatasetProperty): SourcedValue | undefined {
   const { name, attribute } = property;
-  if (!appliesTo(property, named)) return undefined;
-  if (name === 'type') return word(named.type);
-  if (name === 'name') return word(named.name);
-  const ofKey = encryptionValue(named.dataset, name);
+  if (!appliesTo(property, handle)) return undefined;
+  if (name === 'type') return word(handle.type);
+  if (name === 'name') return word(handle.name);
+  const ofKey = encryptionValue(handle.dataset, name);
   if (ofKey) return ofKey;
-  if (named.type === 'snapshot' && Object.hasOwn(OF_SNAPSHOT, name)) return OF_SNAPSHOT[name]?.(named);
-  if (named.type === 'bookmark') return OF_BOOKMARK[name]?.(named);
-  if (named.type !== 'snapshot' && Object.hasOwn(LIVE, name)) return LIVE[name]?.(named);
-  return attribute === 'readonly' ? undefined : settableValue(named, property);
+  if (handle.type === 'snapshot' && Object.hasOwn(OF_SNAPSHOT, name)) return OF_SNAPSHOT[name]?.(handle);
+  if (handle.type === 'bookmark') return OF_BOOKMARK[name]?.(handle);
+  if (handle.type !== 'snapshot' && Object.hasOwn(LIVE, name)) return LIVE[name]?.(handle);
+  return attribute === 'readonly' ? undefined : settableValue(handle, property);
 }
 
-function writtenSince(named: DatasetHandle, property: string): SourcedValue | undefined {
-  const { pool, dataset } = named;
+function writtenSince(handle: DatasetHandle, property: string): SourcedValue | undefined {
+  const { pool, dataset } = handle;
   const [, sign, given = ''] = /^written([@#])(.*)$/.exec(property) ?? [];
-  const full = /[@#]/.test(given) ? given : `${datasetNameOf(named)}${sign}${given}`;
+  const full = /[@#]/.test(given) ? given : `${datasetNameOf(handle)}${sign}${given}`;
   const short = full.slice(full.search(/[@#]/) + 1);
   const mark = full.includes('#')
     ? dataset.bookmarks.find((bookmark) => bookmark.name === short)
     : snapshotOf(pool, full);
-  const tree = named.type === 'snapshot' ? named.snapshot.tree : dataset.head;
-  if (!mark || named.type === 'bookmark') return undefined;
+  const tree = handle.type === 'snapshot' ? handle.snapshot.tree : dataset.head;
+  if (!mark || handle.type === 'bookmark') return undefined;
   const value = spaceBornAfter(tree, mark.createTxg).chargedBytes;
   return { value: { kind: 'number', value }, source: { kind: 'local' } };
 }
 
 /** The value of `userused@name` or a similar property. Only file systems and their snapshots have them. */
 function ownedValue(
-  named: DatasetHandle,
+  handle: DatasetHandle,
   { kind, isOfObjects, what, owner }: OwnerProperty,
 ): SourcedValue | undefined {
-  if (named.dataset.type !== 'filesystem' || named.type === 'bookmark') return undefined;
-  const { pool, dataset, name } = named;
-  const tree = named.type === 'snapshot' ? named.snapshot.tree : countedTree(pool, name, dataset);
+  if (handle.dataset.type !== 'filesystem' || handle.type === 'bookmark') return undefined;
+  const { pool, dataset, name } = handle;
+  const tree = handle.type === 'snapshot' ? handle.snapshot.tree : countedTree(pool, name, dataset);
   const own = ownerSpace(tree, dataset.properties, kind).find((each) => each.owner === owner);
   const number = (value = 0): PlainValue => {
     if (what === 'used') return { kind: isOfObjects ? 'number' : 'bytes', value };
@@ -224,24 +226,24 @@ function ownedValue(
 }
 
 /** The value of a property outside the native table: `written@snapshot`, a per-owner quota or a user property. */
-export function nonNativeValue(named: DatasetHandle, property: string): SourcedValue | undefined {
-  if (isWrittenSince(property)) return writtenSince(named, property);
+export function nonNativeValue(handle: DatasetHandle, property: string): SourcedValue | undefined {
+  if (isWrittenSince(property)) return writtenSince(handle, property);
   const owned = ownerProperty(property);
-  if (owned) return ownedValue(named, owned);
-  const own = named.type === 'snapshot' ? named.snapshot.properties[property] : undefined;
+  if (owned) return ownedValue(handle, owned);
+  const own = handle.type === 'snapshot' ? handle.snapshot.properties[property] : undefined;
   if (own !== undefined) return { value: { kind: 'word', text: own }, source: { kind: 'local' } };
-  const { value, source } = effectiveValue(named.pool, datasetNameOf(named), property);
+  const { value, source } = effectiveValue(handle.pool, datasetNameOf(handle), property);
   if (source.kind === 'none' || source.kind === 'default') return undefined;
-  return { value: { kind: 'word', text: value }, source: ownSource(named, source) };
+  return { value: { kind: 'word', text: value }, source: displayedSource(handle, source) };
 }
 
 /** Sorted names of all user properties, including inherited ones. */
-export function userPropertiesOf(named: DatasetHandle): readonly string[] {
+export function userPropertiesOf(handle: DatasetHandle): readonly string[] {
   const names = new Set<string>();
-  const own = named.type === 'snapshot' ? [named.snapshot.properties] : [];
-  const parts = datasetNameOf(named).split('/');
+  const own = handle.type === 'snapshot' ? [handle.snapshot.properties] : [];
+  const parts = datasetNameOf(handle).split('/');
   for (let depth = parts.length; depth > 0; depth--) {
-    const dataset = named.pool.content.datasets[parts.slice(0, depth).join('/')];
+    const dataset = handle.pool.content.datasets[parts.slice(0, depth).join('/')];
     if (dataset) own.push(dataset.properties, dataset.received);
   }
   for (const properties of own)

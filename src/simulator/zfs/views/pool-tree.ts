@@ -1,7 +1,7 @@
 /** A pool's vdev tree for listings, with states and grouped by allocation class. */
 import { blockDevice } from '../../os/disks/block-devices.ts';
 import { isSpareInUse } from '../pool/spares.ts';
-import { doneAt } from '../progress.ts';
+import { doneBytesAt } from '../progress.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
 import { poolHealth, type VdevHealth, vdevHealth } from '../vdev/state.ts';
 import { isTopLevel, liveTopLevels } from '../vdev/tree.ts';
@@ -82,7 +82,7 @@ function isBeingResilvered({ world, pool, top }: ViewContext, leaf: LeafVdev): b
   if (leaf.state !== 'online' || leaf.isDeferred || leaf.missingTxgs.length === 0) return false;
   const resilver = pool.scan?.function === 'resilver' ? pool.scan : undefined;
   const work = [resilver, ...(pool.rebuilds?.filter(({ topLevel }) => topLevel === top?.id) ?? [])];
-  return work.some((one) => one?.state === 'running' && doneAt(one.progress, world.kernel.nowMs) > 0);
+  return work.some((one) => one?.state === 'running' && doneBytesAt(one.progress, world.kernel.nowMs) > 0);
 }
 
 function sectorsOf({ world, host, top }: ViewContext, { path }: LeafVdev): VdevView['sectors'] {
@@ -94,7 +94,7 @@ function sectorsOf({ world, host, top }: ViewContext, { path }: LeafVdev): VdevV
 function passView(world: ZfsWorld, pass: BackgroundPass): PassView {
   const { state, sinceMs, progress } = pass;
   const { totalBytes } = progress;
-  return { state, sinceMs, doneBytes: doneAt(progress, world.kernel.nowMs), totalBytes };
+  return { state, sinceMs, doneBytes: doneBytesAt(progress, world.kernel.nowMs), totalBytes };
 }
 
 function passesOf(world: ZfsWorld, { trim, initialize }: LeafVdev): Pick<VdevView, 'trim' | 'initialize'> {

@@ -1,7 +1,7 @@
 /**
  * Chooses the problem that `zpool status` reports: the first rule that applies (`check_status()` in libzfs_status.c).
  */
-import { featuresOf, isEnabled, wantedFeatures } from '../features.ts';
+import { compatibleFeatures, featuresOf, isEnabled } from '../features.ts';
 import { isRebuilding } from '../scan.ts';
 import type { OpenZfsVersion, Pool } from '../types.ts';
 import { leafViews, type PoolTree, type VdevView } from './pool-tree.ts';
@@ -63,7 +63,7 @@ function unavailable(has: (test: Test) => boolean, { health }: PoolTree): Status
 
 /** Whether a feature allowed by `compatibility` is disabled. Features that `zpool upgrade` skips do not count. */
 function lacksFeatures({ pool, version }: PoolFacts): boolean {
-  const wanted = wantedFeatures(version, pool.properties.compatibility ?? 'off');
+  const wanted = compatibleFeatures(version, pool.properties.compatibility ?? 'off');
   return featuresOf(version).some(
     ({ name, isNotUpgraded }) =>
       isNotUpgraded !== true && wanted.has(name) && !isEnabled(pool.features, name),

@@ -3,7 +3,7 @@ import { type ErrorName, namesOfErrors } from '../error-log.ts';
 import { reflowedBytes } from '../pool/expansion.ts';
 import { mappingMemory } from '../pool/removal.ts';
 import type { ZfsReadContext } from '../pool-state.ts';
-import { doneAt } from '../progress.ts';
+import { doneBytesAt } from '../progress.ts';
 import { missingBytes } from '../resilver.ts';
 import { poolRawSpace } from '../space/space.ts';
 import type { Pool, Scan } from '../types.ts';
@@ -77,7 +77,7 @@ function scanView({ nowMs }: ZfsReadContext, pool: Pool): ScanView | undefined {
   const { scan } = pool;
   if (!scan) return undefined;
   const { progress, repairedBytes, upToTxg: _, ...rest } = scan;
-  const doneBytes = doneAt(progress, nowMs);
+  const doneBytes = doneBytesAt(progress, nowMs);
   const isResilvering = scan.function === 'resilver' && scan.state === 'running';
   const share = progress.totalBytes === 0 ? 0 : doneBytes / progress.totalBytes;
   const processedBytes = isResilvering ? Math.floor(missingBytes(pool) * share) : repairedBytes;
@@ -91,7 +91,7 @@ function vdevOf(pool: Pool, topLevel: number): { readonly vdev?: Vdev } {
 
 function rebuildViews({ nowMs }: ZfsReadContext, pool: Pool): readonly RebuildView[] {
   return (pool.rebuilds ?? []).map(({ progress, upToTxg: _, timer: __, ...rebuild }) => {
-    const doneBytes = doneAt(progress, nowMs);
+    const doneBytes = doneBytesAt(progress, nowMs);
     const { totalBytes } = progress;
     const share = totalBytes === 0 ? 0 : doneBytes / totalBytes;
     const isRunning = rebuild.state === 'running';
@@ -109,7 +109,7 @@ function removalView({ nowMs }: ZfsReadContext, pool: Pool): RemovalView | undef
   return {
     ...rest,
     ...vdevOf(pool, removal.topLevel),
-    doneBytes: doneAt(progress, nowMs),
+    doneBytes: doneBytesAt(progress, nowMs),
     totalBytes: progress.totalBytes,
     mappingBytes: mappingMemory(pool),
   };

@@ -1,5 +1,5 @@
 /** Bytes read and written by a pool's devices since its creation, for `zpool iostat`. */
-import { doneAt } from '../progress.ts';
+import { doneBytesAt } from '../progress.ts';
 import { lengthOf } from '../space/ranges.ts';
 import { usedSpace } from '../space/used-space.ts';
 import type { Pool, ZfsWorld } from '../types.ts';
@@ -30,12 +30,17 @@ function isBeingWritten(leaf: LeafVdev): boolean {
 /** The completed fraction of the pool's scrub or resilver; 0 if there has been none. */
 function scanned({ scan }: Pool, nowMs: number): number {
   if (!scan || scan.progress.totalBytes === 0) return 0;
-  return doneAt(scan.progress, nowMs) / scan.progress.totalBytes;
+  return doneBytesAt(scan.progress, nowMs) / scan.progress.totalBytes;
 }
 
-function transfersOf(leaf: LeafVdev, allocated: number, part: number, isResilver: boolean): Transfers {
+function transfersOf(
+  leaf: LeafVdev,
+  allocated: number,
+  scannedFraction: number,
+  isResilver: boolean,
+): Transfers {
   const isTarget = isResilver && isBeingWritten(leaf);
-  const scanBytes = Math.floor(allocated * part);
+  const scanBytes = Math.floor(allocated * scannedFraction);
   return {
     readBytes: LABEL_BYTES + (isTarget ? 0 : scanBytes),
     writtenBytes: LABEL_BYTES + (isTarget ? scanBytes : Math.floor(allocated)),
@@ -45,12 +50,12 @@ function transfersOf(leaf: LeafVdev, allocated: number, part: number, isResilver
 /** Returns each leaf's totals so far. */
 export function leafTransfers(world: ZfsWorld, pool: Pool): LeafTransfers {
   const used = usedSpace(pool);
-  const part = scanned(pool, world.kernel.nowMs);
+  const scannedFraction = scanned(pool, world.kernel.nowMs);
   const isResilver = pool.scan?.function === 'resilver';
   const entries = liveTopLevels(pool).flatMap((top) => {
     const allocated = lengthOf(used.get(top.id) ?? []) * shareOf(top);
     return leavesOf(top.vdev).map(
-      (leaf) => [leaf.guid, transfersOf(leaf, allocated, part, isResilver)] as const,
+      (leaf) => [leaf.guid, transfersOf(leaf, allocated, scannedFraction, isResilver)] as const,
     );
   });
   const idle = { readBytes: LABEL_BYTES, writtenBytes: LABEL_BYTES };
@@ -59,7 +64,7 @@ export function leafTransfers(world: ZfsWorld, pool: Pool): LeafTransfers {
 }
 
 /** Sums the transfers of a vdev's leaves. */
-export function sumBelow(vdev: Vdev, of: (guid: string) => Transfers): Transfers {
+export function sumLeafTransfers(vdev: Vdev, of: (guid: string) => Transfers): Transfers {
   return leavesOf(vdev)
     .map(({ guid }) => of(guid))
     .reduce(

@@ -1,7 +1,7 @@
 /** Lesson 4.2: the example bytes for the write hole, the partial parity log (PPL) and RAID-Z's old and new stripe. */
 import {
   mismatch,
-  reconstructed,
+  reconstructBlock,
   stripeBefore,
   stripeTorn,
   stripeTornOtherWay,
@@ -33,10 +33,10 @@ export const writeHoleValues = {
   'd1-new.byte': hexByte(d1New),
   'p-new': prefixedHex(stripeUpdated.parity),
   'p-new.byte': hexByte(stripeUpdated.parity),
-  'd1-rebuilt': prefixedHex(reconstructed(stripeTorn, 0)),
-  'd2-rebuilt': prefixedHex(reconstructed(stripeTorn, 1)),
-  'd3-rebuilt': prefixedHex(reconstructed(stripeTorn, 2)),
-  'd2-other-order': prefixedHex(reconstructed(stripeTornOtherWay, 1)),
+  'd1-rebuilt': prefixedHex(reconstructBlock(stripeTorn, 0)),
+  'd2-rebuilt': prefixedHex(reconstructBlock(stripeTorn, 1)),
+  'd3-rebuilt': prefixedHex(reconstructBlock(stripeTorn, 2)),
+  'd2-other-order': prefixedHex(reconstructBlock(stripeTornOtherWay, 1)),
   difference: prefixedHex(mismatch(stripeTorn)),
   ppl: prefixedHex(xor(d2, d3)),
   sample: prefixedHex(SAMPLE),

@@ -32,7 +32,7 @@ import { planOnPage } from './page-plan.ts';
 import { DemoInputModeSwitch } from './StepInput.tsx';
 import { isForAudience, withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
-import { useLinkedFields, usePositionInAddress } from './useDemoAddress.ts';
+import { useLinkedFields, usePositionInUrl } from './useDemoAddress.ts';
 import { useDemoPlayback } from './useDemoPlayback.ts';
 import { usePlayerKeys } from './usePlayerKeys.ts';
 import { VersionSwitch } from './VersionSwitch.tsx';
@@ -81,7 +81,7 @@ function Demo(props: DemoProps) {
   // On the demo's own page, the URL holds the position. The whole run is saved and linked only if the viewer has
   // changed it.
   const position = isPage && !isOffScript(play) ? openingFields(outline, play, version) : undefined;
-  usePositionInAddress(name, isLoading(play) ? undefined : position, isOffScript(play));
+  usePositionInUrl(name, isLoading(play) ? undefined : position, isOffScript(play));
   const { link } = useExercise({
     ...place,
     // A talk saves its own state.

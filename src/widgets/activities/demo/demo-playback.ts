@@ -16,7 +16,7 @@ import { speedOf } from '../../workbench/speed.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 import type { DemoPlaybackOptions } from './demo-playback-options.ts';
 import {
-  fitsChoice,
+  fitsChosenSteps,
   hasCommands,
   NOT_LOADED_STATUS,
   type PlaybackSnapshot,
@@ -127,7 +127,7 @@ export class DemoPlayback {
       if (isInStep) this.#show('ready');
       else this.#phase = phase;
     });
-    if (!fitsChoice({ state, stepIndex, phase }, this.chosen)) await this.jump(this.from);
+    if (!fitsChosenSteps({ state, stepIndex, phase }, this.chosen)) await this.jump(this.from);
     else if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
   }
 

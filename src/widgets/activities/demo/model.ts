@@ -51,7 +51,7 @@ export function shownIndex({ stepIndex, phase }: Pick<PlaybackStatus, 'stepIndex
 }
 
 /** Whether a playback position is valid for the chosen steps. One stored with a different selection may not be. */
-export function fitsChoice(
+export function fitsChosenSteps(
   play: Pick<PlaybackStatus, 'state' | 'stepIndex' | 'phase'>,
   chosen: readonly number[],
 ): boolean {

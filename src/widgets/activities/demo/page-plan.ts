@@ -3,14 +3,14 @@ import { signal } from '@preact/signals';
 import { type DemoPlan, planOfDeck } from '../../../course/demo/plan.ts';
 
 /** The demo plan of a custom deck, set once that deck has been read. */
-export const ownDemoPlan = signal<DemoPlan | undefined>(undefined);
+export const customDemoPlan = signal<DemoPlan | undefined>(undefined);
 
-export function deckInAddress(): string {
+export function deckInUrl(): string {
   return new URLSearchParams(globalThis.location?.search).get('deck') ?? '';
 }
 
 /** Returns the demo plan of the deck named in the URL, or undefined while a custom deck is loading. */
 export function planOnPage(): DemoPlan | undefined {
-  const deck = deckInAddress();
-  return deck === 'own' ? ownDemoPlan.value : planOfDeck(deck);
+  const deck = deckInUrl();
+  return deck === 'own' ? customDemoPlan.value : planOfDeck(deck);
 }

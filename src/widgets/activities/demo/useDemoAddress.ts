@@ -26,7 +26,7 @@ export function useLinkedFields(name: string, isLinkable: boolean): Fields | und
  * Writes the demo's position to the URL whenever it changes. `position` is undefined while the demo loads or is off
  * its script.
  */
-export function usePositionInAddress(name: string, position: Fields | undefined, isManual: boolean): void {
+export function usePositionInUrl(name: string, position: Fields | undefined, isManual: boolean): void {
   const isOpening = useRef(true);
   useEffect(() => {
     if (position && !isOpening.current) {

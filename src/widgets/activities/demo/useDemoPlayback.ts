@@ -13,7 +13,7 @@ import { initialInputMode, talkInputMode } from './demo-input-mode.ts';
 import type { DemoPlayback } from './demo-playback.ts';
 import { loadScript, type ScriptSource, stepFilesOf, useDemoStartup } from './loading.ts';
 import { isLoading } from './model.ts';
-import { deckInAddress } from './page-plan.ts';
+import { deckInUrl } from './page-plan.ts';
 import { pageDemoPlaybacks } from './page-playbacks.ts';
 
 interface Options extends ScriptSource {
@@ -61,7 +61,7 @@ export function useDemoPlayback(
   useLayoutEffect(() => {
     if (!modules || !hasRun || !plan) return undefined;
     const [{ DemoPlayback: Player }, steps] = modules;
-    const shortFrom = deckInAddress() === 'short' ? options.shortFrom : undefined;
+    const shortFrom = deckInUrl() === 'short' ? options.shortFrom : undefined;
     const player = new Player(steps, scene, terminalControllerOf(scene, options.hosts), {
       lang: options.lang,
       files: stepFilesOf(options),

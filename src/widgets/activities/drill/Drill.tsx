@@ -48,7 +48,7 @@ function useIncident({ lang, tickets }: Props): State {
     if (!drillCase) return setState(number === null ? 'noCase' : 'unknownCase');
     let isCurrent = true;
     void importWithRetry(loadIncidents)
-      .then(({ loadOwnIncident }) => loadOwnIncident(drillCase, lang, recordStore.record))
+      .then(({ loadIncidentForAttempt }) => loadIncidentForAttempt(drillCase, lang, recordStore.record))
       .then((incident) => isCurrent && setState({ drillCase, incident }));
     return () => {
       isCurrent = false;

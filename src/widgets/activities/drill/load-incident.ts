@@ -21,7 +21,11 @@ export async function loadIncident(
  * Loads the incident in the revision of the learner's saved attempt, if there is one and the course still has that
  * revision.
  */
-export function loadOwnIncident(drillCase: DrillCase, lang: Lang, record: LearnerRecord): Promise<Incident> {
+export function loadIncidentForAttempt(
+  drillCase: DrillCase,
+  lang: Lang,
+  record: LearnerRecord,
+): Promise<Incident> {
   const saved = readEntry(record, 'runs', attemptKey(drillCase.drillId));
   const wanted = saved?.case === String(drillCase.number) ? revisionIn(saved) : undefined;
   return loadIncident(drillCase, lang, playableRevision(drillCase.ticket.id, wanted));

@@ -54,7 +54,7 @@ export interface TicketStore {
 }
 
 /** Stores the invalidated attempt under a separate key, so that a new attempt does not replace it. */
-export function earlierAttempt(
+export function earlierAttemptStore(
   store: RecordStore,
   key: string,
 ): Pick<TicketStore, 'earlier' | 'saveEarlier'> {
@@ -70,7 +70,7 @@ export function courseTicketStore(store: RecordStore, drillId: string): TicketSt
     key: attemptKey(drillId),
     saved: () => store.get('runs', attemptKey(drillId)),
     save: (fields) => store.set('runs', attemptKey(drillId), fields),
-    ...earlierAttempt(store, attemptKey(drillId)),
+    ...earlierAttemptStore(store, attemptKey(drillId)),
     help: () => drillHelp(store.record, drillId),
     count: (kind) => store.update((record) => withDrillHelp(record, drillId, kind, Date.now())),
     finish: (result, help) =>

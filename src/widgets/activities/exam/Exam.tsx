@@ -1,7 +1,7 @@
 /** The final exam. The part to show is derived from the learner record alone, so the exam can resume at any point. */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { readAttempts } from '../../../course/exam/attempt.ts';
-import { incidentsOf, openIncident, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
+import { currentIncident, incidentsOf, withoutRemovedIncident } from '../../../course/exam/incidents.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
@@ -30,7 +30,7 @@ function Part({ lang, course }: Props) {
   const lastOpen = useRef<number>();
   if (open) lastOpen.current = open.startedAt;
   const practical = open?.practical;
-  const drawn = open && openIncident(open);
+  const drawn = open && currentIncident(open);
   const module = useModule(() => import('./Practical.tsx'), practical !== undefined && !drawn);
   const incidents = useModule(() => import('./ExamIncident.tsx'), drawn !== undefined);
   useLayoutEffect(() => {

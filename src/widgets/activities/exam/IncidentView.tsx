@@ -33,7 +33,7 @@ import '../drill/drill.css';
 import { ServerRoom } from '../drill/ServerRoom.tsx';
 import { TicketBrief, useGoalsMet } from '../drill/TicketBrief.tsx';
 import { hasOtherSetup } from '../drill/ticket-work.ts';
-import { answerIncident, changeAttempt, partWork } from './actions.ts';
+import { answerIncident, changeAttempt, examPartStore } from './actions.ts';
 import { Submit } from './Submit.tsx';
 import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
@@ -67,7 +67,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
   const session = useExercise({
     ...{ scene, name },
     store: {
-      ...partWork(attempt, (latest) => incidentsOf(latest)[before.length]?.run),
+      ...examPartStore(attempt, (latest) => incidentsOf(latest)[before.length]?.run),
       read: () =>
         drawn.run === undefined || hasOtherSetup(drawn.run, incident) ? undefined : { run: drawn.run },
       write: ({ run }) => save(run),

@@ -10,7 +10,7 @@ import { loadExercise, playableRevision } from '../../workbench/exercises.ts';
 import { openScene } from '../../workbench/scene/page-scenes.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
-import { partWork } from './actions.ts';
+import { examPartStore } from './actions.ts';
 import { changePractical, type OpenPractical, PracticalGuide } from './PracticalGuide.tsx';
 import { examTexts } from './texts.ts';
 
@@ -34,7 +34,7 @@ export function Practical(props: Props) {
     scene,
     name,
     store: {
-      ...partWork(attempt, (latest) => latest.practical?.run),
+      ...examPartStore(attempt, (latest) => latest.practical?.run),
       read: () => (practical.run === undefined ? undefined : { run: practical.run }),
       write: ({ run }) => changePractical(attempt, practical, (now) => ({ ...now, run, revision })),
     },

@@ -8,15 +8,15 @@ import {
   startAttempt,
   submitWritten,
   withAttempt,
-  withChange,
+  withAttemptChange,
 } from '../../../course/exam/attempt.ts';
 import { EXAM_MODULES } from '../../../course/exam/blueprint.ts';
 import { drawExam } from '../../../course/exam/draw.ts';
 import {
+  currentIncident,
   drawIncident,
   incidentsOf,
   nameCause,
-  openIncident,
   startIncident,
 } from '../../../course/exam/incidents.ts';
 import { seenQuestions } from '../../../course/exam/seen.ts';
@@ -48,7 +48,7 @@ export function enterPart(attempt: Attempt): void {
  * Returns the part of an attempt store that identifies the open exam part and reads its saved run, which `runOf`
  * selects.
  */
-export function partWork(attempt: Attempt, runOf: (latest: Attempt) => string | undefined) {
+export function examPartStore(attempt: Attempt, runOf: (latest: Attempt) => string | undefined) {
   return {
     key: partOf(attempt) ?? '',
     isBegunElsewhere: partOf(attempt) !== ownPart,
@@ -67,7 +67,7 @@ export function changeAttempt(attempt: Attempt, change: (latest: Attempt) => Att
     if (partOf(changed) !== partOf(latest)) enterPart(changed);
     return changed;
   };
-  recordStore.update((record) => withChange(record, attemptId(attempt), apply, Date.now()));
+  recordStore.update((record) => withAttemptChange(record, attemptId(attempt), apply, Date.now()));
 }
 
 /**
@@ -110,7 +110,7 @@ export function beginIncident(attempt: Attempt, tickets: readonly TicketEntry[])
  * the debrief that follows shows it.
  */
 export function answerIncident(attempt: Attempt, answer: string, cause: string): void {
-  const drill = openIncident(attempt)?.drill;
+  const drill = currentIncident(attempt)?.drill;
   changeAttempt(attempt, (latest) => nameCause(latest, answer, cause, Date.now()));
   if (drill) recordStore.update((record) => withDrillHelp(record, drill, 'solutions', Date.now()));
 }

@@ -33,7 +33,7 @@ interface Props {
 }
 
 /** Whether at least one goal could be checked. If not, the result does not replace an earlier one. */
-const showsAnything = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
+const hasCheckedGoals = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
 
 function LabCheck({ lang, exercise, tasks, paths }: Props) {
   const text = labCheckTexts(lang);
@@ -49,7 +49,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   useEffect(() => {
     if (!judged) return;
     const result = storedResult(judged, Date.now());
-    if (showsAnything(result)) recordStore.set('pasted', exercise.id, result);
+    if (hasCheckedGoals(result)) recordStore.set('pasted', exercise.id, result);
     summary.current?.focus();
     summary.current?.scrollIntoView({ block: 'start' });
   }, [judged]);
@@ -78,7 +78,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
   const summaryText = () => {
     if (judged) {
       const result = storedResult(judged, 0);
-      if (!showsAnything(result)) return text('summary.nothing');
+      if (!hasCheckedGoals(result)) return text('summary.nothing');
       return text('summary.fresh', { result: resultText(text, result) });
     }
     const date = stored && new Date(stored.checkedAt).toLocaleDateString(lang, { dateStyle: 'long' });

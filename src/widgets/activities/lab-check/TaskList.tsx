@@ -19,7 +19,7 @@ interface Props {
 
 const TONES = { met: 'healthy', unmet: 'failed', unseen: 'unknown', byHand: 'unknown' } as const;
 
-function blindText(text: LabCheckTexts, blind: Blind, evidence: readonly string[]): string {
+function uncheckedReasonText(text: LabCheckTexts, blind: Blind, evidence: readonly string[]): string {
   if (blind.kind === 'output')
     return text(blind.node ? 'blind.outputOn' : 'blind.output', {
       command: blind.command,
@@ -35,7 +35,7 @@ function Goal({ text, goal }: { readonly text: LabCheckTexts; readonly goal: Tas
   const { verdict, advice = [], blind = [], evidence = [] } = goal;
   const lookFor = verdict === 'byHand' ? lookForText(text, goal.key) : undefined;
   const notes = new Set(
-    lookFor ? [lookFor] : [...advice, ...blind.map((each) => blindText(text, each, evidence))],
+    lookFor ? [lookFor] : [...advice, ...blind.map((each) => uncheckedReasonText(text, each, evidence))],
   );
   return (
     <li data-goal={goal.key} data-verdict={verdict}>

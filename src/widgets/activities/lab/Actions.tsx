@@ -8,7 +8,7 @@ import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
 import type { GuideProps } from './guide-props.ts';
 import { CheckButton } from './LabQuestion.tsx';
-import { type HelpLevel, nextHelp, stepMoves } from './next-move.ts';
+import { type HelpLevel, nextHelp, stepButtons } from './next-move.ts';
 import { labTexts } from './texts.ts';
 import type { ClickHelp } from './useClickMode.ts';
 
@@ -47,7 +47,7 @@ export function Actions(props: Props) {
   // Renders again after each input, but not on each tick of the clock.
   useComputed(() => [scene.version.value, scene.generation.value, scene.mark().position].at(-1)).value;
   const isPaused = scene.pace.value === 'paused';
-  const { faults, offersWait, primary } = stepMoves(guide, step, clicks, isPaused);
+  const { faults, offersWait, primary } = stepButtons(guide, step, clicks, isPaused);
   const marked = browserOf(scene).marker.value?.control;
   const control = (name: string) => ({ 'data-control': name, 'data-next': name === marked });
   const shortcut = clicks && parts?.shortcutOf(clicks, lang);

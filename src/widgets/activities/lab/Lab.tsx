@@ -56,7 +56,7 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
   const { guide, LabGuide, link } = useGuide(loadMore, { ...place, store: host?.store });
   const text = labTexts(lang);
   const step = guide?.lab.steps[guide.view.value.openIndex];
-  const front = guide?.subject.front.value;
+  const front = guide?.paneSwitcher.front.value;
   return (
     <Workbench
       {...workbench}

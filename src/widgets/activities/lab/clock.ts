@@ -3,7 +3,7 @@
 import { effect, untracked } from '@preact/signals';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
-import { isEndless, watchRequest } from '../../workbench/command-time.ts';
+import { isEndlessCommand, watchRequest } from '../../workbench/command-time.ts';
 import { expectWait } from '../../workbench/idle-pause.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
@@ -81,7 +81,7 @@ export class LabClock {
   }
 
   #onInput(input: Input): void {
-    if (input.kind === 'shell.line' && this.#isBusy(input.session) && !isEndless(input.text)) {
+    if (input.kind === 'shell.line' && this.#isBusy(input.session) && !isEndlessCommand(input.text)) {
       this.#commands.add(input.session);
     }
     if (input.kind === 'shell.request') this.#requests.push(watchRequest(this.#scene));

@@ -63,7 +63,11 @@ function Summary({ lesson, ...props }: GuideProps & { readonly lesson: LessonLin
  * Returns the screen shown after the last step. `custom` replaces the default ending on a page that runs the exercise
  * outside the course.
  */
-export function endScreen(props: GuideProps, lesson: LessonLink, own: GuideScreen | undefined): GuideScreen {
+export function endScreen(
+  props: GuideProps,
+  lesson: LessonLink,
+  custom: GuideScreen | undefined,
+): GuideScreen {
   const { lang, guide } = props;
   const text = labTexts(lang);
   const { mistake, guided } = guide.lab;
@@ -73,10 +77,10 @@ export function endScreen(props: GuideProps, lesson: LessonLink, own: GuideScree
     guide.showMistake();
   };
   return {
-    title: own ? own.title : text(guide.lab.id === 'first-hour' ? 'tourComplete' : 'complete'),
+    title: custom ? custom.title : text(guide.lab.id === 'first-hour' ? 'tourComplete' : 'complete'),
     content: (
       <>
-        {own?.content ?? <Summary {...props} lesson={lesson} />}
+        {custom?.content ?? <Summary {...props} lesson={lesson} />}
         {mistake ? (
           <div class="lab-mistake">
             <p>{text('mistake', { title: mistake.step.title })}</p>
@@ -85,6 +89,6 @@ export function endScreen(props: GuideProps, lesson: LessonLink, own: GuideScree
         ) : null}
       </>
     ),
-    actions: own?.actions ?? <ContinueButton lang={lang} lesson={guided ? undefined : lesson} />,
+    actions: custom?.actions ?? <ContinueButton lang={lang} lesson={guided ? undefined : lesson} />,
   };
 }

@@ -41,7 +41,7 @@ import { type Demonstration, INITIAL_LAB_VIEW, type LabView } from './view.ts';
 export class Guide {
   readonly lab: Exercise;
   readonly view: Signal<LabView> = signal(INITIAL_LAB_VIEW);
-  readonly subject: PaneSwitcher;
+  readonly paneSwitcher: PaneSwitcher;
   readonly clock: LabClock;
   readonly #scene: ClusterScene;
   readonly #terminals: TerminalController;
@@ -64,7 +64,7 @@ export class Guide {
     this.#terminals = terminal;
     this.#scene = scene;
     this.#run = new Attempt(lab, scriptTargetOf(scene));
-    this.subject = new PaneSwitcher(scene);
+    this.paneSwitcher = new PaneSwitcher(scene);
     this.clock = new LabClock(scene, () => this.#openStep());
   }
 
@@ -85,7 +85,7 @@ export class Guide {
       }),
       this.clock.watch(),
       // An open task viewer or error dialog would refer to an action that was undone.
-      this.#scene.onTakeBack(() => this.subject.closeWindows()),
+      this.#scene.onTakeBack(() => this.paneSwitcher.closeWindows()),
     ];
     return () => {
       for (const stop of stops) stop();
@@ -174,7 +174,7 @@ export class Guide {
 
   /** Injects the fault of one of the step's buttons. */
   inject(fault: Fault): void {
-    this.subject.show('cluster');
+    this.paneSwitcher.show('cluster');
     this.prepareFor(fault);
     this.#scene.apply({ kind: 'hardware.fault', fault });
   }
@@ -182,7 +182,7 @@ export class Guide {
   /** Runs the clock. For a step without commands, also shows the cluster picture. */
   wait(): void {
     if (this.lab.kind === 'lab' && commandsOf(this.step?.solution ?? []).length === 0)
-      this.subject.show('cluster');
+      this.paneSwitcher.show('cluster');
     this.clock.wait();
   }
 
@@ -197,7 +197,7 @@ export class Guide {
       this.#change({ openIndex: this.view.peek().openIndex + 1 });
       const { step } = this;
       if (step && hasSetup) this.#run.setUpStep();
-      if (step && this.lab.kind === 'lab') this.subject.open(step);
+      if (step && this.lab.kind === 'lab') this.paneSwitcher.open(step);
       this.#chooseTerminal(step);
       this.#update();
     });
@@ -218,7 +218,7 @@ export class Guide {
   predict(option: string): void {
     this.#change({ predicted: { ...this.view.peek().predicted, [this.#run.step?.id ?? '']: option } });
     this.#report({ kind: 'predicted' });
-    if (this.step) this.subject.open(this.step);
+    if (this.step) this.paneSwitcher.open(this.step);
   }
 
   /** Records a correct answer to a question. */
@@ -230,7 +230,7 @@ export class Guide {
 
   resetStep(): void {
     if (this.#scene.mark().position > this.#stepStart) this.countHelp('resets');
-    this.subject.closeWindows();
+    this.paneSwitcher.closeWindows();
     this.#run.resetStep();
     this.#scene.setPace('paused');
   }
@@ -317,7 +317,7 @@ export class Guide {
     if (!isSetBack) for (const question of answered) this.#run.markAnswered(question);
     const openIndex = Math.min(result, stepIndex);
     const open = this.lab.steps[openIndex];
-    if (open) this.subject.prepare(paneOf(open));
+    if (open) this.paneSwitcher.prepare(paneOf(open));
     this.#chooseTerminal(open);
     this.#change({ isReady: true, stepIndex, openIndex, isSetBack, predicted, hints: isSetBack ? 0 : hints });
     this.#update({ isOpening: true });
@@ -340,7 +340,7 @@ export class Guide {
     this.#own ??= { run, saved: this.#scene.save() ?? '' };
     batch(() => {
       this.#change({ aside });
-      this.subject.show(step ? paneOf(step) : 'cluster');
+      this.paneSwitcher.show(step ? paneOf(step) : 'cluster');
       if (play()) this.#change({ hasFailed: true });
       this.#terminals.choose(commandsOf(step?.solution ?? []).at(-1)?.host ?? this.#terminals.active.peek());
     });

@@ -37,7 +37,7 @@ export function nextHelp(
   return clicks?.mode === 'click' && !activity && !ending ? 'where' : 'do';
 }
 
-export interface StepMoves {
+export interface StepButtons {
   /** The step's fault buttons, except the one for the fault that the learner has just caused. */
   readonly faults: Step['buttons'];
   readonly offersWait: boolean;
@@ -63,12 +63,12 @@ function openAction(
     .find((line) => (line.kind === 'fault' ? !caused.includes(formatFault(line.fault)) : commands-- <= 0));
 }
 
-export function stepMoves(
+export function stepButtons(
   guide: Guide,
   step: Step,
   clicks: ClickGuide | undefined,
   isPaused: boolean,
-): StepMoves {
+): StepButtons {
   const { isReached, warnings } = guide.view.value;
   if (guide.lab.kind !== 'lab')
     return { faults: [], offersWait: !isReached, primary: isReached ? 'answer' : undefined };
@@ -86,7 +86,7 @@ export function stepMoves(
       (step.clock === 'manual' && kind !== 'fault') ||
       action !== step.solution[0] ||
       warnings.length > 0);
-  const primary = (): StepMoves['primary'] => {
+  const primary = (): StepButtons['primary'] => {
     if (clicks?.activity.value === 'doing') return undefined;
     // Only guided labs highlight Reset. Elsewhere the warning often suggests a repair, which teaches more.
     if (warnings.length > 0) return guide.lab.guided ? 'reset' : undefined;

@@ -23,7 +23,7 @@ export function moveLessonWork(name: string, lessonPath: string, labPath: string
 }
 
 /** Returns the URL that opens the lab with its saved work; undefined if there is none. */
-export function resumeAddress(name: string, labPath: string): string | undefined {
+export function resumeUrl(name: string, labPath: string): string | undefined {
   if (recordStore.get('runs', workId(labPath, name))) return labPath;
   const [openedWith, fragment] = readSessionStorage(keyOf(inRootLanguage(labPath), name))?.split('\n') ?? [];
   if (fragment === undefined) return undefined;

@@ -32,7 +32,10 @@ interface Batch {
  * Saves an imported exercise unless an identical one exists. If its id is taken, it gets a new one, so that nothing
  * is overwritten.
  */
-function add({ readStandaloneExercise, freeId, rewriteId }: Tools, text: string): Outcome['result'] {
+function add(
+  { readStandaloneExercise, uniqueExerciseId, rewriteId }: Tools,
+  text: string,
+): Outcome['result'] {
   const read = readStandaloneExercise(text);
   if ('problem' in read) return { refusal: read };
   const ids = ownExercises.ids();
@@ -42,7 +45,7 @@ function add({ readStandaloneExercise, freeId, rewriteId }: Tools, text: string)
   };
   if (ids.some(isSame)) return 'known';
   const isTaken = ids.includes(read.file.id);
-  const id = isTaken ? freeId(read.file.id, ids) : read.file.id;
+  const id = isTaken ? uniqueExerciseId(read.file.id, ids) : read.file.id;
   saveExercise(id, isTaken ? rewriteId(text, id) : text);
   return isTaken ? 'renamed' : 'added';
 }

@@ -28,7 +28,7 @@ interface Props extends DraftSession {
 }
 
 /** Returns the draft's texts with exactly one entry per recorded step. */
-function wordsOf({ words, marks }: Draft): FormTexts {
+function draftTexts({ words, marks }: Draft): FormTexts {
   const steps = marks.slice(1).map((_, index) => words.steps[index] ?? { title: '', task: '', hints: '' });
   return { ...words, steps };
 }
@@ -65,7 +65,7 @@ export function TextStage({ lang, draft, update }: Omit<Props, 'recorded'>) {
   return (
     <ExerciseTextsForm
       lang={lang}
-      words={wordsOf(draft)}
+      words={draftTexts(draft)}
       onChange={(words) => update({ words })}
       onSubmit={() => update({ stage: 'check' })}
     >
@@ -95,10 +95,10 @@ export function CheckStage({ lang, recorded, draft, update }: Props) {
   const [failed, setFailed] = useState<CheckResult>();
   const written = useMemo(() => {
     if (!tools) return undefined;
-    const id = draft.id ?? tools.freeId(draft.words.title, ownExercises.ids());
+    const id = draft.id ?? tools.uniqueExerciseId(draft.words.title, ownExercises.ids());
     const goals = chosenOffers(recorded, draft.goals).map((offers) => offers.map(({ check }) => check));
     const files = [
-      tools.writeExercise(recorded, { id, kind: draft.kind, lang, words: wordsOf(draft), goals }),
+      tools.writeExercise(recorded, { id, kind: draft.kind, lang, words: draftTexts(draft), goals }),
     ] as const;
     return { id, files };
   }, [tools]);

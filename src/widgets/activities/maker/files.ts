@@ -7,9 +7,9 @@ export { BYTES_MAX, readYaml } from '../../../course/exercise/read.ts';
 export { readStandaloneExercise } from '../../../course/maker/standalone-exercise.ts';
 export {
   formTextsOf,
-  freeId,
   rewriteId,
   rewriteTexts,
+  uniqueExerciseId,
   writeExercise,
 } from '../../../course/maker/write-file.ts';
 export { checkSentences } from '../../ui/text/check-sentences.ts';

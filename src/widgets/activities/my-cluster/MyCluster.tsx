@@ -12,7 +12,7 @@ import { onAddressChange, partInAddress, writePart } from '../../ui/frame/addres
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import './my-cluster.css';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
-import { carryOnLanguageSwitch, takeCarriedCluster } from './language-switch.ts';
+import { saveClusterOnLanguageSwitch, takeSavedCluster } from './language-switch.ts';
 import { PasteForm } from './PasteForm.tsx';
 import { Report } from './Report.tsx';
 import { decodeCluster, WIDGET_ID } from './share-link.ts';
@@ -51,11 +51,11 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
       setImported(isRead ? { cluster } : undefined);
     };
     follow();
-    const carried = takeCarriedCluster();
+    const carried = takeSavedCluster();
     if (carried) setImported({ cluster: carried });
     return onAddressChange(follow);
   }, []);
-  useLayoutEffect(() => imported && carryOnLanguageSwitch(imported.cluster), [imported]);
+  useLayoutEffect(() => imported && saveClusterOnLanguageSwitch(imported.cluster), [imported]);
 
   const show = (next: Imported | undefined, message?: string) => {
     writePart(WIDGET_ID, null);

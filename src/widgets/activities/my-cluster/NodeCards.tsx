@@ -3,7 +3,7 @@
 import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster, Guest, Pool } from '../../../my-cluster/inventory.ts';
 import { poolText } from '../../../my-cluster/sentences/input-text.ts';
-import { guestLabel, guestMarks } from '../../../my-cluster/sentences/names.ts';
+import { guestLabel, guestSummary } from '../../../my-cluster/sentences/names.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { GuestPill, NodeBox, QDeviceMark } from '../../ui/drawings/Node.tsx';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
@@ -76,7 +76,7 @@ function Guests({
       {guests.slice(0, max).map((guest) => (
         <li key={guest.id}>
           <GuestPill>
-            {guestLabel(guest)} <small>{guestMarks(text, guest)}</small>
+            {guestLabel(guest)} <small>{guestSummary(text, guest)}</small>
           </GuestPill>
         </li>
       ))}

@@ -14,7 +14,7 @@ const KEY = 'quorate-my-cluster-switch';
  * Saves the cluster when the user switches the language or reloads after a failed download. Returns a function that
  * removes the listeners.
  */
-export function carryOnLanguageSwitch(cluster: Cluster): () => void {
+export function saveClusterOnLanguageSwitch(cluster: Cluster): () => void {
   const carry = () => writeSessionStorage(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
   const onClick = ({ target, ctrlKey, metaKey, shiftKey, altKey }: MouseEvent): void => {
     const staysInTab = !(ctrlKey || metaKey || shiftKey || altKey);
@@ -28,7 +28,7 @@ export function carryOnLanguageSwitch(cluster: Cluster): () => void {
   };
 }
 
-export function takeCarriedCluster(): Cluster | undefined {
+export function takeSavedCluster(): Cluster | undefined {
   const part = readPart(parseFragment(readSessionStorage(KEY) ?? ''), WIDGET_ID);
   writeSessionStorage(KEY, undefined);
   const cluster = part.kind === 'fields' ? decodeCluster(part.fields) : undefined;

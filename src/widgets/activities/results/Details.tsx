@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import { type ReceivedHandIn, workOf } from '../../../course/assignment/received.ts';
+import { type ReceivedHandIn, unpackWork } from '../../../course/assignment/received.ts';
 import type { TaskResult } from '../../../course/assignment/result.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -29,7 +29,7 @@ interface Props {
 
 export function Details({ lang, tasks, attempt: { received, task, result }, start, onClose }: Props) {
   const text = resultsTexts(lang);
-  const journal = useMemo(() => workOf(received)[task.id]?.journal, [received, task]);
+  const journal = useMemo(() => unpackWork(received)[task.id]?.journal, [received, task]);
   const [isWorkbenchOpen, setWorkbenchOpen] = useState(false);
   const workbench = useModule(() => import('./AttemptWorkbench.tsx'), isWorkbenchOpen);
   const actions = result.actions?.flatMap((position) => journal?.entries[position] ?? []);

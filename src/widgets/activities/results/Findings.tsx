@@ -10,7 +10,7 @@ import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from '../drill/costs.ts';
 import { writtenRule } from '../exam/module-names.ts';
 import { metText, StatusWord } from './Outcome.tsx';
-import { helpText, isQuestions, noteTexts, type ResultsTexts } from './texts.ts';
+import { helpText, isQuestionTask, noteTexts, type ResultsTexts } from './texts.ts';
 
 interface Props {
   readonly text: ResultsTexts;
@@ -19,7 +19,7 @@ interface Props {
 }
 
 function ItemState({ text, task, item }: Omit<Props, 'result'> & { readonly item: GradedItem }) {
-  const kind = isQuestions(task) ? 'question' : 'goal';
+  const kind = isQuestionTask(task) ? 'question' : 'goal';
   if (item.isUnreached) return <Status tone="unknown">{text('item.unreached')}</Status>;
   if (item.isUnchanged) return <Status tone="unknown">{text('item.unchanged')}</Status>;
   return (
@@ -63,7 +63,7 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
               <Status tone="degraded">{text('harm')}</Status>: <InlineMarkdown text={plainText(harm.text)} />
             </p>
           ))}
-          {isQuestions(task) ? null : <p>{text('help.reported', { help: helpText(text, help) })}</p>}
+          {isQuestionTask(task) ? null : <p>{text('help.reported', { help: helpText(text, help) })}</p>}
           <ul>
             {items.map((item) => (
               <li key={item.id}>

@@ -4,7 +4,7 @@ import { plainText } from '../../../course/assignment/plain-text.ts';
 import { type Grades, missedItems } from '../../../course/assignment/table.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { isQuestions, resultsTexts, taskTitle } from './texts.ts';
+import { isQuestionTask, resultsTexts, taskTitle } from './texts.ts';
 
 const SHOWN_MAX = 8;
 
@@ -18,8 +18,8 @@ export function MostMissed({ lang, tasks, grades }: Props) {
   const text = resultsTexts(lang);
   const missed = missedItems(tasks, grades);
   const lists = [
-    { kind: 'goals', items: missed.filter(({ task }) => !isQuestions(task)) },
-    { kind: 'questions', items: missed.filter(({ task }) => isQuestions(task)) },
+    { kind: 'goals', items: missed.filter(({ task }) => !isQuestionTask(task)) },
+    { kind: 'questions', items: missed.filter(({ task }) => isQuestionTask(task)) },
   ] as const;
   if (missed.length === 0) return null;
   return (

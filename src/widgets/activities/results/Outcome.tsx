@@ -3,7 +3,7 @@ import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { TaskResult, TaskStatus } from '../../../course/assignment/result.ts';
 import { isAttempt, metCount } from '../../../course/assignment/table.ts';
 import { Status, type Tone } from '../../ui/drawings/StatusIcon.tsx';
-import { isQuestions, type ResultsTexts } from './texts.ts';
+import { isQuestionTask, type ResultsTexts } from './texts.ts';
 
 const TONES: Readonly<Record<TaskStatus, Tone>> = {
   passed: 'healthy',
@@ -21,5 +21,5 @@ export function StatusWord({ text, status }: { readonly text: ResultsTexts; read
 export function metText(text: ResultsTexts, task: AssignedTask, result: TaskResult): string | undefined {
   if (!isAttempt(result) || result.items.length === 0) return undefined;
   const values = { met: metCount(result), total: result.items.length };
-  return isQuestions(task) ? text('met.questions', values) : text.plural('met', values.total, values);
+  return isQuestionTask(task) ? text('met.questions', values) : text.plural('met', values.total, values);
 }

@@ -6,7 +6,7 @@ import type { ReceivedHandIn } from '../../../course/assignment/received.ts';
 import type { TaskResult } from '../../../course/assignment/result.ts';
 import { type Grades, isAttempt, metCount, type Row, scoreOf } from '../../../course/assignment/table.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { helpText, isQuestions, noteTexts, type ResultsTexts, resultsTexts, taskTitle } from './texts.ts';
+import { helpText, isQuestionTask, noteTexts, type ResultsTexts, resultsTexts, taskTitle } from './texts.ts';
 
 const PERSON_COLUMNS = ['name', 'time', 'file', 'namesake', 'passed', 'checked'] as const;
 
@@ -25,7 +25,7 @@ const TASK_CELLS = {
 
 function columnsOf(task: AssignedTask): readonly (keyof typeof TASK_CELLS)[] {
   if (task.kind === 'lesson') return [];
-  return isQuestions(task) ? ['met', 'total', 'notes'] : ['met', 'total', 'help', 'harms', 'notes'];
+  return isQuestionTask(task) ? ['met', 'total', 'notes'] : ['met', 'total', 'help', 'harms', 'notes'];
 }
 
 export function resultsCsv(
@@ -39,7 +39,7 @@ export function resultsCsv(
     (['status', ...columnsOf(task)] as const).map((column) => {
       const isCount = column === 'met' || column === 'total';
       const key =
-        isCount && isQuestions(task) ? (`csv.${column}.questions` as const) : (`csv.${column}` as const);
+        isCount && isQuestionTask(task) ? (`csv.${column}.questions` as const) : (`csv.${column}` as const);
       return `${taskTitle(tasks, task)}: ${text(key)}`;
     });
   const taskCells = (task: AssignedTask, result: TaskResult | undefined) => [

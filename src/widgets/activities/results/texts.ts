@@ -14,7 +14,7 @@ export function resultsTexts(lang: Lang): ResultsTexts {
   return textsFor(lang, { de, en });
 }
 
-export const isQuestions = ({ kind }: AssignedTask) => kind === 'quiz' || kind === 'exam';
+export const isQuestionTask = ({ kind }: AssignedTask) => kind === 'quiz' || kind === 'exam';
 
 /** Returns a task's title, numbered so that tasks with the same title can be told apart. */
 export function taskTitle(tasks: readonly AssignedTask[], task: AssignedTask): string {

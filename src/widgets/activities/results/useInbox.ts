@@ -3,7 +3,7 @@
  * in this browser. Nothing is persisted.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { EMPTY_INBOX, type Inbox, withFile, withFixedChoice } from '../../../course/assignment/inbox.ts';
+import { EMPTY_INBOX, type Inbox, withFile, withPinnedAssignment } from '../../../course/assignment/inbox.ts';
 import type { DroppedFile } from '../../../course/assignment/received.ts';
 import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
@@ -45,7 +45,7 @@ export function useInbox() {
     for (const file of files) dropped.push([file.name, await readFile(file)]);
     setInbox((before) => {
       const filled = dropped.reduce((some, [name, file]) => withFile(some, name, file), before);
-      return withFixedChoice(withOwnAssignments(filled));
+      return withPinnedAssignment(withOwnAssignments(filled));
     });
   };
 

@@ -10,7 +10,7 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import './played.css';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
-import { useAddressFields } from './useAddressFields.ts';
+import { useFragmentFields } from './useAddressFields.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -50,7 +50,7 @@ function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?
 }
 
 function SharedExercise({ lang, lessons }: Props) {
-  const fields = useAddressFields(EXERCISE_PART);
+  const fields = useFragmentFields(EXERCISE_PART);
   const player = useModule(loadPlayer, Boolean(fields));
   if (!fields) return <Opener lang={lang} />;
   if (!player) return <p role="status">{sharedTexts(lang)('loading')}</p>;

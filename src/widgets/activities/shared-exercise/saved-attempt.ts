@@ -14,7 +14,7 @@ import { type Help, type HelpKind, withHelp } from '../../../course/record/help.
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { RecordStore } from '../../ui/record/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
-import { earlierAttempt, type TicketStore } from '../drill/ticket-work.ts';
+import { earlierAttemptStore, type TicketStore } from '../drill/ticket-work.ts';
 import type { PaperStore } from '../lab/usePaperProgress.ts';
 
 type Answers = Readonly<Record<string, { readonly answer: Answer; readonly at?: Moment | undefined }>>;
@@ -56,8 +56,8 @@ export class SavedAttempt {
     else if (this.#store.get('runs', key)) this.#store.set('runs', key, undefined);
   }
 
-  get earlier(): ReturnType<typeof earlierAttempt> {
-    return earlierAttempt(this.#store, this.key);
+  get earlier(): ReturnType<typeof earlierAttemptStore> {
+    return earlierAttemptStore(this.#store, this.key);
   }
 
   get #entry(): Fields {

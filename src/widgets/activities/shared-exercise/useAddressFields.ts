@@ -6,7 +6,7 @@ import type { Fields } from '../../ui/frame/fragment.ts';
  * Returns the fields of a part of the URL fragment: undefined before hydration, null if the part is absent, and empty
  * if it is damaged.
  */
-export function useAddressFields(name: string) {
+export function useFragmentFields(name: string) {
   const [fields, setFields] = useState<Fields | null>();
   useEffect(() => {
     const read = () => {

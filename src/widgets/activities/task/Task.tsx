@@ -2,7 +2,7 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import '../shared-exercise/played.css';
-import { useAddressFields } from '../shared-exercise/useAddressFields.ts';
+import { useFragmentFields } from '../shared-exercise/useAddressFields.ts';
 import type { TaskCourseData } from './TaskView.tsx';
 import { taskTexts } from './texts.ts';
 
@@ -10,7 +10,7 @@ import { taskTexts } from './texts.ts';
 const loadView = () => import('./TaskView.tsx');
 
 function Task(course: TaskCourseData) {
-  const fields = useAddressFields('task');
+  const fields = useFragmentFields('task');
   const view = useModule(loadView, true);
   if (fields === undefined || !view) return <p role="status">{taskTexts(course.lang)('loading')}</p>;
   const { assignment: id = '', task: taskId = '' } = fields ?? {};

@@ -3,7 +3,7 @@
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { parseCardHistory } from '../../../course/cards/saved-cards.ts';
-import { begunToday, dailyCards, NEW_CARDS_PER_DAY } from '../../../course/cards/today.ts';
+import { countNewCardsToday, dailyCards, NEW_CARDS_PER_DAY } from '../../../course/cards/today.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
 import '../../ui/controls/fields.css';
@@ -127,7 +127,7 @@ function Cards({ lang, cards, modules }: Props) {
             {more > 0 ? (
               <Button
                 isPrimary
-                onClick={() => withFocusMove(() => setNewCardLimit(begunToday(memory, nowMs) + more))}
+                onClick={() => withFocusMove(() => setNewCardLimit(countNewCardsToday(memory, nowMs) + more))}
               >
                 {text.plural('more', more)}
               </Button>

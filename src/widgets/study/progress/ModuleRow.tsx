@@ -11,7 +11,7 @@ import {
 import type { Evidence } from '../../../course/advice/evidence.ts';
 import { moduleLevel } from '../../../course/advice/levels.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
-import { completionOf, isQuizPassed, placedLessons } from '../../../course/record/progress.ts';
+import { completionOf, isQuizPassed, skippableLessons } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { basisOf } from './basis.ts';
@@ -42,7 +42,7 @@ function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof I
   if (kind === 'lab') return labStatus(record, id);
   if (kind === 'lesson') {
     if (readEntry(record, 'lessons', id)) return 'finished';
-    return placedLessons(record).includes(id) ? 'skipped' : 'new';
+    return skippableLessons(record).includes(id) ? 'skipped' : 'new';
   }
   const score = readEntry(record, 'scores', id);
   if (isQuizPassed(score)) return 'finished';

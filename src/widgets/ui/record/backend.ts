@@ -1,5 +1,5 @@
 /** The storage backend of the learner record. */
-import { isReleasedKey } from '../../../course/record/migrate.ts';
+import { isLegacyStorageKey } from '../../../course/record/migrate.ts';
 import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
 
 export interface RecordBackend {
@@ -22,7 +22,7 @@ export interface RecordBackend {
 
 function releasedKeys(): readonly string[] {
   try {
-    return Object.keys(localStorage).filter(isReleasedKey);
+    return Object.keys(localStorage).filter(isLegacyStorageKey);
   } catch {
     return [];
   }

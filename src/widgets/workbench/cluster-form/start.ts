@@ -6,10 +6,10 @@ import { GUESTS, HA_GUESTS } from '../../../course/start/presets.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
 import {
+  type CustomCluster,
   canHaveCeph,
-  type OwnCluster,
-  ownClusterName,
-  readOwnCluster,
+  customClusterName,
+  parseCustomClusterName,
   topologiesOf,
 } from '../../../simulator/scenarios/own-cluster-name.ts';
 
@@ -25,21 +25,21 @@ const LAYOUTS = [
 const CEPH_VM_UNDER_HA = ['PMX1# ha-manager add vm:100 --state started', '@ advance 1m'];
 
 /** The fields of the form. */
-export interface Choices extends OwnCluster {
+export interface Choices extends CustomCluster {
   readonly pool: (typeof LAYOUTS)[number]['pool'] | 'none';
   readonly hasGuests: boolean;
   readonly release: PveRelease;
 }
 
 /** The choices shown for the `pair-qdevice` cluster, and for clusters that the form cannot describe. */
-const PAIR: OwnCluster = {
+const PAIR: CustomCluster = {
   nodes: 2,
   topology: 'qdevice',
   ceph: 'none',
 };
 
 /** Whether the cluster has a storage for guest disks: a running Ceph or a ZFS pool. */
-export function canHaveGuests({ ceph }: Pick<OwnCluster, 'ceph'>, pool: Choices['pool']): boolean {
+export function canHaveGuests({ ceph }: Pick<CustomCluster, 'ceph'>, pool: Choices['pool']): boolean {
   return ceph === 'running' || pool !== 'none';
 }
 
@@ -63,7 +63,7 @@ export function startOf(choices: Choices): Start {
   const isOnCeph = ceph === 'running';
   const guests = nodes > 1 && topology !== 'apart' ? HA_GUESTS : GUESTS;
   return {
-    cluster: ownClusterName(choices),
+    cluster: customClusterName(choices),
     release,
     workload: vdevs && {
       pools: [{ name: 'tank', vdevs, storage: 'vmdata' }],
@@ -84,7 +84,7 @@ export function choicesOf({ cluster, release = '9.1', workload, setup }: Start):
       hasGuests: true,
       release,
     });
-  const own = typeof cluster === 'string' ? readOwnCluster(cluster) : undefined;
+  const own = typeof cluster === 'string' ? parseCustomClusterName(cluster) : undefined;
   const pool = LAYOUTS.find(({ vdevs }) => vdevs === workload?.pools?.[0]?.vdevs)?.pool ?? 'none';
   const hasGuests = Boolean(workload?.guests?.length) || setup?.[0] === CEPH_VM_UNDER_HA[0];
   return normaliseChoices({ ...(own ?? PAIR), pool, hasGuests, release });

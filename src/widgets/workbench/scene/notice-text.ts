@@ -11,13 +11,13 @@ export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): 
     case undefined:
       return '';
     case 'damaged':
-      if (isLimit(notice.problem))
+      if (isLimitProblem(notice.problem))
         return `${limitText(text, notice.problem, notice.detail)} ${text('startsAfresh')}`;
       return text(damagedKey(notice.problem), { detail: notice.detail ?? '' });
     case 'partial':
       return text(`partial.${notice.reason}`, {
         time: clockText(notice.playedMs),
-        limit: grouped(RUN_LIMITS.field),
+        limit: groupThousands(RUN_LIMITS.field),
         detail: notice.reason === 'error' ? notice.detail : '',
       });
     case 'setup-failed':
@@ -28,8 +28,8 @@ export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): 
       return text('changed');
     case 'idle':
       return text('idle');
-    case 'stumbled':
-      return text('stumbled', { detail: notice.detail });
+    case 'crashed':
+      return text('crashed', { detail: notice.detail });
     case 'not-loaded':
       return text('notLoaded', { detail: notice.detail });
     case 'nothing-happened':
@@ -37,13 +37,14 @@ export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): 
   }
 }
 
-export const isLimit = (problem: DamagedLink): problem is `limit-${RunLimit}` => problem.startsWith('limit-');
+export const isLimitProblem = (problem: DamagedLink): problem is `limit-${RunLimit}` =>
+  problem.startsWith('limit-');
 
 /** Separates thousands with narrow spaces, which suits both German and English. */
-const grouped = (limit: number | string) => String(limit).replace(/\B(?=(\d{3})+$)/g, '\u202f');
+const groupThousands = (limit: number | string) => String(limit).replace(/\B(?=(\d{3})+$)/g, '\u202f');
 
 export function limitText(text: Texts<SceneText>, problem: `limit-${RunLimit}`, limit = ''): string {
-  return text(problem, { limit: grouped(limit) });
+  return text(problem, { limit: groupThousands(limit) });
 }
 
 function damagedKey(problem: DamagedLink): SceneText {

@@ -17,7 +17,7 @@ export type Notice =
   /** The replay's outcome differs from the one in the link, because the simulator has changed since. */
   | { readonly code: 'changed' }
   /** The simulator threw an exception, and the scene stopped. */
-  | { readonly code: 'stumbled'; readonly detail: string }
+  | { readonly code: 'crashed'; readonly detail: string }
   /** The simulator could not be loaded. */
   | { readonly code: 'not-loaded'; readonly detail: string }
   /** The clock ran without an input for too long. */

@@ -279,7 +279,7 @@ export class Playback<W extends KernelWorld> {
 
   #crash(error: unknown): void {
     this.setPace('paused');
-    this.notice.value = { code: 'stumbled', detail: messageOf(error) };
+    this.notice.value = { code: 'crashed', detail: messageOf(error) };
     this.status.value = 'failed';
   }
 

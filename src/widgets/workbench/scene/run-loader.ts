@@ -7,7 +7,7 @@ import { hasSetup, type Start, scenarioName, toStart } from '../../../course/sta
 import type { Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
 import { splitRelease } from '../../../simulator/scenarios/releases.ts';
-import { splitName } from '../../../simulator/scenarios/zfs-sandbox-name.ts';
+import { splitSandboxName } from '../../../simulator/scenarios/zfs-sandbox-name.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { type DamagedLink, messageOf, type Notice } from './notice.ts';
 import type { SceneRuntime } from './runtime.ts';
@@ -27,7 +27,7 @@ export interface LoadedRun<W extends KernelWorld> {
 
 /** The cluster's name without its release and ZFS sandbox suffixes. */
 function baseName(start: Start): string {
-  return splitRelease(splitName(scenarioName(start)).lab).lab;
+  return splitRelease(splitSandboxName(scenarioName(start)).lab).lab;
 }
 
 /** Up to this time, about 12 days, V8 stores `atMs` as a small integer. */

@@ -2,7 +2,7 @@
 import type { OutputChunk } from '../../../shell/types.ts';
 import { redraw, type ShownLine } from './edit-line.ts';
 import { colourChunk, colourCommandLine, firstChunk, type OutputOptions } from './line-style.ts';
-import { chunksToDraw, EMPTY_SCREEN, type Screen, write } from './screen.ts';
+import { chunksToDraw, EMPTY_SCREEN, type Screen, writeToScreen } from './screen.ts';
 
 /** Clears screen and scrollback, cursor home, colours off. */
 const CLEAR_ALL = '\u001b[0m\u001b[H\u001b[2J\u001b[3J';
@@ -64,7 +64,7 @@ export class Painter {
     this.#seen = output.length < (outputFrom ?? 0) ? undefined : output.length;
     if (fresh !== '') {
       text += this.#show(columns, this.#bare()) + fresh;
-      this.#screen = write(this.#screen, fresh);
+      this.#screen = writeToScreen(this.#screen, fresh);
       this.#shown = this.#bare();
     }
     text += this.#show(columns, this.#withLine(line));

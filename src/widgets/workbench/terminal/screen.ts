@@ -70,7 +70,7 @@ function applyToken(
 }
 
 /** Returns the screen after writing more text. */
-export function write(screen: Screen, text: string): Screen {
+export function writeToScreen(screen: Screen, text: string): Screen {
   const { last, column, isCovered } = screen;
   const at: Cursor = { lines: [...screen.lines], line: last, column, isCovered };
   for (const match of text.matchAll(TOKEN)) applyToken(at, match[0], match[1], match[2]);
@@ -108,7 +108,7 @@ export function screenOf(output: readonly OutputChunk[], session: string): Scree
     .filter((chunk) => chunk.session === session)
     .map((chunk) => chunk.text)
     .join('');
-  return write(EMPTY_SCREEN, text);
+  return writeToScreen(EMPTY_SCREEN, text);
 }
 
 /** The screen as text to copy or save. */

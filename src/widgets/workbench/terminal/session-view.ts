@@ -2,7 +2,7 @@
 import { type EditorView, editorView } from '../../../shell/programs/nano/editor-view.ts';
 import type { OutputChunk, SessionState, ShellWorld } from '../../../shell/types.ts';
 import { firstChunk } from './line-style.ts';
-import { chunksToDraw, EMPTY_SCREEN, type Screen, write } from './screen.ts';
+import { chunksToDraw, EMPTY_SCREEN, type Screen, writeToScreen } from './screen.ts';
 
 export interface SessionView {
   /** Host of the tab, also the session's name. */
@@ -47,7 +47,7 @@ export class SessionReader {
       this.#generation = generation;
     }
     const fresh = this.#fresh(world.output);
-    if (fresh !== '') this.#screen = write(this.#screen, fresh);
+    if (fresh !== '') this.#screen = writeToScreen(this.#screen, fresh);
     this.#seen = world.output.length;
     const view = {
       host: this.#host,

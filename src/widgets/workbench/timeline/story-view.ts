@@ -12,7 +12,7 @@ import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
 import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
 import type { StepKind, StoryStep } from '../../../simulator/story/step.ts';
-import { divideRun, type Story, storiesOf } from '../../../simulator/story/stories.ts';
+import { type Story, splitIntoStories, storiesOf } from '../../../simulator/story/stories.ts';
 import { type Phase, phasesOf } from './phases.ts';
 import { runEvents } from './run-events.ts';
 import { type ShownStep, shownStep } from './shown-step.ts';
@@ -119,7 +119,7 @@ function healthyStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
 export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0): StoryView | undefined {
   const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
   const reader: StoryFormatOptions = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
-  const run = divideRun(world, typedLine);
+  const run = splitIntoStories(world, typedLine);
   const stories = runStories(world, run.stories);
   const shown = ({ faults, steps }: Story) => [...faults, ...steps].map((step) => shownStep(step, reader));
   const faultSteps = stories.flatMap(shown);

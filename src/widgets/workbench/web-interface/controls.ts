@@ -25,7 +25,7 @@ export function useControls(): Controls {
 }
 
 /** The attributes of a control that exists only in the real interface. */
-export function notSimulated(text: LabelText) {
+export function notSimulatedAttributes(text: LabelText) {
   const note = text('notSimulated');
   return { 'aria-disabled': true, 'aria-description': note, 'data-tip': note };
 }

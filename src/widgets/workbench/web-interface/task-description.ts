@@ -54,7 +54,7 @@ const VERBS: Readonly<Record<string, Label>> = {
 
 type Wording = readonly [subject: string, verb: Label];
 
-function irregular(viewer: Viewer, id: string): Readonly<Record<string, Wording>> {
+function irregularWordings(viewer: Viewer, id: string): Readonly<Record<string, Wording>> {
   const { text } = viewer;
   const isBulk = isAtLeast(viewer, '8');
   return {
@@ -83,7 +83,7 @@ function irregular(viewer: Viewer, id: string): Readonly<Record<string, Wording>
   };
 }
 
-function regular(type: string): Wording | undefined {
+function regularWording(type: string): Wording | undefined {
   for (const [word, verb] of Object.entries(VERBS)) {
     const subject = type.includes(word) ? SUBJECTS[type.replace(word, '')] : undefined;
     if (subject !== undefined) return [subject, verb];
@@ -93,7 +93,7 @@ function regular(type: string): Wording | undefined {
 
 /** Describes a task from its type and id. As in Proxmox VE, an unknown type is shown verbatim. */
 export function taskDescription(viewer: Viewer, { type, id }: Pick<TaskRow, 'type' | 'id'>): string {
-  const wording = irregular(viewer, id)[type] ?? regular(type);
+  const wording = irregularWordings(viewer, id)[type] ?? regularWording(type);
   if (!wording) return `${type} ${id}`.trim();
   const [subject, verb] = wording;
   return subject === '' ? viewer.text(verb) : `${`${subject} ${id}`.trim()} - ${viewer.text(verb)}`;

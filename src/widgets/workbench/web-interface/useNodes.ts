@@ -9,10 +9,10 @@ import type { ClusterScene } from '../scene/page-scenes.ts';
 const WITNESS = 'zeuge';
 
 /** Returns the names of the Proxmox VE nodes. Until the simulator has loaded, they are taken from `initialHosts`. */
-export function useNodes(scene: ClusterScene, first: readonly string[]): readonly string[] {
+export function useNodes(scene: ClusterScene, initialHosts: readonly string[]): readonly string[] {
   const run = scene.runs.value;
   return useMemo(() => {
-    if (!scene.world) return first.filter((host) => host !== WITNESS);
+    if (!scene.world) return initialHosts.filter((host) => host !== WITNESS);
     return Object.entries(scene.world.os).flatMap(([name, { units }]) => (units.pveproxy ? [name] : []));
   }, [scene, run]);
 }

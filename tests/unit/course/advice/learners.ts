@@ -62,7 +62,7 @@ export const lab = (id: string, help = {}) => [
 ];
 const CLEAN = { isSolved: true, isHarmless: true, isUnaided: true, isCauseRight: true };
 export const drill = (id: string, result = {}) => ['drills', id, { ...CLEAN, ...result }];
-export const placed = (result) => [['placement', 'result', result]];
+export const placementEntries = (result) => [['placement', 'result', result]];
 export const PASS = ['grades', '1', { finishedAt: HOUR, percent: 90, isPassed: true }];
 
 /** The learner's skill levels after these sessions, by module number. */
@@ -82,7 +82,7 @@ export function takePlacement(answer, seed = 1) {
 }
 
 /** The placement result of a learner who knows these modules and answers "don't know" to all other questions. */
-export const placedIn = (...known: string[]) =>
+export const placementResultFor = (...known: string[]) =>
   takePlacement((question) =>
     known.includes(moduleOf(question.lesson)) ? answerCorrectly(question) : DONT_KNOW,
   );

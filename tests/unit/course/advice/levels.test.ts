@@ -16,8 +16,8 @@ import {
   LESSONS,
   lab,
   PASS,
-  placed,
-  placedIn,
+  placementEntries,
+  placementResultFor,
   questions,
   quiz,
   read,
@@ -118,8 +118,8 @@ describe('a level', () => {
 });
 
 it('keeps the placement score when one of its questions is missed later', () => {
-  const result = placedIn('M1');
-  const sessions = [placed(result), quiz([idOfKey(result.right[0])], false)];
+  const result = placementResultFor('M1');
+  const sessions = [placementEntries(result), quiz([idOfKey(result.right[0])], false)];
   const [basis] = basisOf(
     'en',
     course,

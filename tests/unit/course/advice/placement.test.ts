@@ -8,7 +8,7 @@ import {
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { parseRound } from '../../../../src/course/quiz/saved-round.ts';
-import { shownOrder, shuffled } from '../../../../src/course/quiz/shuffle.ts';
+import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
 import { completion } from '../../../../src/course/record/standing.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
@@ -20,7 +20,7 @@ import {
   bank,
   MODULES,
   moduleOf,
-  placedIn,
+  placementResultFor,
   questions,
   recordOf,
   takePlacement,
@@ -64,8 +64,8 @@ describe('the placement questions', () => {
 
 describe('the placement result', () => {
   it('skips the lessons of known modules, and no others', () => {
-    expect(placedIn('M1', 'M10').skipped).toEqual([...lessonsOf('M1'), ...lessonsOf('M10')]);
-    expect(placedIn()).toMatchObject({ skipped: [], wrong: [], right: [] });
+    expect(placementResultFor('M1', 'M10').skipped).toEqual([...lessonsOf('M1'), ...lessonsOf('M10')]);
+    expect(placementResultFor()).toMatchObject({ skipped: [], wrong: [], right: [] });
   });
 
   it('never skips a lesson that was missed or not asked about', () => {
@@ -118,7 +118,7 @@ describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
     const { options = [] } = local.get(id);
     return options.map((_, at) => at).toSorted((a, b) => options[a].text.length - options[b].text.length);
   };
-  const atRandom = ({ id }, seed) => shuffled(4, textSeed(`guess ${id} ${seed}`))[0];
+  const atRandom = ({ id }, seed) => shuffledIndexes(4, textSeed(`guess ${id} ${seed}`))[0];
   const rateOf = (answer) =>
     seeds(1000).filter((seed) => takePlacement((question) => answer(question, seed), seed).skipped.length > 0)
       .length / 1000;

@@ -13,7 +13,7 @@ import {
   withMovedTask,
   withTask,
 } from '../../../../src/course/assignment/draft.ts';
-import { courseTitle } from '../../../../src/course/assignment/syllabus.ts';
+import { taskTitleInCourse } from '../../../../src/course/assignment/syllabus.ts';
 import { parseCase } from '../../../../src/course/drill/case-number.ts';
 import { BLOCKS, isInBlock, sizeOf } from '../../../../src/course/exam/blueprint.ts';
 import { MIXED_QUIZ_SIZE, MODULE_QUIZ_SIZE } from '../../../../src/course/quiz/draw.ts';
@@ -33,7 +33,7 @@ const syllabus = {
 };
 const loadBank = async (modules) => modules.flatMap((id) => localBank('en', id));
 const resolve = (choice, seed = 5) => resolveChoice(choice, { syllabus, loadBank, seed });
-const titleOf = (task) => courseTitle(task, syllabus, assignmentTexts('en'));
+const titleOf = (task) => taskTitleInCourse(task, syllabus, assignmentTexts('en'));
 const drillOf = (task) => parseCase(syllabus.tickets, String(task.case)).drillId;
 
 const lesson = (number: number) => ({ kind: 'lesson', lesson: `L1.${number}`, title: `Lesson ${number}` });

@@ -8,10 +8,10 @@ import {
   handInsFor,
   shownAssignmentId,
   withFile,
-  withFixedChoice,
   withoutHandIn,
+  withPinnedAssignment,
 } from '../../../../src/course/assignment/inbox.ts';
-import { readDroppedFile, toReceivedHandIn, workOf } from '../../../../src/course/assignment/received.ts';
+import { readDroppedFile, toReceivedHandIn, unpackWork } from '../../../../src/course/assignment/received.ts';
 import { readFile } from '../../../../src/widgets/activities/results/read-files.ts';
 import { ASSIGNMENT, handInOf, resultOf } from './class-results.ts';
 
@@ -24,7 +24,7 @@ const edited = (fields: object) => JSON.stringify({ ...JSON.parse(ada), ...field
 const MANY_WRONG_FIELDS = { kind: 'choice', chosen: Array(1_000_000).fill('') };
 
 const drop = (files: Record<string, string>, before = EMPTY_INBOX) =>
-  withFixedChoice(
+  withPinnedAssignment(
     Object.entries(files).reduce(
       (some, [name, text]) => withFile(some, name, readDroppedFile(name, text)),
       before,
@@ -118,7 +118,7 @@ describe('the gradebook', () => {
   it('continues with the work that has no result yet', () => {
     const book = new Gradebook();
     book.add(received, resultOf('t1', 'reported'));
-    expect(workOf(received)).toEqual(work);
+    expect(unpackWork(received)).toEqual(work);
     expect(book.remainingWork(received).work).toEqual({ t2: work.t2 });
     expect(book.ungraded([received], ASSIGNMENT.tasks)).toEqual([received]);
     for (const { id } of ASSIGNMENT.tasks) book.add(received, resultOf(id, 'not-begun'));

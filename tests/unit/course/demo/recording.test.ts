@@ -8,7 +8,7 @@ import { commandOf, playableSteps } from '../../../../src/course/demo/recording.
 import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { changedText } from '../../../../src/presenter/own/changed-text.ts';
+import { describeChangedSteps } from '../../../../src/presenter/own/changed-text.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 
 function fresh() {
@@ -117,7 +117,7 @@ describe('recorded node maintenance', () => {
       .filter((edited) => play(edited).screen.includes('starting'));
     expect(hurried).not.toEqual([]);
     for (const edited of hurried)
-      expect(changedText('en', edited, check(edited))).toContain('different state');
+      expect(describeChangedSteps('en', edited, check(edited))).toContain('different state');
   });
 
   it('passes the check in a deck that stored no progress', () => {
@@ -226,7 +226,9 @@ describe('a highlighted line', () => {
 
   it('is reported by the check once it no longer appears', () => {
     const edited = marked.slice(1);
-    expect(changedText('en', edited, check(edited))).toContain('the highlighted line “Total votes: 2”');
+    expect(describeChangedSteps('en', edited, check(edited))).toContain(
+      'the highlighted line “Total votes: 2”',
+    );
   });
 
   it('is text and never a pattern', () => {

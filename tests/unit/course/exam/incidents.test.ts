@@ -13,12 +13,12 @@ import {
 } from '../../../../src/course/exam/attempt.ts';
 import { remainingMs } from '../../../../src/course/exam/clock.ts';
 import {
+  currentIncident,
   drawIncident,
   FIXED_BLINDLY,
   incidentsOf,
   leaveIncident,
   nameCause,
-  openIncident,
   saveIncident,
   startIncident,
   withoutRemovedIncident,
@@ -145,7 +145,7 @@ describe('a repeat of the build', () => {
   it('keeps passed tasks, a right figure and the incidents, and is counted', () => {
     const reopened = stored(continuePractical(played(played(built(1, wrongLoss))), 10));
     expect(reopened.practical).toMatchObject({ run: 'cluster', reports: { downtimeS: '200', lostS: '' } });
-    expect(openIncident(reopened)).toBeUndefined();
+    expect(currentIncident(reopened)).toBeUndefined();
     const second = {
       met: ['failover'],
       measured: { downtimeS: 170, lostS: 12 },

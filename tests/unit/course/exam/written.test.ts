@@ -25,7 +25,7 @@ import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
-import { shownOrder, shuffled } from '../../../../src/course/quiz/shuffle.ts';
+import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 import { bestExam } from '../../../../src/course/record/standing.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
@@ -120,7 +120,8 @@ describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
   const byLength = (sign: number) => (question) => [
     question.options.indexOf(question.options.toSorted((a, b) => sign * (b.text.length - a.text.length))[0]),
   ];
-  const random = (count: number, { id }, seed: number) => shuffled(count, textSeed(`guess ${id} ${seed}`));
+  const random = (count: number, { id }, seed: number) =>
+    shuffledIndexes(count, textSeed(`guess ${id} ${seed}`));
 
   it.each([
     ['longest', byLength(1)],

@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { bindStandalone, readStandaloneExercise } from '../../../../src/course/maker/standalone-exercise.ts';
-import { formTextsOf, freeId, rewriteId, rewriteTexts } from '../../../../src/course/maker/write-file.ts';
+import {
+  formTextsOf,
+  rewriteId,
+  rewriteTexts,
+  uniqueExerciseId,
+} from '../../../../src/course/maker/write-file.ts';
 import { SCENARIOS } from './scenarios.ts';
 import { check, fileOf, record } from './trainer.ts';
 
@@ -49,5 +54,5 @@ it.each([
   ['3 nodes', ['nodes', 'nodes-2'], 'nodes-3'],
   ['集群', [], 'exercise'],
 ])('the title %s gets a free id', (title, taken, id) => {
-  expect(freeId(title, taken)).toBe(id);
+  expect(uniqueExerciseId(title, taken)).toBe(id);
 });

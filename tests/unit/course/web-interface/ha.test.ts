@@ -13,7 +13,10 @@ import {
   manageHa,
   removeResource,
 } from '../../../../src/course/web-interface/actions/ha/resources.ts';
-import { NODE_RULE, RESOURCE_RULE } from '../../../../src/course/web-interface/actions/ha/rules.ts';
+import {
+  NODE_RULE_ACTIONS,
+  RESOURCE_RULE_ACTIONS,
+} from '../../../../src/course/web-interface/actions/ha/rules.ts';
 import { clickPath } from '../../../../src/course/web-interface/path.ts';
 import { haResourceRows, haStatusRows } from '../../../../src/shell/api/ha.ts';
 import { haGroupRows, haRuleRows } from '../../../../src/shell/api/ha-rules.ts';
@@ -122,7 +125,7 @@ describe('affinity rules by clicking', () => {
 
   test('a priority must be a number from 0 to 1000', async () => {
     const context = (await openClicker(PAIR, MANAGED)).context(DATACENTER);
-    const problemOf = (nodes: string) => fillForm(NODE_RULE.add, context, { nodes }).problems.nodes;
+    const problemOf = (nodes: string) => fillForm(NODE_RULE_ACTIONS.add, context, { nodes }).problems.nodes;
     expect(problemOf('PMX1:0,PMX2')).toBeUndefined();
     expect(problemOf('PMX1:1001')).toMatch(/maximum value for this field is 1000/);
     expect(problemOf('PMX1:-1')).toMatch(/minimum value for this field is 0/);
@@ -158,9 +161,9 @@ test('each dialog of Proxmox VE 9 round-trips through its command', async () => 
   );
   for (const action of [addResource, editResource, removeResource])
     expectRoundTrip(clicker, { action, ...DATACENTER, row: 'vm:100' });
-  for (const action of Object.values(NODE_RULE))
+  for (const action of Object.values(NODE_RULE_ACTIONS))
     expectRoundTrip(clicker, { action, ...DATACENTER, row: 'home', values: NODES });
-  for (const action of Object.values(RESOURCE_RULE))
+  for (const action of Object.values(RESOURCE_RULE_ACTIONS))
     expectRoundTrip(clicker, { action, ...DATACENTER, row: 'apart' });
   expect(
     kindsOf(clicker, 'PMX1# ha-manager groupadd a1 --nodes PMX1\nPMX1# ha-manager remove vm:100 --purge 0'),

@@ -5,7 +5,7 @@ import { commandsOf } from '../../../../src/course/script/script.ts';
 import { statementsOf } from '../../../../src/course/web-interface/command-line.ts';
 import { COURSE, lessonSlug } from '../../../../src/site/course/course-map.ts';
 import { playedCommands } from '../../../../src/site/how-to/play-guide.ts';
-import { playedIn } from '../../content/played-in.ts';
+import { findPlayedSteps } from '../../content/played-in.ts';
 import { incidentFor, TICKETS } from './play.ts';
 
 const SLUGS = new Map(
@@ -19,7 +19,7 @@ const SLUGS = new Map(
 async function visibleText(id: string, folder: string): Promise<string> {
   const source = readFileSync(`${folder}/${SLUGS.get(id) ?? `how-to/${id}`}.mdx`, 'utf8');
   const lines = [source.replace(/^---.*?\n---|before=\{\[.*?\]\}|<Slide .*?<\/Slide>/gs, '')];
-  for (const { step, beginnings } of playedIn(source))
+  for (const { step, beginnings } of findPlayedSteps(source))
     lines.push(...(await playedCommands(id, 'en', step, beginnings)).map(({ text }) => text));
   return lines.join('\n');
 }

@@ -26,22 +26,23 @@ const FLAG = / --?[a-z][\w-]*(?=$|[ ;])/gi;
 /** Matches one of several commands in a line. */
 const PART = /[^;&]+(?:;|&&) *|(?:;|&&)[^;&]+$/g;
 
-function replaced(text: string, pattern: RegExp, replacement = ''): string[] {
+function singleReplacements(text: string, pattern: RegExp, replacement = ''): string[] {
   return [...text.matchAll(pattern)]
     .map((match) => text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length))
     .filter((other) => other !== text);
 }
 
 const withOtherNode = (text: string, nodes: readonly string[]): string[] =>
-  nodes.flatMap((node) => replaced(text, new RegExp(`\\b(${nodes.join('|')})\\b`, 'g'), node));
+  nodes.flatMap((node) => singleReplacements(text, new RegExp(`\\b(${nodes.join('|')})\\b`, 'g'), node));
 
 function* commandVariants(command: Command, nodes: readonly string[]): Generator<Variant> {
   const isLoop = /\bdo\b/.test(command.text);
-  for (const text of [OPTION, FLAG].flatMap((pattern) => replaced(command.text, pattern)))
+  for (const text of [OPTION, FLAG].flatMap((pattern) => singleReplacements(command.text, pattern)))
     yield ['option', { ...command, text }];
   const swapped = command.text.replace(/--link0 (\S+) --link1 (\S+)/, '--link0 $2 --link1 $1');
   if (swapped !== command.text) yield ['option', { ...command, text: swapped }];
-  for (const text of isLoop ? [] : replaced(command.text, PART)) yield ['command', { ...command, text }];
+  for (const text of isLoop ? [] : singleReplacements(command.text, PART))
+    yield ['command', { ...command, text }];
   for (const text of withOtherNode(command.text, nodes)) yield ['node', { ...command, text }];
   for (const host of nodes) if (host !== command.host) yield ['node', { ...command, host }];
 }

@@ -9,13 +9,13 @@ import { SHOWN_CHECKS } from '../../../../src/my-cluster/lab-check/observable-ch
 import { storedResult } from '../../../../src/my-cluster/lab-check/result.ts';
 import { importCluster } from '../../../../src/my-cluster/resolve/resolve.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { imported } from '../support.ts';
+import { importOrThrow } from '../support.ts';
 import { build, collect, exercise, STEP_IDS } from './builds.ts';
 
 const NEVER_SEEN = ['failover/recovered'];
 
 function judge(text: string) {
-  const { inventory } = imported(text);
+  const { inventory } = importOrThrow(text);
   const part = judgeLab({ exercise, inventory });
   if (part.kind === 'error') throw new Error(part.message);
   const goals = Object.fromEntries(part.tasks.flatMap((task) => task.goals).map((goal) => [goal.key, goal]));
@@ -169,7 +169,7 @@ PMX2# ha-manager add ct:4711
     ],
   ])('include the system pool only if it is redundant', (vdevs, names) => {
     const status = `  pool: rpool\n state: ONLINE\nconfig:\n\n\tNAME STATE READ WRITE CKSUM\n\trpool ONLINE 0 0 0\n\t  ${vdevs}\n`;
-    const { inventory } = imported(
+    const { inventory } = importOrThrow(
       `${status}\nerrors: No known data errors\n\nzfspool: local-zfs\n\tpool rpool/data\n`,
     );
     expect(namesIn(inventory)).toMatchObject(names);

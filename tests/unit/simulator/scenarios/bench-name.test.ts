@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   isZfsSandboxOf,
   readZfsSandbox,
-  splitName,
+  splitSandboxName,
   writeZfsSandbox,
   type ZfsSandbox,
   zfsSandboxLimits,
@@ -25,7 +25,7 @@ describe('the encoded name of a ZFS sandbox', () => {
     fc.assert(
       fc.property(benches, (bench) => {
         expect(readZfsSandbox(writeZfsSandbox(bench))).toEqual({ ok: true, bench });
-        expect(splitName(zfsSandboxName('pair', bench))).toEqual({
+        expect(splitSandboxName(zfsSandboxName('pair', bench))).toEqual({
           lab: 'pair',
           bench: writeZfsSandbox(bench),
         });

@@ -3,7 +3,7 @@ import { mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
 import { glossaryPlugin, lessonAt } from '../../../../src/site/build/glossary.ts';
 import { parseGlossary } from '../../../../src/site/glossary/entry.ts';
-import { firstUses } from '../../../../src/site/glossary/first-uses.ts';
+import { createFirstUseTracker } from '../../../../src/site/glossary/first-uses.ts';
 
 const YAML = readFileSync(new URL('../../../../content/glossary.yaml', import.meta.url), 'utf8');
 const entries = parseGlossary(YAML);
@@ -39,7 +39,7 @@ describe('the glossary', () => {
 });
 
 const marked = (lang: 'de' | 'en', slug: string, ...texts: readonly string[]) => {
-  const uses = firstUses(entries, lang, slug);
+  const uses = createFirstUseTracker(entries, lang, slug);
   return texts.flatMap((text) => {
     uses.startParagraph();
     const pieces = uses.split(text);
@@ -86,7 +86,7 @@ describe('first uses of a term', () => {
     const words = 'CRM LRM RTO RPO MTTF MTBF Quorum Fencing Watchdog Corosync pmxcfs Scrub'.split(' ');
     expect(marked('de', 'zfs/pools', words.join(' ')).length).toBe(3);
     expect(marked('de', 'zfs/pools', ...words).length).toBe(8);
-    const uses = firstUses(entries, 'de', 'zfs/pools');
+    const uses = createFirstUseTracker(entries, 'de', 'zfs/pools');
     const count = () =>
       words.filter((word) => {
         uses.startParagraph();

@@ -3,7 +3,7 @@ import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../../../src/site/course/progress-outline.ts';
-import { betterResult } from '../../../../src/site/lms/result.ts';
+import { improvedResultValues } from '../../../../src/site/lms/result.ts';
 import { namedModules, scormPackage } from '../../../../tools/package/scorm.ts';
 
 const STATUS = 'cmi.core.lesson_status';
@@ -17,7 +17,7 @@ const work = (right, labs) => withLabs(withQuiz(EMPTY_RECORD, right), labs);
 
 function reported(record, { module = MODULE, completion = 'exam', held = {} } = {}) {
   const course = { completion, lessonIds: ['L5.1'], module };
-  const values = { ...held, ...betterResult(record, course, (element) => held[element] ?? '') };
+  const values = { ...held, ...improvedResultValues(record, course, (element) => held[element] ?? '') };
   return [values[STATUS], values[SCORE]];
 }
 

@@ -7,12 +7,12 @@ import { stepPaths } from '../../../../src/site/labs/step-paths.ts';
 import { resultText } from '../../../../src/widgets/activities/lab-check/summary.ts';
 import { labCheckTexts, lookForText } from '../../../../src/widgets/activities/lab-check/texts.ts';
 import { build, collect, exercise } from '../../my-cluster/lab-check/builds.ts';
-import { imported } from '../../my-cluster/support.ts';
+import { importOrThrow } from '../../my-cluster/support.ts';
 
 const text = labCheckTexts('en');
 
 function resultOf(output: string) {
-  const part = judgeLab({ exercise, inventory: imported(output).inventory });
+  const part = judgeLab({ exercise, inventory: importOrThrow(output).inventory });
   if (part.kind === 'error') throw new Error(part.message);
   return storedResult(part.tasks, 0);
 }

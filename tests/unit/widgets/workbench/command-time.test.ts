@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
-import { isEndless, runClockForCommands } from '../../../../src/widgets/workbench/command-time.ts';
+import { isEndlessCommand, runClockForCommands } from '../../../../src/widgets/workbench/command-time.ts';
 import { openScene } from './scene/open-scene.ts';
 
 async function pausedScene() {
@@ -44,7 +44,7 @@ test('endless commands are distinguished from those that end', () => {
     'tail x; rm -f x',
     'zpool scrub -w tank',
   ];
-  expect([...endless, ...ending].filter(isEndless)).toEqual(endless);
+  expect([...endless, ...ending].filter(isEndlessCommand)).toEqual(endless);
 });
 
 async function clickedScene(line: string, answers?: string[]) {

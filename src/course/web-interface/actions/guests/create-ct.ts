@@ -4,7 +4,7 @@ import { type Action, type Context, isAtLeast } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 import type { Field, Values } from '../../form.ts';
 import { DATACENTER } from '../../menus.ts';
-import { ifSet, readGuestCommand } from './guest.ts';
+import { flagOption, readGuestCommand } from './guest.ts';
 import {
   bridgeChoice,
   choice,
@@ -15,7 +15,7 @@ import {
   onRight,
   storageChoice,
   toggle,
-  unsimulated,
+  unsimulatedField,
 } from './selectors.ts';
 import {
   identityFields,
@@ -62,7 +62,7 @@ function generalTab(context: Context, { unprivileged, password = '' }: Values): 
         label: text('confirmPassword'),
         validate: (value) => (value === password ? undefined : 'Passwords do not match!'),
       },
-      unsimulated('ssh-public-keys', text('sshPublicKey')),
+      unsimulatedField('ssh-public-keys', text('sshPublicKey')),
     ),
   ];
 }
@@ -73,7 +73,7 @@ function templateTab(context: Context, { tmplstorage }: Values): Field[] {
   return [storages, { ...choice('ostemplate', context.text('template'), templates), initial: '' }];
 }
 
-function matching(name: string, label: string, pattern: string, problem: string): Field {
+function patternField(name: string, label: string, pattern: string, problem: string): Field {
   const validate = (value: string) => (new RegExp(`^${pattern}$`).test(value) ? undefined : problem);
   return { kind: 'text', name, label, initial: '', validate };
 }
@@ -82,28 +82,28 @@ function networkTab(context: Context, { ipv4mode }: Values): Field[] {
   const { text } = context;
   const modes = labelledOptions({ static: text('static'), dhcp: 'DHCP' });
   const addresses = [
-    matching(
+    patternField(
       'ip',
       'IPv4/CIDR',
       String.raw`${ADDRESS}/(?:[89]|[12]\d|3[0-2])`,
       `${text('example')}: 192.168.1.1/24`,
     ),
-    matching('gw', `${text('gateway')} (IPv4)`, ADDRESS, `${text('example')}: 192.168.1.1`),
+    patternField('gw', `${text('gateway')} (IPv4)`, ADDRESS, `${text('example')}: 192.168.1.1`),
   ];
   return [
     {
-      ...matching('name', text('name'), String.raw`[\w.-]+`, `${text('example')}: eth0`),
+      ...patternField('name', text('name'), String.raw`[\w.-]+`, `${text('example')}: eth0`),
       initial: 'eth0',
       isRequired: true,
     },
-    unsimulated('hwaddr', text('macAddress'), 'auto'),
+    unsimulatedField('hwaddr', text('macAddress'), 'auto'),
     bridgeChoice(context),
-    unsimulated('tag', text('vlanTag'), text('noVlan')),
+    unsimulatedField('tag', text('vlanTag'), text('noVlan')),
     toggle('firewall', text('page.firewall'), true),
     ...onRight(
       { kind: 'radio', name: 'ipv4mode', label: 'IPv4', initial: 'static', options: modes },
       ...addresses.map((field) => ({ ...field, isDisabled: ipv4mode === 'dhcp' })),
-      unsimulated('ip6', 'IPv6/CIDR'),
+      unsimulatedField('ip6', 'IPv6/CIDR'),
     ),
   ];
 }
@@ -124,7 +124,7 @@ function settingsOf(values: Values): Values {
     features: unprivileged === '1' ? `nesting=${nesting}` : '',
     rootfs: `${storage}:${disksize}`,
     net0: propertyText(`name=${name}`, { bridge, firewall, ip: ipv4mode === 'dhcp' ? ipv4mode : ip, gw }),
-    start: ifSet(values.start),
+    start: flagOption(values.start),
   };
 }
 

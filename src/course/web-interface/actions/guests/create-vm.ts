@@ -4,7 +4,7 @@ import { commandLine } from '../../command-line.ts';
 import type { Values } from '../../form.ts';
 import { DATACENTER } from '../../menus.ts';
 import { cdromText, readCdrom } from './cdrom.ts';
-import { ifSet, readGuestCommand } from './guest.ts';
+import { flagOption, readGuestCommand } from './guest.ts';
 import {
   BUSES,
   CARD_MODELS,
@@ -46,7 +46,7 @@ function diskText({ bus, storage, disksize, discard, iothread, ssd, backup, nore
   return propertyText(`${storage}:${disksize}`, {
     discard: discard === '1' ? 'on' : '',
     iothread: bus === 'scsi' || bus === 'virtio' ? iothread : '',
-    ssd: ifSet(ssd),
+    ssd: flagOption(ssd),
     backup: backup === '0' ? '0' : '',
     replicate: noreplicate === '1' ? '0' : '',
   });
@@ -75,7 +75,7 @@ function settingsOf(values: Values): Values {
     ide2: cdromText(values),
     ...(values.hasDisk === '1' ? { [`${values.bus}0`]: diskText(values) } : {}),
     net0: values.nonetwork === '1' ? '' : propertyText(model, { bridge, firewall }),
-    ...Object.fromEntries(SWITCHES.map((name) => [name, ifSet(values[name])])),
+    ...Object.fromEntries(SWITCHES.map((name) => [name, flagOption(values[name])])),
   };
 }
 

@@ -59,7 +59,7 @@ export function guestRequest(
 }
 
 /** Converts a checkbox value to an option value: `1` if ticked, and otherwise empty, which omits the option. */
-export function ifSet(value: string | undefined): string {
+export function flagOption(value: string | undefined): string {
   return value === '1' ? '1' : '';
 }
 

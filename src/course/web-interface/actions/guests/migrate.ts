@@ -14,8 +14,8 @@ import type { Action, Click, Context } from '../../action.ts';
 import { type ParsedCommand, readArguments } from '../../command-line.ts';
 import type { Field, Note, Values } from '../../form.ts';
 import {
+  flagOption,
   guestRequest,
-  ifSet,
   isHaManaged,
   isRunning,
   readGuestCommand,
@@ -115,7 +115,7 @@ function extraFields(context: Context, target: string): Field[] {
 
 function optionsOf(context: Context, { target = '', targetstorage = '', force }: Values): Values {
   const mode = migrationModeOf(context);
-  if (mode === 'offline') return { force: ifSet(force) };
+  if (mode === 'offline') return { force: flagOption(force) };
   if (mode === 'restart') return { restart: '1' };
   const hasDisks = localParts(context, target).disks.length > 0;
   return { online: '1', 'with-local-disks': hasDisks ? '1' : '', targetstorage };

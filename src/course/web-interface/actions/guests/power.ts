@@ -5,9 +5,9 @@ import { type Action, type Context, confirmation, isAtLeast } from '../../action
 import type { Field, Form } from '../../form.ts';
 import type { Label } from '../../labels.ts';
 import {
+  flagOption,
   guestRequest,
   guestTitle,
-  ifSet,
   isHaManaged,
   isRunning,
   readGuestCommand,
@@ -49,7 +49,7 @@ function button(verb: string, label: Label, isEnabled: (context: Context) => boo
   };
 }
 
-function confirmed(action: Action): Action {
+function withConfirmation(action: Action): Action {
   return { ...action, form: (context) => question(context, action.label) };
 }
 
@@ -59,10 +59,10 @@ export const startGuest = button(
   (context) => isStopped(context) && !selectedGuest(context)?.template,
 );
 export const resumeGuest = button('resume', 'resume', isPaused);
-export const shutDownGuest = confirmed(button('shutdown', 'shutdown', isRunning));
-export const rebootGuest = confirmed({ ...button('reboot', 'reboot', isRunning), menu: 'shutdown' });
-export const pauseGuest = confirmed({ ...button('suspend', 'pause', isRunningVm), menu: 'shutdown' });
-export const resetGuest = confirmed({ ...button('reset', 'reset', isRunningVm), menu: 'shutdown' });
+export const shutDownGuest = withConfirmation(button('shutdown', 'shutdown', isRunning));
+export const rebootGuest = withConfirmation({ ...button('reboot', 'reboot', isRunning), menu: 'shutdown' });
+export const pauseGuest = withConfirmation({ ...button('suspend', 'pause', isRunningVm), menu: 'shutdown' });
+export const resetGuest = withConfirmation({ ...button('reset', 'reset', isRunningVm), menu: 'shutdown' });
 
 /**
  * Builds the checkbox for overruling a shutdown. It is ticked while one is in progress, because the stop would
@@ -86,7 +86,8 @@ export const stopGuest: Action = {
     ...question(context, 'stop'),
     fields: isAtLeast(context, '8.2') ? [overruleField(context)] : [],
   }),
-  request: (context, values) => guestRequest(context, 'stop', [], { [OVERRULE]: ifSet(values[OVERRULE]) }),
+  request: (context, values) =>
+    guestRequest(context, 'stop', [], { [OVERRULE]: flagOption(values[OVERRULE]) }),
   recognize(command) {
     const given = readGuestCommand(command, 'stop', { switches: [OVERRULE] });
     return given && [{ ...given.place, action: 'guest.stop', values: given.options }];
@@ -123,8 +124,8 @@ export const removeGuest: Action = {
   },
   request: (context, values) =>
     guestRequest(context, 'destroy', [], {
-      purge: ifSet(values.purge),
-      [UNREFERENCED]: ifSet(values[UNREFERENCED]),
+      purge: flagOption(values.purge),
+      [UNREFERENCED]: flagOption(values[UNREFERENCED]),
     }),
   recognize(command) {
     const given = readGuestCommand(command, 'destroy', { switches: ['purge', UNREFERENCED] });

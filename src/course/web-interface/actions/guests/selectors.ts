@@ -32,7 +32,7 @@ export function numberField(
 }
 
 /** Builds a text field that is shown only to match the real dialog and cannot be edited. */
-export function unsimulated(name: string, label: string, placeholder = ''): Field {
+export function unsimulatedField(name: string, label: string, placeholder = ''): Field {
   return { kind: 'text', name, label, initial: '', placeholder, isNotSimulated: true };
 }
 

@@ -12,8 +12,8 @@ import type { Label } from '../../labels.ts';
 import type { PageId } from '../../menus.ts';
 import { cdromFields, cdromText, readCdrom } from './cdrom.ts';
 import { deviceLabel, deviceName } from './devices.ts';
-import { guestRequest, ifSet, readGuestCommand, selectedFile, selectedKind } from './guest.ts';
-import { numberField, storageChoice, toggle, unsimulated } from './selectors.ts';
+import { flagOption, guestRequest, readGuestCommand, selectedFile, selectedKind } from './guest.ts';
+import { numberField, storageChoice, toggle, unsimulatedField } from './selectors.ts';
 
 const DRIVES = ['ide0', 'ide1', 'ide2', 'ide3', 'sata0', 'sata1'];
 
@@ -38,7 +38,10 @@ function editor(context: Context, values: Values): [subject: string, ...fields: 
   const { text, row = '' } = context;
   const { memory = '512', swap = '512', sockets = '1', cores = '1', [row]: value = '' } = nextConfig(context);
   const isVm = selectedKind(context).type === 'qemu';
-  const shown = (name: string, label: string, initial: string) => ({ ...unsimulated(name, label), initial });
+  const shown = (name: string, label: string, initial: string) => ({
+    ...unsimulatedField(name, label),
+    initial,
+  });
   const option = OPTIONS[row];
   if (option) return [text(option), toggle(row, text(option), value === '1')];
   if (row === 'memory') {
@@ -183,7 +186,7 @@ export const moveDisk: Action = {
   },
   request: (context, values) =>
     guestRequest(context, 'disk move', [context.row ?? '', values.storage ?? ''], {
-      delete: ifSet(values.delete),
+      delete: flagOption(values.delete),
     }),
   recognize(command) {
     // Here `--delete` is a switch, not a list of settings, so it is read under another name.

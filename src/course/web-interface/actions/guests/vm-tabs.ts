@@ -12,7 +12,7 @@ import {
   onRight,
   storageChoice,
   toggle,
-  unsimulated,
+  unsimulatedField,
 } from './selectors.ts';
 import { identityFields, nameField, poolField, sizeField } from './wizard.ts';
 
@@ -59,7 +59,7 @@ export function generalTab(context: Context): Field[] {
     ...onRight(poolField(context)),
     ...advanced(
       toggle('onboot', text('startAtBoot')),
-      ...onRight(unsimulated('order', text('startupOrder'), 'any')),
+      ...onRight(unsimulatedField('order', text('startupOrder'), 'any')),
     ),
   ];
 }
@@ -93,7 +93,7 @@ export function systemTab(context: Context, values: Values): Field[] {
   const firmware = labelledOptions({ seabios: `${standard} (SeaBIOS)`, ovmf: 'OVMF (UEFI)' });
   const efi = extraDisk(context, values, toggle('efi', text('addEfiDisk'), true), text('efiStorage'));
   return [
-    unsimulated('vga', text('graphicCard'), standard),
+    unsimulatedField('vga', text('graphicCard'), standard),
     { ...choice('machine', text('machine'), machines), initial: isWindows11 ? 'q35' : 'pc' },
     { ...choice('bios', 'BIOS', firmware), initial: isWindows11 ? 'ovmf' : 'seabios' },
     ...(values.bios === 'ovmf' ? efi : []),
@@ -121,9 +121,9 @@ export function disksTab(context: Context, values: Values): Field[] {
     { ...choice('bus', text('busDevice'), labelledOptions(BUSES)), initial: firstBus },
     diskStorageChoice(context, 'images', values.storage),
     sizeField(context, '32'),
-    unsimulated('format', text('format'), `${text('rawImage')} (raw)`),
+    unsimulatedField('format', text('format'), `${text('rawImage')} (raw)`),
     ...onRight(
-      unsimulated('cache', text('cache'), `${text('default')} (${text('noCache')})`),
+      unsimulatedField('cache', text('cache'), `${text('default')} (${text('noCache')})`),
       toggle('discard', text('discard')),
       { ...toggle('iothread', 'IO thread', hasThread), isDisabled: bus === 'ide' || bus === 'sata' },
     ),
@@ -168,11 +168,11 @@ export function networkTab(context: Context, { ostype = 'l26', nonetwork }: Valu
   const emulated = isOldWindows(ostype) ? 'rtl8139' : 'e1000';
   const card = [
     bridgeChoice(context),
-    unsimulated('tag', text('vlanTag'), text('noVlan')),
+    unsimulatedField('tag', text('vlanTag'), text('noVlan')),
     toggle('firewall', text('page.firewall'), true),
     ...onRight(
       { ...choice('model', text('model'), models), initial: ostype === 'l26' ? 'virtio' : emulated },
-      unsimulated('macaddr', text('macAddress'), 'auto'),
+      unsimulatedField('macaddr', text('macAddress'), 'auto'),
     ),
   ];
   return [

@@ -2,7 +2,7 @@
 import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { findGuest } from '../../../../simulator/guests/config.ts';
-import { isSet } from '../../../../simulator/pmxcfs/section-config.ts';
+import { isTrueValue } from '../../../../simulator/pmxcfs/section-config.ts';
 import type { Context } from '../../action.ts';
 import { type Field, itemsOf, type Values } from '../../form.ts';
 
@@ -26,7 +26,7 @@ export function guestLabel({ vmid, name }: GuestResourceRow): string {
 }
 
 export function switchValue(value: string | undefined): string {
-  return isSet(value) ? '1' : '0';
+  return isTrueValue(value) ? '1' : '0';
 }
 
 /**
@@ -34,7 +34,7 @@ export function switchValue(value: string | undefined): string {
  * option.
  */
 export function switchOption(value: string | undefined): string {
-  return isSet(value) ? '1' : '';
+  return isTrueValue(value) ? '1' : '';
 }
 
 export function commentField({ text }: Context, comment = ''): Field {

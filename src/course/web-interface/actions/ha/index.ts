@@ -1,7 +1,7 @@
 import type { Action } from '../../action.ts';
 import { createGroup, editGroup, removeGroup } from './groups.ts';
 import { addResource, editResource, manageHa, removeResource } from './resources.ts';
-import { NODE_RULE, RESOURCE_RULE } from './rules.ts';
+import { NODE_RULE_ACTIONS, RESOURCE_RULE_ACTIONS } from './rules.ts';
 
 export { manageHa };
 
@@ -10,8 +10,8 @@ export const HA_ACTIONS: readonly Action[] = [
   editResource,
   removeResource,
   manageHa,
-  ...Object.values(NODE_RULE),
-  ...Object.values(RESOURCE_RULE),
+  ...Object.values(NODE_RULE_ACTIONS),
+  ...Object.values(RESOURCE_RULE_ACTIONS),
   createGroup,
   editGroup,
   removeGroup,

@@ -4,7 +4,7 @@ import { type HaRuleRow, haRuleRows } from '../../../../shell/api/ha-rules.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Rule } from '../../../../simulator/ha/rules/types.ts';
 import { contentMd5 } from '../../../../simulator/os/hashes/md5.ts';
-import { isSet } from '../../../../simulator/pmxcfs/section-config.ts';
+import { isTrueValue } from '../../../../simulator/pmxcfs/section-config.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
 import { type Field, type Form, itemsOf, type Values } from '../../form.ts';
@@ -94,7 +94,12 @@ function ruleForm(context: Context, type: RuleType, rule?: HaRuleRow): Form {
   return {
     title: `${text(rule ? 'edit' : 'add')}: ${text(isForNodes ? 'nodeAffinity' : 'resourceAffinity')}`,
     fields: [
-      { kind: 'switch', name: 'enable', label: text('enable'), initial: isSet(rule?.disable) ? '0' : '1' },
+      {
+        kind: 'switch',
+        name: 'enable',
+        label: text('enable'),
+        initial: isTrueValue(rule?.disable) ? '0' : '1',
+      },
       resourcesField(context, rule?.resources),
       isForNodes ? strict : affinity,
       commentField(context, rule?.comment),
@@ -140,7 +145,7 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
     form: (context) => ruleForm(context, type, selectedRule(context, type)),
     request(context, values) {
       const rule = selectedRule(context, type);
-      const before = toOptions({ ...rule, enable: isSet(rule?.disable) ? '0' : '1' });
+      const before = toOptions({ ...rule, enable: isTrueValue(rule?.disable) ? '0' : '1' });
       const words = ['ha-manager', 'rules', 'set', type, context.row ?? ''];
       return { host: context.host, line: commandLine(words, changedOptions(before, toOptions(values))) };
     },
@@ -166,5 +171,5 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
   return { add, edit, remove };
 }
 
-export const NODE_RULE = ruleActions('node-affinity');
-export const RESOURCE_RULE = ruleActions('resource-affinity');
+export const NODE_RULE_ACTIONS = ruleActions('node-affinity');
+export const RESOURCE_RULE_ACTIONS = ruleActions('resource-affinity');

@@ -14,10 +14,10 @@ const MIN_DISKS: Readonly<Record<string, number>> = {
  * translate.
  */
 export function diskCountProblem(level: string, count: number): string | undefined {
-  const least = MIN_DISKS[level] ?? 1;
+  const minimum = MIN_DISKS[level] ?? 1;
   if (level === 'raid10' && count % 2 !== 0) return 'raid10 needs an even number of disks';
   if (level === 'single' && count > 1) return 'please give only one disk for single disk mode';
-  return count < least ? `${level} needs at least ${least} disks` : undefined;
+  return count < minimum ? `${level} needs at least ${minimum} disks` : undefined;
 }
 
 export function vdevArguments(level: string, disks: readonly string[]): readonly string[] {

@@ -1,7 +1,7 @@
 /** The dialog that adds and edits a storage, by its type. */
 import { zfsScan } from '../../../../shell/api/zfs-pools.ts';
 import { cephClusterOf } from '../../../../simulator/ceph/config.ts';
-import { isSet } from '../../../../simulator/pmxcfs/section-config.ts';
+import { isTrueValue } from '../../../../simulator/pmxcfs/section-config.ts';
 import { unsupportedContent } from '../../../../simulator/storage/edit.ts';
 import type { Storage } from '../../../../simulator/storage/types.ts';
 import { type Context, isAtLeast, type Viewer } from '../../action.ts';
@@ -69,7 +69,13 @@ function sourceField(context: Context, type: string, storage: Storage | undefine
 function typeSettings(context: Context, type: string, { properties = {} }: Partial<Storage> = {}): Field[] {
   const { text } = context;
   const flag = (name: string, label: string): Field => {
-    return { kind: 'switch', name, label, initial: isSet(properties[name]) ? '1' : '0', column: 'right' };
+    return {
+      kind: 'switch',
+      name,
+      label,
+      initial: isTrueValue(properties[name]) ? '1' : '0',
+      column: 'right',
+    };
   };
   if (type === 'dir') return [flag('shared', text('shared'))];
   if (type === 'rbd') return [flag('krbd', 'KRBD')];

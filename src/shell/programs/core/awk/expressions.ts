@@ -95,7 +95,7 @@ export class AwkExpressions {
   }
 
   /** Parses one argument of `print`, or a parenthesised list of arguments. */
-  printed(): AwkExpression[] {
+  printArguments(): AwkExpression[] {
     const mark = this.position;
     if (this.accept('(')) {
       const inner = this.list(')');

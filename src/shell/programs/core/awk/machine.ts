@@ -7,7 +7,7 @@ import type { Regex } from '../../../regex/types.ts';
 import { formatPrintf } from '../../printf.ts';
 import { GnuError } from '../gnu.ts';
 import { callFunction } from './functions.ts';
-import { calculate, isOrdered } from './operators.ts';
+import { calculate, satisfiesComparison } from './operators.ts';
 import { type AwkState, restoreTable, saveTable } from './state.ts';
 import type { AwkExpression, AwkRule, AwkStatement } from './syntax.ts';
 import { type AwkValue, compareValues, toNumber, toText, toTruth } from './values.ts';
@@ -344,7 +344,7 @@ export class AwkMachine {
     }
     const [one, other] = [this.evaluate(left), this.evaluate(right)];
     if (operator === ' ') return limitedText(toText(one) + toText(other));
-    if (/^[<>=!]/.test(operator)) return isOrdered(operator, compareValues(one, other)) ? 1 : 0;
+    if (/^[<>=!]/.test(operator)) return satisfiesComparison(operator, compareValues(one, other)) ? 1 : 0;
     return calculate(operator, toNumber(one), toNumber(other));
   }
 }

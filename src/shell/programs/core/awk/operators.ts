@@ -2,7 +2,7 @@
 import { GnuError } from '../gnu.ts';
 
 /** Whether a comparison result (negative, 0 or positive) satisfies the operator. */
-export function isOrdered(operator: string, order: number): boolean {
+export function satisfiesComparison(operator: string, order: number): boolean {
   if (operator === '<') return order < 0;
   if (operator === '<=') return order <= 0;
   if (operator === '>') return order > 0;

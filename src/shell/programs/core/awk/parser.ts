@@ -135,7 +135,7 @@ class AwkParser extends AwkExpressions {
     const args: AwkExpression[] = [];
     this.isPrinting = true;
     while (!this.#endsHere()) {
-      args.push(...this.printed());
+      args.push(...this.printArguments());
       if (!this.accept(',')) break;
     }
     this.isPrinting = false;

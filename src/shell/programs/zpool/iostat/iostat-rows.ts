@@ -8,7 +8,7 @@ import { type PoolTree, poolTree, type VdevView } from '../../../../simulator/zf
 import {
   type LeafTransfers,
   leafTransfers,
-  sumBelow,
+  sumLeafTransfers,
   type Transfers,
 } from '../../../../simulator/zfs/views/transfers.ts';
 import type { Invocation } from '../../openzfs/invocation.ts';
@@ -42,7 +42,7 @@ function since({ before, now }: Interval, guid: string): Transfers {
 }
 
 function ratesOf(interval: Interval, vdevs: readonly Vdev[]): IostatRow['rates'] {
-  const sums = vdevs.map((vdev) => sumBelow(vdev, (guid) => since(interval, guid)));
+  const sums = vdevs.map((vdev) => sumLeafTransfers(vdev, (guid) => since(interval, guid)));
   const perSecond = (of: (transfers: Transfers) => number) =>
     sums.reduce((sum, transfers) => sum + of(transfers), 0) / interval.seconds;
   const readBytes = perSecond((transfers) => transfers.readBytes);

@@ -6,7 +6,7 @@ import type { Clock } from '../work-clock.ts';
 import { type ConfigStyle, configTable } from './config-text.ts';
 import { dedupText } from './dedup-text.ts';
 import { reasonText } from './status-reasons.ts';
-import { workLines } from './work-text.ts';
+import { activityLines } from './work-text.ts';
 
 export interface StatusStyle {
   readonly config: Omit<ConfigStyle, 'time'>;
@@ -35,7 +35,7 @@ export function statusText(view: StatusView, style: StatusStyle): string {
   return (
     `  pool: ${tree.name}\n state: ${poolStateWord(view)}\n` +
     (reason === undefined ? '' : reasonText(reason)) +
-    workLines(view, style.clock) +
+    activityLines(view, style.clock) +
     `config:\n\n${config}\n${errorLines(view, style)}` +
     (style.showsDedup ? dedupText(view.dedup) : '')
   );

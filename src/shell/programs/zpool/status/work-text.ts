@@ -73,7 +73,7 @@ function expansionLines(expansion: ExpansionView, clock: Clock): string {
 }
 
 /** All activity lines, in upstream's order. */
-export function workLines(view: StatusView, clock: Clock): string {
+export function activityLines(view: StatusView, clock: Clock): string {
   const { removal, checkpoint, expansion } = view;
   const checkpointLine = checkpoint
     ? `checkpoint: created ${clock.text(checkpoint.createdAtMs)}, consumes ${nicenum(checkpoint.bytes)}\n`

@@ -24,7 +24,7 @@ import { type Notice, Notices } from '../Notices.tsx';
 import './composer.css';
 import { assignmentTexts } from '../texts.ts';
 import { DraftTasks } from './DraftTasks.tsx';
-import { chosenTask, ownExerciseTask } from './new-task.ts';
+import { customExerciseTask, taskFromChoice } from './new-task.ts';
 import { readComposerFile } from './read-file.ts';
 import { ShareDialog } from './ShareDialog.tsx';
 import { SharedList } from './SharedList.tsx';
@@ -104,7 +104,7 @@ function Composer({ lang, syllabus, presets }: Props) {
   const openPreset = async (name: string) => {
     const preset = Object.hasOwn(presets, name) ? presets[name] : undefined;
     if (!preset) return setNotices([problem(text('unknownPreset'))]);
-    const tasks = await Promise.all(preset.tasks.map((choice) => chosenTask(lang, syllabus, choice)));
+    const tasks = await Promise.all(preset.tasks.map((choice) => taskFromChoice(lang, syllabus, choice)));
     const built = withTasks(lang, { title: preset.title, note: preset.note ?? '', tasks: [] }, tasks);
     offer(built.draft);
     setNotices(built.notices.filter(({ isProblem }) => isProblem));
@@ -113,7 +113,7 @@ function Composer({ lang, syllabus, presets }: Props) {
     const part = partInAddress(PART);
     if (part.kind === 'absent') return;
     const { preset, exercise } = part.kind === 'fields' ? part.fields : {};
-    if (exercise !== undefined) add([await ownExerciseTask(lang, exercise)]);
+    if (exercise !== undefined) add([await customExerciseTask(lang, exercise)]);
     else await openPreset(preset ?? '');
     // A reload must not apply the link again.
     writePart(PART, null);

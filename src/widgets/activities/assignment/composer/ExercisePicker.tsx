@@ -6,7 +6,7 @@ import { Select } from '../../../ui/controls/Select.tsx';
 import { ownExercises } from '../../../ui/files/document-store.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { assignmentTexts } from '../texts.ts';
-import { ownExerciseTask } from './new-task.ts';
+import { customExerciseTask } from './new-task.ts';
 import { AddForm } from './pickers.tsx';
 import { composerTexts } from './texts.ts';
 
@@ -15,9 +15,9 @@ interface Props {
   readonly onTasks: (tasks: readonly (NewTask | string)[]) => void;
 }
 
-async function ownOptions(lang: Lang) {
+async function customExerciseOptions(lang: Lang) {
   const options = ownExercises.ids().map(async (id) => {
-    const task = await ownExerciseTask(lang, id);
+    const task = await customExerciseTask(lang, id);
     return { value: id, label: typeof task === 'string' ? id : task.title };
   });
   return (await Promise.all(options)).toReversed();
@@ -25,12 +25,12 @@ async function ownOptions(lang: Lang) {
 
 export function ExercisePicker({ lang, onTasks }: Props) {
   const text = composerTexts(lang);
-  const [options, setOptions] = useState<Awaited<ReturnType<typeof ownOptions>>>();
+  const [options, setOptions] = useState<Awaited<ReturnType<typeof customExerciseOptions>>>();
   const [chosen, setChosen] = useState<string>();
-  useEffect(() => void ownOptions(lang).then(setOptions), []);
+  useEffect(() => void customExerciseOptions(lang).then(setOptions), []);
   const id = chosen ?? options?.[0]?.value;
   return options && id !== undefined ? (
-    <AddForm lang={lang} onAdd={async () => onTasks([await ownExerciseTask(lang, id)])}>
+    <AddForm lang={lang} onAdd={async () => onTasks([await customExerciseTask(lang, id)])}>
       <Select
         id="composer-exercise"
         label={assignmentTexts(lang)('kind.exercise')}

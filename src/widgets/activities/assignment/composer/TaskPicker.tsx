@@ -6,7 +6,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { Choice } from '../../../ui/controls/Choice.tsx';
 import { assignmentTexts } from '../texts.ts';
 import { ExercisePicker } from './ExercisePicker.tsx';
-import { chosenTask } from './new-task.ts';
+import { taskFromChoice } from './new-task.ts';
 import { DrillPicker, ExamPicker, LabPicker, LessonPicker, QuizPicker } from './pickers.tsx';
 import { composerTexts } from './texts.ts';
 
@@ -43,7 +43,7 @@ export function TaskPicker({ lang, syllabus, onTasks, children }: Props) {
       {Picker ? (
         <Picker
           {...{ lang, syllabus }}
-          onChoose={async (choice) => onTasks([await chosenTask(lang, syllabus, choice)])}
+          onChoose={async (choice) => onTasks([await taskFromChoice(lang, syllabus, choice)])}
         />
       ) : (
         <ExercisePicker {...{ lang, onTasks }} />

@@ -1,6 +1,10 @@
 /** Creates a task from the trainer's choice or an exercise file. On failure, the functions return an error message. */
 import { resolveChoice, type TaskChoice } from '../../../../course/assignment/choice.ts';
-import { courseTitle, type NewTask, type TrainerSyllabus } from '../../../../course/assignment/syllabus.ts';
+import {
+  type NewTask,
+  type TrainerSyllabus,
+  taskTitleInCourse,
+} from '../../../../course/assignment/syllabus.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { loadBank } from '../../../study/quiz/load-bank.ts';
 import { ownExercises } from '../../../ui/files/document-store.ts';
@@ -8,7 +12,7 @@ import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import { assignmentTexts } from '../texts.ts';
 import { composerTexts } from './texts.ts';
 
-export async function chosenTask(
+export async function taskFromChoice(
   lang: Lang,
   syllabus: TrainerSyllabus,
   choice: TaskChoice,
@@ -17,7 +21,7 @@ export async function chosenTask(
   const seed = Math.floor(Math.random() * 2 ** 31);
   try {
     const task = await resolveChoice(choice, { syllabus, seed, loadBank: (ids) => loadBank(lang, ids) });
-    const title = task && courseTitle(task, syllabus, assignmentTexts(lang));
+    const title = task && taskTitleInCourse(task, syllabus, assignmentTexts(lang));
     if (task && title) return { ...task, title };
     return text(choice.kind === 'case' ? 'unknownCase' : 'unknownChoice');
   } catch {
@@ -30,7 +34,7 @@ async function exerciseTask(lang: Lang, file: string): Promise<NewTask | string>
   return readExerciseTask(lang, file);
 }
 
-export async function ownExerciseTask(lang: Lang, id: string): Promise<NewTask | string> {
+export async function customExerciseTask(lang: Lang, id: string): Promise<NewTask | string> {
   const file = ownExercises.read(id);
   return file === undefined ? composerTexts(lang)('unknownExercise') : exerciseTask(lang, file);
 }

@@ -31,7 +31,7 @@ interface View {
   readonly notices: readonly Notice[];
 }
 
-function viewInAddress(lang: Lang): View {
+function viewFromUrl(lang: Lang): View {
   const part = partInAddress(ASSIGNMENT_PART);
   if (part.kind === 'absent') return { notices: [] };
   const { id, task, file = '' } = part.kind === 'fields' ? part.fields : {};
@@ -53,8 +53,8 @@ function Assignments({ lang, syllabus }: Props) {
     setView(next);
   };
   useLayoutEffect(() => {
-    setView(viewInAddress(lang));
-    return onAddressChange(() => move(viewInAddress(lang)));
+    setView(viewFromUrl(lang));
+    return onAddressChange(() => move(viewFromUrl(lang)));
   }, []);
   useLayoutEffect(() => {
     if (hasMoved.current) root.current?.querySelector<HTMLElement>('h2')?.focus();

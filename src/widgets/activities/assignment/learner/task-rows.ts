@@ -1,6 +1,6 @@
 /** The tasks of an assignment as the learner sees them. */
 import type { AssignedTask, Assignment } from '../../../../course/assignment/assignment.ts';
-import { courseTitle, type Syllabus } from '../../../../course/assignment/syllabus.ts';
+import { type Syllabus, taskTitleInCourse } from '../../../../course/assignment/syllabus.ts';
 import { hasFailed, progressOf, type TaskProgress } from '../../../../course/assignment/task-progress.ts';
 import type { LearnerRecord } from '../../../../course/record/record.ts';
 import type { Lang } from '../../../../i18n/language.ts';
@@ -33,7 +33,8 @@ function hrefOf(task: AssignedTask, { lang, syllabus, id }: AssignmentContext): 
 export function taskRows(context: AssignmentContext): readonly TaskRow[] {
   const { lang, syllabus, record, id, assignment } = context;
   return assignment.tasks.map((task) => {
-    const title = task.kind === 'exercise' ? task.title : courseTitle(task, syllabus, assignmentTexts(lang));
+    const title =
+      task.kind === 'exercise' ? task.title : taskTitleInCourse(task, syllabus, assignmentTexts(lang));
     return title === undefined
       ? { task, title: task.title, status: 'unknown', href: undefined }
       : {

@@ -72,7 +72,7 @@ function* typeLine(
 ) {
   const { session, line, isSecret } = pause;
   browserOf(scene).marker.value = undefined;
-  guide.subject.show('terminal');
+  guide.paneSwitcher.show('terminal');
   try {
     if (isAtOnce) return;
     for (let length = 0; length < line.length && !isSecret; length += CHARACTERS_PER_TICK) {
@@ -129,7 +129,7 @@ export function* autoplayMoves(
     } else if (pause.kind === 'fault') {
       if (!isAtOnce) yield* pointAt(faultControl(pause.fault), context);
       guide.prepareFor(pause.fault);
-      guide.subject.show('cluster');
+      guide.paneSwitcher.show('cluster');
     } else if (isAtOnce) continue;
     else if (pause.kind === 'shown') yield READING_MS;
     else yield* pointAt(controlOf(pause.gesture), context);

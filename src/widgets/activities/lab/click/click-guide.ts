@@ -19,7 +19,7 @@ import { adaptMoveToLearner } from './adapt-move.ts';
 import { type Autoplay, type AutoplayContext, type AutoplayOutcome, autoplayMoves } from './autoplay.ts';
 import { failureAdvice } from './failure.ts';
 import { type Instruction, instructionFor } from './instruction.ts';
-import { isChange, isRunning, openMoves } from './open-moves.ts';
+import { isChange, isRunning, remainingMoves } from './open-moves.ts';
 import { stepPath, taskForClicks, typedPath } from './step-path.ts';
 import { clickTexts } from './texts.ts';
 
@@ -133,7 +133,7 @@ export class ClickGuide {
     const { guide, scene, terminals: terminalController } = this.#place;
     if (isTerminal) {
       terminalController.choose(host);
-      guide.subject.show('terminal');
+      guide.paneSwitcher.show('terminal');
     } else showTab(scene, host);
   }
 
@@ -223,7 +223,11 @@ export class ClickGuide {
     const { world, browser, text } = stage;
     const soFar = { world, browser, text, inputs: guide.inputs, seen: this.#seen, isAsking: isReached };
     const hasMetFirstGoal = goals[0]?.isMet === true;
-    return openMoves(this.moves, { ...soFar, hasMetFirstGoal, hasMetGoals: isReached && goals.length > 0 });
+    return remainingMoves(this.moves, {
+      ...soFar,
+      hasMetFirstGoal,
+      hasMetGoals: isReached && goals.length > 0,
+    });
   }
 
   #adaptMove(move: ClickPathMove): ClickPathMove {
@@ -286,7 +290,7 @@ export class ClickGuide {
     const [front] = move ? hostViewOf(move) : [];
     if (front && (front.isTerminal || isWebInterfaceUp(stage.world, front.host))) this.bringToFront(front);
     else if (!front && paneOf(this.#step) === 'cluster' && this.#step.goals.length > 0)
-      guide.subject.show('cluster');
+      guide.paneSwitcher.show('cluster');
   }
 
   #follow(): void {

@@ -95,7 +95,7 @@ function sentenceOf(gesture: Gesture, click: Click, situation: InstructionContex
   }
 }
 
-function waiting({ lang, isPaused }: InstructionContext): Instruction {
+function waitInstruction({ lang, isPaused }: InstructionContext): Instruction {
   const text = clickTexts(lang);
   return isPaused
     ? { sentence: text('wait', { label: labTexts(lang)('wait') }), control: WAIT_CONTROL }
@@ -109,10 +109,11 @@ function forClick(
   const { lang, stage, view } = situation;
   const text = clickTexts(lang);
   const { click } = move;
-  if (stage.world.shell.requests?.some(({ exitCode }) => exitCode === undefined)) return waiting(situation);
+  if (stage.world.shell.requests?.some(({ exitCode }) => exitCode === undefined))
+    return waitInstruction(situation);
   if (!isWebInterfaceUp(stage.world, click.host)) return { sentence: text('noAnswer', { host: click.host }) };
   const gesture = nextGesture(stage.browser, click, stage.world, stage.text);
-  if (!gesture) return waiting(situation);
+  if (!gesture) return waitInstruction(situation);
   const action = findAction(click.action ?? '');
   if (action && !tabOf(stage.browser, click.host).dialog && !isReady(stage, move)) {
     const label = stage.text(action.label);
@@ -132,7 +133,7 @@ function forCommand(command: Command, situation: InstructionContext): Instructio
   if (mode === 'closed') return inTerminal(text('logIn', { host }));
   if (!isRunning(command, world)) return inTerminal(text('interrupt', { host }));
   const answer = mode === 'busy' ? undefined : answers.find(({ to }) => promptText.includes(to));
-  return answer ? inTerminal(text('reply', { host, line: answer.line })) : waiting(situation);
+  return answer ? inTerminal(text('reply', { host, line: answer.line })) : waitInstruction(situation);
 }
 
 function forFault(fault: Fault, { lang, step }: InstructionContext): Instruction {
@@ -155,7 +156,7 @@ export function instructionFor(move: ClickPathMove | undefined, situation: Instr
   if (move?.line.kind === 'fault') return forFault(move.line.fault, situation);
   const { isReached, warnings } = situation.view;
   if (isReached) return { sentence: text('answer') };
-  if (!situation.isPaused) return waiting(situation);
+  if (!situation.isPaused) return waitInstruction(situation);
   if (warnings.length > 0) return { sentence: text('stuck') };
-  return situation.hasWaited ? { sentence: text('stuckAt') } : waiting(situation);
+  return situation.hasWaited ? { sentence: text('stuckAt') } : waitInstruction(situation);
 }

@@ -176,7 +176,7 @@ function isParallel(one: ClickPathMove, other: ClickPathMove): boolean {
   return one.kind === 'shell' && other.kind === 'shell' && one.command.text === other.command.text;
 }
 
-export function openMoves(moves: readonly ClickPathMove[], soFar: StepSoFar): ClickPathMove[] {
+export function remainingMoves(moves: readonly ClickPathMove[], soFar: StepSoFar): ClickPathMove[] {
   const passed = lastPassed(moves, soFar);
   const madeAt = new Map<ClickPathMove, number>();
   for (const move of moves.slice(passed + 1).filter(isChange)) {

@@ -22,7 +22,7 @@ import { Findings, Total } from './Findings.tsx';
 import { bestDevice, DEVICES, savings } from './guess.ts';
 import { type BuilderPreset, presetDiagrams } from './presets.ts';
 import { builderCodec } from './settings.ts';
-import { selection, summaryText } from './summary.ts';
+import { selectionText, summaryText } from './summary.ts';
 import { builderTexts } from './texts.ts';
 import { useDragging } from './useDragging.ts';
 
@@ -91,7 +91,7 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
           </Disclosure>
         </>
       }
-      summary={`${selection(lang, root, wanted)} ${summaryText(lang, view)}`.trim()}
+      summary={`${selectionText(lang, root, wanted)} ${summaryText(lang, view)}`.trim()}
     >
       <div class="bb-top">
         <Total

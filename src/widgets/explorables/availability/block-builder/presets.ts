@@ -1,6 +1,6 @@
 /** Ready-made diagrams: the worked examples of the lesson. */
 import type { Block, Diagram, Rating, Redundant } from '../../../../availability/diagram.ts';
-import { type Group, renumbered } from '../../../../course/models/block-diagram/tree.ts';
+import { type Group, withNewIds } from '../../../../course/models/block-diagram/tree.ts';
 import type { Texts } from '../../../../i18n/texts.ts';
 import type { BuilderText } from './texts.ts';
 
@@ -34,7 +34,7 @@ const redundant = (required: number, beta: number, ...members: Diagram[]): Redun
 
 export function presetDiagrams(text: Texts<BuilderText>) {
   const block = (item: PaletteItem) => paletteBlock(item, text);
-  const diagram = (...members: Diagram[]) => renumbered(series(...members), 0);
+  const diagram = (...members: Diagram[]) => withNewIds(series(...members), 0);
   const server = block('server');
   const switches = redundant(1, 0, block('switch'), block('switch'));
   const node = series(server, block('hypervisor'));

@@ -7,7 +7,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { builderTexts } from './texts.ts';
 
 /** Describes the selected node's position, so that screen readers announce a move. */
-export function selection(lang: Lang, root: Group, id: string): string {
+export function selectionText(lang: Lang, root: Group, id: string): string {
   const node = findNode(root, id);
   const place = positionOf(root, id);
   if (!node || !place) return '';

@@ -4,7 +4,7 @@
  */
 import { hoursOf } from '../../../../availability/notation/time-unit.ts';
 import { roundFloatNoise } from '../../../../availability/notation/units.ts';
-import { type CalculatorSettings, scaled } from '../../../../course/models/calculator.ts';
+import { type CalculatorSettings, scaleDuration } from '../../../../course/models/calculator.ts';
 
 export const OFFERS = ['mtbf', 'mttr'] as const;
 export type Offer = (typeof OFFERS)[number];
@@ -49,5 +49,5 @@ export function withBaseline(before: CalculatorState, next: CalculatorState): Ca
 export function toggleOffer(state: CalculatorState, offer: Offer): CalculatorState {
   const before = settingsOf((state.offer && state.before) ?? state);
   if (state.offer === offer) return before;
-  return { ...before, [offer]: scaled(before[offer], offer === 'mtbf' ? 2 : 0.5), before, offer };
+  return { ...before, [offer]: scaleDuration(before[offer], offer === 'mtbf' ? 2 : 0.5), before, offer };
 }

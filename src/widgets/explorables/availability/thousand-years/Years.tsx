@@ -10,7 +10,7 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { JobBar } from '../../../ui/job/JobBar.tsx';
 import { comparisonTexts } from '../three-worlds/texts.ts';
 import { Bars, Counts } from './Distribution.tsx';
-import { ANSWERS, quietYears } from './guess.ts';
+import { ANSWERS, outageFreeYearsAnswer } from './guess.ts';
 import { MeanTable } from './MeanTable.tsx';
 import { commonShares, witnessMonitoringModes, yearCounts } from './settings.ts';
 import { yearsTexts } from './texts.ts';
@@ -48,7 +48,7 @@ function Years({ lang, id = 'years' }: YearsProps) {
       stageClass="widget-stack years"
       guess={{
         options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),
-        outcome: quietYears(phase === 'done' ? dual?.simulated : undefined),
+        outcome: outageFreeYearsAnswer(phase === 'done' ? dual?.simulated : undefined),
       }}
       more={
         <>

@@ -8,7 +8,7 @@ export const ANSWERS = ['third', 'most', 'all'] as const;
  * Returns the answer option nearest to the simulated share of years without an outage. Undefined without a
  * simulation.
  */
-export function quietYears(simulated: DowntimeStatistics | undefined) {
+export function outageFreeYearsAnswer(simulated: DowntimeStatistics | undefined) {
   if (!simulated) return undefined;
   const distance = (answer: (typeof ANSWERS)[number]) =>
     Math.abs(SHARES[answer] - (simulated.counts[0] ?? 0) / simulated.years);

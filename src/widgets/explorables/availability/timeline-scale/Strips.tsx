@@ -5,10 +5,10 @@ import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { hoursOf } from '../../../../availability/notation/time-unit.ts';
 import { addOutage, changeOutage } from '../../../../course/models/outage-record/edit.ts';
 import {
-  asField,
   snapHours,
   type TimelineSettings,
   type TimelineView,
+  toFieldDuration,
 } from '../../../../course/models/outage-record/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Strip } from './Strip.tsx';
@@ -35,7 +35,7 @@ export function Strips({ lang, settings, view, change }: Props) {
     })),
     draw: (outage) => change(addOutage(settings, outage)),
     move: (index, startHours) =>
-      change(changeOutage(settings, index, { start: asField(startHours, settings.record) })),
+      change(changeOutage(settings, index, { start: toFieldDuration(startHours, settings.record) })),
   });
   const totalsText = text('weighed', {
     up: hoursText(observed.uptimeHours, lang),

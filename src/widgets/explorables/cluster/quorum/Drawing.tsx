@@ -2,7 +2,7 @@
 
 import { Fragment } from 'preact';
 import { QDeviceMark } from '../../../ui/drawings/Node.tsx';
-import { nodeName, toggled } from './model.ts';
+import { nodeName, withIdToggled } from './model.ts';
 import { NodeCard } from './NodeCard.tsx';
 import { LinkToggle, PowerToggle, type View, VoteCount } from './parts.tsx';
 
@@ -34,7 +34,7 @@ function Device({ view: { text, settings, outcome, change } }: { readonly view: 
             text={text}
             name={`${nodeName(id)} – QDevice`}
             isOn={!settings.unlinked.includes(id)}
-            onToggle={() => change({ unlinked: toggled(settings.unlinked, id) })}
+            onToggle={() => change({ unlinked: withIdToggled(settings.unlinked, id) })}
           />
         </div>
       ))}
@@ -61,7 +61,7 @@ export function Drawing({ view }: { readonly view: View }) {
                   text={text}
                   name={`${nodeName(id)} – ${nodeName(id + 1)}`}
                   isOn={!settings.cuts.includes(id)}
-                  onToggle={() => change({ cuts: toggled(settings.cuts, id) })}
+                  onToggle={() => change({ cuts: withIdToggled(settings.cuts, id) })}
                 />
               </div>
             )}

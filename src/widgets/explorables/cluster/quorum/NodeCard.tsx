@@ -3,7 +3,7 @@
 import { Button } from '../../../ui/controls/Button.tsx';
 import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
-import { type NodeTone, nodeName, toggled } from './model.ts';
+import { type NodeTone, nodeName, withIdToggled } from './model.ts';
 import { PowerToggle, type View } from './parts.tsx';
 import { TOPICS } from './settings.ts';
 
@@ -28,7 +28,7 @@ function Override({ view: { settings, change }, id, tone }: Props) {
     <Button
       aria-label={`pvecm expected 1: ${nodeName(id)}`}
       aria-disabled={!canRun}
-      onClick={() => canRun && change({ forced: toggled(settings.forced, id) })}
+      onClick={() => canRun && change({ forced: withIdToggled(settings.forced, id) })}
     >
       <code>pvecm expected 1</code>
     </Button>
@@ -66,7 +66,7 @@ export function NodeCard(props: Props) {
         text={text}
         name={nodeName(id)}
         isOn={!isOff}
-        onToggle={() => change({ off: toggled(settings.off, id) })}
+        onToggle={() => change({ off: withIdToggled(settings.off, id) })}
       />
     </>
   );

@@ -2,7 +2,7 @@
  * Converts the settings into network partitions for the simulator's quorum rules, and applies the learner's changes.
  */
 import { type SteadyState, steadyState, type Tally } from '../../../../simulator/quorum/steady-state.ts';
-import { cluster, type Settings } from './settings.ts';
+import { clusterSettings, type Settings } from './settings.ts';
 
 export type NodeTone = 'healthy' | 'blocked' | 'fenced' | 'failed';
 
@@ -27,7 +27,7 @@ export interface Outcome extends SteadyState {
 export const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 export const nodeName = (id: number) => `PMX${id}`;
 
-export function toggled(ids: readonly number[], id: number): number[] {
+export function withIdToggled(ids: readonly number[], id: number): number[] {
   return ids.includes(id) ? ids.filter((one) => one !== id) : [...ids, id].sort();
 }
 
@@ -99,7 +99,7 @@ export function withFileWritten(settings: Settings, id: number): Settings | unde
 
 /** Resizes the cluster, keeping the votes and faults of the nodes that remain. */
 export function withNodeCount(settings: Settings, nodes: number): Settings {
-  return cluster(nodes, {
+  return clusterSettings(nodes, {
     votes: upTo(nodes).map((id) => settings.votes[id - 1] ?? 1),
     off: settings.off.filter((id) => id <= nodes),
     unlinked: settings.unlinked.filter((id) => id <= nodes),

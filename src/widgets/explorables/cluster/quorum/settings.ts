@@ -31,7 +31,7 @@ export interface Settings {
   readonly hasHa: boolean;
 }
 
-export function cluster(nodes: number, changes: Partial<Settings> = {}): Settings {
+export function clusterSettings(nodes: number, changes: Partial<Settings> = {}): Settings {
   const ones = Array.from({ length: nodes }, () => 1);
   return {
     votes: ones,
@@ -50,16 +50,16 @@ export function cluster(nodes: number, changes: Partial<Settings> = {}): Setting
 const DUAL_NODE = { device: 'on', hasHa: true } as const;
 
 export const PRESETS = {
-  pair: cluster(2, { off: [2] }),
-  trio: cluster(3, { cuts: [2] }),
-  tie: cluster(4, { cuts: [2] }),
-  five: cluster(5, { cuts: [3] }),
-  third: cluster(2, { off: [2], device: 'on' }),
-  split: cluster(2, { ...DUAL_NODE, cuts: [1] }),
-  isolated: cluster(2, { ...DUAL_NODE, cuts: [1], unlinked: [1] }),
-  deviceOff: cluster(2, { ...DUAL_NODE, device: 'off' }),
-  twoOff: cluster(2, { ...DUAL_NODE, device: 'off', off: [2] }),
-  odd: cluster(3, { ...DUAL_NODE, device: 'off', off: [3] }),
+  pair: clusterSettings(2, { off: [2] }),
+  trio: clusterSettings(3, { cuts: [2] }),
+  tie: clusterSettings(4, { cuts: [2] }),
+  five: clusterSettings(5, { cuts: [3] }),
+  third: clusterSettings(2, { off: [2], device: 'on' }),
+  split: clusterSettings(2, { ...DUAL_NODE, cuts: [1] }),
+  isolated: clusterSettings(2, { ...DUAL_NODE, cuts: [1], unlinked: [1] }),
+  deviceOff: clusterSettings(2, { ...DUAL_NODE, device: 'off' }),
+  twoOff: clusterSettings(2, { ...DUAL_NODE, device: 'off', off: [2] }),
+  odd: clusterSettings(3, { ...DUAL_NODE, device: 'off', off: [3] }),
 } as const;
 
 export type Topic = 'majority' | 'qdevice' | 'override' | 'files';
@@ -75,18 +75,23 @@ interface TopicSetup {
 export const TOPICS: Readonly<Record<Topic, TopicSetup>> = {
   majority: {
     initial: PRESETS.trio,
-    opening: cluster(4),
+    opening: clusterSettings(4),
     presets: ['pair', 'trio', 'tie', 'five', 'third'],
     isEditable: true,
   },
   qdevice: {
     initial: PRESETS.split,
-    opening: cluster(2, DUAL_NODE),
+    opening: clusterSettings(2, DUAL_NODE),
     presets: ['split', 'isolated', 'deviceOff', 'twoOff', 'odd'],
     isEditable: true,
   },
-  override: { initial: cluster(2, { cuts: [1] }), opening: cluster(2), presets: [], isEditable: false },
-  files: { initial: cluster(3), opening: cluster(3), presets: [], isEditable: false },
+  override: {
+    initial: clusterSettings(2, { cuts: [1] }),
+    opening: clusterSettings(2),
+    presets: [],
+    isEditable: false,
+  },
+  files: { initial: clusterSettings(3), opening: clusterSettings(3), presets: [], isEditable: false },
 };
 
 const nodeIds = optional(list(whole(1, NODES_MAX), '-'));
@@ -118,7 +123,7 @@ function fits(topic: Topic, settings: Settings): boolean {
 export function codecFor(topic: Topic) {
   const { initial, opening } = TOPICS[topic];
   const codec = linkCodec(`votes-${topic}`, initial, FIELDS, {
-    defaults: cluster(0),
+    defaults: clusterSettings(0),
     check: (read) => {
       const settings = read.versions.length > 0 ? read : { ...read, versions: read.votes.map(() => 1) };
       return fits(topic, settings) ? settings : null;

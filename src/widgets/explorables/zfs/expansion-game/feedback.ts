@@ -1,6 +1,6 @@
 /** The one message below the drawing: what to do next, what a move does, or what a failure costs. */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
-import { isLost } from '../../../../course/models/expansion/failure.ts';
+import { isVdevLost } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
@@ -47,7 +47,7 @@ function testFeedback(lang: Lang, position: Position, disks: readonly string[]):
   const failed = text.plural('failed', disks.length, {
     names: new Intl.ListFormat(lang).format(disks),
   });
-  const lost = position.pool.vdevs.find((vdev) => isLost(vdev, disks));
+  const lost = position.pool.vdevs.find((vdev) => isVdevLost(vdev, disks));
   if (!lost) return { tone: 'degraded', title: text('survived', { failed }), body: text('testHelp') };
   const deadEnd = position.status === 'dead-end' ? ` ${text('deadEnd')}` : '';
   return { tone: 'failed', title: text('lost', { failed }), body: lossText(lang, position, lost) + deadEnd };

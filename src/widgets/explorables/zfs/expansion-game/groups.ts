@@ -3,7 +3,7 @@
  * but their data moves only in a preview.
  */
 import { contentsOf } from '../../../../course/models/expansion/contents.ts';
-import { isLost } from '../../../../course/models/expansion/failure.ts';
+import { isVdevLost } from '../../../../course/models/expansion/failure.ts';
 import type { Move } from '../../../../course/models/expansion/move.ts';
 import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
 import type { Lang } from '../../../../i18n/language.ts';
@@ -19,7 +19,7 @@ function isTarget(move: Move | undefined, vdev: PoolVdev): boolean {
 }
 
 function healthOf(vdev: PoolVdev, failed: readonly string[]): Pick<DrawnGroup, 'tone' | 'note'> {
-  if (isLost(vdev, failed)) return { tone: 'failed', note: 'UNAVAIL' };
+  if (isVdevLost(vdev, failed)) return { tone: 'failed', note: 'UNAVAIL' };
   return vdev.disks.some(({ name }) => failed.includes(name)) ? { tone: 'degraded', note: 'DEGRADED' } : {};
 }
 

@@ -3,7 +3,7 @@
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import type { Chance } from '../../../../simulator/zfs/vdev/survival.ts';
+import type { SurvivalChance } from '../../../../simulator/zfs/vdev/survival.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { Table } from '../../../ui/readouts/Table.tsx';
 import { shareText } from './labels.ts';
@@ -57,7 +57,7 @@ export function Failures({ lang, view, hasDraid }: Props) {
   );
 }
 
-function cases(lang: Lang, { survived, ways }: Chance): string {
+function cases(lang: Lang, { survived, ways }: SurvivalChance): string {
   if (ways > countLimit) return '–';
   const number = (count: bigint) => formatNumber(Number(count), lang, exact);
   return builderTexts(lang)('waysOf', { survived: number(survived), ways: number(ways) });

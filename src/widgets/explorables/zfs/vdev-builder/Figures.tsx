@@ -7,7 +7,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
-import { bothUnits, failuresText } from './labels.ts';
+import { failuresText, sizeInBothUnits } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 /** Fill levels at which to plan an expansion and to act. They are operational rules, not limits of ZFS. */
@@ -27,7 +27,7 @@ export function Headline({ lang, view }: Props) {
     <Figures
       class="vb-figures"
       figures={[
-        [text('usable'), bothUnits(lang, effectiveBytes(view.capacity))],
+        [text('usable'), sizeInBothUnits(lang, effectiveBytes(view.capacity))],
         [text('survives'), failuresText(lang, view.survival)],
       ]}
     />

@@ -20,13 +20,13 @@ const usualAshifts = [9, 10, 11, 12, 13] as const;
 /** The ashift below which a warning is shown, because the sectors would be smaller than those of nearly all disks. */
 const usualAshift = 12;
 /** The smallest block size offered. Blocks below 4 KiB make sense only below ashift 12. */
-const leastShownBlock = 4096;
+const minShownBlockBytes = 4096;
 
 export function BlockSize({ lang, linked }: EditorProps) {
   const { id, settings: design, update, field } = linked;
   const text = builderTexts(lang);
   const size = blockBytes(design);
-  const sizes = blockSizes[design.owner].filter((bytes) => bytes >= leastShownBlock || bytes === size);
+  const sizes = blockSizes[design.owner].filter((bytes) => bytes >= minShownBlockBytes || bytes === size);
   return (
     <div class="vb-fields vb-block-size">
       <Select

@@ -3,7 +3,7 @@
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { Problems, VdevProblem } from '../../../../course/models/pool-design/problems.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { overridableText, specText } from '../../../../shell/programs/zpool/spec-text.ts';
+import { overridableText, specErrorText } from '../../../../shell/programs/zpool/spec-text.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { ProgramOutput, Verdict } from '../../../ui/drawings/Verdict.tsx';
 import { refusalText, replicationSentence } from './refusal-text.ts';
@@ -58,6 +58,6 @@ function programLine({ refusal }: VdevProblem): readonly string[] {
     case 'remove.ashift-differs':
       return [];
     default:
-      return [specText(refusal)];
+      return [specErrorText(refusal)];
   }
 }

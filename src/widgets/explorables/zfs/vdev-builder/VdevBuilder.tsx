@@ -4,7 +4,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts';
 import { unassignedSlots } from '../../../../course/models/pool-design/design.ts';
-import { view } from '../../../../course/models/pool-design/model.ts';
+import { builderViewOf } from '../../../../course/models/pool-design/model.ts';
 import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
@@ -44,7 +44,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
   const { settings: design } = linked;
   const [wantedVdev, selectVdev] = useState(0);
   const { pool, notice } = usePoolHandover(lang, linked, builderAdapter);
-  const shown = useMemo(() => view(design), [design]);
+  const shown = useMemo(() => builderViewOf(design), [design]);
   const selectedVdev = Math.max(0, Math.min(wantedVdev, design.vdevs.length - 1));
   const start = builderStart(design);
   const common = { lang, linked };

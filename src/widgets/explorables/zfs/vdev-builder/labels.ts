@@ -37,7 +37,7 @@ export function shareText(lang: Lang, share: number): string {
 const SMALLEST_SHOWN_SHARE = 0.001;
 
 /** Formats a size in binary and decimal units, such as `14.4 TiB (15.8 TB)`. */
-export function bothUnits(lang: Lang, bytes: number): string {
+export function sizeInBothUnits(lang: Lang, bytes: number): string {
   const sizes = { binary: binaryText(bytes, lang), decimal: decimalText(bytes, lang) };
   return builderTexts(lang)('both', sizes);
 }

@@ -6,7 +6,7 @@ import { type Lang, separators } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { bytesText } from '../../../../simulator/os/format.ts';
 import { isLeafOnDisk } from '../../../../simulator/zfs/pool/event-daemon.ts';
-import { doneAt } from '../../../../simulator/zfs/progress.ts';
+import { doneBytesAt } from '../../../../simulator/zfs/progress.ts';
 import { poolRawSpace } from '../../../../simulator/zfs/space/space.ts';
 import type { Pool, Progress } from '../../../../simulator/zfs/types.ts';
 import { pathName, vdevName } from '../../../../simulator/zfs/vdev/names.ts';
@@ -102,7 +102,7 @@ function progressBars({ world, text, pool }: PoolContext): PoolItem['bars'] {
   ): PoolItem['bars'] => {
     if (work?.state !== 'running' && work?.state !== 'paused') return [];
     const percent = Math.floor(
-      (100 * doneAt(work.progress, world.kernel.nowMs)) / (work.progress.totalBytes || 1),
+      (100 * doneBytesAt(work.progress, world.kernel.nowMs)) / (work.progress.totalBytes || 1),
     );
     const label = text(`pool.${work.state}`, { work: text(`pool.${kind}`), percent });
     return [{ label, percent, tone: kind === 'resilver' ? 'degraded' : 'healthy' }];

@@ -46,7 +46,7 @@ function firstFact(
   return first && { key: first.key, text: first.text };
 }
 
-function waiting(context: Context, outage: Outage | undefined): Sentence | undefined {
+function outageSentence(context: Context, outage: Outage | undefined): Sentence | undefined {
   if (!outage?.obstacle) return undefined;
   const { world, text } = context;
   const { obstacle, vmid } = outage;
@@ -58,7 +58,7 @@ function waiting(context: Context, outage: Outage | undefined): Sentence | undef
 }
 
 /** The sentence for a guest that has come back on another node while its previous node is still off. */
-function failedOver({ world, text, outages }: GuestContext): Sentence | undefined {
+function failoverSentence({ world, text, outages }: GuestContext): Sentence | undefined {
   const outage = mainOutage(outages);
   if (!outage || outage.obstacle) return undefined;
   const [before, now] = world.guests.answering[outage.vmid]?.slice(-2) ?? [];
@@ -67,7 +67,7 @@ function failedOver({ world, text, outages }: GuestContext): Sentence | undefine
   return { key: `moved ${outage.vmid}`, text: text(outage.lost ? 'say.movedWithLoss' : 'say.moved', values) };
 }
 
-function migrating({ world, text }: Context): Sentence | undefined {
+function migrationSentence({ world, text }: Context): Sentence | undefined {
   const migration = Object.values(world.migrations)
     .flatMap((byGuest) => Object.values(byGuest))
     .find(({ result, host }) => result === undefined && world.os[host]?.boot === 'up');
@@ -86,13 +86,13 @@ function bootFailure({ world, text }: Context): Sentence | undefined {
   return host && { key: `boot ${host.name}`, text: text('say.bootFailed', { node: host.name }) };
 }
 
-function poweredOff(context: Context, facts: readonly Fact[]): Sentence | undefined {
+function powerOffSentence(context: Context, facts: readonly Fact[]): Sentence | undefined {
   const off = firstFact(context, facts, ['off']);
   const quorate = firstFact(context, facts, ['quorate']);
   return off && quorate ? { key: off.key + quorate.key, text: `${off.text} ${quorate.text}` } : off;
 }
 
-function healthy(context: Context, facts: readonly Fact[]): Sentence {
+function healthySentence(context: Context, facts: readonly Fact[]): Sentence {
   const counts = facts.flatMap((fact) => (fact.code === 'quorate' ? [fact.count] : []));
   const [count] = counts;
   if (!count || counts.some(({ total, expected }) => total !== expected || total < counts.length))
@@ -116,16 +116,16 @@ export function statusSentence(
   const broken = parts.find(({ tone }) => tone === 'failed' || tone === 'degraded');
   return (
     firstFact(context, facts, URGENT) ??
-    migrating(context) ??
-    waiting(context, mainOutage(open.filter((outage) => !isStopped(outage)))) ??
+    migrationSentence(context) ??
+    outageSentence(context, mainOutage(open.filter((outage) => !isStopped(outage)))) ??
     bootFailure(context) ??
     firstFact(context, facts, PROBLEMS) ??
-    failedOver(context) ??
-    poweredOff(context, facts) ??
+    failoverSentence(context) ??
+    powerOffSentence(context, facts) ??
     firstFact(context, facts, MINOR) ??
     (broken && { key: broken.key + broken.status, text: `${broken.name}: ${broken.status}.` }) ??
-    waiting(context, mainOutage(open)) ??
+    outageSentence(context, mainOutage(open)) ??
     firstFact(context, facts, ['alone']) ??
-    healthy(context, facts)
+    healthySentence(context, facts)
   );
 }

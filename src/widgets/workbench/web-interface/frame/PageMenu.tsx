@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { PageId, ResourceKind } from '../../../../course/web-interface/menus.ts';
 import { isSelected, useTabStops } from '../../../ui/frame/useTabStops.ts';
-import { notSimulated, useControls } from '../controls.ts';
+import { notSimulatedAttributes, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { pageIcon } from '../icons.ts';
 import { moveFocus } from '../list-keys.ts';
@@ -76,7 +76,7 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
             aria-controls={id === page ? pageId : undefined}
             data-page={id}
             data-control={controlOf({ kind: 'page', page: id })}
-            {...(isSimulated ? {} : notSimulated(text))}
+            {...(isSimulated ? {} : notSimulatedAttributes(text))}
             onClick={({ target }) => {
               const isOnArrow = target instanceof Element && target.closest('.pve-fold') !== null;
               const opensPage = isSimulated && !isOnArrow;

@@ -1,7 +1,7 @@
 /** The content of the task viewer: the live log and the status. */
 import { useState } from 'preact/hooks';
 import type { Context } from '../../../../course/web-interface/action.ts';
-import { notSimulated } from '../controls.ts';
+import { notSimulatedAttributes } from '../controls.ts';
 import { CellView } from '../parts/CellView.tsx';
 import { Parts } from '../parts/Parts.tsx';
 import type { TaskView } from '../task-log.ts';
@@ -13,7 +13,7 @@ export function TaskViewer({ task, context }: { readonly task: TaskView; readonl
   const aside = (
     <>
       <p role="status">{task.result ? <CellView cell={task.result} /> : null}</p>
-      <button type="button" class="pve-button" {...notSimulated(text)}>
+      <button type="button" class="pve-button" {...notSimulatedAttributes(text)}>
         {text('stop')}
       </button>
     </>

@@ -1,6 +1,6 @@
 /** The web interface's header: version, search field and global buttons. */
 import type { Context } from '../../../../course/web-interface/action.ts';
-import { notSimulated } from '../controls.ts';
+import { notSimulatedAttributes } from '../controls.ts';
 import { Toolbar } from '../tools/Toolbar.tsx';
 import { headerButtons } from '../view-model.ts';
 
@@ -12,7 +12,7 @@ export function TopBar({ version, context }: { readonly version: string; readonl
         {`Virtual Environment ${version} `}
         <span>{text('simulated')}</span>
       </p>
-      <button type="button" class="pve-search" tabIndex={-1} {...notSimulated(text)}>
+      <button type="button" class="pve-search" tabIndex={-1} {...notSimulatedAttributes(text)}>
         {text('search')}
       </button>
       <Toolbar label={text('header')} buttons={headerButtons(context)} hasIcons />

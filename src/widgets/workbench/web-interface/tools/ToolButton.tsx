@@ -1,7 +1,7 @@
 /** A toolbar or menu button of the web interface. A button without a gesture is marked as not simulated. */
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { Button } from '../buttons.ts';
-import { notSimulated, useControls } from '../controls.ts';
+import { notSimulatedAttributes, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { buttonIcon } from '../icons.ts';
 
@@ -23,7 +23,7 @@ export function ToolButton({ button: { label, gesture, isEnabled }, hasIcon, onP
       // Only action buttons get a `data-control`. For a page, the marker points at the menu entry instead.
       data-control={gesture?.kind === 'button' ? controlOf(gesture) : undefined}
       {...rest}
-      {...(gesture ? { 'aria-disabled': !isEnabled } : notSimulated(text))}
+      {...(gesture ? { 'aria-disabled': !isEnabled } : notSimulatedAttributes(text))}
       onClick={() => {
         if (!gesture || !isEnabled) return;
         onPress?.();

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { contentsOf } from '../../../../../src/course/models/expansion/contents.ts';
-import { isLost, poolSurvival } from '../../../../../src/course/models/expansion/failure.ts';
+import { isVdevLost, poolSurvival } from '../../../../../src/course/models/expansion/failure.ts';
 import { positionOf, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
 import { allDisks } from '../../../../../src/course/models/expansion/pool.ts';
@@ -42,7 +42,7 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
           vdevs.map((vdev) => vdev.disks[0].name),
         ];
         const fatal = failures.filter((failed) => lostBlocks(disks, failed).length > 0);
-        expect(fatal).toEqual(failures.filter((failed) => vdevs.some((vdev) => isLost(vdev, failed))));
+        expect(fatal).toEqual(failures.filter((failed) => vdevs.some((vdev) => isVdevLost(vdev, failed))));
         expect(Math.min(...fatal.map(({ length }) => length))).toBe(poolSurvival(vdevs).guaranteed + 1);
 
         expect(feedbackOf('de', scene).body).toMatch(/^[^{]+\.$/);

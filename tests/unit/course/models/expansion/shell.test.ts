@@ -7,7 +7,7 @@ import {
   rewrittenBytes,
   usableBytes,
 } from '../../../../../src/course/models/expansion/capacity.ts';
-import { isLost } from '../../../../../src/course/models/expansion/failure.ts';
+import { isVdevLost } from '../../../../../src/course/models/expansion/failure.ts';
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';
 import { formatMove, parseMove } from '../../../../../src/course/models/expansion/move.ts';
@@ -81,7 +81,7 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
         const failed = [...new Set(victims.map((at) => members[at % members.length].name))];
         for (const disk of failed) shell.fault({ kind: 'pull-disk', host: HOST, disk });
         shell.advance(30_000);
-        const state = pool.vdevs.some((vdev) => isLost(vdev, failed)) ? 'SUSPENDED' : 'DEGRADED';
+        const state = pool.vdevs.some((vdev) => isVdevLost(vdev, failed)) ? 'SUSPENDED' : 'DEGRADED';
         expect(shell.run(HOST, 'zpool status tank').text).toContain(`state: ${state}`);
       },
     ),

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   mismatch,
-  rebuilt,
-  reconstructed,
+  rebuildStripe,
+  reconstructBlock,
   type Stripe,
   stripeBefore,
   stripeTorn,
@@ -21,8 +21,8 @@ describe('a stripe with parity', () => {
     fc.assert(
       fc.property(data, lost, (blocks, at) => {
         const stripe: Stripe = { data: blocks, parity: xor(...blocks) };
-        expect(reconstructed(stripe, at)).toBe(blocks[at]);
-        expect(rebuilt(stripe, at)).toEqual(stripe);
+        expect(reconstructBlock(stripe, at)).toBe(blocks[at]);
+        expect(rebuildStripe(stripe, at)).toEqual(stripe);
       }),
     );
   });
@@ -30,7 +30,7 @@ describe('a stripe with parity', () => {
   it('is consistent after a rebuild, whatever its parity was', () => {
     fc.assert(
       fc.property(data, byte, lost, (blocks, parity, at) => {
-        expect(mismatch(rebuilt({ data: blocks, parity }, at))).toBe(0);
+        expect(mismatch(rebuildStripe({ data: blocks, parity }, at))).toBe(0);
       }),
     );
   });
@@ -45,9 +45,9 @@ describe('the write hole of lesson 4.2', () => {
   it('reconstructs 0x5C as 0xD4, whether only the data or only the parity was written', () => {
     expect(stripeBefore).toEqual({ data: [0xb2, 0x5c, 0x0f], parity: 0xe1 });
     expect(stripeUpdated.parity).toBe(0x69);
-    expect(reconstructed(stripeTorn, 1)).toBe(0xd4);
-    expect(reconstructed(stripeTornOtherWay, 1)).toBe(0xd4);
-    expect(reconstructed(stripeTorn, 2)).toBe(0x87);
-    expect(reconstructed(stripeTorn, 0)).toBe(0xb2);
+    expect(reconstructBlock(stripeTorn, 1)).toBe(0xd4);
+    expect(reconstructBlock(stripeTornOtherWay, 1)).toBe(0xd4);
+    expect(reconstructBlock(stripeTorn, 2)).toBe(0x87);
+    expect(reconstructBlock(stripeTorn, 0)).toBe(0xb2);
   });
 });

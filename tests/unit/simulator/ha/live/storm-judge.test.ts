@@ -4,7 +4,7 @@ import { shellSubsystems } from '../../../../../src/shell/simulation.ts';
 import type { Fault } from '../../../../../src/simulator/hardware/types.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
 import { clusterOf, startWorld } from '../../../../../tools/storm/cluster.ts';
-import { loweredVotes } from '../../../../../tools/storm/excuses.ts';
+import { expectedVotesOverride } from '../../../../../tools/storm/excuses.ts';
 import { Judge } from '../../../../../tools/storm/judge.ts';
 import { typeLine } from '../../../../../tools/storm/typing.ts';
 
@@ -33,7 +33,7 @@ function forcedQuorum(isIsolated: boolean) {
   const { judge, wait, fault, type } = cluster;
   if (isIsolated) fault({ kind: 'partition', groups: [['PMX1'], ['PMX2', 'PMX3']] });
   wait(20);
-  judge.expectOverride('PMX1', loweredVotes);
+  judge.expectOverride('PMX1', expectedVotesOverride);
   type('PMX1', 'pvecm expected 1');
   const isExcused = (...nodes: string[]) => {
     expect(judge.verdict.violation).toBeUndefined();

@@ -17,9 +17,9 @@ import {
 import { bytesOf } from '../../../../../src/simulator/os/files/content-bytes.ts';
 import {
   countLines,
-  expanded,
+  expandContent,
   hasLineFeed,
-  printable,
+  printableText,
   splitFirstLine,
 } from '../../../../../src/simulator/os/files/content-text.ts';
 import { contentSha256, sha256 } from '../../../../../src/simulator/os/hashes/sha256.ts';
@@ -109,7 +109,7 @@ describe('content', () => {
     for (const broken of odd) {
       expect(piecesOf(broken).every(({ kind }) => kind === 'text')).toBe(true);
       expect(sliceContent(broken, 0)).toBe(broken);
-      expect(printable(broken)).not.toMatch(/[\u{10F0A0}\u{10F0A1}]/u);
+      expect(printableText(broken)).not.toMatch(/[\u{10F0A0}\u{10F0A1}]/u);
       const inside = repeatedContent(broken, 10_000);
       expect(byteLength(inside)).toBe(10_000);
       expect(piecesOf(recordContent(JSON.stringify({ broken }), 9))).toHaveLength(1);
@@ -120,10 +120,12 @@ describe('content', () => {
 
 describe('content as text', () => {
   it('is abbreviated for a terminal', () => {
-    const shown = printable(`a${randomContent(1, 0, 1e9)}${zeroContent(1e9)}${repeatedContent('y\n', 1e9)}b`);
+    const shown = printableText(
+      `a${randomContent(1, 0, 1e9)}${zeroContent(1e9)}${repeatedContent('y\n', 1e9)}b`,
+    );
     expect(shown).toMatch(/^a\uFFFD+(y\n)+b$/u);
     expect(shown.length).toBeLessThan(70_000);
-    expect(printable(repeatedContent('y\n', 4))).toBe('y\ny\n');
+    expect(printableText(repeatedContent('y\n', 4))).toBe('y\ny\n');
   });
 
   it('can be split line by line, even when it is a repetition', () => {
@@ -153,10 +155,10 @@ describe('content as text', () => {
   });
 
   it('is expanded to characters only if it is short', () => {
-    expect(expanded(repeatedContent('ab', 5))).toBe('ababa');
-    expect([...expanded(randomContent(1, 0, 5000))].length).toBeGreaterThan(4000);
+    expect(expandContent(repeatedContent('ab', 5))).toBe('ababa');
+    expect([...expandContent(randomContent(1, 0, 5000))].length).toBeGreaterThan(4000);
     const big = randomContent(1, 0, 1e9);
-    expect(expanded(`x${big}`)).toBe(`x${big}`);
+    expect(expandContent(`x${big}`)).toBe(`x${big}`);
   });
 });
 

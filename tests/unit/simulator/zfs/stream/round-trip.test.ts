@@ -15,7 +15,7 @@ import { datasetSpace } from '../../../../../src/simulator/zfs/space/dataset-spa
 import { livePoolSpace } from '../../../../../src/simulator/zfs/space/space.ts';
 import { readToken } from '../../../../../src/simulator/zfs/stream/read-token.ts';
 import { type ReceiveRequest, receiveStream } from '../../../../../src/simulator/zfs/stream/receive.ts';
-import { resumedSend } from '../../../../../src/simulator/zfs/stream/resume.ts';
+import { resolveResumeToken } from '../../../../../src/simulator/zfs/stream/resume.ts';
 import { type SendSource, sendSnapshot } from '../../../../../src/simulator/zfs/stream/send.ts';
 import { syncPool } from '../../../../../src/simulator/zfs/txg.ts';
 import { dataset, HOST, PoolFixture } from '../pool-fixture.ts';
@@ -211,7 +211,7 @@ describe('a received dataset', () => {
           bench.checkSpace();
           const token = readToken(datasetNamed(bench.pool, 'tank/b').resume?.token ?? '');
           if (!token.ok) throw new Error(token.problem);
-          const resumed = resumedSend([bench.pool], token.token);
+          const resumed = resolveResumeToken([bench.pool], token.token);
           if (!resumed.ok) throw new Error(resumed.refusal.rule);
           const rest = sendSnapshot(bench.ctx, HOST, bench.pool, resumed.resumed.job);
           expect(bench.receive(rest.stream, { isResumable: true }).refusal).toBeUndefined();

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { overridableText, specText } from '../../../../../src/shell/programs/zpool/spec-text.ts';
+import { overridableText, specErrorText } from '../../../../../src/shell/programs/zpool/spec-text.ts';
 import { parseVdevSpecs } from '../../../../../src/simulator/zfs/vdev/parse-vdev-spec.ts';
 import { replicationRefusals } from '../../../../../src/simulator/zfs/vdev/replication-level.ts';
 
@@ -29,7 +29,7 @@ function specOf(cmd: string): { readonly words: readonly string[]; readonly isFo
 /** Returns the simulator's error output for the vdev arguments, or an empty string if they are valid. */
 function errorOutput(words: readonly string[], isForced: boolean, { needs }: Recording): string {
   const read = parseVdevSpecs(words);
-  if (!read.ok) return specText(read.refusal);
+  if (!read.ok) return specErrorText(read.refusal);
   const sizeOf = (device: string) => needs.find(({ dev }) => dev === device)?.size ?? 0;
   const groups = read.groups
     .filter(({ purpose }) => !['log', 'spare', 'cache'].includes(purpose))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { tabOf } from '../../../../../src/course/web-interface/browser.ts';
-import { nextHelp, stepMoves } from '../../../../../src/widgets/activities/lab/next-move.ts';
+import { nextHelp, stepButtons } from '../../../../../src/widgets/activities/lab/next-move.ts';
 import { openClickLab } from '../../../labs/click-learner.ts';
 import { openLab } from '../../../labs/learner.ts';
 
@@ -74,8 +74,8 @@ describe('the view', () => {
   it.each(['click', 'type'])('shows the picture for a step that is watched, in mode %s', async (mode) => {
     const learner = await open('LAB-10', mode);
     const { guide, clicks } = learner;
-    const front = () => learner.browser().front ?? guide.subject.front.value.pane;
-    const primary = () => stepMoves(guide, guide.step, clicks, true).primary;
+    const front = () => learner.browser().front ?? guide.paneSwitcher.front.value.pane;
+    const primary = () => stepButtons(guide, guide.step, clicks, true).primary;
     finish(learner, 'arm');
     guide.next();
     guide.predict('');
@@ -92,7 +92,7 @@ describe('the view', () => {
 it('makes Reset the next move after a mistake in the first hour', async () => {
   const { guide, clicks, type } = await open('first-hour');
   type('PMX1', 'pvecm create demo');
-  expect(stepMoves(guide, guide.step, clicks, true).primary).toBe('reset');
+  expect(stepButtons(guide, guide.step, clicks, true).primary).toBe('reset');
 });
 
 describe('Help', () => {

@@ -22,7 +22,7 @@ import {
 } from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
 import { allowedDowntime } from '../../../../../src/widgets/explorables/availability/nines-ruler/guess.ts';
 import { rulerCodec } from '../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
-import { quietYears } from '../../../../../src/widgets/explorables/availability/thousand-years/guess.ts';
+import { outageFreeYearsAnswer } from '../../../../../src/widgets/explorables/availability/thousand-years/guess.ts';
 import { summarise } from '../../../../../src/widgets/explorables/availability/thousand-years/model.ts';
 import {
   requestOf,
@@ -96,8 +96,10 @@ describe('a guess has no outcome initially, and the right one after the action',
 
   it('about seven years in ten have no outage', () => {
     const { rates } = requestOf(yearsCodec('years').opening, 1);
-    expect(quietYears(undefined)).toBeUndefined();
-    expect(quietYears(summarise([...simulateYears('dual-node', rates, 50, 1)].flat()))).toBe('most');
+    expect(outageFreeYearsAnswer(undefined)).toBeUndefined();
+    expect(outageFreeYearsAnswer(summarise([...simulateYears('dual-node', rates, 50, 1)].flat()))).toBe(
+      'most',
+    );
   }, 60_000);
 });
 

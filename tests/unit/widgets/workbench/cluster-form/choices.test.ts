@@ -6,7 +6,7 @@ import {
   isStartedByHa,
 } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { readOwnCluster } from '../../../../../src/simulator/scenarios/own-cluster-name.ts';
+import { parseCustomClusterName } from '../../../../../src/simulator/scenarios/own-cluster-name.ts';
 import { type Choices, choicesOf, startOf } from '../../../../../src/widgets/workbench/cluster-form/start.ts';
 
 function build(
@@ -14,7 +14,7 @@ function build(
   contents: Pick<Choices, 'pool' | 'hasGuests'>,
   release: '9.1' | '8.4' | '7.3' = '9.1',
 ) {
-  const cluster = readOwnCluster(name);
+  const cluster = parseCustomClusterName(name);
   if (!cluster) throw new Error(`no cluster '${name}'`);
   const choices = { ...cluster, ...contents, release };
   expect(choicesOf(startOf(choices))).toEqual(choices);

@@ -234,7 +234,7 @@ describe('a scene', () => {
     await scene.wake();
     scene.apply({ kind: 'toy.count', name: 'a' });
     expect(scene.status.value).toBe('failed');
-    expect(scene.notice.value).toEqual({ code: 'stumbled', detail: 'broken rule' });
+    expect(scene.notice.value).toEqual({ code: 'crashed', detail: 'broken rule' });
     fails = false;
     scene.reset();
     expect(scene.status.value).toBe('ready');

@@ -3,10 +3,10 @@ import {
   EMPTY_SCREEN,
   screenOf,
   transcript,
-  write,
+  writeToScreen,
 } from '../../../../../src/widgets/workbench/terminal/screen.ts';
 
-const shown = (text: string) => write(EMPTY_SCREEN, text);
+const shown = (text: string) => writeToScreen(EMPTY_SCREEN, text);
 
 describe('the plain-text screen', () => {
   it("separates completed lines from the cursor's line", () => {
@@ -46,7 +46,7 @@ describe('the plain-text screen', () => {
 
   it('is the same whether text is written at once or character by character', () => {
     const text = 'one\r\ntwo\tx\nthr\bee';
-    const inPieces = [...text].reduce(write, EMPTY_SCREEN);
+    const inPieces = [...text].reduce(writeToScreen, EMPTY_SCREEN);
     expect(inPieces).toEqual(shown(text));
   });
 

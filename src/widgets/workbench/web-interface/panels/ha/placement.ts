@@ -5,12 +5,15 @@ import {
   editGroup,
   removeGroup,
 } from '../../../../../course/web-interface/actions/ha/groups.ts';
-import { NODE_RULE, RESOURCE_RULE } from '../../../../../course/web-interface/actions/ha/rules.ts';
+import {
+  NODE_RULE_ACTIONS,
+  RESOURCE_RULE_ACTIONS,
+} from '../../../../../course/web-interface/actions/ha/rules.ts';
 import { type HaRuleRow, haGroupRows, haRuleRows } from '../../../../../shell/api/ha-rules.ts';
 import { RULES, readText } from '../../../../../simulator/ha/live/files.ts';
 import { compileRules } from '../../../../../simulator/ha/rules/compile.ts';
 import { readRules } from '../../../../../simulator/ha/rules/parse.ts';
-import { isSet } from '../../../../../simulator/pmxcfs/section-config.ts';
+import { isTrueValue } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Cell, Part, Row } from '../../panel.ts';
 import { yesNoCell } from '../../values.ts';
 
@@ -28,7 +31,10 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
       .filter((rule) => rule.type === type)
       .map((rule) => {
         const { rule: id = '', disable, comment = '' } = rule;
-        return { id, cells: [yesNoCell(!isSet(disable), text), stateCell(id), ...cells(rule), comment] };
+        return {
+          id,
+          cells: [yesNoCell(!isTrueValue(disable), text), stateCell(id), ...cells(rule), comment],
+        };
       });
   const head = (...own: string[]) => [text('enabled'), text('state'), ...own, text('comment')];
   return [
@@ -37,10 +43,10 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
       title: text('nodeAffinityRules'),
       head: head(text('strict'), text('haResources'), text('nodes')),
       minor: [5],
-      tools: Object.values(NODE_RULE),
-      open: NODE_RULE.edit,
+      tools: Object.values(NODE_RULE_ACTIONS),
+      open: NODE_RULE_ACTIONS.edit,
       rows: rowsOf('node-affinity', (rule) => [
-        text(isSet(rule.strict) ? 'yes' : 'no'),
+        text(isTrueValue(rule.strict) ? 'yes' : 'no'),
         rule.resources ?? '',
         rule.nodes ?? '',
       ]),
@@ -50,15 +56,15 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
       title: text('resourceAffinityRules'),
       head: head(text('affinity'), text('haResources')),
       minor: [4],
-      tools: Object.values(RESOURCE_RULE),
-      open: RESOURCE_RULE.edit,
+      tools: Object.values(RESOURCE_RULE_ACTIONS),
+      open: RESOURCE_RULE_ACTIONS.edit,
       rows: rowsOf('resource-affinity', (rule) => [rule.affinity ?? '', rule.resources ?? '']),
     },
   ];
 }
 
 export function groupParts({ world, host, text }: Context): Part[] {
-  const yesOrNo = (value: string | undefined) => text(isSet(value) ? 'yes' : 'no');
+  const yesOrNo = (value: string | undefined) => text(isTrueValue(value) ? 'yes' : 'no');
   return [
     {
       kind: 'table',

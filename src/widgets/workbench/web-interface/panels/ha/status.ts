@@ -8,7 +8,7 @@ import {
   removeResource,
 } from '../../../../../course/web-interface/actions/ha/resources.ts';
 import { type HaStatusRow, haResourceRows, haStatusRows } from '../../../../../shell/api/ha.ts';
-import { isSet } from '../../../../../simulator/pmxcfs/section-config.ts';
+import { isTrueValue } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Part, Table } from '../../panel.ts';
 import { NO_VALUE } from '../../values.ts';
 
@@ -54,7 +54,7 @@ function resourceTable(context: Context, status: readonly HaStatusRow[]): Table 
           state === 'error' ? { text: state, mark: 'error' } : (state ?? NO_VALUE),
           ...[node, names.get(sid), max_restart, max_relocate].map((value) => String(value ?? NO_VALUE)),
           hasRules
-            ? text(isSet(String(resource?.failback ?? 1)) ? 'yes' : 'no')
+            ? text(isTrueValue(String(resource?.failback ?? 1)) ? 'yes' : 'no')
             : String(resource?.group ?? ''),
           comment,
         ],

@@ -13,7 +13,7 @@ import {
   presetDiagrams,
 } from '../../../../../../src/widgets/explorables/availability/block-builder/presets.ts';
 import {
-  selection,
+  selectionText,
   summaryText,
 } from '../../../../../../src/widgets/explorables/availability/block-builder/summary.ts';
 import { builderTexts } from '../../../../../../src/widgets/explorables/availability/block-builder/texts.ts';
@@ -49,8 +49,8 @@ describe("the builder's description", () => {
   });
 
   it('gives the position of the selected block', () => {
-    expect(selection('en', preset('chain'), 'n2')).toBe('“Switch” is selected, at position 2 of 5.');
-    expect(selection('en', preset('chain'), '')).toBe('');
+    expect(selectionText('en', preset('chain'), 'n2')).toBe('“Switch” is selected, at position 2 of 5.');
+    expect(selectionText('en', preset('chain'), '')).toBe('');
   });
 
   it('shows each formula once, the service last, and each gives its value', () => {

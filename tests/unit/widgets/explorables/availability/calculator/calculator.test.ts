@@ -7,7 +7,7 @@ import {
   type CalculatorSettings,
   calculate,
   conventions,
-  scaled,
+  scaleDuration,
   soughtKinds,
   timeRange,
   yearLengths,
@@ -114,8 +114,8 @@ describe('the calculator', () => {
   });
 
   it('keeps the unit when a time is doubled or halved', () => {
-    expect(scaled({ value: 3, unit: 'a' }, 2)).toEqual({ value: 6, unit: 'a' });
-    expect(hoursOf(scaled({ value: 0.3, unit: 'min' }, 0.5))).toBeCloseTo(0.0025, 12);
+    expect(scaleDuration({ value: 3, unit: 'a' }, 2)).toEqual({ value: 6, unit: 'a' });
+    expect(hoursOf(scaleDuration({ value: 0.3, unit: 'min' }, 0.5))).toBeCloseTo(0.0025, 12);
   });
 });
 

@@ -7,7 +7,7 @@ import {
   withNodeCount,
 } from '../../../../../../src/widgets/explorables/cluster/quorum/model.ts';
 import {
-  cluster,
+  clusterSettings,
   codecFor,
   PRESETS,
   type Settings,
@@ -22,7 +22,7 @@ const tones = (settings: Settings) =>
 
 describe('the numbers of the lessons', () => {
   it('needs more than half of the votes', () => {
-    expect(upTo(7).map((nodes) => outcomeOf(cluster(nodes)).quorum)).toEqual([1, 2, 2, 3, 3, 4, 4]);
+    expect(upTo(7).map((nodes) => outcomeOf(clusterSettings(nodes)).quorum)).toEqual([1, 2, 2, 3, 3, 4, 4]);
     expect(outcomeOf(PRESETS.split)).toMatchObject({ expected: 3, quorum: 2, deviceVotes: 1 });
     expect(outcomeOf(PRESETS.odd)).toMatchObject({ expected: 5, quorum: 3, deviceVotes: 2 });
   });
@@ -68,14 +68,14 @@ function simulate({ votes, device, off, cuts, unlinked }: Settings) {
 
 it.each([
   ...Object.values(PRESETS),
-  cluster(2, { votes: [1, 2], cuts: [1] }),
-  cluster(2, { votes: [1, 3], cuts: [1], device: 'on' }),
-  cluster(3, { device: 'on', off: [1, 2] }),
-  cluster(3, { device: 'on', cuts: [1] }),
-  cluster(3, { device: 'on', cuts: [1, 2] }),
-  cluster(4, { device: 'on', cuts: [2], unlinked: [1] }),
-  cluster(4, { device: 'on', off: [3, 4], unlinked: [1] }),
-  cluster(7, { cuts: [1, 5], off: [3] }),
+  clusterSettings(2, { votes: [1, 2], cuts: [1] }),
+  clusterSettings(2, { votes: [1, 3], cuts: [1], device: 'on' }),
+  clusterSettings(3, { device: 'on', off: [1, 2] }),
+  clusterSettings(3, { device: 'on', cuts: [1] }),
+  clusterSettings(3, { device: 'on', cuts: [1, 2] }),
+  clusterSettings(4, { device: 'on', cuts: [2], unlinked: [1] }),
+  clusterSettings(4, { device: 'on', off: [3, 4], unlinked: [1] }),
+  clusterSettings(7, { cuts: [1, 5], off: [3] }),
 ])('counts like the full simulator, case %#', (settings) => {
   const actor = simulate(settings);
   const { tallies } = outcomeOf(settings);
@@ -95,7 +95,7 @@ describe('changes', () => {
   });
 
   it('cause a split-brain only if both sides force quorum, until they reconnect', () => {
-    const one = withChanges(cluster(2, { cuts: [1] }), { forced: [1] });
+    const one = withChanges(clusterSettings(2, { cuts: [1] }), { forced: [1] });
     expect(tones(one)).toBe('healthy blocked');
     const both = withChanges(one, { forced: [1, 2] });
     expect([one, both].map((settings) => outcomeOf(settings).isSplitBrain)).toEqual([false, true]);

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+  allocateBlocks,
   emptyStore,
-  release,
+  freeExtents,
   type Store,
   searches,
-  write,
 } from '../../../../../../src/course/models/fill-level/metaslab-store.ts';
 import { type FillSettings, fillView, runOf } from '../../../../../../src/course/models/fill-level/model.ts';
 import { fileKindNames } from '../../../../../../src/course/models/fill-level/workload.ts';
@@ -26,18 +26,18 @@ const MIB = 2 ** 20;
 describe('block allocation', () => {
   it('fills every metaslab to half before filling any further', () => {
     let store = emptyStore(4, 512 * MIB);
-    for (let file = 0; file < 36; file++) store = write(store, 256, 128 * 1024, 'zfs').store;
+    for (let file = 0; file < 36; file++) store = allocateBlocks(store, 256, 128 * 1024, 'zfs').store;
     expect(store.metaslabs.map(({ freeBytes }) => freeBytes / MIB)).toEqual([224, 224, 224, 224]);
   });
 
   it('takes the next free segment after the cursor, or the best fit below 4 % free', () => {
-    const full = write(emptyStore(1, 128 * MIB), 1024, 128 * 1024, 'zfs').store;
+    const full = allocateBlocks(emptyStore(1, 128 * MIB), 1024, 128 * 1024, 'zfs').store;
     const hole = (from: number, to: number) => ({ metaslab: 0, from: from * MIB, to: to * MIB });
-    const roomy = release(full, [hole(2, 6), hole(20, 22)]);
-    expect(write(roomy, 1, 128 * 1024, 'zfs').extents[0]?.from).toBe(2 * MIB);
-    const low = release(full, [hole(2, 5), hole(20, 21)]);
-    expect(write(low, 1, 128 * 1024, 'zfs').extents[0]?.from).toBe(20 * MIB);
-    expect(write(low, 1, 128 * 1024, 'next-fit').extents[0]?.from).toBe(2 * MIB);
+    const roomy = freeExtents(full, [hole(2, 6), hole(20, 22)]);
+    expect(allocateBlocks(roomy, 1, 128 * 1024, 'zfs').extents[0]?.from).toBe(2 * MIB);
+    const low = freeExtents(full, [hole(2, 5), hole(20, 21)]);
+    expect(allocateBlocks(low, 1, 128 * 1024, 'zfs').extents[0]?.from).toBe(20 * MIB);
+    expect(allocateBlocks(low, 1, 128 * 1024, 'next-fit').extents[0]?.from).toBe(2 * MIB);
   });
 
   it('never allocates a byte twice, and frees what it allocated', () => {
@@ -48,8 +48,8 @@ describe('block allocation', () => {
         const files: (readonly { metaslab: number; from: number; to: number }[])[] = [];
         for (const [{ blocks, search }, isDeletion] of steps) {
           const gone = isDeletion ? files.shift() : undefined;
-          if (gone) store = release(store, gone);
-          const written = write(store, blocks, 128 * 1024, search);
+          if (gone) store = freeExtents(store, gone);
+          const written = allocateBlocks(store, blocks, 128 * 1024, search);
           store = written.store;
           files.push(written.extents);
         }

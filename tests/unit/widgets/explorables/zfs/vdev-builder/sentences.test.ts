@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
-import { view } from '../../../../../../src/course/models/pool-design/model.ts';
+import { builderViewOf } from '../../../../../../src/course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../../../src/course/models/pool-design/move-command.ts';
 import {
   type BuilderPreset,
@@ -23,7 +23,7 @@ const plain = (text: string) => text.replace(/[\u00a0\u202f]/g, ' ');
 const six = presetDesigns['six-raidz2'];
 const summaryIn = (lang: Lang, preset: BuilderPreset) => {
   const design = presetDesigns[preset];
-  return plain(summaryText(lang, design, view(design)));
+  return plain(summaryText(lang, design, builderViewOf(design)));
 };
 
 describe("the builder's texts", () => {
@@ -34,7 +34,7 @@ describe("the builder's texts", () => {
     expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
     expect(summaryIn('en', 'empty')).toBe('The pool is empty. 10 disks are free in the rack.');
     const narrow = { ...six, vdevs: [{ layout: { type: 'raidz', parity: 3 }, disks: [0, 1] } as const] };
-    expect(summaryText('de', narrow, view(narrow))).toBe(
+    expect(summaryText('de', narrow, builderViewOf(narrow))).toBe(
       'Dieser Pool ist ungültig: raidz3 braucht mindestens 4 Disks.',
     );
   });
@@ -65,7 +65,7 @@ describe("the builder's texts", () => {
   it('have no unfilled placeholder for any design, in both languages', () => {
     fc.assert(
       fc.property(anyDesign, fc.constantFrom<Lang>('de', 'en'), (design, lang) => {
-        const shown = view(design);
+        const shown = builderViewOf(design);
         const { impossible, overridable } = shown.problems;
         const sentences = [
           summaryText(lang, design, shown),
@@ -92,7 +92,7 @@ describe("the builder's texts", () => {
 describe('the next step as a command', () => {
   const commands = (preset: BuilderPreset) => {
     const design = presetDesigns[preset];
-    const shown = view(design);
+    const shown = builderViewOf(design);
     return shown.kind === 'result' ? shown.moves.map((move) => moveCommand(design, move, 'NEW')) : [];
   };
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
-import { view } from '../../../../../../src/course/models/pool-design/model.ts';
+import { builderViewOf } from '../../../../../../src/course/models/pool-design/model.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { poolSpeed, speedKinds, vdevSpeed } from '../../../../../../src/course/models/pool-design/speed.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
@@ -35,7 +35,7 @@ describe('the estimate of a pool’s speed', () => {
   it('adds up over vdevs and never exceeds the disks', () => {
     fc.assert(
       fc.property(anyDesign, (design) => {
-        if (view(design).kind !== 'result') return;
+        if (builderViewOf(design).kind !== 'result') return;
         const speed = poolSpeed(design);
         const alone = design.vdevs.map((vdev) => poolSpeed({ vdevs: [vdev] }));
         const disks = design.vdevs.flatMap((vdev) => vdev.disks).length;
