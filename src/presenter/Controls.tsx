@@ -2,7 +2,6 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { Lang } from '../i18n/language.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
-import { UrlQrCode } from './AddressCode.tsx';
 import { audienceUrlOf } from './audience-url.ts';
 import styles from './controls.css?inline';
 import { DemoNotes } from './DemoNotes.tsx';
@@ -15,6 +14,7 @@ import { type Demos, demoOn } from './slide-demo.ts';
 import type { SlidePoint } from './state.ts';
 import type { Talk } from './talk.ts';
 import { presenterTexts } from './texts.ts';
+import { UrlQrCode } from './UrlQrCode.tsx';
 
 export type Dialog = 'overview' | 'help' | 'go-to';
 

@@ -21,7 +21,7 @@ import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { checkPublicUrl } from './audience-address.ts';
 import { Check } from './Check.tsx';
-import { useCustomDecks } from './own/useOwnDecks.ts';
+import { useCustomDecks } from './custom/useCustomDecks.ts';
 import type { View } from './place-slides.ts';
 import { toDeckChoice } from './slides.ts';
 import './preparation.css';
@@ -118,7 +118,7 @@ function Field({ label, value, hint, isInvalid, change }: FieldProps) {
   );
 }
 
-const loadDeckCheck = () => import('./own/DeckCheck.tsx');
+const loadDeckCheck = () => import('./custom/DeckCheck.tsx');
 
 function Preparation({ lang, pages, modules, lengths }: Props) {
   const text = presenterTexts(lang);

@@ -7,7 +7,7 @@ import type { Lang } from '../i18n/language.ts';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { publicAddress } from '../widgets/ui/frame/public-address.ts';
-import { UrlQrCode } from './AddressCode.tsx';
+import { UrlQrCode } from './UrlQrCode.tsx';
 
 const CourseCode = withErrorBoundary(UrlQrCode);
 

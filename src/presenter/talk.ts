@@ -39,7 +39,7 @@ async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly
     return [slidesOfParts(slidesOnPage(), JSON.parse(parts ?? '[]')), choice];
   }
   if (choice !== 'own') return [chosenSlides(slidesOnPage(), choice), choice];
-  const { mountCustomDeck, customTalkName } = await importWithRetry(() => import('./own/mount.tsx'));
+  const { mountCustomDeck, customTalkName } = await importWithRetry(() => import('./custom/mount.tsx'));
   const ids = await mountCustomDeck(lang, view === 'print');
   const slides = slidesOnPage();
   return [ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []), customTalkName()];

@@ -10,6 +10,7 @@ import { drawInt, textSeed } from '../../src/simulator/kernel/random.ts';
 import { cloneWorld } from '../../src/simulator/kernel/simulation.ts';
 import type { KernelState } from '../../src/simulator/kernel/types.ts';
 import type { ClusterSpec } from '../../src/simulator/scenario.ts';
+import { customClusterSpec } from '../../src/simulator/scenarios/custom-cluster.ts';
 import {
   LAB,
   labCluster,
@@ -18,7 +19,6 @@ import {
   QDEVICE_VERSION,
   WITNESS_ADDRESS,
 } from '../../src/simulator/scenarios/lab-world.ts';
-import { customClusterSpec } from '../../src/simulator/scenarios/own-cluster.ts';
 import { typeLine } from './typing.ts';
 
 export type DrawInt = (min: number, max: number) => number;

@@ -2,8 +2,8 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Confirm } from '../../widgets/ui/controls/Confirm.tsx';
 import { Select } from '../../widgets/ui/controls/Select.tsx';
-import { type CustomDeck, EMPTY_DECK, LIMITS } from '../own/deck.ts';
-import { customDecks } from '../own/storage.ts';
+import { type CustomDeck, EMPTY_DECK, LIMITS } from '../custom/deck.ts';
+import { customDecks } from '../custom/storage.ts';
 import type { Props } from './context.ts';
 import { addDeck } from './deck-library.ts';
 import { TextInput } from './fields.tsx';

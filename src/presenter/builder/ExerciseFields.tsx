@@ -5,9 +5,9 @@ import { fileNameOf } from '../../course/files/file-name.ts';
 import { saveFile } from '../../widgets/ui/browser/save-file.ts';
 import { CopyButton } from '../../widgets/ui/frame/CopyButton.tsx';
 import { publicAddress, reachOf } from '../../widgets/ui/frame/public-address.ts';
-import { LIMITS, type SlideOf } from '../own/deck.ts';
-import { isScannable } from '../own/ExerciseBody.tsx';
-import { exercisePath } from '../own/exercise-path.ts';
+import { LIMITS, type SlideOf } from '../custom/deck.ts';
+import { isScannable } from '../custom/ExerciseBody.tsx';
+import { exercisePath } from '../custom/exercise-path.ts';
 import type { Props } from './context.ts';
 import { withSlide } from './edit.ts';
 

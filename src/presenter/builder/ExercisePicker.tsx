@@ -6,7 +6,7 @@ import { INCIDENT_MINUTES } from '../../course/exam/blueprint.ts';
 import { ownExercises } from '../../widgets/ui/files/document-store.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { useModule } from '../../widgets/ui/frame/useModule.ts';
-import { type ExerciseTarget, LIMITS } from '../own/deck.ts';
+import { type ExerciseTarget, LIMITS } from '../custom/deck.ts';
 import type { ExerciseOffer, Props } from './context.ts';
 import { newSlideId } from './edit.ts';
 

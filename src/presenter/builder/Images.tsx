@@ -2,7 +2,7 @@
 import { X } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
-import { type CustomDeck, type DeckImage, IMAGE_TYPES, LIMITS } from '../own/deck.ts';
+import { type CustomDeck, type DeckImage, IMAGE_TYPES, LIMITS } from '../custom/deck.ts';
 import type { Props } from './context.ts';
 import { withImage, withImageOn } from './edit.ts';
 import { FileMessages, IconButton, TextInput } from './fields.tsx';

@@ -1,10 +1,10 @@
 /** Chooses which steps of the course's live demo a custom deck shows, and their layout. */
 import { chosenIndexes, type DemoLayout } from '../../course/demo/plan.ts';
 import { Checkbox } from '../../widgets/ui/controls/Checkbox.tsx';
+import { LIMITS, type SlideOf } from '../custom/deck.ts';
 import { LayoutSelect } from '../demo/LayoutSelect.tsx';
 import { demoStepTexts } from '../demo/texts.ts';
 import { useLiveSteps } from '../demo/useLiveSteps.ts';
-import { LIMITS, type SlideOf } from '../own/deck.ts';
 import type { Props } from './context.ts';
 import './demo-steps.css';
 import { withSlide } from './edit.ts';

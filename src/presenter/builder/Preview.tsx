@@ -1,8 +1,8 @@
 /** A preview of the selected slide, with warnings about text that does not fit and Markdown problems. */
 import { useState } from 'preact/hooks';
-import type { DeckSlide } from '../own/deck.ts';
-import type { Fit } from '../own/FittedBody.tsx';
-import { renderMarkdown } from '../own/markdown.tsx';
+import type { DeckSlide } from '../custom/deck.ts';
+import type { Fit } from '../custom/FittedBody.tsx';
+import { renderMarkdown } from '../custom/markdown.tsx';
 import type { Props } from './context.ts';
 import { SlidePicture } from './SlideList.tsx';
 

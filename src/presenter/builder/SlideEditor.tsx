@@ -1,6 +1,6 @@
 /** The fields of the selected slide, beside its preview. */
-import { type DeckSlide, LIMITS } from '../own/deck.ts';
-import { DEMO_SLIDE } from '../own/demo-plan.ts';
+import { type DeckSlide, LIMITS } from '../custom/deck.ts';
+import { DEMO_SLIDE } from '../custom/demo-plan.ts';
 import type { Props } from './context.ts';
 import { courseNotes, hasList } from './course-slides.ts';
 import { DemoSteps } from './DemoSteps.tsx';

@@ -2,9 +2,9 @@
 import { ArrowDown, ArrowUp, X } from 'lucide-preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { clockText } from '../../i18n/duration.ts';
-import type { DeckSlide } from '../own/deck.ts';
-import type { Fit } from '../own/FittedBody.tsx';
-import { CustomSlideSheet } from '../own/OwnSheet.tsx';
+import { CustomSlideSheet } from '../custom/CustomSlideSheet.tsx';
+import type { DeckSlide } from '../custom/deck.ts';
+import type { Fit } from '../custom/FittedBody.tsx';
 import { type Choice, chosenSlides, toDeckChoice } from '../slides.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import { type Props, slideTitle } from './context.ts';

@@ -1,9 +1,9 @@
 /** Types and helpers shared by the deck builder's components. */
 import type { TicketSummary } from '../../course/drill/tickets.ts';
 import type { Lang } from '../../i18n/language.ts';
-import type { DeckSlide } from '../own/deck.ts';
-import { titleOf } from '../own/OwnSheet.tsx';
-import type { DeckTexts } from '../own/texts.ts';
+import { titleOf } from '../custom/CustomSlideSheet.tsx';
+import type { DeckSlide } from '../custom/deck.ts';
+import type { DeckTexts } from '../custom/texts.ts';
 import type { SlideInfo } from '../slides.ts';
 import type { DeckState } from './useDeck.ts';
 

@@ -1,7 +1,7 @@
 /** The course's slides, read from the hidden deck on the builder's page. */
 import { planOfDeck } from '../../course/demo/plan.ts';
-import type { DeckSlide } from '../own/deck.ts';
-import { DEMO_SLIDE } from '../own/demo-plan.ts';
+import type { DeckSlide } from '../custom/deck.ts';
+import { DEMO_SLIDE } from '../custom/demo-plan.ts';
 import { listItems } from '../reveals.ts';
 import type { SlideInfo } from '../slides.ts';
 

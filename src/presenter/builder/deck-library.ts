@@ -1,8 +1,8 @@
 /** Adds custom decks to the browser's storage under unique names, and detects duplicates. */
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
-import { type CustomDeck, LIMITS } from '../own/deck.ts';
-import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
-import { type ListedDeck, listDecks } from '../own/storage.ts';
+import { type CustomDeck, LIMITS } from '../custom/deck.ts';
+import { loadDeck, newDeckId, saveDeck } from '../custom/saved-deck.ts';
+import { type ListedDeck, listDecks } from '../custom/storage.ts';
 
 const NUMBER = / \(\d+\)$/;
 

@@ -1,5 +1,5 @@
 /** Changes to a deck, as pure functions. */
-import { type CustomDeck, type DeckSlide, imageName } from '../own/deck.ts';
+import { type CustomDeck, type DeckSlide, imageName } from '../custom/deck.ts';
 
 const IMAGE_NAME_LENGTH = 18;
 

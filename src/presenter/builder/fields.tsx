@@ -5,7 +5,7 @@ import { readDuration } from '../../availability/notation/duration.ts';
 import { hoursOf } from '../../availability/notation/time-unit.ts';
 import { clockText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { deckTexts } from '../own/texts.ts';
+import { deckTexts } from '../custom/texts.ts';
 
 interface TextProps {
   readonly label: string;

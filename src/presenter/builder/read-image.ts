@@ -1,6 +1,6 @@
 /** Turns a chosen file into a data URL. It is only ever shown in an <img>, where an SVG can neither run nor load anything. */
-import { IMAGE_TYPES } from '../own/deck.ts';
-import type { DeckTexts } from '../own/texts.ts';
+import { IMAGE_TYPES } from '../custom/deck.ts';
+import type { DeckTexts } from '../custom/texts.ts';
 
 const SOURCE_BYTES_MAX = 30_000_000;
 /** The longer side in pixels, tried in this order until the image is small enough. */

@@ -3,9 +3,9 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { FileProblem } from '../../course/files/problem.ts';
 import { onStorageChange, readStorage, writeStorage } from '../../widgets/ui/browser/web-storage.ts';
 import { refusedEntries } from '../../widgets/ui/frame/unsaved.ts';
-import { type CustomDeck, DECK_FILE, EMPTY_DECK, parseDeck, serializeDeck } from '../own/deck.ts';
-import { loadDeck, newDeckId, saveDeck } from '../own/saved-deck.ts';
-import { customDecks, DECK_LIST_KEY, type ListedDeck, listDecks } from '../own/storage.ts';
+import { type CustomDeck, DECK_FILE, EMPTY_DECK, parseDeck, serializeDeck } from '../custom/deck.ts';
+import { loadDeck, newDeckId, saveDeck } from '../custom/saved-deck.ts';
+import { customDecks, DECK_LIST_KEY, type ListedDeck, listDecks } from '../custom/storage.ts';
 
 const UNDO_STEPS = 50;
 /** Storage key for the id of the last opened deck, which receives recordings from the sandbox. */

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { createPortal } from 'preact/compat';
 import type { Lang } from '../../i18n/language.ts';
 import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
-import { DEMO_SLIDE, recordedDemos } from '../own/demo-plan.ts';
+import { DEMO_SLIDE, recordedDemos } from '../custom/demo-plan.ts';
 import type { SlideInfo } from '../slides.ts';
 import styles from './demo-script.css?inline';
 import { liveScript, recordedScript, type ScriptStep } from './script.ts';

@@ -4,7 +4,7 @@ import { commandOf, type RecordedStep } from '../../course/demo/recording.ts';
 import type { Step } from '../../course/exercise/exercise.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { faultSentence } from '../../widgets/workbench/fault-sentence.ts';
-import { actionText } from '../own/step-action.ts';
+import { actionText } from '../custom/step-action.ts';
 
 interface Action {
   /** The host on which the command runs. Absent for a fault. */

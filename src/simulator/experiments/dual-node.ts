@@ -7,7 +7,7 @@ import { createEngine } from '../kernel/engine.ts';
 import { cloneWorld, Simulation } from '../kernel/simulation.ts';
 import type { Context, Subsystem } from '../kernel/types.ts';
 import { createWorld } from '../scenario.ts';
-import { customClusterSpec } from '../scenarios/own-cluster.ts';
+import { customClusterSpec } from '../scenarios/custom-cluster.ts';
 import { allocateVolume } from '../storage/allocate.ts';
 import { newFeatures } from '../zfs/features.ts';
 import { createPool } from '../zfs/pool/create.ts';

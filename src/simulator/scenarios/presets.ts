@@ -1,7 +1,7 @@
 /** The predefined scenarios from which lessons and labs start. */
 import type { ClusterSpec } from '../scenario.ts';
-import { customClusterSpec } from './own-cluster.ts';
-import type { CustomCluster } from './own-cluster-name.ts';
+import { customClusterSpec } from './custom-cluster.ts';
+import type { CustomCluster } from './custom-cluster-name.ts';
 import { atRelease } from './releases.ts';
 import { talkScreenshot } from './talk-screenshot.ts';
 

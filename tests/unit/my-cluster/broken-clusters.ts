@@ -14,7 +14,7 @@ import type { Fault } from '../../../src/simulator/hardware/types.ts';
 import { cloneWorld } from '../../../src/simulator/kernel/simulation.ts';
 import { isQuorate } from '../../../src/simulator/quorum/views.ts';
 import type { ClusterSpec, HostSpec } from '../../../src/simulator/scenario.ts';
-import { customClusterSpec } from '../../../src/simulator/scenarios/own-cluster.ts';
+import { customClusterSpec } from '../../../src/simulator/scenarios/custom-cluster.ts';
 
 export const SHAPES = {
   pair: { nodes: 2, topology: 'cluster', ceph: 'none' },

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { addDeck, findDuplicateDeck } from '../../../src/presenter/builder/deck-library.ts';
 import { withImage, withImageOn } from '../../../src/presenter/builder/edit.ts';
-import { parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
-import { deckFileName, loadDeck, saveDeck } from '../../../src/presenter/own/saved-deck.ts';
-import { customDecks, deckIdFromUrl, listDecks } from '../../../src/presenter/own/storage.ts';
+import { parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
+import { deckFileName, loadDeck, saveDeck } from '../../../src/presenter/custom/saved-deck.ts';
+import { customDecks, deckIdFromUrl, listDecks } from '../../../src/presenter/custom/storage.ts';
 
 const slide = { kind: 'text', id: 'slide-own-1', title: '', body: 'a', notes: '', seconds: 1, reveal: false };
 const released = JSON.stringify({ format: 'quorate-deck', version: 1, slides: [{ ...slide, body: '*a*' }] });

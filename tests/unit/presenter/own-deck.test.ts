@@ -9,8 +9,8 @@ import {
 } from '../../../src/presenter/builder/edit.ts';
 import { readSeconds } from '../../../src/presenter/builder/fields.tsx';
 import { runInLink } from '../../../src/presenter/builder/Recorder.tsx';
-import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/own/deck.ts';
-import { deckProblemText } from '../../../src/presenter/own/problem-text.ts';
+import { DECK_FILE, parseDeck, serializeDeck } from '../../../src/presenter/custom/deck.ts';
+import { deckProblemText } from '../../../src/presenter/custom/problem-text.ts';
 import { SlideShow } from '../../../src/presenter/state.ts';
 import { parsePublicAddress, toPublic } from '../../../src/widgets/ui/frame/public-address.ts';
 

@@ -1,8 +1,8 @@
 import { Fragment, h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
-import { parseDeck } from '../../../src/presenter/own/deck.ts';
-import { renderMarkdown } from '../../../src/presenter/own/markdown.tsx';
+import { parseDeck } from '../../../src/presenter/custom/deck.ts';
+import { renderMarkdown } from '../../../src/presenter/custom/markdown.tsx';
 
 const images = [{ name: 'büro', alt: 'Two racks', data: 'data:image/png;base64,AAAA' }];
 const html = (children) => render(h(Fragment, null, children));

@@ -10,7 +10,7 @@ import { checkRecording } from '../../../src/course/demo/check-recording.ts';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import type { FileProblem } from '../../../src/course/files/problem.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { parseDeck } from '../../../src/presenter/own/deck.ts';
+import { parseDeck } from '../../../src/presenter/custom/deck.ts';
 import { readTrainerFile, THIRD_RELEASE } from '../../released/samples.ts';
 
 function opened<Content extends object>(result: Content | FileProblem): Content {

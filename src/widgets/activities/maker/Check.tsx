@@ -5,7 +5,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { JobBar } from '../../ui/job/JobBar.tsx';
 import { useJob } from '../../ui/job/useJob.ts';
-import { exerciseProblemText } from '../shared-exercise/read.ts';
+import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
 import { makerTexts } from './texts.ts';
 
 export const hasPassed = (result: CheckResult) => 'problems' in result && result.problems.length === 0;

@@ -8,7 +8,7 @@ import { ownExercises } from '../../ui/files/document-store.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
 import { readText } from '../../ui/files/read-text.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
-import { exerciseWarningTexts } from '../shared-exercise/read.ts';
+import { exerciseWarningTexts } from '../shared-exercise/link-and-messages.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import { exerciseDraftFile } from './draft.ts';
 import { importedDraft, saveExercise } from './saved-exercises.ts';

@@ -10,7 +10,7 @@ import { Dialog } from '../../ui/frame/Dialog.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useLeaveWarning } from '../../ui/frame/useLeaveWarning.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { exerciseProblemText } from '../shared-exercise/read.ts';
+import { exerciseProblemText } from '../shared-exercise/link-and-messages.ts';
 import { Check, hasPassed, Problems } from './Check.tsx';
 import { Import } from './Import.tsx';
 import { deleteExercise, savedExercisesVersion, saveExercise } from './saved-exercises.ts';

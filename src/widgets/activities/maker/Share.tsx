@@ -7,7 +7,7 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { ShareLink } from '../../ui/files/ShareLink.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
-import { exerciseLink } from '../shared-exercise/read.ts';
+import { exerciseLink } from '../shared-exercise/link-and-messages.ts';
 import { exerciseFileName } from './saved-exercises.ts';
 import { makerTexts } from './texts.ts';
 

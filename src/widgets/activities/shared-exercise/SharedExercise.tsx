@@ -10,7 +10,7 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
 import './played.css';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
-import { useFragmentFields } from './useAddressFields.ts';
+import { useFragmentFields } from './useFragmentFields.ts';
 
 interface Props {
   readonly lang: Lang;

@@ -12,9 +12,9 @@ import { linkWith } from '../../ui/frame/address.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { recordStore } from '../../ui/record/store.ts';
 import type { LessonLinks } from '../drill/FurtherReading.tsx';
+import { exerciseProblemText } from './link-and-messages.ts';
 import { PlayedFile } from './PlayedFile.tsx';
 import type { ExercisePageContext } from './page-context.ts';
-import { exerciseProblemText } from './read.ts';
 import { SavedAttempt } from './saved-attempt.ts';
 import { EXERCISE_PART, sharedTexts } from './texts.ts';
 

@@ -2,7 +2,7 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import '../shared-exercise/played.css';
-import { useFragmentFields } from '../shared-exercise/useAddressFields.ts';
+import { useFragmentFields } from '../shared-exercise/useFragmentFields.ts';
 import type { TaskCourseData } from './TaskView.tsx';
 import { taskTexts } from './texts.ts';
 

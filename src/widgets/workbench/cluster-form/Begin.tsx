@@ -1,7 +1,7 @@
 /** The form for building the cluster that a scene starts with. Lessons use it as `<Begin>`. */
 import { useEffect, useId, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/own-cluster-name.ts';
+import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/custom-cluster-name.ts';
 import { RELEASES, releaseLabel } from '../../../simulator/scenarios/releases.ts';
 import '../../ui/controls/fields.css';
 import { Select } from '../../ui/controls/Select.tsx';

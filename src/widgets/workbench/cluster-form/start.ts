@@ -11,7 +11,7 @@ import {
   customClusterName,
   parseCustomClusterName,
   topologiesOf,
-} from '../../../simulator/scenarios/own-cluster-name.ts';
+} from '../../../simulator/scenarios/custom-cluster-name.ts';
 
 /** Vdevs of the pool `tank` that every node gets, on its SATA disks. */
 const LAYOUTS = [

@@ -8,7 +8,7 @@ import { commandOf, playableSteps } from '../../../../src/course/demo/recording.
 import { simulationTarget } from '../../../../src/course/script/target.ts';
 import { DUAL_NODE } from '../../../../src/course/start/presets.ts';
 import { simulationOf } from '../../../../src/course/start/simulation.ts';
-import { describeChangedSteps } from '../../../../src/presenter/own/changed-text.ts';
+import { describeChangedSteps } from '../../../../src/presenter/custom/changed-text.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 
 function fresh() {

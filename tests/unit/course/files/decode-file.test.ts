@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { decodeFile } from '../../../../src/course/files/decode-file.ts';
 import { readRecordFile } from '../../../../src/course/record/file.ts';
-import { parseDeck } from '../../../../src/presenter/own/deck.ts';
+import { parseDeck } from '../../../../src/presenter/custom/deck.ts';
 
 it.each([
   ['Windows-1252', Buffer.from('\x84groß\x93 \x96 5 \x80 \x9f', 'latin1'), '„groß“ – 5 € Ÿ'],

@@ -11,7 +11,7 @@ import { formatFault } from '../../../../src/course/script/directives.ts';
 import { specOf } from '../../../../src/shell/on-demand.ts';
 import { readExercise } from '../../../../src/site/exercises/files.ts';
 import { foreignTexts } from '../../../../src/widgets/activities/shared-exercise/foreign-texts.ts';
-import { exerciseProblemText } from '../../../../src/widgets/activities/shared-exercise/read.ts';
+import { exerciseProblemText } from '../../../../src/widgets/activities/shared-exercise/link-and-messages.ts';
 import { trySetup } from '../../../../src/widgets/activities/shared-exercise/try-setup.ts';
 import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.ts';
 import { buildCluster } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';

@@ -7,7 +7,7 @@ import {
   customClusterName,
   parseCustomClusterName,
   topologiesOf,
-} from '../../../../src/simulator/scenarios/own-cluster-name.ts';
+} from '../../../../src/simulator/scenarios/custom-cluster-name.ts';
 
 const all = [1, 2, 3, 4, 5].flatMap((nodes) =>
   topologiesOf(nodes).flatMap((topology): CustomCluster[] => {

@@ -7,7 +7,7 @@ import { labMinutes } from '../../../../course/exercise/minutes.ts';
 import { readYaml } from '../../../../course/exercise/read.ts';
 import { bindStandalone, readStandaloneExercise } from '../../../../course/maker/standalone-exercise.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/read.ts';
+import { exerciseProblemText, exerciseWarningTexts } from '../../shared-exercise/link-and-messages.ts';
 
 export function readExerciseTask(lang: Lang, file: string): NewTask | string {
   const read = readStandaloneExercise(file);

@@ -6,7 +6,7 @@ import {
   isStartedByHa,
 } from '../../../../../src/course/exercise/facts/cluster.ts';
 import { simulationOf } from '../../../../../src/course/start/simulation.ts';
-import { parseCustomClusterName } from '../../../../../src/simulator/scenarios/own-cluster-name.ts';
+import { parseCustomClusterName } from '../../../../../src/simulator/scenarios/custom-cluster-name.ts';
 import { type Choices, choicesOf, startOf } from '../../../../../src/widgets/workbench/cluster-form/start.ts';
 
 function build(

@@ -1,5 +1,5 @@
 import type { Lang } from '../../i18n/language.ts';
-import { exerciseLink } from '../../widgets/activities/shared-exercise/read.ts';
+import { exerciseLink } from '../../widgets/activities/shared-exercise/link-and-messages.ts';
 import { casePath } from '../../widgets/ui/frame/case-path.ts';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import type { ExerciseTarget } from './deck.ts';

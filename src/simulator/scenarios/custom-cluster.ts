@@ -1,8 +1,8 @@
 /** Builds the specification of a lab cluster from its node count, topology and Ceph option. */
 import type { ClusterSpec, HostSpec } from '../scenario.ts';
+import { type CustomCluster, customClusterName } from './custom-cluster-name.ts';
 import { CEPH_STORAGES, cephPackages, labCeph } from './lab-ceph.ts';
 import { LAB, labCluster, labNode, labWitness, QDEVICE_VERSION, WITNESS_ADDRESS } from './lab-world.ts';
-import { type CustomCluster, customClusterName } from './own-cluster-name.ts';
 
 /**
  * The files in `/etc/pve` for a lab with Ceph: its storages, and a VM with an RBD disk. The VM is not an HA resource.
