@@ -1,5 +1,5 @@
 /**
- * The cluster resource manager (CRM) of a node (specification 4). It competes for the manager lock and acts as the
+ * The cluster resource manager (CRM) of a node (ha-manager.md, section 4). It competes for the manager lock and acts as the
  * master while it holds it.
  */
 import { accessFailure } from './cluster-error.ts';

@@ -108,7 +108,7 @@ export interface ServiceConfig {
 
 export type ServiceConfigs = Readonly<Record<Sid, ServiceConfig>>;
 
-/** Exit codes of LRM commands (pve-ha-manager, specification 5.4). */
+/** Exit codes of LRM commands (pve-ha-manager, ha-manager.md, section 5.4). */
 export const EXIT = {
   ok: 0,
   error: 1,

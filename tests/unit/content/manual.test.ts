@@ -60,7 +60,7 @@ it('the README quotes the current conformance figures', () => {
 
 it('the HA specification has every section that the code cites', () => {
   const code = globSync(['src/simulator/ha/**/*.ts', 'tools/conformance/ha/*.ts']).map(read).join('\n');
-  const cited = matches(code, /specification,? (\d+(?:\.\d+)?)/gi);
+  const cited = matches(code, /ha-manager\.md, sections? (\d+(?:\.\d+)?)/gi);
   const sections = matches(read('docs/simulator/ha-manager.md'), /^#+ (\d+(?:\.\d+)?)/gm);
   expect(cited.length).toBeGreaterThan(0);
   expect(cited.filter((section) => !sections.includes(section))).toEqual([]);

@@ -1,4 +1,4 @@
-/** Cluster and node state for replaying the cases of pve-ha-manager's regression tester (specification 2.2 to 2.6). */
+/** Cluster and node state for replaying the cases of pve-ha-manager's regression tester (ha-manager.md, sections 2.2 to 2.6). */
 import { ClusterFileError } from '../../../src/simulator/ha/cluster-error.ts';
 import type { CrmState } from '../../../src/simulator/ha/crm.ts';
 import type { LrmState } from '../../../src/simulator/ha/lrm/state.ts';

@@ -1,4 +1,4 @@
-/** Executes the commands in the `cmdlist` of an HA test case (specification 2.3). */
+/** Executes the commands in the `cmdlist` of an HA test case (ha-manager.md, section 2.3). */
 import { requestCrmShutdown, startCrm } from '../../../src/simulator/ha/crm.ts';
 import { startLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import { requestLrmShutdown } from '../../../src/simulator/ha/lrm/shutdown.ts';

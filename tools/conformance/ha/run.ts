@@ -1,4 +1,4 @@
-/** The main loop for HA test cases, with the rounds and clocks of upstream's tester (specification 2.1 and 2.2). */
+/** The main loop for HA test cases, with the rounds and clocks of upstream's tester (ha-manager.md, sections 2.1 and 2.2). */
 import { iterateCrm } from '../../../src/simulator/ha/crm.ts';
 import { iterateLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import type { HaRecording } from '../recording.ts';

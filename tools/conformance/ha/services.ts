@@ -1,6 +1,6 @@
 /**
  * The services of HA test cases: simulated guests, and artificial `fa:` services whose id digits encode how they fail
- * (specification 2.6).
+ * (ha-manager.md, section 2.6).
  */
 import type { HaMessages, HaMessageType } from '../../../src/simulator/ha/messages.ts';
 import { type MoveKind, type Sid, serviceType } from '../../../src/simulator/ha/types.ts';

@@ -1,4 +1,4 @@
-/** Computes the data that `ha-manager status` prints (pve-ha-manager 5.2, specification 11). */
+/** Computes the data that `ha-manager status` prints (pve-ha-manager 5.2, ha-manager.md, section 11). */
 
 import { isPveAtLeast } from '../../os/version-order.ts';
 import { epochSecondsOf } from '../../os/wall-clock.ts';

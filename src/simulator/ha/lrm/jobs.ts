@@ -1,4 +1,4 @@
-/** Executes the manager's commands as jobs of the local resource manager (specification 5.3). */
+/** Executes the manager's commands as jobs of the local resource manager (ha-manager.md, section 5.3). */
 import type { ActionProgress, LrmEnvironment } from '../environment.ts';
 import { servicesOn } from '../service-index.ts';
 import { EXIT, type ServiceConfigs, type ServiceState, type Sid, sortedKeys } from '../types.ts';

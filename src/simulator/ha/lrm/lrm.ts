@@ -1,5 +1,5 @@
 /**
- * The local resource manager (LRM) of a node (specification 5). It executes the manager's commands for the node's
+ * The local resource manager (LRM) of a node (ha-manager.md, section 5). It executes the manager's commands for the node's
  * services.
  */
 import { accessFailure } from '../cluster-error.ts';

@@ -1,6 +1,6 @@
 /**
- * Handles shutdown and restart requests of the local resource manager, following the shutdown policy (specification
- * 5.5).
+ * Handles shutdown and restart requests of the local resource manager, following the shutdown policy
+ * (ha-manager.md, section 5.5).
  */
 import { accessFailure } from '../cluster-error.ts';
 import type { LrmEnvironment } from '../environment.ts';

@@ -1,4 +1,4 @@
-/** Automatic rebalancing: moves services when the nodes' load stays uneven for several rounds (specification 8.6). */
+/** Automatic rebalancing: moves services when the nodes' load stays uneven for several rounds (ha-manager.md, section 8.6). */
 import type { Usage } from '../environment.ts';
 import { affineNodes, nodesToAvoid } from '../placement/choose.ts';
 import { balanceLoads, type LoadMode } from '../placement/costs.ts';

@@ -1,4 +1,4 @@
-/** Executes the CRM commands that administrators have queued, in order (specification 6 and 9). */
+/** Executes the CRM commands that administrators have queued, in order (ha-manager.md, sections 6 and 9). */
 import { type MoveKind, type ResourceMode, type Sid, sortedKeys } from '../types.ts';
 import { nodeState } from './node-states.ts';
 import type { Round } from './round.ts';

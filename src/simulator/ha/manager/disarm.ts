@@ -1,4 +1,4 @@
-/** Disarming: the HA stack releases its services, locks and watchdogs in order (specification 9). */
+/** Disarming: the HA stack releases its services, locks and watchdogs in order (ha-manager.md, section 9). */
 import { type ServiceState, type Sid, sortedKeys } from '../types.ts';
 import { setState } from './change-state.ts';
 import { lrmMode, onlineNodes, type Round } from './round.ts';

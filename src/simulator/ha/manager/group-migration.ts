@@ -1,5 +1,5 @@
 /**
- * Permanently migrates the HA groups of older versions to rules, once every node supports rules (specification 8.4).
+ * Permanently migrates the HA groups of older versions to rules, once every node supports rules (ha-manager.md, section 8.4).
  */
 
 import { isVersionAtLeast } from '../../os/version-order.ts';

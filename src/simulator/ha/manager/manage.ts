@@ -1,4 +1,4 @@
-/** One round of the manager (specification 6). */
+/** One round of the manager (ha-manager.md, section 6). */
 import type { CrmEnvironment, SchedulerMode } from '../environment.ts';
 import { compileRules } from '../rules/compile.ts';
 import { groupRules, withGroupFailback } from '../rules/groups.ts';

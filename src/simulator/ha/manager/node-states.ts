@@ -1,4 +1,4 @@
-/** States of the nodes as the manager sees them (specification 7.1). */
+/** States of the nodes as the manager sees them (ha-manager.md, section 7.1). */
 import { agentLock, type NodeState, OFFLINE_DELAY_S, sortedKeys } from '../types.ts';
 import { lrmMode, type Round } from './round.ts';
 

@@ -1,4 +1,4 @@
-/** The transitions of an HA service in the state `started` (specification 7.2). */
+/** The transitions of an HA service in the state `started` (ha-manager.md, section 7.2). */
 import {
   EXIT,
   type QueuedServiceCommand,

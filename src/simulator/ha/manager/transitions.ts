@@ -1,4 +1,4 @@
-/** The state machine of an HA service, with one transition function per state (specification 7.2). */
+/** The state machine of an HA service, with one transition function per state (ha-manager.md, section 7.2). */
 import { EXIT, type ServiceConfig, type ServiceState, type ServiceStatus, type Sid } from '../types.ts';
 import { changeState } from './change-state.ts';
 import { isNodeOnline, isOfflineDelayed, nodeState } from './node-states.ts';

@@ -1,4 +1,4 @@
-/** Chooses the node of a service (specification 8.1). */
+/** Chooses the node of a service (ha-manager.md, section 8.1). */
 import type { CompiledRules, NodeAffinity } from '../rules/types.ts';
 import type { ServiceStatus, Sid } from '../types.ts';
 import { occupancy, occupiedNodes } from './occupancy.ts';

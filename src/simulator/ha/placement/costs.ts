@@ -1,4 +1,4 @@
-/** The cost of placing a service on each node, for each scheduler mode (specification 8.2). */
+/** The cost of placing a service on each node, for each scheduler mode (ha-manager.md, section 8.2). */
 import type { CrmEnvironment, SchedulerMode, Usage } from '../environment.ts';
 import type { ServiceStatus, Sid } from '../types.ts';
 import { type NodeLoad, startScores, withService } from './loads.ts';

@@ -1,4 +1,4 @@
-/** Node loads, and the effect that starting or moving a service has on them (specification 8.2 and 8.6). */
+/** Node loads, and the effect that starting or moving a service has on them (ha-manager.md, sections 8.2 and 8.6). */
 import type { Usage } from '../environment.ts';
 import { topsisScores } from './topsis.ts';
 

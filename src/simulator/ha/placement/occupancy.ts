@@ -1,4 +1,4 @@
-/** Determines the nodes on which a service counts as using resources (specification 8.1). */
+/** Determines the nodes on which a service counts as using resources (ha-manager.md, section 8.1). */
 import type { ServiceState, ServiceStatus } from '../types.ts';
 
 /** The states in which a service occupies its current node. */

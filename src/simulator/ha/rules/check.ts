@@ -1,4 +1,4 @@
-/** Finds the HA rules that cannot be satisfied, with the reasons (pve-ha-manager, specification 8.3). */
+/** Finds the HA rules that cannot be satisfied, with the reasons (pve-ha-manager, ha-manager.md, section 8.3). */
 import type { Sid } from '../types.ts';
 import type { DroppedRule, NodeAffinityRule, ResourceAffinityRule, Rule } from './types.ts';
 

@@ -1,4 +1,4 @@
-/** Compiles the configured HA rules into per-service lookup tables for placement (specification 8.3). */
+/** Compiles the configured HA rules into per-service lookup tables for placement (ha-manager.md, section 8.3). */
 import type { Sid } from '../types.ts';
 import { infeasibleRules } from './check.ts';
 import type { CompiledRules, DroppedRule, NodeAffinity, NodeAffinityRule, Rule } from './types.ts';

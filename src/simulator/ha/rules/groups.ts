@@ -1,4 +1,4 @@
-/** Converts the HA groups of Proxmox VE 7 and 8 to node affinity rules (pve-ha-manager, specification 8.4). */
+/** Converts the HA groups of Proxmox VE 7 and 8 to node affinity rules (pve-ha-manager, ha-manager.md, section 8.4). */
 import type { ServiceConfig, ServiceConfigs } from '../types.ts';
 import { sortedKeys } from '../types.ts';
 import type { Group, NodeAffinityRule } from './types.ts';
