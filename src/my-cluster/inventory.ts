@@ -360,64 +360,10 @@ export type LocalResource = z.infer<typeof localResource>;
 export type Ceph = z.infer<typeof ceph>;
 export type InputIssue = z.infer<typeof inputIssue>;
 
-export const ASSUMPTION_RANGES = { diskGb: [10, 100_000], bootSeconds: [1, 900] } as const;
-export const STORAGE_GUESSES = ['unknown', 'local', 'replicated', 'ceph'] as const;
-
-/** The assumptions that the user can edit. */
-export const assumptionsSchema = z.object({
-  /** The size assumed for disks whose size the pasted output does not show. */
-  diskGb: integer(...ASSUMPTION_RANGES.diskGb),
-  bootSeconds: integer(...ASSUMPTION_RANGES.bootSeconds),
-  links: integer(1, 8),
-  hasQdevice: z.boolean(),
-  /** The corosync link that also carries clients, replication and the QDevice; -1 for a separate LAN. */
-  clientLink: integer(-1, 7),
-  hasSharedSwitch: z.boolean(),
-  /** Whether to assume bonded ports on nodes whose network configuration the pasted output does not show. */
-  hasBonds: z.boolean(),
-  /** The storage assumed for guests whose storage the pasted output does not show. */
-  storage: z.enum(STORAGE_GUESSES),
-});
-
-export type Assumptions = z.infer<typeof assumptionsSchema>;
-
-export interface Cluster {
-  readonly inventory: Inventory;
-  readonly assumptions: Assumptions;
-}
-
 /**
  * Whether an external storage depends on a single server. Distributed types have redundancy that the pasted output
  * does not show.
  */
 export function hasOneServer({ kind, type }: Storage): boolean {
   return kind === 'external' && !['rbd', 'cephfs', 'glusterfs'].includes(type);
-}
-
-function subnetOf(address: string | undefined): string | undefined {
-  return /^(\d+\.\d+\.\d+)\.\d+$/.exec(address ?? '')?.[1];
-}
-
-export function defaultAssumptions({
-  nodes,
-  links = 1,
-  hasQdevice = false,
-  hasBonds = false,
-  qdeviceAddress,
-}: Inventory): Assumptions {
-  const subnet = subnetOf(qdeviceAddress);
-  const qdeviceLink = subnet
-    ? (nodes[0]?.addresses.findIndex((each) => subnetOf(each) === subnet) ?? -1)
-    : -1;
-  const clientLink = links === 1 ? 0 : qdeviceLink;
-  return {
-    diskGb: 1000,
-    bootSeconds: 40,
-    links,
-    hasQdevice,
-    clientLink,
-    hasSharedSwitch: false,
-    hasBonds,
-    storage: 'unknown',
-  };
 }

@@ -24,12 +24,12 @@ export function DemoNotes({ lang, playback, notes }: Props) {
   const play = playback.play.value;
   const controls = usePlayback(playback);
   const index = shownIndex(play);
-  const { steps } = playback;
+  const { steps } = playback.selection;
   const step = steps[index];
   // Until the current step has started, it is also the next one.
-  const nextIndex = play.phase === 'ready' ? index : playback.chosen.find((one) => one > index);
+  const nextIndex = play.phase === 'ready' ? index : playback.selection.chosen.find((one) => one > index);
   const next = nextIndex === undefined ? undefined : steps[nextIndex];
-  const hasBegun = index !== playback.from || play.phase !== 'ready' || isOffScript(play);
+  const hasBegun = index !== playback.selection.from || play.phase !== 'ready' || isOffScript(play);
   useEffect(() => {
     notes.scrollTop = 0;
     fitNotes(notes);
@@ -50,7 +50,7 @@ export function DemoNotes({ lang, playback, notes }: Props) {
       >
         <PlayerBar
           {...{ lang, play, playback, controls }}
-          steps={shownSteps(steps, playback.chosen)}
+          steps={shownSteps(steps, playback.selection.chosen)}
           onUse={releaseFocus}
         >
           <DemoInputModeSwitch lang={lang} play={play} playback={playback} remember={saveTalkInputMode} />

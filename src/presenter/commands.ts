@@ -25,7 +25,7 @@ function next(show: SlideShow, demo: DemoPlayback | undefined): void {
 /** Goes back one step in the demo, or from its start to the previous slide. */
 function back(show: SlideShow, demo: DemoPlayback | undefined): void {
   const play = demo?.play.peek();
-  const isAtStart = play?.phase === 'ready' && [0, demo?.from].includes(play.stepIndex);
+  const isAtStart = play?.phase === 'ready' && [0, demo?.selection.from].includes(play.stepIndex);
   if (demo && !isAtStart) void demo.back();
   else show.backward();
 }

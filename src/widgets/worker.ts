@@ -4,7 +4,7 @@
  */
 import type { GradeRequest } from '../course/assignment/grade/material.ts';
 import { type CheckRequest, checkFiles } from '../course/maker/check-file.ts';
-import type { Cluster } from '../my-cluster/inventory.ts';
+import type { Cluster } from '../my-cluster/assumptions.ts';
 import { judgeLab, type LabRequest } from '../my-cluster/lab-check/judge.ts';
 import { simulateFailures } from '../my-cluster/report/simulate.ts';
 import { gradeHandIns } from './activities/results/grade-job.ts';

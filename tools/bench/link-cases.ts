@@ -3,7 +3,8 @@
 import { encodePlainRun, encodeRun, type UncheckedRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import type { Start } from '../../src/course/start/start.ts';
-import { defaultAssumptions, type Inventory } from '../../src/my-cluster/inventory.ts';
+import { defaultAssumptions } from '../../src/my-cluster/assumptions.ts';
+import type { Inventory } from '../../src/my-cluster/inventory.ts';
 import type { ClusterSpec } from '../../src/simulator/scenario.ts';
 import { LAB, labCluster, labNode } from '../../src/simulator/scenarios/lab-world.ts';
 import { presets } from '../../src/simulator/scenarios/presets.ts';

@@ -4,7 +4,8 @@
  */
 
 import type { Lang } from '../../i18n/language.ts';
-import type { Cluster, Guest } from '../../my-cluster/inventory.ts';
+import type { Cluster } from '../../my-cluster/assumptions.ts';
+import type { Guest } from '../../my-cluster/inventory.ts';
 import { runningGuests } from '../../my-cluster/report/running.ts';
 import type { Outcome, Row } from '../../my-cluster/report/types.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';

@@ -1,7 +1,7 @@
 /** Formats the failure report of `quorate inspect` as plain text, with the same sentences as the "My cluster" page. */
 
 import type { Lang } from '../../i18n/language.ts';
-import type { Cluster } from '../../my-cluster/inventory.ts';
+import type { Cluster } from '../../my-cluster/assumptions.ts';
 import type { Paste } from '../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
 import { poolText, rangeText } from '../../my-cluster/sentences/input-text.ts';

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../my-cluster/inventory.ts';
+import type { Cluster } from '../../my-cluster/assumptions.ts';
 import type { Row } from '../../my-cluster/report/types.ts';
 import type { ClusterTexts } from '../../my-cluster/sentences/texts.ts';
 

@@ -4,7 +4,8 @@
  * `observable-checks.ts` accounts for the difference.
  */
 import type { Start } from '../../course/start/start.ts';
-import { defaultAssumptions, type Guest, type Inventory, type Storage } from '../inventory.ts';
+import { defaultAssumptions } from '../assumptions.ts';
+import type { Guest, Inventory, Storage } from '../inventory.ts';
 import { twinStart } from '../twin/start.ts';
 
 /**

@@ -4,7 +4,8 @@
  * ignored.
  */
 import { DETECTION_MS, MIN_REPORTERS, REPORT_TIMEOUT_MS } from '../../simulator/ceph/failure-reports.ts';
-import type { Cluster, Inventory, Storage } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
+import type { Inventory, Storage } from '../inventory.ts';
 import {
   type CephPool,
   monitorsOf,

@@ -1,6 +1,7 @@
 /** Lookup tables about the cluster, shared by all rows of a report. */
 import type { CompiledRules } from '../../simulator/ha/rules/types.ts';
-import type { Cluster, Guest, Node, Storage } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead, type Topic } from '../topics.ts';
 import { compiledRules } from './placement.ts';
 import { runningGuests, storagesById } from './running.ts';

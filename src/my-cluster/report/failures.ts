@@ -2,7 +2,9 @@
  * Lists the single failures that the report simulates. The page imports this module, so it must not import simulator
  * code.
  */
-import type { Cluster, Inventory, Storage } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Inventory, Storage } from '../inventory.ts';
 import { physicalName, uniqueName } from '../resolve/names.ts';
 import { type Cable, cablesOf, labelOf, switchesOf } from '../twin/cabling.ts';
 import type { Failure } from './types.ts';

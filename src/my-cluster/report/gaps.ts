@@ -1,5 +1,7 @@
 /** Lists the gaps in a report: things that could change the verdict but could not be checked. */
-import type { Cluster, Guest, InputIssue, Inventory, Node } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, InputIssue, Inventory, Node } from '../inventory.ts';
 import { CLUSTER_TOPICS, type ClusterTopic, isRead, NODE_TOPICS, type NodeTopic } from '../topics.ts';
 import type { Doubt, Row } from './types.ts';
 

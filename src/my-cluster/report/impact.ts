@@ -1,6 +1,6 @@
 /** Computes each failure's impact on quorum, nodes, networks and storage. Equivalent failures are simulated once. */
 import type { Fault } from '../../simulator/hardware/types.ts';
-import type { Cluster } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
 import { type Cable, cablesOf } from '../twin/cabling.ts';
 import { networkFaults, nodeFaults } from '../twin/faults.ts';
 import { type FaultOutcome, type LeanCopy, leanCopy, simulateFaults } from '../twin/lean.ts';

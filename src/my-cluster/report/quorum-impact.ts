@@ -1,5 +1,7 @@
 /** Derives the real cluster's quorum from the simulated partitions and the pasted vote counts. */
-import type { Cluster, Inventory } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Inventory } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import type { FaultOutcome } from '../twin/lean.ts';
 import type { Impact } from './types.ts';

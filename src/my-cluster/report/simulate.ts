@@ -1,5 +1,5 @@
 /** Simulates each single failure of a pasted cluster, for the report's failure table. */
-import type { Cluster } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
 import { reportContextOf } from './context.ts';
 import { failuresOf } from './failures.ts';
 import { impactsOf } from './impact.ts';

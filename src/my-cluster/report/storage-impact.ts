@@ -1,5 +1,7 @@
 /** Computes the impact of a failure on Ceph, external storage and local storage other than ZFS. */
-import { type Cluster, hasOneServer, type Inventory, type Storage } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import { hasOneServer, type Inventory, type Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import type { Cable } from '../twin/cabling.ts';
 import { failedOsd } from '../twin/ceph-layout.ts';

@@ -1,5 +1,7 @@
 /** Finds risks in Ceph's health, daemons and pool settings for the cluster report. */
-import type { Ceph, Cluster } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Ceph } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
 import type { Finding } from './finding.ts';
 

@@ -1,5 +1,7 @@
 /** A finding is one observation about one guest, node or pool. All findings with the same code form a risk. */
-import type { Cluster, Guest, Storage } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, Storage } from '../inventory.ts';
 import type { RiskCode, Severity } from './codes.ts';
 
 export interface Finding {

@@ -1,5 +1,5 @@
 /** The cluster as it would be after a risk's fix. */
-import type { Cluster } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
 import { remedyOf } from './remedies/remedies.ts';
 import type { Risk } from './risks.ts';
 

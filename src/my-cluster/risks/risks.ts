@@ -1,5 +1,5 @@
 /** Derives the risks of a cluster from its present state and its failure table. */
-import type { Cluster } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
 import type { Row } from '../report/types.ts';
 import { RISK_KINDS, type RiskCode, SEVERITIES, type Severity } from './codes.ts';
 import { type Finding, indexCluster } from './finding.ts';

@@ -1,5 +1,5 @@
 /** Finds risks in the quorum votes and corosync links for the cluster report. */
-import type { Cluster } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
 import type { Row } from '../report/types.ts';
 import type { Finding } from './finding.ts';
 

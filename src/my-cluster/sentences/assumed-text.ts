@@ -1,6 +1,7 @@
 /** Everything that the report assumes, as sentences. */
 
-import type { Cluster, Guest, Node, Pool } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, Node, Pool } from '../inventory.ts';
 import { hasUnknownStorage, runningGuests } from '../report/running.ts';
 import { isRead } from '../topics.ts';
 import { withAssumedStorage } from '../twin/guests.ts';

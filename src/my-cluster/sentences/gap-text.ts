@@ -1,5 +1,7 @@
 /** Sentences that describe the parts of the cluster that were not checked. */
-import type { Cluster, Guest, InputIssue, Inventory } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, InputIssue, Inventory } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { Gap } from '../report/gaps.ts';
 import type { ClusterTopic, NodeTopic, Topic } from '../topics.ts';

@@ -1,7 +1,8 @@
 /** A risk in words: what is wrong, why it matters, and how to fix it. */
 
 import { durationText } from '../../i18n/duration.ts';
-import type { Cluster, Guest, Pool } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, Pool } from '../inventory.ts';
 import { RISK_KINDS } from '../risks/codes.ts';
 import { distinct } from '../risks/finding.ts';
 import { failedDisks, isLoneDisk, replacedDisks } from '../risks/pools.ts';

@@ -2,7 +2,9 @@
  * Assigns traffic to each node's cables, from its pasted network configuration or by assumption. The report page uses
  * this module, so it imports no simulator code.
  */
-import type { Cluster, Inventory, Node, Uplink } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Inventory, Node, Uplink } from '../inventory.ts';
 
 /** A port or a bond. */
 export interface Cable extends Pick<Uplink, 'name' | 'links' | 'bridges' | 'storages'> {

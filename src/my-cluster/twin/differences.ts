@@ -1,5 +1,7 @@
 /** Lists the ways in which the simulated copy of the user's cluster cannot reproduce a row of the failure report. */
-import type { Cluster, Guest } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Guest } from '../inventory.ts';
 import type { Outcome, Row } from '../report/types.ts';
 import { faultsOf } from './faults.ts';
 import { simulatedGuests, simulatedStorage } from './guests.ts';

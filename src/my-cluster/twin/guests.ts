@@ -1,5 +1,7 @@
 /** Selects which of the user's guests are simulated, and on which storage. */
-import type { Cluster, Guest, Inventory, Storage } from '../inventory.ts';
+
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, Inventory, Storage } from '../inventory.ts';
 import { uniqueName } from '../resolve/names.ts';
 import { withNeededPools } from '../resolve/pools.ts';
 import { DEFAULT_SCHEDULE } from '../resolve/replicas.ts';

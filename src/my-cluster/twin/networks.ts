@@ -3,7 +3,7 @@
  * simulator code.
  */
 import type { NetworkSpec } from '../../simulator/scenario.ts';
-import type { Cluster } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
 import { type Cable, cablesOf } from './cabling.ts';
 
 export interface TwinNetwork extends NetworkSpec {

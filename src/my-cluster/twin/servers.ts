@@ -1,6 +1,7 @@
 /** The storage servers of the simulated copy. Every kind of external storage is an NFS export there. */
 import type { ClusterSpec, HostSpec } from '../../simulator/scenario.ts';
-import type { Cluster, Inventory, Storage } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
+import type { Inventory, Storage } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';
 import { uniqueName } from '../resolve/names.ts';
 import { networksOf } from './networks.ts';

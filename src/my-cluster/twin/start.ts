@@ -5,7 +5,8 @@
 
 import type { GuestSpec, Start } from '../../course/start/start.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import type { Cluster, Guest, Inventory, Pool, Storage, Vdev } from '../inventory.ts';
+import type { Cluster } from '../assumptions.ts';
+import type { Guest, Inventory, Pool, Storage, Vdev } from '../inventory.ts';
 import { qdeviceName } from '../report/failures.ts';
 import { hasData, runningGuests } from '../report/running.ts';
 import { cephLines, cephPoolOf, withCeph } from './ceph.ts';

@@ -3,7 +3,7 @@ import { buildStart } from '../../../src/course/start/build.ts';
 import { startSchema } from '../../../src/course/start/schema.ts';
 import { createShellEngine, typeLine } from '../../../src/course/worlds/start.ts';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import type { Cluster } from '../../../src/my-cluster/inventory.ts';
+import type { Cluster } from '../../../src/my-cluster/assumptions.ts';
 import { type CephLoss, cephImpact } from '../../../src/my-cluster/report/ceph.ts';
 import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { failedOsd } from '../../../src/my-cluster/twin/ceph-layout.ts';

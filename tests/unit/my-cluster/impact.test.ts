@@ -1,16 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { poolStateOf } from '../../../src/course/exercise/facts/pools.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import {
-  type Assumptions,
-  type Cluster,
-  defaultAssumptions,
-  type Guest,
-  type Inventory,
-  type Node,
-  type Uplink,
-  type Vdev,
-} from '../../../src/my-cluster/inventory.ts';
+import type { Assumptions, Cluster } from '../../../src/my-cluster/assumptions.ts';
+import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
+import type { Guest, Inventory, Node, Uplink, Vdev } from '../../../src/my-cluster/inventory.ts';
 import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { impactsOf } from '../../../src/my-cluster/report/impact.ts';
 import { faultsOf } from '../../../src/my-cluster/twin/faults.ts';

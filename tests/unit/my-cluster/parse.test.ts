@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseStart } from '../../../src/course/start/schema.ts';
-import { defaultAssumptions, inventorySchema } from '../../../src/my-cluster/inventory.ts';
+import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
+import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
 import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
 import { faultsOf } from '../../../src/my-cluster/twin/faults.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Assumptions } from '../../../src/my-cluster/inventory.ts';
+import type { Assumptions } from '../../../src/my-cluster/assumptions.ts';
 import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
 import { longestGap } from '../../../src/my-cluster/report/schedule-gap.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';

@@ -4,13 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { anonymise } from '../../../src/my-cluster/anonymise.ts';
-import {
-  type Cluster,
-  defaultAssumptions,
-  type Guest,
-  type Inventory,
-  inventorySchema,
-} from '../../../src/my-cluster/inventory.ts';
+import type { Cluster } from '../../../src/my-cluster/assumptions.ts';
+import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
+import { type Guest, type Inventory, inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import type { DownReason, Failure, Impact, Outcome, Row } from '../../../src/my-cluster/report/types.ts';
 import { RISK_KINDS, type RiskCode } from '../../../src/my-cluster/risks/codes.ts';
 import { withFix } from '../../../src/my-cluster/risks/fixed.ts';

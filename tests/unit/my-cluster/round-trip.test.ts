@@ -5,7 +5,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import { defaultAssumptions } from '../../../src/my-cluster/inventory.ts';
+import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
 import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
 import { runningGuests } from '../../../src/my-cluster/report/running.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';

@@ -1,5 +1,6 @@
+import type { Assumptions, Cluster } from '../../../src/my-cluster/assumptions.ts';
+import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
 import { factsOf } from '../../../src/my-cluster/facts.ts';
-import { type Assumptions, type Cluster, defaultAssumptions } from '../../../src/my-cluster/inventory.ts';
 import { parsePaste } from '../../../src/my-cluster/parse/parse.ts';
 import { simulateFailures } from '../../../src/my-cluster/report/simulate.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';

@@ -2,7 +2,7 @@ import { runSync } from '../../../src/course/base/task.ts';
 import { answersOn } from '../../../src/course/exercise/facts/cluster.ts';
 import { replayRun } from '../../../src/course/run/replay.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import type { Cluster } from '../../../src/my-cluster/inventory.ts';
+import type { Cluster } from '../../../src/my-cluster/assumptions.ts';
 import { runningGuests } from '../../../src/my-cluster/report/running.ts';
 import type { Failure, Row } from '../../../src/my-cluster/report/types.ts';
 import { failureRun } from '../../../src/my-cluster/twin/failure-run.ts';

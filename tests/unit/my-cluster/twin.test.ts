@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
-import {
-  type Cluster,
-  defaultAssumptions,
-  type Guest,
-  type Inventory,
-} from '../../../src/my-cluster/inventory.ts';
+import type { Cluster } from '../../../src/my-cluster/assumptions.ts';
+import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
+import type { Guest, Inventory } from '../../../src/my-cluster/inventory.ts';
 import type { Row } from '../../../src/my-cluster/report/types.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from '../../../src/my-cluster/topics.ts';
 import { differencesOf } from '../../../src/my-cluster/twin/differences.ts';

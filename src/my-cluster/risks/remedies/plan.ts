@@ -2,7 +2,9 @@
  * Helpers for building a fix. Each fix defines its commands and their effect on the inventory together, so that the
  * two cannot drift apart.
  */
-import type { Assumptions, Cluster, Guest, Inventory, Node } from '../../inventory.ts';
+
+import type { Assumptions, Cluster } from '../../assumptions.ts';
+import type { Guest, Inventory, Node } from '../../inventory.ts';
 import { distinct, type Finding } from '../finding.ts';
 
 /** A condition that the admin must check or wait for before continuing. */

@@ -2,7 +2,7 @@
  * Maps each risk to its fix. Risks without an entry have only a description: they need hardware or a decision, or
  * would copy data that may not fit.
  */
-import type { Cluster } from '../../inventory.ts';
+import type { Cluster } from '../../assumptions.ts';
 import type { RiskCode } from '../codes.ts';
 import type { Risk } from '../risks.ts';
 import { addMonitors, raiseMinSize, startMonitors, startOsds } from './ceph.ts';

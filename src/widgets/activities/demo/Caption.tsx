@@ -16,7 +16,7 @@ interface Props extends PlayerProps {
 export function Caption({ lang, play, playback, steps, layout, children }: RenderableProps<Props>) {
   const text = demoTexts(lang);
   const shown = stepAt(steps, shownIndex(play));
-  const step = playback?.steps[shownIndex(play)];
+  const step = playback?.selection.steps[shownIndex(play)];
   const { id, title, task } = step ?? shown ?? {};
   const result = showsResult(play) ? step?.done : undefined;
   const notice = noticeOf(text, lang, play);

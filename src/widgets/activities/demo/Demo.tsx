@@ -61,7 +61,7 @@ function Demo(props: DemoProps) {
   const plan = props.plan ?? (onSlide ? planOnPage() : planOfVersion(version));
   const playback = useDemoPlayback(place, { ...props, onSlide, linked }, plan);
   const controls = usePlayback(playback);
-  const steps = shownSteps(outline, playback?.chosen ?? chosenIndexes(outline, plan?.steps));
+  const steps = shownSteps(outline, playback?.selection.chosen ?? chosenIndexes(outline, plan?.steps));
   const opening = openingOf(outline, linked) ?? { stepIndex: stepAt(steps, from)?.index ?? from };
   const play = playback?.play.value ?? { ...NOT_LOADED_STATUS, ...opening };
 
@@ -120,10 +120,10 @@ function Demo(props: DemoProps) {
     </>
   );
 
-  const step = playback?.steps[shownIndex(play)];
+  const step = playback?.selection.steps[shownIndex(play)];
   const panes = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
   const stepMs = playback?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
-  const firstStepMs = playback?.shown.memory.marks[playback.from]?.atMs ?? 0;
+  const firstStepMs = playback?.shown.memory.marks[playback.selection.from]?.atMs ?? 0;
   const adaptPicture = useCallback((view: ClusterView) => withoutPastDowntime(view, stepMs), [stepMs]);
   const isWatched = step && !hasCommands(step) && play.phase !== 'done';
   return (

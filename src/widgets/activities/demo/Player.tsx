@@ -16,9 +16,9 @@ import { demoTexts } from './texts.ts';
 function Aside(props: PlayerProps) {
   const { lang, play, playback, steps } = props;
   const text = demoTexts(lang);
-  const step = playback?.steps[shownIndex(play)];
+  const step = playback?.selection.steps[shownIndex(play)];
   if (!playback || !step) return <p>{text('loading')}</p>;
-  const titles = play.phase === 'done' ? [] : skippedTitles(playback.steps, steps, play.stepIndex);
+  const titles = play.phase === 'done' ? [] : skippedTitles(playback.selection.steps, steps, play.stepIndex);
   const skipped = titles.length > 0 ? <p>{text('skipped', { steps: titles.join(', ') })}</p> : null;
   if (isPlaying(props) || isLoading(play)) return skipped;
   if (play.state.kind === 'finished')
@@ -33,7 +33,7 @@ function Aside(props: PlayerProps) {
   );
   return (
     <>
-      {skipped && !isTakenOver && play.stepIndex !== playback.from ? (
+      {skipped && !isTakenOver && play.stepIndex !== playback.selection.from ? (
         skipped
       ) : (
         <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>

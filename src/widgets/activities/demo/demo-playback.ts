@@ -3,7 +3,6 @@
  * result does not depend on typing speed, pauses or jumps.
  */
 import { batch, effect, type Signal, signal } from '@preact/signals';
-import { chosenIndexes, stepsToPlay } from '../../../course/demo/plan.ts';
 import { type DemoPlayer, type PlayerSnapshot, POLL_MS } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
@@ -29,20 +28,16 @@ import { readingMs } from './reading-time.ts';
 import { adoptRun, createPlayer, isSameMark } from './scene-player.ts';
 import { DemoScreen } from './screen.ts';
 import { Seeker, type SeekProgress } from './seeker.ts';
+import { StepSelection } from './step-selection.ts';
 
 /** The maximum real time that playback makes up after the page was busy. */
 const BACKLOG_MAX_MS = 250;
 
 export class DemoPlayback {
   readonly play: Signal<PlaybackStatus> = signal(NOT_LOADED_STATUS);
-  steps: readonly Step[] = [];
-  /** Indexes of the steps that are shown. The others run instantly. */
-  chosen: readonly number[] = [];
-  /** The first step shown on this page. Earlier steps run instantly. */
-  from = 0;
+  readonly selection: StepSelection;
   readonly canClick: boolean;
   readonly screen: DemoScreen;
-  readonly #script: { readonly steps: readonly Step[]; readonly from: number };
   readonly #scene: ClusterScene;
   readonly #terminals: TerminalController;
   readonly #seeker: Seeker;
@@ -61,14 +56,13 @@ export class DemoPlayback {
     terminal: TerminalController,
     options: DemoPlaybackOptions,
   ) {
-    this.#script = { steps, from: options.from ?? 0 };
-    this.#choose(options.chosen);
+    this.selection = new StepSelection(steps, options);
     this.canClick = options.canClick ?? true;
     this.screen = new DemoScreen(scene, terminal, options);
     this.#scene = scene;
     this.#terminals = terminal;
     this.#seeker = new Seeker(scene, options.files);
-    this.#player = createPlayer(this.steps, this.#scene);
+    this.#player = createPlayer(this.selection.steps, this.#scene);
     this.#seen = scene.mark();
     terminal.onUserInput = () => {
       if (this.#phase === 'running' || this.#player.state.kind === 'playing') this.takeOver();
@@ -94,13 +88,13 @@ export class DemoPlayback {
   get linkFields(): Fields {
     const play = this.play.peek();
     const isTakenOver = play.state.kind === 'taken-over';
-    return encodePosition(this.steps, { ...play, isTakenOver, marks: this.#player.memory.marks });
+    return encodePosition(this.selection.steps, { ...play, isTakenOver, marks: this.#player.memory.marks });
   }
 
   /** Mirrors the playback of another window. */
   follow({ play, memory }: PlaybackSnapshot): void {
     this.#elsewhere = memory;
-    const isAtEnd = play.stepIndex >= this.steps.length;
+    const isAtEnd = play.stepIndex >= this.selection.steps.length;
     this.play.value = { ...NOT_LOADED_STATUS, phase: isAtEnd ? 'done' : 'ready', ...play };
     this.screen.choose(play.form ?? 'type');
   }
@@ -118,7 +112,7 @@ export class DemoPlayback {
     const memory = this.#elsewhere;
     const { state, stepIndex, phase, shellReason } = this.play.peek();
     this.#elsewhere = undefined;
-    if (!memory) return this.#scene.canUndo.peek() ? this.#publish() : this.jump(this.from);
+    if (!memory) return this.#scene.canUndo.peek() ? this.#publish() : this.jump(this.selection.from);
     // The other window reports a step before its first instruction.
     const isInStep = memory.isInStep || (phase === 'running' && state.kind === 'playing');
     this.#do(() => {
@@ -127,7 +121,8 @@ export class DemoPlayback {
       if (isInStep) this.#show('ready');
       else this.#phase = phase;
     });
-    if (!fitsChosenSteps({ state, stepIndex, phase }, this.chosen)) await this.jump(this.from);
+    if (!fitsChosenSteps({ state, stepIndex, phase }, this.selection.chosen))
+      await this.jump(this.selection.from);
     else if (state.kind === 'seeking') await this.jump(stepIndex, phase === 'done');
   }
 
@@ -138,13 +133,13 @@ export class DemoPlayback {
   async begin(fields?: Fields, form = this.screen.form, opening?: Fields): Promise<void> {
     this.screen.choose(form);
     if (this.screen.loading) {
-      this.#seeker.announce(openingOf(this.steps, opening)?.stepIndex ?? this.from);
+      this.#seeker.announce(openingOf(this.selection.steps, opening)?.stepIndex ?? this.selection.from);
       this.#publish();
       await this.screen.loading;
     }
-    this.#player = createPlayer(this.steps, this.#scene);
+    this.#player = createPlayer(this.selection.steps, this.#scene);
     if (!fields) return this.open(opening);
-    const { phase, isTakenOver, session } = adoptRun(this.#player, this.#scene, fields, this.from);
+    const { phase, isTakenOver, session } = adoptRun(this.#player, this.#scene, fields, this.selection.from);
     this.#do(() => {
       this.#seeker.cancel();
       this.#show(phase);
@@ -155,17 +150,17 @@ export class DemoPlayback {
 
   /** Seeks to the step named in the link fields, or to the first step. Used for links that contain no run. */
   open(fields?: Fields): Promise<void> {
-    const opening = openingOf(this.steps, fields);
+    const opening = openingOf(this.selection.steps, fields);
     if (fields?.form === 'click' || fields?.form === 'type') this.screen.choose(fields.form);
-    return this.seek(opening?.stepIndex ?? this.from, opening?.phase === 'done');
+    return this.seek(opening?.stepIndex ?? this.selection.from, opening?.phase === 'done');
   }
 
   /** Changes which steps are shown. A jump or a new run must follow. */
   chooseSteps(ids: DemoPlaybackOptions['chosen']): void {
     const { memory } = this.#player;
     this.#seeker.cancel();
-    this.#choose(ids);
-    this.#player = createPlayer(this.steps, this.#scene);
+    this.selection.choose(ids);
+    this.#player = createPlayer(this.selection.steps, this.#scene);
     this.#player.resume({ ...memory, state: { kind: 'taken-over' }, isInStep: false });
   }
 
@@ -224,8 +219,8 @@ export class DemoPlayback {
   /** Shows the result of the step before the one on the screen. */
   back(): Promise<void> {
     const index = shownIndex(this.play.peek());
-    const previous = this.chosen.findLast((one) => one < index);
-    const restarts = previous === undefined || (index === this.from && this.#phase !== 'ready');
+    const previous = this.selection.chosen.findLast((one) => one < index);
+    const restarts = previous === undefined || (index === this.selection.from && this.#phase !== 'ready');
     return restarts ? this.jump(index) : this.jump(previous + 1, true);
   }
 
@@ -240,8 +235,8 @@ export class DemoPlayback {
   /** Goes to the start of a step. `keepsResult` leaves the previous step on the screen. */
   async jump(index: number, keepsResult = false, discardsChanges = false): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
-    const target = keepsResult ? index : this.#chosenFrom(index);
-    const phase = keepsResult || target >= this.steps.length ? 'done' : 'ready';
+    const target = keepsResult ? index : this.selection.firstShownFrom(index);
+    const phase = keepsResult || target >= this.selection.steps.length ? 'done' : 'ready';
     const update = (work: () => SeekProgress): void =>
       this.#do(() => {
         const progress = work();
@@ -293,17 +288,7 @@ export class DemoPlayback {
   }
 
   get #isAtSkippedStep(): boolean {
-    return !this.chosen.includes(this.#player.stepIndex);
-  }
-
-  #choose(ids: DemoPlaybackOptions['chosen']): void {
-    this.chosen = chosenIndexes(this.#script.steps, ids);
-    this.steps = stepsToPlay(this.#script.steps, this.chosen);
-    this.from = this.#chosenFrom(this.#script.from);
-  }
-
-  #chosenFrom(index: number): number {
-    return this.chosen.find((one) => one >= index) ?? this.steps.length;
+    return !this.selection.chosen.includes(this.#player.stepIndex);
   }
 
   /** Whether the scene accepts inputs, which it does not while loading or after a crash. */
@@ -342,7 +327,10 @@ export class DemoPlayback {
 
   #show(phase: PlaybackStatus['phase']): void {
     this.#phase = phase;
-    this.screen.showStep(this.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })], phase);
+    this.screen.showStep(
+      this.selection.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })],
+      phase,
+    );
   }
 
   #do(act: () => void): void {
@@ -389,7 +377,7 @@ export class DemoPlayback {
     const instruction = this.#player.next();
     switch (instruction.kind) {
       case 'step-done':
-        this.#dueMs = readingMs(this.steps[this.#player.stepIndex - 1], 'done');
+        this.#dueMs = readingMs(this.selection.steps[this.#player.stepIndex - 1], 'done');
         // After the last step there is nothing to wait for.
         if (!this.#player.step) this.#player.next();
         this.#show('done');

@@ -38,7 +38,7 @@ export class PlaybackControls {
     else {
       this.isContinuous.value = true;
       this.request((demo) => {
-        if (demo.play.peek().state.kind === 'finished') void demo.seek(demo.from);
+        if (demo.play.peek().state.kind === 'finished') void demo.seek(demo.selection.from);
         else if (this.isContinuous.peek()) demo.start();
       });
     }
@@ -63,7 +63,7 @@ export class PlaybackControls {
     const demo = this.#playback;
     if (!demo) return;
     const index = shownIndex(demo.play.peek());
-    const isAtStart = index === demo.from;
+    const isAtStart = index === demo.selection.from;
     demo.chooseSteps(ids);
     this.seek(isAtStart ? 0 : index);
   }
@@ -84,6 +84,7 @@ export class PlaybackControls {
       play.state.kind === 'taken-over' && (this.#wasInterrupted || this.isContinuous.peek());
     if (!this.isContinuous.peek()) return;
     if (isOffScript(play) || play.state.kind === 'finished') this.isContinuous.value = false;
-    else if (play.state.kind === 'paused') demo.start(readingMs(demo.steps[shownIndex(play)], play.phase));
+    else if (play.state.kind === 'paused')
+      demo.start(readingMs(demo.selection.steps[shownIndex(play)], play.phase));
   }
 }

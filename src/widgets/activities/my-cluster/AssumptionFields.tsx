@@ -2,12 +2,8 @@
  * The form for the assumptions that "My cluster" makes about a pasted cluster. The Corosync links and the QDevice can
  * also override the pasted output, to try an improvement.
  */
-import {
-  ASSUMPTION_RANGES,
-  type Assumptions,
-  type Cluster,
-  STORAGE_GUESSES,
-} from '../../../my-cluster/inventory.ts';
+import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
+import { ASSUMPTION_RANGES, STORAGE_GUESSES } from '../../../my-cluster/assumptions.ts';
 import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';

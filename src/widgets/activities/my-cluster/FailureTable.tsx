@@ -1,7 +1,7 @@
 /** The table of failures and their effects, with equal rows merged. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { type Finding, type TableRow, tableOf } from '../../../my-cluster/sentences/report-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';

@@ -1,6 +1,6 @@
 /** Simulates the cluster with one fix applied, and compares the two reports. */
 import { useMemo } from 'preact/hooks';
-import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { type Change, changesOf, harmText, riskChangeText } from '../../../my-cluster/sentences/fix-text.ts';
 import { type Assessment, assess, type Finding } from '../../../my-cluster/sentences/report-text.ts';

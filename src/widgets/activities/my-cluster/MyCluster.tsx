@@ -4,7 +4,8 @@
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import { type Cluster, defaultAssumptions } from '../../../my-cluster/inventory.ts';
+import type { Cluster } from '../../../my-cluster/assumptions.ts';
+import { defaultAssumptions } from '../../../my-cluster/assumptions.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { importCluster } from '../../../my-cluster/resolve/resolve.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';

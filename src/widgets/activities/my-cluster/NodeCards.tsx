@@ -1,7 +1,8 @@
 /** The nodes with their guests and pools, and the links that open a pool in the vdev tools. */
 
 import type { Lang } from '../../../i18n/language.ts';
-import type { Cluster, Guest, Pool } from '../../../my-cluster/inventory.ts';
+import type { Cluster } from '../../../my-cluster/assumptions.ts';
+import type { Guest, Pool } from '../../../my-cluster/inventory.ts';
 import { poolText } from '../../../my-cluster/sentences/input-text.ts';
 import { guestLabel, guestSummary } from '../../../my-cluster/sentences/names.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';

@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import type { Assumptions, Cluster } from '../../../my-cluster/inventory.ts';
+import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
 import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';

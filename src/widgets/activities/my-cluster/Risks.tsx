@@ -2,7 +2,7 @@
 import { Fragment } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { withFix } from '../../../my-cluster/risks/fixed.ts';
 import { type Assessment, commandBlocks, type Finding } from '../../../my-cluster/sentences/report-text.ts';

@@ -4,7 +4,7 @@
  */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import type { Cluster } from '../../../my-cluster/inventory.ts';
+import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { guestLabel, nameList } from '../../../my-cluster/sentences/names.ts';
 import { rowText } from '../../../my-cluster/sentences/row-text.ts';

@@ -69,14 +69,17 @@ describe.each(['type', 'click'] as const)('seeking gives the same World as playi
     async (version) => {
       const { playback, scene, state, playStep, takeOver } = await setUp(form, fromBuild, version);
       const apply = vi.spyOn(scene, 'apply');
-      for (const index of playback.chosen) {
+      for (const index of playback.selection.chosen) {
         await playback.seek(index);
         expect(state(), steps[index].id).toBe(states[index]);
       }
       expect(apply).not.toHaveBeenCalled();
       await playback.seek(steps.length);
-      expect([state(), playback.play.value.state.kind]).toEqual([states[playback.steps.length], 'finished']);
-      for (const index of playback.chosen.toReversed()) {
+      expect([state(), playback.play.value.state.kind]).toEqual([
+        states[playback.selection.steps.length],
+        'finished',
+      ]);
+      for (const index of playback.selection.chosen.toReversed()) {
         await takeOver();
         await playback.seek(index);
         expect(state(), steps[index].id).toBe(states[index]);
