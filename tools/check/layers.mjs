@@ -148,7 +148,8 @@ export default {
     {
       name: 'deprecated-alias',
       comment: 'Import the replacement that the first comment of the alias names.',
-      severity: 'error',
+      // Code that follows a released manual must keep passing the check.
+      severity: 'warn',
       from: { pathNot: typeScriptExercises },
       to: { path: aliasesIn(project) },
     },

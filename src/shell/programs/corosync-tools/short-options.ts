@@ -64,3 +64,9 @@ export function isGiven<K extends string>(uses: readonly OptionUse<K>[], key: K)
 export function lastValue<K extends string>(uses: readonly OptionUse<K>[], key: K): string | undefined {
   return uses.findLast((use) => use.key === key)?.value;
 }
+
+/**
+ * @deprecated Use `parseShortOptions`.
+ * @public
+ */
+export { parseShortOptions as shortOptions };

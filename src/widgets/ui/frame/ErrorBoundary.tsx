@@ -48,3 +48,9 @@ export function withErrorBoundary<Props extends { lang: Lang }>(
     </ErrorBoundary>
   );
 }
+
+/**
+ * @deprecated Use `withErrorBoundary`.
+ * @public
+ */
+export { withErrorBoundary as guarded };
