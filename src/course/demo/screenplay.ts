@@ -1,4 +1,2 @@
-/** Keeps this import path working for labs written in TypeScript. */
-
 /** @deprecated Write an `exercise.yaml`; see `docs/authoring/labs.md`. */
 export type * from '../../compat/labs/screenplay.ts';

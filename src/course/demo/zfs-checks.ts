@@ -1,4 +1,2 @@
-/** Keeps this import path working for labs written in TypeScript. */
-
 /** @deprecated Use a named check, or the facts in `src/authoring.ts`. */
 export * from '../exercise/facts/pools.ts';

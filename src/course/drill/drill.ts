@@ -1,4 +1,2 @@
-/** Keeps this import path working for tickets written in TypeScript. */
-
 /** @deprecated Write an `exercise.yaml`; see `docs/authoring/drills.md`. */
 export type { Drill, Evidence, Finding, Layout, NodeRole, Ticket } from '../../compat/drill/types.ts';
