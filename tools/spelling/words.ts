@@ -17,6 +17,6 @@ export function outOfOrder(text: string): readonly string[] {
 export function wordListProblems(lang: Lang): readonly string[] {
   const path = wordListPath(lang);
   return outOfOrder(readFileSync(path, 'utf8')).map(
-    (word) => `${path}: „${word}“ stands too late or twice; LC_ALL=C sort -u -o ${path} ${path} mends it`,
+    (word) => `${path}: '${word}' is out of order or listed twice; run LC_ALL=C sort -u -o ${path} ${path}`,
   );
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { expectedReadErrors, readErrorProbability, TERABYTE } from '../../../src/availability/read-errors.ts';
 
 describe('read errors', () => {
-  it('are one on average for 12.5 TB at 10^-14', () => {
+  it('occur once per 12.5 TB on average at a bit error rate of 10^-14', () => {
     expect(expectedReadErrors(12.5 * TERABYTE, 1e-14)).toBeCloseTo(1, 12);
     expect(readErrorProbability(12.5 * TERABYTE, 1e-14)).toBeCloseTo(1 - 1 / Math.E, 12);
   });
@@ -13,7 +13,7 @@ describe('read errors', () => {
     expect(readErrorProbability(1_000, 1e-7)).toBeCloseTo(1 - (1 - 1e-7) ** 8_000, 9);
   });
 
-  it('have a probability that grows with the amount read and stays below 1 and below their expected number', () => {
+  it('have a probability that grows with the amount read and stays below both 1 and the expected number of errors', () => {
     const amount = fc.double({ min: 0.01, max: 200, noNaN: true });
     fc.assert(
       fc.property(amount, amount, (one, two) => {

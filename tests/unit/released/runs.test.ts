@@ -55,23 +55,26 @@ test.each(RUNS)('$name replays in full', { timeout: 30_000 }, async (sample) => 
   if (broken) expect(brokenParts(world).sort()).toEqual(broken.toSorted());
 });
 
-test.each(LINKS.filter(({ asks }) => asks))('$name leads to the same cluster', async (sample) => {
-  const { scene } = await openRun(fieldsOf(sample).run ?? '');
-  const from = scene.world?.output.length;
-  for (const [host, text] of Object.entries(sample.asks ?? {})) {
-    scene.apply({ kind: 'shell.open', session: 'check', host });
-    scene.apply({ kind: 'shell.line', session: 'check', text });
-    scene.apply({ kind: 'advance', ms: 5000 });
-  }
-  const shown = scene.world?.output
-    .slice(from)
-    .map(({ text }) => text)
-    .join('');
-  for (const text of sample.expected.kept.says ?? []) expect(shown?.replace(/ +/g, ' ')).toContain(text);
-});
+test.each(LINKS.filter(({ asks }) => asks))(
+  '$name leads to the same cluster as in its release',
+  async (sample) => {
+    const { scene } = await openRun(fieldsOf(sample).run ?? '');
+    const from = scene.world?.output.length;
+    for (const [host, text] of Object.entries(sample.asks ?? {})) {
+      scene.apply({ kind: 'shell.open', session: 'check', host });
+      scene.apply({ kind: 'shell.line', session: 'check', text });
+      scene.apply({ kind: 'advance', ms: 5000 });
+    }
+    const shown = scene.world?.output
+      .slice(from)
+      .map(({ text }) => text)
+      .join('');
+    for (const text of sample.expected.kept.says ?? []) expect(shown?.replace(/ +/g, ' ')).toContain(text);
+  },
+);
 
 test.each(LINKS.filter((sample) => linkKind(sample) === 'drill'))(
-  '$name is the same incident',
+  '$name opens the same incident as in its release',
   async (sample) => {
     const { hosts, says = [], matches = [] } = sample.expected.kept;
     const tickets = await loadTickets('en');
