@@ -37,5 +37,6 @@ async function runJob(job: AnyRequest): Promise<void> {
   send({ isDone: true });
 }
 
-// The page receives an event for an uncaught error, but not for a rejected promise.
+// Use `reportError`, because the page receives an event for a worker's uncaught error, but not for a rejected
+// promise.
 addEventListener('message', ({ data }: MessageEvent<AnyRequest>) => runJob(data).catch(reportError));

@@ -1,3 +1,4 @@
+/** Chromium launcher, viewport and CPU throttling shared by the browser benchmarks. */
 import { type Browser, chromium } from '@playwright/test';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
 

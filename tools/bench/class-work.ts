@@ -84,7 +84,10 @@ async function exerciseOf(task: TaskMaterial): Promise<Exercise> {
   return incidentOf(ticket, task.cause, task.seed).exercise;
 }
 
-/** Simulates a learner, who runs status commands and pauses before each step, more so in a drill. */
+/**
+ * Simulates one learner's work on an exercise. Before each step, the learner runs status commands with pauses between
+ * them: a few in a lab, many in a troubleshooting drill.
+ */
 async function workOn({ id, kind, start, steps }: Exercise, learner: number): Promise<TaskWork> {
   if (!start) throw new RangeError(`'${id}' has no cluster.`);
   const run = await loadSimulation(start, loadSetup);

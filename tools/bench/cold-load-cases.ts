@@ -15,7 +15,7 @@ export interface ColdLoadCase {
   /** The equivalent page in the comparison build (`--beside`), if that is too old to have `path`. */
   readonly olderPath?: string;
   readonly name: string;
-  /** The moves begin once all of these elements exist. */
+  /** Selectors of the elements that must all exist before the actions in `moves` begin. */
   readonly awaits?: readonly string[];
   readonly moves: readonly Move[];
   /** The load ends when this element contains this text. */
@@ -80,7 +80,10 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
   demoAtFailover('/demo/#live-demo?live-demo=step:arm'),
 ];
 
-/** Runs in the page: makes each move as soon as its element is hydrated, and logs when the answer has been painted. */
+/**
+ * Runs in the page: performs each action as soon as its element is hydrated, and logs the time at which the expected
+ * text has been painted.
+ */
 export function playCase({ awaits = [], moves, answer }: ColdLoadCase): void {
   const open = [...moves];
   const make = (element: HTMLElement, { value, pressesEnter }: Move): void => {

@@ -1,6 +1,6 @@
 /**
- * Measures the deck's download size before the first slide, and the lag between the speaker's and the audience's
- * window.
+ * Measures the slide deck's download size before the first slide, and the lag between the speaker's and the
+ * audience's window.
  */
 import { type Browser, type BrowserContext, chromium, type Page, type Response } from '@playwright/test';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';

@@ -1,4 +1,6 @@
-/** The JavaScript heap after the whole live demo has been played in the workbench. */
+/**
+ * Plays the whole live demo in a browser, and measures the JavaScript heap at its peak and after garbage collection.
+ */
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
 

@@ -5,7 +5,10 @@ import { quantile } from './measure.ts';
 
 /** The pause between seeks, which lets the cluster picture and the timeline finish rendering. */
 const PAUSE_MS = 500;
-/** After this many seeks, a pause lets the programs and the full terminal start to load. The next seeks compete with that. */
+/**
+ * The number of seeks before one longer pause, in which the page starts loading the shell's programs and the full
+ * terminal. The following seeks compete with that loading.
+ */
 const EARLY_SEEKS = 6;
 const LOADING_PAUSE_MS = 1100;
 
@@ -13,7 +16,7 @@ interface SeekTimes {
   readonly seeks: number;
   readonly medianMs: number;
   readonly maxMs: number;
-  /** The main thread's CPU time, which is the figure to read on a busy machine. */
+  /** The highest main-thread CPU time of any seek. On a busy machine it is more reliable than the elapsed times. */
   readonly maxCpuMs: number;
   readonly slowest: string | undefined;
 }
@@ -38,7 +41,10 @@ function timeNextSeek(step: string): { readonly ms: Promise<number> } {
   return { ms: measure() };
 }
 
-/** Seeks to every step once, alternating between the two ends of the bar. No step is in a cache, except the first. */
+/**
+ * Seeks to every step once, alternating between the two ends of the bar. Only the first step is cached. `form`
+ * selects whether the demo types commands (`type`) or uses the web interface (`click`).
+ */
 async function measureForm(browser: Browser, base: string, form: string): Promise<SeekTimes> {
   const page = await browser.newPage(LAPTOP);
   await page.goto(`${base}/en/demo/#live-demo?live-demo=step:look-around,version:whole,form:${form}`);

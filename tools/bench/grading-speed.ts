@@ -1,4 +1,7 @@
-/** Time and memory that the results page needs to grade a class, from choosing the files to the complete table. */
+/**
+ * Measures the time and memory that the trainer's results page needs to grade a class, from choosing the files until
+ * the table is complete.
+ */
 import { execFileSync } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -94,7 +97,8 @@ export async function measureGrading(base: string, only?: string) {
     oneClass,
   };
   if (only === 'one-class') return figures;
-  // The grader does not cache journals, so the same work under ten names costs as much as ten classes.
+  // The grader replays every journal (a learner's recorded inputs) without caching, so the same work under ten names
+  // costs as much as ten classes.
   const classes = Array.from({ length: 10 }, (_, index) =>
     handIns.map((handIn) => ({ ...handIn, name: `${handIn.name} of class ${index + 1}` })),
   );

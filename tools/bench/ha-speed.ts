@@ -1,4 +1,7 @@
-/** Benchmarks HA in Node.js: the manager's recorded cases, failovers, and whole clusters with guests. */
+/**
+ * Benchmarks the simulated HA stack in Node.js: replaying recorded test cases of the HA manager, failovers, and whole
+ * clusters with guests.
+ */
 import { clusterSubsystems, type World } from '../../src/simulator/cluster.ts';
 import { type FailoverRun, measureFailover, type Victim } from '../../src/simulator/experiments/failover.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';
@@ -29,9 +32,12 @@ interface Spread {
 }
 
 export interface HaSpeed {
-  /** Recorded cases of the manager per second of CPU time. */
+  /** The number of recorded HA manager test cases replayed per second of CPU time. */
   readonly casesPerSecond: number;
-  /** One guest's failover in a three-node cluster, in simulated milliseconds from its node's power loss. */
+  /**
+   * One guest's failover time in a three-node cluster, in simulated milliseconds from its node's power loss until it
+   * starts and until it responds. Keyed by whether that node was the HA master.
+   */
   readonly failoverMs: Readonly<Record<Victim, Record<'startedMs' | 'answeredMs', Spread>>>;
   /** By node count: CPU seconds for one fault-free hour with guests on every node, and for the boot before it. */
   readonly clusters: Readonly<Record<number, { guests: number; hourSeconds: number; bootSeconds: number }>>;

@@ -1,6 +1,6 @@
 /**
- * Benchmarks "My cluster": the time to parse large pasted outputs, and the time and memory of a whole `inspect`
- * process.
+ * Benchmarks "My cluster", the tool that analyses command output pasted from a real cluster: the time to parse large
+ * inputs, and the time and memory of its command-line version, `inspect`.
  */
 import { spawnSync } from 'node:child_process';
 import manifest from '../../package.json' with { type: 'json' };
@@ -12,8 +12,8 @@ import { measureCpuMs, quantile } from './measure.ts';
 const NODES = ['pve1', 'pve2', 'pve3'];
 const GUESTS = 30;
 /**
- * A module preloaded into the `inspect` process. It reports resource usage at exit and when the verdict on the
- * present state is printed, which is the first line after an empty one.
+ * A module preloaded into the `inspect` process. It records resource usage at exit, and when the verdict on the
+ * cluster's current state is printed (the first line that follows an empty line).
  */
 const PRINT_USAGE = `data:text/javascript,${encodeURIComponent(`
   const { log } = console;
@@ -61,7 +61,10 @@ function threeNodes(): string {
   return [...nodes, ...guests.flat()].join('\n');
 }
 
-/** CPU time and peak resident memory, including Node itself and the loading of the sources. */
+/**
+ * Runs `inspect` on `input` and returns its CPU time and peak resident memory, including Node itself and the loading
+ * of the sources.
+ */
 function measureReport(input: string) {
   const { status, stderr } = spawnSync(
     process.execPath,

@@ -85,7 +85,9 @@ async function interactWithSandbox(page: Page): Promise<void> {
   await clickOn(page, page.locator('[aria-label="Cut power: PMX1"], [aria-label="Turn on: PMX1"]'));
 }
 
-/** Calls `use` repeatedly on a throttled CPU and returns the latencies. Each call makes `perRound` interactions. */
+/**
+ * Calls `playRound` repeatedly on a throttled CPU and returns the latencies. Each call makes `perRound` interactions.
+ */
 export async function timeRounds(
   page: Page,
   perRound: number,

@@ -1,6 +1,6 @@
 /**
- * Generates the pasted input of "My cluster" for the largest supported cluster: two links, ZFS, and replication and
- * HA for every guest.
+ * Generates benchmark input for the "My cluster" analysis tool: the command output of the largest supported cluster,
+ * with two Corosync links, ZFS, and replication and HA for every guest.
  */
 import { LIMITS } from '../../src/my-cluster/limits.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Measures how quickly the shell refuses commands that exceed its limits, and how cost grows with files and journal
- * entries.
+ * Measures how quickly the simulated shell refuses commands that exceed its limits, and how time and memory grow with
+ * the number of files and of journal entries (recorded inputs).
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';

@@ -1,4 +1,4 @@
-/** Share links whose content reaches or exceeds each size limit, as input for `link-speed.ts`. */
+/** Test cases for `link-speed.ts`: share links whose content reaches or exceeds each size limit. */
 
 import { encodePlainRun, encodeRun, type UncheckedRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
@@ -19,6 +19,7 @@ export interface LinkCase {
   readonly stored?: Readonly<Record<string, string>>;
 }
 
+/** A simulator run encoded in version 1 of the link format. */
 const FORMAT_1_RUN =
   'wInVQ89baRQTRd328rBOSj_6kZ6QJZGOqeaBfRgOqOflfklmhB5xU9596p5CIW31MxzWF9em_YUda-JRtXrXAGRrHyeqwYLoW_WGx31S6tY_Orix2UfF6HkW2aDL4YCSNVHC';
 const HOUR_MS = 3_600_000;
@@ -33,7 +34,7 @@ const link = (page: string, widget: string, fields: Fields) => ({
 const embed = (widget: string, fields: Fields) => link(`embed/${widget}`, widget, fields);
 const sandbox = (run: UncheckedRun) => link('sandbox', 'sandbox', { run: encodeRun(run) });
 
-/** Builds a run that enters one line per second on the first node. */
+/** Builds a recorded simulator run that enters one shell command per second on the first node. */
 function runOf(scenario: Start, lines: readonly string[], endMs = lines.length * 1000): UncheckedRun {
   const login = { kind: 'shell.open', session: 'PMX1', host: 'PMX1' };
   const inputs = [login, ...lines.map((text) => ({ kind: 'shell.line', session: 'PMX1', text }))];

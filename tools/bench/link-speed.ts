@@ -31,7 +31,10 @@ function longestTask(events: readonly TraceEvent[]) {
   return { taskMs: longest('dur'), taskCpuMs: longest('tdur') };
 }
 
-/** Waits until the page has been without a Cancel button for a while. Presses the button if the work goes on too long. */
+/**
+ * Waits until the page has finished loading the link, which is when its Cancel button stays away. Presses that button
+ * after `cancelAfterMs`, and returns whether it did.
+ */
 async function finishOrCancel(page: Page, cancelAfterMs: number): Promise<boolean> {
   const cancel = page.getByRole('button', { name: 'Cancel', exact: true }).first();
   const started = Date.now();

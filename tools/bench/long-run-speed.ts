@@ -1,6 +1,6 @@
 /**
- * Measures the CPU time of one more command in the sandbox after a short and after a long run, including drawing and
- * saving.
+ * Measures whether the sandbox slows down with use: the CPU time of one command, including rendering and saving,
+ * after 150 and after 1,500 earlier inputs.
  */
 import type { Browser } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
@@ -27,6 +27,7 @@ function inputAt(index: number): Input {
   return { kind: 'shell.line', session: 'PMX1', text: COMMANDS[index % COMMANDS.length] ?? '' };
 }
 
+/** Builds a serialised learner record that contains a saved sandbox run with this number of inputs. */
 function recordAfter(inputs: number): string {
   const entries = Array.from({ length: inputs }, (_, index) => ({
     atMs: index * INPUT_EVERY_MS,

@@ -15,7 +15,7 @@ export function measureCpuMs(action: () => void): number {
   return (user + system) / 1000;
 }
 
-/** Returns the quantile at `share` (0 to 1), without interpolation. */
+/** Returns the quantile at `fraction` (0 to 1), without interpolation. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;

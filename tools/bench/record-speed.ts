@@ -1,6 +1,6 @@
 /**
- * Measures how long saving blocks the page when the learner record holds a completed course, and how large that
- * record is.
+ * Measures how long saving blocks the page when the learner record (the progress kept in localStorage) holds a
+ * completed course, and how large that record is.
  */
 
 import { withGrade } from '../../src/course/cards/schedule.ts';
@@ -26,7 +26,10 @@ const CARDS = 500;
 const DRILLS = 30;
 const EXAMS = 10;
 
-/** The uncompressed run of a lab's solution, and how long it takes to write it as a lab's autosave does. */
+/**
+ * Plays a lab's solution and encodes the run without compression, as autosave does. Returns the encoded run and the
+ * encoding time.
+ */
 async function solve(lab: Exercise, scenario: Start): Promise<{ run: string; encodeMs: number }> {
   const simulation = await loadSimulation(scenario, loadSetup);
   for (const step of lab.steps) playStep(step, simulation);
@@ -70,7 +73,7 @@ function completedRecord(runs: readonly string[]): string {
   return formatRecord(record);
 }
 
-/** Times "Mark as read", which reads, changes and writes the record and redraws the marks. */
+/** Times the "Mark as read" button, which reads, changes and writes the record and redraws the progress marks. */
 export async function measureRecord(origin: string) {
   const labs = await Promise.all(labIds.map((id) => loadExercise(id)));
   const solved = await Promise.all(labs.flatMap((lab) => (lab.start ? solve(lab, lab.start) : [])));

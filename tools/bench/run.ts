@@ -1,4 +1,8 @@
-/** `npm run bench -- [part …] [--dist DIR] [--beside DIR] [--only TEXT]` prints measurements as JSON. See docs/code/performance.md. */
+/**
+ * `npm run bench -- [part …] [--dist DIR] [--beside DIR] [--only TEXT]` runs the named benchmarks, or all, and prints
+ * the results as JSON. `--dist` uses an existing build, `--beside` compares it with another build, and `--only`
+ * selects cases by name. See docs/code/performance.md.
+ */
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
@@ -90,7 +94,7 @@ const { values, positionals } = parseArgs({
 });
 const results: Record<string, unknown> = { goals: GOALS };
 
-/** Builds the site on first use, unless `--dist` names a build. */
+/** Serves the site and returns its URL. Builds it on first use, unless `--dist` names a build. */
 function site(): Promise<string> {
   if (values.dist === undefined) results.buildSeconds ??= buildSeconds();
   return serve(values.dist ?? 'dist');

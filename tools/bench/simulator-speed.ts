@@ -46,7 +46,7 @@ function lineTimes(): number[] {
   );
 }
 
-/** Five nodes, one hour: each minute a node goes off, half a minute later it is on again. */
+/** Simulates five nodes for one hour. Every minute, one node is powered off for 30 seconds. */
 function faultyHour(): void {
   const simulation = startSimulation({
     name: 'bench-five',
@@ -99,7 +99,10 @@ const PROGRAMS: readonly Readonly<Record<string, string>>[] = [
   { PMX1: 'watch -n1 pvecm status', PMX2: 'ping PMX1', zeuge: 'journalctl -f' },
 ];
 
-/** An hour in which the programs run and the QDevice's host goes off or on every third minute. */
+/**
+ * Simulates an hour in which the programs run. The QDevice's host (`zeuge`) is powered off or on every third minute,
+ * unless it runs one of them.
+ */
 function hourOf(programs: Readonly<Record<string, string>>): Simulation<ShellWorld> {
   const simulation = startWithShell('pair-qdevice');
   for (const [host, lines] of Object.entries(programs)) {

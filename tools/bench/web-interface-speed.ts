@@ -1,4 +1,7 @@
-/** Measures the web interface's download size, and its click latency while the sandbox's clock runs. */
+/**
+ * Measures the download size of the simulated Proxmox VE web interface, and its click latency while the sandbox's
+ * clock runs.
+ */
 import type { Page, Response } from '@playwright/test';
 import { openBarePage } from './bare-page.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
@@ -39,8 +42,9 @@ async function openInterface(page: Page): Promise<void> {
 }
 
 /**
- * The gzipped bytes that the first node's tab downloads in the German sandbox. The interface shares parts of the
- * simulator with the terminal's programs: `hasPrograms` loads those first, as a lab does while it is idle.
+ * Returns the gzipped bytes that opening the first node's web interface downloads in the German sandbox. The
+ * interface shares code with the terminal's programs. With `preloadsPrograms`, those are loaded first, as in an idle
+ * lab, so the shared code is not counted.
  */
 export async function weighWebInterface(page: Page, base: string, hasPrograms: boolean): Promise<number> {
   await openSandbox(page, `${base}/sandbox/`);
@@ -72,6 +76,7 @@ async function timeClicks(page: Page, base: string, guests: number) {
   return { guests, ...(await timeRounds(page, CLICKS.length, clickThroughInterface)) };
 }
 
+/** Times clicks on a minimal page, as the baseline for the web interface. */
 async function timeBarePage(page: Page): Promise<InteractionSpeed> {
   await openBarePage(page);
   return timeRounds(page, CLICKS.length, async () => {

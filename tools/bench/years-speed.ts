@@ -1,11 +1,14 @@
-/** Measures how long the worker of lesson 3.2 takes to simulate a thousand years of the dual node. */
+/** Measures how long the availability simulation of lesson 3.2 takes for a thousand years of the two-node cluster. */
 import { simulateYears } from '../../src/course/worlds/years.ts';
 import { requestOf, yearsCodec } from '../../src/widgets/explorables/availability/thousand-years/settings.ts';
 import { measureCpuMs } from './measure.ts';
 
 export interface YearsSpeed {
   readonly years: number;
-  /** The CPU time in seconds, which is representative because the worker has a core of its own. */
+  /**
+   * The CPU time in seconds. It is representative because the lesson runs the simulation in a Web Worker, on a
+   * separate core.
+   */
   readonly dualNodeSeconds: number;
 }
 

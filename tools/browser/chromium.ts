@@ -4,7 +4,7 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import path from 'node:path';
 import { chromium } from '@playwright/test';
 
-/** Executable names. The headless shell comes first, because it needs a quarter less time for the same pages. */
+/** Executable names. The headless shell comes first, because it takes 25% less time for the same pages. */
 const NAMES = [
   'chromium-headless-shell',
   'chromium',

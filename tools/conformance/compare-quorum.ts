@@ -1,4 +1,6 @@
-/** Compares a step of a quorum recording with the simulator's output. */
+/**
+ * Compares a step of a quorum recording (output captured from real corosync and pmxcfs) with the simulator's output.
+ */
 import { RelativeCounters } from './counters.ts';
 import { normaliseOutput } from './normalise-quorum.ts';
 import type { ObservedNode } from './recording.ts';
@@ -19,8 +21,8 @@ interface CommandOutput {
 }
 
 /**
- * Matches the measured duration of a blocked write. The recorded and the simulated value must both be within the
- * range for token loss.
+ * Matches the measured duration of a blocked write. The recorded and the simulated value must both be within the time
+ * that corosync needs to recover from a lost token.
  */
 const HUNG_SECONDS = /^(\d+\.\d\d) s$/m;
 

@@ -1,4 +1,7 @@
-/** Compares the recorded and simulated times of memberships and quorum changes. */
+/**
+ * Compares when real and simulated corosync formed new memberships and lost or gained quorum after an event, such as
+ * a cut link. The permitted times come from `tests/recordings/quorum/README.md`.
+ */
 import type { Comparison } from './compare-quorum.ts';
 import type { EventTimes } from './event-times.ts';
 import {
@@ -13,8 +16,8 @@ import {
 } from './timing.ts';
 
 /**
- * The cause of a membership: the event itself, or a repeat after an unstable membership. Undefined if no rule
- * explains it.
+ * Why a membership formed: in response to the event (`event`), or because the previous membership was unstable
+ * (`repeat`). Undefined if its time fits neither.
  */
 type Cause = 'event' | 'repeat' | undefined;
 

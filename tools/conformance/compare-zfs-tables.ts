@@ -1,6 +1,7 @@
 /**
- * Replays the two CSV tables of the ZFS recordings: each row describes a pool whose figures are recomputed and
- * compared. Columns that depend on what a running pool writes over time are listed in `exclusions.ts`.
+ * Checks the simulator's space calculations against two CSV tables measured on real ZFS pools. Each row describes a
+ * pool, whose figures are recomputed and compared. `exclusions.ts` lists the columns that are skipped, such as those
+ * that change while a pool runs.
  */
 
 import { occupiedSpace } from '../../src/simulator/zfs/space/occupied.ts';
@@ -13,11 +14,11 @@ import type { ScenarioResult, StepResult } from './result.ts';
 import { unreplayedTable } from './unreplayed.ts';
 import { parseBytes, parseLayout } from './zfs-layout.ts';
 
-/** Share by which the space that written data occupies may differ. */
+/** The relative tolerance for the disk space used by written data. */
 const OCCUPIED_TOLERANCE = 0.01;
 /**
- * The tolerance for `avail`, which pool metadata changes from run to run. The value comes from the recordings'
- * README.
+ * The tolerance for available space, which varies between runs with the amount of pool metadata. The value comes from
+ * `tests/recordings/zfs/README.md`.
  */
 const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
 
@@ -41,8 +42,8 @@ interface Replay {
 }
 
 /**
- * Builds a row's vdevs. Every member of a vdev counts with the size of the smallest, and each disk of a stripe is a
- * vdev of its own.
+ * Builds a row's vdevs. The smallest disk in a vdev determines the usable size of all its members. In a stripe, each
+ * disk is a separate vdev.
  */
 function vdevsOf(row: Row, layout: Layout): TopLevelVdev[] {
   const sectorBytes = 2 ** row.number('ashift');
@@ -73,7 +74,7 @@ function capacityChecks(row: Row, layout: Layout): Check[] {
   ];
 }
 
-/** A check with the tolerance for space that written data occupies. */
+/** Creates a check that allows a relative difference of `OCCUPIED_TOLERANCE`. */
 function approximateCheck(what: string, recorded: number, shown: number): Check {
   return { what, recorded, shown, tolerance: recorded * OCCUPIED_TOLERANCE };
 }

@@ -1,7 +1,7 @@
 /**
- * Normalises the version counters of pmxcfs. Each process counts changes since its start, and the initial count
- * depends on which node was a few milliseconds faster. Counters are therefore compared relative to the first value
- * that the same process showed.
+ * Normalises the version counters of pmxcfs, so that real and simulated output can be compared. Each process counts
+ * changes since its start, and the initial count depends on which node was a few milliseconds faster. Counters are
+ * therefore compared relative to the first value that the same process printed.
  */
 
 const COUNTERS = [

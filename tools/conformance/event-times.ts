@@ -1,6 +1,6 @@
 /**
- * Extracts the recorded and simulated times at which one node formed memberships and lost or gained quorum after an
- * event.
+ * Extracts the times at which a node formed corosync memberships and lost or gained quorum after an event, such as a
+ * cut link. Reads them from a recording of a real cluster or from the simulation.
  */
 import { QUORUM_OFFSETS } from './exclusions.ts';
 import type { QuorumStep } from './recording.ts';

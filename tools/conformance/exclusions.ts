@@ -1,4 +1,7 @@
-/** Lists everything that the replay does not compare, with reasons. Nothing is excluded anywhere else. */
+/**
+ * Lists everything that is skipped when recordings of real programs are compared with the simulator, with reasons.
+ * Nothing is excluded anywhere else.
+ */
 
 interface Exclusion {
   readonly pattern: RegExp;
@@ -34,7 +37,7 @@ const EXCLUDED_COMMANDS: readonly Exclusion[] = [
  */
 export const QUORUM_OFFSETS = ['quorum_lost', 'quorum_gained'] as const;
 
-/** Matches corosync run in the foreground. That command is excluded, and so is the log that it wrote for its event. */
+/** Matches the command that runs corosync in the foreground. Neither its output nor the log of that run is compared. */
 export const FOREGROUND_DAEMON = /^timeout \d+ corosync -f$/;
 
 export function isExcludedCommand(command: string): boolean {

@@ -1,4 +1,7 @@
-/** Replays and compares all recordings in a folder, grouped by family (the recorded software). */
+/**
+ * Replays a folder of recordings of real programs in the simulator and compares the results. They are grouped by
+ * family, which is the recorded software: quorum, ZFS, Ceph or HA.
+ */
 import { existsSync } from 'node:fs';
 import { replayCeph } from './ceph/replay.ts';
 import { replayTable } from './compare-zfs-tables.ts';
@@ -13,6 +16,10 @@ import { compareScenario, replayScenario } from './zfs/replay.ts';
 /** The valid values of `--family`. */
 export const FAMILIES: readonly string[] = ['quorum', 'zfs', 'ceph', 'ha', UPSTREAM_FAMILY];
 
+/**
+ * The results by family, the families whose recordings are unavailable (`notPresent`), and the files that were not
+ * recognised (`unknown`).
+ */
 export interface Results {
   readonly families: Readonly<Record<string, readonly ScenarioResult[]>>;
   readonly notPresent: readonly { readonly family: string; readonly folder: string }[];

@@ -1,4 +1,7 @@
-/** Documented reasons why the simulator differs from recorded steps. A reason covers only the steps that it lists. */
+/**
+ * Documented reasons why the simulator's output differs from recordings of real programs. A reason covers only the
+ * steps that it lists.
+ */
 import { readFileSync } from 'node:fs';
 import * as z from 'zod/mini';
 import { DIFFERENCE_KINDS } from '../../src/site/conformance/schema.ts';
@@ -14,10 +17,13 @@ const entry = z.object({
 });
 const entries = z.record(z.string(), z.array(entry));
 
-/** Family → reasons, each with its step numbers by scenario. */
+/** The reasons for each family of recordings, such as `zfs`. Each reason lists its step numbers by scenario. */
 export type KnownDifferences = z.infer<typeof entries>;
 
-/** Reads the list. @throws when it is damaged */
+/**
+ * Reads the known differences from their JSON file.
+ * @throws when the file is malformed
+ */
 export function knownDifferences(): KnownDifferences {
   return z.parse(entries, JSON.parse(readFileSync(FILE, 'utf8')));
 }

@@ -1,4 +1,4 @@
-/** Reads a folder of recordings, however deeply nested. */
+/** Loads the recordings of real programs, against which the simulator is tested, from a folder and its subfolders. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { parseCephEntries } from './ceph/recording.ts';
@@ -39,8 +39,8 @@ function loadFile(root: string, path: string): Recording {
 }
 
 /**
- * All recordings below a folder, by path. Only JSON, CSV and text files count (a README does not); one that has none
- * of the known shapes comes back as `unknown` with the reason.
+ * Loads all JSON, CSV and `.txt` files below a folder, sorted by path. A file in none of the known formats is
+ * returned as `unknown`, with the reason.
  * @throws when the folder cannot be read
  */
 export function loadRecordings(folder: string): Recording[] {

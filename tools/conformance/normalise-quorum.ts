@@ -1,7 +1,8 @@
 /**
- * Masks exactly the output that may differ between two runs of the quorum recordings. The rules follow the section
- * "What varies between runs and must be normalised" of the recordings' README. Counters and ring ids are not masked:
- * they are compared as offsets (`counters.ts`) and as pairs (`ring-pairs.ts`).
+ * Masks exactly the output of corosync and pmxcfs that varies between runs, so that recorded and simulated output can
+ * be compared. The rules follow "What varies between runs and must be normalised" in
+ * `tests/recordings/quorum/README.md`. Counters and ring ids are not masked: `counters.ts` and `ring-pairs.ts`
+ * compare them.
  */
 
 interface Rule {

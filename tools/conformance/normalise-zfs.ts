@@ -1,7 +1,7 @@
 /**
- * Defines exactly the output that may differ between two runs of the ZFS recordings, following the section "Must be
- * normalised when comparing" of the recordings' README. Outputs are compared word by word, and this file assigns
- * comparison kinds (see `zfs/kinds.ts`) to the words that may differ. All other words must be equal, and so must the
+ * Defines exactly where recorded and simulated ZFS output may differ, following "Must be normalised when comparing"
+ * in `tests/recordings/zfs/README.md`. Outputs are compared word by word. This file assigns each word that may differ
+ * a comparison kind, which selects its tolerance (`zfs/kinds.ts`). All other words must be equal, and so must the
  * white space between them (`zfs/table-shape.ts`).
  */
 import type { ComparisonKind } from './zfs/kinds.ts';
@@ -53,7 +53,7 @@ export const PROPERTY_KINDS: Readonly<Record<string, ComparisonKind>> = {
   receive_resume_token: 'token',
 };
 
-/** Keys in the JSON output (`-j`) that are not properties. */
+/** Comparison kinds of the keys in JSON output (`-j`) that are not properties. */
 export const JSON_KINDS: Readonly<Record<string, ComparisonKind>> = {
   txg: 'number',
   createtxg: 'number',
@@ -64,7 +64,7 @@ export const JSON_KINDS: Readonly<Record<string, ComparisonKind>> = {
   checksum_errors: 'errors',
 };
 
-/** Columns of `zpool status` after name and state. */
+/** Comparison kinds of the error counters in `zpool status`. */
 export const STATUS_COLUMNS: Readonly<Record<string, ComparisonKind>> = {
   READ: 'errors',
   WRITE: 'errors',
@@ -72,7 +72,7 @@ export const STATUS_COLUMNS: Readonly<Record<string, ComparisonKind>> = {
   SLOW: 'errors',
 };
 
-/** Columns of `zpool iostat`: each vdev's capacity, then its I/O statistics. */
+/** Comparison kinds of the capacity and I/O columns in `zpool iostat`. */
 export const IOSTAT_COLUMNS: Readonly<Record<string, ComparisonKind>> = {
   alloc: 'pool-size',
   free: 'pool-size',
@@ -153,9 +153,13 @@ export const TIMESTAMP_MASKS: readonly Mask[] = [
  */
 export const GUID = /(?<![0-9a-fx.])(?:\d{16,20}|0x[0-9a-f]{13,16})(?![0-9a-f.])/g;
 
-/** Matches commands that suspend scans or slow a disk. `FREES_SCANS` matches those that undo this. */
+/**
+ * Matches commands that keep a scrub, resilver or other background operation from finishing, by suspending it or
+ * slowing a disk.
+ */
 export const HOLDS_SCANS =
   /^(?:echo [1-9]\d* > \S*_(?:suspend_progress|max_reflow_bytes)|zinject -d \S+ -D )/;
+/** Matches commands that let such operations run at full speed again. */
 export const FREES_SCANS = /^(?:echo 0 > \S*_(?:suspend_progress|max_reflow_bytes)|zinject -c all)$/;
 
 const SCRUB_RUNS =
@@ -163,8 +167,9 @@ const SCRUB_RUNS =
 const SCRUB_IS_DONE = /^ {2}scan: scrub repaired 0B in \S+ with 0 errors on .+\n/m;
 
 /**
- * A scrub of little data may or may not have finished when `zpool status` runs, so this replaces the simulated scan
- * lines with the recorded ones. A scrub that found errors, or that is being held up, is compared unchanged.
+ * Replaces the scan lines of a simulated `zpool status` with the recorded ones if only one of the two scrubs has
+ * finished. With little data, either state is possible. A scrub that found errors is left unchanged. Do not call this
+ * while scans are suspended or slowed.
  */
 export function withScrubAsRecorded(recorded: string, shown: string): string {
   const [running, done] = [SCRUB_RUNS.exec(recorded), SCRUB_IS_DONE.exec(recorded)];

@@ -1,4 +1,7 @@
-/** Reduces a full conformance run to what the page `/simulation/` shows. */
+/**
+ * Builds the data for the page `/simulation/`, which shows how closely the simulator matches recordings of real
+ * programs.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import * as z from 'zod/mini';
 import {

@@ -1,4 +1,7 @@
-/** Parses the output of `corosync-quorumtool -s` into the same summary that the recorder made. */
+/**
+ * Parses the output of `corosync-quorumtool -s` into the format in which recordings of real clusters store a node's
+ * status.
+ */
 import type { ObservedNode } from './recording.ts';
 
 type Member = NonNullable<ObservedNode['members']>[number];

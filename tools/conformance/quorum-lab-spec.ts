@@ -1,4 +1,7 @@
-/** Builds the simulator's `ClusterSpec` for the hosts of a quorum recording. */
+/**
+ * Builds the simulator's `ClusterSpec` for the hosts of a quorum recording (a session captured on a real corosync
+ * test cluster).
+ */
 import type { ClusterSpec, HostSpec } from '../../src/simulator/scenario.ts';
 import type { QuorumRecording } from './recording.ts';
 
@@ -22,7 +25,10 @@ function hostSpec(name: string, addresses: Readonly<Record<string, string>>): Ho
   };
 }
 
-/** Each node's corosync.conf and authkey. Deviations of single nodes are parsed from the recording's prose note. */
+/**
+ * Returns each node's corosync.conf and authkey. If a node had a different version, cluster name or key, that is
+ * parsed from the recording's free-text `note`.
+ */
 function clusterFilesOf(recording: QuorumRecording): NonNullable<ClusterSpec['clusterFiles']> {
   const config = recording.config['corosync.conf'];
   const note = recording.note ?? '';

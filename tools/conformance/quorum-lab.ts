@@ -1,4 +1,8 @@
-/** Rebuilds the lab of a quorum recording in the simulator and applies the recorded actions to it. */
+/**
+ * Simulates the real corosync test cluster on which a recording was made, and applies the recorded actions to it.
+ * "Lab" here means that test cluster, not a course lab. An "event" is a numbered group of steps: a change, such as a
+ * cut link, and the observations after it.
+ */
 
 import { nodesOf, withoutNode } from '../../src/shell/programs/pvecm/cluster-config.ts';
 import type { Fault } from '../../src/simulator/hardware/types.ts';
@@ -18,7 +22,10 @@ import { createWorldDriver, type WorldDriver } from './world-driver.ts';
 export interface QuorumLab {
   readonly actor: WorldDriver;
   readonly recording: QuorumRecording;
-  /** The restored links that knet fails to notice during the current event. */
+  /**
+   * The links that were restored during the current event, but that knet (corosync's transport) failed to use again
+   * in the recording.
+   */
   overlooked: readonly MissedLink[];
   event: number;
   /** Nodes that were removed from the cluster, which the recording no longer observes. */
@@ -127,8 +134,8 @@ function executeCommand(lab: QuorumLab, { node, cmd = '' }: QuorumStep): void {
 }
 
 /**
- * The polling interval for missed links. A link can only be marked as missed while it is down, so it must be caught
- * before it comes up.
+ * How often to try marking the links in `overlooked` in the simulator. A link can only be marked while it is down, so
+ * it must be caught before it comes up.
  */
 const LINK_POLL_MS = 100;
 

@@ -1,13 +1,14 @@
 /**
- * Finds links that stayed unused in a recording after they were restored. The lab's knet 1.25 occasionally misses
- * that a link came up: `corosync-cfgtool -s` reports "connected", `-n` omits the node, and no data passes. This is a
- * random glitch that the simulator cannot predict, so the replay copies it from the recorded `corosync-cfgtool -n`.
+ * Finds corosync links that stayed unused after they were restored, in a recording of a real cluster. Its knet 1.25
+ * occasionally misses that a link came up: `corosync-cfgtool -s` reports "connected", `-n` omits the node, and no
+ * data passes. The simulator cannot predict this random glitch, so the replay copies it from the recorded
+ * `corosync-cfgtool -n`.
  */
 import type { QuorumRecording } from './recording.ts';
 
 const LIST_NODES_COMMAND = 'corosync-cfgtool -n';
 
-/** knet on `from` does not use its links to the node `to`. */
+/** A link that knet failed to use, from the node named `from` to the node with the id `to`. */
 export interface MissedLink {
   readonly from: string;
   readonly to: number;
@@ -18,7 +19,10 @@ function nodeIdOf(recording: QuorumRecording, node: string): number {
   return Number(entry?.[1] ?? 0);
 }
 
-/** Node → node ids it reached when the event had settled. */
+/**
+ * Maps each node to the ids of the nodes that it could reach after an event (a numbered change in the recording, such
+ * as a restored link).
+ */
 function reachable(recording: QuorumRecording, event: number): Map<string, Set<number>> {
   const found = new Map<string, Set<number>>();
   for (const step of recording.steps) {

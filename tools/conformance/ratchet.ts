@@ -1,18 +1,18 @@
 /**
- * The ratchet guards against regressions: it stores how many steps of each scenario have passed, and these counts may
- * only grow.
+ * The ratchet guards the conformance tests against regressions. It stores how many steps of each recorded scenario
+ * the simulator reproduces, and these counts may only grow.
  */
 import * as z from 'zod/mini';
 import type { ScenarioResult } from './result.ts';
 
 const families = z.record(z.string(), z.record(z.string(), z.int()));
 
-/** Family → scenario → number of its steps that passed. */
+/** The number of passing steps, by family of recordings (such as `zfs`) and scenario. */
 export type Ratchet = z.infer<typeof families>;
 
 /**
- * Parses the ratchet file, which only `--accept` writes.
- * @throws when it is damaged
+ * Parses the ratchet file, which only `npm run conformance -- --accept` writes.
+ * @throws when the file is malformed
  */
 export function parseRatchet(text: string): Ratchet {
   return z.parse(families, JSON.parse(text));

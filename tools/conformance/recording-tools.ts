@@ -1,6 +1,6 @@
 /**
- * Stub programs that exist only in the replay. The recorder used `python3`, `sh` and `/usr/bin/time` to capture error
- * numbers and durations.
+ * Stubs of `python3`, `sh` and `/usr/bin/time`, used only to replay recordings of a real cluster. The recording
+ * script ran these programs to capture error numbers and durations.
  */
 
 import { strerror } from '../../src/shell/strerror.ts';
@@ -8,12 +8,16 @@ import type { Process, Program, ProgramRun } from '../../src/shell/types.ts';
 import type { Errno, FileResult } from '../../src/simulator/os/types.ts';
 import { clusterFileSystem } from '../../src/simulator/pmxcfs/filesystem.ts';
 
+/** Matches a line of the recorded Python script, and captures its label, system call and arguments. */
 const CALL =
   /go\('([^']+)', (?:lambda: os\.(\w+)\((?:os\.open\()?'([^']*)'(?:, (?:'([^']*)'|0o(\d+)))?|(app))/;
 
 type SystemCall = (process: Process, path: string, second: string, mode: number) => FileResult<void>;
 
-/** System calls by the name the recorder's script has for them. Hard links are refused by FUSE before pmxcfs. */
+/**
+ * Simulated system calls, keyed by their name in the recorded Python script. FUSE refuses hard links before they
+ * reach pmxcfs.
+ */
 const CALLS: Readonly<Record<string, SystemCall>> = {
   mkdir: ({ ctx, host }, path) => clusterFileSystem.makeDirectory(ctx, host, path),
   close: ({ ctx, host }, path) => clusterFileSystem.write(ctx, host, path, '', true),
@@ -55,7 +59,7 @@ function* runTime(process: Process): ProgramRun {
 /** dash's exit status when a redirection fails; bash gives 1. */
 const DASH_REDIRECT_FAILED = 2;
 
-/** `sh -c COMMAND`, as far as the recorder used it. */
+/** Implements `sh -c COMMAND`, as far as the recordings need it. */
 function* runSh(process: Process): ProgramRun {
   const [, command = ''] = process.args;
   const exitCode = yield* process.spawn(process.host, command);

@@ -1,4 +1,7 @@
-/** Schemas of the recordings. A file's family is detected from its structure, never from its name or folder. */
+/**
+ * Schemas of the recordings of real programs against which the simulator is tested. A file's family (quorum, ZFS, HA
+ * and so on) is detected from its structure, never from its name or folder.
+ */
 import * as z from 'zod/mini';
 import type { CephRecording } from './ceph/recording.ts';
 
@@ -80,6 +83,7 @@ const zfsMachine = z.looseObject({ zfs_version: z.array(z.string()), disks: z.ar
 
 export type QuorumRecording = z.infer<typeof quorumRecording>;
 export type QuorumStep = z.infer<typeof quorumStep>;
+/** A node's parsed `corosync-quorumtool -s` output. */
 export type ObservedNode = z.infer<typeof observedNode>;
 export type ZfsStep = z.infer<typeof zfsStep>;
 export type ZfsRecording = z.infer<typeof zfsRecording>;
@@ -91,6 +95,7 @@ export interface TableRecording {
   readonly rows: readonly (readonly string[])[];
 }
 
+/** A loaded file. `facts` is metadata with nothing to replay, and `unknown` is a file that was not recognised. */
 export type Recording =
   | { readonly family: 'quorum'; readonly file: string; readonly recording: QuorumRecording }
   | { readonly family: 'zfs'; readonly file: string; readonly recording: ZfsRecording }

@@ -1,4 +1,8 @@
-/** Replays the actions and commands of a quorum recording in the simulator and compares the results. */
+/**
+ * Replays a quorum recording (a session captured on a real corosync cluster) in the simulator and compares the
+ * results. Its steps are grouped into numbered events, such as a cut link and the observations after it. `lab` is the
+ * simulated cluster.
+ */
 import { type Comparison, QuorumComparator } from './compare-quorum.ts';
 import { compareTimes } from './compare-times.ts';
 import { type EventTimes, hasNoChanges, recordedTimes, timesSince } from './event-times.ts';

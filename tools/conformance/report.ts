@@ -1,4 +1,7 @@
-/** Formats the report of `npm run conformance`. */
+/**
+ * Formats the report of `npm run conformance`, which compares the simulator with recordings of real programs. A
+ * family is the set of recordings of one subject, such as ZFS.
+ */
 import type { FailedStep, FamilyReport } from './result.ts';
 
 const number = new Intl.NumberFormat('en-US');
@@ -29,7 +32,7 @@ function failureText({ scenario, step, command, expected, actual, difference }: 
   return `${head}    expected\n${indent(expected)}\n    actual\n${indent(actual)}\n`;
 }
 
-/** Formats the report, with details of the first `show` failures of each family. */
+/** Formats the report, with details of the first `maxFailures` failures of each family. */
 export function renderReport(report: Report, show: number): string {
   const families = Object.entries(report.families).flatMap(([name, family]) => [
     familyLine(name, family),

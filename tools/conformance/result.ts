@@ -1,4 +1,7 @@
-/** Result types of a conformance replay, and the totals for the report. */
+/**
+ * Result types and totals for comparing the simulator with recordings of real programs. A scenario is one recording,
+ * and a family is all recordings of one subject, such as ZFS.
+ */
 
 /** The result of comparing an output line by line. */
 export interface OutputResult {

@@ -10,7 +10,10 @@ export class RingPairs {
   readonly #actualOf = new Map<string, string>();
   readonly #expectedOf = new Map<string, string>();
 
-  /** Pairs two ids. Returns false if their lowest node differs, or if either is already paired with another id. */
+  /**
+   * Pairs a recorded (`expected`) with a simulated (`actual`) ring id. Returns false if the part before the dot (the
+   * lowest node id) differs, or if either is already paired with another id.
+   */
   accept(expected: string, actual: string): boolean {
     if (expected.split('.')[0] !== actual.split('.')[0]) return false;
     const known = this.#actualOf.get(expected) ?? this.#expectedOf.get(actual);

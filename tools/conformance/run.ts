@@ -1,9 +1,10 @@
 /**
  * `npm run conformance -- [--recordings DIR] [--family NAME] [--only TEXT] [--by-command] [--json] [--show N]
  * [--accept]`
- * Replays recordings of real programs in the simulator and compares the results. `--only` selects files whose path
- * contains the text. `--by-command` counts the differing steps per command. `--accept` updates the ratchet and, after
- * a full run, the figures of the page `/simulation/`.
+ * Replays recordings of real programs in the simulator and compares the results. `--family` selects a subject, such
+ * as `zfs`, and `--only` the files whose path contains the text. `--by-command` counts the differing steps per
+ * command. `--accept` updates the ratchet (the number of steps that must pass in each scenario) and, after a full
+ * run, the figures of the page `/simulation/`.
  * Exit status: 0 if all match; 1 for a difference, an unrecognised file or an empty selection; 2 for a usage error.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

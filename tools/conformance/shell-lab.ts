@@ -1,4 +1,7 @@
-/** Extends the quorum lab with a shell on every host, which runs the recorded commands. */
+/**
+ * Simulates the real corosync test cluster on which a recording was made, with a shell on every host to run the
+ * recorded commands. "Lab" here means that test cluster, not a course lab.
+ */
 
 import * as z from 'zod/mini';
 import { programs } from '../../src/shell/programs/index.ts';
@@ -23,10 +26,14 @@ export interface ReplayOutput {
   readonly exit: number;
 }
 
+/** The simulated test cluster. `type` runs a command on a host and returns its output. */
 export interface ShellLab extends QuorumLab {
   readonly world: ShellWorld;
   type(host: string, command: string): ReplayOutput;
-  /** Applies a recorder's note about a node's files, such as a missing authkey. */
+  /**
+   * Changes a node's files as a note in the recording describes. Notes are free-text remarks, such as "missing
+   * authkey", about changes for which no command was recorded.
+   */
   applyNote(node: string, text: string): void;
 }
 
@@ -52,7 +59,10 @@ function matchRecordedHosts(world: ShellWorld, recording: QuorumRecording): void
   }
 }
 
-/** Matches the note at which corosync.conf appears. The pmxcfs database exists by then and does not import the file. */
+/**
+ * Matches the note that marks the point at which corosync.conf was created. The pmxcfs database exists by then and
+ * does not import the file.
+ */
 const FILE_APPEARS = /^the data base already exists/;
 
 function supplyConfig(world: ShellWorld, recording: QuorumRecording): void {

@@ -1,11 +1,14 @@
-/** Summary statistics for the recording families whose outputs are compared line by line. */
+/**
+ * Formats statistics on how many scenarios, steps and output lines of the recordings of real programs the simulator
+ * reproduces.
+ */
 import type { ScenarioResult, StepResult } from './result.ts';
 
 type Families = Readonly<Record<string, readonly ScenarioResult[]>>;
 
 /**
- * The scenario group that covers the rules for growing and shrinking pools. It is reported separately, because
- * refusals must be right in all of its scenarios.
+ * The group of scenarios that grow and shrink ZFS pools. It is reported separately, because in all of them the
+ * simulator must refuse exactly what ZFS refuses.
  */
 const RULES_GROUP = 'expansion';
 

@@ -1,10 +1,10 @@
 /**
- * Permitted delays of memberships and quorum changes after an event. Recorded and simulated times must both fall
- * within the range that the recordings' README gives for that kind of event ("Measured times (seconds after the event
- * …)"), which catches a wrong recorded value as well as a wrong simulation rule. The ranges apply to the first
- * membership: "New membership comes 2.2 x token after the last token", and "membership (= quorum change)".
- * `seconds_after_event` holds "the offsets of the important first lines (… `new_membership` …; `new_membership_last`
- * when several formed)".
+ * Defines how long corosync may take to form a new membership or change quorum after an event, such as a cut link.
+ * The ranges come from "Measured times" in `tests/recordings/quorum/README.md`. Both the recorded and the simulated
+ * time must be in range, which catches a wrong recorded value as well as a wrong simulation rule.
+ * The ranges apply to the first membership (`new_membership` in a step's `seconds_after_event`, not
+ * `new_membership_last`). According to the README, it forms 2.2 token timeouts after the last token, and quorum
+ * changes with it.
  */
 import type { QuorumRecording } from './recording.ts';
 
@@ -44,7 +44,7 @@ const RETURN: SecondsRange = { from: 0.9, to: 5.9 };
  */
 const START: SecondsRange = { from: 0.35, to: 5.9 };
 const START_TOGETHER: SecondsRange = { from: 0.35, to: 8.5 };
-/** This many starts in one event count as a boot of the whole cluster. */
+/** The minimum number of nodes that must start in one event for it to count as a boot of the whole cluster. */
 const TOGETHER_MIN = 3;
 /** The delay when a peer and qnetd are lost together, so that both sides wait for the device before they decide. */
 const DEVICE_LOST_TOO: SecondsRange = { from: 6.1, to: 15.5 };
@@ -58,8 +58,8 @@ const DEVICE_ANSWER_S = 0.6;
  */
 const LMS_RETRY_S = 2;
 /**
- * Unstable rings re-form after each consensus timeout. With a timeout of 3.75 s, the recorded gaps were 3.72 to 3.86
- * s (`q3-lms`, `l3-crossed-links`).
+ * How far the gap between repeated memberships may deviate from the consensus timeout, after which an unstable ring
+ * re-forms. With a timeout of 3.75 s, the recorded gaps were 3.72 to 3.86 s (`q3-lms`, `l3-crossed-links`).
  */
 const REPEAT_BEYOND_CONSENSUS: SecondsRange = { from: -0.03, to: 0.11 };
 

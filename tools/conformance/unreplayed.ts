@@ -8,7 +8,7 @@ function failed(step: number, command: string, expected: string): StepResult {
   return { step, command, expected, actual: NOT_REPLAYED, isEqual: false };
 }
 
-/** A recorded step as one text: both streams and the exit status. */
+/** Formats a command's stdout, stderr and exit status as one string. */
 export function recordedText({
   stdout,
   stderr,

@@ -1,4 +1,7 @@
-/** Runs a World and lets the replay call simulator functions on it directly, without a shell. */
+/**
+ * Runs a simulated World for the conformance tests, and lets them call simulator functions on it directly, without a
+ * shell.
+ */
 import * as z from 'zod/mini';
 import { clusterSubsystems, type World } from '../../src/simulator/cluster.ts';
 import { createEngine } from '../../src/simulator/kernel/engine.ts';

@@ -26,7 +26,7 @@ export interface Element {
   readonly node: MdastNode;
 }
 
-/** Slugs of every page of one language: lessons, overviews and the pages around the course. */
+/** Returns the slugs of all pages in one language, including those that are not lessons. */
 export function slugsOf(lang: Lang): readonly string[] {
   const root = new URL(languageFolder(lang), DOCS);
   return readdirSync(root, { recursive: true, encoding: 'utf8' })
@@ -36,7 +36,7 @@ export function slugsOf(lang: Lang): readonly string[] {
     .sort();
 }
 
-/** Slugs of the course map's lessons that are written in German. */
+/** Returns the slugs of all lessons that have a German page, in course order. */
 export function lessonSlugs(): readonly string[] {
   const written = new Set(slugsOf('de'));
   return COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson))).filter(
@@ -56,7 +56,7 @@ export function readPage(lang: Lang, slug: string): Page {
   return parsePage(lang, slug, readFileSync(new URL(`${languageFolder(lang)}${slug}.mdx`, DOCS), 'utf8'));
 }
 
-/** Every node of a kind below a node, in reading order. */
+/** Returns all nodes of the given types in a tree, in reading order. */
 export function nodesOf(root: MdastNode, types: readonly string[]): readonly MdastNode[] {
   const below = 'children' in root ? root.children.flatMap((child) => nodesOf(child, types)) : [];
   return types.includes(root.type) ? [root, ...below] : below;

@@ -1,4 +1,7 @@
-/** Rules that keep the question bank fair: its size, and that the form of an option does not give the answer away. */
+/**
+ * Checks that the question bank is large enough, and that the length or number of options does not give answers away.
+ * A template is a question with several variants.
+ */
 import { MODULE_QUIZ_SIZE } from '../../src/course/quiz/draw.ts';
 import type { BankQuestion } from '../../src/course/quiz/local-bank.ts';
 import type { LocalOption, LocalQuestion } from '../../src/course/quiz/local-question.ts';
@@ -6,7 +9,7 @@ import type { LocalOption, LocalQuestion } from '../../src/course/quiz/local-que
 const QUESTIONS_MIN = 200;
 const TEMPLATES_MIN = 40;
 const LENGTH_SHARE_MAX = 0.35;
-/** No number of right options may occur in more than this share of the multiple-answer questions. */
+/** The maximum fraction of multiple-answer questions that may have the same number of right options. */
 const RIGHT_COUNT_SHARE_MAX = 0.5;
 /**
  * The minimum share of questions in which the longest (or shortest) option is right. If neither ever were, ruling
@@ -19,8 +22,8 @@ const optionsOf = (question: LocalQuestion): readonly LocalOption[] =>
   'options' in question ? question.options : [];
 
 /**
- * The share of single-choice questions in which the longest, or the shortest, option is the right one. A tie counts as
- * a hit, and the variants of a template share one vote.
+ * Returns the fractions of single-choice questions in which the right option is the longest, and the shortest. Ties
+ * count. The variants of a template are averaged, so that it counts as one question.
  */
 export function lengthShares(bank: readonly BankQuestion[]) {
   const single = bank.filter(({ type }) => type === 'single' || type === 'read-output');
@@ -100,7 +103,7 @@ function questionProblems({ id, variants }: BankQuestion): readonly string[] {
   ];
 }
 
-/** One sentence for each rule that the bank, in one language, breaks. */
+/** Returns an error message for each rule that one language's question bank violates. */
 export function bankProblems(bank: readonly BankQuestion[]): readonly string[] {
   return [...countProblems(bank), ...guessingProblems(bank), ...bank.flatMap(questionProblems)];
 }

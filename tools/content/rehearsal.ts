@@ -1,5 +1,6 @@
 /**
  * Estimates each slide's speaking time from its notes and compares it with the planned time, for `npm run rehearsal`.
+ * "The talk" is the presentation on which the course is based; "the short talk" is a selection of its slides.
  */
 
 import { textsIn } from '../../src/course/exercise/compile.ts';
@@ -20,11 +21,11 @@ import {
   wordCount,
 } from './lesson-page.ts';
 
-/** The estimated time may differ from the planned time by this share. */
+/** The permitted relative difference between the estimated and the planned time. */
 const TOLERANCE = 0.25;
 
 export interface RehearsedSlide {
-  /** Slide or slides of the talk, `2–3`; undefined for one that the course adds. */
+  /** The slide's number or range in the talk, such as `2–3`. Undefined for a slide that only the course has. */
   readonly n: string | undefined;
   readonly title: string;
   readonly lesson: string;
@@ -78,7 +79,7 @@ export function rehearsedSlides(lang: Lang): readonly RehearsedSlide[] {
   });
 }
 
-/** The slides of the webinar in order, with their webinar-specific live times. */
+/** Returns the webinar's slides in order, with the demonstration times planned for the webinar. */
 export function rehearsedWebinar(lang: Lang): readonly RehearsedSlide[] {
   return elementsOf(parsePage(lang, 'presenter/webinar', webinarSources(lang).join('\n\n')).tree)
     .filter(({ name }) => name === 'Slide')
@@ -113,7 +114,7 @@ export function talkTime(slides: readonly RehearsedSlide[]): {
   return { all: slides.reduce((sum, { liveS }) => sum + liveS, spoken), spoken };
 }
 
-/** The slides of the short talk, with its live times. */
+/** Returns the slides of the short talk, with the demonstration times planned for it. */
 export function shortTalk(slides: readonly RehearsedSlide[]): readonly RehearsedSlide[] {
   return slides.flatMap((slide) =>
     slide.shortLiveS === undefined ? [] : { ...slide, liveS: slide.shortLiveS },

@@ -1,6 +1,6 @@
 /**
- * Finds hard-coded numbers in a lesson's prose that look like results and should be computed instead. Quotes from the
- * talk's slides are exempt.
+ * Finds hard-coded numbers in a lesson's prose that look like results and should be computed instead. Quoted slides
+ * (`<TalkSlide>`) are exempt.
  */
 import { isCodeOrCommand, isComponent, type Page, textOf } from './lesson-page.ts';
 import { typedNumbersAllowed } from './typed-numbers-table.ts';
@@ -15,7 +15,7 @@ const GOAL = /^9+[.,]9+5?$/u;
 const RESULT =
   /[=≈]\s?\d[\d.,]*\s?(?:%|ms|s|min|h|d|[kKMGT]i?B|Sekunden?|Minuten?|Stunden?|Tagen?|seconds?|minutes?|hours?|days?)(?![\p{L}\p{N}])/gu;
 
-/** Every suspicious number of a page, as it is written there. */
+/** Returns every number on a page that looks like a computed result, as it is written there. */
 export function suspiciousNumbers(page: Page): readonly string[] {
   const text = textOf(
     page.lang,

@@ -17,7 +17,7 @@ function checkItem(name: string): string {
   return `- \`${name}\`${name in SHOWN_CHECKS ? ' (pasted)' : ''}: ${templates[name]}`;
 }
 
-/** One section for each set of commands whose output decides a check. */
+/** Returns the Markdown sections that list the checks, grouped by the commands that verify them on a real cluster. */
 function checkSections(): readonly string[] {
   const itemsByHeading = new Map<string, readonly string[]>();
   for (const [name, { evidence }] of Object.entries(CHECKS)) {

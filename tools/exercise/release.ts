@@ -1,4 +1,7 @@
-/** Keeps a copy of each revision of the built-in exercises, and finds exercises that changed without a new one. */
+/**
+ * Archives each released revision of the built-in exercises, and finds exercises that changed without a new revision
+ * number.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprintOf } from '../../src/course/base/fingerprint.ts';

@@ -22,7 +22,7 @@ export async function repositoryProblems(): Promise<readonly string[]> {
       })),
     ].map(source.describe);
   });
-  // This throws if two tickets have the same position.
+  // This throws if two tickets (troubleshooting exercises) have the same position in the list.
   await collectTickets(catalog, new Map(), FALLBACK_LANGUAGE);
   return problems;
 }

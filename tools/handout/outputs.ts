@@ -1,10 +1,14 @@
 /** Runs in the browser: scales terminal output to the page width, because paper cannot scroll. */
 export function fitOutputs(): void {
   /**
-   * The longest transcript that is kept on one page, about half a page. A longer one may break between two commands.
+   * The maximum number of lines in a transcript that is kept on one page (about half a page). A longer one may break
+   * between two commands.
    */
   const LINES_MAX = 30;
-  /** The columns that fit at the smallest font size. Longer lines wrap, and do not shrink the others. */
+  /**
+   * The number of columns that fit at the smallest font size. Longer lines wrap, and are ignored when the font size
+   * is chosen.
+   */
   const COLUMNS_MAX = 120;
   for (const output of document.querySelectorAll<HTMLElement>('.session-output')) {
     const lengths = (output.textContent ?? '').split('\n').map(({ length }) => length);

@@ -35,7 +35,10 @@ function documentOf(lang: Lang, title: string, pages: readonly Page[], body: str
   return `<!doctype html><html lang="${lang}" data-theme="light"><head>${head}</head><body>${body}</body></html>`;
 }
 
-/** Every module overview and lesson in reading order, each in an `<article>` with its URL in `data-address`. */
+/**
+ * Returns an HTML document with every module overview and lesson in reading order, each in an `<article>` with its
+ * URL in `data-address`.
+ */
 export function courseDocument(lang: Lang): string {
   const chapters = COURSE.map((module) => ({
     overview: readPage(lang, module.slug),
@@ -48,7 +51,7 @@ export function courseDocument(lang: Lang): string {
   return documentOf(lang, 'Quorate', pages, body.join('\n'));
 }
 
-/** The slides of the deck with their speaker notes. */
+/** Returns an HTML document with the presentation slides and their speaker notes. */
 export function deckDocument(lang: Lang): string {
   const page = readPage(lang, 'presenter/modules');
   return documentOf(lang, 'Quorate', [page], article(page, 1));

@@ -1,6 +1,6 @@
 /**
- * `npm run handout`: writes the course and the talk with its notes as PDF files to `handout/`, in both languages.
- * Solutions are printed at the end, unless `-- --without-solutions` is given.
+ * `npm run handout`: writes the course and the presentation slides with their speaker notes as PDF files to
+ * `handout/`, in both languages. Solutions are printed at the end, unless `-- --without-solutions` is given.
  */
 
 import { existsSync, mkdirSync, statSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Builds what the npm package contains: the bundled `quorate` command and the portable site. */
+/**
+ * Builds the contents of the npm package: the bundled `quorate` command and the portable site, which is a build with
+ * placeholders for the base path and other hosting settings.
+ */
 
 import { execFileSync } from 'node:child_process';
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
@@ -41,7 +44,8 @@ export async function buildNpmFiles(): Promise<void> {
     stdio: ['ignore', process.stderr, process.stderr],
   });
   await bundleCommand(FOLDER);
-  // Omit the offline packs. They depend on the operator's settings and are generated once those are known.
+  // Omit the download bundles for offline use. They depend on the hosting settings and are generated once those are
+  // known.
   const files = [...readSite(SITE_FOLDER)].filter(
     ([path]) => path !== CATALOG_PATH && !OFFLINE_PACK.test(path),
   );

@@ -1,4 +1,7 @@
-/** Rewrites the portable site for a path that is only known at run time, on a server without directory indexes. */
+/**
+ * Replaces the base path placeholder in the built site with relative links. The site then works under a path that is
+ * only known at run time, and on a server without directory indexes.
+ */
 import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
 
 const SITE_URL = new RegExp(`${BASE_PLACEHOLDER}/([\\w@~./-]*)`, 'g');
@@ -13,8 +16,9 @@ function withRelativeUrls(text: string, path: string): string {
 }
 
 /**
- * Replaces the base path placeholder in a script with `quorateRoot`, because pages at any depth share the script. It
- * matches a backtick, since the minifier writes strings as template literals.
+ * Replaces the base path placeholder in a script with the global `quorateRoot`, which each page sets at run time. A
+ * relative path would not work, because pages at any depth share the script. The search includes a backtick, since
+ * the minifier writes strings as template literals.
  */
 function withRuntimeRoot(code: string): string {
   return (

@@ -1,4 +1,7 @@
-/** The files of a SCORM 1.2 package in one language, for the course or for one module. */
+/**
+ * Builds the files of a SCORM 1.2 package for a learning management system (LMS), in one language, for the course or
+ * for one module.
+ */
 
 import manifest from '../../package.json' with { type: 'json' };
 import { PASS_PERCENT } from '../../src/course/record/progress.ts';
@@ -93,7 +96,11 @@ function scoringRule({ lang, module }: Package): string {
   return `<div class="rule">${escapeMarkup(rule)}</div>`;
 }
 
-/** The launch page's messages, and the buttons of each. A refused save cannot be dismissed. */
+/**
+ * The launch page's warnings and their buttons: the LMS refuses to save (`unsaved`), has not confirmed a save
+ * (`unconfirmed`) or gives no credit (`noCredit`), or the browser cannot save (`notKept`). The first two cannot be
+ * dismissed.
+ */
 const NOTICES = [
   ['unsaved', ['export']],
   ['unconfirmed', ['export']],
@@ -153,7 +160,10 @@ ${paths.map((path) => `      <file href="${escapeMarkup(encodeURI(path))}"/>`).j
 `;
 }
 
-/** The files that all packages of one language share. */
+/**
+ * Returns the files that all packages of one language share. `portable` is the site built with a placeholder as its
+ * base path.
+ */
 export async function scormSite(
   portable: SiteFiles,
   lang: Lang,

@@ -1,4 +1,7 @@
-/** Determines whether `dist/` is a complete build of the current sources and settings. Compares contents, not dates. */
+/**
+ * Determines whether `dist/` is a complete build of the current sources and settings. A build writes a stamp file
+ * with hashes of its inputs and output, so contents are compared, not dates.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -53,8 +56,8 @@ export function beginBuild(root = '.', env = process.env): () => void {
 }
 
 /**
- * Creates the Astro integration that writes the stamp file. It must be the last one. A build with options, such as
- * `--base` or `--outDir`, gets no stamp and is never reused.
+ * Creates the Astro integration that writes the stamp file. It must be the last integration. A build with options,
+ * such as `--base` or `--outDir`, gets no stamp and is never reused.
  */
 export function buildStamp(): AstroIntegration {
   const isPlainBuild = process.argv.slice(2).join(' ') === 'build';

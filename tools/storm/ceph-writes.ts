@@ -1,4 +1,7 @@
-/** Checks Ceph's writes against the OSDs that are up, without using the simulator's placement group states. */
+/**
+ * An invariant of the randomised fault tests: Ceph may accept writes only with enough up-to-date OSDs. The check is
+ * independent of the simulator's placement group states.
+ */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { CEPH_POOL } from './cluster.ts';
 import type { Breach } from './invariants.ts';
@@ -16,7 +19,7 @@ export function cephWatcher(): (world: ShellWorld) => Breach | undefined {
     const isWriting = Object.values(cluster.images).some(({ writer }) => writer !== undefined);
     const up = cluster.osds.filter(({ isUp }) => isUp).map(({ id }) => id);
     const isCurrent = previous?.some((id) => up.includes(id)) ?? true;
-    // While the pool is idle, OSDs can catch up from one that is current.
+    // While nothing is written, outdated OSDs can catch up from one that has the latest data.
     if (isWriting) previous = up;
     else if (isCurrent) previous = [...new Set([...(previous ?? []), ...up])];
     if (!isWriting || (isCurrent && up.length >= pool.minSize)) return undefined;

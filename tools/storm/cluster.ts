@@ -21,6 +21,7 @@ import {
 } from '../../src/simulator/scenarios/lab-world.ts';
 import { typeLine } from './typing.ts';
 
+/** Returns a random integer from `min` to `max`, inclusive. */
 export type DrawInt = (min: number, max: number) => number;
 
 /** The number of prepared clusters. Each storm begins with a copy of one. */
@@ -58,7 +59,7 @@ export function seededDraw(text: string): DrawInt {
   return (min, max) => drawInt(streams, 'storm', min, max);
 }
 
-/** The cluster for a seed's storm. Two thirds of those with an even number of nodes have a QDevice. */
+/** Returns the cluster layout for a seed. Two thirds of the layouts with an even number of nodes have a QDevice. */
 export function clusterOf(seed: number): StormCluster {
   const at = seed % CLUSTER_COUNT;
   const count = NODES[at % NODES.length] ?? 2;
@@ -133,7 +134,7 @@ function makeWorld(cluster: StormCluster, at: number): ShellWorld {
 
 const worldCache = new Map<number, ShellWorld>();
 
-/** The World a storm begins with: its cluster has run for some minutes. */
+/** Returns the initial World for a seed's storm, in which the cluster has already run for a few minutes. */
 export function startWorld(seed: number): ShellWorld {
   const at = seed % CLUSTER_COUNT;
   const first = worldCache.get(at) ?? makeWorld(clusterOf(seed), at);

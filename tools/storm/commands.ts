@@ -4,11 +4,14 @@ import { expectedVotesOverride, moveConfigOverride, type Override } from './excu
 import { pick, pickNode, UNITS } from './faults.ts';
 
 export interface Command {
-  /** The command's label in the histogram. */
+  /** The name under which the command is counted in the final statistics. */
   readonly name: string;
   readonly host: string;
   readonly line: string;
-  /** Set if the command removes a safeguard when it takes effect. */
+  /**
+   * Set if the command bypasses a safeguard, as `pvecm expected 1` does. It determines which invariant violations are
+   * then tolerated.
+   */
   readonly override?: Override;
 }
 
@@ -55,7 +58,10 @@ const OVERRIDES: readonly [Maker, ...Maker[]] = [
   },
 ];
 
-/** Fills a pool with a volume that reserves nearly all of it, if that much is free. The repair destroys the volume. */
+/**
+ * Returns a command that fills a pool with a volume that reserves nearly all of it (if that much is free), and the
+ * repair command that destroys the volume.
+ */
 export function fillPool(
   draw: DrawInt,
   cluster: StormCluster,
@@ -67,6 +73,7 @@ export function fillPool(
   };
 }
 
+/** Returns a command that stops a random node's OSD, and the repair command that starts it. */
 export function stopOsd(draw: DrawInt, cluster: StormCluster): ReturnType<typeof fillPool> {
   const host = pickNode(draw, cluster);
   const unit = `ceph-osd@${cluster.nodes.indexOf(host)}`;

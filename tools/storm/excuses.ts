@@ -1,6 +1,7 @@
 /**
  * Exemptions ("excuses") for the randomised fault tests: situations in which a real cluster violates an invariant
- * too. Each covers one node or guest and expires.
+ * too. Each covers one node or guest and expires. A `Breach` is a violation, and its `law` names the invariant:
+ * `once` (no duplicate guest, master or lock holder) or `data` (no replicated write is lost).
  */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import { findGuest } from '../../src/simulator/guests/config.ts';
@@ -10,7 +11,7 @@ import type { Breach } from './invariants.ts';
 
 export interface Excuse {
   readonly name: string;
-  /** The node that lost a safeguard. */
+  /** The node to which the exemption applies. */
   readonly node: string;
   readonly covers: (breach: Breach) => boolean;
   /** Whether the cause has gone. `Judge` then ends the excuse after a grace period. */
@@ -18,8 +19,8 @@ export interface Excuse {
 }
 
 /**
- * Called before a command that may remove a safeguard. The returned function yields the excuse once the command has
- * taken effect.
+ * A hook that is called before a command that may bypass a safeguard, such as `pvecm expected 1`. The function that
+ * it returns gives the excuse once the command has taken effect.
  */
 export type Override = (world: ShellWorld, node: string) => () => Excuse | undefined;
 

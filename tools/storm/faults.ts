@@ -24,6 +24,7 @@ const NETWORKS = ['lan', 'corosync0', 'corosync1'] as const;
 /** The two disks of each node's pool. */
 const DISKS = ['nvme0n1', 'nvme1n1'] as const;
 export const UNITS = ['corosync', 'pve-cluster', 'pve-ha-crm', 'pve-ha-lrm'] as const;
+/** The host that runs the QDevice's server, corosync-qnetd. */
 export const WITNESS = 'zeuge';
 
 type Maker = (draw: DrawInt, cluster: StormCluster) => Breakage;

@@ -12,9 +12,14 @@ const VMIDS = GUESTS.map((sid) => sid.slice(3));
 export interface Breach {
   readonly what: string;
   /**
-   * The kind of invariant. `quorum`, `power` and `time` hold unconditionally. `once` (a single master, lock holder or
-   * guest instance) and `data` (replicated, acknowledged writes survive) hold as long as all nodes see the same
-   * `/etc/pve`. `progress` is violated when something that must happen does not.
+   * The violated invariant:
+   * - `time`: time never runs backwards.
+   * - `power`: no guest runs on a node that is off.
+   * - `quorum`: nothing is written or started without quorum.
+   * - `once`: there is at most one master, holder of a lock and instance of a guest.
+   * - `data`: replicated, acknowledged writes survive.
+   * - `progress`: whatever must happen, such as recovery, does happen.
+   * The first three hold unconditionally; `once` and `data` hold as long as all nodes see the same `/etc/pve`.
    */
   readonly law: 'time' | 'power' | 'quorum' | 'once' | 'data' | 'progress';
   /** The affected guest, if any. */

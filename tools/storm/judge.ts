@@ -1,6 +1,6 @@
 /**
- * Checks the invariants during a storm (a randomised fault test). A breach is excused if a real cluster would show it
- * too.
+ * Checks the invariants during a storm (a randomised fault test). A breach is a violated invariant. An excuse is a
+ * temporary exemption for breaches that a real cluster would show too, such as after `pvecm expected 1`.
  */
 import type { ShellWorld } from '../../src/shell/types.ts';
 import type { SimEvent, Subsystem } from '../../src/simulator/kernel/types.ts';
@@ -49,7 +49,9 @@ export class Judge {
     return { ...(this.#violation && { violation: this.#violation }), excuses: [...this.#used] };
   }
 
-  /** Announces a command that may remove a safeguard. */
+  /**
+   * Call before running a command that may bypass a safeguard, so that its excuse applies as soon as it takes effect.
+   */
   expectOverride(node: string, override: Override): void {
     this.#pending.set(node, override(this.#world, node));
   }
@@ -62,7 +64,10 @@ export class Judge {
     else this.#violation ??= { atMs: this.#world.kernel.nowMs, what: breach.what };
   }
 
-  /** Call every few seconds, between events: expires excuses and checks what needs a settled state. */
+  /**
+   * Expires excuses and runs the watchdog and Ceph checks, which need a settled state. Call it every few simulated
+   * seconds, between events.
+   */
   sample(): void {
     const world = this.#world;
     const { nowMs } = world.kernel;

@@ -20,9 +20,9 @@ interface Replica {
 
 /** The replication state observed so far. */
 interface ReplicaHistory {
-  /** By job: the time up to which the source disk had all writes when the transfer began. */
+  /** For each replication job, the time up to which the source disk had all writes when the transfer began. */
   readonly sent: Map<string, number>;
-  /** By guest and node: the last replica that replaced the disk on that node. */
+  /** The last replica that replaced a guest's disk on a node, keyed by VMID and node. */
   readonly copies: Map<string, Replica>;
 }
 

@@ -2,6 +2,7 @@
 import { Worker } from 'node:worker_threads';
 import type { StormReport } from './report.ts';
 
+/** Selects `count` consecutive seeds, beginning with `from`. */
 export interface StormOptions {
   readonly from: number;
   readonly count: number;

@@ -68,7 +68,10 @@ function haRepairs(world: ShellWorld, nodes: readonly string[]): string[] {
   return [...maintenance, ...services];
 }
 
-/** The commands that are needed on a host now. Nothing that runs is restarted, so a stuck daemon stays visible. */
+/**
+ * Returns the repair commands that a host needs now. Running services are never restarted, because that would hide a
+ * stuck daemon.
+ */
 export function repairCommands(world: ShellWorld, cluster: StormCluster, host: string): readonly string[] {
   if (host === WITNESS) return startUnits(world, host, ['corosync-qnetd']);
   return [
@@ -77,7 +80,7 @@ export function repairCommands(world: ShellWorld, cluster: StormCluster, host: s
   ];
 }
 
-/** Nodes with a guest process that no configuration belongs to any more. */
+/** Returns the quorate nodes that still run a guest whose configuration is no longer on that node. */
 export function nodesWithStrays(world: ShellWorld): readonly string[] {
   const nodes = GUESTS.flatMap((sid) => strayNodes(world, sid.slice(3)));
   return [...new Set(nodes)].filter((node) => isWritable(world, node));

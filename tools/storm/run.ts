@@ -9,12 +9,12 @@ import { parseArgs } from 'node:util';
 import { playStorms } from './play.ts';
 import type { StormReport } from './report.ts';
 
-/** The minimum number of effective faults and commands per storm. */
+/** The minimum number of faults and commands that must take effect in each storm. */
 const FAULTS_MIN = 15;
 
 interface Totals {
   readonly kinds: Record<string, number>;
-  /** The number of storms that needed each excuse. */
+  /** The number of storms that needed each excuse (an exemption for a violation that a real cluster would show too). */
   readonly excuses: Record<string, number>;
   violations: number;
   withCeph: number;

@@ -17,7 +17,7 @@ const BROKEN_MAX = 4;
 const FULL_POOL_SHARE = 12;
 /** With Ceph, one in this many faults is a stopped OSD instead. */
 const STOPPED_OSD_SHARE = 3;
-/** One in this many storms has a command that removes a safeguard. */
+/** One in this many storms has a command that bypasses a safeguard, such as `pvecm expected 1`. */
 const OVERRIDE_SHARE = 4;
 
 export type StormAction =
@@ -111,7 +111,7 @@ export function drawSteps(seed: number): readonly StormStep[] {
   return steps.sort((a, b) => a.atMs - b.atMs);
 }
 
-/** A step as a line of a script. */
+/** Formats a step as one line of a failure report. */
 export function stepText({ atMs, action }: StormStep): string {
   const what =
     action.kind === 'fault'

@@ -36,7 +36,7 @@ export function makeStorm(seed: number): Storm {
   return { seed, steps: drawSteps(seed) };
 }
 
-/** Returns false if the simulator refuses the fault, such as killing a process that is not running. */
+/** Injects a fault. Returns false if the simulator refuses it, such as killing a process that is not running. */
 function applyFault(engine: Engine<ShellWorld>, fault: Fault): boolean {
   try {
     engine.apply({ kind: 'hardware.fault', fault });
@@ -88,7 +88,8 @@ function runUntil({ engine, judge }: StormRun, untilMs: number): boolean {
 
 function administer({ engine, judge, kinds }: StormRun, cluster: StormCluster): void {
   const { world } = engine;
-  // Only a missing safeguard can leave a guest process behind.
+  // Reset nodes that still run a guest whose configuration has moved away. That is only legitimate after a tolerated
+  // violation (an "excuse") or a manual move of the configuration.
   if (judge.verdict.excuses.length > 0 || kinds['move config'] !== undefined) {
     for (const host of nodesWithStrays(world)) applyFault(engine, { kind: 'reset', host });
   }

@@ -10,8 +10,8 @@ import { isTokenLost } from '../../src/simulator/pmxcfs/token.ts';
 import { type Breach, isEvent } from './invariants.ts';
 
 /**
- * How long an LRM may take to get its lock and open the watchdog. The manager's lock on a fenced node expires after
- * two minutes; a change of master can double that.
+ * How long a local resource manager (LRM) may take to get its lock and open the watchdog. The manager's lock on a
+ * fenced node expires after two minutes; a change of master can double that.
  */
 const LOCK_WAIT_MS = 300_000;
 

@@ -1,4 +1,7 @@
-/** Test data that may not be copied into this repository. An environment variable names the folder of each set. */
+/**
+ * Reports missing external test data, which may not be copied into this repository. An environment variable names the
+ * folder of each set.
+ */
 import { existsSync } from 'node:fs';
 
 const DATA_SETS = {

@@ -1,4 +1,7 @@
-/** `npm test`, its companions `test:quick`, `test:slow` and `test:release`, and the parts of `.ci/run`. */
+/**
+ * Runs the test suite named by the first argument, for `npm test`, `test:quick`, `test:slow`, `test:release` and
+ * `.ci/run`.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import { ensureChromium } from '../browser/chromium.ts';
 import { findFirefox, findNginx, findWebKit } from '../browser/programs.ts';

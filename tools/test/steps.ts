@@ -1,4 +1,4 @@
-/** Runs the steps of a suite and measures them. */
+/** Runs and times the shell commands (steps) of a test suite. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { reportPath } from './times.ts';
@@ -9,7 +9,9 @@ export interface Step {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** Steps that run at the same time. The first prints as it goes, the others when all have ended. */
+/**
+ * Steps that run in parallel. The first one's output is streamed; that of the others is printed when all have ended.
+ */
 export type Stage = readonly Step[];
 
 interface StepResult {

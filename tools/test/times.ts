@@ -1,4 +1,7 @@
-/** The reports in `build/test-times/`: one line of seconds and name per test file or step, the slowest first. */
+/**
+ * Writes the timing reports in `build/test-times/`. Each line has the duration in seconds and the name of a test file
+ * or step, slowest first.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 

@@ -1,4 +1,4 @@
-/** The toolbar's menu of rare actions. */
+/** The workbench toolbar's menu of less common actions, such as Reset and copying a link. */
 import { Ellipsis } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { Button, LinkButton } from '../ui/controls/Button.tsx';
@@ -19,7 +19,7 @@ interface Props extends WorkbenchProps {
   readonly screen: ScreenChoice;
 }
 
-/** Repeats the language links of the site's header, because a guided page hides that header. */
+/** Repeats the language links of the site's header, for pages where the toolbar replaces that header (`isGuided`). */
 function LanguageLinks() {
   const links = [...document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fragment]')];
   return (

@@ -1,6 +1,6 @@
 /**
- * The workbench pane that shows the cluster picture or the pool view. The pool view and the text description are
- * downloaded when first opened.
+ * The workbench pane that shows the cluster picture or the ZFS pool view. The code of the pool view and of the
+ * picture's text description is downloaded when first needed.
  */
 import type { RenderableProps } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
@@ -25,7 +25,9 @@ interface Props
   readonly onView: (view: PictureView) => void;
 }
 
-/** If a picture fails, the terminal and the other views stay usable. */
+/**
+ * An error boundary around the picture, so that the terminal and the other views stay usable if rendering it throws.
+ */
 const View = withErrorBoundary(({ children }: RenderableProps<Pick<Props, 'lang'>>) => <>{children}</>);
 
 export function ClusterPane(props: Props) {

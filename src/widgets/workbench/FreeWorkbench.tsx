@@ -18,7 +18,7 @@ import { Workbench } from './Workbench.tsx';
 
 interface Props
   extends Pick<WorkbenchProps, 'lang' | 'hosts' | 'title' | 'canBeOlder' | 'view' | 'firstPicture'> {
-  /** Name of the scene on this page; also the widget's id. */
+  /** The name of the scene (the simulated cluster) on this page; also the widget's id. */
   readonly scene: string;
   readonly scenario: string | Start;
   readonly layout: 'page' | 'embedded';
@@ -36,7 +36,7 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
   const { link } = useExercise({ scene, name, session: hosts[0] ?? '', isFree, store: 'page' });
   const [requests, setRequests] = useState(0);
   const isDocked = docked.value === name;
-  // Links from the ZFS widgets bring their own disks and pool.
+  // A run opened from a ZFS widget's link has custom disks and a pool, so it starts in the pool view.
   const hasOwnDisks = scene.runs.value > 0 && scene.start.showSetup;
   const cluster = scene.runs.value > 0 && !isSameStart(scene.start, scene.pageStart) ? 'other' : 'page';
 

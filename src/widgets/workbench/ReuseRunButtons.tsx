@@ -1,4 +1,4 @@
-/** The menu entries that hand the current run to the deck builder or to the page that makes exercises. */
+/** The menu entries that open the current simulation run in the slide deck builder or in the exercise maker. */
 
 import type { Lang } from '../../i18n/language.ts';
 import { fragmentTo } from '../ui/frame/fragment.ts';

@@ -1,4 +1,4 @@
-/** The workbench's toolbar. On a guided page it also replaces the site's header. */
+/** The workbench's toolbar. With `isGuided` it replaces the site's header, so it also links to the home page. */
 import { X } from 'lucide-preact';
 import type { RenderableProps } from 'preact';
 import { Button } from '../ui/controls/Button.tsx';

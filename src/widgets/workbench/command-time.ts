@@ -17,7 +17,10 @@ const SCHEDULER_MS = 60_000 + SETTLE_MS;
  */
 const REQUEST_MS_MAX = 3_600_000;
 
-/** Commands that run until they are interrupted. Starting the clock for them would never stop it again. */
+/**
+ * Commands that run until they are interrupted. The clock is not started for them, because it would never pause
+ * again.
+ */
 const ENDLESS = [
   /(^|[;&|]\s*)(watch|top|while)(\s|$)/,
   /\b(journalctl|tail|zpool events)\b[^;|]*\s(-[a-zA-Z]*[fF]|--follow)/,

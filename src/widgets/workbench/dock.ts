@@ -1,4 +1,7 @@
-/** Docks one workbench at a time beside the text, and keeps the reader's place while the text reflows. */
+/**
+ * Docks one workbench at a time beside a lesson's text, and keeps the reader's scroll position while the text
+ * reflows.
+ */
 import { signal } from '@preact/signals';
 
 /** The name of the docked workbench. */
@@ -15,8 +18,8 @@ function isInViewport(element: Element): boolean {
 }
 
 /**
- * Docks the named workbench, or undocks it for undefined. Then scrolls so that `anchor` keeps its position in the
- * window, unless the bottom sheet would cover it there.
+ * Docks the named workbench, or undocks the current one if `name` is undefined. Then scrolls so that `anchor` keeps
+ * its position in the window, unless the dock is shown as a bottom sheet and would cover it there.
  */
 function setDocked(name: string | undefined, anchor: Element | undefined): void {
   const before = anchor?.getBoundingClientRect().top ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Pauses the simulation clock on an unattended page, whose run would otherwise become slow to reopen and too long to
- * grade.
+ * Pauses the simulation clock on an unattended page. A run is replayed when it is reopened or graded, so a long idle
+ * time would make it slow to reopen and exceed the grader's limits on simulated time and shell work.
  */
 import { SHELL_STEPS_MAX, SHELL_UNITS_MAX } from '../../course/run/limits.ts';
 import { onLearnerInput } from './scene/inputs.ts';
@@ -13,11 +13,14 @@ export const IDLE_MS = 30 * 60_000;
  * difference is headroom for busier clusters.
  */
 const GRADED_MS = 20 * 3_600_000;
-/** One idle period may use this share of the remaining grading limit, so that repeated breaks do not exhaust it. */
+/**
+ * The fraction of a grading limit's remainder that one idle period may use, so that repeated breaks do not exhaust
+ * the limit.
+ */
 const BREAK_SHARE = 1 / 20;
 /**
- * The minimum share of a grading limit allowed per idle period, so that a command still has time to take effect close
- * to the limit.
+ * The fraction of the whole grading limit that an idle period may always use, so that a command still has time to
+ * take effect close to the limit.
  */
 const BREAK_SHARE_MIN = 1 / 1000;
 

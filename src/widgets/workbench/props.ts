@@ -25,13 +25,10 @@ export interface WorkbenchProps {
   readonly title: string;
   readonly layout: 'page' | 'embedded' | 'dock' | 'slide';
   readonly back?: { readonly href: string; readonly label: string };
-  /**
-   * Uses the layout of a guided page: the toolbar replaces the site's header, and the clock's controls move into a
-   * menu.
-   */
+  /** Makes the toolbar replace the site's header, and moves the clock's controls into a menu. */
   readonly isGuided?: boolean;
   readonly guide?: ComponentChildren;
-  /** The workbench switches to this view whenever the value changes. */
+  /** The view to show. The workbench switches to it whenever the value changes. */
   readonly view?: WorkbenchView;
   /** The pane shown on a narrow screen. The workbench switches to it whenever the value changes. */
   readonly pane?: WorkbenchPane;
@@ -48,11 +45,14 @@ export interface WorkbenchProps {
   readonly picture?: ComponentChildren;
   /** The cluster picture computed at build time, shown until the simulator has loaded. */
   readonly firstPicture?: ClusterView | undefined;
-  /** Changes the cluster picture's view before it is drawn. Must be memoized. */
+  /** Transforms the cluster picture's view model before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
-  /** Chooses the phases on the timeline's strip. Default: all. */
+  /** Filters the phases shown on the timeline's strip. By default, all are shown. */
   readonly showsPhase?: (phase: Phase) => boolean;
-  /** Disables undo, reset, the timeline and difference reports, so that the run cannot be reverted or exported. */
+  /**
+   * Disables undo, reset, the timeline and reporting a difference from real Proxmox VE, so that the run cannot be
+   * reverted or exported.
+   */
   readonly isFinal?: boolean;
   readonly canFault?: boolean;
   /** Offers older Proxmox VE releases in the menu. */
@@ -66,7 +66,7 @@ export interface WorkbenchProps {
   readonly marksHighlight?: boolean;
   /** Patterns for the rows and log lines to mark in the web interface. */
   readonly webHighlight?: readonly RegExp[];
-  /** The terminal shows `world.output` from this index on. */
+  /** The index of the first entry of `world.output` that the terminal shows. */
   readonly outputFrom?: number;
   /** Returns a URL that restores the current run. */
   readonly link?: (() => string) | undefined;
@@ -81,7 +81,7 @@ export interface WorkbenchProps {
   readonly onClose?: () => void;
   /** Additional menu entries. */
   readonly menu?: ComponentChildren | ((close: () => void) => ComponentChildren);
-  /** Set if the guide runs the clock for typed commands, so that the workbench must not. */
+  /** Set if the caller runs the clock while typed commands execute. The workbench then does not do so itself. */
   readonly ownsClock?: boolean;
   /** Set if a script runs the clock. Hides the play and undo buttons. */
   readonly isScripted?: boolean;

@@ -6,7 +6,10 @@ type RunningSpeed = Exclude<ClockSpeed, 'paused' | 'event'>;
 
 const speeds = new WeakMap<ClusterScene, Signal<RunningSpeed>>();
 
-/** The speed selected in a scene's toolbar. Unlike the scene's pace, it keeps its value while the clock is paused. */
+/**
+ * Returns the signal with the clock speed selected in the workbench's toolbar. Unlike `scene.pace`, it keeps its
+ * value while the clock is paused.
+ */
 export function speedOf(scene: ClusterScene): Signal<RunningSpeed> {
   const speed = speeds.get(scene) ?? signal<RunningSpeed>('10');
   speeds.set(scene, speed);

@@ -1,4 +1,8 @@
-/** Opens, resumes, saves and links the run of a scene: for labs, drills, the demo, the exam and free work. */
+/**
+ * A hook that opens, resumes and saves the run of a scene (a page's simulated cluster), and creates links to it. A
+ * run is the cluster's initial state plus the learner's inputs. Used by labs, drills, the demo, the exam and
+ * workbenches without an exercise.
+ */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelpKind } from '../../course/record/help.ts';
 import { isSameStart } from '../../course/start/start.ts';
@@ -39,7 +43,7 @@ export interface ExerciseOptions extends SceneLinkOptions {
    * - an `AttemptStore`: in that store.
    */
   readonly store?: 'page' | 'own' | AttemptStore | undefined;
-  /** Extra fields to save and link along with the run. Undefined while nothing may be saved. */
+  /** Returns extra fields to save and link along with the run, or undefined while nothing may be saved. */
   readonly fields?: () => Fields | undefined;
   /** Called when the learner undoes an input or resets. */
   readonly onHelp?: (kind: HelpKind) => void;
@@ -77,11 +81,12 @@ function write(
     if (run !== undefined) store.write({ [RUN_FIELD]: run, ...more });
     return;
   }
-  // When the page is left there is time for the compressed form.
+  // Use the slower, compressed format only when the learner leaves the page.
   const run = isTouched ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
   const saved = run === undefined ? undefined : { [RUN_FIELD]: run, ...more };
   const isAction = reason === 'action';
-  // If the tab's storage cannot hold work from a link, save it in the learner record, which reports and exports it.
+  // If work opened from a link does not fit in the tab's storage, save it in the learner record instead, which
+  // reports storage failures and can be exported.
   if (!savePart(name, saved, isAction && store === 'own') && saved && isAction) savePart(name, saved, true);
 }
 

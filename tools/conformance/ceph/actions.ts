@@ -1,8 +1,11 @@
-/** Executes the actions (`@` lines) of a Ceph recording. */
+/**
+ * Executes the actions (`@` lines) of a recording of a real Ceph cluster on the simulated cluster (`lab`). A frozen
+ * daemon or a stopped monitor is simulated by unplugging its host.
+ */
 import { recoveringOsds } from '../../../src/simulator/ceph/recovery.ts';
 import type { CephLab } from './lab.ts';
 
-/** The pause in `stop osd.1, then osd.2`, where the recorder waited for the first daemon to exit. */
+/** The pause in `stop osd.1, then osd.2`, where the recording script waited for the first daemon to exit. */
 const THEN_MS = 8000;
 const RECOVERY_LIMIT_MS = 3_600_000;
 /** Action lines that only introduce the commands after them. */

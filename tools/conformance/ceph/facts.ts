@@ -106,7 +106,10 @@ function fillFacts(output: string): Fact[] {
   );
 }
 
-/** Masks PG lists and counts, because they depend on placement. */
+/**
+ * Extracts the facts from `ceph osd ok-to-stop`, `safe-to-destroy` or `stat`. Masks PG lists and counts, because they
+ * depend on placement.
+ */
 function safetyFacts(output: string): Fact[] {
   const text = output.replace(/\["[^\]]*\]/g, '[…]').replace(/(?<=_pgs":)[1-9]\d*/g, 'some');
   return text.split('\n').map(withoutAmounts).map(plain);
@@ -120,7 +123,10 @@ const READERS: readonly (readonly [RegExp, (output: string) => Fact[]])[] = [
   [/^ceph osd (?:ok-to-stop|safe-to-destroy|stat)\b/, safetyFacts],
 ];
 
-/** Extracts the facts from a command's output. Output of a command without a reader is compared verbatim. */
+/**
+ * Extracts the facts from a command's output. If the command has no entry in `PARSERS`, each line is compared
+ * verbatim.
+ */
 export function factsOf(command: string, output: string): readonly Fact[] {
   const read = READERS.find(([pattern]) => pattern.test(command))?.[1];
   const text = output.trimEnd();

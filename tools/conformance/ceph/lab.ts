@@ -1,6 +1,6 @@
 /**
- * Rebuilds the cluster of the Ceph recordings in the simulator. Each monitor has a host of its own, so that it can
- * fail alone.
+ * Simulates the real test cluster on which the Ceph recordings were made. "Lab" here means that cluster, not a course
+ * lab. Each monitor has a separate host, so that it can fail alone.
  */
 import { programs } from '../../../src/shell/programs/index.ts';
 import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';

@@ -2,7 +2,8 @@
 
 /**
  * One entry of a recording: an action, a command with its output, the state of a connected client, or an excerpt of
- * the cluster log. Times are seconds since midnight on the recorder's clock.
+ * the cluster log. Times are seconds since midnight on the recorded machine; `actionS` is the time of the preceding
+ * action.
  */
 export type CephEntry =
   | { readonly kind: 'action'; readonly atS: number; readonly text: string }

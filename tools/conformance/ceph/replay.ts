@@ -1,4 +1,7 @@
-/** Replays a Ceph recording at its recorded times and compares each observation. */
+/**
+ * Replays a recording of a real Ceph cluster on a simulated one (`lab`), at the recorded times, and compares each
+ * observation.
+ */
 import { isExcludedCommand } from '../exclusions.ts';
 import type { ScenarioResult, StepResult } from '../result.ts';
 import { align } from '../zfs/align.ts';
@@ -14,7 +17,7 @@ const DEFAULT_TIMEOUT_S = 8;
 /** Builds the cluster for a recording. Deviations from the default cluster are parsed from its title. */
 function labFor(title: string): CephLab {
   const hasSixOsds = title.includes('six OSDs, one down and out');
-  // A throttled recovery is replayed with enough objects to last as long.
+  // If the real recovery was throttled, simulate more objects, so that it takes equally long.
   const contents = title.includes('osd_recovery_sleep')
     ? { objects: 12_800, writtenObjectsPerSecond: 0 }
     : { objects: 97, writtenObjectsPerSecond: 4 };
@@ -85,7 +88,7 @@ export function replayCeph({ name, title, before, entries }: CephRecording): Sce
       return isExcludedCommand(entry.text) ? undefined : [entry.text, compareCommand(lab, entry)];
     const compared = compareClient(lab, entry, seenSeq);
     seenSeq = lastSeq();
-    // In this series, each host was thawed once the stall had been noted.
+    // In these recordings, the frozen daemons were resumed as soon as the write stall had been measured.
     if (title.includes('How long writes stall')) executeCephAction(lab, frozen, 'thaw');
     return ['connected client', compared];
   }

@@ -22,8 +22,8 @@ function clientFacts(isWaiting: boolean, stalls: readonly number[]): readonly Fa
 }
 
 /**
- * Returns facts on whether the client is writing, and on the stalls that have ended since the event numbered
- * `seenSeq`.
+ * Returns the recorded and simulated client state: whether it is writing, and the duration of each write stall that
+ * has ended since the simulator event numbered `seenSeq`.
  */
 export function compareClient(
   { world }: CephLab,

@@ -49,7 +49,10 @@ export interface TesterCluster {
   commands: string[];
   readonly locks: Map<string, { node: string; atS: number }>;
   readonly guestLocks: Map<Sid, string>;
-  /** Failed start and move attempts of the artificial `fa:` services, by service id and action. */
+  /**
+   * Failed start and move attempts by service id and action. Only `fa:` services have any: they are test services
+   * that fail on purpose.
+   */
   readonly failures: Map<string, number>;
   readonly staticUsage: Map<Sid, { maxcpu: number; maxmem: number }>;
   readonly dynamicUsage: Map<Sid, { cpu: number; mem: number }>;
@@ -73,7 +76,7 @@ function createNode(name: string, given: CaseFiles['hardware_status'][string]): 
   };
 }
 
-/** The cluster a case starts with. */
+/** Creates the initial cluster from a test case's input files. */
 export function createCluster(files: CaseFiles): TesterCluster {
   const names = Object.keys(files.hardware_status).sort();
   return {

@@ -1,4 +1,7 @@
-/** Executes the commands in the `cmdlist` of an HA test case (ha-manager.md, section 2.3). */
+/**
+ * Executes the commands in the `cmdlist` file of a case for pve-ha-manager's regression tester
+ * (docs/simulator/ha-manager.md, section 2.3).
+ */
 import { requestCrmShutdown, startCrm } from '../../../src/simulator/ha/crm.ts';
 import { startLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import { requestLrmShutdown } from '../../../src/simulator/ha/lrm/shutdown.ts';

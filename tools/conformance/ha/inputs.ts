@@ -101,7 +101,7 @@ export function requestedState(word: string): ServiceConfig['state'] {
   throw new Error(`'${word}' is no state of a service.`);
 }
 
-/** The services with the tester's defaults. */
+/** Returns the case's HA services, with the tester's defaults for omitted settings. */
 export function servicesOf({ service_config }: CaseFiles): Record<string, ServiceConfig> {
   return Object.fromEntries(
     Object.entries(service_config).map(([sid, given]) => {
@@ -118,7 +118,7 @@ export function servicesOf({ service_config }: CaseFiles): Record<string, Servic
   );
 }
 
-/** The options that concern HA. */
+/** Returns the HA and scheduler options from the case's datacenter.cfg. */
 export function optionsOf({ 'datacenter.cfg': { ha, crs } }: CaseFiles): HaOptions {
   return {
     shutdownPolicy: ha?.shutdown_policy,

@@ -1,4 +1,8 @@
-/** The main loop for HA test cases, with the rounds and clocks of upstream's tester (ha-manager.md, sections 2.1 and 2.2). */
+/**
+ * The main loop for HA test cases, modelled on pve-ha-manager's regression tester (docs/simulator/ha-manager.md,
+ * sections 2.1 and 2.2). In each round, every daemon runs one iteration. Every fifth round, the case's next batch of
+ * commands is executed.
+ */
 import { iterateCrm } from '../../../src/simulator/ha/crm.ts';
 import { iterateLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import type { HaRecording } from '../recording.ts';
@@ -9,7 +13,7 @@ import { readCase } from './inputs.ts';
 
 const ROUND_S = 20;
 const ROUNDS_PER_BATCH = 5;
-/** The run ends at the first batch slot that comes more than this many seconds after the last command. */
+/** How long the run continues after the last command. It then ends when the next batch would be due. */
 const LINGER_S = 500;
 const LONGEST_RUN_S = 10_000;
 const WATCHDOG_S = 60;

@@ -14,8 +14,9 @@ function digit(sid: Sid, at: number): number {
 }
 
 /**
- * Counts a start (`at` = 1) or move (`at` = 2) attempt. Returns true once the service has failed as often as that
- * digit of its id requires.
+ * Counts an attempt to start (`position` = 1) or move (`position` = 2) a service, and returns whether it succeeds.
+ * The digit at that position of an `fa:` id is the number of attempts that fail first. A non-zero digit at position 5
+ * limits the failures to that node.
  */
 function succeeds(cluster: TesterCluster, node: TesterNode, sid: Sid, at: 1 | 2): boolean {
   const only = digit(sid, 5);

@@ -41,8 +41,8 @@ function alignMiddle(recorded: number, shown: number, isSame: (a: number, b: num
 }
 
 /**
- * Aligns two outputs by their longest common subsequence, and includes the unmatched lines. `recorded` and `shown`
- * are line counts.
+ * Aligns two outputs, given their line counts, by their longest common subsequence. The result includes the unmatched
+ * lines.
  */
 export function align(recorded: number, shown: number, isSame: (a: number, b: number) => boolean): Aligned[] {
   const shorter = Math.min(recorded, shown);

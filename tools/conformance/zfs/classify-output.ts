@@ -1,6 +1,7 @@
 /**
- * Assigns a comparison kind to each word of a recorded output, based on the command, the column headings and the
- * tables in `normalise-zfs.ts`.
+ * Assigns a comparison kind to each word of recorded ZFS output. The kind, such as a size or a duration, determines
+ * how far the simulator's word may differ. It follows from the command, the column headings and the tables in
+ * `normalise-zfs.ts`.
  */
 import { IOSTAT_COLUMNS, JSON_KINDS, PROPERTY_KINDS, PROSE_RULES, STATUS_COLUMNS } from '../normalise-zfs.ts';
 import { AS_JSON } from './json-lines.ts';
@@ -37,6 +38,10 @@ interface Template {
   readonly words: readonly (WordRule | string)[];
 }
 
+/**
+ * The parsed line templates. They apply if the command matches `command` and the whole output matches `beside`, where
+ * that is set.
+ */
 const TEMPLATES = PROSE_RULES.map(({ command, output: beside, lines }) => ({
   command,
   beside,

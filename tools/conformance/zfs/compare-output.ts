@@ -1,4 +1,7 @@
-/** Compares one output stream of a recorded ZFS step with the simulator's. */
+/**
+ * Compares the stdout or stderr of a command recorded on real ZFS with the simulator's. Fields named `shown…` hold
+ * the simulated side.
+ */
 import { align } from './align.ts';
 import { classifyOutput } from './classify-output.ts';
 import type { GuidPairs } from './guid-pairs.ts';

@@ -14,7 +14,10 @@ const CONTEXT_LINES = 2;
 /** State from earlier steps that affects the comparison. */
 export interface ComparisonContext {
   readonly guids: GuidPairs;
-  /** Whether scans run unhindered. A short scrub may then be either running or finished. */
+  /**
+   * True unless an earlier step has suspended scrubs and resilvers or slowed a disk. At full speed, a short scrub may
+   * or may not have finished when `zpool status` runs, so both states are accepted.
+   */
   readonly isScanFree: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Injects the faults of the ZFS recordings into the simulated host: pulled disks, power cuts, I/O errors and
- * corruption.
+ * Injects the faults that occur in recordings of real ZFS into the simulated host (`lab`): pulled disks, power cuts,
+ * I/O errors and corruption.
  */
 import {
   plugDisk,
@@ -21,7 +21,7 @@ import { HOST, type ZfsLab } from './lab.ts';
 export interface RequestFault {
   readonly disk: string;
   readonly requests: 'read' | 'write';
-  /** Share of requests that fail, 0 to 100. */
+  /** The percentage of I/O requests that fail. */
   readonly percent: number;
 }
 
@@ -72,7 +72,7 @@ export function endRequestFaults(lab: ZfsLab): void {
   }
 }
 
-/** Picks `count` block indexes, spread evenly over a file of `all` blocks. */
+/** Picks `count` block indexes, spread evenly over a file of `totalBlocks` blocks. */
 function chosenBlocks(count: number, all: number): number[] {
   return Array.from({ length: count }, (_, at) => Math.floor(((at + 0.5) * all) / count));
 }

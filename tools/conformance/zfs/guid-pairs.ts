@@ -1,7 +1,10 @@
 /** Maps the random GUIDs in a ZFS recording to the simulator's. */
 import { GUID } from '../normalise-zfs.ts';
 
-/** Enforces a one-to-one mapping across all steps of a scenario. */
+/**
+ * Enforces a one-to-one mapping across all steps of a scenario. `#shown` maps recorded to simulated GUIDs, and
+ * `#recorded` is its inverse.
+ */
 export class GuidPairs {
   readonly #shown = new Map<string, string>();
   readonly #recorded = new Map<string, string>();

@@ -12,7 +12,10 @@ function flatten(path: string, value: unknown): string[] {
     : entries.flatMap(([key, below]) => flatten(`${path}.${key.replaceAll(/\s/g, '_')}`, below));
 }
 
-/** Returns undefined unless the text is compact single-line JSON, as the tools print it. */
+/**
+ * Flattens JSON output into lines. Returns undefined unless it is compact single-line JSON, as `zfs` and `zpool`
+ * print it.
+ */
 export function jsonLines(text: string): string | undefined {
   if (!text.startsWith('{')) return undefined;
   const safe = text.replace(LARGE_INTEGER, '"$&"');

@@ -1,6 +1,6 @@
 /**
- * Tolerances for comparing a recorded with a simulated word of ZFS output, by kind of value. None is looser than the
- * recordings' README allows.
+ * Tolerances for comparing a word of real, recorded ZFS output with the simulator's, by kind of value. None is looser
+ * than `tests/recordings/zfs/README.md` allows.
  */
 
 /**
@@ -47,8 +47,8 @@ export interface RowContext {
  */
 export const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
 /**
- * Relative tolerance for data sizes. Metadata of small data varies by some blocks; a larger difference would mean
- * another layout.
+ * Relative tolerance for data sizes. For small amounts of data, the metadata varies by a few blocks; a larger
+ * difference would indicate a different layout.
  */
 const DATA_SHARE = 1 / 8;
 /** Relative tolerance for the resilvered amount, which depends on the transaction groups written meanwhile. */
@@ -100,7 +100,7 @@ function bothAre(pattern: RegExp): Comparer {
   return (recorded, shown) => pattern.test(recorded) && pattern.test(shown);
 }
 
-/** Like `bothAre`, but also accepts equal words that do not match the pattern, such as `-`. */
+/** Like `bothMatch`, but also accepts equal words that do not match the pattern, such as `-`. */
 function bothAreOrEqual(pattern: RegExp): Comparer {
   return (recorded, shown) => recorded === shown || (pattern.test(recorded) && pattern.test(shown));
 }

@@ -1,4 +1,4 @@
-/** The disks of the machine the zfs scenarios were recorded on. */
+/** The disks of the real test machine (the "lab") on which the ZFS scenarios were recorded. */
 import type { ZfsRecording } from '../recording.ts';
 
 export interface LabDisk {
@@ -48,7 +48,10 @@ export function worldWideName(serial: string): string {
   return `${VENDOR}${digits}`.padEnd(WWN_DIGITS, '0');
 }
 
-/** The lab's disks. A recording's `needs` override the serial number and size of the devices that they name. */
+/**
+ * Returns the machine's disks for a recording. Its `needs` list names the disks that it uses, and overrides their
+ * serial numbers and sizes.
+ */
 export function labDisks({ needs }: ZfsRecording): LabDisk[] {
   return DISKS.map((disk) => {
     const needed = needs.find(({ dev }) => dev === disk.device);

@@ -1,4 +1,7 @@
-/** Simulates the machine on which the ZFS scenarios were recorded, with a shell that runs the recorded steps. */
+/**
+ * Simulates the real test machine on which the ZFS scenarios were recorded, with a shell that runs the recorded
+ * steps. "Lab" here means that machine, not a course lab.
+ */
 import * as z from 'zod/mini';
 import { programs } from '../../../src/shell/programs/index.ts';
 import { emptyShellState, shellSubsystem } from '../../../src/shell/session/subsystem.ts';
@@ -56,7 +59,7 @@ function shellQuote(text: string): string {
 
 let cachedWorld: ShellWorld | undefined;
 
-/** Returns a copy of a World that is booted only once. */
+/** Returns a fresh copy of the booted World. The original is cached, so that it boots only once. */
 function bootedWorld(): ShellWorld {
   cachedWorld ??= Object.assign(createWorld(SPEC, 1), emptyShellState());
   cachedWorld.zfs[HOST] ??= emptyZfsHost('2.4', HOST_ID);

@@ -24,7 +24,10 @@ export function replayScenario(recording: ZfsRecording): ReplayOutput[] {
   return recording.steps.map((step) => executeStep(lab, step.cmd));
 }
 
-/** For each step, whether scans run unhindered after it. */
+/**
+ * Returns, for each step, whether scrubs and resilvers run at full speed after it. Some steps suspend them or slow a
+ * disk.
+ */
 function scanFreeByStep(recording: ZfsRecording): boolean[] {
   let isFree = true;
   return recording.steps.map(({ cmd }) => {

@@ -1,6 +1,6 @@
 /**
- * Recorded steps that inject or clear faults. They are applied to the simulated machine directly, not run in its
- * shell.
+ * Executes the steps of a ZFS recording that inject or clear faults. They are applied directly to the simulated
+ * machine (`lab`), not run in its shell.
  */
 import type { ReplayOutput } from '../shell-lab.ts';
 import {
@@ -16,7 +16,7 @@ import type { ZfsLab } from './lab.ts';
 
 interface SpecialStep {
   readonly pattern: RegExp;
-  /** Executes the step and returns its stdout. `words` are the pattern's capture groups. */
+  /** Executes the step and returns its stdout. `args` are the pattern's capture groups. */
   readonly execute: (lab: ZfsLab, words: readonly string[]) => string;
 }
 

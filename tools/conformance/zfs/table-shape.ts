@@ -5,12 +5,17 @@
  */
 import type { RecordedLine, Word } from './words.ts';
 
+/** A recorded line (`line`), with the text (`shownText`) and words (`shown`) of the matching simulated line. */
 export interface LinePair {
   readonly line: RecordedLine;
   readonly shownText: string;
   readonly shown: readonly Word[];
 }
 
+/**
+ * How many characters a simulated cell's edges are shifted from the recorded ones, and its recorded and simulated
+ * (`shownWidth`) widths.
+ */
 interface Cell {
   readonly leftShift: number;
   readonly rightShift: number;

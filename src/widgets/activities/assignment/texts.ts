@@ -1,4 +1,7 @@
-/** The texts of the learner's page. The composer also uses the task names and dialog labels. */
+/**
+ * Returns the texts of the learner's assignment page. The trainer's assignment editor also uses its task names and
+ * dialog labels.
+ */
 import de from '../../../../content/i18n/assignment.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/assignment.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';

@@ -1,4 +1,7 @@
-/** The live demo: a script that plays in the workbench like a film and can be taken over at any moment. */
+/**
+ * The live demo: a script that plays in the workbench with video-style controls. The viewer can interrupt it at any
+ * time and operate the cluster.
+ */
 import { FileText, Maximize2, Minimize2 } from 'lucide-preact';
 import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
 import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
@@ -39,8 +42,8 @@ import { VersionSwitch } from './VersionSwitch.tsx';
 
 interface DemoProps extends DemoSource {
   /**
-   * The steps to show and their layouts. Defaults to the deck's plan on a slide, and to the selected version's plan
-   * elsewhere.
+   * The steps to show and their pane layouts. On a slide, the default comes from the slide deck; elsewhere, from the
+   * selected version of the demo (short or whole).
    */
   readonly plan?: DemoPlan;
   readonly hosts: readonly string[];
@@ -78,13 +81,13 @@ function Demo(props: DemoProps) {
     controls.switchSteps(planOfVersion(next).steps);
   };
 
-  // On the demo's own page, the URL holds the position. The whole run is saved and linked only if the viewer has
-  // changed it.
+  // On the demo's own page, the URL holds only the position in the script. All inputs are saved and linked only once
+  // playback has left the script.
   const position = isPage && !isOffScript(play) ? openingFields(outline, play, version) : undefined;
   usePositionInUrl(name, isLoading(play) ? undefined : position, isOffScript(play));
   const { link } = useExercise({
     ...place,
-    // A talk saves its own state.
+    // On a slide, the presentation saves the state instead.
     store: onSlide ? undefined : 'page',
     fields: () =>
       position ? undefined : { ...(playback?.linkFields ?? linkedFields(place)), ...(isPage && { version }) },

@@ -1,6 +1,6 @@
 /**
- * Shows the downtime and data loss of the demo's power cut, next to the viewer's bet for the dual node and the
- * worst-case loss.
+ * Shows the downtime and data loss of the demo's power cut. Beside them are the viewer's bet (an earlier guess at
+ * these figures for a two-node cluster) and the worst-case loss.
  */
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';

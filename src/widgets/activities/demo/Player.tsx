@@ -1,4 +1,7 @@
-/** Caption and controls below the cluster. They render from the outline until the script has loaded. */
+/**
+ * The demo player's caption and controls. Until the script has loaded, they are rendered from its outline of step
+ * titles and tasks.
+ */
 import { ChevronUp } from 'lucide-preact';
 import type { RenderableProps } from 'preact';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';

@@ -1,7 +1,10 @@
 import { typedCommands } from '../../../course/demo/typed-commands.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 
-/** The commands of a step, each with its host. One element per word keeps options from breaking at their dashes. */
+/**
+ * Lists the commands of a demo step, each with its host. Each word has its own element, so that lines do not wrap at
+ * an option's dashes.
+ */
 export function StepCommands({ step }: { readonly step: Step }) {
   return (
     <ul class="demo-commands" translate={false}>

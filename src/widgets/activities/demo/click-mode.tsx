@@ -13,6 +13,7 @@ import { clickPathTexts } from '../../workbench/click-path/texts.ts';
 export { clickedInstructions, viewAfter, viewBefore } from '../../../course/demo/clicked-step.ts';
 export { clickTargetOf } from '../../workbench/web-interface/click-target.ts';
 
+/** Returns the text that explains why a step needs the shell instead of the web interface. */
 export function shellNote(reason: ShellReason, lang: Lang): string {
   return clickPathTexts(lang)(`reason.${reason}`);
 }

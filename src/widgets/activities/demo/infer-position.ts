@@ -1,4 +1,4 @@
-/** Finds the demo's position for a link that holds only a run. */
+/** Infers the current step of the demo for a link that holds only the recorded inputs and no position in the script. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { formatFault } from '../../../course/script/directives.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
@@ -22,8 +22,9 @@ function startsStep(input: Input, { solution: [first] }: Step): boolean {
 }
 
 /**
- * Infers the position from the last milestone step that the inputs have started, in the script's order, but not
- * before step `from`. Checking goals is not enough, because the power cut undoes the results of earlier steps.
+ * Infers the position from the last milestone (a step that changes the cluster) that the inputs have started, in the
+ * script's order, but not before step `from`. Checking the steps' goals is not enough, because the demo's power cut
+ * undoes the results of earlier steps.
  */
 export function inferPosition(
   steps: readonly Step[],

@@ -1,4 +1,7 @@
-/** Lazy loading for the demo. With precomputed steps, its cluster is usable before the shell programs have loaded. */
+/**
+ * Lazy loading for the demo. With snapshots of its steps precomputed at build time, its cluster is usable before the
+ * shell's programs have loaded.
+ */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { chosenIndexes } from '../../../course/demo/plan.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
@@ -99,7 +102,10 @@ export function openDemoScene(source: DemoSource): ClusterScene {
   });
 }
 
-/** Queues entered lines until the demo has opened, then loads the programs at the first pause in seeking. */
+/**
+ * Queues entered commands until the demo has opened. Then loads the shell's programs, once the viewer has stopped
+ * seeking for a moment.
+ */
 export function useDemoStartup(scene: ClusterScene, terminals: TerminalController, isOpen: boolean): void {
   useLayoutEffect(() => (isOpen ? undefined : terminals.hold()), [isOpen]);
   useEffect(() => {

@@ -26,7 +26,7 @@ export interface PlaybackStatus {
   readonly shellReason?: ShellReason | undefined;
   /** Where the output of the step on the screen begins in `world.output`. */
   readonly outputFrom: number;
-  /** Set when the script could not resume after the viewer took over. */
+  /** The unmet goals that kept the script from resuming after the viewer had operated the cluster; absent otherwise. */
   readonly astray?: Extract<HandBackResult, { kind: 'astray' }>;
   readonly powerCut?: PowerCut;
 }
@@ -61,7 +61,10 @@ export function fitsChosenSteps(
   return chosen.includes(shownIndex(play));
 }
 
-/** The number of a step among the shown ones. A skipped step that fails gets the number of the next shown step. */
+/**
+ * Returns a step's one-based number among the shown steps. A skipped step, which needs a number only if it fails,
+ * gets that of the next shown step.
+ */
 export function stepNumber(index: number, chosen: readonly number[]): number {
   return chosen.filter((one) => one < index).length + 1;
 }
@@ -70,6 +73,7 @@ export function isLoading({ state }: PlaybackStatus): boolean {
   return state.kind === 'asleep' || state.kind === 'seeking';
 }
 
+/** Whether playback has left the script, because the viewer took control or a step failed. */
 export function isOffScript({ state }: PlaybackStatus): boolean {
   return state.kind === 'taken-over' || state.kind === 'failed';
 }
@@ -85,8 +89,8 @@ export function hasCommands(step: Step | undefined): boolean {
 }
 
 /**
- * Chooses whether a slide shows the cluster picture, the terminal or both. Off script, the presenter needs both. By
- * default, the picture is large while the terminal is empty.
+ * Chooses whether a slide shows the cluster picture, the terminal or both. Once playback has left the script, the
+ * presenter needs both. By default, a step without terminal output shows only the picture.
  */
 export function layoutOf(
   step: Step | undefined,

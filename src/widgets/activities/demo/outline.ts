@@ -19,7 +19,10 @@ export function outlineOf(steps: readonly OutlineStep[]): readonly OutlineStep[]
   return steps.map(({ id, title, task, chapter }) => ({ id, title, task, ...(chapter && { chapter }) }));
 }
 
-/** The chosen steps, each with its chapter, even if the step that names the chapter is skipped. */
+/**
+ * Returns the steps whose indexes are in `chosen`. Each gets its chapter's title, even if the chapter's first step,
+ * which carries the title, is skipped.
+ */
 export function shownSteps(outline: readonly OutlineStep[], chosen: readonly number[]): readonly ShownStep[] {
   let chapter: string | undefined;
   return outline.flatMap((step, index) => {

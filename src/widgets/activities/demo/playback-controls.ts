@@ -14,7 +14,7 @@ export class PlaybackControls {
   readonly isContinuous: Signal<boolean> = signal(false);
   #playback: DemoPlayback | undefined;
   #waiting: Request[] = [];
-  /** The viewer took over during continuous play. */
+  /** Whether the viewer interrupted continuous playback by operating the cluster. */
   #wasInterrupted = false;
 
   /** Connects the controls to a loaded demo. Returns a function that disconnects them. */
@@ -28,7 +28,7 @@ export class PlaybackControls {
     };
   }
 
-  /** The main button: plays, pauses, returns to the script or starts again. */
+  /** Handles the main button: plays, pauses, returns to the script or restarts the demo. */
   toggle(): void {
     const play = this.#playback?.play.peek();
     if (play && isOffScript(play)) {

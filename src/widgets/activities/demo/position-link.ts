@@ -1,4 +1,7 @@
-/** The demo's position in the script, as link fields beside the run: `step:plug,phase:done,marks:…`. */
+/**
+ * Encodes the demo's position in its script as link fields that accompany the recorded run:
+ * `step:plug,phase:done,marks:…`. A mark is the point in the run at which a step begins.
+ */
 import type { StepMark } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';

@@ -1,4 +1,7 @@
-/** Creates a `DemoPlayer` for a scene and positions it in the scene's run. */
+/**
+ * Creates a `DemoPlayer` for a scene (a page's simulated cluster) and aligns it with the inputs that the scene has
+ * already received.
+ */
 import { DemoPlayer } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { RunMark } from '../../../course/script/target.ts';
@@ -25,8 +28,8 @@ export function createPlayer(steps: readonly Step[], scene: ClusterScene): DemoP
 }
 
 /**
- * Moves a new player to the position of a linked run, under manual control. The returned `session` is the last one
- * typed in.
+ * Moves a new player to the position of a run that was opened from a link, and leaves the viewer in control. The
+ * returned `session` is the terminal session of the last command.
  */
 export function adoptRun(
   player: DemoPlayer,

@@ -82,7 +82,8 @@ export class DemoScreen {
     const clicks = this.#activeClicks;
     const { state } = this.#browser;
     if (!clicks) {
-      // A failover can be watched in a node's tab.
+      // Keep a node's web interface open during a step without commands, so that the viewer can watch a failover
+      // there.
       const staysInTab = phase === 'running' && !hasCommands(step);
       if (!staysInTab) state.value = NEW_BROWSER;
     } else if (phase !== 'running') {
@@ -92,7 +93,10 @@ export class DemoScreen {
     }
   }
 
-  /** Displays a cue and returns its duration in milliseconds. */
+  /**
+   * Displays a cue (one visible action, such as typing a character or pointing at a control) and returns its duration
+   * in milliseconds.
+   */
   show(cue: Cue): number {
     const { prefersReducedMotion } = this.#options;
     const { marker } = this.#browser;

@@ -23,9 +23,12 @@ export type SeekProgress = 'seeking' | 'arrived' | 'failed' | 'abandoned';
 export interface Seek {
   readonly player: DemoPlayer;
   readonly target: number;
-  /** The result of the step before the target will be shown. */
+  /** Whether the result of the step before the target is to be shown after the seek. */
   readonly keepsResult: boolean;
-  /** Also discards user changes that the script continued with, and steps played in the other input mode. */
+  /**
+   * Whether to discard the viewer's own inputs that the script has since built on, and steps played in the other
+   * input mode (typing or clicking).
+   */
   readonly discardsChanges?: boolean;
   /** Runs one part of the work and shows its progress. */
   readonly update: (work: () => SeekProgress) => void;

@@ -14,8 +14,8 @@ export function isForAudience({ kind, state, atMs }: Phase, firstStepMs: number)
 }
 
 /**
- * Hides the downtime counter of a healthy cluster, unless the outage is ongoing or belongs to the step that began at
- * `stepMs`.
+ * Hides the downtime counter of a healthy cluster, unless the outage is ongoing or ended after `stepStartMs`, when
+ * the current demo step began.
  */
 export function withoutPastDowntime(view: ClusterView, stepMs: number): ClusterView {
   const { summary, nodes } = view;

@@ -1,4 +1,4 @@
-/** Downloads the prepared steps that `site/worlds/demo-steps.ts` writes. */
+/** Downloads the snapshots of the demo's steps, which `site/worlds/demo-steps.ts` writes at build time. */
 import type { InputMode } from '../../workbench/input-mode.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { InputMode } from '../../workbench/input-mode.ts';
  */
 export const stepFileName = (form: InputMode, index: number): string => `${form}-${index}.bin`;
 
-/** The packed World of the demo's Start, before the logins. */
+/** The name of the snapshot of the demo's initial state, before any terminal has logged in. */
 export const START_FILE = 'start.bin';
 
 /** Loads a snapshot file by name. Resolves to its text, or to undefined if it is missing or damaged. */

@@ -4,7 +4,10 @@ import { partInAddress, writeAnchor, writePart } from '../../ui/frame/address.ts
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { initialPart, savePart } from '../../ui/frame/saved-part.ts';
 
-/** The fields that the page was opened with, or those of a link that was followed since. */
+/**
+ * Returns the demo's fields from the URL fragment or saved state that the page opened with, or from a link followed
+ * since.
+ */
 export function useLinkedFields(name: string, isLinkable: boolean): Fields | undefined {
   const [fields, setFields] = useState<Fields>();
   useLayoutEffect(() => {
@@ -23,14 +26,14 @@ export function useLinkedFields(name: string, isLinkable: boolean): Fields | und
 }
 
 /**
- * Writes the demo's position to the URL whenever it changes. `position` is undefined while the demo loads or is off
- * its script.
+ * Writes the demo's position to the URL whenever it changes. `position` is undefined while the demo loads, and after
+ * the viewer has taken control or a step has failed (`isOffScript`).
  */
 export function usePositionInUrl(name: string, position: Fields | undefined, isManual: boolean): void {
   const isOpening = useRef(true);
   useEffect(() => {
     if (position && !isOpening.current) {
-      // Changes that were discarded must not come back with a reload.
+      // Delete the saved run, so that a reload does not bring back the viewer's discarded changes.
       savePart(name, undefined);
       writeAnchor(name);
       writePart(name, position);

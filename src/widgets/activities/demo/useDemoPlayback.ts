@@ -1,4 +1,4 @@
-/** Loads the demo script and connects it to its scene. */
+/** Loads the demo script and connects it to its scene (the page's simulated cluster). */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { DemoPlan } from '../../../course/demo/plan.ts';
@@ -30,7 +30,7 @@ interface Options extends ScriptSource {
 function fieldsOfRun(place: SceneLinkOptions, isFirst: boolean): Fields | undefined {
   if (!place.scene.canUndo.peek()) return undefined;
   if (isFirst) return linkedFields(place);
-  // A run that was chosen in the timeline is not the one that the URL describes.
+  // Use the URL's fields only if the run came from there. It may instead come from the timeline's what-if comparison.
   const part = partInAddress(place.name);
   return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
 }
@@ -73,7 +73,7 @@ export function useDemoPlayback(
     if (options.onSlide && player.canClick) player.screen.choose(talkInputMode());
     playback.value = player;
     pageDemoPlaybacks.add({ name: place.name, scene, playback: player });
-    // In a talk, the leading window decides where the demo is.
+    // In a talk, the window that controls the presentation sets the demo's position.
     if (options.onSlide) return undefined;
     const first = scene.runs.peek();
     return scene.runs.subscribe((run) => {

@@ -1,4 +1,7 @@
-/** Asks for the incident's cause after the ticket is closed and before the debrief. */
+/**
+ * Asks the learner what caused the incident in a troubleshooting drill. Shown after they close the ticket and before
+ * the debrief.
+ */
 import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,4 +1,7 @@
-/** The debrief of a closed ticket, one page at a time: result and cause, clues, fix. */
+/**
+ * The review shown after the learner closes a drill's ticket. It has three pages: the result and cause, the clues
+ * that pointed to the cause, and the fix.
+ */
 import { CircleCheck, CircleX } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';

@@ -1,4 +1,7 @@
-/** The page of a drill: reads the case number from the URL and loads its incident. */
+/**
+ * The page of a troubleshooting drill. Reads the case number, which identifies the drill and its variant, from the
+ * URL and loads that incident.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import { type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
@@ -26,7 +29,7 @@ type State =
   | 'unknownCase'
   | { readonly drillCase: DrillCase; readonly incident: Incident };
 
-// Imported statically, these would move the simulator into the chunk that every cluster picture needs.
+// Import these lazily. Static imports would move the simulator into the chunk that every cluster picture needs.
 const loadView = () => import('./DrillView.tsx');
 const loadIncidents = () => import('./load-incident.ts');
 

@@ -1,4 +1,7 @@
-/** The ticket queue: one card per symptom, a random ticket, and a field for a case number. */
+/**
+ * Lists the troubleshooting drills as a ticket queue: one card per ticket (a symptom with several possible causes), a
+ * button for a random ticket, and a field for a case number, which opens one specific variant.
+ */
 import { Circle, CircleCheck, Shuffle } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { parseCase } from '../../../course/drill/case-number.ts';

@@ -1,4 +1,7 @@
-/** The workbench of one drill. The cluster picture and the timeline stay hidden until the debrief. */
+/**
+ * The workbench of a troubleshooting drill. The cluster picture and the timeline stay hidden until the debrief, the
+ * review after the learner has closed the ticket.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import type { DrillCase } from '../../../course/drill/case-number.ts';
@@ -57,7 +60,7 @@ export function TicketWorkbench({
   next,
 }: Props) {
   const name = `drill-${number}`;
-  // Returning to a case within the page must load the saved attempt, not reuse the scene of the earlier visit.
+  // Create a new scene for each visit, so that returning to a drill without a page load opens its saved attempt.
   const visit = useMemo(() => visits++, [number]);
   const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
   const work = useMemo(() => new TicketWork(number, incident, scene, store), [scene]);
@@ -77,7 +80,8 @@ export function TicketWorkbench({
   };
   const closing = work.closing.value;
   const isDebrief = closing?.isAsking === false;
-  // Leave the web interface: the question and the debrief need the space, and the debrief refers to the timeline.
+  // Leave the web interface once the ticket is closed: the question about the cause and the debrief need the space,
+  // and the debrief refers to the timeline.
   useEffect(() => closing && showTab(scene, undefined), [scene, Boolean(closing)]);
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
   const exit = useMemo(() => (isDebrief ? next() : undefined), [isDebrief]);

@@ -1,6 +1,6 @@
 /**
- * Shows an attempt that cannot continue because the drill's fault has changed since. It can still be read and
- * replayed.
+ * Shows a learner's earlier attempt at a drill, which cannot be resumed because the drill's fault has since been
+ * revised. Lists its actions and links to a replay in the sandbox.
  */
 import { useMemo } from 'preact/hooks';
 import { journalOf } from '../../../course/assignment/journal.ts';

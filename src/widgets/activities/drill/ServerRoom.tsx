@@ -1,6 +1,6 @@
 /**
- * The server room of a drill: shows the hosts' hardware without its state, and lets the learner order a technician's
- * job on a part.
+ * The server room of a troubleshooting drill. It shows the hosts' power buttons, cables and disks without revealing
+ * their state, and lets the learner send a technician to work on one of them.
  */
 import { Cable, HardDrive } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';

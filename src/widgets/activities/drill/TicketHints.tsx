@@ -1,4 +1,7 @@
-/** Shows a ticket's hints in order: its own hints, then the places that reveal the cause, then the fix. */
+/**
+ * Shows a troubleshooting ticket's hints in order: the author's hints, then where to find evidence of the cause, then
+ * the fix. `shown` is the number of hints revealed so far.
+ */
 import type { ComponentChildren } from 'preact';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';

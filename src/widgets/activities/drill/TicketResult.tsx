@@ -1,4 +1,7 @@
-/** The result of a ticket: the help that was taken, the cost, and what is still wrong. */
+/**
+ * The result of a closed troubleshooting ticket: the help used, the cost (time, downtime and lost data), any harm
+ * done, and the remaining problems.
+ */
 import { TriangleAlert } from 'lucide-preact';
 import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
 import { spanText } from '../../../i18n/duration.ts';

@@ -20,7 +20,7 @@ interface Props extends CaseProps {
   readonly onClose: () => void;
 }
 
-/** The help on offer, indexed by the number of hints left. */
+/** The Help button's action when 0, 1 or 2 hints are left. With more left, it offers an ordinary hint. */
 const OFFERS = ['giveUp', 'fix', 'clues'] as const;
 
 export function TicketView({ lang, incident, lessons, work, scene, onHint, onClose }: Props) {

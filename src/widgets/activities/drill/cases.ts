@@ -1,18 +1,21 @@
-/** Helpers for drill cases: their URLs, their attempts in the learner record, and drawing the next one. */
+/**
+ * Helpers for troubleshooting drills: their URLs, the learner's saved attempts, and picking the next one. A ticket
+ * describes a symptom and has one drill per possible cause. A case is a numbered variant of a drill.
+ */
 import { caseNumberOf, type DrillCase, parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 
 export { casePath, DRILL_PART } from '../../ui/frame/case-path.ts';
 
-/** The `result` of a saved attempt that has reached its debrief. */
+/** The `result` of a saved attempt in which the learner has closed the ticket and reached the debrief. */
 export const CLOSED = 'closed';
 
 export function attemptKey(drillId: string): string {
   return `drill:${drillId}`;
 }
 
-/** Returns the case of an unfinished attempt at one of this ticket's drills, if any. */
+/** Returns the case that the learner has started for this ticket but not finished, if any. */
 export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): DrillCase | undefined {
   const attempt = ticket.drills
     .map((id) => readEntry(record, 'runs', attemptKey(id)))
@@ -20,7 +23,7 @@ export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): Dril
   return parseCase([ticket], attempt?.case ?? '');
 }
 
-/** Draws a new case number. Prefers drills that were never finished, then those that are unsolved. */
+/** Picks a random case number. Prefers drills that the learner has never finished, then those not yet solved. */
 export function drawCase(record: LearnerRecord, tickets: readonly TicketEntry[]): number {
   const drillIds = tickets.flatMap(({ drills }) => drills);
   const pools = [

@@ -1,5 +1,6 @@
 /**
- * Describes an incident's hints, clues and solution as click paths in the web interface, derived from their commands.
+ * Describes the hints, clues and solution of a troubleshooting drill's incident as click paths (steps in the web
+ * interface), derived from their shell commands.
  */
 
 import { ticketBaseline } from '../../../course/drill/debrief.ts';
@@ -35,8 +36,8 @@ export function movesFor(command: Command, world: ShellWorld, inShell = false): 
 }
 
 /**
- * Describes how to perform a command in the web interface. One without a button is directed to the node's Shell page,
- * or to the host's console if its web interface is unreachable.
+ * Describes how to perform a command in the web interface. If no button does it, the steps lead to the node's Shell
+ * page. If the host's web interface is unreachable, they lead to its console.
  */
 function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boolean): PathStep[] {
   const { host } = command;
@@ -59,8 +60,8 @@ function inSentence({ tab, crumbs, command }: PathStep, lang: Lang): string {
 }
 
 /**
- * Describes the solution as a click path. It is simulated along the way, because a repair changes which nodes answer
- * and which buttons they offer.
+ * Describes the solution as a click path. Each line is simulated before the next is described, because a repair
+ * changes which nodes respond and which buttons they offer.
  */
 function solutionSteps({ step }: Incident, start: ShellWorld, lang: Lang): PathStep[] {
   const run = runFrom(start);

@@ -3,7 +3,10 @@ import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { drillTexts } from './texts.ts';
 
-/** Formats a ticket's elapsed time, downtime and data loss for the learner's debrief and the trainer's details. */
+/**
+ * Formats the elapsed time, downtime and data loss of a troubleshooting drill, for the learner's debrief and the
+ * trainer's results.
+ */
 export function costTexts(
   { elapsedMs, downtimeMs, lost }: Pick<Debrief, 'elapsedMs' | 'downtimeMs' | 'lost'>,
   lang: Lang,

@@ -1,6 +1,6 @@
 /**
- * The hints, clues and solution of an incident as typed commands. `click-directions.ts` is the counterpart for
- * clicking.
+ * Describes the hints, clues and solution of a troubleshooting drill's incident as shell commands.
+ * `click-directions.ts` does the same for the web interface.
  */
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Command, ScriptLine } from '../../../course/script/script.ts';
@@ -32,8 +32,8 @@ export function stepAt(...labels: readonly string[]): PathStep {
 }
 
 /**
- * Describes a script line as path steps if it is a command, a wait or a job in the server room. Returns none for
- * other lines.
+ * Describes a script line as path steps if it is a command, a wait or a hardware repair (powering on, or plugging in
+ * a cable or disk). Returns none for other lines.
  */
 export function typedSteps(line: ScriptLine, lang: Lang): PathStep[] {
   const text = drillTexts(lang);

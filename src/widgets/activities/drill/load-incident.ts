@@ -1,4 +1,7 @@
-/** Loads the ticket of one case, in one language. */
+/**
+ * Loads the incident (the playable exercise) for a drill case. A case is a troubleshooting ticket with one of its
+ * possible causes and a random seed.
+ */
 import type { DrillCase } from '../../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../../course/drill/incident.ts';
 import { revisionIn } from '../../../course/exercise/revision.ts';

@@ -2,8 +2,8 @@ import type { Incident } from '../../../course/drill/incident.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
 /**
- * Saves the run whenever another goal is met, even if the learner only waited. Returns a function that stops
- * watching.
+ * Calls `save` whenever another goal of the troubleshooting incident is met, even if the learner only waited. Returns
+ * a function that stops watching.
  */
 export function saveReachedGoals({ step }: Incident, scene: ClusterScene, save: () => void): () => void {
   let metBefore = Number.POSITIVE_INFINITY;

@@ -1,4 +1,8 @@
-/** The learner's work on one case: hints, closing the ticket, naming the cause, and saving to the learner record. */
+/**
+ * Tracks the learner's work on a troubleshooting ticket: hints, closing the ticket, naming the cause, and saving to
+ * the learner record. A drill is a ticket with one of its possible causes; a case is a numbered random variant of a
+ * drill.
+ */
 import { batch, signal } from '@preact/signals';
 import { type Debrief, debriefOf, isFixed } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';
@@ -30,8 +34,8 @@ export interface ClosedTicket {
 }
 
 /**
- * Whether a saved run has a different fault setup from the incident. False for an unreadable run, which the scene
- * reports itself.
+ * Whether a saved run began with a different fault setup than the incident has now. Returns false for an unreadable
+ * run, because the scene reports that error.
  */
 export function hasOtherSetup(saved: string, { start }: Incident): boolean {
   const read = decodeRun(saved);
@@ -44,7 +48,7 @@ export interface TicketStore {
   saved(): Fields | undefined;
   /** Saves the attempt. Passing undefined discards it but keeps the counts of help used. */
   save(fields: Fields | undefined): void;
-  /** The attempt that was invalidated by a correction of the drill. */
+  /** Returns the saved attempt that can no longer be resumed because a course update changed the drill's fault. */
   earlier(): Fields | undefined;
   saveEarlier(fields: Fields): void;
   help(): Help;
@@ -53,7 +57,10 @@ export interface TicketStore {
   finish?(result: DrillResult, help: Help): void;
 }
 
-/** Stores the invalidated attempt under a separate key, so that a new attempt does not replace it. */
+/**
+ * Returns the store methods for an attempt that can no longer be resumed. They use a separate key, so that a new
+ * attempt does not overwrite it.
+ */
 export function earlierAttemptStore(
   store: RecordStore,
   key: string,
@@ -64,7 +71,7 @@ export function earlierAttemptStore(
   };
 }
 
-/** Stores a drill as part of the learner's course progress. */
+/** Returns a store that saves a drill as part of the learner's course progress. */
 export function courseTicketStore(store: RecordStore, drillId: string): TicketStore {
   return {
     key: attemptKey(drillId),
@@ -187,7 +194,10 @@ export class TicketWork implements AttemptStore {
     this.count('hints');
   }
 
-  /** Ends the attempt, solved or not. There is no way back, because the question shows the possible causes. */
+  /**
+   * Ends the attempt, solved or not. This cannot be undone, because the question that follows lists the possible
+   * causes.
+   */
   close(): void {
     this.#claim();
     const counted = this.#store.help();

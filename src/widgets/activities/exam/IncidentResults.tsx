@@ -1,4 +1,6 @@
-/** Lists the incident results of an exam attempt, with a button that starts the next incident. */
+/**
+ * Lists the results of an exam attempt's incidents (troubleshooting tickets), with a button that starts the next one.
+ */
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import {
   type ExamIncident,

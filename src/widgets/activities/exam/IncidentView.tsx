@@ -1,4 +1,7 @@
-/** The drill workbench under exam rules: no hints, no undo and no case number. */
+/**
+ * The workbench for an exam incident (a troubleshooting ticket). Unlike a practice drill, it has no hints or undo and
+ * does not show the number that identifies the ticket's variant.
+ */
 import { useEffect, useMemo } from 'preact/hooks';
 import { debriefOf, isFixed } from '../../../course/drill/debrief.ts';
 import type { Incident } from '../../../course/drill/incident.ts';

@@ -1,4 +1,7 @@
-/** The written exam's navigation: one button per question, grouped by block and marked if answered or flagged. */
+/**
+ * The written exam's navigation: one button per question, grouped by block of course modules and marked if answered
+ * or flagged.
+ */
 import { Flag } from 'lucide-preact';
 import type { Attempt } from '../../../course/exam/attempt.ts';
 import { BLOCKS, isInBlock } from '../../../course/exam/blueprint.ts';

@@ -25,6 +25,7 @@ import { Submit } from './Submit.tsx';
 import { Timer } from './Timer.tsx';
 import { examTexts } from './texts.ts';
 
+/** The saved state of an attempt's cluster build. */
 export type OpenPractical = NonNullable<Attempt['practical']>;
 
 interface Props {

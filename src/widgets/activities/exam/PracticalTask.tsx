@@ -1,4 +1,7 @@
-/** One task of the practical build, with the facts that it needs and whether it is complete now. */
+/**
+ * Shows one task of the practical exam's cluster build and whether it is complete. `facts` is the exercise's
+ * introduction, repeated below the task.
+ */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
@@ -6,8 +9,8 @@ import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
 
 /**
- * The tasks that show the measuring instructions in advance, because the candidate's next actions also affect the
- * rescue task and the measurements.
+ * The tasks that show the measuring instructions instead of `facts`. The candidate must read them first, because the
+ * failover also affects a later task and the downtime and data loss to report.
  */
 const FAILOVER_TASKS = ['failover', 'master-failover'];
 

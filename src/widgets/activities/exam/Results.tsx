@@ -1,4 +1,7 @@
-/** The page shown after a part is submitted: the result, the certificate, the review and earlier attempts. */
+/**
+ * The page shown after an exam part is submitted: the result, the certificate, a review of the answers, and earlier
+ * attempts.
+ */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Attempt, gradeOf } from '../../../course/exam/attempt.ts';
 import { EXAM_MODULES, scoreWritten } from '../../../course/exam/blueprint.ts';

@@ -1,4 +1,4 @@
-/** Warns before an attempt starts if it cannot be saved. */
+/** Warns before an exam attempt starts if the browser cannot save it. */
 import { TriangleAlert } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';

@@ -29,7 +29,10 @@ import { recordStore } from '../../ui/record/store.ts';
 
 export const newSeed = () => Math.floor(Math.random() * 2 ** 31);
 
-/** Returns a key that identifies the open part: the build or an incident. */
+/**
+ * Returns a key that identifies the exam part in progress, such as the cluster build or an incident (a
+ * troubleshooting ticket).
+ */
 const partOf = (attempt: Attempt) =>
   attempt.clock && `exam:${attemptId(attempt)} ${attempt.practical?.seed} ${incidentsOf(attempt).length}`;
 
@@ -45,8 +48,8 @@ export function enterPart(attempt: Attempt): void {
 }
 
 /**
- * Returns the part of an attempt store that identifies the open exam part and reads its saved run, which `runOf`
- * selects.
+ * Returns the attempt store members that identify the exam part in progress and read its saved simulator run. `runOf`
+ * selects that run from the attempt.
  */
 export function examPartStore(attempt: Attempt, runOf: (latest: Attempt) => string | undefined) {
   return {

@@ -7,7 +7,10 @@ import type { ModuleTitles } from './module-names.ts';
 export interface ExamCourseData {
   /** The practical tasks, with their placeholders still unfilled. */
   readonly tasks: readonly { readonly id: string; readonly title: string; readonly task: string }[];
-  /** The drill tickets that ask for the cause. */
+  /**
+   * The troubleshooting tickets that end by asking the learner for the fault's cause. The exam draws its incidents
+   * from them.
+   */
   readonly tickets: readonly (TicketEntry & { readonly title: string })[];
   readonly lessons: LessonLinks;
   readonly modules: ModuleTitles;

@@ -1,4 +1,7 @@
-/** Formats the module names by which the exam groups its questions. */
+/**
+ * Formats the names of course modules and of blocks (groups of modules), by which the written exam groups its
+ * questions.
+ */
 import { BLOCKS, type Block, CORE_PERCENT } from '../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Lang } from '../../../i18n/language.ts';

@@ -32,7 +32,7 @@ interface Props {
   readonly paths: ClickPaths;
 }
 
-/** Whether at least one goal could be checked. If not, the result does not replace an earlier one. */
+/** Whether at least one goal could be checked. A result without any checked goal does not replace the saved one. */
 const hasCheckedGoals = ({ met, unmet }: PastedResult) => met.length + unmet.length > 0;
 
 function LabCheck({ lang, exercise, tasks, paths }: Props) {

@@ -1,4 +1,7 @@
-/** The tasks of the exercise, with the verdict on each goal once there is one. */
+/**
+ * Lists the tasks of the lab check, which grades output pasted from the learner's own machines, with the verdict on
+ * each checked goal.
+ */
 
 import type { Blind } from '../../../my-cluster/lab-check/observation.ts';
 import type { Task, TaskGoal } from '../../../my-cluster/lab-check/result.ts';
@@ -19,6 +22,10 @@ interface Props {
 
 const TONES = { met: 'healthy', unmet: 'failed', unseen: 'unknown', byHand: 'unknown' } as const;
 
+/**
+ * Explains why a goal could not be checked from the pasted output. `blind` is the reason, and `evidence` lists the
+ * commands for a manual check.
+ */
 function uncheckedReasonText(text: LabCheckTexts, blind: Blind, evidence: readonly string[]): string {
   if (blind.kind === 'output')
     return text(blind.node ? 'blind.outputOn' : 'blind.output', {

@@ -1,4 +1,4 @@
-/** The sentences above the tasks that sum up a result. */
+/** Summarises the result of the lab check, which grades output pasted from the learner's own machines. */
 import type { PastedResult } from '../../../course/record/sections.ts';
 import type { LabCheckTexts } from './texts.ts';
 

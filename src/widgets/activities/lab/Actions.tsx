@@ -1,4 +1,7 @@
-/** The buttons of an unfinished lab step: Help, one button per fault that the step can inject, and at most two more. */
+/**
+ * The buttons of an unfinished lab step: Help, one button per fault that the step can inject and, as needed, Reset,
+ * Wait, Check and a shortcut to the next action.
+ */
 import { useComputed } from '@preact/signals';
 import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';

@@ -1,4 +1,4 @@
-/** The hints that the learner has asked for. */
+/** Lists the hints of a lab step that the learner has asked for. `shown` is their number. */
 import type { VNode } from 'preact';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';

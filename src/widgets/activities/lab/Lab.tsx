@@ -27,7 +27,7 @@ export interface LabHost {
 interface Props {
   readonly lang: Lang;
   readonly id: string;
-  /** The lab's name in links. */
+  /** The key under which the lab's state is stored in a link. */
   readonly name: string;
   readonly title: string;
   readonly goal: string;

@@ -18,7 +18,9 @@ interface Props extends GuideProps {
   readonly hints: readonly (string | VNode)[];
 }
 
-/** A guided lab shows its commands or clicks. Other labs say only where to click. */
+/**
+ * Shows how to do the step: the exact commands or clicks in a lab marked `guided`, and otherwise only where to click.
+ */
 function StepDirections({ help: { clicks, parts }, hints: _, ...props }: Props) {
   if (clicks && parts) return <parts.StepLocation {...props} clicks={clicks} />;
   const { guided, kind } = props.guide.lab;

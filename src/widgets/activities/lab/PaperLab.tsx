@@ -20,7 +20,7 @@ import { type PaperSteps, type PaperStore, usePaperProgress } from './usePaperPr
 interface Props extends PaperSteps {
   readonly lang: Lang;
   readonly id: string;
-  /** The lab's name in links. */
+  /** The key under which the lab's state is stored in a link. */
   readonly name: string;
   readonly goal: string;
   readonly lesson: LessonLink;

@@ -12,7 +12,7 @@ interface Props {
   readonly id: string;
   readonly questions: readonly LocalQuestion[];
   readonly answered: readonly string[];
-  /** The question whose answer is shown below it. */
+  /** The id of the question whose answer the learner has asked to see. */
   readonly revealed: string | undefined;
   /**
    * Whether to scroll to the first question when it appears. Set this if it appears only after the learner has read

@@ -1,4 +1,7 @@
-/** A lab's clock stays paused while the learner reads, and runs for as long as an action needs to take effect. */
+/**
+ * Controls a lab's simulated clock, which stays paused while the learner reads and runs for as long as an action
+ * needs to take effect.
+ */
 
 import { effect, untracked } from '@preact/signals';
 import type { Step } from '../../../course/exercise/exercise.ts';
@@ -9,9 +12,9 @@ import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
 
-/** Long enough for a ZFS transaction group or a Corosync membership change. */
+/** The default time to run after an action: long enough for a ZFS transaction group or a Corosync membership change. */
 const DEFAULT_WAIT_MS = 15_000;
-/** Lets logs and counters catch up with a result that the learner is about to read. */
+/** Extra time to run after the goals are reached, so that logs and counters catch up before the learner reads them. */
 const SETTLE_MS = 5000;
 /** The time allowed for the command that reached the goals to print the rest of its output. */
 const FINISH_MS = 30_000;
@@ -19,7 +22,7 @@ const FINISH_MS = 30_000;
 export class LabClock {
   readonly #scene: ClusterScene;
   readonly #openStep: () => Step | undefined;
-  /** Sessions with a command that will end by itself. */
+  /** The terminal sessions that are running a command that ends without being interrupted. */
   readonly #commands = new Set<string>();
   /** One function per web interface request since the clock started; each returns true while its request is running. */
   #requests: (() => boolean)[] = [];
@@ -55,7 +58,7 @@ export class LabClock {
         this.#commands.clear();
         this.#requests = [];
       }),
-      // Undo and reset take back the action that the clock was running for.
+      // Pause if an undo or reset has reverted the action that started the clock.
       this.#scene.generation.subscribe(() => {
         const isUndone = this.#scene.mark().position < this.#position;
         if (this.#pauseAtMs !== undefined && isUndone) this.#scene.setPace('paused');

@@ -1,6 +1,6 @@
 /**
- * The screens after the last step of a lab: its credit, a demonstration of a common mistake, and the button to
- * continue.
+ * The screens after the last step of a lab: whether it counts towards course progress, a demonstration of a common
+ * mistake, and the button to continue.
  */
 import type { Mistake } from '../../../course/exercise/exercise.ts';
 import { clockText } from '../../../i18n/duration.ts';

@@ -48,7 +48,10 @@ export class Guide {
   readonly #run: Attempt;
   readonly #report: (event: LabEvent) => void;
   readonly #verifier = new TaskRunner();
-  /** The learner's run, set aside during a demonstration. `saved` is its encoding for a link. */
+  /**
+   * The learner's run, set aside while the guide demonstrates a common mistake or the recovery from it. `saved` is
+   * the run encoded for a link.
+   */
   #own: { readonly run: SavedRun; readonly saved: string } | undefined;
   #isReturning = false;
 
@@ -114,14 +117,14 @@ export class Guide {
     );
   }
 
-  /** Whether the picture and the timeline must hide their details now. */
+  /** Whether the cluster picture and the timeline must hide their details in the current step. */
   get isConcealed(): boolean {
     const { isReady, stepIndex, aside, questions } = this.view.value;
     const conceal = aside || !isReady ? false : this.lab.steps[stepIndex]?.conceal;
     return conceal === 'while-asking' ? questions.length > 0 : Boolean(conceal);
   }
 
-  /** Whether the picture must hide the guests as well. */
+  /** Whether the cluster picture must hide the guests as well. */
   get hidesGuests(): boolean {
     const { stepIndex, aside } = this.view.value;
     return !aside && this.lab.steps[stepIndex]?.conceal === 'guests';
@@ -143,7 +146,10 @@ export class Guide {
     };
   }
 
-  /** The link fields besides the run; undefined while saved progress is still being verified. */
+  /**
+   * The learner's progress, encoded as fields for the lab's link; undefined while saved progress is still being
+   * verified.
+   */
   get fields(): Fields | undefined {
     const { isReady, stepIndex, openIndex, settled, hints, predicted } = this.view.peek();
     if (!isReady) return undefined;
@@ -163,8 +169,9 @@ export class Guide {
   }
 
   /**
-   * Undoes faults that the learner added and that would stop this repair button from working. A power-on keeps the
-   * current step's faults, because a node may be unplugged on purpose just before it starts.
+   * Undoes the learner's extra faults that would stop a step's repair button from working. `button` is the repair to
+   * be applied. A power-on keeps the current step's faults, because a node may be unplugged on purpose just before it
+   * starts.
    */
   prepareFor(button: Fault): void {
     const inputs = this.#inputsIn(0, button.kind === 'heal' ? undefined : this.#stepStart);

@@ -1,4 +1,4 @@
-/** Chooses the buttons of an open step: the next level of help, and the primary action. */
+/** Chooses the buttons of the current lab step: the next level of help, and the primary action. */
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { formatFault } from '../../../course/script/directives.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
@@ -16,8 +16,8 @@ const isAction = ({ kind }: ScriptLine): boolean => kind === 'command' || kind =
 const isCommand = ({ kind }: Input): boolean => kind === 'shell.line' || kind === 'shell.request';
 
 /**
- * Returns the help that the Help button offers next, if any. A drill offers only hints. `clicks` is undefined until
- * its code has loaded.
+ * Returns the help that the Help button offers next, if any. A troubleshooting drill offers only hints. `clicks`
+ * tracks the learner's progress through the step's solution, and is undefined until its code has loaded.
  */
 export function nextHelp(
   guide: Guide,

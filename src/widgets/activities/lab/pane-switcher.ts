@@ -23,7 +23,10 @@ function withoutWindows(tab: NodeTab): NodeTab {
 }
 
 export class PaneSwitcher {
-  /** The pane that is in front on a narrow screen. Each request has a new key. */
+  /**
+   * The pane that is visible on a narrow screen. `key` increases on every selection, so that selecting the same pane
+   * again also takes effect.
+   */
   readonly front: Signal<{ readonly pane: WorkbenchPane; readonly key: number }> = signal({
     pane: 'terminal',
     key: 0,

@@ -14,7 +14,10 @@ function inverseOf(fault: Fault): Fault | undefined {
   return fault.kind === 'cut-path' ? { ...fault, kind: 'restore-path' } : undefined;
 }
 
-/** Returns the repairs to apply along with `button`. Faults that the lab itself asks for are left to its own steps. */
+/**
+ * Returns the repairs to apply along with `button`, the repair that the clicked button performs. Faults that one of
+ * the lab's own buttons injects are skipped, because the lab's steps handle them.
+ */
 export function repairsFor(button: Fault, { steps }: Exercise, inputs: readonly Input[]): Fault[] {
   if (button.kind !== 'heal' && button.kind !== 'power-on') return [];
   const planned = steps.flatMap(({ buttons }) => buttons.map(({ fault }) => formatFault(fault)));

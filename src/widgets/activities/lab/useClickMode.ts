@@ -1,4 +1,7 @@
-/** Loads the code that tracks and performs a step's actions: immediately in Click mode, otherwise on "Do it for me". */
+/**
+ * Loads the code that tracks and performs a lab step's actions. It loads immediately in Click mode (the learner uses
+ * the web interface), and only on "Do it for me" in Type mode (the learner uses the shell).
+ */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';

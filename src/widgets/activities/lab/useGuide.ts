@@ -34,7 +34,9 @@ export async function loadLab(id: string, lang: Lang) {
 
 export type LoadedLab = Awaited<ReturnType<typeof loadLab>>;
 
-/** The guide of a lab, undefined until it has loaded, and a link to the learner's attempt. */
+/**
+ * Returns a lab's guide controller and component (both undefined until loaded), and a link to the learner's attempt.
+ */
 export function useGuide(load: () => Promise<LoadedLab>, place: GuideOptions) {
   const { scene, name, hosts, canBeOlder, lessonPath, store } = place;
   const guide = useSignal<Guide | undefined>(undefined);

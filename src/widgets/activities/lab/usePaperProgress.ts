@@ -1,4 +1,7 @@
-/** The progress of a paper lab, saved in the learner record and shared by both languages. */
+/**
+ * Tracks the progress of a paper lab (questions only, no simulated cluster). It is saved in the learner record and
+ * shared by both languages.
+ */
 
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { type LabEvent, withLabEvent } from '../../../course/exercise/credit.ts';

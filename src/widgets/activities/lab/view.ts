@@ -5,6 +5,10 @@ import type { Progress } from '../../../course/exercise/progress.ts';
 /** A demonstration shown instead of the learner's attempt: the common mistake, or the recovery from it. */
 export type Demonstration = 'mistake' | 'way-back';
 
+/**
+ * The state that the guide pane renders. `aside` is the demonstration being shown, if any, and `hasFailed` is set if
+ * its script failed.
+ */
 export interface LabView extends StepState {
   readonly isReady: boolean;
   /** The number of finished steps. The goals, warnings and questions belong to the first unfinished step. */

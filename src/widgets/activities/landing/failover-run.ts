@@ -1,4 +1,7 @@
-/** The landing page's cluster. Its clock runs in time-lapse after each fault or repair, and stops at the result. */
+/**
+ * Simulates the landing page's cluster. Its clock runs in time-lapse after each fault or repair, and stops when the
+ * guest is back or a time limit is reached.
+ */
 import { batch, computed, signal } from '@preact/signals';
 import type { World } from '../../../simulator/cluster.ts';
 import type { Fault } from '../../../simulator/hardware/types.ts';
@@ -10,8 +13,8 @@ import type { PictureScene } from '../../workbench/picture/usePicture.ts';
 /** The time-lapse factor. It shows a failover of three to four minutes in under ten seconds. */
 export const SPEED = 25;
 /**
- * The maximum simulated time per fault or repair: longer than a failover, and than a boot followed by a replication
- * run.
+ * The maximum simulated time per fault or repair. It is long enough for a failover, or for a boot followed by a
+ * replication run.
  */
 const RUN_FOR_MS = 400_000;
 const MAX_TICK_MS = 500;
@@ -70,7 +73,9 @@ export class FailoverRun implements PictureScene {
     });
   }
 
-  /** Advances by `realMs` of the page's time, but not past the moment at which the guest is back. */
+  /**
+   * Advances the simulation by `realMs` of real time at time-lapse speed. Stops early when the guest responds again.
+   */
   tick(realMs: number): void {
     const simulation = this.#simulation;
     if (!simulation || this.phase.peek() !== 'running') return;

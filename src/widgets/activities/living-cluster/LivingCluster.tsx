@@ -1,4 +1,4 @@
-/** The cluster picture on its own, for a lesson or a slide. The simulator loads when the reader approaches it. */
+/** A standalone, interactive cluster picture for a lesson or a slide. The simulator loads on hover or focus. */
 
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/language.ts';

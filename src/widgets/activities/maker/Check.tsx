@@ -1,4 +1,4 @@
-/** Checks exercise files in the worker, and explains what it finds. */
+/** Validates exercise files in a web worker, and shows the progress and the problems found. */
 import { useEffect, useRef } from 'preact/hooks';
 import type { CheckRequest, CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/language.ts';

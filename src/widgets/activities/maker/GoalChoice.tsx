@@ -11,7 +11,10 @@ import type { Recorder } from './useRecording.ts';
 const keyOf = ({ check }: GoalOffer) => JSON.stringify(check);
 const isByWaiting = ({ caveat }: GoalOffer) => caveat === 'waiting';
 
-/** Returns the chosen goals per step. The default is the top-ranked offer, if it has no caveat. */
+/**
+ * Returns each step's chosen goals from its offers (candidate goals). The default is the top-ranked offer, unless it
+ * has a caveat, such as being met by waiting alone.
+ */
 export function chosenOffers(
   { steps }: RecordedExercise,
   goals: Draft['goals'],

@@ -78,7 +78,8 @@ export function Guide({ lang, scene, session }: Props & { readonly session: Draf
   const heading = useRef<HTMLHeadingElement>(null);
   const hasActed = useRef(false);
   useEffect(() => {
-    // Focus the heading, because the clicked button no longer exists. An undo in the toolbar keeps its focus.
+    // Focus the heading, because the clicked button no longer exists. If an undo changed the stage, leave the focus
+    // in the toolbar.
     if (hasActed.current && !hasLostMark) heading.current?.focus();
   }, [draft.stage]);
   const update: DraftSession['update'] = (changes) => {

@@ -1,4 +1,7 @@
-/** Adds exercise files to the list once they have passed the check, and opens an exported draft. */
+/**
+ * The exercise maker's file import. It validates exercise files and adds them to the trainer's saved exercises, or
+ * opens an exported draft.
+ */
 import { useState } from 'preact/hooks';
 import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
 import type { CheckResult } from '../../../course/maker/check-file.ts';

@@ -29,7 +29,10 @@ function presentMark(scene: ClusterScene): Mark {
   return { position, afterMs: atMs - scene.startMs.peek() };
 }
 
-/** Returns the actions up to the displayed time, and whether that time can be marked. */
+/**
+ * Returns the trainer's actions up to the displayed time, the host that is still running a command (`busy`), and
+ * whether the scene is ready.
+ */
 function useRun(scene: ClusterScene) {
   scene.version.value;
   const { position } = scene.mark();

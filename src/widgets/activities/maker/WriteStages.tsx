@@ -131,7 +131,7 @@ export function ShareStage({
 }: Omit<Props, 'recorded'> & { readonly onNew: () => void }) {
   const text = makerTexts(lang);
   const file = useMemo(() => ownExercises.read(id), [id, savedExercisesVersion.value]);
-  // The texts may have been edited in the list since the draft was checked.
+  // Reload the texts from the saved file, because the trainer may have edited them in the list of saved exercises.
   const change = async (): Promise<void> => {
     const tools = await importWithRetry(() => import('./files.ts'));
     const read = tools.readStandaloneExercise(ownExercises.read(id) ?? '');

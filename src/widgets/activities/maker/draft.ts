@@ -1,4 +1,7 @@
-/** The draft in the exercise maker. It is saved together with its run, separately from the learner record. */
+/**
+ * Stores the unfinished exercise that a trainer is recording in the exercise maker. The draft is saved with its
+ * simulator run, separately from the learner record.
+ */
 import * as z from 'zod/mini';
 import { parseJson } from '../../../course/base/json.ts';
 import { draftFile } from '../../../course/files/draft-file.ts';
@@ -14,7 +17,7 @@ const draftSchema = z.object({
   stage: z.enum(['build', 'solve', 'goals', 'texts', 'check', 'share']),
   /** The marked points in the recorded run: the start of the exercise, and then the end of each step. */
   marks: z.array(z.object({ position: count, afterMs: count })),
-  /** Per step: the chosen checks as JSON, or null while the suggested one applies. */
+  /** The goal checks chosen for each step, as JSON strings; null for a step that still uses the suggested goal. */
   goals: z.array(z.nullable(z.array(z.string()))),
   kind: z.enum(['lab', 'drill']),
   words: z.object({
@@ -74,8 +77,8 @@ export function storeDraftRun(run: string): void {
 }
 
 /**
- * Returns the draft to the recording stage with its first `count` marks. The texts stay. Without a start mark it
- * becomes a new exercise.
+ * Returns a copy of the draft that is back in a recording stage and keeps its texts and its first `count` marks. If
+ * `count` is 0, the id is cleared too, so that it is saved as a new exercise.
  */
 export function withMarks(draft: Draft, count: number): Draft {
   return {

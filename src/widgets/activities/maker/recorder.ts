@@ -18,6 +18,10 @@ export type Recording =
   | RecordProblem
   | { readonly problem: 'error'; readonly detail: string };
 
+/**
+ * Converts the run into an exercise, split at `marks` (its start and the end of each step). Returns a problem instead
+ * of throwing.
+ */
 export function* record(start: Start, run: RecordedRun, marks: readonly Mark[], lang: Lang): Task<Recording> {
   try {
     return yield* recordExercise(start, run, marks, {

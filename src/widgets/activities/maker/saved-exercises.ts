@@ -1,6 +1,6 @@
 /**
- * Saves and deletes the trainer's validated exercises in this browser, and shares state between the maker's guide and
- * the list.
+ * Saves and deletes the trainer's validated exercises in this browser, and shares state between the exercise maker's
+ * guide pane and the list of saved exercises.
  */
 import { signal } from '@preact/signals';
 import { fileNameOf } from '../../../course/files/file-name.ts';

@@ -1,4 +1,7 @@
-/** Keeps the maker's draft in sync with its run: loads and saves both, and drops the marks that an undo has removed. */
+/**
+ * Keeps the exercise maker's draft in sync with its simulator run. Loads and saves both, and drops any marks (the
+ * points where the exercise starts and each step ends) that an undo has removed from the run.
+ */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { marksWithin } from '../../../course/maker/marks.ts';
 import { partInAddress, writePart } from '../../ui/frame/address.ts';
@@ -26,7 +29,10 @@ export interface DraftSession {
   readonly draft: Draft;
   /** Whether an undo or reset has just removed the marked start or the end of a step from the run. */
   readonly hasLostMark: boolean;
-  /** Accepts or rejects a run from the sandbox or a file. Set only while one is waiting to replace unfinished work. */
+  /**
+   * Answers the prompt to replace unfinished work with a run from the sandbox or a file. Undefined unless that prompt
+   * is open.
+   */
   readonly onOffer: ((isAccepted: boolean) => void) | undefined;
   update(changes: Partial<Draft>): void;
 }

@@ -1,4 +1,4 @@
-/** The table of failures and their effects, with equal rows merged. */
+/** The "My cluster" report's table of simulated failures and their effects, with equal rows merged. */
 import { useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';

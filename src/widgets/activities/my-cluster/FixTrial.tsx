@@ -1,4 +1,7 @@
-/** Simulates the cluster with one fix applied, and compares the two reports. */
+/**
+ * Simulates the user's pasted cluster with one suggested fix applied, and compares the failure reports before and
+ * after the fix.
+ */
 import { useMemo } from 'preact/hooks';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';

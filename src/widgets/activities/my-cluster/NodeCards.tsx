@@ -1,4 +1,7 @@
-/** The nodes with their guests and pools, and the links that open a pool in the vdev tools. */
+/**
+ * Shows a card for each node of the user's pasted cluster, with its guests and pools, and links that open a pool in
+ * the vdev builder or the expansion planner.
+ */
 
 import type { Lang } from '../../../i18n/language.ts';
 import type { Cluster } from '../../../my-cluster/assumptions.ts';

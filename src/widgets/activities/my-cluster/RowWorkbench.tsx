@@ -1,6 +1,6 @@
 /**
- * Replays a row of the report in the workbench. It opens as a dialog, so that names from the user's cluster never
- * reach the URL or storage.
+ * Replays one failure (a row of the "My cluster" report) in the workbench. It opens as a dialog, so that names from
+ * the user's cluster never reach the URL or storage.
  */
 import { useCallback, useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';

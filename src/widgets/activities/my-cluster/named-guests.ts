@@ -9,7 +9,7 @@ function shorten(name: string): string {
   return name.length > 11 ? `${name.slice(0, 7)}…${name.slice(-3)}` : name;
 }
 
-/** Labels the picture's guests as the report does: "erp (100)" instead of "VM 100". */
+/** Labels the guests in the cluster picture as the "My cluster" report does: "erp (100)" instead of "VM 100". */
 export function withGuestNames(view: ClusterView, guests: readonly Guest[]): ClusterView {
   const byId = new Map(guests.map((guest) => [String(guest.id), guest]));
   const rename = (text: string, format = shorten): string =>

@@ -19,7 +19,7 @@ export interface FailureSimulation {
 const DEBOUNCE_MS = 300;
 const NOTHING: readonly never[] = [];
 
-/** Simulates the cluster's failures in the worker, again whenever the cluster changes. */
+/** Simulates the cluster's failures in a web worker, and restarts whenever the cluster changes. */
 export function useSimulation(cluster: Cluster): FailureSimulation {
   const job = useJob<Cluster, ReportPart>('my-cluster');
   const [simulated, setSimulated] = useState<Cluster>();

@@ -1,6 +1,6 @@
 /**
- * Replays a learner's attempt in the workbench for the trainer, from the assignment's Start and the journal of
- * inputs. Nothing done here is stored.
+ * Replays a learner's attempt in the workbench for the trainer, from the task's initial cluster state (`start`) and
+ * the recorded inputs (`journal`). Nothing done here is stored.
  */
 import { useEffect, useRef } from 'preact/hooks';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
@@ -51,7 +51,7 @@ export function AttemptWorkbench({ lang, title, task, result, start, journal, on
     void play();
     return () => {
       isClosed.current = true;
-      // Frees the run, and keeps it from showing under the next person's name.
+      // Discard the run to free its memory and to keep it from appearing under the next learner's name.
       if (scene.world) void scene.begin(start);
       else scene.cancel();
       scene.setPace('paused');

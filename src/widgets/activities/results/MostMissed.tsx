@@ -1,4 +1,4 @@
-/** The goals and questions that most people missed. */
+/** Lists the goals and questions of an assignment that the most learners missed. */
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
 import { type Grades, missedItems } from '../../../course/assignment/table.ts';

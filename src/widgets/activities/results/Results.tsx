@@ -1,4 +1,7 @@
-/** The trainer's page for hand-ins: takes the files, says what is wrong with each, and shows the results. */
+/**
+ * The trainer's results page: accepts the learners' submitted files (hand-ins), reports any problem with them, and
+ * shows the grades.
+ */
 import { useId, useRef } from 'preact/hooks';
 import {
   EMPTY_INBOX,

@@ -1,4 +1,4 @@
-/** The table of people and tasks, with totals. */
+/** The results table of an assignment: a row per learner's submission, a column per task, and totals. */
 import { X } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';

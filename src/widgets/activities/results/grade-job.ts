@@ -1,6 +1,6 @@
 /**
- * The worker job that grades hand-ins. Functions cannot be posted to a worker, so it bundles the `checks.ts` of every
- * built-in exercise.
+ * The worker job that grades hand-ins (the learners' submitted work). Functions cannot be posted to a worker, so this
+ * module bundles the `checks.ts` of every built-in exercise.
  */
 import { gradeAll } from '../../../course/assignment/grade/grade.ts';
 import type { GradePart, GradeRequest } from '../../../course/assignment/grade/material.ts';

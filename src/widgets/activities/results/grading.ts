@@ -21,7 +21,10 @@ export async function loadMaterial(
   return downloadMaterial(assignment, lang, tickets);
 }
 
-/** Returns the Start from which this task's journals are replayed; undefined if the task has no cluster. */
+/**
+ * Returns the initial cluster state from which the learners' inputs for this task are replayed; undefined if the task
+ * has no cluster.
+ */
 export function startOf(material: GradingMaterial, taskId: string): Start | undefined {
   const task = material.find(({ id }) => id === taskId);
   return task && 'start' in task ? task.start : undefined;

@@ -1,6 +1,6 @@
 /**
- * Parses the hand-in and assignment files dropped on the results page. It needs the schemas, so it is loaded with the
- * first file.
+ * Parses the assignment files and hand-ins (the learners' submitted work) dropped on the results page. This needs the
+ * schemas, so the module is loaded on demand.
  */
 import { readAssignment } from '../../../course/assignment/assignment.ts';
 import { HAND_IN_FILE } from '../../../course/assignment/hand-in.ts';
@@ -16,7 +16,10 @@ export async function readFile(file: File): Promise<DroppedFile> {
     : readDroppedFile(file.name, read.text);
 }
 
-/** Adds the assignments saved in the trainer's browser to the inbox, if a hand-in or the URL refers to them. */
+/**
+ * Adds the assignments saved in the trainer's browser to the inbox (the page's loaded files), if a hand-in or the URL
+ * refers to them.
+ */
 export function withOwnAssignments(inbox: Inbox): Inbox {
   const named = new Set([inbox.chosenId, ...inbox.handIns.map(({ assignment }) => assignment.id)]);
   return ownAssignments

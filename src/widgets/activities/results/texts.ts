@@ -38,7 +38,10 @@ function causeText(text: ResultsTexts, { isCauseRight, namedCause }: TaskVerdict
   return text(isCauseRight ? 'cause.right' : 'cause.wrong');
 }
 
-/** The reasons for a verdict, apart from its goals and harms. */
+/**
+ * Returns the sentences that explain a task's verdict, such as warnings and whether the learner named the right
+ * cause. Individual goals and harmful actions are listed elsewhere.
+ */
 export function noteTexts(text: ResultsTexts, verdict: TaskVerdict): readonly string[] {
   const { result, warnings = [], note } = verdict;
   return [

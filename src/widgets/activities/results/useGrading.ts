@@ -1,4 +1,4 @@
-/** Grades the hand-ins that have no result yet, in batches in the worker. */
+/** Grades the hand-ins (the learners' submitted work) that have no result yet, in batches in a web worker. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../course/assignment/assignment.ts';
 import { Gradebook, nextBatch } from '../../../course/assignment/gradebook.ts';
@@ -8,7 +8,10 @@ import type { Lang } from '../../../i18n/language.ts';
 import { type Phase, useJob } from '../../ui/job/useJob.ts';
 import { type GradePart, type GradeRequest, type GradingMaterial, loadMaterial } from './grading.ts';
 
-/** Each render totals the whole table and allocates memory, so results are batched for this long. */
+/**
+ * The interval at which new results are rendered. They are batched because each render totals the whole table and
+ * allocates memory.
+ */
 const REDRAW_MS = 1000;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Shows the root password and a menu of hardware jobs for the technician. A drill with steps offers these instead of
- * click paths and fault buttons.
+ * Shows the root password and a menu of hardware jobs for the simulated technician. A step-based troubleshooting
+ * exercise (a drill) shows these instead of a lab's directions and fault buttons.
  */
 
 import { useMemo, useState } from 'preact/hooks';

@@ -1,4 +1,7 @@
-/** Runs an exercise from a file as a paper lab, a ticket or a lab, or explains why it cannot run. */
+/**
+ * Runs an exercise from a file as a paper lab (questions only), a troubleshooting ticket or a cluster lab, or
+ * explains why it cannot run.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { ExerciseFile } from '../../../course/exercise/schema.ts';
@@ -28,6 +31,10 @@ interface SetupProps extends Omit<Props, 'file'> {
   readonly children: ComponentChildren;
 }
 
+/**
+ * Renders its children once the exercise's initial cluster has been built. Until then it shows the progress, or the
+ * error if building fails.
+ */
 function AfterSetup({ setting: { lang, back }, start, refuse, children }: SetupProps) {
   const text = sharedTexts(lang);
   const runner = useMemo(() => new TaskRunner(), []);

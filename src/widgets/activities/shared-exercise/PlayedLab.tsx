@@ -1,6 +1,6 @@
 /**
- * Runs a shared or assigned exercise with steps and a cluster in the lab workbench. A drill hides the cluster's state
- * until it is solved.
+ * Runs a shared or assigned exercise with steps and a cluster in the lab workbench. A drill (a troubleshooting
+ * exercise) hides the cluster's state until it is solved.
  */
 import { useEffect, useMemo } from 'preact/hooks';
 import type { Exercise } from '../../../course/exercise/exercise.ts';

@@ -8,7 +8,7 @@ import { ticketStore } from './saved-attempt.ts';
 interface Props {
   readonly setting: ExercisePageContext;
   readonly incident: Incident;
-  /** The case number. A ticket from a file has none. */
+  /** The case number, which identifies a variant of a built-in ticket. A ticket from a file has none. */
   readonly number?: number;
 }
 

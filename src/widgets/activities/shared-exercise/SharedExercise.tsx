@@ -30,7 +30,7 @@ function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?
     setMessage('');
     const packed = await (await importWithRetry(loadPlayer)).packExerciseFile(lang, chosen);
     if ('message' in packed) return setMessage(packed.message);
-    // The URL may already hold this exercise. It then does not change, so restore the message.
+    // If the URL already holds this exercise, nothing reloads, so restore the earlier error message.
     setMessage(problem);
     location.replace(fragmentTo(EXERCISE_PART, { file: packed.field }));
   };

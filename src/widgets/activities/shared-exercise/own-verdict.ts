@@ -1,4 +1,7 @@
-/** Grades the learner's saved work on an exercise with steps, as the trainer's page grades the hand-in. */
+/**
+ * Grades the learner's saved work on a step-based exercise in their own browser, by the same rules as the trainer's
+ * results page.
+ */
 
 import { gradeSteps } from '../../../course/assignment/grade/cluster-tasks.ts';
 import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';

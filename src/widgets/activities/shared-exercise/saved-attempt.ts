@@ -49,7 +49,10 @@ export class SavedAttempt {
     this.#write(this.saved(), withHelp(this.help(), kind));
   }
 
-  /** Records whether the attempt failed, for display in the task list. This is not included in a hand-in. */
+  /**
+   * Records whether the attempt failed, for display in the task list. This is not included in the file submitted to
+   * the trainer.
+   */
   noteVerdict(isFailed: boolean): void {
     const key = failureKey(this.key);
     if (isFailed) this.#store.set('runs', key, { marks: this.#entry.marks ?? '' });
@@ -72,8 +75,8 @@ export class SavedAttempt {
 const isDone = (fields: Fields | undefined) => fields !== undefined && runStatusOf(fields) === 'done';
 
 /**
- * Adapts the attempt to a `TicketStore`. A debrief shows the solution, so retrying after one counts as having used
- * that help.
+ * Adapts the attempt to a `TicketStore`. Finishing a troubleshooting ticket reveals its solution, so a retry
+ * afterwards is counted as having viewed the solution.
  */
 export function ticketStore(attempt: SavedAttempt): TicketStore {
   return {
@@ -90,7 +93,10 @@ export function ticketStore(attempt: SavedAttempt): TicketStore {
   };
 }
 
-/** Stores the work on an exercise with steps. A paper lab has no scene. */
+/**
+ * Stores the work on an exercise with steps. `scene` is omitted for a paper lab, which has only questions and no
+ * simulated cluster.
+ */
 export class StepsStore implements PaperStore {
   readonly #attempt: SavedAttempt;
   readonly #exercise: Outline;

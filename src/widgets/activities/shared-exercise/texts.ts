@@ -3,9 +3,10 @@ import en from '../../../../content/i18n/shared-exercise.en.json' with { type: '
 import type { Lang } from '../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
-/** The name of this page's part of the URL fragment. */
+/** The key under which a shared exercise is stored in the URL fragment. */
 export const EXERCISE_PART = 'exercise';
 
+/** Returns the interface texts of the page for shared exercises. */
 export function sharedTexts(lang: Lang): Texts<keyof typeof en> {
   return textsFor(lang, { de, en });
 }

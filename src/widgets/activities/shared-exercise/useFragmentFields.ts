@@ -3,8 +3,8 @@ import { onAddressChange, partInAddress } from '../../ui/frame/address.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 
 /**
- * Returns the fields of a part of the URL fragment: undefined before hydration, null if the part is absent, and empty
- * if it is damaged.
+ * Returns the fields stored under `name` in the URL fragment: undefined before hydration, null if there is no such
+ * entry, and an empty object if it is damaged.
  */
 export function useFragmentFields(name: string) {
   const [fields, setFields] = useState<Fields | null>();

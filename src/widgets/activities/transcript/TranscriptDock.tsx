@@ -1,4 +1,7 @@
-/** The workbench in which a lesson's transcripts run. It has its own scene, so it never touches a lab or the demo. */
+/**
+ * The docked workbench that runs the terminal transcripts printed in a lesson. It has its own simulated cluster, so
+ * it never affects a lab or the live demo.
+ */
 
 import { useEffect } from 'preact/hooks';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
@@ -24,7 +27,7 @@ function TranscriptDock({ player, ...props }: Props) {
       scene.setPace('paused');
       return undefined;
     }
-    // The clock stops at the state that the page shows, and starts when the reader does something.
+    // The clock stays paused at the state that the transcript shows, and starts on the reader's first input.
     return onLearnerInput(scene, () => {
       if (!player.isPlaying.peek() && scene.pace.peek() === 'paused') scene.setPace('10');
     });

@@ -1,4 +1,7 @@
-/** Runs one step of a transcript on a scene, after bringing the cluster to the state before that step. */
+/**
+ * Runs one step of a transcript (a terminal session printed in a lesson) in the simulator, after bringing the cluster
+ * to the state before that step.
+ */
 import { signal } from '@preact/signals';
 import type { Transcript } from '../../../course/run/transcript.ts';
 import { isSameStart } from '../../../course/start/start.ts';
@@ -9,8 +12,9 @@ import type { TerminalController } from '../../workbench/terminal/terminal-contr
 /** A wait is shown as a time-lapse of at most this many frames. */
 const FRAMES_MAX = 60;
 const FRAME_MS = 50;
-/** The minimum virtual time per frame. `PIECE_MS` is the maximum per call into the simulator. */
+/** The minimum simulated time per frame. */
 const FRAME_SPAN_MIN_MS = 1000;
+/** The maximum simulated time per call into the simulator. */
 const PIECE_MS = 10_000;
 /** Real time after which the player yields to the event loop. */
 const SLICE_MS = 20;

@@ -1,4 +1,4 @@
-/** The bet form: a guess of downtime and of data loss for each architecture. */
+/** The form for the learner's bet: a guess of each architecture's downtime and data loss after a power cut. */
 
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,4 +1,7 @@
-/** The duration field for one guess of the bet. It starts empty, so that nothing suggests an answer. */
+/**
+ * The input in which the learner guesses a duration of downtime or data loss. It starts empty, so that nothing
+ * suggests an answer.
+ */
 
 import { accepted, type Checked, type Issue } from '../../../availability/issue.ts';
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';

@@ -1,4 +1,7 @@
-/** Shows a placed bet as a table, beside the simulator's results if they are given. */
+/**
+ * Shows the learner's bet, a guess of the downtime and data loss after a power cut, as a table. If `answers` is
+ * given, the simulator's results appear beside it.
+ */
 
 import { formatDuration } from '../../../availability/notation/duration.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';

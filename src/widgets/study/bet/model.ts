@@ -1,6 +1,6 @@
 /**
- * The learner's bet on a power cut: a guess of downtime and data loss, for the dual node alone or for all three
- * architectures.
+ * The learner's bet on a power cut: a guess of downtime and data loss, either for the two-node cluster alone or for
+ * all three architectures (single node, dual node and Ceph).
  */
 
 import type { Range } from '../../../availability/issue.ts';

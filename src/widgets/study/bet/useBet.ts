@@ -1,9 +1,17 @@
-/** The state of the bet widget: an empty form on the server, then the bet saved in the browser. */
+/**
+ * The state of the widget in which the learner bets on the downtime and data loss after a power cut. The server
+ * renders an empty form; the browser then loads the saved bet.
+ */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import { architecturesOf, type Bet, type BetDraft, completeBet, emptyBetDraft } from './model.ts';
 import { deleteBet, isInTalk, onBetChange, storeBet, storedBet } from './storage.ts';
 
+/**
+ * Selects the status message. A bet was just saved (`placed`), loaded (`found`), kept for a running presentation
+ * (`talk`) or deleted (`forgotten`). With `memory` and `locked` it could not be saved; with `damaged` and `newer` the
+ * saved bet cannot be read.
+ */
 export type BetStatus =
   | 'start'
   | 'placed'

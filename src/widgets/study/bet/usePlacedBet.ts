@@ -1,4 +1,7 @@
-/** Reads the learner's placed bet, for widgets that compare it with a measurement. */
+/**
+ * Reads the learner's bet on the downtime and data loss after a power cut, for widgets that compare it with a
+ * measurement.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import type { Bet } from './model.ts';
 import { onBetChange, storedBet } from './storage.ts';

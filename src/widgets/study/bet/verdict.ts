@@ -1,4 +1,7 @@
-/** Describes how far a guess for the dual node was from the measurement, and explains the measured value. */
+/**
+ * Describes how far the learner's guess of the two-node cluster's downtime or data loss was from the measurement, and
+ * explains the measured value.
+ */
 import { type Duration, hoursOf } from '../../../availability/notation/time-unit.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';

@@ -52,7 +52,7 @@ export function deckOf(cards: readonly CardFace[], deck: string, side: Side): Re
   return new Map(chosen.map((card) => [`${card.kind ?? side}/${card.id}`, card]));
 }
 
-/** The missed questions that belong to a deck, by their ids in the learner record. */
+/** Returns a deck's wrongly answered quiz questions, keyed by their card ids in the learner record. */
 export function missedIn(
   missed: readonly LocalQuestion[],
   deck: string,

@@ -1,4 +1,7 @@
-/** The flash cards' review schedule in the learner record, and the missed questions that have become cards. */
+/**
+ * Returns the flash cards' review schedule from the learner record, the wrongly answered quiz questions that have
+ * become cards, and actions to rate a card and to reset the schedule.
+ */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { missedKeyOf, parseCardHistory } from '../../../course/cards/saved-cards.ts';
 import { type Grade, withGrade } from '../../../course/cards/schedule.ts';

@@ -1,4 +1,7 @@
-/** Offline copies in the Cache API: one cache per language and version. Pages and the service worker both use this. */
+/**
+ * Stores offline copies of the site in the Cache API, with one cache per language and version. Both the pages and the
+ * service worker use this class.
+ */
 import type { Lang } from '../../../i18n/language.ts';
 import { CATALOG_PATH, type Catalog, type Offer, unpack } from './pack.ts';
 

@@ -1,4 +1,4 @@
-/** Saves, updates and removes offline copies from a page. */
+/** Saves, updates and removes the site's offline copies. This code runs in the page, not in the service worker. */
 
 import { LANGUAGES, type Lang } from '../../../i18n/language.ts';
 import { requestPersistence } from '../../ui/browser/persist.ts';
@@ -12,8 +12,8 @@ export function outdatedLanguages(saved: Versions, catalog: Catalog): Lang[] {
 }
 
 /**
- * Returns the languages to download: `lang` and every outdated copy, because the languages share the search's list of
- * index files.
+ * Returns the languages to download: `lang` and every language whose copy is outdated. They must be updated together,
+ * because they share one list of search index files.
  */
 export function languagesToLoad(lang: Lang, saved: Versions, catalog: Catalog): Lang[] {
   return [...new Set([lang, ...outdatedLanguages(saved, catalog)])];

@@ -1,4 +1,4 @@
-/** One question of the placement test. It can be answered or declined, and gets no feedback. */
+/** One question of the placement test. The learner answers it or chooses "I don't know", and gets no feedback. */
 import { useState } from 'preact/hooks';
 import { DONT_KNOW } from '../../../course/advice/placement.ts';
 import { type Answer, grade } from '../../../course/quiz/grade.ts';

@@ -21,6 +21,7 @@ import { ImportPreview } from './ImportPreview.tsx';
 import { importTexts } from './import-texts.ts';
 import { progressTexts } from './texts.ts';
 
+/** The page that opens each other kind of Quorate file, linked when such a file is imported by mistake. */
 const PAGES = {
   'hand-in': 'trainer/results',
   assignment: 'assignment',

@@ -16,6 +16,7 @@ import { readBet } from '../bet/model.ts';
 import './own-results.css';
 import { progressTexts } from './texts.ts';
 
+/** One of the five safeguards under review, with the lesson and the lab that teach it. */
 export interface Tool {
   readonly name: 'quorum' | 'fencing' | 'replication' | 'checksums' | 'backup';
   readonly lesson: string;

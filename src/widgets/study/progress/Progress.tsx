@@ -1,4 +1,4 @@
-/** The progress page: the next step, what is done so far, and the level in each module. */
+/** The progress page: the learner's next step, totals so far, and knowledge level in each module. */
 import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
 import type { Lang } from '../../../i18n/language.ts';

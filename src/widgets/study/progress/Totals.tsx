@@ -52,7 +52,10 @@ function drillTile({ lang, course, record }: Props) {
   return { value: tally.solved, notes: [text('of', { total: ids.length }), ...notes] };
 }
 
-/** Returns the tile for the check of the learner's own machines, or none if they have not run that check. */
+/**
+ * Returns the tile for the check of output pasted from the learner's own machines, or no tile if they have not run
+ * that check.
+ */
 function hardwareTiles({ lang, record }: Props) {
   const text = progressTexts(lang);
   return [...readSection(record, 'pasted').values()].slice(0, 1).map(({ met, unmet, unseen, byHand }) => {

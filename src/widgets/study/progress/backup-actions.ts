@@ -17,6 +17,11 @@ type Failure =
   | 'unsaved'
   | 'locked';
 
+/**
+ * The result of an action; `code` selects the message to show. `partly` means that `count` damaged entries were
+ * skipped, `locked` that a newer version wrote the stored record, and `otherKind` that the file is another kind of
+ * Quorate file.
+ */
 export type Outcome = { readonly count?: number } & (
   | {
       readonly code: 'exported' | 'imported' | 'nothingNew' | 'deleted' | 'cancelled';

@@ -1,4 +1,7 @@
-/** Describes the evidence on which the learner's level in a module is based. */
+/**
+ * Describes the evidence, such as quiz and placement test results, from which the progress page rates the learner's
+ * knowledge of a module.
+ */
 import { type Evidence, SOURCES, type Source } from '../../../course/advice/evidence.ts';
 import { placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';

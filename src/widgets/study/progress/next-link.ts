@@ -52,8 +52,8 @@ export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, 
 }
 
 /**
- * Returns the link at the end of the activity at `pathname`. A lab leads back to its how-to guide, or to its lesson
- * while that is unread.
+ * Returns the link shown at the end of the activity (such as a lab or quiz) at `pathname`. A lab links back to its
+ * how-to guide, or to its lesson if that is still unread.
  */
 export function linkAfterActivity(
   lang: Lang,

@@ -35,7 +35,7 @@ export function QuestionFields({ label, answer, graded, ...props }: Props) {
   );
 }
 
-/** 1 to 9 choose the option with that number while the focus is in the question and not in a field. */
+/** Selects an option when its digit key (1 to 9) is pressed, unless a text field or drop-down list has the focus. */
 function chooseByDigit(event: KeyboardEvent) {
   const { target, currentTarget, key } = event;
   if (!(currentTarget instanceof HTMLElement) || !/^[1-9]$/.test(key)) return;

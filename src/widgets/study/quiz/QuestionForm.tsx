@@ -31,7 +31,8 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
     if (!settled || !wasJustSubmitted.current) return;
     wasJustSubmitted.current = false;
     actionsRef.current?.querySelector('button')?.focus();
-    // The explanations push the verdict down, and a button that already has the focus does not scroll.
+    // Scroll explicitly: the explanations push the verdict down, and focusing an already focused button does not
+    // scroll.
     actionsRef.current?.scrollIntoView({ block: 'nearest' });
   }, [settled]);
 

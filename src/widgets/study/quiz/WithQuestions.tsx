@@ -1,4 +1,7 @@
-/** Downloads the questions of an attempt before it renders them. */
+/**
+ * Downloads the quiz questions with the given keys and passes them to `children`. Until then, it shows a loading
+ * message or a retry button.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Questions } from '../../../course/quiz/round.ts';

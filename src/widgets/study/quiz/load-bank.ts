@@ -1,4 +1,7 @@
-/** Downloads the questions: one file per module and language, and one with the retired revisions. */
+/**
+ * Downloads the question bank: one file per module and language, and one with retired revisions of questions, to
+ * which saved results may still refer.
+ */
 import { moduleOfKey } from '../../../course/quiz/key.ts';
 import { type BankQuestion, byKey } from '../../../course/quiz/local-bank.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
@@ -33,7 +36,7 @@ export async function loadBank(lang: Lang, modules: readonly string[]): Promise<
   return (await Promise.all(modules.map((module) => loadFile(lang, module)))).flat();
 }
 
-/** The questions that stored keys refer to, including retired ones. An unknown key is left out. */
+/** Loads the questions with these keys, including retired ones. Unknown keys are ignored. */
 export async function loadQuestions(
   lang: Lang,
   modules: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Turns a missed question into a flash card. Lessons load this file, so it must not import the spaced repetition
- * scheduler.
+ * Turns a wrongly answered question into a flash card. Lessons load this file, so it must not import the spaced
+ * repetition scheduler.
  */
 import { missedCardId } from '../../../course/quiz/key.ts';
 import { recordStore } from '../../ui/record/store.ts';

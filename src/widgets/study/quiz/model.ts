@@ -37,8 +37,9 @@ export function withMove(order: readonly number[], from: number, to: number): An
 }
 
 /**
- * Assigns a right item to a left one; −1 clears the assignment. Other rows keep theirs, even the same item, because
- * arrowing through a drop-down list passes entries that are in use elsewhere.
+ * Pairs an item of a matching question's right column with one of its left column; −1 clears the pair. Other rows
+ * keep their choice even if it is the same item, because the arrow keys step through drop-down entries that are in
+ * use elsewhere.
  */
 export function withPair(rights: readonly number[], left: number, right: number): Answer {
   return { kind: 'match', rights: rights.map((one, at) => (at === left ? right : one)) };

@@ -34,6 +34,10 @@ export interface QuizSpec {
   readonly size: number;
 }
 
+/**
+ * A notice about the saved round: it was resumed (`continued`), refers to questions that no longer exist
+ * (`outdated`), is unreadable (`damaged`) or comes from a `newer` version.
+ */
 type Notice = 'continued' | 'outdated' | 'damaged' | 'newer';
 
 interface Loaded {

@@ -2,7 +2,7 @@ import { readSessionStorage, writeSessionStorage } from './web-storage.ts';
 
 const ASKED_KEY = 'quorate-persist-asked';
 
-/** Asks the browser not to evict this site's data. Once per tab, because Firefox passes the question on to the user. */
+/** Asks the browser not to evict this site's data. It asks only once per tab, because Firefox prompts the user. */
 export function requestPersistence(): void {
   // Plain http has no `navigator.storage`.
   if (!navigator.storage?.persist || readSessionStorage(ASKED_KEY)) return;

@@ -6,7 +6,7 @@ import { noBreakSpace, separators } from '../../../i18n/language.ts';
 import { NotationField, type NumberFieldProps } from './NotationField.tsx';
 
 interface Props extends NumberFieldProps {
-  /** Limits of the share, 0 … 1. */
+  /** The allowed range, as fractions from 0 to 1. */
   readonly range: Range;
   /** Reads a number below 1 without a percent sign as the fraction itself, as is usual for availabilities. */
   readonly readsShares?: boolean;

@@ -1,4 +1,4 @@
-/** A time slider with a button that plays it to the end. */
+/** A time slider with a play button that advances it automatically to its maximum. */
 import { Pause, Play } from 'lucide-preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Button } from './Button.tsx';
@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function Player({ text, value, valueText, max, onChange }: Props) {
-  /** The value that playback has set last. Any other change stops it. */
+  /** The value last set by playback. If anything else changes the value, playback stops. */
   const [played, setPlayed] = useState<number>();
   const isPlaying = played === value && value < max;
   const playFrom = (next: number) => {

@@ -17,8 +17,8 @@ interface Props<Settings, Name extends string> {
   /** A visible heading. */
   readonly legend?: string;
   /**
-   * Decides whether a preset is marked as in use. By default it is if it encodes to the same link as the current
-   * settings.
+   * Decides whether a preset is marked as active. By default, a preset is active if it encodes to the same link as
+   * the current settings.
    */
   readonly isCurrent?: (preset: Settings) => boolean;
 }

@@ -1,4 +1,4 @@
-/** Moves through a fixed sequence of steps. */
+/** Back, Next and numbered buttons for moving through a fixed sequence of steps. */
 import { ChevronLeft, ChevronRight } from 'lucide-preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from './Button.tsx';

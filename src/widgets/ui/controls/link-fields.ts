@@ -28,6 +28,7 @@ export const oneOf = <const Value extends string | number>(values: readonly Valu
   write: String,
 });
 
+/** The format of a boolean, written as the text `on` or `off`. */
 export const flag = (on: string, off: string): Format<boolean> => ({
   read: (text) => (text === on || text === off ? text === on : null),
   write: (isOn) => (isOn ? on : off),
@@ -101,6 +102,7 @@ export function row<Row>(
   };
 }
 
+/** Wraps a format so that its field is omitted from the link while it has its default value. */
 export const optional = <Value>(format: Format<Value>): Format<Value> => ({
   ...format,
   read: (text) => (text === '' ? null : format.read(text)),
@@ -119,6 +121,7 @@ interface Options<Settings> {
   readonly check?: (settings: Settings) => Settings | null;
 }
 
+/** Builds the codec that converts a widget's settings to and from URL fields. */
 export function linkCodec<Settings extends object>(
   id: string,
   initial: Settings,

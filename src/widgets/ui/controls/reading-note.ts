@@ -59,7 +59,7 @@ export function answerNote(typed: string, lang: Lang, unit: Unit): string | unde
   return note('answer', typed, lang, unit, unit === '%' ? { maximum: 100 } : {});
 }
 
-/** The question about an ambiguous unit: `KB` where `KiB` is asked for, or `M` in a duration. */
+/** Returns the message that asks which unit the user meant, for `KB` where `KiB` is expected or `M` in a duration. */
 export function unitQuestion(lang: Lang, unit: Unit): string {
   const text = textsFor(lang, { de, en });
   const twin = decimalCounterpart(unit);

@@ -5,6 +5,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import './file-drop.css';
 import { fileTexts } from './texts.ts';
 
+/** With `isMultiple`, the file picker lets the user select several files at once. */
 interface Props {
   readonly lang: Lang;
   readonly label: string;

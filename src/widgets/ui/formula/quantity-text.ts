@@ -30,8 +30,8 @@ export function resultText({ value, unit }: Measured, lang: Lang): string {
 }
 
 /**
- * Writes 0.999696 rather than a percentage, because fractions are multiplied. Shows three significant digits of 1 −
- * share.
+ * Formats a fraction close to 1 as a decimal (0.999696) rather than a percentage, because formulas multiply it. It
+ * keeps three significant digits of the difference from 1.
  */
 function shareText(share: number, lang: Lang): string {
   const missing = 1 - share;

@@ -1,4 +1,7 @@
-/** Replaces a widget whose saved work is open in another tab, and offers to continue in this one. */
+/**
+ * A placeholder shown instead of a widget whose saved work is open in another browser tab. Its button takes the work
+ * over in this tab.
+ */
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import de from '../../../../content/i18n/ownership.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/ownership.en.json' with { type: 'json' };

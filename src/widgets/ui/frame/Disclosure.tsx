@@ -4,8 +4,8 @@ import type { ComponentChildren } from 'preact';
 interface Props {
   readonly title: string;
   /**
-   * A note beside the title that lists the current values, so that a collapsed setting never affects the result
-   * unseen.
+   * A note beside the title that lists the current values, so that the reader sees which settings apply while the
+   * section is collapsed.
    */
   readonly note?: string;
   /** Expands the section. The reader can still collapse it. */

@@ -1,4 +1,7 @@
-/** Asks for a guess before the reader acts, and compares it with the first outcome. */
+/**
+ * Asks the reader to predict a widget's result before trying it out, then compares the prediction with the first
+ * result.
+ */
 import { useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { frameTexts } from './frame-texts.ts';

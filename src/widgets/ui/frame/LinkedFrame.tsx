@@ -29,7 +29,10 @@ interface Props<Settings>
   readonly text: TextLookup<'title' | 'question' | 'noScript'>;
   /** Overrides the default question. */
   readonly question?: string;
-  /** The possible answers to the question. Needs a codec with an `opening`. */
+  /**
+   * The options and correct answer of the prediction question. The settings codec must define an `opening` state,
+   * which a lesson shows before the reader acts.
+   */
   readonly guess?: GuessProps;
   /** The widget's main content. */
   readonly children: ComponentChildren;

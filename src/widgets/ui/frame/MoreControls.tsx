@@ -1,11 +1,17 @@
-/** Controls that a widget's opening question does not need. They are collapsed only in a lesson. */
+/**
+ * A section for the controls that the reader does not need to answer a widget's initial question. It is collapsed
+ * only in a lesson.
+ */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 interface Props {
   readonly id: string;
   readonly label: string;
-  /** Starts expanded, because a link may have set a control that would otherwise affect the result unseen. */
+  /**
+   * Whether the settings came from a link. The section then starts expanded, so that the reader sees every control
+   * that the link may have set.
+   */
   readonly isFromLink: boolean;
   readonly children: ComponentChildren;
 }

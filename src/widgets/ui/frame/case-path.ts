@@ -1,10 +1,10 @@
-/** The URL of a drill's case. */
+/** Builds the URL of a troubleshooting drill. The case number identifies one reproducible variant of a drill. */
 
 import type { Lang } from '../../../i18n/language.ts';
 import { fragmentTo } from './fragment.ts';
 import { pagePath } from './page-path.ts';
 
-/** The name of the drill's part of the URL fragment. */
+/** The key under which the URL fragment holds the drill's case number. */
 export const DRILL_PART = 'drill';
 
 export function casePath(lang: Lang, number: number): string {

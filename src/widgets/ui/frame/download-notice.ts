@@ -1,4 +1,6 @@
-/** The message about failed downloads. Plain DOM, because Preact may be among the files that failed. */
+/**
+ * Shows the notice about failed downloads. It uses the plain DOM, because Preact may be among the files that failed.
+ */
 
 import de from '../../../../content/i18n/download.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/download.en.json' with { type: 'json' };

@@ -1,6 +1,7 @@
 /**
- * Saves the user's work in a widget. Work at the page's plain URL goes to the learner record, shared by both
- * languages. Work that continues from a link goes to session storage, and applies only while the URL stays the same.
+ * Saves the user's work in a widget, in the format of the widget's "part" (its fields in the URL fragment). If the
+ * URL has no such part, the work goes to the learner record, shared by both languages. Work that continues from a
+ * link goes to session storage, and applies only while the URL stays the same.
  */
 
 import { ROOT_LANGUAGE } from '../../../i18n/language.ts';

@@ -1,4 +1,7 @@
-/** Tracks failed storage writes on this page, apart from the learner record. The storage notice reports them. */
+/**
+ * Tracks this page's failed `localStorage` writes, except those of the learner record. The page reports them to the
+ * user in its storage notice.
+ */
 
 import { requestPersistence } from '../browser/persist.ts';
 import { readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
@@ -46,6 +49,7 @@ export function removeStored(key: string): void {
   if (refusedEntries.delete(key)) dispatchEvent(new Event(REFUSED_EVENT));
 }
 
+/** Returns the unsaved entries that hold the user's work rather than a setting. */
 export const refusedWork = () => [...refusedEntries.values()].filter(({ fileName }) => fileName);
 
 /**

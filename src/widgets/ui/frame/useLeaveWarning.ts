@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
 
-/** Makes the browser ask before it leaves the page. */
+/** Makes the browser ask for confirmation before the user leaves a page with unsaved work. */
 export function useLeaveWarning(hasUnsavedWork: boolean): void {
   useEffect(() => {
     if (!hasUnsavedWork) return undefined;

@@ -10,7 +10,7 @@ import { usePrinting } from './usePrinting.ts';
 export interface SettingsCodec<Settings> {
   /** The widget's id on this page: also its key in the fragment and the id of its frame. */
   readonly id: string;
-  /** The default settings, shown in print, slides, tools and embeds. Links build on them. */
+  /** The default settings, shown in print, slides, tools and embeds. A link's settings are applied on top of them. */
   readonly initial: Settings;
   /** The healthy state that a lesson shows instead of `initial`, until the reader changes something. */
   readonly opening?: Settings;
@@ -69,7 +69,10 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
   /** Whether the URL holds this widget's settings. If not, the page's defaults apply. */
   const isInUrl = useRef(false);
 
-  /** The part last written to the URL by this hook. A jump to a heading keeps it, and must not count as a new link. */
+  /**
+   * The encoded settings that this hook last wrote to the URL. A jump to a heading keeps them, and must not count as
+   * opening a new link.
+   */
   const ownPart = useRef<string | undefined>(undefined);
 
   // A layout effect, so that reading the URL cannot overwrite early user input.

@@ -77,7 +77,10 @@ export class Ownership {
     };
   }
 
-  /** Runs `change` only in the owning tab. Every write of the work, its help or its result goes through here. */
+  /**
+   * Runs `change` only if this tab is the owner. All writes must use this method, whether they save the work itself,
+   * the help used or the result.
+   */
   write(change: () => void): void {
     const wasWriting = this.#isWriting;
     if (!wasWriting && this.#refresh() !== 'owner') return;

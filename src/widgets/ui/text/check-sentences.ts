@@ -4,7 +4,7 @@ import type { Wording } from '../../../course/exercise/sentence.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { tableFor } from '../../../i18n/texts.ts';
 
-/** The sentences of all checks and faults. */
+/** Returns the localised sentence templates that describe an exercise's goal checks and injected faults. */
 export function checkSentences(lang: Lang): Wording['sentences'] {
   return tableFor(lang, { de, en });
 }

@@ -1,4 +1,7 @@
-/** A node's web interface in the workbench. Its Shell page is the workbench's terminal. */
+/**
+ * The workbench pane that shows the web interface of the node `front`, whose browser tab is active. Its Shell page is
+ * the workbench's terminal.
+ */
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
@@ -16,7 +19,7 @@ interface Props extends OutputOptions {
   readonly scene: ClusterScene;
   readonly front: string;
   readonly terminals: TerminalController;
-  /** Renders the terminal with these tabs, showing one of them. */
+  /** Renders the terminal with a tab for each host in `tabs`, and with the host `shown` active. */
   readonly terminal: (tabs: readonly string[], shown: string) => ComponentChildren;
 }
 

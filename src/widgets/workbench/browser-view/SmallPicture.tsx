@@ -77,7 +77,10 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
   );
 }
 
-/** Shows only downtime and data loss. The replica's age changes constantly, so only the full picture shows it. */
+/**
+ * Shows the counters for downtime and data loss. The replica's age changes constantly, so only the full picture shows
+ * it.
+ */
 function Counters({ summary }: { readonly summary: Summary }) {
   const counters = summary.counters.filter(({ id, ms }) => id !== 'unreplicated' && ms > 0);
   if (counters.length === 0) return null;

@@ -1,4 +1,7 @@
-/** The components shown while a node's browser tab is in front. They are downloaded when the first tab is opened. */
+/**
+ * The components shown while the workbench displays a node's web interface. They are downloaded when one is first
+ * opened.
+ */
 import './layout.css';
 
 export { BrowserPane } from './BrowserPane.tsx';

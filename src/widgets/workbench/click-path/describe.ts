@@ -94,9 +94,9 @@ export function describeValue(field: Field, value: string, lang: Lang): string {
 }
 
 /**
- * Whether the value is a default that cannot change before the click. Defaults that come from the World can: all
- * those in a dialog about an existing object, and suggestions in required fields, such as the first node or the next
- * free id.
+ * Whether the value is the field's default and will still be when the learner gets to this click. Defaults taken from
+ * the cluster's state may change until then. That applies to all fields of a dialog about an existing object, and to
+ * suggestions in required fields, such as the first node or the next free id.
  */
 function isFixedDefault({ resource, row }: Click, field: Field, value: string): boolean {
   const isAboutExisting = row !== undefined || ['qemu', 'lxc'].includes(kindOf(resource));

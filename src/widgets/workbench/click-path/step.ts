@@ -1,4 +1,7 @@
-/** A step of a click path in the reader's language, as plain data. */
+/**
+ * Types for one step of a click path (the instructions for a task in the web interface), as plain data in the
+ * reader's language.
+ */
 
 /** The separator between two clicks. Its non-breaking space allows a line break only after the arrow. */
 export const ARROW = '\u00a0→ ';

@@ -1,4 +1,7 @@
-/** The form for building the cluster that a scene starts with. Lessons use it as `<Begin>`. */
+/**
+ * The form in which the reader configures and builds a page's simulated cluster (its scene). Lessons use it as
+ * `<Begin>`.
+ */
 import { useEffect, useId, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/custom-cluster-name.ts';
@@ -113,7 +116,8 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
   const run = scene.runs.value;
   const start = chosen ?? choicesOf(isHydrated ? scene.start : scene.pageStart);
   useEffect(() => {
-    // Only the first run follows the course-wide release. A cluster built later keeps the release chosen for it.
+    // Apply the Proxmox VE release chosen for the whole course to the first run only. A cluster built later keeps the
+    // release selected in this form.
     if (scene.runs.peek() === 1 && initialPart(name).kind === 'absent') void applyChosenRelease(scene);
   }, [run]);
   useEffect(() => setIsHydrated(true), []);

@@ -21,7 +21,7 @@ const LAYOUTS = [
   { pool: 'raidz2', vdevs: 'raidz2 sda sdb sdc sdd sde sdf' },
 ] as const;
 
-/** Setup commands that put VM 100, which a running Ceph cluster already has, under HA. */
+/** Setup commands that add VM 100 to HA. A simulated cluster with running Ceph already has that VM. */
 const CEPH_VM_UNDER_HA = ['PMX1# ha-manager add vm:100 --state started', '@ advance 1m'];
 
 /** The fields of the form. */

@@ -1,4 +1,4 @@
-/** The checklist of a step or ticket. */
+/** The checklist of goals for a lab step or a troubleshooting ticket. */
 import { Square, SquareCheck } from 'lucide-preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';

@@ -1,4 +1,7 @@
-/** The guide pane of every exercise: where the learner is, one task, and one row of buttons. */
+/**
+ * The layout of every exercise's guide pane: the learner's position in the exercise, the current task and a row of
+ * buttons.
+ */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
@@ -44,7 +47,7 @@ export function GuideFrame({
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
     if (shownKey.current !== stepKey) {
       shownKey.current = stepKey;
-      // Undo and Reset change the step too, but the learner is still using their buttons.
+      // Do not take the focus from a control outside the guide, such as Undo or Reset, which also change the step.
       if (focused || document.activeElement === document.body) find('h2')?.focus();
     } else if (focused && !focused.isConnected) {
       FOCUS_FALLBACKS.map(find).find(Boolean)?.focus({ preventScroll: true });

@@ -60,7 +60,7 @@ function Diagram({ view, controls }: { readonly view: ClusterView; readonly cont
 }
 
 interface Props extends PictureProps {
-  /** Shown until the scene has loaded, for example a view rendered on the server. */
+  /** The view to show until the simulator has loaded, for example one rendered on the server. */
   readonly initial?: ClusterView | undefined;
   readonly adapt?: ((view: ClusterView) => ClusterView) | undefined;
   /**

@@ -1,4 +1,4 @@
-/** The state of the cluster in words, with a forecast for guests that are down. */
+/** A text description of the cluster's state, with a forecast of when guests that are down will run again. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';

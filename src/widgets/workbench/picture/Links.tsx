@@ -3,6 +3,7 @@ import './links.css';
 import { type Controls, Part, PowerButton, StatusIcon } from './Part.tsx';
 import type { ClusterView, NetworkItem, WitnessItem } from './view.ts';
 
+/** Draws a host that is not a cluster node (a QDevice or a storage server), with the QDevice's links to the nodes. */
 function Witness({ controls, witness }: { readonly controls: Controls; readonly witness: WitnessItem }) {
   const half = witness.links.length / 2;
   const [left, right] = [witness.links.slice(0, half), witness.links.slice(half)].map((links) =>

@@ -1,4 +1,4 @@
-/** A node: name and quorum on top, guests as pills, disks at the bottom. */
+/** Draws one node of the cluster picture: its name and quorum state on top, then its guests, then its disks. */
 import { ChevronDown } from 'lucide-preact';
 import { type Controls, Part, PowerButton, StatusIcon } from './Part.tsx';
 import type { DiskGroup, GuestItem, NodeItem } from './view.ts';

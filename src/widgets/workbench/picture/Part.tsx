@@ -7,6 +7,10 @@ import type { ComponentChildren } from 'preact';
 import type { PictureTexts } from './texts.ts';
 import type { HostItem, Item } from './view.ts';
 
+/**
+ * The texts and fault controls that all parts of a picture share. `canFault` allows the user to inject and repair
+ * faults; `openKey` is the key of the part whose menu is open.
+ */
 export interface Controls {
   readonly text: PictureTexts;
   readonly canFault: boolean;

@@ -1,4 +1,7 @@
-/** The box around a picture: loading and error states, and the fault menu. */
+/**
+ * The container of the cluster and pool pictures. Shows their loading and error states, and the menu for injecting
+ * and repairing faults.
+ */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';

@@ -1,4 +1,4 @@
-/** Slides a guest from its old node to its new one. With reduced motion it jumps. */
+/** Animates a guest's move between nodes in the cluster picture, unless the user prefers reduced motion. */
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { NodeItem } from './view.ts';

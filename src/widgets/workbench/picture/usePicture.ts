@@ -1,4 +1,7 @@
-/** Connects a picture to its scene: loads the model, keeps the view current, and applies faults. */
+/**
+ * Connects the cluster or pool picture to its scene (the running simulation). Lazily loads the code in `model/` that
+ * builds the view, keeps the view current and applies faults.
+ */
 import type { ReadonlySignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
@@ -92,7 +95,7 @@ export function usePicture<View>(
     const schedule = () => {
       if (timer !== undefined || !scene.world) return;
       const isFirst = hasInitialView && view === undefined && shown === '';
-      // The first delay counts from the end of the long task that opens the run.
+      // Nest two timers, so that the first delay starts only after the long task that opens the run has ended.
       if (isFirst) timer = setTimeout(() => updateAfter(MIN_INTERVAL_MS));
       else updateAfter(nextAtMs - performance.now());
     };

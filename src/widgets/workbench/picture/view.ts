@@ -7,9 +7,13 @@ import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
 export type { Tone };
 
-/** Hides what would give away an open question. `'guests'` also hides which guest is on which node. */
+/**
+ * Whether the picture hides details that would give away the answer to a question that the learner is being asked.
+ * `'guests'` also hides which guest is on which node.
+ */
 export type Conceal = boolean | 'guests';
 
+/** A part of a picture that has a status, such as a node, guest, cable or disk. */
 export interface Item {
   /** Identifies the part in the fault model (`keyOf`). */
   readonly key: string;
@@ -47,6 +51,7 @@ export interface NodeItem extends HostItem {
   readonly storage: readonly DiskGroup[];
 }
 
+/** A host that is not a cluster node: a QDevice or a storage server. */
 export interface WitnessItem extends HostItem {
   /** For each node, whether it reaches the QDevice and counts its vote. Empty while no QDevice is configured. */
   readonly links: readonly boolean[];

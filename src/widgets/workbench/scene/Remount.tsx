@@ -9,8 +9,8 @@ interface Props {
 }
 
 /**
- * The server rendered the children for an unloaded scene, and hydration does not update attributes, so a remount is
- * needed.
+ * Remounts its children once if necessary. The server rendered them for a simulation that had not loaded, and
+ * hydration does not update attributes.
  */
 export function Remount({ scene, children }: Props) {
   const [isServerMarkup, setIsServerMarkup] = useState(scene.status.peek() !== 'asleep');

@@ -1,4 +1,4 @@
-/** Decides when a run is saved automatically. */
+/** Decides when a scene's run (the learner's work on the simulated cluster) is saved automatically. */
 import { effect } from '@preact/signals';
 import { SAVE_EVENT } from '../../ui/frame/unsaved.ts';
 import { onLearnerInput } from './inputs.ts';
@@ -84,7 +84,8 @@ export class Autosave {
       onPlaybackChange(scene, () => {
         this.#hasSteered = true;
       }),
-      // A reset is reported before its run has loaded.
+      // Schedule another save when a run has loaded, because `onTakeBack` reports a reset before its new run is
+      // ready.
       scene.runs.subscribe(() => this.#schedule(DELAY_MS)),
       scene.pace.subscribe((pace) => pace === 'paused' && this.#schedule(DELAY_MS)),
     ];
@@ -122,7 +123,7 @@ export class Autosave {
   }
 
   #save(reason: SaveReason): void {
-    // A run that was only opened is not new work, however long its clock has run.
+    // Do not save a run that the learner has only opened, however long its clock has been running.
     if (!(this.#hasActed || this.#hasSteered) || !isSafeToSave(this.#scene)) return;
     asOwner(this.#scene, () => {
       this.#hasUnsavedAction = false;

@@ -61,8 +61,8 @@ export function watchActivity<W extends KernelWorld>(
 export type ActivitySearchResult = 'found' | 'searching';
 
 /**
- * Runs timer by timer until something happens, at most `limitMs` of virtual time and a bounded number of timers.
- * Without a timer left, the whole of `limitMs` passes.
+ * Fires timers one by one until there is activity, for at most `limitMs` of virtual time and a bounded number of
+ * timers. If no timer is left, time advances by the whole of `limitMs`.
  */
 export function advanceToActivity<W extends KernelWorld>(
   simulation: Simulation<W>,

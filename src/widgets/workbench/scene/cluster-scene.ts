@@ -1,4 +1,7 @@
-/** The runtime of a scene with a cluster and terminals. Pages import it lazily. */
+/**
+ * The lazily imported code that a scene (a page's running simulation) needs to build a cluster and open its
+ * terminals.
+ */
 
 import { type Task, withDownloads } from '../../../course/base/task.ts';
 import { outcomeOf } from '../../../course/run/outcome.ts';
@@ -17,7 +20,10 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { type DownloadedWorld, preparedWorld } from './prepared-world.ts';
 import type { SceneRuntime } from './runtime.ts';
 
-/** Logs in on every host the journal has no login for. This also gives the setup's sessions the page's language. */
+/**
+ * Opens a shell session on every host that has no login in the journal (the run's recorded inputs). This also
+ * switches sessions opened by the setup to the page's language.
+ */
 export function openSessions(simulation: Simulation<ShellWorld>, lang: Lang): void {
   for (const host of Object.keys(simulation.world.hardware.hosts)) {
     const isOpen = simulation.journal.entries.some(
@@ -33,8 +39,8 @@ async function loadSetup(reference: StepsReference, lang: Lang) {
 }
 
 /**
- * The programs that the setup is likely to run. Loading them first avoids restarting the setup for each program
- * family.
+ * Lists the programs that the setup is likely to run. Loading them first avoids restarting the setup each time it
+ * needs another download.
  */
 function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
   const own = setup.flatMap((entry) => {

@@ -3,7 +3,10 @@ import type { Start } from '../../../course/start/start.ts';
 import type { JournalEntry, Simulation } from '../../../simulator/kernel/simulation.ts';
 import type { KernelWorld } from '../../../simulator/kernel/types.ts';
 
-/** A run and the moment of it that is shown, in milliseconds of virtual time. */
+/**
+ * The state of the other window's simulation: its recorded inputs, its end time (`endMs`) and the time on display
+ * (`nowMs`), both in virtual time.
+ */
 export interface ShownRun {
   readonly scenario: string | Start;
   readonly entries: readonly JournalEntry[];
@@ -15,12 +18,12 @@ const isSame = (one: JournalEntry | undefined, other: JournalEntry | undefined) 
   JSON.stringify(one) === JSON.stringify(other);
 
 /**
- * Brings `simulation` to the state described by `shown`. Returns true if it had to be rewound or truncated, rather
+ * Brings `simulation` to the state described by `target`. Returns true if it had to be rewound or truncated, rather
  * than only advanced.
  */
 export function followRun<W extends KernelWorld>(simulation: Simulation<W>, shown: ShownRun): boolean {
   const { entries, endMs, nowMs } = shown;
-  // A demo that seeks can replace earlier inputs and leave the latest one as it was.
+  // Compare all entries, because seeking in a demo can replace earlier inputs and leave the latest one unchanged.
   const firstChange = simulation.journal.entries.findIndex((entry, index) => !isSame(entry, entries[index]));
   let isChanged = firstChange >= 0;
   if (isChanged) simulation.truncate(firstChange, entries[firstChange - 1]?.atMs ?? simulation.startMs);

@@ -1,4 +1,7 @@
-/** Opens a scene's run from the URL fragment or from the work saved for it. */
+/**
+ * Opens the run of a scene (a page's simulated cluster) from the URL fragment or from saved work. A "part" is the
+ * section of the fragment that belongs to one scene or widget.
+ */
 import type { Fields, PartReading } from '../../ui/frame/fragment.ts';
 import { initialPart } from '../../ui/frame/saved-part.ts';
 import type { ClusterScene } from './page-scenes.ts';
@@ -17,7 +20,7 @@ export interface SceneLinkOptions {
   readonly session?: string;
   /** Whether a saved run may start from a scenario other than the page's. */
   readonly isFree?: boolean | undefined;
-  /** If set, a fragment part without a run is left to the widget. */
+  /** If set, the scene ignores a fragment part that has no run, so that the widget can handle it. */
   readonly isRunOptional?: boolean;
 }
 

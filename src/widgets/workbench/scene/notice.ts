@@ -1,4 +1,7 @@
-/** A scene's status and error notices, as data. Widgets format them in the reader's language. */
+/**
+ * The status and error notices of a scene (a page's running simulation), as data. Widgets format them in the reader's
+ * language.
+ */
 import type { ReplayStop } from '../../../course/run/replay.ts';
 import type { SavedRunProblem } from '../../../course/run/saved-run.ts';
 
@@ -20,7 +23,7 @@ export type Notice =
   | { readonly code: 'crashed'; readonly detail: string }
   /** The simulator could not be loaded. */
   | { readonly code: 'not-loaded'; readonly detail: string }
-  /** The clock ran without an input for too long. */
+  /** The clock was paused because there had been no input for too long. */
   | { readonly code: 'idle' }
   /** "Skip to next event" gave up after this much virtual time. */
   | { readonly code: 'nothing-happened'; readonly hours: number };

@@ -1,6 +1,6 @@
 /**
- * Drives scenes from real time while the page is visible. This is the only place where real time enters the
- * simulation.
+ * Drives the page's simulations from real time while the page is visible. This is the only place where real time
+ * enters a simulation.
  */
 
 /**

@@ -27,7 +27,7 @@ export interface SceneOptions {
    * needs a missing program takes effect after the download, not within `apply`.
    */
   readonly programs?: 'all' | 'on-demand';
-  /** Loads the packed World of `scenario`, for a page that does not contain it. */
+  /** Downloads the precomputed, packed initial World of `scenario`, for a page whose HTML does not embed it. */
   readonly loadWorld?: () => Promise<string | undefined>;
   /** Loads any other dependencies before the first run begins. */
   readonly loadMore?: () => Promise<unknown>;

@@ -1,4 +1,7 @@
-/** The current run of a scene: its state as signals, its inputs, and its clock. `Scene` adds loading and saving. */
+/**
+ * Plays the current run of a scene (a page's simulation): applies inputs, drives the clock and exposes the state as
+ * signals. The subclass `Scene` adds loading and saving.
+ */
 
 import { batch, type Signal, signal } from '@preact/signals';
 import type { JournalEntry, Simulation } from '../../../simulator/kernel/simulation.ts';
@@ -22,6 +25,7 @@ export interface SceneMark {
   readonly atMs: number;
 }
 
+/** The loading state of a scene. `asleep` means that no widget has asked it to load yet. */
 export type SceneStatus = 'asleep' | 'loading' | 'ready' | 'failed';
 
 type UndoKind = 'undos' | 'resets';
@@ -79,7 +83,7 @@ export class Playback<W extends KernelWorld> {
     return this.current?.simulation.world;
   }
 
-  /** The work done by the run's commands so far, including undone ones. */
+  /** The shell work (see `ShellWork`) that the run's commands have used so far, including undone commands. */
   get shellWork(): ShellWork {
     return this.#shellWork;
   }
@@ -215,7 +219,7 @@ export class Playback<W extends KernelWorld> {
     this.#searchedMs += simulation.nowMs - from;
     if (result === 'found') this.setPace('paused');
     else if (this.#searchedMs >= SEARCH_HOURS_MAX * HOUR_MS) {
-      // A search without a result must not add a day to the run and to every downtime.
+      // No event was found. Rewind, so that the search does not add a day to the run and to every downtime.
       const lastInputMs = simulation.journal.entries.at(-1)?.atMs ?? 0;
       this.returnTo({
         position: simulation.position,
@@ -228,7 +232,7 @@ export class Playback<W extends KernelWorld> {
 
   /** Replaces the current run. */
   protected adopt(run: LoadedRun<W>): void {
-    // A speed can be chosen while the first run loads.
+    // Keep a speed that the user chose while the first run was loading.
     const chosen = this.current ? 'paused' : this.pace.peek();
     const pace = chosen === 'paused' ? this.#defaultPace : chosen;
     this.#queue.clear();
@@ -264,7 +268,7 @@ export class Playback<W extends KernelWorld> {
       const addWork = meterWork(run.runtime.totalWork);
       const hasActivity = watchActivity(run.simulation, run.runtime);
       act(run.simulation, run.runtime);
-      // Going back replays work that is counted already.
+      // Do not count the shell work of a rewind or undo, which only replays commands that were already counted.
       if (generation === this.generation.peek()) this.#shellWork = addWork(this.#shellWork);
       this.#publish(run);
       this.#redraw(tickMs === undefined || hasActivity() ? undefined : tickMs);

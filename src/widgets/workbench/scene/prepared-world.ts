@@ -1,6 +1,6 @@
 /**
- * Loads the World that was precomputed at build time for the page's Start (`site/worlds/PreparedWorld.astro`), so
- * that the browser can skip the setup.
+ * Loads the simulator state (World) that `site/worlds/PreparedWorld.astro` computed at build time from the page's
+ * Start (its cluster and setup commands), so that the browser can skip the setup.
  */
 
 import { type Task, waitFor } from '../../../course/base/task.ts';

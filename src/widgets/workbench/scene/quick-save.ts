@@ -8,8 +8,8 @@ import type { ClusterScene } from './page-scenes.ts';
 const PLAIN_LENGTH_MAX = { working: 1_000_000, leaving: 100_000 };
 
 /**
- * Serialises the scene's run like `scene.save`, but skips compression and the World's fingerprint, which would block
- * the page while the learner types.
+ * Serialises the scene's run like `scene.save`, but skips compression and the hash of the simulator's state, which
+ * would block the page while the learner types. A very long run still uses `scene.save`.
  */
 export function quickSave(scene: ClusterScene, isLeaving = false): string | undefined {
   const run = scene.snapshot();

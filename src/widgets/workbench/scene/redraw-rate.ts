@@ -1,4 +1,7 @@
-/** Decides which clock ticks are drawn: all while something happens, and one per second while only time passes. */
+/**
+ * Throttles redraws: after every clock tick while the simulation shows activity, and once per second while it is
+ * idle.
+ */
 
 /** After this much real time without activity, redraws slow down to one per `QUIET_INTERVAL_MS`. */
 const QUIET_AFTER_MS = 2000;

@@ -1,4 +1,7 @@
-/** Prepares the next run of a scene: a fresh one, a given one, or the one in a link. Does not touch the current run. */
+/**
+ * Loads the next run of a scene (a page's simulation): builds its initial state from a Start, then replays any saved
+ * inputs. Does not touch the current run.
+ */
 
 import type { Task } from '../../../course/base/task.ts';
 import { checkEntries, type ReplayStop, replayRun } from '../../../course/run/replay.ts';
@@ -19,7 +22,7 @@ export interface LoadedRun<W extends KernelWorld> {
   readonly start: Start;
   /** The Start that `reset` returns to. */
   readonly origin: Start;
-  /** The saved text it was opened from. */
+  /** The serialised run that this one was opened from, if any. */
   readonly source?: string;
   readonly notice?: Notice;
   readonly shellWork?: ShellWork;

@@ -1,4 +1,7 @@
-/** The interface of the code that a scene loads lazily: the simulator and the link codec. Types only. */
+/**
+ * The interface of the code that a scene (a page's simulation) loads lazily: the simulator and the encoding of runs
+ * for links. Types only.
+ */
 
 import type { Task } from '../../../course/base/task.ts';
 import type { encodeRun, readRun } from '../../../course/run/saved-run.ts';
@@ -17,7 +20,7 @@ export interface SceneRuntime<W extends KernelWorld> extends ActivityFilter<W> {
   readonly prepare: (simulation: Simulation<W>) => void;
   /** Whether an input is one that widgets send automatically. `undo` skips such inputs. */
   readonly isHousekeeping: (input: Input) => boolean;
-  /** The total work of all shells on the page. */
+  /** Running totals of the computation done by all simulated shells on the page. */
   readonly totalWork?: ShellWork;
   readonly outcomeOf: (world: Readonly<W>) => string;
   readonly encodeRun: typeof encodeRun;

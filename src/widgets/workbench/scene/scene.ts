@@ -1,5 +1,6 @@
 /**
  * A scene is a running simulation, shared by every widget on the page that names it. It starts, opens and saves runs.
+ * A run consists of a Start (the cluster and its setup) and the inputs applied since.
  */
 import { batch, type ReadonlySignal } from '@preact/signals';
 import { fingerprintOf } from '../../../course/base/fingerprint.ts';
@@ -20,9 +21,9 @@ export interface SceneConfig<W extends KernelWorld> {
   readonly start: Start;
   /** The pace a fresh run starts with. */
   readonly pace: Exclude<ClockSpeed, 'event'>;
-  /** Called when the first run is needed. */
+  /** Loads the simulator's code. Called when the first run is needed. */
   readonly load: () => Promise<SceneRuntime<W>>;
-  /** Real milliseconds of setup or replay between two pauses. */
+  /** How long a setup or replay may compute, in real milliseconds, before it yields to the browser. */
   readonly sliceMs?: number;
 }
 
@@ -118,7 +119,10 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return this.#followed ?? (run && { ...run, nowMs: this.nowMs.peek() });
   }
 
-  /** Loads the simulator and the first run: the one that `begin` asks for, or the page's. Later calls only wait. */
+  /**
+   * Loads the simulator and the first run. The `begin` callback may request that run; otherwise it starts from
+   * `pageStart`. Later calls only wait for loading to finish.
+   */
   wake(begin?: () => unknown): Promise<void> {
     if (!this.#request) begin?.();
     return this.#request ? this.#settled() : this.begin(this.pageStart);
@@ -141,8 +145,8 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
   }
 
   /**
-   * Replays a saved run as far as possible. Resolves to false and sets a notice if none of it could be used. With
-   * `isFree`, the run may use any cluster, not only the page's.
+   * Replays a saved run as far as possible. Resolves to false and sets a notice if none of it could be used. Unless
+   * `allowsAnyCluster` is set, the run must use the page's cluster.
    */
   async open(saved: string, isFree = false): Promise<boolean> {
     await this.#replace((loader) => loader.open(saved, isFree));

@@ -1,4 +1,7 @@
-/** The work done by one run's commands, in the units of `shell/limits.ts`. */
+/**
+ * The computation that a run's commands have used in the simulated shell. `steps` and `units` are the two counters
+ * that `shell/limits.ts` defines and limits.
+ */
 export interface ShellWork {
   readonly steps: number;
   readonly units: number;

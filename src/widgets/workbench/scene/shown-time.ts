@@ -1,10 +1,13 @@
-/** The scene's time as its controls show it. */
+/** Rounds the simulation time for display in the clock controls. */
 import { type ReadonlySignal, useComputed } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import type { ClockSpeed } from './clock-speed.ts';
 import type { ClusterScene } from './page-scenes.ts';
 
-/** The display step per speed, so that a fast clock updates four or five times a second instead of on every frame. */
+/**
+ * The step to which the time is rounded at each speed, so that a fast clock updates four or five times a second
+ * instead of on every frame.
+ */
 const STEP_MS: Readonly<Record<ClockSpeed, number>> = {
   paused: 1_000,
   '1': 1_000,
@@ -13,7 +16,7 @@ const STEP_MS: Readonly<Record<ClockSpeed, number>> = {
   event: 15_000,
 };
 
-/** The moment that is shown, in milliseconds of virtual time, rounded down. */
+/** Returns a signal with the current virtual time in milliseconds, rounded down to the step for the current speed. */
 export function useShownTime(scene: ClusterScene): { readonly nowMs: ReadonlySignal<number> } {
   const lastMs = useRef(0);
   return {

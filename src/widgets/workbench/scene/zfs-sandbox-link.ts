@@ -1,6 +1,6 @@
 /**
- * Links that open the terminal on a ZFS sandbox: the first node's disks (field `bench`) and the commands that set up
- * its pool.
+ * Encodes and decodes links that open the terminal on a ZFS sandbox, a node with custom disks. A link holds the first
+ * node's disks (field `bench`) and the commands that set up its pool (field `type`):
  * `#terminal?terminal=bench:2.4~6*4000787030016,type:zpool%20create%20tank%20raidz2%20sda…`
  */
 
@@ -39,7 +39,7 @@ export function encodeZfsSandboxStart({ bench, lines }: ZfsSandboxStart): Fields
   return { [zfsSandboxFields.bench]: writeZfsSandbox(bench), [zfsSandboxFields.lines]: lines.join('\n') };
 }
 
-/** The page with the terminal, and the name of the scene there. */
+/** The name of the terminal page, which is also the name of its scene in the URL fragment. */
 const terminalPage = 'terminal';
 
 /** Builds a link to the course's terminal with this start state. */

@@ -41,6 +41,10 @@ function sizeOf(element: HTMLElement): { readonly columns: number; readonly rows
   };
 }
 
+/**
+ * Scrolls the log so that the line `linesBack` lines before its end is at the top, or to the end if that is
+ * undefined.
+ */
 function scrollLog(log: HTMLElement, linesBack: number | undefined): void {
   const top =
     linesBack === undefined ? null : log.children.item(Math.max(0, log.children.length - linesBack));
@@ -155,7 +159,7 @@ function Entry({ text, terminals, view }: Props) {
         enterkeyhint="go"
         onKeyDown={onKeyDown}
         onBeforeInput={({ currentTarget }) => {
-          // A demo takes its half-typed command away when a person starts to type.
+          // Notify a running demo, which removes its half-typed command when the user starts to type.
           const before = terminals.line(host).text;
           terminals.onUserInput?.();
           if (terminals.line(host).text !== before) currentTarget.value = terminals.line(host).text;

@@ -1,4 +1,7 @@
-/** A form for reporting a difference from the real program. The report is copied to the clipboard; nothing is sent. */
+/**
+ * A form for reporting that a simulated command behaves differently from the real one. The report is copied to the
+ * clipboard; nothing is sent.
+ */
 import { useId, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';

@@ -19,11 +19,11 @@ interface Props extends OutputOptions {
   readonly view: SessionView;
   readonly linesBack: number | undefined;
   readonly mount: ScreenChoice['mount'];
-  /** Whether to take over the focus from the plain field that this replaces. */
+  /** Whether to take the focus on mounting, because the plain HTML terminal that this one replaces had it. */
   readonly takesFocus: boolean;
 }
 
-/** Whether the plain field has the focus. Call this before it is unmounted. */
+/** Whether the plain HTML terminal's input field has the focus. Call this before that field is unmounted. */
 export function isPlainFocused(): boolean {
   return document.activeElement?.matches('.term-entry input') ?? false;
 }

@@ -9,15 +9,18 @@ export function keyOf(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'altKey'>):
 }
 
 const SHELL_KEYS = new Set(['Enter', 'ArrowUp', 'ArrowDown', 'Escape']);
-/** Ctrl combinations that the plain field sends to the shell. The browser handles the others (select all, paste). */
+/**
+ * Ctrl combinations that the plain HTML terminal's input field sends to the shell. The browser handles the others
+ * (select all, paste).
+ */
 const SHELL_CTRL_KEYS = new Set(['c', 'd', 'k', 'l', 'r', 'u', 'z']);
 
 export interface FieldState {
-  /** Text is selected: Ctrl-C copies it. */
+  /** Whether text is selected. Ctrl-C then copies it instead of interrupting. */
   readonly hasSelection: boolean;
-  /** Set after Escape, when Tab leaves the terminal. */
+  /** Whether Escape was just pressed, so that Tab moves the focus out of the terminal. */
   readonly isLeaving: boolean;
-  /** While the history is searched, letters belong to the search. */
+  /** Whether a history search is active. Typed characters then go to the search. */
   readonly isSearching: boolean;
 }
 

@@ -2,7 +2,10 @@
 
 const LINES_MAX = 20;
 
-/** Returns at most twenty new lines and the number omitted. A log that has become shorter yields none. */
+/**
+ * Returns at most twenty new non-blank lines, and in `left` the number of further lines omitted. A log that has
+ * become shorter yields none.
+ */
 export function newLines(
   before: readonly string[],
   after: readonly string[],

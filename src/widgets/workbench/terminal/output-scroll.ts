@@ -12,7 +12,10 @@ export interface ScreenSize {
  */
 export interface TallOutput {
   readonly command: number;
-  /** The top line of a screen that shows the highlighted lines. Absent if none has scrolled out of view. */
+  /**
+   * The line to scroll to the top so that the highlighted lines are visible. Absent if none of them has scrolled out
+   * of view.
+   */
   readonly highlightTop?: number;
 }
 

@@ -60,7 +60,8 @@ export class Painter {
     const fresh = chunksToDraw(output, session, this.#seen)
       .map((chunk) => colourChunk(chunk, highlight))
       .join('');
-    // A window that follows another may learn where the output starts before it has that output.
+    // A window that mirrors another may receive `outputFrom` before it has the output up to that index. Repaint fully
+    // until then.
     this.#seen = output.length < (outputFrom ?? 0) ? undefined : output.length;
     if (fresh !== '') {
       text += this.#show(columns, this.#bare()) + fresh;

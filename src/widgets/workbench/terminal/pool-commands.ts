@@ -29,7 +29,10 @@ function batches(vdevs: readonly PoolSetupVdev[]): readonly (readonly PoolSetupV
   return found;
 }
 
-/** Counts the mismatches that `zpool` would reject. Logs, caches and spares are not compared. */
+/**
+ * Counts the redundancy and size mismatches that `zpool` would reject without `-f`. Logs, caches and spares are not
+ * compared.
+ */
 function countMismatches(vdevs: readonly PoolSetupVdev[]): number {
   const compared = vdevs.filter(({ purpose }) => purpose === 'data' || purpose === 'special');
   return replicationRefusals(

@@ -7,7 +7,7 @@ export interface Screen {
   readonly last: string;
   /** The cursor's column in the last line. */
   readonly column: number;
-  /** A program is using the alternate screen, whose output is ignored. */
+  /** Whether a full-screen program is using the alternate screen. Output is ignored meanwhile. */
   readonly isCovered: boolean;
 }
 
@@ -92,7 +92,7 @@ export function chunksToDraw(output: readonly OutputChunk[], session: string, fr
     if (chunk?.session !== session) continue;
     if (chunk.text.length > remaining) {
       const tail = chunk.text.slice(chunk.text.length - remaining);
-      // Begins at a whole line, unless the lines are huge themselves.
+      // Drop the partial first line, unless it is very long.
       chunks.push({ ...chunk, text: tail.replace(/^.{0,1000}\n/, '') });
       break;
     }

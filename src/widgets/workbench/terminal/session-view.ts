@@ -18,7 +18,7 @@ export interface SessionView {
   readonly editor: EditorView | undefined;
 }
 
-/** Follows one session's output without reading it all again each time. */
+/** Builds a session's view incrementally, processing only the output added since the last call. */
 export class SessionReader {
   readonly #host: string;
   readonly #outputFrom: number;

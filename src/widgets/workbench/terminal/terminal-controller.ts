@@ -82,12 +82,12 @@ export class TerminalController {
     return this.#line(session).value;
   }
 
-  /** The line as the full terminal shows it: a password is hidden, and a history search replaces the prompt. */
+  /** The line as the xterm.js terminal shows it: a password is hidden, and a history search replaces the prompt. */
   shownLine(session: string): ShownLine & { readonly replacesPrompt?: boolean } {
     const line = this.line(session);
     const label = searchLabel(line);
     if (label !== undefined) return { text: label, cursor: label.length, replacesPrompt: true };
-    // The cursor arithmetic needs one column per character, also for a pasted tab.
+    // Show a pasted tab as a space, because cursor positioning assumes one column per character.
     return this.#mode(session) === 'secret'
       ? { text: '', cursor: 0 }
       : { ...line, text: line.text.replaceAll('\t', ' ') };
@@ -186,7 +186,8 @@ export class TerminalController {
 
   press(session: string, key: Key): void {
     if (this.#mode(session) === 'keys') {
-      // The plain field buffers the text typed before this key; the full terminal sends each key at once.
+      // Also send the text that the plain HTML terminal has buffered before this key. xterm.js sends each key at
+      // once.
       this.#typeRaw(session, this.#line(session).peek().text + bytesOf(key));
       this.#line(session).value = EMPTY_LINE;
       return;

@@ -5,7 +5,10 @@ import type { SessionView } from './session-view.ts';
 import type { TerminalController } from './terminal-controller.ts';
 
 export interface OutputScroll {
-  /** How many finished lines above the prompt the screen starts. Undefined at the prompt. */
+  /**
+   * The number of finished lines between the top of the screen and the prompt; undefined while scrolled to the
+   * prompt.
+   */
   readonly linesBack: number | undefined;
   /** Jumps between the start of the output and the prompt. Undefined while the output fits. */
   readonly toggle: (() => void) | undefined;
@@ -22,7 +25,7 @@ export function useOutputScroll(
     () => (size && mode === 'prompt' ? tallOutput(lines, size, highlight) : undefined),
     [lines, mode, size, String(highlight)],
   );
-  // The learner's choice holds until there is new output.
+  // The scroll position that the learner chose. It applies until there is new output.
   const [choice, setChoice] = useState<{ readonly lines: readonly string[]; readonly top?: number }>();
   const top = choice?.lines === lines ? choice.top : output?.highlightTop;
   const typed = terminals.line(host).text;

@@ -1,6 +1,6 @@
 /**
- * Chooses the plain field or the full terminal. The reader's choice is saved; the default is the full terminal on
- * wide screens with a mouse.
+ * Chooses between the plain HTML terminal (`plain`) and the full xterm.js terminal (`rich`). The reader's choice is
+ * saved; the default is xterm.js on wide screens with a mouse.
  */
 
 import { useComputed } from '@preact/signals';

@@ -22,7 +22,10 @@ export interface XtermOptions {
 export interface XtermScreen {
   /** Shows a host's session. `label` is the accessible name of the input. */
   show(session: string, label: string, output: OutputOptions): void;
-  /** Starts the screen this many lines above the prompt, or returns to the prompt. */
+  /**
+   * Scrolls so that the top of the screen is this many lines above the prompt. Pass undefined to scroll to the
+   * prompt.
+   */
   scrollBack(lines: number | undefined): void;
   focus(): void;
   dispose(): void;
@@ -145,7 +148,7 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
   });
   const onResize = () => {
     if (element.clientHeight === 0) return;
-    // A slide's large terminal has larger type.
+    // Read the font size again, because it grows when the terminal on a slide is enlarged.
     terminal.options.fontSize = Number.parseFloat(getComputedStyle(element).fontSize);
     fit.fit();
     options.onResize({ columns: terminal.cols, rows: terminal.rows });

@@ -1,4 +1,7 @@
-/** The run as a row of phases, with a slider over it that rewinds the cluster. */
+/**
+ * Shows the simulation's history as a row of phases, such as a power cut or fencing, with a slider that rewinds the
+ * cluster.
+ */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import '../../ui/drawings/tones.css';
 import { clockText } from '../../../i18n/duration.ts';
@@ -50,7 +53,8 @@ export function PhaseStrip({ lang, scene, phases, isShown }: Props) {
     });
   const segments = segmentsOf(phases ?? phasesOf([], startMs), endMs, widthEm, labelOf);
   const clock = (atMs: number) => `+${clockText(Math.max(0, atMs - startMs))}`;
-  // Several steps can mean the same instant. Keep the chosen one, or the arrow keys would get stuck there.
+  // Several slider positions can map to the same time. Remember the chosen one, or the arrow keys would get stuck
+  // there.
   const chosen = useRef({ step: STEPS, atMs: -1, generation: -1 });
   const current = scene.isInPast.value ? Math.round(positionAt(segments, nowMs) * STEPS) : STEPS;
   const rewind = (step: number) => {

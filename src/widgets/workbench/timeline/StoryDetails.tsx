@@ -1,4 +1,7 @@
-/** The event list. After a fault it also shows the downtime and alternative outcomes. */
+/**
+ * The timeline's expanded view, which lists the events. After a fault it also shows the downtime and what-if
+ * comparisons.
+ */
 
 import { useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';

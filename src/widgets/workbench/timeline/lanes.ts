@@ -1,4 +1,7 @@
-/** The time axis and lanes of a story's chart. A story is a fault and its consequences. */
+/**
+ * Computes the time axis and the lanes (one row per node or guest) for the chart of a story: a fault and its
+ * consequences.
+ */
 
 import type { Texts } from '../../../i18n/texts.ts';
 import type { Span } from '../../ui/chart/Lanes.tsx';

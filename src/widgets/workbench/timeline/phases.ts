@@ -102,7 +102,7 @@ export interface Phase {
   readonly about: readonly string[];
 }
 
-/** A phase on the strip. `left` and `width` are shares of the strip's width. */
+/** A phase on the strip. `left` and `width` are fractions of the strip's width. */
 export interface Segment extends Phase {
   readonly label: string;
   readonly durationMs: number;

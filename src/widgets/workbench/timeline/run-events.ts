@@ -1,4 +1,7 @@
-/** Describes a run's operations as text and merges them with its faults and their consequences. */
+/**
+ * Builds the timeline's event list: administrative operations, such as creating a pool, merged with faults and their
+ * consequences.
+ */
 import { succeededLine, typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
@@ -19,7 +22,7 @@ function shownOperation(operation: Operation, { lang, guest }: StoryFormatOption
   };
 }
 
-/** Everything that happened since `startMs`, in order. */
+/** Merges the operations since `startMs` into `steps`, in chronological order. */
 export function runEvents(
   world: Readonly<ShellWorld>,
   steps: readonly ShownStep[],
@@ -30,7 +33,7 @@ export function runEvents(
     ...operationsOf(world, succeededLine).filter(({ atMs }) => atMs >= startMs),
     ...poolOperationsOf(world, startMs, typedLine),
   ];
-  // A story may quote the same command as the cause of its steps.
+  // Avoid listing a command twice if `steps` already quotes it as the cause of other events.
   const quoted = new Set(steps.filter(({ kind }) => kind === 'typed').map(({ text }) => text));
   const shown = operations
     .map((operation) => shownOperation(operation, reader))

@@ -11,6 +11,7 @@ export interface ShownStep extends PhaseStart {
   readonly detail?: string;
 }
 
+/** Converts an event of a story (a fault and its consequences) to a localised timeline entry. */
 export function shownStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
   const { seq, atMs, what, waitedFor } = step;
   const isGuest = what.kind.startsWith('guest-') || what.kind === 'no-place';

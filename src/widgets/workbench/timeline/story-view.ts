@@ -1,6 +1,6 @@
 /**
- * The timeline's localised view model: a run's events and the story of its last fault. Loaded lazily with the
- * simulator.
+ * Builds the timeline's localised view model: a run's events and its last story. A story is a fault and the events
+ * (steps) that follow from it. Loaded lazily with the simulator.
  */
 
 import { clockText, spanText } from '../../../i18n/duration.ts';
@@ -67,7 +67,7 @@ function shownOutage(world: ShellWorld, { vmid, sinceMs, untilAtMs, lost }: Outa
   };
 }
 
-/** The last fault, joined with the ones before it whose downtime had not ended by then. */
+/** Returns the last story, merged with earlier ones whose downtime was still ongoing when its fault occurred. */
 function lastIncident(world: Readonly<ShellWorld>, stories: readonly Story[]): Story | undefined {
   const last = stories.at(-1);
   const atMs = last?.faults[0]?.atMs ?? 0;
@@ -81,8 +81,8 @@ function lastIncident(world: Readonly<ShellWorld>, stories: readonly Story[]): S
 }
 
 /**
- * The run's stories, preceded by any later consequences of a fault in the setup, such as its repair. The setup stays
- * hidden.
+ * Returns the run's stories. If the setup injected a fault, its consequences during the run (such as its repair) are
+ * prepended as another story. Events of the setup itself are omitted.
  */
 function runStories(world: Readonly<ShellWorld>, own: readonly Story[]): readonly Story[] {
   const { events, firstRunSeq = 0 } = world;
@@ -108,7 +108,7 @@ const HEALTHY_STEPS: ReadonlySet<StepKind> = new Set([
   'votes-expected',
 ] satisfies StepKind[]);
 
-/** Rewords "reachable again" for a guest that comes up before any fault. */
+/** Describes a step that precedes any fault. A guest that comes up is then not called "reachable again". */
 function healthyStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
   const shown = shownStep(step, reader);
   if (shown.kind !== 'guest-answers') return shown;

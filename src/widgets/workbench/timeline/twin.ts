@@ -52,9 +52,10 @@ function* replayTwin(run: SavedRun, difference: Difference): Task<Twin> {
   return new Twin(run, simulation, difference);
 }
 
-/** Replays the run with the difference, in slices. */
+/** Creates a twin by replaying the run with `difference` applied, in time slices that keep the page responsive. */
 export async function createTwin(run: SavedRun, faultMs: number, difference: Difference): Promise<Twin> {
-  // Load all programs first: the twin may need others than the scene did, and `worldAt` cannot wait for a download.
+  // Load all shell programs first: the twin may need some that the scene did not, and `worldAt` cannot wait for a
+  // download.
   await importWithRetry(() => import('../../../shell/programs/index.ts'));
   const task = replayTwin(difference ? changeRun(run, faultMs, difference) : run, difference);
   return new Promise((resolve, reject) => new TaskRunner().run(task, resolve).catch(reject));

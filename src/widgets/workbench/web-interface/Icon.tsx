@@ -14,7 +14,7 @@ import type { Mark } from './marks.ts';
  */
 export const elementsOf = memoize((shape: LucideIcon): IconNode => {
   const { node } = (shape({}) as VNode<{ icon: { node: IconNode } }>).props.icon;
-  // A path may begin with a relative move, which counts from the origin.
+  // Move to the origin before each path, because a path may begin with a relative move.
   const d = node.map(([tag, attributes]) => (tag === 'path' ? `M0 0${attributes.d}` : '')).join('');
   return [['path', { d }], ...node.filter(([tag]) => tag !== 'path')];
 });

@@ -36,7 +36,7 @@ export function MarkerView({ scene }: { readonly scene: ClusterScene }) {
     let frame = 0;
     const follow = () => {
       cancelAnimationFrame(frame);
-      // A frame moves with its control, but the pointer has to follow it.
+      // The highlight frame moves with its control, but the pointer must be repositioned on every animation frame.
       if (style === 'pointer') frame = requestAnimationFrame(follow);
       const found = findControl(scope, control);
       if (found !== target) {
@@ -57,7 +57,7 @@ export function MarkerView({ scene }: { readonly scene: ClusterScene }) {
       target?.removeAttribute('data-marked');
     };
   }, [control, style]);
-  // A popover is neither clipped by a pane nor scaled with a slide.
+  // Use a popover, which is neither clipped by a pane nor scaled with a slide.
   return (
     <div class="pve-pointer" popover="manual" aria-hidden="true" ref={ref}>
       <MousePointer2 />

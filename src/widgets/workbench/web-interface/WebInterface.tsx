@@ -1,4 +1,4 @@
-/** One node's web interface: the page of its browser tab. */
+/** Renders one node's simulated Proxmox VE web interface. */
 import { batch } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
@@ -59,7 +59,7 @@ function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props
   const takesFocus = !isScripted.value;
   const takeOver = (): void =>
     terminalControllerOf(scene, Object.keys(scene.world?.os ?? {})).onUserInput?.();
-  // A click beside a dialog does nothing in the interface, but it must stop a script.
+  // A click on a dialog's backdrop does nothing in the interface, but it must interrupt a running demo.
   const onPointerUp = ({ target }: PointerEvent): void => {
     if (target instanceof Element && target.matches('.pve-mask')) takeOver();
   };

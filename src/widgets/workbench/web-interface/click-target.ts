@@ -4,7 +4,10 @@ import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { clusterViewTexts } from './texts.ts';
 
-/** Adapts a scene and its browser state for `makeGesture` and `runClicks`. */
+/**
+ * Wraps a scene (a simulated cluster) and its browser state, so that `makeGesture` and `runClicks` can operate its
+ * web interface.
+ */
 export function clickTargetOf(scene: ClusterScene, lang: Lang): ClickTarget {
   const { state } = browserOf(scene);
   return {

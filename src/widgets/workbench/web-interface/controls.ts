@@ -7,11 +7,13 @@ import type { LabelText } from '../../../course/web-interface/labels.ts';
 export interface Controls {
   readonly text: LabelText;
   readonly onGesture: (gesture: Gesture) => void;
-  /** Switches the resource tree's view to reveal a marked control. This does not count as a user gesture. */
+  /** Switches the resource tree's view to reveal the `marked` control. This does not count as user input. */
   readonly onView: (view: TreeView) => void;
   /** The drop-down button whose menu is open, if any. */
   readonly menu: string | undefined;
-  /** The `data-control` that the marker points at. Lists unfold and scroll to it. */
+  /**
+   * The `data-control` value of the control that a guide or demo is pointing at. Lists expand and scroll to show it.
+   */
   readonly marked: string | undefined;
   readonly takesFocus: boolean;
 }

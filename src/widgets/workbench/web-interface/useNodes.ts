@@ -3,8 +3,8 @@ import { useMemo } from 'preact/hooks';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 
 /**
- * The QDevice host of the named clusters. It is excluded by name, because roles are unknown until the simulator has
- * loaded.
+ * The name of the QDevice host in the built-in clusters (German for "witness"). It is excluded by name, because host
+ * roles are unknown until the simulator has loaded.
  */
 const WITNESS = 'zeuge';
 

@@ -12,7 +12,7 @@ const FIRST_ROWS = 24;
 
 /**
  * Virtualises a long list of equally tall rows (`[data-row]`): returns the range to render. The element scrolls to
- * the row `wanted` whenever `cause` changes.
+ * `targetRow` whenever `scrollKey` changes.
  */
 export function useRowWindow<E extends HTMLElement>(count: number, wanted: number, cause: unknown) {
   const ref = useRef<E>(null);

@@ -4,9 +4,12 @@ import { latestRequest } from '../../../shell/requests.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { pageDownloads } from './panels/on-demand.ts';
 
-/** How long a repaint waits: after a request has begun or ended, after an event, and while only time passes. */
+/**
+ * The delay before a repaint: after a request has begun or ended, after a simulator event, and after a mere clock
+ * tick.
+ */
 const WAIT_MS = { request: 30, event: 250, time: 1000 } as const;
-/** Where a repaint is slow, the next one waits this many times as long, up to a limit, to leave time for clicks. */
+/** Delays the next repaint by `factor` times the duration of the last one, up to `mostMs`, to leave time for clicks. */
 const BACKOFF = { factor: 20, mostMs: 2000 } as const;
 
 /**
@@ -30,7 +33,7 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
         dueMs = Number.POSITIVE_INFINITY;
         const beganMs = performance.now();
         setCount((before) => before + 1);
-        // Preact has rendered before this runs.
+        // Measure the duration in a microtask, which runs after Preact has rendered.
         queueMicrotask(() => {
           backoffMs = Math.min(BACKOFF.mostMs, BACKOFF.factor * (performance.now() - beganMs));
         });
@@ -46,7 +49,7 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
         renderWithin(version === scene.version.peek() ? WAIT_MS.time : WAIT_MS.event)();
         version = scene.version.peek();
       }),
-      // Show a click's result right after the click's own paint.
+      // Skip the backoff when a request begins or ends, so that the result of a click appears promptly.
       requests.subscribe(() => {
         backoffMs = 0;
         renderWithin(WAIT_MS.request)();

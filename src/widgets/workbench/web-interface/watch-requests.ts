@@ -9,8 +9,9 @@ import type { ClusterScene } from '../scene/page-scenes.ts';
 const watched = new WeakSet<ClusterScene>();
 
 /**
- * Delivers request results to the browser state, and stops waiting for requests removed by an undo, a rewind or a new
- * run. It runs for the scene's lifetime, because these also happen while the terminal is in front.
+ * Delivers the results of web interface requests to the simulated browser, and stops waiting for requests removed by
+ * an undo, a rewind or a new run. It runs for the scene's lifetime, because all of this can also happen while the web
+ * interface is hidden.
  */
 export function watchRequests(scene: ClusterScene, text: LabelText): void {
   if (watched.has(scene)) return;

@@ -115,7 +115,7 @@ function Composer({ lang, syllabus, presets }: Props) {
     const { preset, exercise } = part.kind === 'fields' ? part.fields : {};
     if (exercise !== undefined) add([await customExerciseTask(lang, exercise)]);
     else await openPreset(preset ?? '');
-    // A reload must not apply the link again.
+    // Remove the link's fields from the URL, so that a reload does not apply them again.
     writePart(PART, null);
   };
   useEffect(() => {

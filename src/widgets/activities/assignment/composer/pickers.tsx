@@ -85,6 +85,10 @@ export function LabPicker({ lang, syllabus: { labs }, onChoose }: Props) {
 const BY_NUMBER = '#';
 const ANY = '';
 
+/**
+ * The form for adding a troubleshooting drill: by its ticket (the symptom) and cause, or by a case number that
+ * encodes both.
+ */
 export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
   const text = composerTexts(lang);
   const [{ ticket, drill }, setChosen] = useState({ ticket: tickets[0]?.id ?? BY_NUMBER, drill: ANY });

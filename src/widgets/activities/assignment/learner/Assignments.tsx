@@ -77,7 +77,8 @@ function Assignments({ lang, syllabus }: Props) {
 
   const { id } = view;
   const isSaved = id !== undefined && savedAssignmentIds(record).includes(id);
-  // The id is derived from the content, so other changes to the record do not require parsing it again.
+  // An assignment's id is derived from its content, so other changes to the learner record do not require parsing it
+  // again.
   const assignment = useMemo(() => (isSaved ? savedAssignment(record, id) : undefined), [view, isSaved]);
   const context = id !== undefined && assignment ? { lang, syllabus, record, id, assignment } : undefined;
   const row = context && taskRows(context).find(({ task, href }) => task.id === view.task && href);

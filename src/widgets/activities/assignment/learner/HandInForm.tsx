@@ -1,4 +1,7 @@
-/** Asks for the learner's name and saves the hand-in. */
+/**
+ * Asks for the learner's name and saves the hand-in: the file with their work on an assignment, to give to the
+ * trainer.
+ */
 import { Download } from 'lucide-preact';
 import { useRef, useState } from 'preact/hooks';
 import { NAME_MAX } from '../../../../course/assignment/hand-in.ts';

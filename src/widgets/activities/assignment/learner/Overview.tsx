@@ -1,4 +1,7 @@
-/** One assignment: its note, its tasks with their status, the next step and the hand-in. */
+/**
+ * The learner's view of one assignment: the trainer's note, the tasks with their status, a link to the next task and
+ * the form for handing in.
+ */
 import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-preact';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';

@@ -1,4 +1,7 @@
-/** Saves the learner's hand-in as a file. This module pulls in the run decoder, so it is loaded on demand. */
+/**
+ * Saves the hand-in: the file with the learner's work on an assignment. This module imports the decoder for saved
+ * simulation runs, so it is loaded on demand.
+ */
 import { collectHandIn } from '../../../../course/assignment/collect.ts';
 import { HAND_IN_FILE, readHandIn, writeHandIn } from '../../../../course/assignment/hand-in.ts';
 import { runAsync } from '../../../../course/base/task.ts';

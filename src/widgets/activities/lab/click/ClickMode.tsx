@@ -1,4 +1,7 @@
-/** The parts of a lab's guide that only Click mode has. They load when it is chosen. */
+/**
+ * The parts of a lab's guide for Click mode, in which the learner uses the web interface instead of the shell. They
+ * are loaded on demand.
+ */
 import type { VNode } from 'preact';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../../course/script/script.ts';

@@ -14,7 +14,8 @@ const FREE_FIELDS = ['clustername', 'comment', 'description'];
 function adaptClick(click: Click, task: string, { browser, world, text }: ClickTarget): Click {
   const { host, resource, action, values } = click;
   const { dialog, pages } = tabOf(browser, host);
-  // The node's system log includes the service's lines, and its page has the same name.
+  // Accept the node's system log in place of the service's log: it includes the service's lines, and its page has the
+  // same name.
   if (action === 'service.log' && pages.node === 'syslog') return { host, resource, page: 'syslog' };
   if (!values || !dialog || dialog.action !== action) return click;
   const filled = readDialog({ world, host, text }, dialog)?.filled;

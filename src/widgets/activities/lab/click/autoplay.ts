@@ -42,7 +42,10 @@ const NO_REQUEST_RUNS: Condition = {
   isMet: ({ shell }) => !shell.requests?.some(({ exitCode }) => exitCode === undefined),
 };
 
-/** Like `runClicks`, with a pause before each fault, so that its button can be pointed at. */
+/**
+ * Performs the moves with `runClicks`, and also yields before each fault, so that autoplay can point at the fault's
+ * button.
+ */
 function* runOf(
   moves: readonly ClickPathMove[],
   { goals, guards, timeoutMs }: Step,
@@ -105,7 +108,10 @@ function* letTimePass(wait: Wait, { guide, scene, stage }: AutoplayContext, isAt
   return scene.pace.peek() !== 'paused' || guide.view.peek().isReached;
 }
 
-/** Plays the moves. `isAtOnce` skips the pointer, the typing and all pauses. */
+/**
+ * Plays the moves (the clicks, commands, faults and waits of the step's solution). `isInstant` skips the pointer, the
+ * typing and all pauses.
+ */
 export function* autoplayMoves(
   moves: readonly ClickPathMove[],
   step: Step,

@@ -1,4 +1,7 @@
-/** Tracks the learner's progress along a step's click path, and implements "Show me where" and "Do it for me". */
+/**
+ * Tracks the learner's progress along a lab step's click path, and implements "Show me where" and "Do it for me". The
+ * click path is the step's solution as a list of moves: clicks, commands, faults and waits.
+ */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { tabOf } from '../../../../course/web-interface/browser.ts';
@@ -93,7 +96,7 @@ export class ClickGuide {
     return this.#step ? taskForClicks(this.#step, this.moves, this.#place.guide.lab.lang) : '';
   }
 
-  /** Follows the learner until the returned function is called. `runClock` is for tests. */
+  /** Tracks the learner's actions until the returned function is called. Tests can replace `runClock`. */
   begin(runClock = runPageClock): () => void {
     const { guide, scene, terminals: terminalController } = this.#place;
     this.#showNextMove();
@@ -146,15 +149,15 @@ export class ClickGuide {
   }
 
   /**
-   * Shows the next move despite the warnings. Some stay until the goal is met, and following the click path resolves
-   * them.
+   * Shows the next move despite the step's warnings. Some warnings stay until the goal is met, and following the
+   * click path resolves them.
    */
   showAnyway(): void {
     this.#passedAdvice = this.#place.guide.view.peek().warnings.map(({ id }) => id);
     this.#follow();
   }
 
-  /** Opens the page of the next click. It stops at a page that is to be read. */
+  /** Navigates to the page of the next click, but stops early at a page that the learner should read. */
   openPage(): void {
     const reading = this.#reading;
     for (let count = 0; count < NAVIGATIONS_MAX; count++) {

@@ -40,9 +40,9 @@ export interface InstructionContext {
   readonly step: Step;
   readonly view: LabView;
   readonly isPaused: boolean;
-  /** The step's timeout has passed since the last input. */
+  /** Whether the step's timeout has passed since the last input. */
   readonly hasWaited: boolean;
-  /** The step shows advice, and the learner has not asked to go on in spite of it. */
+  /** Whether the step shows a warning that the learner has not chosen to ignore. */
   readonly hasAdvice: boolean;
 }
 

@@ -16,19 +16,19 @@ import type { Input } from '../../../../simulator/kernel/types.ts';
 
 export interface StepSoFar extends Pick<ClickTarget, 'world' | 'browser' | 'text'> {
   readonly inputs: readonly Input[];
-  /** The pages and windows that the learner has had in view. */
+  /** The moves that only open a page or window, and whose page or window the learner has already seen. */
   readonly seen: ReadonlySet<ClickPathMove>;
-  /** The step has goals, and they are met. */
+  /** Whether the step has goals and all of them are met. */
   readonly hasMetGoals: boolean;
   readonly hasMetFirstGoal: boolean;
   /**
-   * Whether only the step's questions are left. They may be about a rejected request, so a failed request then counts
-   * as made.
+   * Whether only the step's questions are left. A failed request then counts as a completed move, because the
+   * questions may be about that failure.
    */
   readonly isAsking: boolean;
 }
 
-/** Whether the move can change the cluster. The others only look, copy or wait. */
+/** Whether the move can change the cluster. Other moves only view a page, copy a value or wait. */
 export function isChange(move: ClickPathMove): boolean {
   if (move.kind === 'line') return move.line.kind === 'fault';
   return move.kind === 'shell' || findAction(move.click.action ?? '')?.request !== undefined;
@@ -171,7 +171,7 @@ function isCopied(click: Click, { world, text, browser }: StepSoFar): boolean {
   return fillForm(action, context, {})?.form.copies === browser.copied;
 }
 
-/** Whether both moves run the same command. On several hosts, it may be run in any order. */
+/** Whether both moves run the same shell command. The learner may run it on the hosts in any order. */
 function isParallel(one: ClickPathMove, other: ClickPathMove): boolean {
   return one.kind === 'shell' && other.kind === 'shell' && one.command.text === other.command.text;
 }
@@ -192,7 +192,7 @@ export function remainingMoves(moves: readonly ClickPathMove[], soFar: StepSoFar
     if (at <= passed || isMade(move) || (at < lastMade && !isChange(move))) continue;
     if (isOver(move, soFar.world)) continue;
     if (move.kind === 'click' && (soFar.seen.has(move) || isCopied(move.click, soFar))) continue;
-    // A pause, a key or an answer belongs to the move before it.
+    // Keep a pause, key press or prompt reply only if the move before it also remains.
     const isTrailing = move.kind === 'line' && move.line.kind !== 'until' && !isChange(move);
     if (!isTrailing || (open.length > 0 && open.at(-1) === moves[at - 1])) open.push(move);
   }

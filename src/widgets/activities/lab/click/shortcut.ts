@@ -1,4 +1,7 @@
-/** The one button that takes the learner, and the keyboard focus, to where the next move is made. */
+/**
+ * Describes the lab guide's shortcut button, which opens and focuses the tab, terminal or control that the learner
+ * needs next.
+ */
 import type { Lang } from '../../../../i18n/language.ts';
 import type { ClickGuide, HostView } from './click-guide.ts';
 import { focusControl, focusTerminal } from './focus.ts';

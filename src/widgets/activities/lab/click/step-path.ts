@@ -1,3 +1,7 @@
+/**
+ * Adapts a lab step to the learner's input mode: Click mode (the web interface) or Type mode (the shell). A path is
+ * the step's solution as a list of moves, such as clicks and commands.
+ */
 import type { Step } from '../../../../course/exercise/exercise.ts';
 import { type ClickPathMove, clickPath } from '../../../../course/web-interface/path.ts';
 import type { Lang } from '../../../../i18n/language.ts';

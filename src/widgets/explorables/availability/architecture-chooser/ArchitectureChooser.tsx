@@ -1,4 +1,7 @@
-/** Set recovery targets, hardware and skills to see which architecture fits, and why the others do not. */
+/**
+ * Lets the reader set recovery targets, hardware and skills, and shows which architecture fits and why the others do
+ * not.
+ */
 import { assess, recommend, SKILLS } from '../../../../course/models/architecture/choose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';

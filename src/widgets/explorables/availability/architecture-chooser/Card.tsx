@@ -20,7 +20,7 @@ interface Props {
 
 const SCALE_MINUTES = 1800;
 
-/** A logarithmic scale that starts at zero. */
+/** Maps minutes to a fraction of the bar's length, on a logarithmic scale that starts at zero. */
 const position = (minutes: number) => Math.log1p(minutes) / Math.log1p(SCALE_MINUTES);
 
 function Bar({

@@ -4,7 +4,7 @@
  */
 import { assess, type Needs } from '../../../../course/models/architecture/choose.ts';
 
-/** Stops of the RPO slider, in minutes. */
+/** The lowest values of the RPO slider, in minutes. */
 export const LOW_RPOS = [5, 2, 1, 0] as const;
 
 const replicationMeets = (needs: Needs) => !assess('dual-node', needs).obstacles.includes('rpo');
@@ -15,7 +15,10 @@ export function meetsOneMinute(needs: Needs) {
   return replicationMeets({ ...needs, rpoMinutes: 1 }) ? 'yes' : 'no';
 }
 
-/** The highest RPO that replication misses. Undefined until it misses the RPO that the reader has set. */
+/**
+ * Returns the highest RPO that replication cannot meet. Undefined while replication meets the RPO that the reader has
+ * set.
+ */
 export function missedRpo(needs: Needs) {
   if (replicationMeets(needs)) return undefined;
   return LOW_RPOS.find((rpoMinutes) => !replicationMeets({ ...needs, rpoMinutes }));

@@ -3,6 +3,7 @@ import type { Needs } from '../../../../course/models/architecture/choose.ts';
 import { type Architecture, architectures } from '../../../../course/worlds/architectures.ts';
 import { flag, linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
+/** The selectable values of each slider. */
 export const STOPS = {
   rtoMinutes: [1, 2, 5, 10, 15, 30, 60, 120, 240, 480, 1440],
   rpoMinutes: [0, 1, 2, 5, 10, 15, 30, 60, 240, 480, 1440],
@@ -14,6 +15,7 @@ export const STOPS = {
 const FACTORY: Needs = { rtoMinutes: 5, rpoMinutes: 15, servers: 2, gigabits: 1, skill: 1, hasSpare: false };
 const SHOP: Needs = { ...FACTORY, rpoMinutes: 0, servers: 3, gigabits: 25, skill: 2 };
 
+/** The requirements and resources of the example organisations, offered as presets. */
 export const CASES = {
   practice: { rtoMinutes: 60, rpoMinutes: 240, servers: 1, gigabits: 1, skill: 0, hasSpare: true },
   factory: FACTORY,

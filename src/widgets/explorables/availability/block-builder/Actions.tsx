@@ -1,4 +1,7 @@
-/** The main buttons of the block builder: duplicate the selected node, and fail or repair it. */
+/**
+ * The main buttons of the reliability block diagram editor: duplicate the selected block or group, and fail or repair
+ * it.
+ */
 import { addInParallel, blockLimit } from '../../../../course/models/block-diagram/edit.ts';
 import { isWorking } from '../../../../course/models/block-diagram/failure.ts';
 import { blockCount, findNode, type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';

@@ -44,7 +44,7 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
   const diagram = writeDiagram(root);
   const [failure, setFailure] = useState<{ readonly diagram: string; readonly ids: readonly string[] }>();
   const failedIds = failure?.diagram === diagram ? failure.ids : [];
-  // Duplications accumulate, so the downtime saved by the last one is stored separately.
+  // The total reflects all duplicated blocks, so the downtime saved by the latest duplication is stored separately.
   const [duplicate, setDuplicate] = useState<{ readonly diagram: string; readonly savedHours: number }>();
   const onDuplicate = (next: Group): void => {
     setDuplicate({

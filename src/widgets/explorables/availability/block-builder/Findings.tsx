@@ -1,4 +1,7 @@
-/** The results of a block diagram: its availability, the formulas and each block's importance. */
+/**
+ * The results of a reliability block diagram: its availability, the formulas, and each block's importance (the
+ * downtime saved by halving that block's unavailability).
+ */
 
 import { evaluateBlock } from '../../../../availability/evaluate.ts';
 import { quantity } from '../../../../availability/expression.ts';

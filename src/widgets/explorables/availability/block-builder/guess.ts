@@ -1,4 +1,7 @@
-/** The prediction question: which device of the example chain is most worth duplicating? */
+/**
+ * Computes the answer to the block diagram editor's prediction question: which device in the example chain (blocks in
+ * series) is most worth duplicating?
+ */
 import { addInParallel } from '../../../../course/models/block-diagram/edit.ts';
 import { buildDiagramView } from '../../../../course/models/block-diagram/model.ts';
 import { writeDiagram } from '../../../../course/models/block-diagram/notation.ts';
@@ -7,7 +10,7 @@ import type { Group } from '../../../../course/models/block-diagram/tree.ts';
 /** The first three blocks of the chain, in order. */
 export const DEVICES = ['ups', 'switch', 'server'] as const;
 
-/** The hours of downtime a year that a second one of each device saves. */
+/** Returns, for each device, the hours of annual downtime saved by duplicating it. */
 export function savings(chain: Group): readonly number[] {
   const before = buildDiagramView(chain).downtimeHours;
   return chain.members

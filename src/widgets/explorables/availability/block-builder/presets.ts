@@ -1,4 +1,7 @@
-/** Ready-made diagrams: the worked examples of the lesson. */
+/**
+ * The block palette and the preset diagrams of the reliability block diagram editor. The presets are the lesson's
+ * worked examples.
+ */
 import type { Block, Diagram, Rating, Redundant } from '../../../../availability/diagram.ts';
 import { type Group, withNewIds } from '../../../../course/models/block-diagram/tree.ts';
 import type { Texts } from '../../../../i18n/texts.ts';
@@ -18,7 +21,10 @@ const ratings: Readonly<Record<PaletteItem, Rating>> = {
   guest: { by: 'availability', availability: 0.999 },
 };
 
-/** A block of the palette, named in the reader's language. Its id is given when it is added. */
+/**
+ * Creates a block for a palette item, named in the reader's language. Its id is a placeholder until it is added to a
+ * diagram.
+ */
 export function paletteBlock(item: PaletteItem, text: Texts<BuilderText>): Block {
   return { kind: 'block', id: 'n0', name: text(`block.${item}`), rating: ratings[item] };
 }

@@ -1,4 +1,7 @@
-/** Dragging a block beside another one. The editor's buttons do the same without dragging. */
+/**
+ * Handles dragging a block beside another one in the block diagram. The editor's buttons do the same without
+ * dragging.
+ */
 import { useState } from 'preact/hooks';
 
 export interface DropTarget {

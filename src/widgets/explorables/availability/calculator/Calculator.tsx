@@ -18,7 +18,7 @@ import { useGuess } from './useGuess.ts';
 interface CalculatorProps {
   readonly lang: Lang;
   readonly preset?: CalculatorPreset;
-  /** Needed only if a page has two calculators. */
+  /** The widget's id in the URL. Set it only if a page has two calculators. */
   readonly id?: string;
 }
 

@@ -32,6 +32,10 @@ export function Controls(props: Props): JSX.Element {
   );
 }
 
+/**
+ * The input for the MTBF or the MTTR, with a button for its suggested improvement ("offer"): double the MTBF or halve
+ * the MTTR.
+ */
 function Time({ lang, linked, issues, time }: Props & { readonly time: Offer }): JSX.Element {
   const text = calculatorTexts(lang);
   const { settings } = linked;

@@ -1,4 +1,6 @@
-/** Ready-made settings, as buttons and as steps for a presenter's clicker. */
+/**
+ * The availability calculator's example settings, as buttons and as steps for a presenter's remote control (clicker).
+ */
 import type { JSX } from 'preact';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../../i18n/language.ts';

@@ -1,6 +1,6 @@
 /**
- * The calculator's collapsible options: solving for a time, the definitions of MTBF and year, and the downtime in
- * other periods.
+ * The availability calculator's collapsible options: solving for the MTBF or MTTR, the definitions of MTBF and year,
+ * and the downtime in other periods.
  */
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';

@@ -11,7 +11,7 @@ export type Offer = (typeof OFFERS)[number];
 
 /**
  * The calculator's settings, plus the earlier settings (`before`) to compare them with. Both are in the URL, so that
- * a shared link and a deck's second window show the comparison too.
+ * a shared link and a presentation's second window show the comparison too.
  */
 export interface CalculatorState extends CalculatorSettings {
   readonly before?: CalculatorSettings | undefined;

@@ -19,8 +19,8 @@ function annualHours(settings: CalculatorSettings): number {
 }
 
 /**
- * Returns the settings before the offer, if `state` differs from them by exactly one offer, whether selected or
- * typed.
+ * Returns the baseline settings if `state` differs from them by exactly one offer, whether the reader clicked its
+ * button or typed the value. `opening` is the calculator's initial settings.
  */
 export function startOf(opening: CalculatorSettings, state: CalculatorState): CalculatorSettings | undefined {
   const start = (state.offer && state.before) ?? opening;

@@ -1,4 +1,4 @@
-/** The calculator's result in words. */
+/** Builds the sentences that describe the availability calculator's task, result and assumptions. */
 import { formatDuration, formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
 import { formatAvailability, formatPercentExactly } from '../../../../availability/notation/percent.ts';
 import {
@@ -42,7 +42,10 @@ export function summarizeBefore(lang: Lang, { before }: CalculatorState): Summar
   return view.kind === 'result' ? summarize(lang, before, view) : undefined;
 }
 
-/** Describes the times needed for the next class or the reader's own target. The times are marked with `**`. */
+/**
+ * Describes the MTBF and MTTR needed for the next availability class or the reader's own target. The times are in
+ * Markdown bold.
+ */
 export function adviceText(lang: Lang, settings: CalculatorSettings, view: CalculatorResult): string {
   const text = calculatorTexts(lang);
   if (settings.sought !== 'availability')

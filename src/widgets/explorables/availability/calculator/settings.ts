@@ -25,7 +25,10 @@ import { type CalculatorState, inputKey, OFFERS } from './comparison.ts';
 
 /** The examples that are always visible: the three architectures, and the single node with a slow repair. */
 export const MAIN_EXAMPLES = ['server', 'dual-node', 'ceph', 'slow-repair'] as const;
-/** Examples in the collapsible section: solving for the MTBF, and times for which its definition matters. */
+/**
+ * The examples in the collapsible section: one solves for the MTBF, and in the other the two definitions of MTBF give
+ * noticeably different results.
+ */
 export const FOLDED_EXAMPLES = ['failover', 'conventions'] as const;
 const EXAMPLES = [...MAIN_EXAMPLES, ...FOLDED_EXAMPLES] as const;
 export type CalculatorPreset = (typeof EXAMPLES)[number];

@@ -1,4 +1,7 @@
-/** The lesson's prediction question: does twice the MTBF or half the MTTR gain more? */
+/**
+ * Returns the options and the answer of the calculator's prediction question: which saves more downtime, twice the
+ * MTBF or half the MTTR? `opening` is the calculator's initial settings.
+ */
 import { useMemo } from 'preact/hooks';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { CalculatorSettings } from '../../../../course/models/calculator.ts';

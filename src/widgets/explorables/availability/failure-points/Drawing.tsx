@@ -16,6 +16,10 @@ import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
 import type { Settings } from './settings.ts';
 import type { FailureTexts } from './texts.ts';
 
+/**
+ * The state of the single-point-of-failure widget that the drawing shows, and the callback that fails or repairs a
+ * part.
+ */
 export interface View {
   readonly text: FailureTexts;
   readonly settings: Settings;

@@ -1,4 +1,4 @@
-/** Fail components to find the single points of failure, then add redundancy to remove them. */
+/** Lets the reader fail components to find the single points of failure, then add redundancy to remove them. */
 
 import {
   outcomeOf,
@@ -27,7 +27,11 @@ import {
 } from './settings.ts';
 import { describeOutcome, failureTexts } from './texts.ts';
 
-/** Per topic, the options shown beside the diagram (`first`) and in the collapsed section (`more`). */
+/**
+ * The settings shown beside the diagram (`first`) and in the collapsed section (`more`), for each variant of the
+ * widget: `stages` compares all architectures, and `dual-node` examines the two-node cluster. `isMultiple` allows
+ * several failures at once.
+ */
 const OPTIONS = {
   stages: { first: ['qdevice', 'hasSecondSwitch', 'hasSecondUps'], more: ['isMultiple'] },
   'dual-node': {

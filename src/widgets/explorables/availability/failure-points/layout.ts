@@ -1,4 +1,7 @@
-/** Positions of the diagram's parts and wires. `x` is in percent of its width, `y` in units of about one line. */
+/**
+ * The positions of the parts and wires in the single-point-of-failure diagram. `x` is in percent of its width, `y` in
+ * units of about one line of text.
+ */
 import {
   linksOf,
   nodeIdsOf,
@@ -40,7 +43,7 @@ export function layoutOf(settings: Settings, outcome: Outcome) {
     ...(hasExternalDevice ? [{ x: deviceX, y: ROWS.top + 0.9, isUp: works('qdevice') }] : []),
     ...nodes.map(({ part, x }) => ({ x, y: ROWS.nodeTop, isUp: works(part) })),
   ];
-  // Two wires to the same node end side by side.
+  // Offset each wire's end towards its origin, so that two wires to the same node end side by side.
   const port = (from: number) => (from - 50) / 8;
   const wires: Wire[] = [
     ...switches.flatMap(({ part, x }) =>

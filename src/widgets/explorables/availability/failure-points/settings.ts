@@ -79,8 +79,8 @@ export function withPartToggled(settings: Settings, part: Part): Settings {
 
 const onOff = optional(flag('on', 'off'));
 /**
- * The link format of a list of parts. It accepts any name, because the valid parts depend on the other fields; `fits`
- * checks them.
+ * The link format of a list of parts. It accepts any name, because the valid parts depend on the other fields;
+ * `isValidForTopic` checks them.
  */
 const parts = optional(list(anyText as Format<Part>, '-'));
 

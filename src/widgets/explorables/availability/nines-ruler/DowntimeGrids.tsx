@@ -1,4 +1,7 @@
-/** The two downtime grids of the nines ruler: the period in hours, and one hour in seconds. */
+/**
+ * Shows the downtime that an availability allows in two grids: the whole period with a cell per hour, and one hour
+ * with a cell per second.
+ */
 
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';

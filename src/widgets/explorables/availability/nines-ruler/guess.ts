@@ -1,6 +1,10 @@
-/** The prediction question: how much downtime a year do four nines allow? */
+/**
+ * Computes the answer to the question that the reader guesses first: how much annual downtime does 99.99 %
+ * availability allow?
+ */
 import { type RulerSettings, rulerViewOf } from './model.ts';
 
+/** The downtime that each answer option stands for, in hours. */
 const HOURS = { decimal: 0.53, minutes: 53 / 60, hours: 5.3 } as const;
 export const ANSWERS = ['decimal', 'minutes', 'hours'] as const;
 

@@ -1,6 +1,6 @@
 /**
- * The view model of the nines ruler: the downtime in a period as a grid of hours, and its first hour as a grid of
- * seconds.
+ * The view model of the nines ruler, which shows the downtime that an availability allows: a period as a grid of
+ * hours, and the first hour of downtime as a grid of seconds.
  */
 import { downtimeIn } from '../../../../availability/downtime.ts';
 import type { Range } from '../../../../availability/issue.ts';

@@ -39,7 +39,7 @@ export function sliderStepOf(unavailability: number): number {
   return Math.round(positionOf(unavailability, SLIDER_ENDS).share * rulerSteps);
 }
 
-/** The availability with the fewest digits at a step of the slider. */
+/** Returns the roundest availability (the one with the fewest digits) that maps to this slider step. */
 export function availabilityAt(step: number): number {
   const exact = 10 ** -(SLIDER_ENDS.from + step / STEPS_PER_NINE);
   const rounded = [1, 2, 3].map((digits) => Number(exact.toPrecision(digits)));

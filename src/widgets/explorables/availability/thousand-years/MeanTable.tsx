@@ -1,4 +1,7 @@
-/** A table of the simulated mean annual downtime beside the formula's or the talk's figures. */
+/**
+ * A table that compares each architecture's simulated mean annual downtime with the calculated value (`formula`), or
+ * with the figure from the talk on which the course is based (`slide`).
+ */
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatAvailability } from '../../../../availability/notation/percent.ts';
 import type { Lang } from '../../../../i18n/language.ts';

@@ -1,4 +1,7 @@
-/** The prediction question: in how many years does the dual node have no outage? */
+/**
+ * Computes the answer to the failure simulation's prediction question: in what share of the simulated years does the
+ * two-node cluster have no outage?
+ */
 import type { DowntimeStatistics } from './model.ts';
 
 const SHARES = { third: 1 / 3, most: 0.7, all: 1 } as const;

@@ -1,6 +1,6 @@
 /**
- * Statistics of each architecture's simulated annual downtime, and the values expected from the formula and the
- * talk's slide.
+ * Statistics of each architecture's simulated annual downtime, and two values to compare them with: the result of a
+ * formula, and the claim on a slide of the talk on which the course is based.
  */
 import { slideClasses } from '../../../../availability/classes.ts';
 import { redundantUnavailability } from '../../../../availability/combine.ts';
@@ -35,7 +35,7 @@ export const bins = [
 
 export interface Expectation {
   readonly architecture: Architecture;
-  /** Unavailability that the slide allows. */
+  /** The maximum unavailability of the class that the slide claims for this architecture. */
   readonly slide: number;
   /** Unavailability by the β-factor formula. It covers only the servers, not failover time or quorum. */
   readonly formula: number;
@@ -61,7 +61,7 @@ export interface DowntimeStatistics {
   readonly meanHours: number;
   /** Half-width of the 95 % confidence interval of the mean. */
   readonly marginHours: number;
-  /** Years in each of `bins`. */
+  /** The number of years that fall into each of the `bins`. */
   readonly counts: readonly number[];
 }
 

@@ -5,9 +5,9 @@
 import type { FailureRates } from '../../../../course/worlds/random-faults.ts';
 import { linkCodec, oneOf } from '../../../ui/controls/link-fields.ts';
 
-/** Share of the nodes' failures that hits all of them at once, in percent. */
+/** The choices for the percentage of node failures that are common-cause failures, which hit all nodes at once. */
 export const commonShares = ['0', '5', '10'] as const;
-/** Whether the QDevice host is monitored, or a failure there goes unnoticed for three months. */
+/** Whether the witness (the QDevice host) is monitored, or a failure there goes unnoticed for three months. */
 export const witnessMonitoringModes = ['watched', 'unwatched'] as const;
 
 /** The choices for the number of simulated years. */
@@ -20,7 +20,7 @@ export interface YearsSettings {
 }
 
 const UNNOTICED_HOURS = { watched: 0, unwatched: 90 * 24 } as const;
-/** The server of lesson 2.1. */
+/** The mean time to failure and the repair time of the example server in lesson 2.1. */
 export const server = { mttfHours: 26_280, repairHours: 8 } as const;
 
 /** The request sent to the worker. */

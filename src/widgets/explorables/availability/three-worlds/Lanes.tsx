@@ -1,6 +1,6 @@
 /**
- * Outages and lost records of the three architectures on one time axis. The result table gives the same data as
- * numbers.
+ * Charts the outages and the data loss of the three architectures on one time axis. The result table gives the same
+ * data as numbers.
  */
 import { useState } from 'preact/hooks';
 import { architectures } from '../../../../course/worlds/architectures.ts';

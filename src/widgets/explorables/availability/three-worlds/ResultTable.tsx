@@ -1,6 +1,6 @@
 /**
- * A table of each architecture's downtime, lost records and their cause. It also shows the learner's earlier estimate
- * (`bet`) if that was about this fault.
+ * A table of each architecture's downtime, its lost data (records written by a simulated client) and the cause. It
+ * also shows the learner's earlier estimate (`bet`) if that was about this fault.
  */
 import { formatDuration } from '../../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../../availability/notation/format-number.ts';
@@ -15,7 +15,10 @@ import type { ShownResults } from './useComparison.ts';
 interface Props {
   readonly lang: Lang;
   readonly results: ShownResults;
-  /** The message for a row without a result. */
+  /**
+   * Why a row has no result: there is no fault (`healthy`), the simulation is pending (`waiting`), or it ended
+   * without one (`missing`).
+   */
   readonly absent: 'healthy' | 'waiting' | 'missing';
   readonly bet: Bet | undefined;
 }

@@ -1,4 +1,7 @@
-/** The prediction question: is either cluster back at least a minute sooner after a power cut? */
+/**
+ * Computes the answer to the architecture comparison's prediction question: after a power cut, does the two-node ZFS
+ * cluster or the Ceph cluster recover at least a minute sooner?
+ */
 import type { FaultPreset } from '../../../../course/worlds/timeline.ts';
 import type { ShownResults } from './useComparison.ts';
 

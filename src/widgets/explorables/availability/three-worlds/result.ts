@@ -34,7 +34,7 @@ export interface ArchitectureResult {
   readonly lostRecords: number;
   readonly lostTime: string;
   readonly outages: readonly TimeRange[];
-  /** The periods in which the lost records were written. */
+  /** The periods in which the simulated client wrote records that were later lost. */
   readonly lost: readonly TimeRange[];
   /** False if the guest was still down at the end. */
   readonly isBack: boolean;

@@ -1,4 +1,7 @@
-/** The timeline's observed figures, and a comparison of the availability under the two definitions of MTBF. */
+/**
+ * Shows the availability, MTTF and MTTR measured on the reader's outage timeline, and compares the availability under
+ * the two definitions of MTBF.
+ */
 
 import { yearHours } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
@@ -24,6 +27,10 @@ export function ObservedFigures({ lang, view }: { readonly lang: Lang; readonly 
   return <Figures class="tl-facts" figures={facts.map(([term, value]) => [text(term), value])} />;
 }
 
+/**
+ * Computes the availability from one stated MTBF twice: by the intended definition (`asMeant`) and by the other one
+ * (`misread`). The definitions differ in whether the MTBF includes the repair time.
+ */
 export function MtbfComparison({ lang, readings }: { readonly lang: Lang; readonly readings: Readings }) {
   const text = timelineTexts(lang);
   const { asMeant, misread } = readings;
@@ -48,7 +55,7 @@ export function MtbfComparison({ lang, readings }: { readonly lang: Lang; readon
   );
 }
 
-/** The last step of a computation: the availability itself. */
+/** Shows the last step of the calculation, which yields the availability. */
 function FinalStep({ lang, result }: { readonly lang: Lang; readonly result: Readings['asMeant'] }) {
   const step = result.steps.at(-1);
   return step ? <FormulaStep lang={lang} step={step} /> : null;

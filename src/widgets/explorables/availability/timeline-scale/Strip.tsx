@@ -1,4 +1,4 @@
-/** A horizontal time bar: uptime is plain, downtime is red and hatched. */
+/** A horizontal time bar that spans `recordHours`: uptime is plain, downtime is red and hatched. */
 import '../../../ui/drawings/tones.css';
 import '../../../ui/drawings/meter.css';
 import type { Outage } from '../../../../availability/observed.ts';

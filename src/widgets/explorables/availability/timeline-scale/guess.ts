@@ -4,7 +4,10 @@ import { evaluateTimeline, type TimelineSettings } from '../../../../course/mode
 
 export const TRENDS = ['rises', 'same', 'falls'] as const;
 
-/** Returns the answer. Undefined unless the timeline is the initial one with its outage split once. */
+/**
+ * Returns how the availability has changed. Undefined unless the current timeline (`now`) is the initial one
+ * (`opening`) with its outage split once.
+ */
 export function trendAfterSplit(opening: TimelineSettings, now: TimelineSettings) {
   if (JSON.stringify(now) !== JSON.stringify(splitLongest(opening))) return undefined;
   const difference =

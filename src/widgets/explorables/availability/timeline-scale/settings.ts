@@ -9,8 +9,8 @@ import {
 import { duration, linkCodec, list, oneOf, row } from '../../../ui/controls/link-fields.ts';
 
 /**
- * The example timelines. `tight`: 10 h of repair after 100 h, where the definition of MTBF matters. `server`: 8 h
- * after 3 years, where it does not.
+ * The example timelines. `tight` has 10 h of repair per 100 h of uptime, so it matters whether the MTBF includes the
+ * repair time. `server` has 8 h per 3 years, so it hardly does. `record` is the length of the observed period.
  */
 export type TimelinePreset = 'tight' | 'server';
 

@@ -7,8 +7,8 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { timelineTexts } from './texts.ts';
 
 /**
- * Formats a duration in hours with at least four significant digits. Comparing 100 h with 110 h needs the same unit
- * everywhere.
+ * Formats a duration in hours with at least four significant digits. The unit never changes, so that values such as
+ * 100 h and 110 h are easy to compare.
  */
 export function hoursText(hours: number, lang: Lang): string {
   return formatDuration({ value: hours, unit: 'h' }, lang, significant(hours >= 1_000 ? 7 : 4));

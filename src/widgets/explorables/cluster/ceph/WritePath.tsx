@@ -14,6 +14,10 @@ import { groupName, Nodes } from './Nodes.tsx';
 import { codecFor, OBJECTS, STEPS, STORED, stateOf, TOPICS } from './settings.ts';
 import { cephTexts } from './texts.ts';
 
+/**
+ * The network hop to highlight at each step: between the VM and the primary OSD (`client`), or between the primary
+ * and the `replicas`.
+ */
 const LEGS = [undefined, 'client', 'replicas', 'replicas', 'client'] as const;
 
 export function WritePath({ lang }: { readonly lang: Lang }) {

@@ -8,7 +8,7 @@ import { type Settings, STEPS, STORED, stateOf } from './settings.ts';
 export const writeAnswerOf = ({ step }: Settings) =>
   STEPS[step] === 'acknowledge' ? String(STORED[step]) : undefined;
 
-/** Whether the guests can go on with two of three nodes down. */
+/** Returns whether the guests' I/O continues with two of three nodes down. */
 export function failureAnswerOf(settings: Settings): 'works' | 'stops' | undefined {
   const { runningNodes, io } = stateOf('failure', settings);
   if (settings.nodes !== 3 || runningNodes !== 1) return undefined;

@@ -11,6 +11,7 @@ import {
 } from '../../../ui/controls/link-fields.ts';
 
 export const OBJECTS = 16;
+/** The steps of one Ceph write, in order. */
 export const STEPS = ['locate', 'send', 'replicate', 'confirm', 'acknowledge'] as const;
 /** The number of copies stored at each step. */
 export const STORED = [0, 0, 1, 3, 3];
@@ -35,6 +36,7 @@ export const EXAMPLES = {
   lost: { ...HEALTHY, minSize: 1, events: ['PMX3', 'osd1', 'osd0', 'osd1', 'PMX3'] },
 } as const satisfies Record<string, Settings>;
 
+/** The explorer's two variants: `write` follows one write, and `failure` lets the reader fail hosts and OSDs. */
 export const TOPICS = {
   write: { initial: HEALTHY, osdsPerNode: 2 },
   failure: { initial: EXAMPLES.one, osdsPerNode: 1 },

@@ -1,4 +1,7 @@
-/** The timeline: one lane for each node, and between them the timers that start with the last LRM round. */
+/**
+ * The failover explorer's time chart: one lane per node and, between them, the watchdog and lock timers, which start
+ * at their last renewal by the failed node's Local Resource Manager (LRM).
+ */
 import { useRef } from 'preact/hooks';
 import { secondsText } from '../../../../i18n/duration.ts';
 import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
@@ -27,7 +30,10 @@ interface Props {
   readonly change: (changes: Partial<Settings>) => void;
 }
 
-/** The margin, the overlap or the downtime, as a bracket below the lanes. */
+/**
+ * Draws a bracket below the lanes. It marks the downtime, or else the safety margin or overlap between the failed
+ * node's reset and the guest's start on the other node.
+ */
 function Result({ text, setup, story, plot }: Props & { readonly plot: Plot }) {
   const { resetS, startedS, answeredS, marginS } = story;
   const fencing = marginS < 0 ? 'overlap' : 'margin';

@@ -1,4 +1,7 @@
-/** The options of each topic's prediction question, and the correct one according to the model. */
+/**
+ * The options and answers of the failover explorer's prediction questions: when an isolated node's VM stops (topic
+ * `fencing`), and when the VM responds again after a power cut (topic `mttr`).
+ */
 import { failoverTimelineOf } from './model.ts';
 import { presetsFor, type Settings, type Setup } from './settings.ts';
 
@@ -15,8 +18,8 @@ export const sliderTimeAfterFailure = (setup: Setup, settings: Settings): number
   setup.topic === 'fencing' ? failoverTimelineOf(setup, settings).resetS : presetsFor(setup).powerCut.at;
 
 /**
- * The answer nearest to the time that the question asks for. Undefined until the clock has advanced with the default
- * watchdog timeout.
+ * Returns the option nearest to the correct time. Undefined until the reader has advanced the time slider far enough
+ * with the default watchdog timeout.
  */
 export function answerOf(setup: Setup, settings: Settings): Answer | undefined {
   if (settings.at === 0 || settings.watchdog !== setup.timeouts.watchdogS) return undefined;

@@ -55,7 +55,7 @@ export function failoverTimelineOf(
   { loss, master, watchdog, lock, boot }: Settings,
 ): FailoverTimeline {
   const lockAgeS = loss % timeouts.roundS;
-  // A shorter lock alone would change little, so the fence delay shrinks with it.
+  // Scale the fence delay with the lock timeout, because shortening only the lock would barely speed up the failover.
   const fenceDelayS = (timeouts.fenceDelayS * lock) / timeouts.lockS;
   const times = failoverTimes(
     { ...timeouts, watchdogS: watchdog, lockS: lock, fenceDelayS },

@@ -15,8 +15,15 @@ export interface Setup {
   readonly bootS: number;
 }
 
+/**
+ * The allowed values of each setting. `master` is 1 if the failing node, PMX1, is the HA master. `watchdog` and
+ * `lock` are timeouts, and `boot` is the guest's boot time.
+ */
 export const RANGES = {
-  /** The time at which PMX1 fails. Its LRM runs a round at 0, 10 and 20. */
+  /**
+   * The time at which PMX1 fails. Its Local Resource Manager (LRM) renews the watchdog and the lock at 0, 10 and 20
+   * s.
+   */
   loss: { min: 0, max: 29 },
   master: [0, 1],
   watchdog: { min: 30, max: 200, step: 10 },

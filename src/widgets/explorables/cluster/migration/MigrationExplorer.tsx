@@ -1,4 +1,7 @@
-/** Pre-copy, page by page: see how memory, bandwidth and dirty rate decide whether a live migration ends. */
+/**
+ * Shows the pre-copy rounds of a live migration, and how memory size, bandwidth and dirty rate decide whether it
+ * completes.
+ */
 
 import { formatNumber } from '../../../../availability/notation/format-number.ts';
 import type { MigrationPlan } from '../../../../course/models/cluster/migration-plan.ts';

@@ -7,7 +7,7 @@ export const COLUMNS = 24;
 export const ROWS = 7;
 const PAGES = COLUMNS * ROWS;
 const END = RANGES.at.max;
-/** The slider position at which the guest's final pause begins. It lasts until just before the end. */
+/** The slider position at which the guest's final pause begins. The pause lasts until just before the slider's end. */
 const PAUSE_FROM = 92;
 
 export type Page = 'current' | 'dirty' | 'missing';

@@ -9,7 +9,10 @@ export const RANGES = {
   /** The rate at which the guest dirties its memory, in GiB/s. */
   dirty: [0, 0.02, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.8, 1, 1.2, 1.5, 2, 3],
   throttle: [0, 1],
-  /** Progress in per cent. Every round takes an equal share, so that the short ones can be seen. */
+  /**
+   * The time slider's position, in per cent. Every pre-copy round takes an equal part of the slider, so that short
+   * rounds remain visible.
+   */
   at: { min: 0, max: 100 },
 } as const;
 

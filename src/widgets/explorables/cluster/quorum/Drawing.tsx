@@ -1,4 +1,7 @@
-/** The cluster as one flat grid, so that a button keeps the focus when the partitions change. */
+/**
+ * Draws the quorum explorer's nodes, Corosync links and QDevice. They share one flat grid, so that a button keeps the
+ * focus when the partitions change.
+ */
 
 import { Fragment } from 'preact';
 import { QDeviceMark } from '../../../ui/drawings/Node.tsx';

@@ -1,4 +1,7 @@
-/** The card of one node: its power button, its quorum status and the topic's extra control. */
+/**
+ * A node's card in the quorum explorer: its power button and quorum status. Depending on the explorer's topic, it
+ * also shows a guest, a `pvecm expected 1` button or the node's copy of a file.
+ */
 
 import { Button } from '../../../ui/controls/Button.tsx';
 import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';

@@ -1,4 +1,7 @@
-/** Cut links and power off nodes to see which nodes keep quorum, which may write and which fence themselves. */
+/**
+ * A widget in which the learner cuts links and powers off nodes to see which nodes keep quorum, which may write and
+ * which fence themselves.
+ */
 import { useState } from 'preact/hooks';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -1,4 +1,4 @@
-/** The controls that change the cluster itself: its size, the QDevice, HA and each node's votes. */
+/** The quorum explorer's controls for the cluster configuration: its size, the QDevice, HA and each node's votes. */
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';

@@ -1,4 +1,4 @@
-/** The options of each topic's prediction question, and the correct one according to the model. */
+/** The options and answers of the quorum explorer's prediction questions, one per topic (variant of the widget). */
 import { outcomeOf, withFileWritten } from './model.ts';
 import { type Settings, TOPICS, type Topic } from './settings.ts';
 
@@ -11,22 +11,22 @@ export const ANSWERS = {
 
 type Answer = (typeof ANSWERS)[Topic][number];
 
-/** Whether this is the initial cluster, cut in the middle and otherwise intact. */
+/** Whether this is the initial cluster, split into two equal partitions and otherwise intact. */
 function isHalved(topic: Topic, { votes, device, cuts, off, unlinked }: Settings): boolean {
   const { opening } = TOPICS[topic];
   const isSameCluster = votes.join() === opening.votes.join() && device === opening.device;
   return isSameCluster && cuts.join() === String(votes.length / 2) && off.length + unlinked.length === 0;
 }
 
-/** Whether the reader has changed more than the cut in the middle that the question asks for. */
+/** Whether the reader has changed anything besides splitting the cluster in half, as the question asks. */
 export function isOffTrack(topic: Topic, settings: Settings): boolean {
   const cuts = settings.cuts.length > 0 ? settings.cuts : [settings.votes.length / 2];
   return topic !== 'files' && !isHalved(topic, { ...settings, cuts });
 }
 
 /**
- * Returns the correct answer; undefined until the reader has done what the question asks. `writer` is the node that
- * last tried to edit the file.
+ * Returns the correct answer; undefined until the reader has done what the question asks. For the topic `files`,
+ * `writer` is the node that last tried to write the shared file.
  */
 export function answerOf(topic: Topic, settings: Settings, writer?: number): Answer | undefined {
   const { segments, tallies } = outcomeOf(settings);

@@ -1,12 +1,13 @@
 /**
- * Converts the settings into network partitions for the simulator's quorum rules, and applies the learner's changes.
+ * The quorum explorer's model: converts its settings into network partitions for the simulator's quorum rules, and
+ * applies the learner's changes.
  */
 import { type SteadyState, steadyState, type Tally } from '../../../../simulator/quorum/steady-state.ts';
 import { clusterSettings, type Settings } from './settings.ts';
 
 export type NodeTone = 'healthy' | 'blocked' | 'fenced' | 'failed';
 
-/** A part of the network between two cuts. */
+/** A network partition: `size` adjacent nodes between two cut links, starting at the node with the ID `first`. */
 export interface Segment {
   readonly first: number;
   readonly size: number;
@@ -74,8 +75,8 @@ export function outcomeOf({
 }
 
 /**
- * Applies changes to the settings. Connected nodes then share the newest file version, and a `pvecm expected 1`
- * override ends unless its node still runs alone.
+ * Applies changes to the settings. Connected nodes then share the newest version of the example file in /etc/pve, and
+ * a `pvecm expected 1` override ends unless its node still runs alone.
  */
 export function withChanges(settings: Settings, changes: Partial<Settings>): Settings {
   const next = { ...settings, ...changes, previous: outcomeOf(settings).chosen };
@@ -89,7 +90,7 @@ export function withChanges(settings: Settings, changes: Partial<Settings>): Set
   };
 }
 
-/** Writes the file on one node. Returns undefined if that node has no quorum. */
+/** Writes the example file in /etc/pve on one node. Returns undefined if that node has no quorum. */
 export function withFileWritten(settings: Settings, id: number): Settings | undefined {
   if (!outcomeOf(settings).tallies.get(id)?.isQuorate) return undefined;
   return withChanges(settings, {

@@ -1,4 +1,4 @@
-/** Small parts of the drawing: power button, cuttable link and vote count. */
+/** Small components of the quorum explorer's drawing: power button, cuttable link and vote count. */
 
 import { Scissors } from 'lucide-preact';
 import { CountMeter } from '../../../ui/drawings/Meter.tsx';
@@ -8,6 +8,7 @@ import type { Outcome, Segment } from './model.ts';
 import type { Settings, Topic } from './settings.ts';
 import type { QuorumTexts } from './texts.ts';
 
+/** The state and callbacks that the quorum explorer passes to its components. */
 export interface View {
   readonly text: QuorumTexts;
   readonly topic: Topic;

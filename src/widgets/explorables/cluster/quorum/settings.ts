@@ -62,8 +62,16 @@ export const PRESETS = {
   odd: clusterSettings(3, { ...DUAL_NODE, device: 'off', off: [3] }),
 } as const;
 
+/**
+ * The variant of the explorer, which determines its question and controls. `override` covers `pvecm expected 1`, and
+ * `files` covers writes to /etc/pve.
+ */
 export type Topic = 'majority' | 'qdevice' | 'override' | 'files';
 
+/**
+ * A topic's configuration. `initial` holds the defaults; `opening` is the healthy cluster that a lesson shows
+ * instead, until the learner changes something.
+ */
 interface TopicSetup {
   readonly initial: Settings;
   readonly opening: Settings;

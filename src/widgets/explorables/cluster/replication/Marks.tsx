@@ -23,7 +23,7 @@ interface Props {
   readonly plot: Plot;
 }
 
-/** An arrow from the snapshot on PMX1 to its arrival on PMX2. One that does not arrive ends in a cross. */
+/** Draws a replication run as an arrow from PMX1 to PMX2. A failed or interrupted run ends in a cross. */
 function RunArrow({
   run,
   plot,

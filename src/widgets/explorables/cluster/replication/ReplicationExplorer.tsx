@@ -1,4 +1,4 @@
-/** Drag the crash along an hour of replication runs and see what is lost. */
+/** A widget in which the learner drags a node crash along an hour of replication runs to see how much data is lost. */
 
 import { durationText } from '../../../../i18n/duration.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -16,6 +16,7 @@ interface Props {
 
 const MOVES: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -8, ArrowDown: 8 };
 
+/** Replaces spaces and all characters other than printable ASCII with a middle dot. */
 export const printable = (content: string): string => content.replace(/[^!-~]/g, '·');
 
 export function BitGrid({ text, label, content, found, onSet }: Props) {

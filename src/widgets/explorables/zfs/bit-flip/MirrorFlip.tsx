@@ -1,4 +1,7 @@
-/** Flip a bit on a RAID-1 and on a ZFS mirror, then read the block. */
+/**
+ * A widget in which the reader flips a bit on a RAID-1 and on a ZFS mirror, then reads the block. The block holds an
+ * account balance.
+ */
 import type { ComponentChildren } from 'preact';
 import '../../../ui/drawings/disk.css';
 import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';

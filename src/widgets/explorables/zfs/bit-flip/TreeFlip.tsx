@@ -1,4 +1,7 @@
-/** Damage copies in a checksum tree and follow a read from the uberblock down. */
+/**
+ * A widget in which the reader damages block copies in a ZFS checksum tree and follows a read from the uberblock
+ * down.
+ */
 
 import '../../../ui/drawings/disk.css';
 import { shortChecksum } from '../../../../course/models/storage/block-checksum.ts';

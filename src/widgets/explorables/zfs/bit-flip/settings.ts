@@ -73,9 +73,15 @@ export const treeCodec = {
 export const blockInFocus = (actions: readonly TreeAction[]): DataBlock =>
   actions.flatMap(([, target]) => DATA_BLOCKS.filter((block) => block === target)).at(-1) ?? 'B';
 
-/** Whether this is the pool that the question is about: a mirror with each checksum in the parent block, as in ZFS. */
+/**
+ * Whether the pool matches the tree widget's prediction question: a mirror with each checksum in the parent block, as
+ * in ZFS.
+ */
 export const isAskedPool = ({ layout, place }: ChecksumTree) => layout === 'mirror' && place === 'parent';
 
-/** The result of reading block B. Undefined until ZFS has read its damaged copy. */
+/**
+ * Returns the answer to the tree widget's prediction question: the result of reading block B. Undefined until ZFS has
+ * read the damaged copy.
+ */
 export const treeOutcome = (tree: ChecksumTree) =>
   isAskedPool(tree) && tree.blocks.get('B')?.[0]?.status === 'repaired' ? tree.outcomes.get('B') : undefined;

@@ -1,4 +1,7 @@
-/** The two options of `zpool add` that moving disks cannot express: the vdev type and `-f`. */
+/**
+ * The expansion game's controls for the two options of `zpool add` that dragging disks cannot set: the vdev type and
+ * `-f`.
+ */
 import type { JSX } from 'preact';
 import { type AddMove, VDEV_TYPES } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../../i18n/language.ts';

@@ -1,4 +1,7 @@
-/** The pool's drawing. Picking a disk starts a move, or during a failure test breaks or repairs the disk. */
+/**
+ * The expansion game's pool drawing. Picking a disk starts planning a move (a `zpool` command). During a failure
+ * test, it fails or repairs the disk instead.
+ */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { contentsOf, poolScale } from '../../../../course/models/expansion/contents.ts';

@@ -38,7 +38,7 @@ function RunButton({ lang, id, scene, runButton, isLastLevel, onRun, onNext }: P
   const text = gameTexts(lang);
   if (scene.position.status === 'solved' && !scene.draft.move)
     return (
-      // A double click on Run must not skip the result.
+      // Ignore the second click of a double click on Run, which would open the next level before the result is seen.
       <Button isPrimary buttonRef={runButton} onClick={({ detail }) => detail < 2 && onNext()}>
         {text(isLastLevel ? 'toFreePlay' : 'next')}
       </Button>

@@ -1,4 +1,4 @@
-/** Expand a pool by moving disks, in free play or in twelve levels. */
+/** A game in which the player expands a ZFS pool by moving disks, in free play or in twelve levels. */
 import type { JSX } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { gameAdapter } from '../../../../course/models/expansion/adapter.ts';

@@ -1,4 +1,4 @@
-/** Chooses free play or a level, and the OpenZFS version. */
+/** The expansion game's toolbar, for choosing free play or a level, and the OpenZFS version. */
 import type { JSX } from 'preact';
 import { GAME_VERSIONS, type Game, type Position } from '../../../../course/models/expansion/game.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';

@@ -1,4 +1,6 @@
-/** Turns selecting and dragging in the drawing into the next zpool command. */
+/**
+ * Turns selecting and dragging in the expansion game's pool drawing into the next move, which is one `zpool` command.
+ */
 import {
   type AddMove,
   type Move,
@@ -9,6 +11,7 @@ import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts
 import { layoutKeyword, vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { isSamePart, type Part } from '../pool-drawing/parts.ts';
 
+/** The player's current selection and the move that is planned but has not run yet. */
 export interface Draft {
   /** The selection: any number of free disks, or one disk or vdev of the pool. */
   readonly selected: readonly Part[];
@@ -22,6 +25,7 @@ export interface Draft {
 
 export const EMPTY_DRAFT: Draft = { selected: [] };
 
+/** The drop target that adds disks as a new vdev. */
 export const NEW_VDEV: Part = { kind: 'bay', name: 'new' };
 /** The drop target that takes a disk or vdev out of the pool. */
 export const OUTSIDE: Part = { kind: 'bay', name: 'free' };
@@ -154,6 +158,7 @@ export function grab(pool: Pool, draft: Draft, part: Part): Draft {
   return select(pool, { ...draft, selected }, part);
 }
 
+/** Ends a drag. Plans the move that dropping on `target` stands for, if there is one. */
 export function drop(pool: Pool, draft: Draft, dragged: Part, target: Part = OUTSIDE): Draft {
   const source = vdevAt(pool, dragged);
   const move = moveTo(pool, draft, source && isFree(pool, target) ? OUTSIDE : target);

@@ -1,4 +1,7 @@
-/** The figures beside the drawing: capacity, tolerated failures, and whether the move can be reversed. */
+/**
+ * The figures beside the expansion game's pool drawing: capacity, tolerated disk failures, and whether the player's
+ * move can be reversed.
+ */
 import { listedBytes, rewrittenBytes, usableBytes } from '../../../../course/models/expansion/capacity.ts';
 import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';

@@ -1,4 +1,7 @@
-/** The one message below the drawing: what to do next, what a move does, or what a failure costs. */
+/**
+ * Builds the message below the expansion game's pool drawing: what to do next, what a move does, or whether the pool
+ * survives a disk failure.
+ */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
 import { isVdevLost } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';

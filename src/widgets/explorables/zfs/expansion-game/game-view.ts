@@ -1,5 +1,6 @@
 /**
- * The expansion game's view model for a position and the player's input. Free play previews a move; a level does not.
+ * Builds the expansion game's view model from the position (the game state after the moves so far) and the player's
+ * input. Free play previews a planned move; a level does not.
  */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
 import { worstDisks } from '../../../../course/models/expansion/failure.ts';
@@ -26,7 +27,10 @@ export interface GameView extends Input {
   readonly canRun: boolean;
 }
 
-/** Starts a failure test with the worst-case disks of the displayed pool, which may be a preview. */
+/**
+ * Returns the input that starts a failure test, in which the worst-case disks of the displayed pool fail. That pool
+ * may be a preview.
+ */
 export function failureTestInput({ pool, position, draft, isPreview }: GameView): Input {
   return {
     draft: isPreview ? { selected: [], move: draft.move } : EMPTY_DRAFT,

@@ -1,4 +1,7 @@
-/** Animates each sector that a move has copied or shifted from its old position, one after another. */
+/**
+ * Animates a move in the expansion game: the copied or shifted sectors slide from their old positions to their new
+ * ones, one after another.
+ */
 import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { elementOf, partOf } from '../pool-drawing/parts.ts';

@@ -1,4 +1,7 @@
-/** The lesson's question: how many metaslabs use best fit in a pool that is 90 % full? */
+/**
+ * Answers the fill level widget's prediction question: how many metaslabs use best-fit allocation in a pool that is
+ * 90 % full?
+ */
 import { type FillSettings, fillView } from '../../../../course/models/fill-level/model.ts';
 import type { FillRun } from '../../../../course/models/fill-level/workload.ts';
 

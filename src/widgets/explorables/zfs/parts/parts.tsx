@@ -25,11 +25,12 @@ interface FrameProps<Settings, Name extends string> {
   readonly presets: Readonly<Record<Name, Settings>>;
   readonly presetLabel: (name: Name) => string;
   readonly sentence: string;
-  /** True if the action log is full and rejected the last action. */
+  /** True if the widget has reached its limit of recorded actions and rejected the last one. */
   readonly isFull?: boolean;
   readonly children: ComponentChildren;
 }
 
+/** The common frame of these widgets: title, question, presets and a summary `sentence` around the drawing. */
 export function BlockFrame<Settings, Name extends string>(props: FrameProps<Settings, Name>) {
   const { lang, linked, presets, title, question } = props;
   const text = textsFor(lang, { de, en });

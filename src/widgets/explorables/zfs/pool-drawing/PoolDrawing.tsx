@@ -1,4 +1,7 @@
-/** The drawing that all pool tools share. With `onPick`, disks, vdevs and bays are buttons. */
+/**
+ * Draws a ZFS pool's vdevs and disks for all pool tools. With `onPick`, disks, vdevs and empty drive bays become
+ * buttons.
+ */
 import { LogOut, Plus } from 'lucide-preact';
 import type { ComponentProps, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';

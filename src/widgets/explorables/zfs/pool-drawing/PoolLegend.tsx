@@ -1,4 +1,4 @@
-/** Explains the kinds of sector that a drawing contains. */
+/** The legend of the pool drawing. It lists the kinds of sector shown: data, parity and newly written. */
 import type { JSX } from 'preact';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';

@@ -1,4 +1,7 @@
-/** Drags a disk or a vdev. Pointer events serve mouse, pen and finger alike, which HTML drag and drop does not. */
+/**
+ * Drag and drop for the disks and vdevs of the pool drawing. It uses pointer events, which, unlike HTML drag and
+ * drop, work alike for mouse, pen and touch.
+ */
 import { type Part, partOf } from './parts.ts';
 
 export interface DragHandlers {

@@ -28,7 +28,10 @@ export interface DrawnGroup {
 
 const PART_KINDS = ['disk', 'group', 'bay'] as const;
 
-/** A selectable part of the drawing. A bay has the name of its group. */
+/**
+ * A selectable part of the drawing: a disk, a group of disks or a group's empty drive bay. A bay has the name of its
+ * group.
+ */
 export interface Part {
   readonly kind: (typeof PART_KINDS)[number];
   readonly name: string;

@@ -1,4 +1,4 @@
-/** The form for the current pool and the target. */
+/** The pool planner's form for the current pool and the target pool. */
 import type { JSX } from 'preact';
 import { vdevKinds } from '../../../../course/models/pool-design/edit.ts';
 import { diskCount, sizesOf } from '../../../../course/models/pool-design/rows.ts';

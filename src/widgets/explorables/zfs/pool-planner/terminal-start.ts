@@ -1,6 +1,6 @@
 /**
- * The ZFS sandbox setup for the planner's terminal link: the current pool and its free disks. The reader runs the
- * plan.
+ * The ZFS sandbox setup for the pool planner's terminal link: the current pool and its free disks. The planned
+ * commands are left for the reader to run.
  */
 
 import { taskOf } from '../../../../course/models/pool-planner/model.ts';

@@ -1,4 +1,7 @@
-/** Runs the planner's search: small ones during rendering, also on the server, and large ones in time slices. */
+/**
+ * Runs the pool planner's search. A small search completes during rendering, on the server too; a large one continues
+ * in time slices.
+ */
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { type PlannerView, plannerView } from '../../../../course/models/pool-planner/model.ts';
 import type { PlanRequest } from '../../../../course/models/pool-planner/plan-request.ts';
@@ -6,8 +9,10 @@ import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
 
 /** The number of search steps run synchronously, which is enough for the presets. */
 const STEPS_AT_ONCE = 500;
+/** The synchronous search also stops once its reported progress exceeds this fraction. */
 const PROGRESS_AT_ONCE = 0.01;
 
+/** Runs the first steps of the search synchronously. The result has a `view` only if the search finished. */
 export function beginSearch(request: PlanRequest) {
   const task = plannerView(request);
   for (let count = 0; count < STEPS_AT_ONCE; count++) {

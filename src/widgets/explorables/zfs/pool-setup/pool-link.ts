@@ -1,4 +1,4 @@
-/** The name of the URL fragment part in which the pool tools pass a pool to each other. */
+/** The key in the URL fragment under which the pool tools pass a pool to each other. */
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
 import type { PoolAdapter, SharedPool } from '../../../../course/models/pool-design/handover.ts';
 import {

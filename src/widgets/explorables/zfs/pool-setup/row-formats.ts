@@ -6,7 +6,10 @@ import { type Format, list, optional, whole } from '../../../ui/controls/link-fi
 const sizeList = list({ read: (word) => diskBytes(word) || null, write: diskToken }, '_', maxRackSlots);
 const placeList = list(whole(0, maxRackSlots - 1), '.', maxRackSlots);
 
-/** The format of a row's disk sizes: `hdd4`, or `hdd4_6000000000000` for mixed sizes. */
+/**
+ * The format of a vdev's or disk group's sizes: a catalogue name such as `hdd4`, or a list such as
+ * `hdd4_6000000000000` for mixed sizes.
+ */
 export const sizesFormat: Format<readonly number[]> = {
   ...sizeList,
   read: (text) => (text === '' ? null : sizeList.read(text)),

@@ -1,6 +1,6 @@
 /**
- * Passes a pool between the pool tools' pages: imports the pool from the link, and adds the current pool to the links
- * of the tabs.
+ * Passes a pool between the pages of the ZFS pool tools: imports the pool from the URL, and adds the current pool to
+ * the tab links that lead to the other tools.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type {
@@ -27,8 +27,8 @@ interface Handover {
 }
 
 /**
- * Updates the tabs' links. Each tool's own URL part is included while it describes this pool, so that going back
- * restores moves and settings.
+ * Updates the tab links. Each tool's settings stay in the URL fragment as long as they describe this pool, so that
+ * returning to the tool restores its moves and settings.
  */
 function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
   const parts = new Map(

@@ -1,4 +1,7 @@
-/** Cut the power during a write to RAID-5 and RAIDZ1, then fail a disk. */
+/**
+ * A widget that demonstrates the write hole: the reader cuts the power during a write to RAID-5 and RAIDZ1, then
+ * fails a disk.
+ */
 
 import { Plug, Unplug } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';

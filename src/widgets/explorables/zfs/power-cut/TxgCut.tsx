@@ -1,4 +1,7 @@
-/** Cut the power while ZFS writes a transaction group, and see what the import finds. */
+/**
+ * A widget in which the reader cuts the power while ZFS writes a transaction group, and sees the pool's state after
+ * the next import.
+ */
 import '../../../ui/drawings/wires.css';
 import { TXG_STEPS, txgAfter, WRITE_MODES } from '../../../../course/models/storage/interrupted-write.ts';
 import type { Lang } from '../../../../i18n/language.ts';
@@ -19,6 +22,7 @@ interface Props {
   readonly isPowered: boolean;
 }
 
+/** Formats the example data in block A, an account balance, before or after the write. */
 const balance = (text: PowerCutTexts, version: 'old' | 'new') =>
   text('euros', { value: version === 'old' ? 100 : 250 });
 

@@ -19,6 +19,7 @@ import {
   whole,
 } from '../../../ui/controls/link-fields.ts';
 
+/** The RAID-5 write hole: the power fails between the data write and the parity write, and then a disk fails. */
 const hole: StripeFailure = { step: 2, isPowered: false, failedDisk: 1, isParityFirst: false, hasPpl: false };
 
 export const STRIPE_PRESETS = {
@@ -53,8 +54,8 @@ export const stripeCodec = {
 };
 
 /**
- * Whether RAID-5 rebuilds D₂ correctly. Undefined until the power has failed between the two writes and that disk has
- * failed.
+ * Returns the answer to the prediction question: whether RAID-5 rebuilds data block D₂ correctly. Undefined until the
+ * power has failed between the data and parity writes and the disk that holds D₂ has failed.
  */
 export function stripeOutcome(failure: StripeFailure) {
   if (

@@ -1,4 +1,4 @@
-/** Shows how long a rebuild takes, how likely it is to hit a read error, and what data that loses. */
+/** Shows how long a RAID rebuild takes, how likely it is to hit a read error, and what data such an error destroys. */
 
 import type { Lang } from '../../../../i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';

@@ -1,4 +1,4 @@
-/** The vdevs of the pool as rows of a form. */
+/** The removal check's form for editing the pool, with one row for each vdev. */
 
 import { ashiftRange, diskCatalogue } from '../../../../course/models/pool-design/design.ts';
 import { diskCount, KINDS_WITHOUT_DRAID, sizesOf } from '../../../../course/models/pool-design/rows.ts';

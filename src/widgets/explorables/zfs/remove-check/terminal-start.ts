@@ -7,8 +7,8 @@ import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.
 import { poolSetupCommands } from '../../../workbench/terminal/pool-commands.ts';
 
 /**
- * Returns the disks and the commands that create the pool. Its data and the selected complication are not reproduced,
- * except for a checkpoint.
+ * Returns the disks and the commands that create the pool. The pool's data is not reproduced. Of the conditions that
+ * can block a removal (`trouble`), only a checkpoint is.
  */
 export function removalSandboxStart(removeCase: RemoveCase): ZfsSandboxStart {
   const { version, trouble } = removeCase;

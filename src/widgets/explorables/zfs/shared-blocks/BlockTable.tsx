@@ -19,6 +19,10 @@ interface Props {
   readonly run: (action: BlockAction) => void;
 }
 
+/**
+ * A dataset, snapshot or clone. `births` holds the transaction group in which each of its blocks was written, or 0
+ * for no block.
+ */
 interface Row {
   readonly name: string;
   readonly births: Births;

@@ -1,4 +1,6 @@
-/** The same data on three fixed partitions and in three datasets that share a pool. */
+/**
+ * A widget that compares storing the same data on three fixed partitions and in three datasets that share a ZFS pool.
+ */
 
 import {
   DB_RESERVATION,

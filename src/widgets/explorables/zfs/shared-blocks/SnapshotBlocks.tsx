@@ -1,4 +1,7 @@
-/** Overwrite blocks, take snapshots, clone and send, and see which dataset or snapshot references each block. */
+/**
+ * A widget in which the reader overwrites blocks and takes, clones and sends snapshots, to see which dataset or
+ * snapshot references each block.
+ */
 import { useRef } from 'preact/hooks';
 import {
   applyToPool,

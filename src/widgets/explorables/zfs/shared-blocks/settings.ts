@@ -67,7 +67,10 @@ export const poolCodec = {
   opening: { ...logs, var: 4 },
 };
 
-/** The layouts in which the database runs out of space. Undefined until /var alone has grown enough to cause that. */
+/**
+ * Returns the answer to the pool question: whether the database runs out of space only in the pool, or on fixed
+ * partitions too. Undefined until the growth of /var alone leaves it too little space in the pool.
+ */
 export function poolOutcome(demand: SpaceDemand) {
   if (demand.home !== logs.home || demand.db !== logs.db || inPool(demand).db === demand.db) return undefined;
   return onPartitions(demand).db < demand.db ? 'both' : 'pool';

@@ -26,6 +26,7 @@ const MARK_TONES = { detected: 'healthy', origin: 'failed', passed: 'degraded' }
 
 const HEALTHY: Trace = { result: 'correct', passed: [] };
 
+/** Classifies a layer: it `detected` the fault, is the fault's `origin`, or `passed` the bad data on. */
 function markOf({ detectedBy, passed, result }: Trace, origin: Layer | undefined, layer: Layer) {
   if (layer === detectedBy) return 'detected';
   if (layer === origin && result !== 'impossible') return 'origin';

@@ -1,4 +1,4 @@
-/** Lists the steps of the capacity calculation, each with its formula and size. */
+/** Lists the steps of a ZFS pool's capacity calculation, each with its formula and size. */
 
 import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';

@@ -1,4 +1,4 @@
-/** An editable field with the design's `zpool create` command, and a button to copy it. */
+/** The vdev builder's editable field with the pool's `zpool create` command, and a button to copy it. */
 import {
   commandNotes,
   readCommand,

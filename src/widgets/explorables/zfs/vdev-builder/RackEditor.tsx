@@ -1,4 +1,7 @@
-/** Adds disks to the rack and removes unused ones. */
+/**
+ * The vdev builder's form for the rack, the set of disks available for the pool. It adds disks and removes unused
+ * ones.
+ */
 import { useState } from 'preact/hooks';
 import {
   type CatalogueDisk,

@@ -11,7 +11,10 @@ import { builderTexts } from './texts.ts';
 
 /** The maximum number of sector rows drawn. Further rows only repeat the pattern. */
 const rowLimit = 8;
-/** The maximum number of columns at which sectors are labelled with a letter and a number, and with a letter only. */
+/**
+ * Column limits for the sector labels: a letter and a number up to `fullColumns`, and only a letter up to
+ * `letterColumns`.
+ */
 const [fullColumns, letterColumns] = [8, 24] as const;
 const letters = { data: 'D', parity: 'P', padding: '' } as const;
 

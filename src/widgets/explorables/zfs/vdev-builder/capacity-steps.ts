@@ -5,6 +5,10 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 
+/**
+ * The steps in order. `smallest` limits each disk to the size of the smallest in its vdev, `deflate` applies the
+ * vdevs' deflate ratios, `log` subtracts the embedded log and `slop` the space that ZFS reserves.
+ */
 type StepKey =
   | 'disks'
   | 'partitions'

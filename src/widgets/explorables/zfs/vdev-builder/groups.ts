@@ -1,4 +1,7 @@
-/** Converts a pool design into the groups of the pool drawing. Each group is named after its `Target`. */
+/**
+ * Converts the vdev builder's pool design into the disk groups of the pool drawing. Each group is named after its
+ * drop target: a vdev's index, `new` for a new vdev, or `rack` for the unassigned disks.
+ */
 import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
 import { type Design, slotOfDisk, unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import type { Target } from '../../../../course/models/pool-design/edit.ts';
@@ -44,7 +47,7 @@ export function groupOfDisk({ vdevs }: Design, place: number): Target {
   return at < 0 ? 'rack' : at;
 }
 
-/** Returns the drop target for a part. For a disk, that is the group that contains it. */
+/** Returns the drop target for a part of the drawing. For a disk, that is the group that contains it. */
 export function targetOf(design: Design, { kind, name }: Part): Target {
   if (kind === 'disk') return groupOfDisk(design, slotOfDisk(design, name) ?? -1);
   return name === 'new' || name === 'rack' ? name : Number(name);

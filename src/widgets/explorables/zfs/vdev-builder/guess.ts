@@ -1,4 +1,4 @@
-/** The lesson's question: how much of the capacity is left with 8 KiB blocks? */
+/** The pool for the vdev builder's prediction question: how much of its capacity is left with 8 KiB blocks? */
 import { capacityOf, effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import { blockBytes, type Design } from '../../../../course/models/pool-design/design.ts';
 import { presetDesigns } from '../../../../course/models/pool-design/presets.ts';
@@ -6,6 +6,7 @@ import { presetDesigns } from '../../../../course/models/pool-design/presets.ts'
 export const ASKED_DESIGN = presetDesigns['six-raidz2'];
 const SMALL_BLOCK_BYTES = 8192;
 
+/** Returns the answer to the prediction question; undefined until the reader has chosen 8 KiB blocks. */
 export function capacityOutcome(design: Design): 'all' | 'most' | 'half' | undefined {
   if (blockBytes(design) !== SMALL_BLOCK_BYTES) return undefined;
   const bytesWith = (recordBytes: number) => effectiveBytes(capacityOf({ ...ASKED_DESIGN, recordBytes }));

@@ -15,6 +15,7 @@ export function refusalText(lang: Lang, refusal: SpecRefusal | MoveRefusal): str
   return text(`refusal.${rule}`, values);
 }
 
+/** Explains a "mismatched replication level" or mixed disk sizes, for which `zpool` requires `-f`. */
 export function replicationSentence(lang: Lang, refusal: ReplicationRefusal): string {
   const text = builderTexts(lang);
   switch (refusal.rule) {

@@ -4,7 +4,7 @@ import { writeCommand } from '../../../../course/models/pool-design/command-line
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 
-/** Returns the rack's disks and the command that creates the pool; undefined while there is no vdev. */
+/** Returns the available disks and the command that creates the pool; undefined while there is no vdev. */
 export function builderStart(design: Design): ZfsSandboxStart | undefined {
   if (design.vdevs.length === 0) return undefined;
   return { bench: { version: design.version, disks: design.rack }, lines: [writeCommand(design)] };

@@ -1,4 +1,7 @@
-/** Lists the faults and repairs in the menu of a part of the cluster picture, such as a node, cable or disk. */
+/**
+ * Lists the faults and repairs in the menu of a part of the cluster picture, such as a node, cable or disk. A part's
+ * `harms` are the ways in which it can fail; `isDone` means that the failure is currently in effect.
+ */
 
 import { corruptInputs, toggleInputs } from '../../../../course/models/faults/inputs.ts';
 import {
@@ -29,8 +32,8 @@ function repair(label: string, faults: readonly Fault[]): FaultAction {
 }
 
 /**
- * Whether to offer this fault. Faults of services and guests need a shell and a powered host, because a command
- * restarts them.
+ * Whether to offer this fault. Faults of services and guests are offered only with a shell and a powered host,
+ * because repairing them runs a command.
  */
 function isOffered(context: Context, part: Part, { kind }: FailureMode): boolean {
   if (kind !== 'service' && kind !== 'guest') return true;

@@ -1,4 +1,7 @@
-/** Builds the view model of the cluster picture from a World. */
+/**
+ * Builds the view model of the cluster picture from the simulator's state (the World). A witness is a host that is
+ * not a cluster node: a QDevice or a storage server.
+ */
 
 import { canReplicate } from '../../../../course/models/faults/copies.ts';
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
@@ -83,7 +86,8 @@ function witnessItem(
 ): WitnessItem {
   const { world } = context;
   const { part } = unit;
-  // The host name ties the QDevice to its terminal tab. The landing page has no terminal.
+  // Include the host name, which labels the QDevice's terminal tab, unless there is no terminal (as on the landing
+  // page).
   const name = 'shell' in world ? `QDevice ${part.name}` : 'QDevice';
   const isDevice = unit.vote !== undefined;
   const isConfigured =

@@ -1,4 +1,4 @@
-/** The context and helpers shared by the picture model. */
+/** The context and helpers shared by the code that builds the view models of the cluster and pool pictures. */
 
 import { keyOf, type Part } from '../../../../course/models/faults/parts.ts';
 import { spanText } from '../../../../i18n/duration.ts';
@@ -8,6 +8,7 @@ import { type PictureTexts, pictureTexts } from '../texts.ts';
 import type { Item, Tone } from '../view.ts';
 import { factTexts, partName } from './fact-texts.ts';
 
+/** The inputs for building a view. `conceal` hides details that would give away the answer to a lab's question. */
 export interface Context {
   readonly world: World;
   readonly lang: Lang;

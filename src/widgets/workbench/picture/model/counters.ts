@@ -118,7 +118,7 @@ export function counters(context: GuestContext, nodes: readonly HostUnit[]): rea
   const replicated = new Set(nodes.flatMap(({ copies }) => copies.map((copy) => copy.guest)));
   const usual = guests.find(({ label, state }) => state !== 'stopped' && replicated.has(label));
   const atRisk = outage && threatensData(world, outage) ? guest : (usual ?? guest);
-  // Whole seconds: the view then changes, and is rendered, only once per second.
+  // Round to whole seconds, so that the view changes and is rendered only once per second.
   return [downtime, ...dataCounter(context, atRisk, nodes)].map((counter) => ({
     ...counter,
     ms: Math.round(counter.ms / 1000) * 1000,

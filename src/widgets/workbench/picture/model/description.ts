@@ -1,4 +1,4 @@
-/** The cluster picture in words. Loaded when the description is opened. */
+/** Builds the text description that accompanies the cluster picture. Loaded when the description is opened. */
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { findPart } from '../../../../course/models/faults/parts.ts';
 import { rackOf } from '../../../../course/models/faults/rack.ts';

@@ -125,8 +125,8 @@ function groupAcrossHosts(facts: readonly Fact[]): readonly (readonly [Fact, ...
 }
 
 /**
- * Formats the facts in the reader's language, in order. The caller formats obstacles, so the timeline's texts load
- * only where needed.
+ * Formats the facts in the reader's language, in order. An obstacle (the reason why a guest is still down) is
+ * formatted by the caller's `describeObstacle`, so that the timeline's texts load only where needed.
  */
 export function describeFacts(
   world: World,

@@ -1,4 +1,4 @@
-/** The guests and replicas drawn inside a node. */
+/** Builds the view models of the guests and replicas that the cluster picture shows inside a node. */
 
 import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
 import { durationText } from '../../../../i18n/duration.ts';

@@ -16,7 +16,7 @@ import type { PoolDisk, PoolItem, PoolView, VdevItem } from '../view.ts';
 import { type Context, createContext } from './context.ts';
 import { diskFault, otherDisks, poolItem, zfsTone } from './disks.ts';
 
-/** The fill level from which the course advises acting. */
+/** The pool usage at which the bar turns into a warning, because the course advises taking action from there on. */
 const FILL_WARNING_PERCENT = 80;
 
 interface PoolContext extends Context {
@@ -54,7 +54,7 @@ function leafItem(context: PoolContext, leaf: LeafVdev, state: string): PoolDisk
   };
 }
 
-/** Leaves of a vdev. Those in a `replacing` or `spare` pair carry the pair's name. */
+/** Lists the disks of a vdev. A disk inside a `replacing` or `spare` vdev gets that vdev's name as a note. */
 function leaves(context: PoolContext, view: VdevView, notes: readonly string[] = []): readonly PoolDisk[] {
   const { vdev } = view;
   if (vdev.type !== 'leaf')

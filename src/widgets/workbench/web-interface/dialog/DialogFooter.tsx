@@ -1,4 +1,4 @@
-/** A dialog's buttons, and the command that they will run. */
+/** A dialog's buttons, and the shell command that is equivalent to submitting it. */
 import { useState } from 'preact/hooks';
 import type { Gesture, OpenDialog } from '../../../../course/web-interface/browser.ts';
 import type { Form } from '../../../../course/web-interface/form.ts';

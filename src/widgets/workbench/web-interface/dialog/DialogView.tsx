@@ -1,4 +1,4 @@
-/** Draws any action's dialog from its form. */
+/** Renders the dialog of a web interface action from its form definition. */
 import { CircleAlert, Info, TriangleAlert } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { FilledForm } from '../../../../course/web-interface/action.ts';

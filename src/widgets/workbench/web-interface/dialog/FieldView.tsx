@@ -1,4 +1,4 @@
-/** One field of a dialog, with its label and its message. */
+/** One field of a dialog, with its label and its hint or validation error. */
 import { CircleAlert, Trash2 } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
@@ -101,7 +101,7 @@ export function FieldView({ text, field, value, problem, onChange }: Props) {
     isSwapping.current = true;
     onChange(next);
   };
-  // "Add" and the field replace each other, and pass the focus on.
+  // An optional field and its "Add" button replace each other. Move the focus to whichever has just appeared.
   useLayoutEffect(() => {
     if (isSwapping.current) document.getElementById(id)?.focus();
     isSwapping.current = false;

@@ -31,7 +31,8 @@ export function Window({ title, closeLabel, onClose, takesFocus, size = 'medium'
   const root = useRef<HTMLDivElement>(null);
   const body = useScrollStop<HTMLDivElement>();
   const id = useId();
-  // Read while rendering: the opener loses the focus as soon as it becomes inert.
+  // Remember the control that opened the window during rendering, because it loses the focus as soon as it becomes
+  // inert.
   const opener = useRef(typeof document === 'undefined' ? null : document.activeElement);
   useLayoutEffect(() => {
     if (!takesFocus) return undefined;

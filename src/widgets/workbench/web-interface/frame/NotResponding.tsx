@@ -1,4 +1,4 @@
-/** The browser's own error page, for a node that does not answer. */
+/** The simulated browser's error page, shown when a node's web interface does not respond. */
 import { Unplug } from 'lucide-preact';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { useControls } from '../controls.ts';

@@ -1,4 +1,4 @@
-/** The menu of the selected resource. A group is folded at first if none of its entries is simulated. */
+/** The menu of pages for the selected resource. A group starts collapsed if none of its entries is simulated. */
 import { ChevronDown } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';

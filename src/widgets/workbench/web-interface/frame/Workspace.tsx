@@ -33,7 +33,7 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
   const hasShell = shell !== undefined;
   const root = useRef<HTMLDivElement>(null);
   const [pane, setPane] = useState<(typeof PANES)[number]>('tree');
-  // Hidden panes are not updated, unless a control is marked, since it may be in one of them.
+  // Hidden panes are not updated, unless a guide is pointing at a control (`marked`), which may be in one of them.
   const followed = (isShown: boolean) => (isShown || marked !== undefined) && picture;
   const forTree = followed(useIsShown(root, '.pve-side'));
   const forPanel = followed(useIsShown(root, '.pve-panel'));

@@ -139,7 +139,7 @@ export function Parts({ parts, ...shared }: Props & { readonly parts: readonly P
   return (
     <div class={isFilled ? 'pve-parts is-filled' : 'pve-parts'} ref={ref} tabIndex={tabIndex}>
       {parts.map((part, at) => (
-        // A title may contain the uptime, so it cannot be the key.
+        // Key by index, because a title may contain the uptime and so change constantly.
         <PartView key={`${part.kind}:${at}`} part={part} {...shared} />
       ))}
     </div>

@@ -1,4 +1,7 @@
-/** A toolbar or menu button of the web interface. A button without a gesture is marked as not simulated. */
+/**
+ * A toolbar or menu button of the web interface. A button without a `gesture` (the user action that a click
+ * dispatches) is marked as not simulated.
+ */
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { Button } from '../buttons.ts';
 import { notSimulatedAttributes, useControls } from '../controls.ts';
@@ -20,7 +23,8 @@ export function ToolButton({ button: { label, gesture, isEnabled }, hasIcon, onP
     <button
       type="button"
       tabIndex={-1}
-      // Only action buttons get a `data-control`. For a page, the marker points at the menu entry instead.
+      // Only action buttons get a `data-control`, which lets a guide point at them. For a page, the guide points at
+      // its menu entry instead.
       data-control={gesture?.kind === 'button' ? controlOf(gesture) : undefined}
       {...rest}
       {...(gesture ? { 'aria-disabled': !isEnabled } : notSimulatedAttributes(text))}

@@ -25,7 +25,7 @@ interface Props {
   readonly onMenu: (tree: HTMLElement, at: Anchor) => void;
 }
 
-/** Letters typed within this time belong to one name. */
+/** Letters typed within this time of each other form one type-ahead prefix. */
 const TYPING_MS = 700;
 
 /** Collects letters typed in quick succession into a type-ahead prefix. */
@@ -64,7 +64,7 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
   const { text, onGesture, marked } = useControls();
   const id = useId();
   const [folded, setFolded] = useState<ReadonlySet<string>>(new Set());
-  // In the Tag View, one guest can have several entries.
+  // Remember which entry was selected, because in the Tag View one guest can have several.
   const [chosen, setChosen] = useState('');
   const prefixAfter = useTypeAhead();
   const own = items.filter((item) => resourceOf(item.id) === selected);

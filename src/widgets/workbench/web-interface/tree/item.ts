@@ -7,7 +7,10 @@ import type { Mark } from '../marks.ts';
 export type ItemKind = 'datacenter' | 'node' | 'qemu' | 'lxc' | 'template' | 'storage' | 'pool' | 'tag';
 
 export interface TreeItem {
-  /** The API's id (`node/PMX1`, `qemu/100`), the root's, or a folder's (`type/qemu`). */
+  /**
+   * The entry's id: a resource id from the API (`node/PMX1`, `qemu/100`), the root's id, or a folder id
+   * (`type/qemu`).
+   */
   readonly id: string;
   readonly parent?: string;
   /** The nesting depth; 1 for the root. */
@@ -16,7 +19,7 @@ export interface TreeItem {
   readonly label: string;
   /** The status; absent for folders and the root. */
   readonly mark?: Mark;
-  /** Used part of a storage, 0 to 1. */
+  /** The fraction of a storage that is in use, from 0 to 1. */
   readonly used?: number;
   /** The resource's row from the API; absent for folders and the root. */
   readonly row?: ResourceRow;

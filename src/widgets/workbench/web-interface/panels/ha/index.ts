@@ -12,7 +12,7 @@ export const HA_AREA: Area = {
       ha: statusParts,
       'ha-rules': ruleParts,
       'ha-groups': groupParts,
-      // Proxmox VE does not translate it.
+      // Proxmox VE does not translate this message.
       fencing: () => [{ kind: 'message', title: 'Use watchdog based fencing.' }],
     },
     node: { replication: nodeJobs },

@@ -25,7 +25,7 @@ export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], tit
     ],
     rows: rows.map((row) => {
       const mark = markOf(row);
-      // A guest's disk size is known, but its usage cannot be seen from outside.
+      // A guest's disk usage stays empty: the host knows the disk's size, but not how full it is.
       const { cpu, mem, maxmem, disk, maxdisk, uptime = 0 }: Load = row.type === 'pool' ? {} : row;
       return {
         id: row.id,
