@@ -22,7 +22,7 @@ type AnyRequest =
   | JobRequest<'years', YearsRequest>
   | JobRequest<'my-cluster', Cluster>;
 
-function partsOf(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown> {
+function jobResults(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown> {
   if (job.name === 'exercise-check') return checkFiles(job.request);
   if (job.name === 'grade') return gradeHandIns(job.request);
   if (job.name === 'my-cluster') return simulateFailures(job.request);
@@ -33,7 +33,7 @@ function partsOf(job: AnyRequest): Iterable<unknown> | AsyncIterable<unknown> {
 const send = (message: JobMessage<unknown>) => postMessage(message);
 
 async function runJob(job: AnyRequest): Promise<void> {
-  for await (const part of partsOf(job)) send({ isDone: false, part });
+  for await (const part of jobResults(job)) send({ isDone: false, part });
   send({ isDone: true });
 }
 

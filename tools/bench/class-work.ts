@@ -36,7 +36,7 @@ const STATUS_COMMANDS = [
 /** Every nth learner skips an exercise's last step. */
 const GIVES_UP_EVERY = 5;
 
-const OWN_DRILL = JSON.stringify({
+const CUSTOM_DRILL = JSON.stringify({
   ...{ format: 'quorate-exercise', version: 1, id: 'stopped-corosync', kind: 'drill' },
   start: {
     cluster: 'pair',
@@ -54,22 +54,22 @@ const OWN_DRILL = JSON.stringify({
   },
 });
 
-async function builtIn(id: string) {
+async function loadBuiltInExercise(id: string) {
   const { source } = CATALOG.find((entry) => entry.id === id) ?? {};
   return source && { compiled: compileSource(source, 'en'), code: await codeOf(source) };
 }
 
-async function collect() {
+async function buildAssignment() {
   const tickets = (await loadTickets('en')).map(({ summary }) => summary);
   const labs = await Promise.all(LABS.map((id) => loadExercise(id)));
   const tasks = [
     ...labs.map(({ id, start }) => ({ kind: 'lab', lab: id, start }) as const),
     ...DRILLS.map((id) => ({ kind: 'drill', case: caseNumberOf(tickets, id, 0) }) as const),
-    { kind: 'exercise', file: OWN_DRILL } as const,
+    { kind: 'exercise', file: CUSTOM_DRILL } as const,
   ].map((task, index): AssignedTask => ({ ...task, id: `t${index + 1}`, title: task.kind }));
   const assignment = { title: 'Class', note: '', createdAt: 0, tasks };
   const material = await collectMaterial(assignment, {
-    ...{ lang: 'en', sentences: checkSentences('en'), tickets, exercise: builtIn },
+    ...{ lang: 'en', sentences: checkSentences('en'), tickets, exercise: loadBuiltInExercise },
     paperLab: async () => undefined,
     questions: async () => new Map(),
   });
@@ -79,7 +79,7 @@ async function collect() {
 async function exerciseOf(task: TaskMaterial): Promise<Exercise> {
   if (task.kind === 'lab') return loadExercise(task.compiled.id);
   if (task.kind === 'exercise') return bindStandalone(task.file, 'en', checkSentences('en'));
-  const ticket = task.kind === 'drill' && (await builtIn(task.compiled.id));
+  const ticket = task.kind === 'drill' && (await loadBuiltInExercise(task.compiled.id));
   if (!ticket) throw new RangeError(`The benchmark cannot play a task of kind '${task.kind}'.`);
   return incidentOf(ticket, task.cause, task.seed).exercise;
 }
@@ -119,15 +119,15 @@ async function workOn({ id, kind, start, steps }: Exercise, learner: number): Pr
   return { journal: journalOf({ scenario: start, seed: 0, startMs: run.startMs, ...run.journal }), answers };
 }
 
-export async function classWork(learners: number) {
-  const { assignment, material } = await collect();
-  const named = { id: assignmentId(assignment), title: assignment.title };
+export async function generateClassWork(learners: number) {
+  const { assignment, material } = await buildAssignment();
+  const assignmentRef = { id: assignmentId(assignment), title: assignment.title };
   const tasks = await Promise.all(material.map(async (task) => [task.id, await exerciseOf(task)] as const));
   const handIns: HandIn[] = [];
   for (let learner = 0; learner < learners; learner++) {
     const work: HandIn['work'] = {};
     for (const [id, exercise] of tasks) work[id] = await workOn(exercise, learner);
-    handIns.push({ assignment: named, name: String(learner + 1), handedInAt: 0, work });
+    handIns.push({ assignment: assignmentRef, name: String(learner + 1), handedInAt: 0, work });
   }
   return { assignment, handIns };
 }

@@ -3,7 +3,7 @@
  * also work on older builds.
  */
 
-interface Move {
+interface UserAction {
   readonly selector: string;
   /** The text to type into the element. Without it, the element is clicked. */
   readonly value?: string;
@@ -17,12 +17,12 @@ export interface ColdLoadCase {
   readonly name: string;
   /** Selectors of the elements that must all exist before the actions in `moves` begin. */
   readonly awaits?: readonly string[];
-  readonly moves: readonly Move[];
+  readonly moves: readonly UserAction[];
   /** The load ends when this element contains this text. */
   readonly answer: { readonly selector: string; readonly text: string };
 }
 
-const control = (name: string): Move => ({ selector: `[data-control="${name}"]` });
+const control = (name: string): UserAction => ({ selector: `[data-control="${name}"]` });
 
 function typedCommandCase(path: string, command = 'pvecm status', text = 'Total votes'): ColdLoadCase {
   const moves = [{ selector: '.term-entry input', value: command, pressesEnter: true }];
@@ -85,8 +85,8 @@ export const COLD_LOAD_CASES: readonly ColdLoadCase[] = [
  * text has been painted.
  */
 export function playCase({ awaits = [], moves, answer }: ColdLoadCase): void {
-  const open = [...moves];
-  const make = (element: HTMLElement, { value, pressesEnter }: Move): void => {
+  const remainingMoves = [...moves];
+  const perform = (element: HTMLElement, { value, pressesEnter }: UserAction): void => {
     if (value !== undefined && element instanceof HTMLInputElement) {
       element.value = value;
       element.dispatchEvent(new Event('input', { bubbles: true }));
@@ -96,12 +96,12 @@ export function playCase({ awaits = [], moves, answer }: ColdLoadCase): void {
       element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', keyCode: 13, bubbles: true }));
   };
   const timer = setInterval(async () => {
-    if (open.length > 0 && !awaits.every((selector) => document.querySelector(selector))) return;
-    const [move] = open;
+    if (remainingMoves.length > 0 && !awaits.every((selector) => document.querySelector(selector))) return;
+    const [move] = remainingMoves;
     const element = move && document.querySelector<HTMLElement>(`astro-island:not([ssr]) ${move.selector}`);
     if (move && element) {
-      open.shift();
-      make(element, move);
+      remainingMoves.shift();
+      perform(element, move);
     }
     if (!document.querySelector(answer.selector)?.textContent.includes(answer.text)) return;
     clearInterval(timer);

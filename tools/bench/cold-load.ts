@@ -43,14 +43,14 @@ function summary([, ...loads]: readonly Load[]) {
  * load on the machine.
  */
 async function measureCase(browser: Browser, one: ColdLoadCase, base: string, otherBase?: string) {
-  const own: Load[] = [];
-  const other: Load[] = [];
+  const baseLoads: Load[] = [];
+  const comparisonLoads: Load[] = [];
   for (let run = 0; run <= RUNS; run++) {
-    own.push(await loadOnce(browser, base, one));
+    baseLoads.push(await loadOnce(browser, base, one));
     if (otherBase)
-      other.push(await loadOnce(browser, otherBase, { ...one, path: one.olderPath ?? one.path }));
+      comparisonLoads.push(await loadOnce(browser, otherBase, { ...one, path: one.olderPath ?? one.path }));
   }
-  const [result, beside] = [summary(own), summary(other)];
+  const [result, beside] = [summary(baseLoads), summary(comparisonLoads)];
   return otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;
 }
 

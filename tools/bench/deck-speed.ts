@@ -10,9 +10,9 @@ import { type PageWeight, weightOf } from './page-weights.ts';
 const DECK = '/presenter/deck/?deck=talk';
 const WEBINAR = '/presenter/webinar/?deck=webinar';
 const MODULES = '/presenter/modules/?deck=M7';
-const MOVES = 60;
+const KEY_PRESSES = 60;
 /** Pause between two key presses, as for a fast presenter. */
-const REST_MS = 150;
+const KEY_PAUSE_MS = 150;
 
 export interface DeckSpeed {
   /** Everything that had been downloaded when the first slide appeared. */
@@ -85,10 +85,10 @@ async function measureLag(browser: Browser, base: string): Promise<DeckSpeed['la
   await speaker.keyboard.press('Home');
   await speaker.evaluate(recordKeyPresses);
   await audience.evaluate(recordSlideChanges);
-  for (let move = 0; move < MOVES; move++) {
+  for (let move = 0; move < KEY_PRESSES; move++) {
     // Go only to the agenda and back, because the demo's slide would consume the keys.
     await speaker.keyboard.press(move % 6 < 3 ? 'ArrowRight' : 'ArrowLeft');
-    await speaker.waitForTimeout(REST_MS);
+    await speaker.waitForTimeout(KEY_PAUSE_MS);
   }
   const [keys, frameTimes] = [await timestampsOf(speaker), await timestampsOf(audience)];
   await context.close();
@@ -98,7 +98,7 @@ async function measureLag(browser: Browser, base: string): Promise<DeckSpeed['la
   return { moves: lags.length, medianMs: quantile(lags, 0.5), p95Ms: quantile(lags, 0.95) };
 }
 
-async function weighStart(browser: Browser, base: string, deck: string): Promise<PageWeight> {
+async function measureInitialDownload(browser: Browser, base: string, deck: string): Promise<PageWeight> {
   const page = await browser.newPage();
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
@@ -122,9 +122,9 @@ export async function measureDeck(base: string): Promise<DeckSpeed> {
   const browser = await chromium.launch({ executablePath: ensureChromium(), args: CHROMIUM_FLAGS });
   try {
     return {
-      beforeFirstSlide: await weighStart(browser, base, DECK),
-      webinarBeforeFirstSlide: await weighStart(browser, base, WEBINAR),
-      modulesBeforeFirstSlide: await weighStart(browser, base, MODULES),
+      beforeFirstSlide: await measureInitialDownload(browser, base, DECK),
+      webinarBeforeFirstSlide: await measureInitialDownload(browser, base, WEBINAR),
+      modulesBeforeFirstSlide: await measureInitialDownload(browser, base, MODULES),
       lag: await measureLag(browser, base),
     };
   } finally {

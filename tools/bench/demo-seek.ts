@@ -49,7 +49,7 @@ async function measureForm(browser: Browser, base: string, form: string): Promis
   const page = await browser.newPage(LAPTOP);
   await page.goto(`${base}/en/demo/#live-demo?live-demo=step:look-around,version:whole,form:${form}`);
   await page.locator('.demo[data-phase=ready]').waitFor();
-  const open = await page
+  const remainingSteps = await page
     .locator('.seek-step')
     .evaluateAll((cells) => cells.map(({ dataset }) => dataset.id));
   const session = await page.context().newCDPSession(page);
@@ -60,7 +60,7 @@ async function measureForm(browser: Browser, base: string, form: string): Promis
   };
   let maxCpuMs = 0;
   const times = new Map<string, number>();
-  for (let step = open.pop(); step; step = open.reverse().pop()) {
+  for (let step = remainingSteps.pop(); step; step = remainingSteps.reverse().pop()) {
     const timer = await page.evaluateHandle(timeNextSeek, step);
     const cpuBeforeMs = await cpuMs();
     await page.locator(`.seek-step[data-id="${step}"]`).click();

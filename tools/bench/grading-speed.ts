@@ -10,7 +10,7 @@ import type { Browser } from '@playwright/test';
 import { type Assignment, writeAssignment } from '../../src/course/assignment/assignment.ts';
 import { type HandIn, writeHandIn } from '../../src/course/assignment/hand-in.ts';
 import { LAPTOP, withBrowser } from './browser.ts';
-import { classWork } from './class-work.ts';
+import { generateClassWork } from './class-work.ts';
 
 const LEARNERS = 30;
 const SAMPLE_MS = 250;
@@ -86,7 +86,7 @@ async function measure(base: string, assignment: Assignment, handIns: readonly H
  * minutes, are skipped.
  */
 export async function measureGrading(base: string, only?: string) {
-  const { assignment, handIns } = await classWork(LEARNERS);
+  const { assignment, handIns } = await generateClassWork(LEARNERS);
   const journals = handIns.flatMap(({ work }) => Object.values(work).flatMap(({ journal }) => journal ?? []));
   const mean = (values: readonly number[]) =>
     Math.round(values.reduce((sum, value) => sum + value, 0) / values.length);

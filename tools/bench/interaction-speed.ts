@@ -67,8 +67,8 @@ async function press(page: Page, key: string): Promise<void> {
 
 /** The time on the cluster's clock, in seconds; 0 on a page without one. */
 async function clockSeconds(page: Page): Promise<number> {
-  const shown = (await page.locator('#sandbox .wb-clock').allInnerTexts()).join('');
-  return (shown.match(/\d+/g) ?? []).reduce((seconds, part) => 60 * seconds + Number(part), 0);
+  const clockText = (await page.locator('#sandbox .wb-clock').allInnerTexts()).join('');
+  return (clockText.match(/\d+/g) ?? []).reduce((seconds, part) => 60 * seconds + Number(part), 0);
 }
 
 const KEYS = [...'qm list', 'Enter'];
@@ -91,17 +91,20 @@ async function interactWithSandbox(page: Page): Promise<void> {
 export async function timeRounds(
   page: Page,
   perRound: number,
-  use: (page: Page) => Promise<void>,
+  playRound: (page: Page) => Promise<void>,
 ): Promise<InteractionSpeed> {
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
   await page.evaluate(watchInteractions);
   const [beganMs, from] = [performance.now(), await clockSeconds(page)];
-  for (let round = 0; round < ROUNDS; round++) await use(page);
+  for (let round = 0; round < ROUNDS; round++) await playRound(page);
   const pace = ((await clockSeconds(page)) - from) / ((performance.now() - beganMs) / 1000);
   const interactions = ROUNDS * perRound;
-  const noted = await page.evaluate(() => [...(window.quorateInteractions?.values() ?? [])]);
-  const all = [...noted, ...Array.from({ length: Math.max(0, interactions - noted.length) }, () => 0)];
+  const recordedMs = await page.evaluate(() => [...(window.quorateInteractions?.values() ?? [])]);
+  const all = [
+    ...recordedMs,
+    ...Array.from({ length: Math.max(0, interactions - recordedMs.length) }, () => 0),
+  ];
   return {
     interactions: all.length,
     medianMs: quantile(all, 0.5),

@@ -8,7 +8,7 @@ import { startSimulation } from '../../src/shell/simulation.ts';
 import { measureWallMs, quantile } from './measure.ts';
 
 const POOL = 'zpool create tank sda';
-const REFUSED = [
+const OVER_LIMIT_COMMANDS = [
   'seq 1000000000 | tail -1',
   'seq 1000000000 > f',
   'echo x > f; for i in {1..40}; do cat f f > g; mv g f; done',
@@ -26,7 +26,7 @@ function heapBytes(): number {
   return process.memoryUsage().heapUsed;
 }
 
-function play(lines: readonly string[]) {
+function measureCommands(lines: readonly string[]) {
   const simulation = startSimulation('pair-qdevice');
   simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
   const before = heapBytes();
@@ -41,7 +41,7 @@ function play(lines: readonly string[]) {
 }
 
 function median(lines: readonly string[], shouldRefuse = false) {
-  const runs = Array.from({ length: 3 }, () => play(lines));
+  const runs = Array.from({ length: 3 }, () => measureCommands(lines));
   if (runs.some(({ isRefused }) => isRefused !== shouldRefuse)) {
     throw new Error(`'${lines[0]}' was ${shouldRefuse ? 'not ' : ''}refused.`);
   }
@@ -71,6 +71,6 @@ export function measureLimits() {
       zfsFiles: growth(100, (count) => [POOL, `touch /tank/f{1..${count}}`]),
       journalEntries: growth(500, (count) => Array.from({ length: count }, () => 'pvecm status')),
     },
-    refusalMs: Object.fromEntries(REFUSED.map((line) => [line, median([line], true).ms])),
+    refusalMs: Object.fromEntries(OVER_LIMIT_COMMANDS.map((line) => [line, median([line], true).ms])),
   };
 }

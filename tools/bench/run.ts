@@ -95,29 +95,30 @@ const { values, positionals } = parseArgs({
 const results: Record<string, unknown> = { goals: GOALS };
 
 /** Serves the site and returns its URL. Builds it on first use, unless `--dist` names a build. */
-function site(): Promise<string> {
+function serveSite(): Promise<string> {
   if (values.dist === undefined) results.buildSeconds ??= buildSeconds();
   return serve(values.dist ?? 'dist');
 }
 
 const parts = new Map<string, () => unknown>([
-  ['pages', async () => weighPages(await site(), PAGES)],
-  ['guides', async () => weighPages(await site(), GUIDE_PAGES)],
-  ['lessons', async () => measureLessons(await site())],
+  ['pages', async () => weighPages(await serveSite(), PAGES)],
+  ['guides', async () => weighPages(await serveSite(), GUIDE_PAGES)],
+  ['lessons', async () => measureLessons(await serveSite())],
   [
     'cold-load',
-    async () => measureColdLoad(await site(), values.beside && (await serve(values.beside)), values.only),
+    async () =>
+      measureColdLoad(await serveSite(), values.beside && (await serve(values.beside)), values.only),
   ],
-  ['idle', async () => measureIdleCpu(await site(), values.beside && (await serve(values.beside)))],
-  ['interactions', async () => measureInteractions(await site())],
-  ['web-interface', async () => measureWebInterface(await site(), values.only)],
-  ['demo-heap', async () => measureDemoHeap(await site())],
-  ['demo-seek', async () => measureDemoSeeks(await site())],
-  ['deck', async () => measureDeck(await site())],
-  ['record', async () => measureRecord(await site())],
-  ['long-run', async () => measureLongRun(await site())],
-  ['links', async () => measureLinks(await site(), values.only)],
-  ['grading', async () => measureGrading(await site(), values.only)],
+  ['idle', async () => measureIdleCpu(await serveSite(), values.beside && (await serve(values.beside)))],
+  ['interactions', async () => measureInteractions(await serveSite())],
+  ['web-interface', async () => measureWebInterface(await serveSite(), values.only)],
+  ['demo-heap', async () => measureDemoHeap(await serveSite())],
+  ['demo-seek', async () => measureDemoSeeks(await serveSite())],
+  ['deck', async () => measureDeck(await serveSite())],
+  ['record', async () => measureRecord(await serveSite())],
+  ['long-run', async () => measureLongRun(await serveSite())],
+  ['links', async () => measureLinks(await serveSite(), values.only)],
+  ['grading', async () => measureGrading(await serveSite(), values.only)],
   ['first-hour', measureFirstHour],
   ['simulator', measureSimulator],
   ['replay', measureReplay],

@@ -37,7 +37,7 @@ const LINES = [
   'ip -br a',
 ];
 
-function lineTimes(): number[] {
+function commandTimesMs(): number[] {
   const simulation = startWithShell('pair-qdevice');
   return Array.from({ length: 500 }, (_, index) =>
     measureWallMs(() =>
@@ -47,7 +47,7 @@ function lineTimes(): number[] {
 }
 
 /** Simulates five nodes for one hour. Every minute, one node is powered off for 30 seconds. */
-function faultyHour(): void {
+function simulateHourWithFaults(): void {
   const simulation = startSimulation({
     name: 'bench-five',
     ...LAB,
@@ -103,7 +103,7 @@ const PROGRAMS: readonly Readonly<Record<string, string>>[] = [
  * Simulates an hour in which the programs run. The QDevice's host (`zeuge`) is powered off or on every third minute,
  * unless it runs one of them.
  */
-function hourOf(programs: Readonly<Record<string, string>>): Simulation<ShellWorld> {
+function simulateHourWithPrograms(programs: Readonly<Record<string, string>>): Simulation<ShellWorld> {
   const simulation = startWithShell('pair-qdevice');
   for (const [host, lines] of Object.entries(programs)) {
     simulation.apply({ kind: 'shell.open', session: host, host });
@@ -121,7 +121,7 @@ function hourOf(programs: Readonly<Record<string, string>>): Simulation<ShellWor
 }
 
 function rewindsDuring(programs: Readonly<Record<string, string>>): { p50: number; max: number } {
-  const times = rewindTimes(hourOf(programs), 100);
+  const times = rewindTimes(simulateHourWithPrograms(programs), 100);
   return { p50: quantile(times, 0.5), max: Math.max(...times) };
 }
 
@@ -142,7 +142,7 @@ function rewindTimes(simulation: Simulation<ShellWorld>, moments: number): numbe
 
 /** Runs all simulator benchmarks, which takes about a minute. */
 export async function measureSimulator(): Promise<SimulatorSpeed> {
-  const times = lineTimes();
+  const times = commandTimesMs();
   const hour = busyHour();
   const { world } = hour;
   const bench = new Bench({ time: 500, warmupTime: 100 });
@@ -152,7 +152,7 @@ export async function measureSimulator(): Promise<SimulatorSpeed> {
   await bench.run();
   const [snapshot] = bench.tasks;
   const snapshotMs = snapshot?.result.state === 'completed' ? snapshot.result.latency.mean : Number.NaN;
-  const hourMs = measureWallMs(faultyHour);
+  const hourMs = measureWallMs(simulateHourWithFaults);
   const rewinds = rewindTimes(hour, 200);
   return {
     commandToOutputMs: { p50: quantile(times, 0.5), p95: quantile(times, 0.95) },

@@ -46,9 +46,13 @@ async function openInterface(page: Page): Promise<void> {
  * interface shares code with the terminal's programs. With `preloadsPrograms`, those are loaded first, as in an idle
  * lab, so the shared code is not counted.
  */
-export async function weighWebInterface(page: Page, base: string, hasPrograms: boolean): Promise<number> {
+export async function weighWebInterface(
+  page: Page,
+  base: string,
+  preloadsPrograms: boolean,
+): Promise<number> {
   await openSandbox(page, `${base}/sandbox/`);
-  if (hasPrograms) await enter(page, 'help --all > /dev/null; echo "loaded $?"', 'loaded 0');
+  if (preloadsPrograms) await enter(page, 'help --all > /dev/null; echo "loaded $?"', 'loaded 0');
   const responses: Response[] = [];
   page.on('response', (response) => responses.push(response));
   await openInterface(page);

@@ -46,10 +46,11 @@ function findPlaywrightChromium(): string | undefined {
 
 /** Path of an installed Chromium: `CHROMIUM_PATH`, then PATH, then Playwright's own; undefined when there is none. */
 export function findChromium(): string | undefined {
-  const named = process.env.CHROMIUM_PATH;
-  if (named) {
-    if (!isExecutable(named)) throw new Error(`CHROMIUM_PATH names '${named}', which cannot be executed.`);
-    return named;
+  const configuredPath = process.env.CHROMIUM_PATH;
+  if (configuredPath) {
+    if (!isExecutable(configuredPath))
+      throw new Error(`CHROMIUM_PATH names '${configuredPath}', which cannot be executed.`);
+    return configuredPath;
   }
   return findOnPath() ?? findPlaywrightChromium();
 }

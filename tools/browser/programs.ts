@@ -2,14 +2,14 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-function find(setting: string, names: readonly string[]): string {
+function find(envVariable: string, names: readonly string[]): string {
   const folders = [...(process.env.PATH ?? '').split(delimiter), '/usr/sbin'];
   const candidates = names.flatMap((name) => folders.map((folder) => join(folder, name)));
-  const named = process.env[setting];
-  const found = (named ? [named] : candidates).find((file) => existsSync(file));
+  const configuredPath = process.env[envVariable];
+  const found = (configuredPath ? [configuredPath] : candidates).find((file) => existsSync(file));
   if (found) return found;
   throw new Error(
-    `The release tests need ${named || names[0]}. Install it, or set ${setting} to its program file.`,
+    `The release tests need ${configuredPath || names[0]}. Install it, or set ${envVariable} to its program file.`,
   );
 }
 

@@ -6,7 +6,7 @@ import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
 
 /** Makes a check from an `npx` command. Reports its full output on failure, and its last line on success. */
-function tool(command: string, ...args: string[]): () => Promise<CheckResult> {
+function npxCheck(command: string, ...args: string[]): () => Promise<CheckResult> {
   return () =>
     new Promise((resolve) => {
       const child = spawn('npx', [command, ...args], { shell: process.platform === 'win32' });
@@ -25,11 +25,11 @@ function tool(command: string, ...args: string[]): () => Promise<CheckResult> {
  * language server for each file.
  */
 async function checkTypes(): Promise<CheckResult> {
-  const generated = await tool('astro', 'sync')();
+  const generated = await npxCheck('astro', 'sync')();
   if (!generated.ok) return generated;
   const results = await Promise.all([
-    tool('tsc')(),
-    tool('astro', 'check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')(),
+    npxCheck('tsc')(),
+    npxCheck('astro', 'check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')(),
   ]);
   const failed = results.filter(({ ok }) => !ok);
   return { ok: failed.length === 0, lines: failed.flatMap(({ lines }) => lines) };
@@ -37,10 +37,13 @@ async function checkTypes(): Promise<CheckResult> {
 
 const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckResult> }[] = [
   { name: 'types', run: checkTypes },
-  { name: 'format and lint', run: tool('biome', 'check', '--error-on-warnings') },
-  { name: 'layers and circles', run: tool('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs') },
-  { name: 'unused code', run: tool('knip', '--no-progress') },
-  { name: 'files that only tests use', run: tool('knip', '--no-progress', '--production', '--files') },
+  { name: 'format and lint', run: npxCheck('biome', 'check', '--error-on-warnings') },
+  {
+    name: 'layers and circles',
+    run: npxCheck('depcruise', '--config', 'tools/check/layers.mjs', 'src', 'labs'),
+  },
+  { name: 'unused code', run: npxCheck('knip', '--no-progress') },
+  { name: 'files that only tests use', run: npxCheck('knip', '--no-progress', '--production', '--files') },
   { name: 'file sizes', run: checkSizes },
   { name: 'lessons', run: checkLessonWords },
   { name: 'questions', run: checkQuizzes },

@@ -6,7 +6,7 @@ import { normaliseOutput } from './normalise-quorum.ts';
 import type { ObservedNode } from './recording.ts';
 import { RingPairs } from './ring-pairs.ts';
 import { isWithin, type SecondsRange } from './timing.ts';
-import { recordedText } from './unreplayed.ts';
+import { formatCommandOutput } from './unreplayed.ts';
 
 export interface Comparison {
   readonly expected: string;
@@ -24,7 +24,7 @@ interface CommandOutput {
  * Matches the measured duration of a blocked write. The recorded and the simulated value must both be within the time
  * that corosync needs to recover from a lost token.
  */
-const HUNG_SECONDS = /^(\d+\.\d\d) s$/m;
+const BLOCKED_WRITE_SECONDS = /^(\d+\.\d\d) s$/m;
 
 /** Compares the steps of one scenario in order, and tracks ring ids and counters across them. */
 export class QuorumComparator {
@@ -41,24 +41,24 @@ export class QuorumComparator {
     process: string,
     recorded: CommandOutput,
     simulated: CommandOutput,
-    hungRange: SecondsRange | undefined,
+    blockedWriteRange: SecondsRange | undefined,
   ): Comparison {
-    const recordedPlain = recordedText(recorded);
-    const aligned = this.#rings.align(recordedPlain, recordedText(simulated));
+    const recordedPlain = formatCommandOutput(recorded);
+    const aligned = this.#rings.align(recordedPlain, formatCommandOutput(simulated));
     const expected = this.#expectedCounters.toRelative(process, normaliseOutput(command, recordedPlain));
     const actual = this.#actualCounters.toRelative(process, normaliseOutput(command, aligned));
     return {
       expected,
       actual,
-      isEqual: expected === actual && this.#hangsAlike(recordedPlain, aligned, hungRange),
+      isEqual: expected === actual && this.#hangsAlike(recordedPlain, aligned, blockedWriteRange),
     };
   }
 
   #hangsAlike(recorded: string, simulated: string, range: SecondsRange | undefined): boolean {
-    const [, recordedS] = HUNG_SECONDS.exec(recorded) ?? [];
-    const [, shownS] = HUNG_SECONDS.exec(simulated) ?? [];
+    const [, recordedS] = BLOCKED_WRITE_SECONDS.exec(recorded) ?? [];
+    const [, simulatedS] = BLOCKED_WRITE_SECONDS.exec(simulated) ?? [];
     if (recordedS === undefined || range === undefined) return true;
-    return isWithin(range, Number(recordedS)) && isWithin(range, Number(shownS));
+    return isWithin(range, Number(recordedS)) && isWithin(range, Number(simulatedS));
   }
 
   /** Compares the parsed status of every node that runs corosync. */
@@ -72,10 +72,11 @@ export class QuorumComparator {
   }
 
   #alignRing(recorded: ObservedNode | undefined, simulated: ObservedNode): ObservedNode {
-    const { ring_id: wanted } = recorded ?? {};
-    const { ring_id: found } = simulated;
-    if (wanted === undefined || found === undefined || !this.#rings.accept(wanted, found)) return simulated;
-    return { ...simulated, ring_id: wanted };
+    const { ring_id: recordedId } = recorded ?? {};
+    const { ring_id: simulatedId } = simulated;
+    if (recordedId === undefined || simulatedId === undefined || !this.#rings.accept(recordedId, simulatedId))
+      return simulated;
+    return { ...simulated, ring_id: recordedId };
   }
 }
 

@@ -42,16 +42,20 @@ function count(causes: readonly Cause[], wanted: Cause): number {
  * membership or in two" and there "can be one membership more" (the recordings' README), so their number may vary.
  * Repeated memberships may differ by one, because the recording ends at an arbitrary moment.
  */
-function isCountCompatible(recorded: readonly Cause[], shown: readonly Cause[], kind: EventKind): boolean {
-  const [repeats, shownRepeats] = [count(recorded, 'repeat'), count(shown, 'repeat')];
+function isCountCompatible(
+  recorded: readonly Cause[],
+  simulated: readonly Cause[],
+  kind: EventKind,
+): boolean {
+  const [repeats, simulatedRepeats] = [count(recorded, 'repeat'), count(simulated, 'repeat')];
   const isSame = startsNodes(kind)
-    ? recorded.length > 0 === shown.length > 0
-    : count(recorded, 'event') === count(shown, 'event');
-  return isSame && repeats > 0 === shownRepeats > 0 && Math.abs(repeats - shownRepeats) <= 1;
+    ? recorded.length > 0 === simulated.length > 0
+    : count(recorded, 'event') === count(simulated, 'event');
+  return isSame && repeats > 0 === simulatedRepeats > 0 && Math.abs(repeats - simulatedRepeats) <= 1;
 }
 
-function line(what: string, seconds: number, isFine: boolean): string {
-  return `${what} after ${seconds.toFixed(3)} s${isFine ? '' : ' out of range'}`;
+function line(what: string, seconds: number, isInRange: boolean): string {
+  return `${what} after ${seconds.toFixed(3)} s${isInRange ? '' : ' out of range'}`;
 }
 
 function rangeLine(what: string, range: SecondsRange | undefined): string[] {
@@ -65,28 +69,28 @@ function rangeLine(what: string, range: SecondsRange | undefined): string[] {
  */
 export function compareTimes(
   recorded: EventTimes,
-  shown: EventTimes,
+  simulated: EventTimes,
   kind: EventKind,
   token: TokenSettings,
 ): Comparison {
   const range = membershipRangeOf(kind, token);
   const quorumRange = quorumRangeOf(kind, token);
-  const isQuorumFine = ([what, seconds]: [string, number]): boolean =>
+  const isQuorumChangeInRange = ([what, seconds]: [string, number]): boolean =>
     quorumRange === undefined ||
     (kind.setsExpected && what === 'quorum_gained') ||
     isWithin(quorumRange, seconds);
   const text = (times: EventTimes, causes: readonly Cause[]): string =>
     [
       ...times.memberships.map((seconds, index) => line('membership', seconds, causes[index] !== undefined)),
-      ...Object.entries(times.quorum).map((entry) => line(...entry, isQuorumFine(entry))),
+      ...Object.entries(times.quorum).map((entry) => line(...entry, isQuorumChangeInRange(entry))),
       ...rangeLine('range', range),
       ...(quorumRange?.to === range?.to ? [] : rangeLine('range of quorum', quorumRange)),
     ].join('\n');
-  const [causes, shownCauses] = [causesOf(recorded, range, token), causesOf(shown, range, token)];
+  const [causes, simulatedCauses] = [causesOf(recorded, range, token), causesOf(simulated, range, token)];
   const isEqual =
-    Object.keys(recorded.quorum).join() === Object.keys(shown.quorum).join() &&
-    [...Object.entries(recorded.quorum), ...Object.entries(shown.quorum)].every(isQuorumFine) &&
-    ![...causes, ...shownCauses].includes(undefined) &&
-    isCountCompatible(causes, shownCauses, kind);
-  return { expected: text(recorded, causes), actual: text(shown, shownCauses), isEqual };
+    Object.keys(recorded.quorum).join() === Object.keys(simulated.quorum).join() &&
+    [...Object.entries(recorded.quorum), ...Object.entries(simulated.quorum)].every(isQuorumChangeInRange) &&
+    ![...causes, ...simulatedCauses].includes(undefined) &&
+    isCountCompatible(causes, simulatedCauses, kind);
+  return { expected: text(recorded, causes), actual: text(simulated, simulatedCauses), isEqual };
 }

@@ -36,7 +36,7 @@ interface Check {
   readonly tolerance?: number;
 }
 
-interface Replay {
+interface TableChecks {
   readonly command: (row: Row) => string;
   readonly checks: (row: Row, layout: Layout) => readonly Check[];
 }
@@ -62,7 +62,11 @@ function capacityChecks(row: Row, layout: Layout): Check[] {
   const vdevs = vdevsOf(row, layout);
   const { sizeBytes, usableBytes } = poolSpace(vdevs);
   const sum = (...columns: readonly string[]) => columns.map(row.number).reduce((a, b) => a + b, 0);
-  const equal = (what: string, recorded: number, shown: number): Check => ({ what, recorded, shown });
+  const equal = (what: string, recorded: number, simulated: number): Check => ({
+    what,
+    recorded,
+    shown: simulated,
+  });
   return [
     equal('size', row.number('size'), sizeBytes),
     equal('alloc + free', sum('alloc', 'free'), sizeBytes),
@@ -75,8 +79,8 @@ function capacityChecks(row: Row, layout: Layout): Check[] {
 }
 
 /** Creates a check that allows a relative difference of `OCCUPIED_TOLERANCE`. */
-function approximateCheck(what: string, recorded: number, shown: number): Check {
-  return { what, recorded, shown, tolerance: recorded * OCCUPIED_TOLERANCE };
+function approximateCheck(what: string, recorded: number, simulated: number): Check {
+  return { what, recorded, shown: simulated, tolerance: recorded * OCCUPIED_TOLERANCE };
 }
 
 function spaceChecks(row: Row, layout: Layout): Check[] {
@@ -106,32 +110,32 @@ function spaceChecks(row: Row, layout: Layout): Check[] {
   ];
 }
 
-const capacities: Replay = { command: (row) => row.text('create_spec'), checks: capacityChecks };
-const zvolSpace: Replay = {
+const capacities: TableChecks = { command: (row) => row.text('create_spec'), checks: capacityChecks };
+const zvolSpace: TableChecks = {
   command: (row) => `${row.text('create_spec')}, ${row.text('kind')} ${row.text('blocksize')}`,
   checks: spaceChecks,
 };
 
 /** Identifies a table by its columns and returns the checks for it. */
-function replayOf(header: readonly string[]): Replay | undefined {
+function tableChecksOf(header: readonly string[]): TableChecks | undefined {
   if (header.includes('all_disk_sizes') && header.includes('avail')) return capacities;
   return header.includes('refreservation') && header.includes('pool_alloc_after_write')
     ? zvolSpace
     : undefined;
 }
 
-function isMet({ recorded, shown, tolerance = 0 }: Check): boolean {
-  return Math.abs(shown - recorded) <= tolerance;
+function isWithinTolerance({ recorded, shown: simulated, tolerance = 0 }: Check): boolean {
+  return Math.abs(simulated - recorded) <= tolerance;
 }
 
 function checkText({ what, tolerance }: Check, value: number): string {
   return `${what}: ${value}${tolerance === undefined ? '' : ` (may differ by ${Math.floor(tolerance)})`}`;
 }
 
-function compareRow(step: number, row: Row, { command, checks }: Replay): StepResult {
+function compareRow(step: number, row: Row, { command, checks }: TableChecks): StepResult {
   const layout = parseLayout(row.text('layout'));
   const all = layout === undefined ? [] : checks(row, layout);
-  const wrong = all.filter((check) => !isMet(check));
+  const wrong = all.filter((check) => !isWithinTolerance(check));
   const listed = wrong.length > 0 ? wrong : all;
   return {
     step,
@@ -148,11 +152,11 @@ function compareRow(step: number, row: Row, { command, checks }: Replay): StepRe
 /** Replays a table as a scenario of the same name, with one step per row. */
 export function replayTable(recording: TableRecording): ScenarioResult {
   const { name, header, rows } = recording;
-  const replay = replayOf(header);
-  if (replay === undefined) return unreplayedTable(recording);
+  const tableChecks = tableChecksOf(header);
+  if (tableChecks === undefined) return unreplayedTable(recording);
   const steps = rows.map((cells, index) => {
     const text = (column: string) => cells[header.indexOf(column)] ?? '';
-    return compareRow(index + 1, { text, number: (column) => Number(text(column)) }, replay);
+    return compareRow(index + 1, { text, number: (column) => Number(text(column)) }, tableChecks);
   });
   return { scenario: name, steps };
 }

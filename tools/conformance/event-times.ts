@@ -2,22 +2,22 @@
  * Extracts the times at which a node formed corosync memberships and lost or gained quorum after an event, such as a
  * cut link. Reads them from a recording of a real cluster or from the simulation.
  */
-import { QUORUM_OFFSETS } from './exclusions.ts';
+import { QUORUM_CHANGES } from './exclusions.ts';
 import type { QuorumStep } from './recording.ts';
 import type { ShellLab } from './shell-lab.ts';
 
-type QuorumOffset = (typeof QUORUM_OFFSETS)[number];
+type QuorumChange = (typeof QUORUM_CHANGES)[number];
 
 /** The times of a node's membership and quorum changes, in seconds after the recorded event. */
 export interface EventTimes {
   /** Every membership that formed on the node, in order. */
   readonly memberships: readonly number[];
   /** The first loss and the first gain of quorum. */
-  readonly quorum: Readonly<Partial<Record<QuorumOffset, number>>>;
+  readonly quorum: Readonly<Partial<Record<QuorumChange, number>>>;
 }
 
 const MEMBERSHIP_LINE = /\[TOTEM \] A new membership \(/;
-const EVENT_OF_OFFSET = { quorum_lost: 'quorum.lost', quorum_gained: 'quorum.gained' } as const;
+const EVENT_TYPE_BY_CHANGE = { quorum_lost: 'quorum.lost', quorum_gained: 'quorum.gained' } as const;
 
 /** Whether there was neither a new membership nor a quorum change. */
 export function hasNoChanges({ memberships, quorum }: EventTimes): boolean {
@@ -36,21 +36,21 @@ export function recordedTimes({ stdout, line_offsets, seconds_after_event }: Quo
   return {
     memberships: [...new Set([...logged, ...summarized])].sort((a, b) => a - b),
     quorum: Object.fromEntries(
-      QUORUM_OFFSETS.flatMap((what) => (others[what] === undefined ? [] : [[what, others[what]]])),
+      QUORUM_CHANGES.flatMap((what) => (others[what] === undefined ? [] : [[what, others[what]]])),
     ),
   };
 }
 
 /** Reads the times from a simulated node's events since `fromMs`, the start of the recorded event. */
 export function timesSince(lab: ShellLab, node: string, fromMs: number): EventTimes {
-  const own = lab.world.events.filter((event) => event.host === node && event.atMs >= fromMs);
+  const nodeEvents = lab.world.events.filter((event) => event.host === node && event.atMs >= fromMs);
   const secondsOf = (type: string): number[] =>
-    own.filter((event) => event.type === type).map((event) => (event.atMs - fromMs) / 1000);
+    nodeEvents.filter((event) => event.type === type).map((event) => (event.atMs - fromMs) / 1000);
   return {
     memberships: secondsOf('quorum.membership'),
     quorum: Object.fromEntries(
-      QUORUM_OFFSETS.flatMap((what) =>
-        secondsOf(EVENT_OF_OFFSET[what])
+      QUORUM_CHANGES.flatMap((what) =>
+        secondsOf(EVENT_TYPE_BY_CHANGE[what])
           .slice(0, 1)
           .map((seconds) => [what, seconds]),
       ),

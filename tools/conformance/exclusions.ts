@@ -35,7 +35,7 @@ const EXCLUDED_COMMANDS: readonly Exclusion[] = [
  * The quorum changes whose times are compared in a `log` step, along with those of all memberships. The log text is
  * not compared, because its wording, order and number of lines vary.
  */
-export const QUORUM_OFFSETS = ['quorum_lost', 'quorum_gained'] as const;
+export const QUORUM_CHANGES = ['quorum_lost', 'quorum_gained'] as const;
 
 /** Matches the command that runs corosync in the foreground. Neither its output nor the log of that run is compared. */
 export const FOREGROUND_DAEMON = /^timeout \d+ corosync -f$/;

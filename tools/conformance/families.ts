@@ -60,11 +60,11 @@ function resultOf(recording: Recording): ScenarioResult | undefined {
   }
 }
 
-function isSelected({ family, only }: Selection, own: string, file: string): boolean {
-  return (family ?? own) === own && file.includes(only ?? '');
+function isSelected({ family, only }: Selection, recordingFamily: string, file: string): boolean {
+  return (family ?? recordingFamily) === recordingFamily && file.includes(only ?? '');
 }
 
-function upstream({ family, withUpstream }: Selection): Pick<Results, 'families' | 'notPresent'> {
+function replayUpstreamSuite({ family, withUpstream }: Selection): Pick<Results, 'families' | 'notPresent'> {
   if (!withUpstream || (family !== undefined && family !== UPSTREAM_FAMILY))
     return { families: {}, notPresent: [] };
   if (!existsSync(HA_RECORDINGS)) {
@@ -86,14 +86,14 @@ export function replayAll(selection: Selection): Results {
     if (family === undefined || !isSelected(selection, family, recording.file)) continue;
     const result = resultOf(recording);
     if (result === undefined) continue;
-    const known = families[family] ?? [];
-    known.push(result);
-    families[family] = known;
+    const familyResults = families[family] ?? [];
+    familyResults.push(result);
+    families[family] = familyResults;
   }
-  const more = upstream(selection);
+  const upstreamResults = replayUpstreamSuite(selection);
   return {
-    families: { ...families, ...more.families },
-    notPresent: more.notPresent,
+    families: { ...families, ...upstreamResults.families },
+    notPresent: upstreamResults.notPresent,
     unknown: recordings.flatMap((recording) =>
       recording.family === 'unknown' ? [{ file: recording.file, reason: recording.reason }] : [],
     ),

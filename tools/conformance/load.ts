@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { parseCephEntries } from './ceph/recording.ts';
 import { parseCsv } from './csv.ts';
-import { classify, type Recording } from './recording.ts';
+import { classifyRecording, type Recording } from './recording.ts';
 
 function loadTable(file: string, text: string): Recording {
   const table = parseCsv(text);
@@ -32,7 +32,7 @@ function loadFile(root: string, path: string): Recording {
   try {
     const text = readFileSync(path, 'utf8');
     if (extname(path) === '.txt') return loadCeph(file, path, text);
-    return extname(path) === '.csv' ? loadTable(file, text) : classify(file, JSON.parse(text));
+    return extname(path) === '.csv' ? loadTable(file, text) : classifyRecording(file, JSON.parse(text));
   } catch (error) {
     return { family: 'unknown', file, reason: error instanceof Error ? error.message : String(error) };
   }

@@ -157,22 +157,23 @@ export const GUID = /(?<![0-9a-fx.])(?:\d{16,20}|0x[0-9a-f]{13,16})(?![0-9a-f.])
  * Matches commands that keep a scrub, resilver or other background operation from finishing, by suspending it or
  * slowing a disk.
  */
-export const HOLDS_SCANS =
+export const THROTTLE_SCAN_COMMAND =
   /^(?:echo [1-9]\d* > \S*_(?:suspend_progress|max_reflow_bytes)|zinject -d \S+ -D )/;
 /** Matches commands that let such operations run at full speed again. */
-export const FREES_SCANS = /^(?:echo 0 > \S*_(?:suspend_progress|max_reflow_bytes)|zinject -c all)$/;
+export const UNTHROTTLE_SCAN_COMMAND =
+  /^(?:echo 0 > \S*_(?:suspend_progress|max_reflow_bytes)|zinject -c all)$/;
 
-const SCRUB_RUNS =
+const RUNNING_SCRUB_LINES =
   /^ {2}scan: scrub in progress since .+\n\t.+ scanned, .+ issued.*\n\t0B repaired, .+% done.*\n/m;
-const SCRUB_IS_DONE = /^ {2}scan: scrub repaired 0B in \S+ with 0 errors on .+\n/m;
+const FINISHED_SCRUB_LINE = /^ {2}scan: scrub repaired 0B in \S+ with 0 errors on .+\n/m;
 
 /**
  * Replaces the scan lines of a simulated `zpool status` with the recorded ones if only one of the two scrubs has
  * finished. With little data, either state is possible. A scrub that found errors is left unchanged. Do not call this
  * while scans are suspended or slowed.
  */
-export function withScrubAsRecorded(recorded: string, shown: string): string {
-  const [running, done] = [SCRUB_RUNS.exec(recorded), SCRUB_IS_DONE.exec(recorded)];
-  if (running && !done) return shown.replace(SCRUB_IS_DONE, () => running[0]);
-  return done && !running ? shown.replace(SCRUB_RUNS, () => done[0]) : shown;
+export function withScrubAsRecorded(recorded: string, simulated: string): string {
+  const [running, done] = [RUNNING_SCRUB_LINES.exec(recorded), FINISHED_SCRUB_LINE.exec(recorded)];
+  if (running && !done) return simulated.replace(FINISHED_SCRUB_LINE, () => running[0]);
+  return done && !running ? simulated.replace(RUNNING_SCRUB_LINES, () => done[0]) : simulated;
 }

@@ -16,7 +16,7 @@ import type { Results } from './families.ts';
 import type { KnownDifferences } from './known-differences.ts';
 import { type FailedStep, familyReport } from './result.ts';
 import { HA_MANAGER_VERSION, UPSTREAM_FAMILY } from './upstream-suite.ts';
-import { FRAGMENTATION_POINTS, METADATA_TOLERANCE_BYTES, RESILVERED_SHARE } from './zfs/kinds.ts';
+import { FRAGMENTATION_POINTS, METADATA_TOLERANCE_BYTES, RESILVERED_TOLERANCE } from './zfs/kinds.ts';
 
 const FILE = 'content/conformance.json';
 
@@ -49,9 +49,15 @@ function differencesOf(
   known: KnownDifferences,
 ): Difference[] {
   return (known[family] ?? []).flatMap(({ id, kind, steps }) => {
-    const own = failures.filter(({ scenario, step }) => steps[scenario]?.includes(step));
-    if (own.length === 0) return [];
-    return { id, family, kind, steps: own.length, ...(kind === 'result' ? exampleOf(own[0]) : {}) };
+    const matchingFailures = failures.filter(({ scenario, step }) => steps[scenario]?.includes(step));
+    if (matchingFailures.length === 0) return [];
+    return {
+      id,
+      family,
+      kind,
+      steps: matchingFailures.length,
+      ...(kind === 'result' ? exampleOf(matchingFailures[0]) : {}),
+    };
   });
 }
 
@@ -78,7 +84,7 @@ export function pageData(
   }
   const tolerances = {
     mib: METADATA_TOLERANCE_BYTES / 2 ** 20,
-    percent: RESILVERED_SHARE * 100,
+    percent: RESILVERED_TOLERANCE * 100,
     points: FRAGMENTATION_POINTS,
     ...CEPH_TOLERANCES,
   };

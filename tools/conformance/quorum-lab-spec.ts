@@ -6,7 +6,7 @@ import type { ClusterSpec, HostSpec } from '../../src/simulator/scenario.ts';
 import type { QuorumRecording } from './recording.ts';
 
 /** These units do not start at boot, because the recording's steps start them. */
-const DISABLED = ['corosync', 'corosync-qdevice', 'corosync-qnetd', 'pve-cluster'];
+const DISABLED_UNITS = ['corosync', 'corosync-qdevice', 'corosync-qnetd', 'pve-cluster'];
 const WITNESS = 'qnetd';
 const START_EPOCH_MS = 1_795_330_800_000;
 /** Time allowed for the hosts to boot. All times in the recording count from its end. */
@@ -21,7 +21,7 @@ function hostSpec(name: string, addresses: Readonly<Record<string, string>>): Ho
       Object.entries(addresses).map(([link, address]) => [`link${link}`, address]),
     ),
     packages: { 'corosync-qnetd': '3.0.3-1', ...(isWitness ? {} : { 'corosync-qdevice': '3.0.3-1' }) },
-    disabledUnits: DISABLED,
+    disabledUnits: DISABLED_UNITS,
   };
 }
 
@@ -54,7 +54,7 @@ function clusterFilesOf(recording: QuorumRecording): NonNullable<ClusterSpec['cl
   );
 }
 
-export function labSpec(recording: QuorumRecording): ClusterSpec {
+export function recordedClusterSpec(recording: QuorumRecording): ClusterSpec {
   const { addresses } = recording.config;
   const links = [...new Set(Object.values(addresses).flatMap((byLink) => Object.keys(byLink)))].sort();
   return {

@@ -14,7 +14,7 @@ import { killNode, reloadConfig, setExpectedVotes } from '../../src/simulator/qu
 import { parseLinkKey } from '../../src/simulator/quorum/paths.ts';
 import { quorumView } from '../../src/simulator/quorum/views.ts';
 import { type ClusterSpec, createWorld } from '../../src/simulator/scenario.ts';
-import { labSpec } from './quorum-lab-spec.ts';
+import { recordedClusterSpec } from './quorum-lab-spec.ts';
 import { type MissedLink, missedLinks } from './quorum-missed-links.ts';
 import type { ObservedNode, QuorumRecording, QuorumStep } from './recording.ts';
 import { createWorldDriver, type WorldDriver } from './world-driver.ts';
@@ -34,7 +34,7 @@ export interface QuorumLab {
 
 /** Builds the hosts of a recording, booted but with no corosync service started. */
 export function createQuorumLab(recording: QuorumRecording, seed: number): QuorumLab {
-  const spec: ClusterSpec = labSpec(recording);
+  const spec: ClusterSpec = recordedClusterSpec(recording);
   return { actor: createWorldDriver(createWorld(spec, seed)), recording, overlooked: [], event: 0 };
 }
 
@@ -76,10 +76,11 @@ function inject(lab: QuorumLab, faults: readonly Fault[]): void {
 function partitionFaults(lab: QuorumLab, groups: readonly (readonly string[])[]): Fault[] {
   const { hosts } = lab.actor.world.hardware;
   const named = [...new Set(groups.flat())];
-  const apart = (a: string, b: string) => !groups.some((group) => group.includes(a) && group.includes(b));
+  const areSeparated = (a: string, b: string) =>
+    !groups.some((group) => group.includes(a) && group.includes(b));
   return named.flatMap((from) =>
     named
-      .filter((to) => from !== to && apart(from, to) && hosts[from] && hosts[to])
+      .filter((to) => from !== to && areSeparated(from, to) && hosts[from] && hosts[to])
       .map((to): Fault => ({ kind: 'cut-path', from, to, network: 'link0' })),
   );
 }
@@ -93,16 +94,17 @@ function healFaults(lab: QuorumLab): Fault[] {
 
 /** Writes a new corosync.conf to one host, to all, or, after a node's removal, to the remaining nodes. */
 function writeConfig(lab: QuorumLab, step: QuorumStep): void {
-  const isRest = step.detail?.includes('remaining') ?? false;
-  const isNamed = (name: string) => step.stdout.includes(`name: ${name}\n`);
-  if (isRest) lab.removed = lab.recording.nodes.filter((name) => name !== 'qnetd' && !isNamed(name));
+  const isForRemainingNodes = step.detail?.includes('remaining') ?? false;
+  const isInConfig = (name: string) => step.stdout.includes(`name: ${name}\n`);
+  if (isForRemainingNodes)
+    lab.removed = lab.recording.nodes.filter((name) => name !== 'qnetd' && !isInConfig(name));
   lab.actor.act((ctx) => {
     for (const [name, host] of Object.entries(ctx.world.os)) {
-      const isMeant = step.node === name || (step.node === 'cluster' && host.pveVersion !== undefined);
-      if (!isMeant || (isRest && !isNamed(name))) continue;
+      const isTarget = step.node === name || (step.node === 'cluster' && host.pveVersion !== undefined);
+      if (!isTarget || (isForRemainingNodes && !isInConfig(name))) continue;
       const before = host.files[CONFIG_PATH];
-      const facts = { kind: 'file', mode: 0o644, owner: 'root', group: 'root' } as const;
-      const file = { ...facts, ...before, content: step.stdout, modifiedAtMs: ctx.nowMs };
+      const fileDefaults = { kind: 'file', mode: 0o644, owner: 'root', group: 'root' } as const;
+      const file = { ...fileDefaults, ...before, content: step.stdout, modifiedAtMs: ctx.nowMs };
       placeFile(host.files, CONFIG_PATH, file);
     }
   });

@@ -34,9 +34,9 @@ type Results = Readonly<Record<string, readonly ScenarioResult[]>>;
 /** Returns the scenarios that pass fewer steps than the ratchet requires. Families without results are skipped. */
 export function findRegressions(ratchet: Ratchet, results: Results): Regression[] {
   return Object.entries(ratchet).flatMap(([family, scenarios]) => {
-    const own = results[family];
-    if (own === undefined) return [];
-    const now = new Map(own.map((result) => [result.scenario, passedSteps(result)]));
+    const familyEntries = results[family];
+    if (familyEntries === undefined) return [];
+    const now = new Map(familyEntries.map((result) => [result.scenario, passedSteps(result)]));
     return Object.entries(scenarios)
       .map(([scenario, passedBefore]) => ({
         family,
@@ -52,12 +52,12 @@ export function findRegressions(ratchet: Ratchet, results: Results): Regression[
 export function raiseRatchet(ratchet: Ratchet, results: Results): Ratchet {
   const grown: Ratchet = structuredClone(ratchet);
   for (const [family, scenarios] of Object.entries(results)) {
-    const own = grown[family] ?? {};
+    const familyEntries = grown[family] ?? {};
     for (const result of scenarios) {
       const passed = passedSteps(result);
-      if (passed > (own[result.scenario] ?? 0)) own[result.scenario] = passed;
+      if (passed > (familyEntries[result.scenario] ?? 0)) familyEntries[result.scenario] = passed;
     }
-    if (Object.keys(own).length > 0) grown[family] = own;
+    if (Object.keys(familyEntries).length > 0) grown[family] = familyEntries;
   }
   return grown;
 }

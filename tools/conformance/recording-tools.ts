@@ -12,7 +12,7 @@ import { clusterFileSystem } from '../../src/simulator/pmxcfs/filesystem.ts';
 const CALL =
   /go\('([^']+)', (?:lambda: os\.(\w+)\((?:os\.open\()?'([^']*)'(?:, (?:'([^']*)'|0o(\d+)))?|(app))/;
 
-type SystemCall = (process: Process, path: string, second: string, mode: number) => FileResult<void>;
+type SystemCall = (process: Process, path: string, secondPath: string, mode: number) => FileResult<void>;
 
 /**
  * Simulated system calls, keyed by their name in the recorded Python script. FUSE refuses hard links before they
@@ -22,26 +22,26 @@ const CALLS: Readonly<Record<string, SystemCall>> = {
   mkdir: ({ ctx, host }, path) => clusterFileSystem.makeDirectory(ctx, host, path),
   close: ({ ctx, host }, path) => clusterFileSystem.write(ctx, host, path, '', true),
   utime: ({ ctx, host }, path) => clusterFileSystem.setTimes(ctx, host, path),
-  rename: ({ ctx, host }, path, second) => clusterFileSystem.rename(ctx, host, path, second),
+  rename: ({ ctx, host }, path, secondPath) => clusterFileSystem.rename(ctx, host, path, secondPath),
   unlink: ({ ctx, host }, path) => clusterFileSystem.remove(ctx, host, path),
   rmdir: ({ ctx, host }, path) => clusterFileSystem.remove(ctx, host, path),
   chmod: ({ ctx, host }, path, _second, mode) => clusterFileSystem.chmod(ctx, host, path, mode),
-  symlink: ({ ctx, host }, path, second) => clusterFileSystem.symlink(ctx, host, path, second),
+  symlink: ({ ctx, host }, path, secondPath) => clusterFileSystem.symlink(ctx, host, path, secondPath),
   link: (): { ok: false; errno: Errno } => ({ ok: false, errno: 'EPERM' }),
   append: ({ ctx, host }) => clusterFileSystem.write(ctx, host, '/etc/pve/test.txt', 'z', true),
 };
 
-function callLine(process: Process, line: string): string {
-  const [, label = '', name = '', path = '', second = '', mode = '0', isAppend] = CALL.exec(line) ?? [];
+function runScriptLine(process: Process, line: string): string {
+  const [, label = '', name = '', path = '', secondPath = '', mode = '0', isAppend] = CALL.exec(line) ?? [];
   const call = CALLS[isAppend === undefined ? name : 'append'];
   if (call === undefined) return '';
-  const result = call(process, path, second, Number.parseInt(mode, 8));
+  const result = call(process, path, secondPath, Number.parseInt(mode, 8));
   return result.ok ? `${label} ok\n` : `${label} ${result.errno} ${strerror(result.errno)}\n`;
 }
 
 function* runPython(process: Process): ProgramRun {
   const script = yield* process.readAll();
-  for (const line of script.split('\n')) process.out(callLine(process, line));
+  for (const line of script.split('\n')) process.out(runScriptLine(process, line));
   return 0;
 }
 

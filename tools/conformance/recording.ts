@@ -5,7 +5,7 @@
 import * as z from 'zod/mini';
 import type { CephRecording } from './ceph/recording.ts';
 
-const linkOffsets = z.record(z.string(), z.number());
+const secondsByChange = z.record(z.string(), z.number());
 
 const observedMember = z.object({
   nodeid: z.number(),
@@ -42,7 +42,7 @@ const quorumStep = z.object({
   link: z.optional(z.number()),
   groups: z.optional(z.array(z.array(z.string()))),
   line_offsets: z.optional(z.array(z.number())),
-  seconds_after_event: z.optional(linkOffsets),
+  seconds_after_event: z.optional(secondsByChange),
   observed: z.optional(z.record(z.string(), observedNode)),
 });
 
@@ -106,7 +106,7 @@ export type Recording =
   | { readonly family: 'unknown'; readonly file: string; readonly reason: string };
 
 /** Determines the family of a parsed JSON file. */
-export function classify(file: string, data: unknown): Recording {
+export function classifyRecording(file: string, data: unknown): Recording {
   const quorum = quorumRecording.safeParse(data);
   if (quorum.success) return { family: 'quorum', file, recording: quorum.data };
   const zfs = zfsRecording.safeParse(data);

@@ -98,12 +98,12 @@ function eventKinds(recording: QuorumRecording): Map<number, EventKind> {
   const kinds = new Map<number, EventKind>();
   for (const { event, action, cmd = '', groups = [] } of recording.steps) {
     const known = kinds.get(event) ?? { ...NO_EVENT, hasDevice, isLastMan };
-    const isApart = hasDevice && groups.some((group) => !group.includes('qnetd'));
+    const isCutOffFromQnetd = hasDevice && groups.some((group) => !group.includes('qnetd'));
     kinds.set(event, {
       hasDevice,
       isLastMan,
       actions: action === undefined ? known.actions : [...known.actions, action],
-      losesQnetd: known.losesQnetd || isApart || (hasDevice && action === 'cut-link'),
+      losesQnetd: known.losesQnetd || isCutOffFromQnetd || (hasDevice && action === 'cut-link'),
       setsExpected: known.setsExpected || /^corosync-quorumtool -e/.test(cmd),
     });
   }
@@ -111,25 +111,30 @@ function eventKinds(recording: QuorumRecording): Map<number, EventKind> {
 }
 
 /** Compares a recording with the result of `replayQuorum`. */
-export function compareQuorum(recording: QuorumRecording, shown: readonly ReplayedStep[]): ScenarioResult {
+export function compareQuorum(
+  recording: QuorumRecording,
+  replayedSteps: readonly ReplayedStep[],
+): ScenarioResult {
   const comparator = new QuorumComparator();
   const kinds = eventKinds(recording);
   const token = tokenSettings(recording);
-  const foreground = new Set(
+  const foregroundEvents = new Set(
     recording.steps.filter((step) => FOREGROUND_DAEMON.test(step.cmd ?? '')).map((step) => step.event),
   );
   const steps = recording.steps.flatMap((step, index) => {
-    const { typed, process = '', observed, times } = shown[index] ?? {};
+    const { typed: commandOutput, process = '', observed, times } = replayedSteps[index] ?? {};
     const kind = kinds.get(step.event) ?? NO_EVENT;
     const command = step.cmd ?? `${step.action} ${step.node}`;
-    const named = (comparison: Comparison) => [{ step: index + 1, command, ...comparison }];
-    if (typed !== undefined)
-      return named(comparator.output(command, process, step, typed, membershipRangeOf(kind, token)));
-    if (observed !== undefined) return named(comparator.observed(step.observed ?? {}, observed));
+    const asStepResults = (comparison: Comparison) => [{ step: index + 1, command, ...comparison }];
+    if (commandOutput !== undefined)
+      return asStepResults(
+        comparator.output(command, process, step, commandOutput, membershipRangeOf(kind, token)),
+      );
+    if (observed !== undefined) return asStepResults(comparator.observed(step.observed ?? {}, observed));
     const recorded = recordedTimes(step);
-    if (times === undefined || foreground.has(step.event)) return [];
-    const hasNothing = hasNoChanges(recorded) && hasNoChanges(times);
-    return hasNothing ? [] : named(compareTimes(recorded, times, kind, token));
+    if (times === undefined || foregroundEvents.has(step.event)) return [];
+    const hasNothingToCompare = hasNoChanges(recorded) && hasNoChanges(times);
+    return hasNothingToCompare ? [] : asStepResults(compareTimes(recorded, times, kind, token));
   });
   return { scenario: recording.name, steps };
 }

@@ -4,7 +4,7 @@
  */
 import type { FailedStep, FamilyReport } from './result.ts';
 
-const number = new Intl.NumberFormat('en-US');
+const numberFormat = new Intl.NumberFormat('en-US');
 
 export interface Report {
   readonly families: Readonly<Record<string, FamilyReport>>;
@@ -14,7 +14,7 @@ export interface Report {
 }
 
 function ratio(passed: number, all: number): string {
-  return `${number.format(passed)}/${number.format(all)}`;
+  return `${numberFormat.format(passed)}/${numberFormat.format(all)}`;
 }
 
 function familyLine(name: string, report: FamilyReport): string {
@@ -33,10 +33,10 @@ function failureText({ scenario, step, command, expected, actual, difference }: 
 }
 
 /** Formats the report, with details of the first `maxFailures` failures of each family. */
-export function renderReport(report: Report, show: number): string {
+export function renderReport(report: Report, maxFailures: number): string {
   const families = Object.entries(report.families).flatMap(([name, family]) => [
     familyLine(name, family),
-    ...family.failures.slice(0, show).map(failureText),
+    ...family.failures.slice(0, maxFailures).map(failureText),
   ]);
   const absent = report.notPresent.map(
     ({ family, folder }) =>

@@ -60,8 +60,8 @@ export function familyReport(results: readonly ScenarioResult[]): FamilyReport {
     scenariosPassed: results.filter(hasPassed).length,
     steps: steps.length,
     stepsPassed: steps.filter((step) => step.isEqual).length,
-    failures: results.flatMap(({ scenario, steps: own }) =>
-      own
+    failures: results.flatMap(({ scenario, steps: scenarioSteps }) =>
+      scenarioSteps
         .filter((step) => !step.isEqual)
         .map(({ step, command, expected, actual, output }): FailedStep => {
           const failure = { scenario, step, command, expected, actual };

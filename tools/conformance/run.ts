@@ -35,10 +35,10 @@ function options() {
   }).values;
 }
 
-function accept(results: ReturnType<typeof replayAll>): void {
+function updateRatchet(results: ReturnType<typeof replayAll>): void {
   const before = existsSync(RATCHET) ? parseRatchet(readFileSync(RATCHET, 'utf8')) : {};
-  const losses = findRegressions(before, results.families);
-  for (const { family, scenario, passedBefore, passedNow } of losses) {
+  const regressions = findRegressions(before, results.families);
+  for (const { family, scenario, passedBefore, passedNow } of regressions) {
     console.error(
       `${family}/${scenario}: ${passedBefore} steps passed before, ${passedNow} now: kept in the list.`,
     );
@@ -80,7 +80,7 @@ function main(): number {
     Object.entries(results.families).map(([name, scenarios]) => [name, familyReport(scenarios)]),
   );
   const report: Report = { ...results, families };
-  if (isAccepting) accept(results);
+  if (isAccepting) updateRatchet(results);
   const isFullRun = recordings === undefined && family === undefined && only === undefined;
   if (isAccepting && isFullRun) writePageData(pageData(results.families, knownDifferences(), readPageData()));
   if (isByCommand) console.log(renderByCommand(results.families).trimEnd());

@@ -14,7 +14,7 @@ import { dropFile, placeFile } from '../../src/simulator/os/files/local-space.ts
 import { AUTHKEY_PATH, CONFIG_PATH } from '../../src/simulator/quorum/config-check.ts';
 import { createWorld } from '../../src/simulator/scenario.ts';
 import { createQuorumLab, type QuorumLab } from './quorum-lab.ts';
-import { labSpec } from './quorum-lab-spec.ts';
+import { recordedClusterSpec } from './quorum-lab-spec.ts';
 import type { QuorumRecording } from './recording.ts';
 import { recordingTools } from './recording-tools.ts';
 import type { WorldDriver } from './world-driver.ts';
@@ -63,13 +63,13 @@ function matchRecordedHosts(world: ShellWorld, recording: QuorumRecording): void
  * Matches the note that marks the point at which corosync.conf was created. The pmxcfs database exists by then and
  * does not import the file.
  */
-const FILE_APPEARS = /^the data base already exists/;
+const CONFIG_CREATED_NOTE = /^the data base already exists/;
 
 function supplyConfig(world: ShellWorld, recording: QuorumRecording): void {
-  const facts = { kind: 'file', mode: 0o644, owner: 'root', group: 'root', modifiedAtMs: 0 } as const;
+  const fileDefaults = { kind: 'file', mode: 0o644, owner: 'root', group: 'root', modifiedAtMs: 0 } as const;
   for (const os of Object.values(world.os)) {
     if (!os.files[CONFIG_PATH])
-      placeFile(os.files, CONFIG_PATH, { ...facts, content: recording.config['corosync.conf'] });
+      placeFile(os.files, CONFIG_PATH, { ...fileDefaults, content: recording.config['corosync.conf'] });
   }
 }
 
@@ -80,15 +80,18 @@ function withoutTerminal(command: string): string {
 
 /** Builds the hosts of a recording, with a login on each. */
 export function createShellLab(recording: QuorumRecording, seed: number): ShellLab {
-  const world: ShellWorld = Object.assign(createWorld(labSpec(recording), seed), emptyShellState());
+  const world: ShellWorld = Object.assign(
+    createWorld(recordedClusterSpec(recording), seed),
+    emptyShellState(),
+  );
   matchRecordedHosts(world, recording);
-  const keys = Object.fromEntries(
+  const authkeys = Object.fromEntries(
     Object.entries(world.os).map(([name, os]) => [name, os.files[AUTHKEY_PATH]]),
   );
-  const waiting: Parameters<WorldDriver['act']>[0][] = [];
+  const queuedActions: Parameters<WorldDriver['act']>[0][] = [];
   const actionSubsystem: Subsystem<ShellWorld> = {
     name: 'lab',
-    inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => waiting.shift()?.(ctx) } },
+    inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => queuedActions.shift()?.(ctx) } },
   };
   const subsystems = [
     ...clusterSubsystems.map((make) => make()),
@@ -99,7 +102,7 @@ export function createShellLab(recording: QuorumRecording, seed: number): ShellL
   const actor: WorldDriver = {
     world,
     act(act) {
-      waiting.push(act);
+      queuedActions.push(act);
       engine.apply({ kind: 'lab.act' });
     },
     runUntil: (atMs) => engine.runUntil(atMs),
@@ -120,9 +123,9 @@ export function createShellLab(recording: QuorumRecording, seed: number): ShellL
   }
 
   function note(node: string, text: string): void {
-    if (FILE_APPEARS.test(text)) supplyConfig(world, recording);
+    if (CONFIG_CREATED_NOTE.test(text)) supplyConfig(world, recording);
     const files = world.os[node]?.files;
-    const key = keys[node];
+    const key = authkeys[node];
     if (files === undefined || key === undefined) return;
     if (text === 'missing authkey') dropFile(files, AUTHKEY_PATH);
     else placeFile(files, AUTHKEY_PATH, key);

@@ -10,27 +10,28 @@ type Families = Readonly<Record<string, readonly ScenarioResult[]>>;
  * The group of scenarios that grow and shrink ZFS pools. It is reported separately, because in all of them the
  * simulator must refuse exactly what ZFS refuses.
  */
-const RULES_GROUP = 'expansion';
+const EXPANSION_GROUP = 'expansion';
 
 function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-function share(part: number, all: number): string {
+function formatRatio(part: number, all: number): string {
   return `${part}/${all} (${all === 0 ? '-' : ((100 * part) / all).toFixed(1)} %)`;
 }
 
 function groupLine(name: string, scenarios: readonly ScenarioResult[]): string {
   const steps = scenarios.flatMap((scenario) => scenario.steps);
   const outputs = steps.flatMap(({ output }) => output ?? []);
-  const count = (is: (step: StepResult) => boolean) => share(steps.filter(is).length, steps.length);
+  const count = (predicate: (step: StepResult) => boolean) =>
+    formatRatio(steps.filter(predicate).length, steps.length);
   const passed = scenarios.filter((scenario) => scenario.steps.every((step) => step.isEqual)).length;
-  const lines = share(
+  const lines = formatRatio(
     sum(outputs.map((output) => output.equalLines)),
     sum(outputs.map((output) => output.lines)),
   );
   return (
-    `  ${name}: scenarios ${share(passed, scenarios.length)}, steps ${count((step) => step.isEqual)}, lines ${lines}, ` +
+    `  ${name}: scenarios ${formatRatio(passed, scenarios.length)}, steps ${count((step) => step.isEqual)}, lines ${lines}, ` +
     `exit and message ${count((step) => step.output?.isMessageEqual ?? false)}\n`
   );
 }
@@ -44,10 +45,10 @@ export function renderGroups(families: Families): string {
     .flat()
     .filter(({ group }) => group !== undefined);
   if (all.length === 0) return '';
-  const rules = all.filter(({ group }) => group === RULES_GROUP);
-  if (rules.length === 0) return eachGroup(families);
-  const others = all.filter(({ group }) => group !== RULES_GROUP);
-  return groupLine(RULES_GROUP, rules) + groupLine('all others', others);
+  const expansionScenarios = all.filter(({ group }) => group === EXPANSION_GROUP);
+  if (expansionScenarios.length === 0) return renderEachGroup(families);
+  const others = all.filter(({ group }) => group !== EXPANSION_GROUP);
+  return groupLine(EXPANSION_GROUP, expansionScenarios) + groupLine('all others', others);
 }
 
 /** The name under which a command line is counted: `zpool status`, `zfs list`, or the first word of other commands. */
@@ -56,7 +57,7 @@ function commandName(command: string): string {
 }
 
 /** Formats one summary line per scenario group. */
-function eachGroup(families: Families): string {
+function renderEachGroup(families: Families): string {
   const all = Object.values(families).flat();
   const names = [...new Set(all.flatMap(({ group }) => group ?? []))].sort();
   return names
@@ -87,5 +88,5 @@ export function renderByCommand(families: Families): string {
       ([name, { steps, differing }]) =>
         `${String(differing).padStart(6)} of ${String(steps).padEnd(5)} ${name}\n`,
     );
-  return lines.join('') + eachGroup(families);
+  return lines.join('') + renderEachGroup(families);
 }

@@ -37,7 +37,7 @@ const TOKEN_LOSS: readonly (SecondsRange & { readonly nodes: number; readonly co
 /** The delay after a clean stop, in which the node notifies the others immediately. */
 const CLEAN_STOP: SecondsRange = { from: 0, to: 0.09 };
 /** The delay after a link or a whole network is restored. */
-const RETURN: SecondsRange = { from: 0.9, to: 5.9 };
+const LINK_RESTORED: SecondsRange = { from: 0.9, to: 5.9 };
 /**
  * The delay after corosync starts. It forms a membership first alone (0.35 to 1.2 s in all recordings), then with the
  * others, as after a restored link. Four or five nodes that start together need up to 8.5 s (`n4-kill`, `n5-stop`).
@@ -45,9 +45,9 @@ const RETURN: SecondsRange = { from: 0.9, to: 5.9 };
 const START: SecondsRange = { from: 0.35, to: 5.9 };
 const START_TOGETHER: SecondsRange = { from: 0.35, to: 8.5 };
 /** The minimum number of nodes that must start in one event for it to count as a boot of the whole cluster. */
-const TOGETHER_MIN = 3;
+const CLUSTER_BOOT_MIN_NODES = 3;
 /** The delay when a peer and qnetd are lost together, so that both sides wait for the device before they decide. */
-const DEVICE_LOST_TOO: SecondsRange = { from: 6.1, to: 15.5 };
+const PEER_AND_QNETD_LOST: SecondsRange = { from: 6.1, to: 15.5 };
 /** The extra time for qnetd's answer: "quorum kept or lost 0.0 to 0.6 s after the membership". */
 const DEVICE_ANSWER_S = 0.6;
 /**
@@ -61,7 +61,7 @@ const LMS_RETRY_S = 2;
  * How far the gap between repeated memberships may deviate from the consensus timeout, after which an unstable ring
  * re-forms. With a timeout of 3.75 s, the recorded gaps were 3.72 to 3.86 s (`q3-lms`, `l3-crossed-links`).
  */
-const REPEAT_BEYOND_CONSENSUS: SecondsRange = { from: -0.03, to: 0.11 };
+const REPEAT_GAP_DEVIATION: SecondsRange = { from: -0.03, to: 0.11 };
 
 export interface TokenSettings {
   readonly nodes: number;
@@ -85,7 +85,7 @@ function consensusS({ nodes, coefficientMs }: TokenSettings): number {
 
 /** Whether the gap between two memberships matches the consensus timeout, as when an unstable ring re-forms. */
 export function isRepeatedMembership(gapS: number, token: TokenSettings): boolean {
-  return isWithin(REPEAT_BEYOND_CONSENSUS, gapS - consensusS(token));
+  return isWithin(REPEAT_GAP_DEVIATION, gapS - consensusS(token));
 }
 
 function widen({ from, to }: SecondsRange, byS: number): SecondsRange {
@@ -114,7 +114,7 @@ export function startsNodes({ actions }: EventKind): boolean {
 export function membershipRangeOf(kind: EventKind, token: TokenSettings): SecondsRange | undefined {
   const has = (...names: readonly string[]) => names.some((name) => kind.actions.includes(name));
   const deviceS = kind.hasDevice ? DEVICE_ANSWER_S : 0;
-  if (kind.losesQnetd && has('partition', 'cut-link', 'kill')) return widen(DEVICE_LOST_TOO, 0);
+  if (kind.losesQnetd && has('partition', 'cut-link', 'kill')) return widen(PEER_AND_QNETD_LOST, 0);
   if (has('kill', 'cut-link', 'partition')) {
     const row = TOKEN_LOSS.find(
       ({ nodes, coefficientMs }) =>
@@ -124,9 +124,9 @@ export function membershipRangeOf(kind: EventKind, token: TokenSettings): Second
   }
   if (startsNodes(kind)) {
     const starts = kind.actions.filter((action) => action === 'start').length;
-    return widen(starts >= TOGETHER_MIN ? START_TOGETHER : START, deviceS);
+    return widen(starts >= CLUSTER_BOOT_MIN_NODES ? START_TOGETHER : START, deviceS);
   }
-  if (has('restore-link', 'heal')) return widen(RETURN, deviceS);
+  if (has('restore-link', 'heal')) return widen(LINK_RESTORED, deviceS);
   return has('stop') ? widen(CLEAN_STOP, deviceS) : undefined;
 }
 

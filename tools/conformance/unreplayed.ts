@@ -9,7 +9,7 @@ function failed(step: number, command: string, expected: string): StepResult {
 }
 
 /** Formats a command's stdout, stderr and exit status as one string. */
-export function recordedText({
+export function formatCommandOutput({
   stdout,
   stderr,
   exit,

@@ -24,16 +24,16 @@ export interface WorldDriver {
 }
 
 export function createWorldDriver(world: World): WorldDriver {
-  const waiting: WorldAction[] = [];
+  const queuedActions: WorldAction[] = [];
   const actionSubsystem: Subsystem<World> = {
     name: 'lab',
-    inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => waiting.shift()?.(ctx) } },
+    inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => queuedActions.shift()?.(ctx) } },
   };
   const engine = createEngine(world, [...clusterSubsystems.map((make) => make()), actionSubsystem]);
   return {
     world,
     act(act) {
-      waiting.push(act);
+      queuedActions.push(act);
       engine.apply({ kind: 'lab.act' });
     },
     runUntil: (atMs) => engine.runUntil(atMs),

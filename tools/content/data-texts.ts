@@ -33,20 +33,20 @@ function read(file: string): string {
 }
 
 /** Files with labels quoted verbatim from Proxmox VE, which are skipped. */
-const QUOTED = 'i18n/proxmox-ve';
+const QUOTED_LABELS_PREFIX = 'i18n/proxmox-ve';
 
 /** Returns the text of every data file per language, except the labels quoted from Proxmox VE. */
 export function dataTexts(): readonly DataText[] {
-  const found = (pattern: string) => globSync(pattern, { cwd: CONTENT }).sort();
+  const findFiles = (pattern: string) => globSync(pattern, { cwd: CONTENT }).sort();
   return LANGUAGES.flatMap((lang) => [
-    ...found(`i18n/**/*${lang}.json`)
-      .filter((file) => !file.startsWith(QUOTED))
+    ...findFiles(`i18n/**/*${lang}.json`)
+      .filter((file) => !file.startsWith(QUOTED_LABELS_PREFIX))
       .map((file) => ({
         file,
         lang,
         words: stringsIn(JSON.parse(read(file))).join('\n'),
       })),
-    ...found('**/*.yaml').map((file) => ({
+    ...findFiles('**/*.yaml').map((file) => ({
       file,
       lang,
       words: stringsOfLanguage(readYaml(read(file)), lang).join('\n'),

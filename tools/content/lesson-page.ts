@@ -110,7 +110,7 @@ export function wordCount(text: string): number {
 const TEXT_ATTRIBUTES = ['why', 'question', 'caption', 'title', 'alt', 'label'];
 
 /** All text on the page, for the typography checks: prose, tables, questions, answers and front matter. */
-export function wordsOnPage(page: Page): string {
+export function allTextOnPage(page: Page): string {
   const attributes = elementsOf(page.tree).flatMap(({ attributes: given }) => [
     ...TEXT_ATTRIBUTES.flatMap((name) => given[name] ?? []),
     ...literalsIn(given.options ?? ''),

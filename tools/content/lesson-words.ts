@@ -18,19 +18,19 @@ export interface LessonLength {
 
 /** The lengths of every lesson that is written in German, in reading order. */
 export function lessonLengths(): readonly LessonLength[] {
-  const written = { de: slugsOf('de'), en: slugsOf('en') };
+  const slugsByLanguage = { de: slugsOf('de'), en: slugsOf('en') };
   return lessonSlugs().flatMap((slug) => {
     const lesson = findLesson(slug)?.lesson;
     if (!lesson) return [];
     const words = (lang: Lang) =>
-      written[lang].includes(slug) ? wordCount(proseOf(readPage(lang, slug))) : undefined;
+      slugsByLanguage[lang].includes(slug) ? wordCount(proseOf(readPage(lang, slug))) : undefined;
     return [{ id: lesson.id, slug, words: { de: words('de'), en: words('en') } }];
   });
 }
 
 /** Returns an error message for each length limit that the lesson violates. */
 export function lengthProblems({ slug, words }: LessonLength): readonly string[] {
-  const each = LANGUAGES.flatMap((lang) => {
+  const languageProblems = LANGUAGES.flatMap((lang) => {
     const count = words[lang];
     if (count === undefined) return [`${slug}: there is no page in ${lang}`];
     if (count < WORDS_MIN)
@@ -38,8 +38,9 @@ export function lengthProblems({ slug, words }: LessonLength): readonly string[]
     return count > WORDS_MAX ? [`${slug}: ${count} words in ${lang}, more than ${WORDS_MAX}`] : [];
   });
   const ratio = (words.en ?? 0) / (words.de ?? 1);
-  const isOff = each.length === 0 && (ratio < ENGLISH_PER_GERMAN.min || ratio > ENGLISH_PER_GERMAN.max);
-  return isOff ? [`${slug}: English has ${Math.round(100 * ratio)} % of the German words`] : each;
+  const isOff =
+    languageProblems.length === 0 && (ratio < ENGLISH_PER_GERMAN.min || ratio > ENGLISH_PER_GERMAN.max);
+  return isOff ? [`${slug}: English has ${Math.round(100 * ratio)} % of the German words`] : languageProblems;
 }
 
 /** Formats a summary line, followed by a table with one row per lesson. */
@@ -50,11 +51,11 @@ export function lengthTable(lengths: readonly LessonLength[]): readonly string[]
       ' ',
     );
   });
-  const stubs = lengths.filter((length) => lengthProblems(length).length > 0).length;
+  const invalidCount = lengths.filter((length) => lengthProblems(length).length > 0).length;
   const count = (lang: Lang) => lengths.filter(({ words }) => words[lang] !== undefined).length;
   const sum = (lang: Lang) => lengths.reduce((total, { words }) => total + (words[lang] ?? 0), 0);
   return [
-    `${count('de')} of ${LESSONS.length} lessons in German (${sum('de')} words), ${count('en')} in English (${sum('en')} words), ${stubs === 0 ? 'none a stub' : `${stubs} too short, too long or alone`}`,
+    `${count('de')} of ${LESSONS.length} lessons in German (${sum('de')} words), ${count('en')} in English (${sum('en')} words), ${invalidCount === 0 ? 'none a stub' : `${invalidCount} too short, too long or alone`}`,
     `${'id'.padEnd(5)} ${'lesson'.padEnd(32)} ${'de'.padStart(5)} ${'en'.padStart(5)} en/de`,
     ...lines,
   ];

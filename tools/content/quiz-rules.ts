@@ -57,16 +57,18 @@ export const templatesIn = (bank: readonly BankQuestion[]) =>
   bank.filter(({ variants }) => variants.length > 1);
 
 function countProblems(bank: readonly BankQuestion[]): readonly string[] {
-  const freshMin = Math.ceil((MODULE_QUIZ_SIZE * 2) / 3);
-  const thin = [...Map.groupBy(bank, ({ module }) => module)].filter(
-    ([, own]) =>
-      own.length < MODULE_QUIZ_SIZE || own.filter(({ isInLesson }) => !isInLesson).length < freshMin,
+  const minQuizOnlyQuestions = Math.ceil((MODULE_QUIZ_SIZE * 2) / 3);
+  const modulesWithTooFew = [...Map.groupBy(bank, ({ module }) => module)].filter(
+    ([, questions]) =>
+      questions.length < MODULE_QUIZ_SIZE ||
+      questions.filter(({ isInLesson }) => !isInLesson).length < minQuizOnlyQuestions,
   );
   return [
     ...(bank.length < QUESTIONS_MIN ? [`there are fewer than ${QUESTIONS_MIN} questions`] : []),
     ...(templatesIn(bank).length < TEMPLATES_MIN ? [`there are fewer than ${TEMPLATES_MIN} templates`] : []),
-    ...thin.map(
-      ([module]) => `${module} needs ${MODULE_QUIZ_SIZE} questions, ${freshMin} of them in no lesson`,
+    ...modulesWithTooFew.map(
+      ([module]) =>
+        `${module} needs ${MODULE_QUIZ_SIZE} questions, ${minQuizOnlyQuestions} of them in no lesson`,
     ),
   ];
 }
@@ -94,12 +96,12 @@ function questionProblems({ id, variants }: BankQuestion): readonly string[] {
   const short = variants
     .flatMap(explanationsOf)
     .find((why) => why.split(/\s+/).length < EXPLANATION_WORDS_MIN);
-  const shown = variants.map((one) =>
+  const variantTexts = variants.map((one) =>
     JSON.stringify([one.question, 'output' in one && one.output, optionsOf(one)]),
   );
   return [
     ...(short === undefined ? [] : [`${id}: “${short}” is too short to give a reason`]),
-    ...(new Set(shown).size < variants.length ? [`${id}: two variants read the same`] : []),
+    ...(new Set(variantTexts).size < variants.length ? [`${id}: two variants read the same`] : []),
   ];
 }
 

@@ -8,7 +8,7 @@ interface AllowedNumber {
   readonly reason: string;
 }
 
-export const typedNumbersAllowed: readonly AllowedNumber[] = [
+export const allowedHardCodedNumbers: readonly AllowedNumber[] = [
   {
     slug: 'availability/series-parallel',
     number: '=\u00a05\u202f%',

@@ -16,12 +16,12 @@ function matchesInContext(text: string, pattern: RegExp): readonly string[] {
  */
 const VERSION =
   /(?:\b(?:VE|PVE|BY|OpenZFS|ZFS|Debian|Corosync|pve-[a-z-]+|Version|version|Stand|Lektion|lesson|seit|since|ist|is|L)\s?|\()\d+(?:\.\d+)+(?:-\d+)?/gu;
-const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?\b/gu;
+const IP_ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}(?:\/\d+)?\b/gu;
 
 /** Matches the hint of an input field that accepts both decimal notations. */
 const EITHER_NOTATION = /\d,\d+ (?:oder|or) \d\.\d+|\d\.\d+ (?:oder|or) \d,\d+/gu;
 
-const withoutVersions = (text: string): string => text.replace(ADDRESS, '').replace(VERSION, '');
+const withoutVersions = (text: string): string => text.replace(IP_ADDRESS, '').replace(VERSION, '');
 
 /** Rules that apply to both languages. */
 function commonErrors(text: string): readonly string[] {

@@ -16,7 +16,7 @@ const SOURCES = new URL('content/diagrams/', ROOT);
 const RENDERED = new URL('content/diagrams/rendered/', ROOT);
 const CODE = new URL('tools/diagrams/drawing/', ROOT);
 
-function renderer(): string {
+function rendererFingerprint(): string {
   const code = readdirSync(CODE, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => [file.replaceAll('\\', '/'), readFileSync(new URL(file, CODE), 'utf8')] as const);
@@ -27,8 +27,8 @@ const sources = readdirSync(SOURCES)
   .filter((file) => file.endsWith('.mmd'))
   .sort()
   .map((file) => readDiagram(file, readFileSync(new URL(file, SOURCES), 'utf8')));
-const current = renderer();
-const wanted = new Map(sources.map((source) => [svgFileNameOf(source, current), source]));
+const fingerprint = rendererFingerprint();
+const wanted = new Map(sources.map((source) => [svgFileNameOf(source, fingerprint), source]));
 const present = new Set(readdirSync(RENDERED).filter((file) => file.endsWith('.svg')));
 
 async function drawMissing(missing: readonly (readonly [string, DiagramSource])[]): Promise<number> {

@@ -33,7 +33,7 @@ const COMMAND = "'npm run exercise -- release'";
  * The built-in exercises, with the revision numbers written in their files. The demo is omitted, because it is not
  * graded.
  */
-export function writtenSources(): readonly ExerciseSource[] {
+export function gradedExerciseSources(): readonly ExerciseSource[] {
   return readCatalog()
     .filter(({ kind, source }) => source && kind !== 'demo')
     .map(({ folder }) => readExercise(join(LABS_FOLDER, folder)));
@@ -58,7 +58,7 @@ async function computedAnswers(source: ExerciseSource): Promise<ReleasedExercise
   return answers;
 }
 
-const copyOf = (
+const releasedCopyOf = (
   { file }: ExerciseSource,
   released: readonly ReleasedExercise[],
 ): ReleasedExercise | undefined =>
@@ -71,15 +71,15 @@ export async function revisionProblem(
 ): Promise<string | undefined> {
   const [{ revision }, ...earlier] = revisionsOf(source, released);
   const problem = (message: string): string => source.describe({ path: ['revision'], message });
-  const raise = (to: number): string => `Set 'revision: ${to}' and run ${COMMAND}.`;
+  const newRevisionHint = (to: number): string => `Set 'revision: ${to}' and run ${COMMAND}.`;
   if (revision !== revisionOf(source.file))
-    return problem(`This released exercise has changed. ${raise(revision)}`);
-  const copy = copyOf(source, released);
+    return problem(`This released exercise has changed. ${newRevisionHint(revision)}`);
+  const copy = releasedCopyOf(source, released);
   if (!copy)
     return earlier.length > 0 ? problem(`Revision ${revision} has no copy yet. Run ${COMMAND}.`) : undefined;
   return fingerprintOf(copy.answers) === fingerprintOf(await computedAnswers(source))
     ? undefined
-    : problem(`The right answers of this released exercise have changed. ${raise(revision + 1)}`);
+    : problem(`The right answers of this released exercise have changed. ${newRevisionHint(revision + 1)}`);
 }
 
 /**
@@ -90,9 +90,9 @@ export async function releaseExercises(): Promise<void> {
   const released = readReleased();
   const problems: string[] = [];
   mkdirSync(RELEASED_FOLDER, { recursive: true });
-  for (const source of writtenSources()) {
+  for (const source of gradedExerciseSources()) {
     const { file } = source;
-    if (copyOf(source, released) || revisionsOf(source, released)[0].revision !== revisionOf(file)) {
+    if (releasedCopyOf(source, released) || revisionsOf(source, released)[0].revision !== revisionOf(file)) {
       const problem = await revisionProblem(source, released);
       if (problem) problems.push(problem);
       continue;

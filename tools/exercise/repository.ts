@@ -11,9 +11,9 @@ export async function repositoryProblems(): Promise<readonly string[]> {
   const problems = catalog.flatMap(({ source }) => {
     if (!source) return [];
     const { lesson, kind, texts = {} } = source.file;
-    const isPlaced = kind !== 'lab' || LESSONS.some(({ id }) => id === lesson);
+    const hasValidLesson = kind !== 'lab' || LESSONS.some(({ id }) => id === lesson);
     return [
-      ...(isPlaced
+      ...(hasValidLesson
         ? []
         : [{ path: ['lesson'], message: "'lesson' must name a lesson of content/course.yaml." }]),
       ...LANGUAGES.filter((lang) => !texts[lang]).map((lang) => ({

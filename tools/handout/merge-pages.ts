@@ -7,9 +7,9 @@
 export function mergePages(): void {
   const articles = [...document.querySelectorAll('article')];
   const idOf = (address: string, anchor: string) => `${address.replaceAll('/', '-')}${anchor}`;
-  const known = new Set(articles.map(({ dataset }) => dataset.address));
+  const includedPaths = new Set(articles.map(({ dataset }) => dataset.address));
 
-  const rename = (heading: Element, level: number) => {
+  const setHeadingLevel = (heading: Element, level: number) => {
     const other = document.createElement(`h${Math.min(level, 6)}`);
     other.append(...heading.childNodes);
     for (const { name, value } of heading.attributes) other.setAttribute(name, value);
@@ -26,14 +26,14 @@ export function mergePages(): void {
     for (const link of article.querySelectorAll('a[href]')) {
       const target = new URL(link.getAttribute('href') ?? '', `https://site${address}`);
       if (target.host !== 'site') continue;
-      if (known.has(target.pathname)) {
+      if (includedPaths.has(target.pathname)) {
         // Drop widget settings from the fragment, because they mean nothing in print.
         const anchor = decodeURIComponent(target.hash.slice(1).replace(/\?.*$/, ''));
         link.setAttribute('href', `#${idOf(target.pathname, anchor)}`);
       } else link.removeAttribute('href');
     }
     for (const heading of article.querySelectorAll('h1, h2, h3, h4, h5')) {
-      rename(heading, Number(heading.tagName.slice(1)) + shift);
+      setHeadingLevel(heading, Number(heading.tagName.slice(1)) + shift);
     }
     for (const details of article.querySelectorAll('details:not(.widget *)'))
       details.setAttribute('open', '');

@@ -22,14 +22,14 @@ export function moveSolutions(heading: string | undefined): void {
     return answers.flatMap(unwrap);
   };
 
-  const takeLab = (sheet: HTMLElement): readonly Node[] => {
+  const extractLabSolutions = (sheet: HTMLElement): readonly Node[] => {
     const steps = [...sheet.querySelectorAll(':scope > ol > li')].map((step) =>
       make('li', make('strong', step.querySelector('strong')?.textContent ?? ''), ...extractAnswers(step)),
     );
     sheet.replaceWith(...unwrap(sheet));
     return [make('h3', sheet.dataset.title ?? ''), make('ol', ...steps)];
   };
-  const takeQuestions = (article: Element): readonly Node[] => {
+  const extractQuestionSolutions = (article: Element): readonly Node[] => {
     const questions = [...article.querySelectorAll('.check')];
     for (const [index, question] of questions.entries())
       question.querySelector('.question-label')?.append(` · ${index + 1}`);
@@ -37,15 +37,15 @@ export function moveSolutions(heading: string | undefined): void {
     return answers.length > 0 ? [make('ol', ...answers)] : [];
   };
 
-  const end = make('article');
+  const solutionsSection = make('article');
   for (const article of document.querySelectorAll('article')) {
     const title = article.querySelector('h1, h2')?.textContent ?? '';
-    const labs = [...article.querySelectorAll<HTMLElement>('.lab-sheet')].flatMap(takeLab);
-    const found = [...takeQuestions(article), ...labs];
-    if (found.length > 0) end.append(make('h2', title), ...found);
+    const labs = [...article.querySelectorAll<HTMLElement>('.lab-sheet')].flatMap(extractLabSolutions);
+    const found = [...extractQuestionSolutions(article), ...labs];
+    if (found.length > 0) solutionsSection.append(make('h2', title), ...found);
   }
   if (heading === undefined) return;
-  end.prepend(make('h1', heading));
-  end.className = 'solutions sl-markdown-content';
-  document.body.append(end);
+  solutionsSection.prepend(make('h1', heading));
+  solutionsSection.className = 'solutions sl-markdown-content';
+  document.body.append(solutionsSection);
 }

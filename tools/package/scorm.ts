@@ -88,7 +88,7 @@ function courseOf({ completion, module }: Package): Course {
 }
 
 /** A banner that explains how a module's package is scored, because every package contains the whole site. */
-function scoringRule({ lang, module }: Package): string {
+function scoringBanner({ lang, module }: Package): string {
   if (!module) return '';
   const hasLabs = moduleOutline(module).lessons.some(({ labs }) => labs.length > 0);
   const values = { number: module.id.slice(1), percent: PASS_PERCENT };
@@ -132,7 +132,7 @@ button{padding:.3rem .9rem;border:1px solid;border-radius:.4rem;background:none;
 @media (prefers-color-scheme:dark){.rule{background:#1b2636;color:#f2f5f9}.notice:not([hidden]){background:#2b210d;color:#f2f5f9}}
 </style></head>
 <body data-package-id="${id}-${lang}" data-course="${escapeMarkup(JSON.stringify(courseOf(scorm)))}" data-home="${home}" data-pages="${pages.join(' ')}">
-${notices.join('\n')}${scoringRule(scorm)}
+${notices.join('\n')}${scoringBanner(scorm)}
 <script src="lms/launch.js"></script>
 </body></html>
 `);

@@ -29,9 +29,9 @@ const CLUSTER_COUNT = 24;
 /**
  * Node counts, used in rotation. Two is the most frequent, because there a node may run alone and every vote counts.
  */
-const NODES = [2, 3, 2, 4, 2, 3, 2, 5] as const;
+const NODE_COUNTS = [2, 3, 2, 4, 2, 3, 2, 5] as const;
 /** The indexes of the clusters that use Ceph: three with three nodes and one with five. */
-const WITH_CEPH = [5, 13, 21, 23];
+const CEPH_CLUSTER_INDEXES = [5, 13, 21, 23];
 export const CEPH_POOL = 'vm_nvme';
 const COMMAND_MS = 3000;
 /** Time for the guests to start and for their first replication to finish. */
@@ -40,7 +40,7 @@ const SETTLED_MS = 300_000;
 export const GUESTS = ['vm:100', 'vm:101', 'ct:102'] as const;
 export const VMID_WITH_DISK = '100';
 
-const WITH_DEVICE = {
+const QDEVICE_NODE_OPTIONS = {
   packages: { 'corosync-qdevice': QDEVICE_VERSION },
   enabledUnits: ['corosync-qdevice'],
 };
@@ -62,9 +62,9 @@ export function seededDraw(text: string): DrawInt {
 /** Returns the cluster layout for a seed. Two thirds of the layouts with an even number of nodes have a QDevice. */
 export function clusterOf(seed: number): StormCluster {
   const at = seed % CLUSTER_COUNT;
-  const count = NODES[at % NODES.length] ?? 2;
-  const hasDevice = count % 2 === 0 && at % (2 * NODES.length) < NODES.length;
-  const hasCeph = WITH_CEPH.includes(at);
+  const count = NODE_COUNTS[at % NODE_COUNTS.length] ?? 2;
+  const hasDevice = count % 2 === 0 && at % (2 * NODE_COUNTS.length) < NODE_COUNTS.length;
+  const hasCeph = CEPH_CLUSTER_INDEXES.includes(at);
   return {
     name: `${count} nodes${hasDevice ? ' and a QDevice' : ''}${hasCeph ? ' with Ceph' : ''}`,
     nodes: Array.from({ length: count }, (_, index) => `PMX${index + 1}`),
@@ -77,7 +77,7 @@ function specOf({ name, nodes, hasDevice, hasCeph }: StormCluster): ClusterSpec 
   if (hasCeph) return customClusterSpec({ nodes: nodes.length, topology: 'cluster', ceph: 'running' });
   const device = { host: WITNESS_ADDRESS, algorithm: 'ffsplit', tls: 'on', votes: 1 } as const;
   const witness = labWitness({ packages: { 'corosync-qnetd': QDEVICE_VERSION } });
-  const hosts = nodes.map((_, at) => labNode(at + 1, hasDevice ? WITH_DEVICE : {}));
+  const hosts = nodes.map((_, at) => labNode(at + 1, hasDevice ? QDEVICE_NODE_OPTIONS : {}));
   return {
     name,
     ...LAB,
@@ -87,7 +87,7 @@ function specOf({ name, nodes, hasDevice, hasCeph }: StormCluster): ClusterSpec 
 }
 
 /** The commands that set up a guest: disk, configuration, replication to at most two other nodes, and HA. */
-function guestLines(sid: string, home: string, others: readonly string[]): readonly string[] {
+function guestSetupCommands(sid: string, home: string, others: readonly string[]): readonly string[] {
   const [type, vmid] = sid.split(':');
   const file = `/etc/pve/nodes/${home}/${type === 'vm' ? 'qemu-server' : 'lxc'}/${vmid}.conf`;
   const basics = `echo 'memory: 2048' > ${file}`;
@@ -117,7 +117,8 @@ function setUp(engine: Engine<ShellWorld>, { nodes, hasCeph }: StormCluster, dra
     const others = nodes.filter((node) => node !== home);
     // The Ceph scenario already includes the guest with the disk.
     const exists = hasCeph && sid === `vm:${VMID_WITH_DISK}`;
-    for (const line of exists ? [`ha-manager add ${sid}`] : guestLines(sid, home, others)) type(home, line);
+    for (const line of exists ? [`ha-manager add ${sid}`] : guestSetupCommands(sid, home, others))
+      type(home, line);
   }
   engine.runUntil(engine.world.kernel.nowMs + SETTLED_MS);
 }

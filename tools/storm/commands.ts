@@ -15,36 +15,42 @@ export interface Command {
   readonly override?: Override;
 }
 
-type Maker = (draw: DrawInt, cluster: StormCluster) => Command;
+type CommandGenerator = (draw: DrawInt, cluster: StormCluster) => Command;
 
-function line(name: string, make: (draw: DrawInt, cluster: StormCluster) => string): Maker {
+function onRandomNode(
+  name: string,
+  make: (draw: DrawInt, cluster: StormCluster) => string,
+): CommandGenerator {
   return (draw, cluster) => ({ name, host: pickNode(draw, cluster), line: make(draw, cluster) });
 }
 
 const guest = (draw: DrawInt) => pick(draw, GUESTS);
 const STATES = ['started', 'started', 'stopped', 'disabled'] as const;
 
-const MAKERS: readonly [Maker, ...Maker[]] = [
-  line('migrate', (draw, cluster) => `ha-manager migrate ${guest(draw)} ${pickNode(draw, cluster)}`),
-  line('relocate', (draw, cluster) => `ha-manager relocate ${guest(draw)} ${pickNode(draw, cluster)}`),
-  line('request state', (draw) => `ha-manager set ${guest(draw)} --state ${pick(draw, STATES)}`),
-  line('hard stop', (draw) => `ha-manager crm-command stop ${guest(draw)} 0`),
-  line('maintenance', (draw, cluster) => {
+const COMMAND_GENERATORS: readonly [CommandGenerator, ...CommandGenerator[]] = [
+  onRandomNode('migrate', (draw, cluster) => `ha-manager migrate ${guest(draw)} ${pickNode(draw, cluster)}`),
+  onRandomNode(
+    'relocate',
+    (draw, cluster) => `ha-manager relocate ${guest(draw)} ${pickNode(draw, cluster)}`,
+  ),
+  onRandomNode('request state', (draw) => `ha-manager set ${guest(draw)} --state ${pick(draw, STATES)}`),
+  onRandomNode('hard stop', (draw) => `ha-manager crm-command stop ${guest(draw)} 0`),
+  onRandomNode('maintenance', (draw, cluster) => {
     const how = pick(draw, ['enable', 'disable']);
     return `ha-manager crm-command node-maintenance ${how} ${pickNode(draw, cluster)}`;
   }),
-  line('reboot', () => 'reboot'),
-  line('restart unit', (draw) => `systemctl restart ${pick(draw, UNITS)}`),
+  onRandomNode('reboot', () => 'reboot'),
+  onRandomNode('restart unit', (draw) => `systemctl restart ${pick(draw, UNITS)}`),
 ];
-const replicate = line('replicate', (draw) => `pvesr schedule-now ${VMID_WITH_DISK}-${draw(0, 1)}`);
-const setMinSize = line(
+const replicate = onRandomNode('replicate', (draw) => `pvesr schedule-now ${VMID_WITH_DISK}-${draw(0, 1)}`);
+const setMinSize = onRandomNode(
   'min_size',
   (draw) => `ceph osd pool set ${CEPH_POOL} min_size ${pick(draw, [1, 1, 2])}`,
 );
 
 const MOVED_CONFIG = moveConfigOverride(VMID_WITH_DISK);
 
-const OVERRIDES: readonly [Maker, ...Maker[]] = [
+const OVERRIDES: readonly [CommandGenerator, ...CommandGenerator[]] = [
   (draw, cluster) => ({
     name: 'expected votes',
     host: pickNode(draw, cluster),
@@ -86,7 +92,7 @@ export function stopOsd(draw: DrawInt, cluster: StormCluster): ReturnType<typeof
 /** Picks a random command. */
 export function drawCommand(draw: DrawInt, cluster: StormCluster): Command {
   const storage = cluster.hasCeph ? [setMinSize, setMinSize, setMinSize] : [replicate];
-  return pick(draw, [...MAKERS, ...storage])(draw, cluster);
+  return pick(draw, [...COMMAND_GENERATORS, ...storage])(draw, cluster);
 }
 
 /** Picks a random command that removes a safeguard. */

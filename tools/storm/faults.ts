@@ -2,7 +2,7 @@
 import type { Fault } from '../../src/simulator/hardware/types.ts';
 import type { DrawInt, StormCluster } from './cluster.ts';
 
-interface Breakage {
+interface FaultWithRepair {
   readonly fault: Fault;
   /**
    * The fault input that undoes `fault`. Absent if none is needed, such as for a killed process that its unit
@@ -27,25 +27,26 @@ export const UNITS = ['corosync', 'pve-cluster', 'pve-ha-crm', 'pve-ha-lrm'] as 
 /** The host that runs the QDevice's server, corosync-qnetd. */
 export const WITNESS = 'zeuge';
 
-type Maker = (draw: DrawInt, cluster: StormCluster) => Breakage;
+type FaultGenerator = (draw: DrawInt, cluster: StormCluster) => FaultWithRepair;
 
-function powerLoss(host: string): Breakage {
+function powerLoss(host: string): FaultWithRepair {
   return { fault: { kind: 'power-off', host }, repair: { kind: 'power-on', host } };
 }
 
-function cutOneWay(draw: DrawInt, cluster: StormCluster): Breakage {
+function cutOneWay(draw: DrawInt, cluster: StormCluster): FaultWithRepair {
   const from = pickNode(draw, cluster);
   const others = cluster.nodes.filter((node) => node !== from);
   const path = { from, to: others[draw(0, others.length - 1)] ?? from, network: pick(draw, NETWORKS) };
   return { fault: { kind: 'cut-path', ...path }, repair: { kind: 'restore-path', ...path } };
 }
 
-function failDisk(draw: DrawInt, cluster: StormCluster): Breakage {
-  const at = { host: pickNode(draw, cluster), disk: pick(draw, DISKS) };
-  if (draw(0, 1) === 0) return { fault: { kind: 'pull-disk', ...at }, repair: { kind: 'plug-disk', ...at } };
+function failDisk(draw: DrawInt, cluster: StormCluster): FaultWithRepair {
+  const target = { host: pickNode(draw, cluster), disk: pick(draw, DISKS) };
+  if (draw(0, 1) === 0)
+    return { fault: { kind: 'pull-disk', ...target }, repair: { kind: 'plug-disk', ...target } };
   const errors = (percent: number): Fault => ({
     kind: 'disk-errors',
-    ...at,
+    ...target,
     readPercent: percent,
     writePercent: percent,
   });
@@ -53,13 +54,13 @@ function failDisk(draw: DrawInt, cluster: StormCluster): Breakage {
 }
 
 /** Picks a disk and makes some of its reads fail. This fault applies to any disk at any time. */
-export function drawReadErrors(draw: DrawInt, cluster: StormCluster): Breakage {
-  const at = { host: pickNode(draw, cluster), disk: pick(draw, DISKS) };
-  const repair = { kind: 'disk-errors', ...at, readPercent: 0, writePercent: 0 } as const;
+export function drawReadErrors(draw: DrawInt, cluster: StormCluster): FaultWithRepair {
+  const target = { host: pickNode(draw, cluster), disk: pick(draw, DISKS) };
+  const repair = { kind: 'disk-errors', ...target, readPercent: 0, writePercent: 0 } as const;
   return { fault: { ...repair, readPercent: draw(1, 20) }, repair };
 }
 
-const MAKERS: readonly [Maker, ...Maker[]] = [
+const FAULT_GENERATORS: readonly [FaultGenerator, ...FaultGenerator[]] = [
   (draw, cluster) => powerLoss(pickNode(draw, cluster)),
   (draw, cluster) => powerLoss(pickNode(draw, cluster)),
   (draw, cluster) => ({ fault: { kind: 'reset', host: pickNode(draw, cluster) } }),
@@ -85,7 +86,7 @@ const MAKERS: readonly [Maker, ...Maker[]] = [
 ];
 
 /** Additional faults for clusters with a QDevice. */
-const DEVICE_MAKERS: readonly [Maker, ...Maker[]] = [
+const QDEVICE_FAULT_GENERATORS: readonly [FaultGenerator, ...FaultGenerator[]] = [
   () => powerLoss(WITNESS),
   () => ({ fault: { kind: 'kill-unit', host: WITNESS, unit: 'corosync-qnetd' } }),
   (draw, cluster) => ({
@@ -93,10 +94,10 @@ const DEVICE_MAKERS: readonly [Maker, ...Maker[]] = [
   }),
 ];
 /** One in this many faults affects the QDevice. */
-const DEVICE_SHARE = 6;
+const QDEVICE_FAULT_ONE_IN = 6;
 
 /** Picks a random fault with its repair. */
-export function drawBreakage(draw: DrawInt, cluster: StormCluster): Breakage {
-  const isOfDevice = cluster.hasDevice && draw(1, DEVICE_SHARE) === 1;
-  return pick(draw, isOfDevice ? DEVICE_MAKERS : MAKERS)(draw, cluster);
+export function drawFaultWithRepair(draw: DrawInt, cluster: StormCluster): FaultWithRepair {
+  const affectsQdevice = cluster.hasDevice && draw(1, QDEVICE_FAULT_ONE_IN) === 1;
+  return pick(draw, affectsQdevice ? QDEVICE_FAULT_GENERATORS : FAULT_GENERATORS)(draw, cluster);
 }

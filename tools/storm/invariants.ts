@@ -45,13 +45,13 @@ interface NodeView {
 }
 
 // These checks run on every event, so they allocate nothing unless they find a breach.
-function addGuestsRunningTwice(found: Breach[], views: readonly NodeView[]): void {
+function addGuestsRunningTwice(breaches: Breach[], views: readonly NodeView[]): void {
   for (const vmid of VMIDS) {
     let first: string | undefined;
     for (const { node, running } of views) {
       if (running?.[vmid] === undefined) continue;
       if (first !== undefined)
-        found.push({
+        breaches.push({
           law: 'once',
           vmid,
           nodes: [first, node],
@@ -62,12 +62,12 @@ function addGuestsRunningTwice(found: Breach[], views: readonly NodeView[]): voi
   }
 }
 
-function addMasters(found: Breach[], views: readonly NodeView[]): void {
+function addDuplicateMasters(breaches: Breach[], views: readonly NodeView[]): void {
   let first: string | undefined;
   for (const { node, crm } of views) {
     if (crm?.state.status !== 'master') continue;
     if (first !== undefined)
-      found.push({ law: 'once', nodes: [first, node], what: `masters: ${first} and ${node}` });
+      breaches.push({ law: 'once', nodes: [first, node], what: `masters: ${first} and ${node}` });
     first ??= node;
   }
 }
@@ -81,8 +81,8 @@ function holds(locks: Locks, lock: string, nowMs: number): boolean {
 }
 
 /** Adds a breach for each of these locks that a node after index `at` also holds. */
-function addShared(
-  found: Breach[],
+function addLockConflicts(
+  breaches: Breach[],
   views: readonly NodeView[],
   at: number,
   locks: Locks,
@@ -93,7 +93,7 @@ function addShared(
     for (let later = at + 1; later < views.length; later++) {
       const other = views[later];
       if (holds(other?.crm?.locks, lock, nowMs) || holds(other?.lrm?.locks, lock, nowMs))
-        found.push({
+        breaches.push({
           law: 'once',
           nodes: [views[at]?.node ?? '', other?.node ?? ''],
           what: `lock ${lock} of ${views[at]?.node} and ${other?.node}`,
@@ -102,22 +102,22 @@ function addShared(
   }
 }
 
-function addSharedLocks(found: Breach[], views: readonly NodeView[], nowMs: number): void {
+function addSharedLocks(breaches: Breach[], views: readonly NodeView[], nowMs: number): void {
   for (let at = 0; at < views.length - 1; at++) {
-    addShared(found, views, at, views[at]?.crm?.locks, nowMs);
-    addShared(found, views, at, views[at]?.lrm?.locks, nowMs);
+    addLockConflicts(breaches, views, at, views[at]?.crm?.locks, nowMs);
+    addLockConflicts(breaches, views, at, views[at]?.lrm?.locks, nowMs);
   }
 }
 
-function addActionsWithoutQuorum(found: Breach[], world: ShellWorld, { type, host }: SimEvent): void {
+function addActionsWithoutQuorum(breaches: Breach[], world: ShellWorld, { type, host }: SimEvent): void {
   if (type !== 'pmxcfs.changed' && type !== 'guests.starting') return;
   if (host === undefined || isWritable(world, host)) return;
   const what = type === 'guests.starting' ? 'started a guest' : 'wrote to /etc/pve';
-  found.push({ law: 'quorum', what: `${host} ${what} without quorum` });
+  breaches.push({ law: 'quorum', what: `${host} ${what} without quorum` });
 }
 
 /** Returns a powered-off node that has a running guest, if there is one. */
-function deadWithGuest(views: readonly NodeView[]): string | undefined {
+function poweredOffNodeWithGuest(views: readonly NodeView[]): string | undefined {
   for (const { node, isOn, running } of views) {
     if (isOn || running === undefined) continue;
     for (const vmid of VMIDS) if (running[vmid] !== undefined) return node;
@@ -142,7 +142,7 @@ export function createInvariantChecker(
   const views = nodes.map(
     (node): NodeView => ({ node, isOn: false, running: undefined, crm: undefined, lrm: undefined }),
   );
-  const lookUp = ({ hardware, guests, ha }: ShellWorld) => {
+  const refreshViews = ({ hardware, guests, ha }: ShellWorld) => {
     for (const view of views) {
       const daemons = ha.hosts[view.node];
       view.isOn = hardware.hosts[view.node]?.power === 'on';
@@ -151,22 +151,22 @@ export function createInvariantChecker(
       view.lrm = daemons?.lrm;
     }
   };
-  const addDead = (found: Breach[], atMs: number) => {
-    const node = deadWithGuest(views);
+  const addGuestWithoutPower = (breaches: Breach[], atMs: number) => {
+    const node = poweredOffNodeWithGuest(views);
     const { dead } = state;
     if (node === undefined) delete state.dead;
     else if (dead?.node !== node) state.dead = { node, atMs };
-    else if (atMs > dead.atMs) found.push({ law: 'power', what: `a guest runs on ${node}, which is off` });
+    else if (atMs > dead.atMs) breaches.push({ law: 'power', what: `a guest runs on ${node}, which is off` });
   };
-  const found: Breach[] = [];
+  const breaches: Breach[] = [];
   return (world, event) => {
-    found.length = 0;
-    lookUp(world);
-    addActionsWithoutQuorum(found, world, event);
-    addDead(found, event.atMs);
-    addGuestsRunningTwice(found, views);
-    addMasters(found, views);
-    addSharedLocks(found, views, event.atMs);
-    return found;
+    breaches.length = 0;
+    refreshViews(world);
+    addActionsWithoutQuorum(breaches, world, event);
+    addGuestWithoutPower(breaches, event.atMs);
+    addGuestsRunningTwice(breaches, views);
+    addDuplicateMasters(breaches, views);
+    addSharedLocks(breaches, views, event.atMs);
+    return breaches;
   };
 }

@@ -5,7 +5,7 @@
 import type { ShellWorld } from '../../src/shell/types.ts';
 import type { SimEvent, Subsystem } from '../../src/simulator/kernel/types.ts';
 import { LOCK_LIFETIME_MS } from '../../src/simulator/pmxcfs/locks.ts';
-import { cephWatcher } from './ceph-writes.ts';
+import { createCephWriteChecker } from './ceph-writes.ts';
 import { type Excuse, type Override, staleFilesExcuse } from './excuses.ts';
 import { type Breach, createInvariantChecker, isEvent } from './invariants.ts';
 import { createLostWriteChecker } from './lost-writes.ts';
@@ -28,7 +28,7 @@ export class Judge {
   readonly #nodes: readonly string[];
   readonly #inspect: ReturnType<typeof createInvariantChecker>;
   readonly #checkCopies = createLostWriteChecker({ sent: new Map(), copies: new Map() });
-  readonly #checkCeph = cephWatcher();
+  readonly #checkCeph = createCephWriteChecker();
   readonly #watchdogs = new WatchdogObserver();
   readonly #excuses = new Map<string, { readonly excuse: Excuse; endsAtMs?: number }>();
   /** The overrides (commands that may remove a safeguard) that are still running, keyed by node. */
@@ -71,8 +71,8 @@ export class Judge {
   sample(): void {
     const world = this.#world;
     const { nowMs } = world.kernel;
-    for (const [node, effect] of this.#pending) {
-      this.#grant(effect());
+    for (const [node, pollExcuse] of this.#pending) {
+      this.#grant(pollExcuse());
       if (world.shell.sessions[node]?.mode !== 'busy') this.#pending.delete(node);
     }
     for (const [key, granted] of this.#excuses) {
@@ -98,7 +98,7 @@ export class Judge {
     const { atMs, type, host = '' } = event;
     if (atMs < this.#latestMs) this.report({ law: 'time', what: `time ran back from ${this.#latestMs} ms` });
     this.#latestMs = atMs;
-    for (const effect of this.#pending.values()) this.#grant(effect());
+    for (const pollExcuse of this.#pending.values()) this.#grant(pollExcuse());
     if (type === 'pmxcfs.changed') this.#grant(staleFilesExcuse(this.#world, host));
     if (type === 'shell.program-failed') this.report({ law: 'progress', what: `internal error on ${host}` });
     this.#watchdogs.observe(event);

@@ -37,11 +37,11 @@ export function createLostWriteChecker({
   /** The time up to which the disk on a node should contain all writes, whether made there or replicated. */
   const completeUntil = ({ guests }: ShellWorld, vmid: string, node: string, nowMs: number): number => {
     const { arrivedMs = NEVER, keptMs = NEVER } = copies.get(`${vmid} ${node}`) ?? {};
-    const own = guests.answering[vmid]?.findLast(
+    const lastLocalRun = guests.answering[vmid]?.findLast(
       ({ host, sinceMs, untilAtMs = nowMs }) =>
         host === node && untilAtMs > arrivedMs && untilAtMs - sinceMs > HEARTBEAT_TOLERANCE_MS,
     );
-    return own === undefined ? keptMs : (own.untilAtMs ?? nowMs);
+    return lastLocalRun === undefined ? keptMs : (lastLocalRun.untilAtMs ?? nowMs);
   };
   /** Records that a replication target rolls back to the latest common snapshot before it receives data. */
   const rollBackTarget = (

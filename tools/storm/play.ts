@@ -24,7 +24,7 @@ export async function playStorms(
   const started = process.hrtime.bigint();
   // Some clusters take longer than others, so workers take their next seed from a shared counter.
   const next = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)).fill(from);
-  const share = { until: from + count, next };
-  await Promise.all(Array.from({ length: workers }, () => runWorker(share, onReport)));
+  const seedQueue = { until: from + count, next };
+  await Promise.all(Array.from({ length: workers }, () => runWorker(seedQueue, onReport)));
   return Number(process.hrtime.bigint() - started) / 1e9;
 }

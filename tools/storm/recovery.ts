@@ -18,7 +18,7 @@ import { UNITS, WITNESS } from './faults.ts';
 /** The node on which cluster-wide commands are run. */
 const ADMIN_NODE = 'PMX1';
 
-function startUnits(world: ShellWorld, host: string, units: readonly string[]): string[] {
+function unitStartCommands(world: ShellWorld, host: string, units: readonly string[]): string[] {
   return units
     .filter((unit) => !isUnitActive(world, host, unit))
     .map((unit) => `systemctl reset-failed ${unit}; systemctl start ${unit}`);
@@ -37,14 +37,14 @@ function nodeRepairs(world: ShellWorld, { nodes, hasCeph, hasDevice }: StormClus
     ...(hasDevice ? ['corosync-qdevice'] : []),
     ...(hasCeph ? [`ceph-osd@${nodes.indexOf(node)}`] : []),
   ];
-  return [...startUnits(world, node, units), ...(hasCeph ? [] : poolRepairs(world, node))];
+  return [...unitStartCommands(world, node, units), ...(hasCeph ? [] : poolRepairs(world, node))];
 }
 
 /**
  * Returns the command that moves a guest's configuration to a node with its disk, if HA recovered it to a node
  * without a replica.
  */
-function moveToDisk(world: ShellWorld, nodes: readonly string[], vmid: string): string[] {
+function moveConfigCommands(world: ShellWorld, nodes: readonly string[], vmid: string): string[] {
   const holders = nodes.filter(
     (node) => poolByName(world, node, 'tank')?.content.datasets[`tank/vm-${vmid}-disk-0`],
   );
@@ -63,7 +63,7 @@ function haRepairs(world: ShellWorld, nodes: readonly string[]): string[] {
     if (service_status[sid]?.state === 'error') return [`ha-manager set ${sid} --state disabled`];
     return state === 'started'
       ? []
-      : [...moveToDisk(world, nodes, sid.slice(3)), `ha-manager set ${sid} --state started`];
+      : [...moveConfigCommands(world, nodes, sid.slice(3)), `ha-manager set ${sid} --state started`];
   });
   return [...maintenance, ...services];
 }
@@ -73,7 +73,7 @@ function haRepairs(world: ShellWorld, nodes: readonly string[]): string[] {
  * stuck daemon.
  */
 export function repairCommands(world: ShellWorld, cluster: StormCluster, host: string): readonly string[] {
-  if (host === WITNESS) return startUnits(world, host, ['corosync-qnetd']);
+  if (host === WITNESS) return unitStartCommands(world, host, ['corosync-qnetd']);
   return [
     ...nodeRepairs(world, cluster, host),
     ...(host === ADMIN_NODE ? haRepairs(world, cluster.nodes) : []),
@@ -81,7 +81,7 @@ export function repairCommands(world: ShellWorld, cluster: StormCluster, host: s
 }
 
 /** Returns the quorate nodes that still run a guest whose configuration is no longer on that node. */
-export function nodesWithStrays(world: ShellWorld): readonly string[] {
+export function nodesWithOrphanedGuests(world: ShellWorld): readonly string[] {
   const nodes = GUESTS.flatMap((sid) => strayNodes(world, sid.slice(3)));
   return [...new Set(nodes)].filter((node) => isWritable(world, node));
 }
@@ -98,10 +98,11 @@ function guestProblems(world: ShellWorld, nodes: readonly string[], sid: string)
 
 /** Lists the remaining problems; empty once the cluster has recovered. */
 export function remainingProblems(world: ShellWorld, { nodes }: StormCluster): readonly string[] {
-  const apart = nodes.filter(
+  const disconnectedNodes = nodes.filter(
     (node) => !isWritable(world, node) || processGroupOf(world, node).length < nodes.length,
   );
-  if (apart.length > 0) return [`membership or quorum is incomplete on ${apart.join(', ')}`];
+  if (disconnectedNodes.length > 0)
+    return [`membership or quorum is incomplete on ${disconnectedNodes.join(', ')}`];
   const masters = nodes.filter((node) => world.ha.hosts[node]?.crm?.state.status === 'master');
   return [
     ...(masters.length === 1 ? [] : [`${masters.length} masters`]),

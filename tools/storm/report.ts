@@ -18,13 +18,13 @@ export function reportStorm(seed: number): StormReport {
   const { kinds, excuses, violation } = playStorm(storm);
   const { hasCeph } = clusterOf(seed);
   if (violation === undefined) return { kinds, excuses, hasCeph };
-  const short = playStorm(minimizeStorm(storm));
-  const { what, atMs } = short.violation ?? violation;
+  const minimizedOutcome = playStorm(minimizeStorm(storm));
+  const { what, atMs } = minimizedOutcome.violation ?? violation;
   const title = `seed ${seed}, ${clusterOf(seed).name}: ${what} at ${atMs / 1000} s`;
   return {
     kinds,
     excuses,
     hasCeph,
-    violation: [title, ...short.executedSteps.map((step) => `  ${stepText(step)}`)].join('\n'),
+    violation: [title, ...minimizedOutcome.executedSteps.map((step) => `  ${stepText(step)}`)].join('\n'),
   };
 }

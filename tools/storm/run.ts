@@ -26,7 +26,7 @@ function count(counts: Record<string, number>, name: string, by = 1): void {
   counts[name] = (counts[name] ?? 0) + by;
 }
 
-function add(totals: Totals, { kinds, excuses, hasCeph, violation }: StormReport): void {
+function addReport(totals: Totals, { kinds, excuses, hasCeph, violation }: StormReport): void {
   let faults = 0;
   for (const [kind, times] of Object.entries(kinds)) {
     count(totals.kinds, kind, times);
@@ -74,7 +74,7 @@ async function main(): Promise<number> {
     withCeph: 0,
     fewest: Number.POSITIVE_INFINITY,
   };
-  const seconds = await playStorms({ from, count: seeds, workers }, (report) => add(totals, report));
+  const seconds = await playStorms({ from, count: seeds, workers }, (report) => addReport(totals, report));
   console.log(histogram(totals.kinds));
   console.log(
     `${seeds} independent histories (${totals.withCeph} with Ceph) of one hour plus repairs, ` +

@@ -2,23 +2,23 @@
 import type { Fault } from '../../src/simulator/hardware/types.ts';
 import { clusterOf, type DrawInt, type StormCluster, seededDraw } from './cluster.ts';
 import { type Command, drawCommand, drawOverride, fillPool, stopOsd } from './commands.ts';
-import { drawBreakage, drawReadErrors } from './faults.ts';
+import { drawFaultWithRepair, drawReadErrors } from './faults.ts';
 
 export const HOUR_MS = 3_600_000;
 /** The period in which steps are scheduled. The last ten minutes have none, so that the cluster can settle. */
-const BUSY_MS = HOUR_MS - 600_000;
+const SCHEDULE_SPAN_MS = HOUR_MS - 600_000;
 
 /** The number of faults and of commands per storm, not counting repairs. */
 const FAULTS = 12;
 const COMMANDS = 6;
 /** The maximum number of simultaneous faults. At this limit, a repair comes next. */
-const BROKEN_MAX = 4;
+const MAX_ACTIVE_FAULTS = 4;
 /** One in this many faults is a full pool. */
-const FULL_POOL_SHARE = 12;
+const FULL_POOL_ONE_IN = 12;
 /** With Ceph, one in this many faults is a stopped OSD instead. */
-const STOPPED_OSD_SHARE = 3;
+const STOPPED_OSD_ONE_IN = 3;
 /** One in this many storms has a command that bypasses a safeguard, such as `pvecm expected 1`. */
-const OVERRIDE_SHARE = 4;
+const OVERRIDE_ONE_IN = 4;
 
 export type StormAction =
   | { readonly kind: 'fault'; readonly fault: Fault; readonly repair?: Fault; readonly isRepair?: true }
@@ -33,20 +33,20 @@ export interface StormStep {
 }
 
 /** A fault and its repair. */
-interface Trouble {
+interface FaultActions {
   readonly action: StormAction;
   readonly repair?: StormAction;
 }
 
-function drawTrouble(draw: DrawInt, cluster: StormCluster): Trouble {
-  if (draw(1, cluster.hasCeph ? STOPPED_OSD_SHARE : FULL_POOL_SHARE) === 1) {
+function drawFaultActions(draw: DrawInt, cluster: StormCluster): FaultActions {
+  if (draw(1, cluster.hasCeph ? STOPPED_OSD_ONE_IN : FULL_POOL_ONE_IN) === 1) {
     const { command, repair } = (cluster.hasCeph ? stopOsd : fillPool)(draw, cluster);
     return {
       action: { kind: 'command', ...command },
       repair: { kind: 'command', isRepair: true, ...repair },
     };
   }
-  const { fault, repair } = drawBreakage(draw, cluster);
+  const { fault, repair } = drawFaultWithRepair(draw, cluster);
   return {
     action: { kind: 'fault', fault, ...(repair && { repair }) },
     ...(repair && { repair: { kind: 'fault', isRepair: true, fault: repair } }),
@@ -59,9 +59,12 @@ function hostOf(action: StormAction): string | undefined {
 }
 
 /** Whether the fault would have no effect, because it is already active or its host has no power. */
-function isPointless({ action }: Trouble, broken: readonly Pick<Trouble, 'action'>[]): boolean {
+function hasNoEffect(
+  { action }: FaultActions,
+  activeFaults: readonly Pick<FaultActions, 'action'>[],
+): boolean {
   const same = JSON.stringify(action);
-  return broken.some(({ action: other }) => {
+  return activeFaults.some(({ action: other }) => {
     const isOff = other.kind === 'fault' && other.fault.kind === 'power-off';
     return JSON.stringify(other) === same || (isOff && other.fault.host === hostOf(action));
   });
@@ -69,26 +72,26 @@ function isPointless({ action }: Trouble, broken: readonly Pick<Trouble, 'action
 
 /** Picks `FAULTS` random faults, interleaved with repairs of some of them. */
 function drawFaults(draw: DrawInt, cluster: StormCluster): StormAction[] {
-  const broken: Required<Trouble>[] = [];
+  const activeFaults: Required<FaultActions>[] = [];
   const actions: StormAction[] = [];
   for (let faults = 0; faults < FAULTS; ) {
-    const isRepair = broken.length > 0 && draw(1, BROKEN_MAX) <= broken.length;
-    const [repaired] = isRepair ? broken.splice(draw(0, broken.length - 1), 1) : [];
+    const isRepair = activeFaults.length > 0 && draw(1, MAX_ACTIVE_FAULTS) <= activeFaults.length;
+    const [repaired] = isRepair ? activeFaults.splice(draw(0, activeFaults.length - 1), 1) : [];
     if (repaired !== undefined) {
       actions.push(repaired.repair);
       continue;
     }
-    const { action, repair } = drawTrouble(draw, cluster);
-    if (isPointless({ action }, broken)) continue;
-    if (repair !== undefined) broken.push({ action, repair });
+    const { action, repair } = drawFaultActions(draw, cluster);
+    if (hasNoEffect({ action }, activeFaults)) continue;
+    if (repair !== undefined) activeFaults.push({ action, repair });
     actions.push(action);
     faults += 1;
   }
   return actions;
 }
 
-function spread(draw: DrawInt, cluster: StormCluster, actions: readonly StormAction[]): StormStep[] {
-  const apartMs = Math.floor(BUSY_MS / actions.length);
+function scheduleActions(draw: DrawInt, cluster: StormCluster, actions: readonly StormAction[]): StormStep[] {
+  const apartMs = Math.floor(SCHEDULE_SPAN_MS / actions.length);
   return actions.map((action, at) => ({
     atMs: at * apartMs + draw(0, apartMs - 1),
     action,
@@ -105,9 +108,12 @@ export function drawSteps(seed: number): readonly StormStep[] {
     { length: COMMANDS },
     (): StormAction => ({ kind: 'command', ...drawCommand(draw, cluster) }),
   );
-  const steps = [...spread(draw, cluster, faults), ...spread(draw, cluster, commands)];
-  if (draw(1, OVERRIDE_SHARE) === 1)
-    steps.push({ atMs: draw(0, BUSY_MS), action: { kind: 'command', ...drawOverride(draw, cluster) } });
+  const steps = [...scheduleActions(draw, cluster, faults), ...scheduleActions(draw, cluster, commands)];
+  if (draw(1, OVERRIDE_ONE_IN) === 1)
+    steps.push({
+      atMs: draw(0, SCHEDULE_SPAN_MS),
+      action: { kind: 'command', ...drawOverride(draw, cluster) },
+    });
   return steps.sort((a, b) => a.atMs - b.atMs);
 }
 

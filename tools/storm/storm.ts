@@ -9,7 +9,7 @@ import type { Fault } from '../../src/simulator/hardware/types.ts';
 import { createEngine, type Engine } from '../../src/simulator/kernel/engine.ts';
 import { clusterOf, type StormCluster, startWorld } from './cluster.ts';
 import { Judge, type StormVerdict } from './judge.ts';
-import { nodesWithStrays, remainingProblems, repairCommands } from './recovery.ts';
+import { nodesWithOrphanedGuests, remainingProblems, repairCommands } from './recovery.ts';
 import { drawSteps, HOUR_MS, type StormAction, type StormStep } from './steps.ts';
 import { hasPrompt, typeLine } from './typing.ts';
 
@@ -50,9 +50,9 @@ function applyFault(engine: Engine<ShellWorld>, fault: Fault): boolean {
 /** Executes an action. Returns false if it caused no event, or if its host has no prompt. */
 function executeAction(engine: Engine<ShellWorld>, action: StormAction): boolean {
   const { nextEventSeq } = engine.world.kernel;
-  const isDone =
+  const wasAccepted =
     action.kind === 'fault' ? applyFault(engine, action.fault) : typeLine(engine, action.host, action.line);
-  return isDone && engine.world.kernel.nextEventSeq > nextEventSeq;
+  return wasAccepted && engine.world.kernel.nextEventSeq > nextEventSeq;
 }
 
 /** The state of a running storm. */
@@ -69,11 +69,13 @@ function executeStep(
 ): void {
   if (action.kind === 'command' && action.override && hasPrompt(engine, action.host))
     judge.expectOverride(action.host, action.override);
-  const done = executeAction(engine, action) ? action : instead && executeAction(engine, instead) && instead;
-  if (!done) return;
-  executedSteps.push({ atMs, action: done });
-  const kind = done.kind === 'fault' ? done.fault.kind : done.name;
-  if (!done.isRepair) kinds[kind] = (kinds[kind] ?? 0) + 1;
+  const executedAction = executeAction(engine, action)
+    ? action
+    : instead && executeAction(engine, instead) && instead;
+  if (!executedAction) return;
+  executedSteps.push({ atMs, action: executedAction });
+  const kind = executedAction.kind === 'fault' ? executedAction.fault.kind : executedAction.name;
+  if (!executedAction.isRepair) kinds[kind] = (kinds[kind] ?? 0) + 1;
 }
 
 /** Advances simulated time. Stops and returns false at the first violation. */
@@ -86,12 +88,12 @@ function runUntil({ engine, judge }: StormRun, untilMs: number): boolean {
   return judge.verdict.violation === undefined;
 }
 
-function administer({ engine, judge, kinds }: StormRun, cluster: StormCluster): void {
+function runRepairCommands({ engine, judge, kinds }: StormRun, cluster: StormCluster): void {
   const { world } = engine;
   // Reset nodes that still run a guest whose configuration has moved away. That is only legitimate after a tolerated
   // violation (an "excuse") or a manual move of the configuration.
   if (judge.verdict.excuses.length > 0 || kinds['move config'] !== undefined) {
-    for (const host of nodesWithStrays(world)) applyFault(engine, { kind: 'reset', host });
+    for (const host of nodesWithOrphanedGuests(world)) applyFault(engine, { kind: 'reset', host });
   }
   for (const host of Object.keys(world.os)) {
     const commands = repairCommands(world, cluster, host);
@@ -108,7 +110,7 @@ function recover(run: StormRun, cluster: StormCluster): void {
     if (action.kind === 'fault' && action.repair) applyFault(engine, action.repair);
   let wasHealthy = false;
   for (let round = 0; round < REPAIR_ROUNDS; round++) {
-    administer(run, cluster);
+    runRepairCommands(run, cluster);
     if (!runUntil(run, engine.world.kernel.nowMs + REPAIR_ROUND_MS)) return;
     const isHealthy = remainingProblems(engine.world, cluster).length === 0;
     if (isHealthy && wasHealthy) return;

@@ -24,7 +24,7 @@ function playwright(name: string, options: string): Step {
 
 const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
 const UNIT_TESTS = vitest('unit tests', 'main');
-const SWEEPS = vitest('sweeps and fuzzing', 'slow');
+const SLOW_UNIT_TESTS = vitest('sweeps and fuzzing', 'slow');
 /**
  * The site build. It mostly uses one core, so it runs in parallel with tests, but not with the checks, which also
  * write `.astro/`.
@@ -35,10 +35,10 @@ const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stag
   main: () => [[CHECKS], [UNIT_TESTS, BUILD], [playwright('main journeys', '--grep @main')]],
   quick: () => [[CHECKS], [UNIT_TESTS]],
   slow: (args) => [
-    args.includes('--no-build') ? [SWEEPS] : [SWEEPS, BUILD],
+    args.includes('--no-build') ? [SLOW_UNIT_TESTS] : [SLOW_UNIT_TESTS, BUILD],
     [playwright('other browser tests', '--grep-invert @main')],
   ],
-  unit: () => [[CHECKS], [UNIT_TESTS], [SWEEPS]],
+  unit: () => [[CHECKS], [UNIT_TESTS], [SLOW_UNIT_TESTS]],
   browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
   release() {
     findNginx();

@@ -26,11 +26,11 @@ const NO_SETTINGS = { BASE: '', SITE: '', LEGAL_NOTICE_URL: '', PRIVACY_URL: '' 
 
 const heading = (name: string) => `\n── ${name} ──`;
 
-async function runStep({ name, command, env }: Step, isLive: boolean): Promise<StepResult> {
-  if (isLive) console.log(heading(name));
+async function runStep({ name, command, env }: Step, streamsOutput: boolean): Promise<StepResult> {
+  if (streamsOutput) console.log(heading(name));
   const started = performance.now();
   const child = spawn(command, {
-    stdio: isLive ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+    stdio: streamsOutput ? 'inherit' : ['ignore', 'pipe', 'pipe'],
     shell: true,
     env: { ...process.env, ...NO_SETTINGS, TIMES_REPORT: reportPath(name), ...env },
   });

@@ -7,7 +7,7 @@ import { dirname } from 'node:path';
 
 export type Timing = readonly [name: string, ms: number];
 
-const PRINTED = 10;
+const PRINTED_ROWS = 10;
 
 export const reportPath = (name: string) => `build/test-times/${name.replace(/\W+/g, '-')}.tsv`;
 
@@ -23,5 +23,7 @@ export function reportTimes(
     .map(([name, ms]) => `${(ms / 1000).toFixed(1)}\t${name}\n`);
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, lines.join(''));
-  console.log(`\nSlowest, in seconds (all ${lines.length} in ${path}):\n${lines.slice(0, PRINTED).join('')}`);
+  console.log(
+    `\nSlowest, in seconds (all ${lines.length} in ${path}):\n${lines.slice(0, PRINTED_ROWS).join('')}`,
+  );
 }

@@ -37,8 +37,8 @@ export function ActionsMenu(props: Props) {
   const { lang, scene, terminals, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } =
     props;
   const text = workbenchTexts(lang);
-  const [isAsking, setAsking] = useState(false);
-  const Confirm = useModule(() => import('../ui/controls/Confirm.tsx'), isAsking)?.Confirm;
+  const [isConfirming, setConfirming] = useState(false);
+  const Confirm = useModule(() => import('../ui/controls/Confirm.tsx'), isConfirming)?.Confirm;
   const reset = () => {
     if (onReset) onReset();
     else void scene.reset();
@@ -46,13 +46,13 @@ export function ActionsMenu(props: Props) {
     resetTabs(scene);
   };
   const chooseReset = (close: () => void): void => {
-    if (confirmReset && scene.canUndo.peek()) setAsking(true);
+    if (confirmReset && scene.canUndo.peek()) setConfirming(true);
     else reset();
     close();
   };
-  const onAnswer = (isSure: boolean): void => {
-    setAsking(false);
-    if (isSure) reset();
+  const onAnswer = (isConfirmed: boolean): void => {
+    setConfirming(false);
+    if (isConfirmed) reset();
   };
   return (
     <>
@@ -74,7 +74,7 @@ export function ActionsMenu(props: Props) {
           </>
         )}
       </Menu>
-      {Confirm && confirmReset && isAsking ? (
+      {Confirm && confirmReset && isConfirming ? (
         <Confirm {...confirmReset} text={(key) => text(`confirm.${key}`)} onAnswer={onAnswer} />
       ) : null}
     </>

@@ -12,10 +12,10 @@ import { PICTURES, type PictureView, type WorkbenchProps } from './props.ts';
 import { Switcher } from './Switcher.tsx';
 import { workbenchTexts } from './texts.ts';
 
-type Shared = 'lang' | 'scene' | 'conceal' | 'canFault';
+type RequiredPropName = 'lang' | 'scene' | 'conceal' | 'canFault';
 
 interface Props
-  extends Required<Pick<WorkbenchProps, Shared>>,
+  extends Required<Pick<WorkbenchProps, RequiredPropName>>,
     Pick<WorkbenchProps, 'picture' | 'firstPicture' | 'adaptPicture'> {
   /** The host whose terminal tab is active. */
   readonly host: string;
@@ -37,7 +37,7 @@ export function ClusterPane(props: Props) {
   const text = workbenchTexts(lang);
   const [isCollapsed, setCollapsed] = useState(false);
   useEffect(() => void (props.revealKey !== undefined && setCollapsed(false)), [props.revealKey]);
-  const [isDescribed, setDescribed] = useState(false);
+  const [showsDescription, setShowsDescription] = useState(false);
   // The prerendered picture is inert until its first update, because the run being opened may be a saved one in a
   // different state.
   const [isPreview, setPreview] = useState(props.firstPicture !== undefined && scene.runs.peek() === 0);
@@ -48,13 +48,13 @@ export function ClusterPane(props: Props) {
     return () => clearTimeout(timer);
   }, [hasRun]);
   const canDescribe = view === 'cluster' && !picture && !conceal;
-  const Description = useModule(() => import('./picture/Description.tsx'), isDescribed)?.Description;
+  const Description = useModule(() => import('./picture/Description.tsx'), showsDescription)?.Description;
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
   // Memoized, so that a change in the guide does not render the view again.
   const content = useMemo(() => {
     const shared = { lang, scene, conceal, canFault };
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;
-    const description = isDescribed && Description && <Description lang={lang} scene={scene} />;
+    const description = showsDescription && Description && <Description lang={lang} scene={scene} />;
     return (
       <ClusterPicture {...shared} initial={firstPicture} adapt={adaptPicture} description={description} />
     );
@@ -66,7 +66,7 @@ export function ClusterPane(props: Props) {
     conceal,
     canFault,
     adaptPicture,
-    isDescribed && Description,
+    showsDescription && Description,
     Pool,
   ]);
   return (
@@ -84,7 +84,11 @@ export function ClusterPane(props: Props) {
       >
         {canDescribe ? (
           <label class="wb-describe">
-            <input type="checkbox" checked={isDescribed} onChange={() => setDescribed(!isDescribed)} />
+            <input
+              type="checkbox"
+              checked={showsDescription}
+              onChange={() => setShowsDescription(!showsDescription)}
+            />
             {text('description')}
           </label>
         ) : null}

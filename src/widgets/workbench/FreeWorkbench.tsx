@@ -34,23 +34,26 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
   const { lang, hosts, canBeOlder } = shared;
   const scene = openScene(name, { scenario, lang, pace, programs: 'on-demand' });
   const { link } = useExercise({ scene, name, session: hosts[0] ?? '', isFree, store: 'page' });
-  const [requests, setRequests] = useState(0);
+  const [runRequestCount, setRunRequestCount] = useState(0);
   const isDocked = docked.value === name;
   // A run opened from a ZFS widget's link has custom disks and a pool, so it starts in the pool view.
-  const hasOwnDisks = scene.runs.value > 0 && scene.start.showSetup;
+  const hasCustomDisks = scene.runs.value > 0 && scene.start.showSetup;
   const cluster = scene.runs.value > 0 && !isSameStart(scene.start, scene.pageStart) ? 'other' : 'page';
 
   useEffect(() => {
-    const isFresh = canBeOlder && initialPart(name).kind === 'absent';
-    const ready = scene.wake().then(() => (isFresh ? applyChosenRelease(scene) : undefined));
+    const usesChosenRelease = canBeOlder && initialPart(name).kind === 'absent';
+    const ready = scene.wake().then(() => (usesChosenRelease ? applyChosenRelease(scene) : undefined));
     return subscribeToRunRequests(name, async ({ host, line, source, takesFocus }: RunRequest) => {
       if (layout === 'embedded') openDock(name, source);
       showTab(scene, undefined);
-      setRequests((count) => count + 1);
+      setRunRequestCount((count) => count + 1);
       await ready;
       // A cluster that the reader configured or opened from a link may lack the host that the lesson names.
-      const present = Object.keys(scene.world?.hardware.hosts ?? {});
-      terminalControllerOf(scene, hosts).run(present.includes(host) ? host : (present[0] ?? host), line);
+      const existingHosts = Object.keys(scene.world?.hardware.hosts ?? {});
+      terminalControllerOf(scene, hosts).run(
+        existingHosts.includes(host) ? host : (existingHosts[0] ?? host),
+        line,
+      );
       if (takesFocus) focusTerminal(name);
     });
   }, [scene]);
@@ -66,9 +69,9 @@ function FreeWorkbench({ scene: name, scenario, layout, isFree, pace, children, 
             {children}
           </div>
         }
-        view={hasOwnDisks ? 'pool' : view}
-        pane={isFree && requests === 0 ? 'cluster' : 'terminal'}
-        paneKey={requests}
+        view={hasCustomDisks ? 'pool' : view}
+        pane={isFree && runRequestCount === 0 ? 'cluster' : 'terminal'}
+        paneKey={runRequestCount}
         offersInputMode={isFree}
         menu={isFree ? <ReuseRunButtons lang={lang} scene={scene} /> : undefined}
         onClose={isDocked ? () => closeDock() : undefined}

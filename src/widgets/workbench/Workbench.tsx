@@ -32,7 +32,7 @@ import { useNodes } from './web-interface/useNodes.ts';
 import './workbench.css';
 
 /** Matches the storage keys of saved work that the grader replays. */
-const GRADED_WORK = /^(assignment|exercise):/;
+const GRADED_WORK_KEY = /^(assignment|exercise):/;
 
 function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
   const text = workbenchTexts(lang);
@@ -57,7 +57,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const nodes = useNodes(scene, props.hosts);
   const front = useFrontTab(props, nodes);
   const node = front ?? (nodes.includes(host) ? host : nodes[0]);
-  const browser = useModule(() => import('./browser-view/index.ts'), front !== undefined);
+  const browserView = useModule(() => import('./browser-view/index.ts'), front !== undefined);
   const [isFullSize = props.isFullSize ?? false, setFullSize] = useFullSize(name);
   const [view, setView] = useChoice<PictureView>(props.view === 'pool' ? 'pool' : 'cluster');
   const [pane, setPane] = useChoice(props.pane ?? 'terminal', props.paneKey);
@@ -66,7 +66,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const ownsClock = props.ownsClock ?? props.isScripted;
   // A layout effect, so that its cleanup runs before a script that takes over the clock enters its first command.
   useLayoutEffect(() => (ownsClock ? undefined : runClockForCommands(scene)), [scene, ownsClock]);
-  const isGraded = GRADED_WORK.test(ownerships.get(scene)?.work.key ?? '');
+  const isGraded = GRADED_WORK_KEY.test(ownerships.get(scene)?.work.key ?? '');
   // Slides never pause when idle, because a speaker may talk at length beside a running cluster.
   const isSlide = layout === 'slide';
   useEffect(() => (isSlide ? undefined : pauseWhenIdle(scene, isGraded)), [scene, isSlide, isGraded]);
@@ -75,17 +75,17 @@ function ActiveWorkbench(props: WorkbenchProps) {
     const element = root.current;
     if (!element || layout !== 'embedded') return undefined;
     // Clicking in this workbench closes any other one that is docked.
-    const takeOver = () => closeDock(element);
-    element.addEventListener('click', takeOver);
-    return () => element.removeEventListener('click', takeOver);
+    const closeDockedWorkbench = () => closeDock(element);
+    element.addEventListener('click', closeDockedWorkbench);
+    return () => element.removeEventListener('click', closeDockedWorkbench);
   }, [layout]);
 
-  const terminal = (tabs: readonly string[], shown: string) => (
+  const terminal = (tabs: readonly string[], activeHost: string) => (
     <div class="term" data-pane="terminal">
       <SessionWindow
         {...{ lang, scene, terminals, screen }}
         hosts={tabs}
-        host={shown}
+        host={activeHost}
         panelId={`${name}-panel`}
         highlight={props.highlight}
         marksHighlight={props.marksHighlight}
@@ -165,14 +165,14 @@ function ActiveWorkbench(props: WorkbenchProps) {
         {guide ? <GuidePane lang={lang} guide={guide} /> : null}
         <div class="wb-panes" data-front={pane} data-details={hasDetails}>
           <BrowserTabs {...{ lang, scene, nodes, front }} hasTerminal hideStates={Boolean(conceal)}>
-            {browser && !props.player && (front !== undefined || isFullSize) ? (
-              <browser.SizeButtons {...{ lang, layout, root, isFullSize }} onFullSize={setFullSize} />
+            {browserView && !props.player && (front !== undefined || isFullSize) ? (
+              <browserView.SizeButtons {...{ lang, layout, root, isFullSize }} onFullSize={setFullSize} />
             ) : null}
           </BrowserTabs>
           {front === undefined ? (
             panes
-          ) : browser ? (
-            <browser.BrowserPane
+          ) : browserView ? (
+            <browserView.BrowserPane
               {...{ lang, scene, front, terminals, terminal }}
               highlight={props.webHighlight}
               outputFrom={props.outputFrom}
@@ -183,8 +183,8 @@ function ActiveWorkbench(props: WorkbenchProps) {
             </p>
           )}
         </div>
-        {browser && front !== undefined && !props.picture ? (
-          <browser.SmallPicture {...{ lang, scene, conceal, canFault }} adapt={props.adaptPicture} />
+        {browserView && front !== undefined && !props.picture ? (
+          <browserView.SmallPicture {...{ lang, scene, conceal, canFault }} adapt={props.adaptPicture} />
         ) : null}
       </div>
     </section>

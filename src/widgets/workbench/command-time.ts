@@ -21,7 +21,7 @@ const REQUEST_MS_MAX = 3_600_000;
  * Commands that run until they are interrupted. The clock is not started for them, because it would never pause
  * again.
  */
-const ENDLESS = [
+const ENDLESS_COMMANDS = [
   /(^|[;&|]\s*)(watch|top|while)(\s|$)/,
   /\b(journalctl|tail|zpool events)\b[^;|]*\s(-[a-zA-Z]*[fF]|--follow)/,
   /\b(ceph|dmesg)\s+-w\b/,
@@ -30,7 +30,7 @@ const ENDLESS = [
 ];
 
 export function isEndlessCommand(line: string): boolean {
-  return ENDLESS.some((pattern) => pattern.test(line));
+  return ENDLESS_COMMANDS.some((pattern) => pattern.test(line));
 }
 
 /**
@@ -40,11 +40,12 @@ export function isEndlessCommand(line: string): boolean {
 export function watchRequest(scene: ClusterScene): () => boolean {
   const tasks = () =>
     Object.values(scene.world?.tasks ?? {}).flatMap((workers) => workers.map(({ upid }) => upid));
-  const own = scene.world?.shell.requests?.at(-1)?.upid;
-  const earlier = tasks().filter((upid) => upid !== own);
+  const requestUpid = scene.world?.shell.requests?.at(-1)?.upid;
+  const earlierUpids = tasks().filter((upid) => upid !== requestUpid);
   const endMs = scene.nowMs.peek() + REQUEST_MS_MAX;
   const isWaiting = () => scene.world?.shell.requests?.some(({ exitCode }) => exitCode === undefined);
-  return () => scene.nowMs.peek() < endMs && (isWaiting() || tasks().some((upid) => !earlier.includes(upid)));
+  return () =>
+    scene.nowMs.peek() < endMs && (isWaiting() || tasks().some((upid) => !earlierUpids.includes(upid)));
 }
 
 /**
@@ -52,12 +53,12 @@ export function watchRequest(scene: ClusterScene): () => boolean {
  * terminal, the web interface has no prompt that signals the end.
  */
 function untilSettled(scene: ClusterScene, { line }: Request): () => boolean {
-  const isAtWork = watchRequest(scene);
+  const isRequestRunning = watchRequest(scene);
   const settleMs = line.startsWith('pvesr schedule-now') ? SCHEDULER_MS : SETTLE_MS;
   let endMs = scene.nowMs.peek() + settleMs;
   return () => {
     const nowMs = scene.nowMs.peek();
-    if (isAtWork()) endMs = Math.max(endMs, nowMs + SETTLE_MS);
+    if (isRequestRunning()) endMs = Math.max(endMs, nowMs + SETTLE_MS);
     return nowMs < endMs;
   };
 }

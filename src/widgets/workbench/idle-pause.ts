@@ -12,35 +12,35 @@ export const IDLE_MS = 30 * 60_000;
  * The simulated time budgeted for a graded run. The grader can replay about 45 hours of an idle cluster with HA; the
  * difference is headroom for busier clusters.
  */
-const GRADED_MS = 20 * 3_600_000;
+const GRADED_RUN_MS_MAX = 20 * 3_600_000;
 /**
  * The fraction of a grading limit's remainder that one idle period may use, so that repeated breaks do not exhaust
  * the limit.
  */
-const BREAK_SHARE = 1 / 20;
+const IDLE_FRACTION = 1 / 20;
 /**
  * The fraction of the whole grading limit that an idle period may always use, so that a command still has time to
  * take effect close to the limit.
  */
-const BREAK_SHARE_MIN = 1 / 1000;
+const IDLE_FRACTION_MIN = 1 / 1000;
 
-const awaited = new WeakMap<ClusterScene, { readonly generation: number; readonly untilMs: number }>();
+const expectedWaits = new WeakMap<ClusterScene, { readonly generation: number; readonly untilMs: number }>();
 
 /**
  * Declares that an exercise step needs the clock to run until `untilMs`, so that this wait does not count as idle
  * time.
  */
 export function expectWait(scene: ClusterScene, untilMs: number): void {
-  awaited.set(scene, { generation: scene.generation.peek(), untilMs });
+  expectedWaits.set(scene, { generation: scene.generation.peek(), untilMs });
 }
 
-function isAwaited(scene: ClusterScene): boolean {
-  const wait = awaited.get(scene);
+function isInExpectedWait(scene: ClusterScene): boolean {
+  const wait = expectedWaits.get(scene);
   return wait?.generation === scene.generation.peek() && scene.nowMs.peek() <= wait.untilMs;
 }
 
-const isOverShare = (before: number, now: number, limit: number) =>
-  now - before >= Math.max((limit - before) * BREAK_SHARE, limit * BREAK_SHARE_MIN);
+const exceedsIdleBudget = (before: number, now: number, limit: number) =>
+  now - before >= Math.max((limit - before) * IDLE_FRACTION, limit * IDLE_FRACTION_MIN);
 
 /**
  * Pauses the scene's clock whenever the learner has been idle for too long. Set `isGraded` if the run must also stay
@@ -52,16 +52,18 @@ export function pauseWhenIdle(scene: ClusterScene, isGraded = false): () => void
     ...scene.shellWork,
     generation: scene.generation.peek(),
   });
-  let since = usage();
+  let usageAtIdleStart = usage();
   const restart = () => {
-    since = usage();
+    usageAtIdleStart = usage();
   };
-  const isIdle = (now: typeof since) => {
-    const isLong = now.ms - since.ms >= IDLE_MS || (isGraded && isOverShare(since.ms, now.ms, GRADED_MS));
-    const isBusy =
-      isOverShare(since.steps, now.steps, SHELL_STEPS_MAX) ||
-      isOverShare(since.units, now.units, SHELL_UNITS_MAX);
-    return (isLong && !isAwaited(scene)) || (isGraded && isBusy);
+  const shouldPause = (now: typeof usageAtIdleStart) => {
+    const isIdleTooLong =
+      now.ms - usageAtIdleStart.ms >= IDLE_MS ||
+      (isGraded && exceedsIdleBudget(usageAtIdleStart.ms, now.ms, GRADED_RUN_MS_MAX));
+    const exceedsShellBudget =
+      exceedsIdleBudget(usageAtIdleStart.steps, now.steps, SHELL_STEPS_MAX) ||
+      exceedsIdleBudget(usageAtIdleStart.units, now.units, SHELL_UNITS_MAX);
+    return (isIdleTooLong && !isInExpectedWait(scene)) || (isGraded && exceedsShellBudget);
   };
   const stops = [
     onLearnerInput(scene, restart),
@@ -71,8 +73,8 @@ export function pauseWhenIdle(scene: ClusterScene, isGraded = false): () => void
       const pace = scene.pace.peek();
       const isRunning =
         pace !== 'paused' && pace !== 'event' && !scene.isInPast.peek() && !scene.isLed.peek();
-      if (!isRunning || now.generation !== since.generation) restart();
-      else if (isIdle(now)) scene.pauseUntilInput();
+      if (!isRunning || now.generation !== usageAtIdleStart.generation) restart();
+      else if (shouldPause(now)) scene.pauseUntilInput();
     }),
   ];
   return () => {

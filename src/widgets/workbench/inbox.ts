@@ -13,7 +13,7 @@ type Receiver = (request: RunRequest) => void;
 const waiting: RunRequest[] = [];
 const receivers = new Map<string, Receiver>();
 
-function firstTerminal(): string | undefined {
+function firstTerminalName(): string | undefined {
   return document.querySelector<HTMLElement>('[data-terminal]')?.dataset.terminal;
 }
 
@@ -22,7 +22,7 @@ function firstTerminal(): string | undefined {
  * terminal.
  */
 export function sendToTerminal(request: RunRequest): boolean {
-  const name = firstTerminal();
+  const name = firstTerminalName();
   if (name === undefined) return false;
   // A terminal in a closed "In depth" section can neither load nor dock.
   document.querySelector('[data-terminal]')?.closest('details')?.setAttribute('open', '');
@@ -37,13 +37,13 @@ export function sendToTerminal(request: RunRequest): boolean {
 }
 
 /** Delivers this terminal's requests, queued ones first. Returns a function that stops the delivery. */
-export function subscribeToRunRequests(name: string, take: Receiver): () => void {
-  receivers.set(name, take);
-  if (firstTerminal() === name) {
-    for (const request of waiting.splice(0)) take(request);
+export function subscribeToRunRequests(name: string, receive: Receiver): () => void {
+  receivers.set(name, receive);
+  if (firstTerminalName() === name) {
+    for (const request of waiting.splice(0)) receive(request);
     document.querySelector('[data-terminal]')?.removeAttribute('data-requested');
   }
   return () => {
-    if (receivers.get(name) === take) receivers.delete(name);
+    if (receivers.get(name) === receive) receivers.delete(name);
   };
 }

@@ -12,18 +12,18 @@ import { FULL_TERMINAL_MEDIA } from './terminal/useScreenChoice.ts';
 const PAUSE_MS = 500;
 
 /** Resolves after a pause during which no input was entered and none was waiting for a download. */
-async function idle(scene: ClusterScene): Promise<void> {
+async function waitUntilIdle(scene: ClusterScene): Promise<void> {
   const { position } = scene.mark();
   await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   if ('requestIdleCallback' in window) await new Promise((resolve) => requestIdleCallback(resolve));
-  if (scene.pending.peek() || scene.mark().position !== position) await idle(scene);
+  if (scene.pending.peek() || scene.mark().position !== position) await waitUntilIdle(scene);
 }
 
-function firstInput(scene: ClusterScene): Promise<void> {
+function waitForFirstInput(scene: ClusterScene): Promise<void> {
   return new Promise((resolve) => scene.canUndo.subscribe((hasInput) => hasInput && resolve()));
 }
 
-const wordsOf = (steps: readonly Step[]): readonly string[] =>
+const solutionWordsOf = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap(({ solution }) => commandsOf(solution)).flatMap(({ text }) => wordsIn(text));
 
 /**
@@ -32,19 +32,21 @@ const wordsOf = (steps: readonly Step[]): readonly string[] =>
  */
 export async function loadWhenIdle(steps: readonly Step[], scene: ClusterScene): Promise<void> {
   if (isDataSaverOn()) return;
-  const families = Object.values(catalog).map(({ names }) => wordsIn(names));
-  const familiesOfLab = wordsOf(steps).flatMap((word) => families.filter((names) => names.includes(word)));
-  const parts = [
-    () => registry.load(wordsOf(steps.slice(0, 1))),
-    () => firstInput(scene),
-    ...[...new Set([...familiesOfLab, ...families])].map((names) => () => registry.load(names)),
+  const programGroups = Object.values(catalog).map(({ names }) => wordsIn(names));
+  const labProgramGroups = solutionWordsOf(steps).flatMap((word) =>
+    programGroups.filter((names) => names.includes(word)),
+  );
+  const loadSteps = [
+    () => registry.load(solutionWordsOf(steps.slice(0, 1))),
+    () => waitForFirstInput(scene),
+    ...[...new Set([...labProgramGroups, ...programGroups])].map((names) => () => registry.load(names)),
     () => matchMedia(FULL_TERMINAL_MEDIA).matches && import('./terminal/xterm-screen.ts'),
     () => import('./terminal/PlainEditor.tsx'),
     () => import('./browser-view/index.ts'),
   ];
   try {
-    for (const load of parts) {
-      await idle(scene);
+    for (const load of loadSteps) {
+      await waitUntilIdle(scene);
       await load();
     }
   } catch {

@@ -64,26 +64,26 @@ function open({ store, ...link }: ExerciseOptions): Promise<void> {
   return link.scene.wake(run === undefined ? undefined : () => link.scene.open(run, link.isFree));
 }
 
-function write(
+function saveRun(
   { scene, name, store, fields = () => ({}) }: ExerciseOptions,
   reason: SaveReason,
-  initial: string,
+  initialFieldsJson: string,
 ): void {
-  const more = fields();
-  if (!more || !store) return;
-  const isTouched =
+  const extraFields = fields();
+  if (!extraFields || !store) return;
+  const hasChanges =
     scene.canUndo.peek() ||
     scene.source !== undefined ||
     !isSameStart(scene.start, scene.pageStart) ||
-    JSON.stringify(more) !== initial;
+    JSON.stringify(extraFields) !== initialFieldsJson;
   if (typeof store === 'object') {
-    const run = isTouched || reason === 'action' ? quickSave(scene, reason === 'leaving') : undefined;
-    if (run !== undefined) store.write({ [RUN_FIELD]: run, ...more });
+    const run = hasChanges || reason === 'action' ? quickSave(scene, reason === 'leaving') : undefined;
+    if (run !== undefined) store.write({ [RUN_FIELD]: run, ...extraFields });
     return;
   }
   // Use the slower, compressed format only when the learner leaves the page.
-  const run = isTouched ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
-  const saved = run === undefined ? undefined : { [RUN_FIELD]: run, ...more };
+  const run = hasChanges ? (reason === 'leaving' ? scene.save() : quickSave(scene)) : undefined;
+  const saved = run === undefined ? undefined : { [RUN_FIELD]: run, ...extraFields };
   const isAction = reason === 'action';
   // If work opened from a link does not fit in the tab's storage, save it in the learner record instead, which
   // reports storage failures and can be exported.
@@ -113,19 +113,19 @@ export function useExercise(options: ExerciseOptions): ExerciseSession {
   const latest = useRef(options);
   latest.current = options;
   useOwnership(options);
-  const initial = useRef('');
+  const initialFieldsJson = useRef('');
   const autosave = useMemo(
-    () => new Autosave(scene, (reason) => write(latest.current, reason, initial.current)),
+    () => new Autosave(scene, (reason) => saveRun(latest.current, reason, initialFieldsJson.current)),
     [scene, name],
   );
   useEffect(() => {
-    initial.current = JSON.stringify(latest.current.fields?.() ?? {});
-    const take = whenPartChanges(partInAddress(name), (part) => openLinkedRun(latest.current, part));
+    initialFieldsJson.current = JSON.stringify(latest.current.fields?.() ?? {});
+    const onLinkChange = whenPartChanges(partInAddress(name), (part) => openLinkedRun(latest.current, part));
     void open(latest.current);
     const stops = [
       scene.onTakeBack((kind) => latest.current.onHelp?.(kind)),
       store && autosave.watch(),
-      typeof store === 'object' ? undefined : onAddressChange(() => take(partInAddress(name))),
+      typeof store === 'object' ? undefined : onAddressChange(() => onLinkChange(partInAddress(name))),
     ];
     return () => {
       for (const stop of stops) stop?.();
@@ -136,11 +136,13 @@ export function useExercise(options: ExerciseOptions): ExerciseSession {
     save: () => autosave.soon(0),
     link() {
       const run = scene.save();
-      const own = latest.current.fields?.();
+      const currentFields = latest.current.fields?.();
       // These fields include the run as it was when opened, which is overridden below.
-      const linked = own ? undefined : linkedFields(latest.current);
+      const linked = currentFields ? undefined : linkedFields(latest.current);
       // Until the cluster has loaded, the current URL already describes the run.
-      return run === undefined ? location.href : linkWith(name, { ...linked, [RUN_FIELD]: run, ...own });
+      return run === undefined
+        ? location.href
+        : linkWith(name, { ...linked, [RUN_FIELD]: run, ...currentFields });
     },
   };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parsePage, readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
 import { hardCodedNumbers, suspiciousNumbers } from '../../../tools/content/typed-numbers.ts';
-import { typedNumbersAllowed } from '../../../tools/content/typed-numbers-table.ts';
+import { allowedHardCodedNumbers } from '../../../tools/content/typed-numbers-table.ts';
 
 const found = (source: string) => suspiciousNumbers(parsePage('de', 'probe/probe', source));
 
@@ -11,7 +11,7 @@ describe('results of formulas are computed, not hard-coded', () => {
       it(`${lang} ${slug}`, () => expect(hardCodedNumbers(readPage(lang, slug))).toEqual([]));
 
   it('the allow list has no stale entries', () => {
-    const stale = typedNumbersAllowed.filter(
+    const stale = allowedHardCodedNumbers.filter(
       ({ slug, number }) =>
         !(['de', 'en'] as const).some(
           (lang) => slugsOf(lang).includes(slug) && suspiciousNumbers(readPage(lang, slug)).includes(number),

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { dataTexts, stringsOfLanguage } from '../../../tools/content/data-texts.ts';
-import { readPage, slugsOf, wordsOnPage } from '../../../tools/content/lesson-page.ts';
+import { allTextOnPage, readPage, slugsOf } from '../../../tools/content/lesson-page.ts';
 import { fillerIn, typographyErrors } from '../../../tools/content/typography.ts';
 
 describe('typography of the lessons', () => {
   for (const lang of ['de', 'en'] as const)
     for (const slug of slugsOf(lang))
       it(`${lang} ${slug}`, () => {
-        const words = wordsOnPage(readPage(lang, slug));
+        const words = allTextOnPage(readPage(lang, slug));
         expect(typographyErrors(lang, words)).toEqual([]);
         expect(fillerIn(words)).toEqual([]);
       });

@@ -6,12 +6,12 @@ import { validateExercise } from '../../../src/course/exercise/validate.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { readReleased, revisionOf } from '../../../src/site/exercises/revisions.ts';
 import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
-import { revisionProblem, writtenSources } from '../../../tools/exercise/release.ts';
+import { gradedExerciseSources, revisionProblem } from '../../../tools/exercise/release.ts';
 import { grade, labTask, recorder } from '../course/assignment/grading.ts';
 import { openLab } from '../labs/learner.ts';
 
 const released = readReleased();
-const sources = writtenSources();
+const sources = gradedExerciseSources();
 const sourceOf = (id) => sources.find(({ file }) => file.id === id);
 
 it.each([...new Set(released.map(({ file }) => file.id))])(

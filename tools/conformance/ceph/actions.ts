@@ -6,7 +6,7 @@ import { recoveringOsds } from '../../../src/simulator/ceph/recovery.ts';
 import type { CephLab } from './lab.ts';
 
 /** The pause in `stop osd.1, then osd.2`, where the recording script waited for the first daemon to exit. */
-const THEN_MS = 8000;
+const PAUSE_BETWEEN_DAEMONS_MS = 8000;
 const RECOVERY_LIMIT_MS = 3_600_000;
 /** Action lines that only introduce the commands after them. */
 const HEADINGS = /^(?:start$|size \d|min_size \d|noout|unset|out by hand|grace is kept)/;
@@ -37,7 +37,7 @@ export function executeCephAction(lab: CephLab, frozen: Set<string>, text: strin
     }
   } else if (verb === 'start' || verb === 'stop') {
     for (const word of words) {
-      if (word === 'then') lab.wait(THEN_MS);
+      if (word === 'then') lab.wait(PAUSE_BETWEEN_DAEMONS_MS);
       else setService(lab, verb, word);
     }
   } else if (verb === 'destroy')

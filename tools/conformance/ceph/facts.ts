@@ -18,7 +18,7 @@ export interface Fact {
   readonly tolerance?: number;
 }
 
-const plain = (text: string): Fact => ({ text });
+const textFact = (text: string): Fact => ({ text });
 
 /** Strips `wait` and `laggy` from a PG state, because they concern read leases and last only seconds. */
 const stateOf = (state: string) => state.replace(/\+(?:wait|laggy)\b/g, '');
@@ -32,7 +32,7 @@ function withoutAmounts(line: string): string {
     .trim();
 }
 
-function groupFacts(lines: readonly string[]): Fact[] {
+function placementGroupFacts(lines: readonly string[]): Fact[] {
   const counts = new Map<string, number>();
   for (const line of lines) {
     const [, count, state] = /^(\d+) +(\S+)$/.exec(line) ?? [];
@@ -51,7 +51,7 @@ function groupFacts(lines: readonly string[]): Fact[] {
     ];
   });
   // Do not compare shares during a recovery, because they depend on its speed.
-  if (waiting) return [...objects, plain(`most waiting pgs: ${waiting[0]}`)];
+  if (waiting) return [...objects, textFact(`most waiting pgs: ${waiting[0]}`)];
   // One recorded PG has no objects, and so is never degraded.
   const states = byCount.filter(
     ([state, count]) => count > 1 || !counts.has(state.replace('undersized', 'undersized+degraded')),
@@ -71,7 +71,10 @@ function statusFacts(output: string): Fact[] {
     ...part(/(mon: .*)/),
     ...part(/(osd: .*(?:\n +flags .*)?)/),
   ];
-  return [...lines.map(withoutAmounts).map(plain), ...groupFacts(part(/ pgs: +(.*?)(?:\n ?\n|$)/s))];
+  return [
+    ...lines.map(withoutAmounts).map(textFact),
+    ...placementGroupFacts(part(/ pgs: +(.*?)(?:\n ?\n|$)/s)),
+  ];
 }
 
 /** Extracts the facts from `ceph health`. For lines about single PGs, only the wording is compared. */
@@ -79,17 +82,19 @@ function healthFacts(output: string): Fact[] {
   const wording = (line: string) =>
     /^ +pg /.test(line) ? `pg ${/is stuck \w+/.exec(line)?.[0] ?? 'is in a state'}` : line;
   const lines = output.split(/\n|; /).map(wording).map(withoutAmounts);
-  return lines.filter((line, at) => line !== lines[at - 1]).map(plain);
+  return lines.filter((line, at) => line !== lines[at - 1]).map(textFact);
 }
 
 function treeFacts(output: string): Fact[] {
-  return [...output.matchAll(/host \w+|osd\.\d+ +\w+ +\S+/g)].map(([row]) => plain(row.replace(/ +/g, ' ')));
+  return [...output.matchAll(/host \w+|osd\.\d+ +\w+ +\S+/g)].map(([row]) =>
+    textFact(row.replace(/ +/g, ' ')),
+  );
 }
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
 /** Extracts each OSD's data and PG count from `ceph osd df`, as percentages of the fullest OSD. */
-function fillFacts(output: string): Fact[] {
+function osdUsageFacts(output: string): Fact[] {
   const rows = output.split('\n').filter((line) => /(?:up|down)$/.test(line));
   const osds = rows.map((row) => {
     const cells = row.trim().split(/ {2,}/);
@@ -112,14 +117,14 @@ function fillFacts(output: string): Fact[] {
  */
 function safetyFacts(output: string): Fact[] {
   const text = output.replace(/\["[^\]]*\]/g, '[…]').replace(/(?<=_pgs":)[1-9]\d*/g, 'some');
-  return text.split('\n').map(withoutAmounts).map(plain);
+  return text.split('\n').map(withoutAmounts).map(textFact);
 }
 
-const READERS: readonly (readonly [RegExp, (output: string) => Fact[]])[] = [
+const PARSERS: readonly (readonly [RegExp, (output: string) => Fact[]])[] = [
   [/^ceph -s$/, statusFacts],
   [/^ceph health/, healthFacts],
   [/^ceph osd tree$/, treeFacts],
-  [/^ceph osd df$/, fillFacts],
+  [/^ceph osd df$/, osdUsageFacts],
   [/^ceph osd (?:ok-to-stop|safe-to-destroy|stat)\b/, safetyFacts],
 ];
 
@@ -128,7 +133,7 @@ const READERS: readonly (readonly [RegExp, (output: string) => Fact[]])[] = [
  * verbatim.
  */
 export function factsOf(command: string, output: string): readonly Fact[] {
-  const read = READERS.find(([pattern]) => pattern.test(command))?.[1];
+  const read = PARSERS.find(([pattern]) => pattern.test(command))?.[1];
   const text = output.trimEnd();
-  return read && !text.startsWith('(no answer') ? read(text) : text.split('\n').map(plain);
+  return read && !text.startsWith('(no answer') ? read(text) : text.split('\n').map(textFact);
 }

@@ -13,12 +13,12 @@ import { type ClusterSpec, createWorld } from '../../../src/simulator/scenario.t
 import { cephPackages, labCeph } from '../../../src/simulator/scenarios/lab-ceph.ts';
 import { LAB, labCluster, labNode } from '../../../src/simulator/scenarios/lab-world.ts';
 
-export const CLIENT = 'PMX1';
+export const CLIENT_HOST = 'PMX1';
 const POOL = 'vm_nvme';
 const MONITOR_PREFIX = 'mon-';
 /** The network interface on Ceph's network. */
 const NIC = 'eno3';
-const NUMBERS = [1, 2, 3];
+const NODE_NUMBERS = [1, 2, 3];
 
 export interface CephLayout {
   readonly osdsPerHost: number;
@@ -27,10 +27,14 @@ export interface CephLayout {
 }
 
 function specOf({ osdsPerHost, ...contents }: CephLayout): ClusterSpec {
-  const nodes = NUMBERS.map((n) => labNode(n, { packages: cephPackages('7.3') }));
-  const monitors = NUMBERS.map((n) => labNode(n + NUMBERS.length, { name: `${MONITOR_PREFIX}PMX${n}` }));
+  const nodes = NODE_NUMBERS.map((n) => labNode(n, { packages: cephPackages('7.3') }));
+  const monitors = NODE_NUMBERS.map((n) =>
+    labNode(n + NODE_NUMBERS.length, { name: `${MONITOR_PREFIX}PMX${n}` }),
+  );
   const disks = Array.from({ length: osdsPerHost }, (_, at) =>
-    nodes.flatMap(({ name, disks: own = [] }) => (own[at] ? { ...own[at], host: name } : [])),
+    nodes.flatMap(({ name, disks: nodeDisks = [] }) =>
+      nodeDisks[at] ? { ...nodeDisks[at], host: name } : [],
+    ),
   ).flat();
   const rule = { size: 3, minSize: 2, pgCount: 32, application: 'rbd', autoscale: 'off' } as const;
   return {
@@ -48,9 +52,9 @@ function specOf({ osdsPerHost, ...contents }: CephLayout): ClusterSpec {
   };
 }
 
-export type CephLab = ReturnType<typeof cephLab>;
+export type CephLab = ReturnType<typeof createCephLab>;
 
-export function cephLab(layout: CephLayout) {
+export function createCephLab(layout: CephLayout) {
   const spec = specOf(layout);
   const world: ShellWorld = Object.assign(createWorld(spec, 1), emptyShellState());
   const engine = createEngine<ShellWorld>(world, [
@@ -59,7 +63,7 @@ export function cephLab(layout: CephLayout) {
   ]);
   const [cluster] = Object.values(world.ceph);
   if (cluster === undefined) throw new Error('The lab has no Ceph cluster.');
-  cluster.managers = [CLIENT];
+  cluster.managers = [CLIENT_HOST];
   const wait = (ms: number) => engine.runUntil(world.kernel.nowMs + ms);
 
   /** Runs a command on a host. Returns its output, or undefined if it timed out and was interrupted. */
@@ -107,7 +111,7 @@ export function cephLab(layout: CephLayout) {
     servesNewClient(timeoutMs: number): boolean {
       const endMs = world.kernel.nowMs + timeoutMs;
       const isServed = () =>
-        monitorsAnswer(world, cluster, CLIENT) && !isStalled(world, cluster, CLIENT, POOL);
+        monitorsAnswer(world, cluster, CLIENT_HOST) && !isStalled(world, cluster, CLIENT_HOST, POOL);
       while (!isServed() && engine.step(endMs));
       return isServed();
     },

@@ -3,7 +3,7 @@
  * decisions.
  */
 import { CEPH_TOLERANCES, type Fact } from './facts.ts';
-import { type CephLab, CLIENT } from './lab.ts';
+import { type CephLab, CLIENT_HOST } from './lab.ts';
 import { type CephEntry, secondsOf } from './recording.ts';
 
 export interface FactsToCompare {
@@ -11,13 +11,17 @@ export interface FactsToCompare {
   readonly simulated: readonly Fact[];
 }
 
-const timed = (text: string, value: number): Fact => ({ text, value, tolerance: CEPH_TOLERANCES.seconds });
+const timingFact = (text: string, value: number): Fact => ({
+  text,
+  value,
+  tolerance: CEPH_TOLERANCES.seconds,
+});
 
 function clientFacts(isWaiting: boolean, stalls: readonly number[]): readonly Fact[] {
   const long = stalls.filter((seconds) => seconds > CEPH_TOLERANCES.seconds);
   return [
     { text: isWaiting ? 'the client waits' : 'the client writes' },
-    ...long.map((s) => timed('a write waited, s', s)),
+    ...long.map((s) => timingFact('a write waited, s', s)),
   ];
 }
 
@@ -25,7 +29,7 @@ function clientFacts(isWaiting: boolean, stalls: readonly number[]): readonly Fa
  * Returns the recorded and simulated client state: whether it is writing, and the duration of each write stall that
  * has ended since the simulator event numbered `seenSeq`.
  */
-export function compareClient(
+export function extractClientFacts(
   { world }: CephLab,
   entry: CephEntry & { kind: 'client' },
   seenSeq: number,
@@ -33,7 +37,7 @@ export function compareClient(
   const stalls: number[] = [];
   let stalledAtMs: number | undefined;
   for (const event of world.events) {
-    if (event.type !== 'ceph.io' || event.host !== CLIENT) continue;
+    if (event.type !== 'ceph.io' || event.host !== CLIENT_HOST) continue;
     if (stalledAtMs !== undefined && event.seq > seenSeq) stalls.push((event.atMs - stalledAtMs) / 1000);
     stalledAtMs = 'stalled' in event.data && event.data.stalled.length > 0 ? event.atMs : undefined;
   }
@@ -54,7 +58,7 @@ const DECISIONS = [
  * Returns the monitors' decisions (new quorum, OSD down, OSD out) in a cluster log excerpt and in the simulation,
  * timed in seconds after the action at `actionMs`.
  */
-export function compareLog(
+export function extractLogFacts(
   { world }: CephLab,
   entry: CephEntry & { kind: 'log' },
   actionMs: number,
@@ -63,14 +67,16 @@ export function compareLog(
     .split('\n')
     .map((line) => ({ line, afterS: secondsOf(line.slice(0, 8)) - entry.actionS }));
   const recorded = lines.flatMap(({ line, afterS }) =>
-    DECISIONS.filter(([pattern]) => pattern.test(line)).map(([, name]) => timed(`${name} after s`, afterS)),
+    DECISIONS.filter(([pattern]) => pattern.test(line)).map(([, name]) =>
+      timingFact(`${name} after s`, afterS),
+    ),
   );
   const endMs = actionMs + 1000 * (Math.max(...lines.map(({ afterS }) => afterS)) + CEPH_TOLERANCES.seconds);
   const simulated = world.events.flatMap(({ type, atMs, data }) => {
     const name =
       type === 'ceph.quorum' ? 'new quorum' : type === 'ceph.osd' && 'state' in data && `OSD ${data.state}`;
     const isDecision = atMs >= actionMs && atMs <= endMs && DECISIONS.some(([, other]) => other === name);
-    return isDecision ? timed(`${name} after s`, (atMs - actionMs) / 1000) : [];
+    return isDecision ? timingFact(`${name} after s`, (atMs - actionMs) / 1000) : [];
   });
   return { recorded, simulated };
 }

@@ -60,17 +60,17 @@ export interface TesterCluster {
   skippedRounds: { crm: number; lrm: number };
 }
 
-function createNode(name: string, given: CaseFiles['hardware_status'][string]): TesterNode {
+function createNode(name: string, hardware: CaseFiles['hardware_status'][string]): TesterNode {
   return {
     name,
-    hasPower: given.power === 'on',
-    hasNetwork: given.network === 'on',
+    hasPower: hardware.power === 'on',
+    hasNetwork: hardware.network === 'on',
     clocksS: { crm: 0, lrm: 0 },
     isLrmRestarting: false,
     canAccessFiles: true,
     canUpdateView: true,
-    version: given['pve-manager-version'] ?? DEFAULT_VERSION,
-    max: { cpu: given.maxcpu ?? DEFAULT_NODE.cpu, memBytes: given.maxmem ?? DEFAULT_NODE.memBytes },
+    version: hardware['pve-manager-version'] ?? DEFAULT_VERSION,
+    max: { cpu: hardware.maxcpu ?? DEFAULT_NODE.cpu, memBytes: hardware.maxmem ?? DEFAULT_NODE.memBytes },
     running: new Set(),
     watchdogs: new Map(),
   };
@@ -83,8 +83,8 @@ export function createCluster(files: CaseFiles): TesterCluster {
     log: createLog(),
     nowS: 0,
     nodes: names.flatMap((name) => {
-      const given = files.hardware_status[name];
-      return given === undefined ? [] : [createNode(name, given)];
+      const hardware = files.hardware_status[name];
+      return hardware === undefined ? [] : [createNode(name, hardware)];
     }),
     files,
     managerStatus: managerStatusOf(files),

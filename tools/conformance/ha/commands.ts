@@ -6,7 +6,12 @@ import { requestCrmShutdown, startCrm } from '../../../src/simulator/ha/crm.ts';
 import { startLrm } from '../../../src/simulator/ha/lrm/lrm.ts';
 import { requestLrmShutdown } from '../../../src/simulator/ha/lrm/shutdown.ts';
 import { nodeNamed, type TesterCluster, type TesterNode } from './cluster.ts';
-import { crmEnvironment, DEFAULT_DYNAMIC, DEFAULT_STATIC, lrmEnvironment } from './environments.ts';
+import {
+  crmEnvironment,
+  DEFAULT_DYNAMIC_USAGE,
+  DEFAULT_STATIC_USAGE,
+  lrmEnvironment,
+} from './environments.ts';
 import { requestedState } from './inputs.ts';
 import { changeNode } from './services.ts';
 
@@ -82,12 +87,12 @@ function crmCommand(
 }
 
 function parseUsage(args: readonly string[]): Record<string, number> {
-  const given: Record<string, number> = {};
+  const parsed: Record<string, number> = {};
   for (let at = 0; at + 1 < args.length; at += 2) {
     const key = args[at] ?? '';
-    given[key] = Number(args[at + 1]) * (key.endsWith('mem') ? MIB : 1);
+    parsed[key] = Number(args[at + 1]) * (key.endsWith('mem') ? MIB : 1);
   }
-  return given;
+  return parsed;
 }
 
 function setUsage<T>(usage: Map<string, T>, sid: string, fallback: T, args: readonly string[]): void {
@@ -106,7 +111,7 @@ function addService(cluster: TesterCluster, sid: string, args: readonly string[]
   if (running === '1') nodeNamed(cluster, name).running.add(sid);
 }
 
-function changeRequest(cluster: TesterCluster, sid: string, word: string): void {
+function setRequestedState(cluster: TesterCluster, sid: string, word: string): void {
   const config = cluster.services[sid];
   if (config !== undefined) cluster.services[sid] = { ...config, state: requestedState(word) };
 }
@@ -140,13 +145,13 @@ function serviceCommand(cluster: TesterCluster, [sid = '', verb = '', ...args]: 
       cluster.guestLocks.delete(sid);
       return;
     case 'set-static-stats':
-      setUsage(cluster.staticUsage, sid, DEFAULT_STATIC, args);
+      setUsage(cluster.staticUsage, sid, DEFAULT_STATIC_USAGE, args);
       return;
     case 'set-dynamic-stats':
-      setUsage(cluster.dynamicUsage, sid, DEFAULT_DYNAMIC, args);
+      setUsage(cluster.dynamicUsage, sid, DEFAULT_DYNAMIC_USAGE, args);
       return;
     default:
-      changeRequest(cluster, sid, verb);
+      setRequestedState(cluster, sid, verb);
   }
 }
 

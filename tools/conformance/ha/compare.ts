@@ -13,13 +13,13 @@ function firstDifference(expected: readonly string[], actual: readonly string[])
 }
 
 function excerpt(expected: readonly string[], actual: readonly string[], at: number): string {
-  const shown = (lines: readonly string[], mark: string) =>
+  const markLines = (lines: readonly string[], mark: string) =>
     lines.slice(at, at + CONTEXT).map((line) => `${mark}${line}`);
   const before = expected.slice(Math.max(0, at - CONTEXT), at).map((line) => ` ${line}`);
-  return [...before, ...shown(expected, '-'), ...shown(actual, '+')].join('\n');
+  return [...before, ...markLines(expected, '-'), ...markLines(actual, '+')].join('\n');
 }
 
-function play(recording: HaRecording): readonly string[] {
+function tryRunCase(recording: HaRecording): readonly string[] {
   try {
     return runCase(recording.files);
   } catch (error) {
@@ -29,7 +29,7 @@ function play(recording: HaRecording): readonly string[] {
 
 /** Runs a case and compares its log line by line. It passes only if the logs are identical. */
 export function compareHa(recording: HaRecording): ScenarioResult {
-  const actual = play(recording);
+  const actual = tryRunCase(recording);
   const at = firstDifference(recording.log, actual);
   const isEqual = at === Math.max(recording.log.length, actual.length);
   return {

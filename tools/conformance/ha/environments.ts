@@ -21,8 +21,8 @@ import { optionsOf } from './inputs.ts';
 import { changeNode, moveService, startService, stopService } from './services.ts';
 
 /** Default resource usage of a service for which the case has no statistics. */
-export const DEFAULT_STATIC = { maxcpu: 4, maxmem: 4096 * 2 ** 20 };
-export const DEFAULT_DYNAMIC = { cpu: 2, mem: 2048 * 2 ** 20 };
+export const DEFAULT_STATIC_USAGE = { maxcpu: 4, maxmem: 4096 * 2 ** 20 };
+export const DEFAULT_DYNAMIC_USAGE = { cpu: 2, mem: 2048 * 2 ** 20 };
 
 type Kind = 'crm' | 'lrm';
 
@@ -57,10 +57,10 @@ function daemonEnvironment(cluster: TesterCluster, node: TesterNode, kind: Kind)
 
 function serviceUsage(cluster: TesterCluster, sid: Sid, mode: 'static' | 'dynamic'): Usage {
   if (mode === 'static') {
-    const { maxcpu, maxmem } = cluster.staticUsage.get(sid) ?? DEFAULT_STATIC;
+    const { maxcpu, maxmem } = cluster.staticUsage.get(sid) ?? DEFAULT_STATIC_USAGE;
     return { cpu: maxcpu, memBytes: maxmem };
   }
-  const { cpu, mem } = cluster.dynamicUsage.get(sid) ?? DEFAULT_DYNAMIC;
+  const { cpu, mem } = cluster.dynamicUsage.get(sid) ?? DEFAULT_DYNAMIC_USAGE;
   return { cpu, memBytes: mem };
 }
 
@@ -116,8 +116,8 @@ export function crmEnvironment(cluster: TesterCluster, node: TesterNode): CrmEnv
       cluster.groups = [];
     },
     nodeUsage(name) {
-      const own = cluster.nodes.find((one) => one.name === name);
-      return own && { max: own.max, used: measuredUsage(cluster, own) };
+      const namedNode = cluster.nodes.find((one) => one.name === name);
+      return namedNode && { max: namedNode.max, used: measuredUsage(cluster, namedNode) };
     },
     serviceUsage: (sid, mode) => serviceUsage(cluster, sid, mode),
   };

@@ -9,15 +9,15 @@ import type { ManagerStatus, ServiceConfig } from '../../../src/simulator/ha/typ
 import type { HaRecording } from '../recording.ts';
 
 const flag = z.union([z.literal(0), z.literal(1), z.literal('0'), z.literal('1')]);
-const figure = z.union([z.number(), z.pipe(z.string(), z.transform(Number))]);
+const numeric = z.union([z.number(), z.pipe(z.string(), z.transform(Number))]);
 
 const hardware = z.record(
   z.string(),
   z.strictObject({
     power: z.enum(['on', 'off']),
     network: z.enum(['on', 'off']),
-    maxcpu: z.optional(figure),
-    maxmem: z.optional(figure),
+    maxcpu: z.optional(numeric),
+    maxmem: z.optional(numeric),
     'pve-manager-version': z.optional(z.string()),
   }),
 );
@@ -29,13 +29,13 @@ const services = z.record(
     state: z.optional(z.string()),
     group: z.optional(z.string()),
     failback: z.optional(flag),
-    max_restart: z.optional(figure),
-    max_relocate: z.optional(figure),
+    max_restart: z.optional(numeric),
+    max_relocate: z.optional(numeric),
   }),
 );
 
-const staticStats = z.record(z.string(), z.object({ maxcpu: figure, maxmem: figure }));
-const dynamicStats = z.record(z.string(), z.object({ cpu: figure, mem: figure }));
+const staticStats = z.record(z.string(), z.object({ maxcpu: numeric, maxmem: numeric }));
+const dynamicStats = z.record(z.string(), z.object({ cpu: numeric, mem: numeric }));
 
 const datacenter = z.strictObject({
   ha: z.optional(z.strictObject({ shutdown_policy: z.optional(z.string()) })),
@@ -44,9 +44,9 @@ const datacenter = z.strictObject({
       ha: z.optional(z.string()),
       'ha-rebalance-on-start': z.optional(flag),
       'ha-auto-rebalance': z.optional(flag),
-      'ha-auto-rebalance-threshold': z.optional(figure),
-      'ha-auto-rebalance-hold-duration': z.optional(figure),
-      'ha-auto-rebalance-margin': z.optional(figure),
+      'ha-auto-rebalance-threshold': z.optional(numeric),
+      'ha-auto-rebalance-hold-duration': z.optional(numeric),
+      'ha-auto-rebalance-margin': z.optional(numeric),
       'ha-auto-rebalance-method': z.optional(z.string()),
     }),
   ),
@@ -78,8 +78,8 @@ const files = z.strictObject({
 export type CaseFiles = z.infer<typeof files>;
 
 /** Reads the inputs of a case. @throws when they are not of the known shape */
-export function readCase(given: HaRecording['files']): CaseFiles {
-  return z.parse(files, given);
+export function readCase(input: HaRecording['files']): CaseFiles {
+  return z.parse(files, input);
 }
 
 const STATES = {
@@ -104,14 +104,14 @@ export function requestedState(word: string): ServiceConfig['state'] {
 /** Returns the case's HA services, with the tester's defaults for omitted settings. */
 export function servicesOf({ service_config }: CaseFiles): Record<string, ServiceConfig> {
   return Object.fromEntries(
-    Object.entries(service_config).map(([sid, given]) => {
+    Object.entries(service_config).map(([sid, input]) => {
       const config: ServiceConfig = {
-        node: given.node,
-        state: requestedState(given.state ?? 'disabled'),
-        failback: Number(given.failback ?? 1) === 1,
-        max_restart: given.max_restart ?? 1,
-        max_relocate: given.max_relocate ?? 1,
-        ...(given.group === undefined ? {} : { group: given.group }),
+        node: input.node,
+        state: requestedState(input.state ?? 'disabled'),
+        failback: Number(input.failback ?? 1) === 1,
+        max_restart: input.max_restart ?? 1,
+        max_relocate: input.max_relocate ?? 1,
+        ...(input.group === undefined ? {} : { group: input.group }),
       };
       return [sid, config];
     }),
@@ -133,11 +133,11 @@ export function optionsOf({ 'datacenter.cfg': { ha, crs } }: CaseFiles): HaOptio
 }
 
 /** Rules and groups of a case. */
-export function rulesOf(given: CaseFiles): {
+export function rulesOf(input: CaseFiles): {
   rules: ReturnType<typeof readRules>;
   groups: ReturnType<typeof readGroups>;
 } {
-  return { rules: readRules(given.rules_config), groups: readGroups(given.groups) };
+  return { rules: readRules(input.rules_config), groups: readGroups(input.groups) };
 }
 
 /**

@@ -26,10 +26,10 @@ function iterate(
   step: () => boolean,
 ): boolean {
   node.clocksS[kind] = cluster.nowS;
-  const goesOn = step();
+  const isStillRunning = step();
   node.clocksS[kind] += 1;
   cluster.nowS = Math.max(cluster.nowS, node.clocksS[kind]);
-  return goesOn;
+  return isStillRunning;
 }
 
 function crmRound(cluster: TesterCluster, node: TesterNode): void {
@@ -74,7 +74,7 @@ function logSkippedRounds({ log, nodes, nowS, skippedRounds }: TesterCluster): v
   if (skippedRounds.lrm > 0 && first?.lrm) log.note(nowS, 'run-loop', 'skipping LRM round');
 }
 
-function round(cluster: TesterCluster, watch: (cluster: TesterCluster) => void): void {
+function runRound(cluster: TesterCluster, watch: (cluster: TesterCluster) => void): void {
   const startS = cluster.nowS;
   const lengthS = Math.max(ROUND_S, 2 * cluster.nodes.length);
   logSkippedRounds(cluster);
@@ -114,7 +114,7 @@ export function runCase(
   let nextCommandAtS = 0;
   let lastCommandAtS = 0;
   for (let loops = 0; cluster.nowS <= LONGEST_RUN_S; ) {
-    round(cluster, watch);
+    runRound(cluster, watch);
     if (cluster.nowS < nextCommandAtS) continue;
     if (loops % ROUNDS_PER_BATCH === 0) {
       const batch = batches.shift();

@@ -9,8 +9,8 @@ import { nodeNamed, type TesterCluster, type TesterNode } from './cluster.ts';
 type Report = <K extends HaMessageType>(type: K, data: HaMessages[K]) => void;
 type Action = HaMessages['guest-locked']['action'];
 
-function digit(sid: Sid, at: number): number {
-  return serviceType(sid) === 'fa' ? Number(sid.slice(3)[at] ?? '0') : 0;
+function failureDigit(sid: Sid, position: number): number {
+  return serviceType(sid) === 'fa' ? Number(sid.slice(3)[position] ?? '0') : 0;
 }
 
 /**
@@ -18,12 +18,13 @@ function digit(sid: Sid, at: number): number {
  * The digit at that position of an `fa:` id is the number of attempts that fail first. A non-zero digit at position 5
  * limits the failures to that node.
  */
-function succeeds(cluster: TesterCluster, node: TesterNode, sid: Sid, at: 1 | 2): boolean {
-  const only = digit(sid, 5);
-  const needed = only !== 0 && node.name !== `node${only}` ? 0 : digit(sid, at);
-  const key = `${sid} ${at}`;
+function attemptAction(cluster: TesterCluster, node: TesterNode, sid: Sid, position: 1 | 2): boolean {
+  const failingNodeNumber = failureDigit(sid, 5);
+  const requiredFailures =
+    failingNodeNumber !== 0 && node.name !== `node${failingNodeNumber}` ? 0 : failureDigit(sid, position);
+  const key = `${sid} ${position}`;
   const failed = cluster.failures.get(key) ?? 0;
-  if (failed < needed) {
+  if (failed < requiredFailures) {
     cluster.failures.set(key, failed + 1);
     return false;
   }
@@ -45,7 +46,7 @@ export function startService(
   sid: Sid,
   report: Report,
 ): 'done' | 'failed' {
-  if (isLocked(cluster, sid, 'start', report) || !succeeds(cluster, node, sid, 1)) return 'failed';
+  if (isLocked(cluster, sid, 'start', report) || !attemptAction(cluster, node, sid, 1)) return 'failed';
   node.running.add(sid);
   return 'done';
 }
@@ -56,14 +57,15 @@ export function stopService(
   sid: Sid,
   report: Report,
 ): 'done' | 'failed' {
-  if (isLocked(cluster, sid, 'shutdown', report) || digit(sid, 3) !== 0) return 'failed';
+  if (isLocked(cluster, sid, 'shutdown', report) || failureDigit(sid, 3) !== 0) return 'failed';
   node.running.delete(sid);
   return 'done';
 }
 
 /** Returns the kind of move to perform. A running container cannot migrate live, so it is relocated instead. */
-function moveKind(node: TesterNode, sid: Sid, asked: MoveKind, report: Report): MoveKind {
-  if (asked !== 'migrate' || serviceType(sid) !== 'ct' || !node.running.has(sid)) return asked;
+function moveKind(node: TesterNode, sid: Sid, requestedKind: MoveKind, report: Report): MoveKind {
+  if (requestedKind !== 'migrate' || serviceType(sid) !== 'ct' || !node.running.has(sid))
+    return requestedKind;
   report('container-not-live', {});
   return 'relocate';
 }
@@ -71,11 +73,11 @@ function moveKind(node: TesterNode, sid: Sid, asked: MoveKind, report: Report): 
 export function moveService(
   cluster: TesterCluster,
   node: TesterNode,
-  { sid, target, kind: asked }: HaMessages['move-begins'],
+  { sid, target, kind: requestedKind }: HaMessages['move-begins'],
   report: Report,
 ): 'done' | 'failed' {
-  if (!succeeds(cluster, node, sid, 2)) return 'failed';
-  const kind = moveKind(node, sid, asked, report);
+  if (!attemptAction(cluster, node, sid, 2)) return 'failed';
+  const kind = moveKind(node, sid, requestedKind, report);
   report('move-begins', { sid, kind, target });
   if (isLocked(cluster, sid, kind, report)) return 'failed';
   if (kind === 'relocate' && node.running.has(sid)) {

@@ -4,13 +4,17 @@
  * The indexes of a recorded line and its simulated (`shown`) match. One is absent for a line that only one output
  * has.
  */
-export interface Aligned {
+export interface AlignedLine {
   readonly recorded?: number;
   readonly shown?: number;
 }
 
 /** The length of the longest common subsequence for each pair of suffixes. */
-function lengths(rows: number, columns: number, isSame: (a: number, b: number) => boolean): Uint16Array {
+function subsequenceLengths(
+  rows: number,
+  columns: number,
+  isSame: (a: number, b: number) => boolean,
+): Uint16Array {
   const width = columns + 1;
   const best = new Uint16Array((rows + 1) * width);
   for (let a = rows - 1; a >= 0; a--) {
@@ -26,15 +30,19 @@ function lengths(rows: number, columns: number, isSame: (a: number, b: number) =
   return best;
 }
 
-function alignMiddle(recorded: number, shown: number, isSame: (a: number, b: number) => boolean): Aligned[] {
-  const best = lengths(recorded, shown, isSame);
-  const width = shown + 1;
-  const aligned: Aligned[] = [];
+function alignMiddle(
+  recordedCount: number,
+  simulatedCount: number,
+  isSame: (a: number, b: number) => boolean,
+): AlignedLine[] {
+  const best = subsequenceLengths(recordedCount, simulatedCount, isSame);
+  const width = simulatedCount + 1;
+  const aligned: AlignedLine[] = [];
   let [a, b] = [0, 0];
-  while (a < recorded || b < shown) {
+  while (a < recordedCount || b < simulatedCount) {
     const [down = 0, across = 0] = [best[(a + 1) * width + b], best[a * width + b + 1]];
-    if (a < recorded && b < shown && isSame(a, b)) aligned.push({ recorded: a++, shown: b++ });
-    else if (b >= shown || (a < recorded && down >= across)) aligned.push({ recorded: a++ });
+    if (a < recordedCount && b < simulatedCount && isSame(a, b)) aligned.push({ recorded: a++, shown: b++ });
+    else if (b >= simulatedCount || (a < recordedCount && down >= across)) aligned.push({ recorded: a++ });
     else aligned.push({ shown: b++ });
   }
   return aligned;
@@ -44,22 +52,37 @@ function alignMiddle(recorded: number, shown: number, isSame: (a: number, b: num
  * Aligns two outputs, given their line counts, by their longest common subsequence. The result includes the unmatched
  * lines.
  */
-export function align(recorded: number, shown: number, isSame: (a: number, b: number) => boolean): Aligned[] {
-  const shorter = Math.min(recorded, shown);
-  let before = 0;
-  while (before < shorter && isSame(before, before)) before++;
-  let after = 0;
-  while (after < shorter - before && isSame(recorded - 1 - after, shown - 1 - after)) after++;
-  const middle = alignMiddle(recorded - before - after, shown - before - after, (a, b) =>
-    isSame(a + before, b + before),
+export function align(
+  recordedCount: number,
+  simulatedCount: number,
+  isSame: (a: number, b: number) => boolean,
+): AlignedLine[] {
+  const shorter = Math.min(recordedCount, simulatedCount);
+  let prefixLength = 0;
+  while (prefixLength < shorter && isSame(prefixLength, prefixLength)) prefixLength++;
+  let suffixLength = 0;
+  while (
+    suffixLength < shorter - prefixLength &&
+    isSame(recordedCount - 1 - suffixLength, simulatedCount - 1 - suffixLength)
+  )
+    suffixLength++;
+  const middle = alignMiddle(
+    recordedCount - prefixLength - suffixLength,
+    simulatedCount - prefixLength - suffixLength,
+    (a, b) => isSame(a + prefixLength, b + prefixLength),
   );
-  const same = (from: number, of: number, at: number) => ({ recorded: from + at, shown: of + at });
+  const same = (recordedStart: number, simulatedStart: number, at: number) => ({
+    recorded: recordedStart + at,
+    shown: simulatedStart + at,
+  });
   return [
-    ...Array.from({ length: before }, (_, at) => same(0, 0, at)),
+    ...Array.from({ length: prefixLength }, (_, at) => same(0, 0, at)),
     ...middle.map(({ recorded: a, shown: b }) => ({
-      ...(a === undefined ? {} : { recorded: a + before }),
-      ...(b === undefined ? {} : { shown: b + before }),
+      ...(a === undefined ? {} : { recorded: a + prefixLength }),
+      ...(b === undefined ? {} : { shown: b + prefixLength }),
     })),
-    ...Array.from({ length: after }, (_, at) => same(recorded - after, shown - after, at)),
+    ...Array.from({ length: suffixLength }, (_, at) =>
+      same(recordedCount - suffixLength, simulatedCount - suffixLength, at),
+    ),
   ];
 }

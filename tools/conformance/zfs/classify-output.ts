@@ -60,20 +60,23 @@ function fits(template: Template, text: string, words: readonly Word[]): boolean
   return template.words.every((expected, at) => {
     const word = words[at]?.text ?? '';
     if (typeof expected === 'string') return expected === word;
-    const own = stripAffixes(word, expected);
-    return own !== undefined && (expected.kind === 'exact' || isSameWord(expected.kind, own, own, NO_ROW));
+    const bareWord = stripAffixes(word, expected);
+    return (
+      bareWord !== undefined &&
+      (expected.kind === 'exact' || isSameWord(expected.kind, bareWord, bareWord, NO_ROW))
+    );
   });
 }
 
-function prose(command: string, output: string, text: string): RecordedLine {
+function classifyProse(command: string, output: string, text: string): RecordedLine {
   const words = wordsOf(text);
   const template = TEMPLATES.filter(
     (rule) => rule.command.test(command) && (rule.beside?.test(output) ?? true),
   )
     .flatMap((rule) => rule.templates)
     .find((candidate) => fits(candidate, text, words));
-  const meanings = template?.words.map((word) => (typeof word === 'string' ? EXACT : word)) ?? [];
-  return { text, words, rules: meanings, row: NO_ROW };
+  const wordRules = template?.words.map((word) => (typeof word === 'string' ? EXACT : word)) ?? [];
+  return { text, words, rules: wordRules, row: NO_ROW };
 }
 
 function kindOf(column: string, table: Readonly<Record<string, ComparisonKind>>): ComparisonKind {
@@ -87,18 +90,21 @@ interface Columns {
   readonly table?: number;
 }
 
-function row(text: string, { names, kinds, table }: Columns): RecordedLine {
+function classifyRow(text: string, { names, kinds, table }: Columns): RecordedLine {
   const words = wordsOf(text);
   const cell = (name: string) => words[names.indexOf(name)]?.text;
   const property = cell('property');
   const size = parseSize(cell('size') ?? '');
-  const meanings = words.map((_word, at): WordRule => {
+  const wordRules = words.map((_word, at): WordRule => {
     const name = names[at] ?? '';
     const kind = kindOf(name === 'value' && property !== undefined ? property : name, kinds);
     return { kind, before: '', after: '' };
   });
-  const facts = { name: cell('name') ?? words[0]?.text ?? '', ...(size ? { sizeBytes: size.bytes } : {}) };
-  return { text, words, rules: meanings, row: facts, ...(table === undefined ? {} : { table }) };
+  const rowContext = {
+    name: cell('name') ?? words[0]?.text ?? '',
+    ...(size ? { sizeBytes: size.bytes } : {}),
+  };
+  return { text, words, rules: wordRules, row: rowContext, ...(table === undefined ? {} : { table }) };
 }
 
 const DEFAULT_COLUMNS: Readonly<Record<string, string>> = {
@@ -125,21 +131,21 @@ const WITHOUT_HEADINGS = / -[a-zA-Z]*H/;
 const HEADING = /^(?:NAME|PROPERTY|TYPE|Filesystem)\b/;
 const DF_COLUMNS = { ...PROPERTY_KINDS, size: 'pool-size' } as const;
 
-function listing(command: string, lines: readonly string[]): RecordedLine[] {
+function classifyListing(command: string, lines: readonly string[]): RecordedLine[] {
   if (WITHOUT_HEADINGS.test(command)) {
     const columns = { names: columnsWithoutHeadings(command), kinds: PROPERTY_KINDS };
-    return lines.map((text) => row(text, columns));
+    return lines.map((text) => classifyRow(text, columns));
   }
   const names = wordsOf(lines[0] ?? '').map((word) => word.text.toLowerCase());
   const kinds = command.startsWith('df') ? DF_COLUMNS : PROPERTY_KINDS;
-  return lines.map((text, at) => row(text, { names: at === 0 ? [] : names, kinds, table: 0 }));
+  return lines.map((text, at) => classifyRow(text, { names: at === 0 ? [] : names, kinds, table: 0 }));
 }
 
 /**
  * Classifies the output of `zpool status` or `zpool import`, whose tables begin after `config:` and end with an empty
  * line.
  */
-function status(command: string, output: string, lines: readonly string[]): RecordedLine[] {
+function classifyStatus(command: string, output: string, lines: readonly string[]): RecordedLine[] {
   let names: readonly string[] = [];
   let table = 0;
   let isTable = false;
@@ -149,17 +155,17 @@ function status(command: string, output: string, lines: readonly string[]): Reco
       isTable = false;
       table += 1;
     }
-    if (!isTable) return prose(command, output, text);
+    if (!isTable) return classifyProse(command, output, text);
     const isHeading = /^\tNAME +STATE/.test(text);
     if (isHeading) names = wordsOf(text).map((word) => word.text);
-    return row(text, { names: isHeading ? [] : names, kinds: STATUS_COLUMNS, table });
+    return classifyRow(text, { names: isHeading ? [] : names, kinds: STATUS_COLUMNS, table });
   });
 }
 
-function iostat(lines: readonly string[]): RecordedLine[] {
+function classifyIostat(lines: readonly string[]): RecordedLine[] {
   const names = wordsOf(lines.find((line) => /^pool +alloc/.test(line)) ?? '').map((word) => word.text);
   return lines.map((text) =>
-    row(text, {
+    classifyRow(text, {
       names: /^\S+ .*\d/.test(text) || /^ +\S+ .*\d/.test(text) ? names : [],
       kinds: IOSTAT_COLUMNS,
       table: 0,
@@ -171,7 +177,7 @@ function iostat(lines: readonly string[]): RecordedLine[] {
  * Classifies a line of flattened JSON from `jsonLines`: a path such as `.datasets.tank.properties.used.value`, then
  * the value.
  */
-function jsonValue(text: string): RecordedLine {
+function classifyJsonLine(text: string): RecordedLine {
   const words = wordsOf(text);
   const keys = (words[0]?.text ?? '').split('.');
   const last = keys.at(-1) ?? '';
@@ -184,14 +190,14 @@ function jsonValue(text: string): RecordedLine {
 
 /** Splits a recorded output into lines and classifies their words. */
 export function classifyOutput(command: string, output: string): RecordedLine[] {
-  if (command.endsWith(AS_JSON)) return output.split('\n').map(jsonValue);
+  if (command.endsWith(AS_JSON)) return output.split('\n').map(classifyJsonLine);
   const lines = maskTimestamps(output).split('\n');
   const [first = ''] = lines;
-  if (/^zpool (status|import)\b/.test(command)) return status(command, output, lines);
-  if (/^zpool iostat\b/.test(command) && /capacity/.test(first)) return iostat(lines);
+  if (/^zpool (status|import)\b/.test(command)) return classifyStatus(command, output, lines);
+  if (/^zpool iostat\b/.test(command) && /capacity/.test(first)) return classifyIostat(lines);
   const hasHeadings = HEADING.test(first);
   const isListing =
     LISTING.test(command) && !command.includes('|') && (hasHeadings || WITHOUT_HEADINGS.test(command));
-  if (isListing || (/^df\b/.test(command) && hasHeadings)) return listing(command, lines);
-  return lines.map((text) => prose(command, output, text));
+  if (isListing || (/^df\b/.test(command) && hasHeadings)) return classifyListing(command, lines);
+  return lines.map((text) => classifyProse(command, output, text));
 }

@@ -5,7 +5,7 @@
 import { align } from './align.ts';
 import { classifyOutput } from './classify-output.ts';
 import type { GuidPairs } from './guid-pairs.ts';
-import { hasSameGaps, hasSameShape, hasSameTrailingSpace, type LinePair } from './table-shape.ts';
+import { hasSameAlignment, hasSameGaps, hasSameTrailingSpace, type LinePair } from './table-shape.ts';
 import { hasSameWords, maskTimestamps, type RecordedLine, wordsOf } from './words.ts';
 
 /** A line of the comparison: `=` in both, `-` recorded only, `+` simulated only. */
@@ -29,18 +29,18 @@ function markMissingLineFeed(text: string): string {
   return text === '' || text.endsWith('\n') ? text : `${text}\n\\ no line feed at the end`;
 }
 
-function wrongShapes(pairs: readonly LinePair[]): Set<RecordedLine> {
+function misalignedTableLines(pairs: readonly LinePair[]): Set<RecordedLine> {
   const tables = new Map<number, LinePair[]>();
   for (const pair of pairs) {
     const { table } = pair.line;
     if (table !== undefined) tables.set(table, [...(tables.get(table) ?? []), pair]);
   }
-  const wrong = [...tables.values()].filter((table) => !hasSameShape(table)).flat();
-  const differing = wrong.filter(({ line, shownText }) => !hasSameGaps(line, shownText));
+  const wrong = [...tables.values()].filter((table) => !hasSameAlignment(table)).flat();
+  const differing = wrong.filter(({ line, shownText: simulatedText }) => !hasSameGaps(line, simulatedText));
   return new Set(differing.map(({ line }) => line));
 }
 
-function hasSameSpace(pair: LinePair): boolean {
+function hasSameWhiteSpace(pair: LinePair): boolean {
   if (pair.line.table === undefined) return hasSameGaps(pair.line, pair.shownText);
   return hasSameTrailingSpace(pair.line, pair.shownText);
 }
@@ -49,33 +49,33 @@ function hasSameSpace(pair: LinePair): boolean {
 export function compareOutput(
   command: string,
   recordedText: string,
-  shownText: string,
+  simulatedText: string,
   guids: GuidPairs,
 ): ComparedLine[] {
   const recorded = classifyOutput(command, markMissingLineFeed(recordedText).replace(/\n$/, ''));
-  const theirs = linesOf(markMissingLineFeed(recordedText));
-  const ours = linesOf(markMissingLineFeed(shownText)).map((text): SimulatedLine => {
+  const recordedLines = linesOf(markMissingLineFeed(recordedText));
+  const simulatedLines = linesOf(markMissingLineFeed(simulatedText)).map((text): SimulatedLine => {
     const masked = maskTimestamps(text);
     return { text, masked, words: wordsOf(masked) };
   });
-  const lines = recorded.slice(0, theirs.length);
-  const aligned = align(lines.length, ours.length, (a, b) => {
-    const [line, shown] = [lines[a], ours[b]];
-    return line !== undefined && shown !== undefined && hasSameWords(line, shown.words, guids);
+  const lines = recorded.slice(0, recordedLines.length);
+  const aligned = align(lines.length, simulatedLines.length, (a, b) => {
+    const [line, simulated] = [lines[a], simulatedLines[b]];
+    return line !== undefined && simulated !== undefined && hasSameWords(line, simulated.words, guids);
   });
   const pairs = aligned.flatMap(({ recorded: a, shown: b }): LinePair[] => {
-    const [line, shown] = [lines[a ?? -1], ours[b ?? -1]];
-    return line && shown ? [{ line, shownText: shown.masked, shown: shown.words }] : [];
+    const [line, simulated] = [lines[a ?? -1], simulatedLines[b ?? -1]];
+    return line && simulated ? [{ line, shownText: simulated.masked, shown: simulated.words }] : [];
   });
-  const misshapen = wrongShapes(pairs);
+  const misaligned = misalignedTableLines(pairs);
   const isEqual = (pair: LinePair) =>
-    hasSameSpace(pair) && !misshapen.has(pair.line) && guids.pairLines(pair.line.text, pair.shownText);
+    hasSameWhiteSpace(pair) && !misaligned.has(pair.line) && guids.pairLines(pair.line.text, pair.shownText);
   const equal = new Set(pairs.filter(isEqual).map(({ line }) => line));
   return aligned.flatMap(({ recorded: a, shown: b }): ComparedLine[] => {
     const line = lines[a ?? -1];
-    if (line && equal.has(line)) return [{ mark: '=', text: theirs[a ?? -1] ?? '' }];
-    const minus = a === undefined ? [] : [{ mark: '-' as const, text: theirs[a] ?? '' }];
-    const plus = b === undefined ? [] : [{ mark: '+' as const, text: ours[b]?.text ?? '' }];
+    if (line && equal.has(line)) return [{ mark: '=', text: recordedLines[a ?? -1] ?? '' }];
+    const minus = a === undefined ? [] : [{ mark: '-' as const, text: recordedLines[a] ?? '' }];
+    const plus = b === undefined ? [] : [{ mark: '+' as const, text: simulatedLines[b]?.text ?? '' }];
     return [...minus, ...plus];
   });
 }

@@ -3,7 +3,7 @@ import { withScrubAsRecorded } from '../normalise-zfs.ts';
 import type { ZfsStep } from '../recording.ts';
 import type { OutputResult, StepResult } from '../result.ts';
 import type { ReplayOutput } from '../shell-lab.ts';
-import { recordedText } from '../unreplayed.ts';
+import { formatCommandOutput } from '../unreplayed.ts';
 import { type ComparedLine, compareOutput } from './compare-output.ts';
 import type { GuidPairs } from './guid-pairs.ts';
 import { AS_JSON, jsonLines } from './json-lines.ts';
@@ -23,16 +23,18 @@ export interface ComparisonContext {
 
 function compareStdout(
   step: ZfsStep,
-  printed: string,
-  { guids, isScanFree }: ComparisonContext,
+  simulatedStdout: string,
+  { guids, isScanFree: scansRunAtFullSpeed }: ComparisonContext,
 ): ComparedLine[] {
-  const isStatus = isScanFree && /^zpool status\b/.test(step.cmd);
-  const shown = isStatus ? withScrubAsRecorded(step.stdout, printed) : printed;
-  const [recordedJson, shownJson] = [jsonLines(step.stdout), jsonLines(shown)];
-  const isJson = recordedJson !== undefined && shownJson !== undefined;
+  const acceptsEitherScrubState = scansRunAtFullSpeed && /^zpool status\b/.test(step.cmd);
+  const simulated = acceptsEitherScrubState
+    ? withScrubAsRecorded(step.stdout, simulatedStdout)
+    : simulatedStdout;
+  const [recordedJson, simulatedJson] = [jsonLines(step.stdout), jsonLines(simulated)];
+  const isJson = recordedJson !== undefined && simulatedJson !== undefined;
   return isJson
-    ? compareOutput(`${step.cmd}${AS_JSON}`, recordedJson, shownJson, guids)
-    : compareOutput(step.cmd, step.stdout, shown, guids);
+    ? compareOutput(`${step.cmd}${AS_JSON}`, recordedJson, simulatedJson, guids)
+    : compareOutput(step.cmd, step.stdout, simulated, guids);
 }
 
 function excerpt(lines: readonly ComparedLine[]): string[] {
@@ -42,19 +44,19 @@ function excerpt(lines: readonly ComparedLine[]): string[] {
 }
 
 /** Counts the equal lines and the lines of the longer output, so that a changed line counts once. */
-function count(lines: readonly ComparedLine[]): { equal: number; all: number } {
+function countLines(lines: readonly ComparedLine[]): { equal: number; all: number } {
   const marked = (wanted: ComparedLine['mark']) => lines.filter(({ mark }) => mark === wanted).length;
   const equal = marked('=');
   return { equal, all: equal + Math.max(marked('-'), marked('+')) };
 }
 
-function outputResult(step: ZfsStep, shown: ReplayOutput, context: ComparisonContext): OutputResult {
+function outputResult(step: ZfsStep, simulated: ReplayOutput, context: ComparisonContext): OutputResult {
   const { guids } = context;
-  const stdout = compareStdout(step, shown.stdout, context);
-  const stderr = compareOutput(step.cmd, step.stderr, shown.stderr, guids);
-  const isExitEqual = step.exit === shown.exit;
-  const [out, err] = [count(stdout), count(stderr)];
-  const exit = isExitEqual ? [] : [`-|[exit ${step.exit}]`, `+|[exit ${shown.exit}]`];
+  const stdout = compareStdout(step, simulated.stdout, context);
+  const stderr = compareOutput(step.cmd, step.stderr, simulated.stderr, guids);
+  const isExitEqual = step.exit === simulated.exit;
+  const [out, err] = [countLines(stdout), countLines(stderr)];
+  const exit = isExitEqual ? [] : [`-|[exit ${step.exit}]`, `+|[exit ${simulated.exit}]`];
   const messages = err.equal === err.all ? [] : ['[stderr]', ...excerpt(stderr)];
   return {
     equalLines: out.equal + err.equal + (isExitEqual ? 1 : 0),
@@ -67,15 +69,15 @@ function outputResult(step: ZfsStep, shown: ReplayOutput, context: ComparisonCon
 export function compareStep(
   number: number,
   step: ZfsStep,
-  shown: ReplayOutput,
+  simulated: ReplayOutput,
   context: ComparisonContext,
 ): StepResult {
-  const output = outputResult(step, shown, context);
+  const output = outputResult(step, simulated, context);
   return {
     step: number,
     command: step.cmd,
-    expected: recordedText(step),
-    actual: recordedText(shown),
+    expected: formatCommandOutput(step),
+    actual: formatCommandOutput(simulated),
     isEqual: output.equalLines === output.lines,
     output,
   };

@@ -18,7 +18,7 @@ import { changeLeaves, leavesOf, liveTopLevels } from '../../../src/simulator/zf
 import type { Range } from '../../../src/simulator/zfs/vdev/types.ts';
 import { HOST, type ZfsLab } from './lab.ts';
 
-export interface RequestFault {
+export interface IoFault {
   readonly disk: string;
   readonly requests: 'read' | 'write';
   /** The percentage of I/O requests that fail. */
@@ -51,17 +51,17 @@ export function powerCycle(lab: ZfsLab): void {
   lab.runUntil(() => lab.world.os[HOST]?.boot === 'up');
 }
 
-export function failRequests(lab: ZfsLab, { disk, requests, percent }: RequestFault): void {
+export function injectIoErrors(lab: ZfsLab, { disk, requests, percent }: IoFault): void {
   const shares = { readPercent: 0, writePercent: 0, [`${requests}Percent`]: percent };
   lab.act((ctx) => setDiskErrors(ctx, HOST, disk, shares));
 }
 
-export function slowDown(lab: ZfsLab, disk: string, ms: number): void {
+export function injectIoDelay(lab: ZfsLab, disk: string, ms: number): void {
   lab.act((ctx) => slowDisk(ctx, HOST, disk, ms));
 }
 
 /** Clears the injected I/O errors and delays of every disk. */
-export function endRequestFaults(lab: ZfsLab): void {
+export function clearIoFaults(lab: ZfsLab): void {
   for (const { device, readErrorPercent, writeErrorPercent, slowMs } of lab.world.hardware.hosts[HOST]
     ?.disks ?? []) {
     const isFailing = (readErrorPercent ?? 0) + (writeErrorPercent ?? 0) > 0;
@@ -73,22 +73,22 @@ export function endRequestFaults(lab: ZfsLab): void {
 }
 
 /** Picks `count` block indexes, spread evenly over a file of `totalBlocks` blocks. */
-function chosenBlocks(count: number, all: number): number[] {
-  return Array.from({ length: count }, (_, at) => Math.floor(((at + 0.5) * all) / count));
+function chosenBlocks(count: number, totalBlocks: number): number[] {
+  return Array.from({ length: count }, (_, at) => Math.floor(((at + 0.5) * totalBlocks) / count));
 }
 
 function damageCopy(pool: Pool, dva: Dva, block: number, disks: readonly string[]): void {
   const top = liveTopLevels(pool).find(({ id }) => id === dva.vdev);
   if (top === undefined) return;
-  const own = new Set(leavesOf(top.vdev).map(({ guid }) => guid));
+  const leafGuids = new Set(leavesOf(top.vdev).map(({ guid }) => guid));
   const range: Range = leafRange(stripeWidthOf(top.vdev), dva, { from: block, to: block + 1 });
   changeLeaves(pool, (leaf) => {
     const isNamed = disks.some((disk) => leaf.path === `/dev/${disk}1` || leaf.path === `/dev/${disk}`);
-    return isNamed && own.has(leaf.guid) ? damageLeaf(leaf, [range]) : leaf;
+    return isNamed && leafGuids.has(leaf.guid) ? damageLeaf(leaf, [range]) : leaf;
   });
 }
 
-function runWith(runs: readonly BlockRun[], block: number): BlockRun | undefined {
+function blockRunContaining(runs: readonly BlockRun[], block: number): BlockRun | undefined {
   return runs.find(({ first, count }) => block >= first && block < first + count);
 }
 
@@ -98,13 +98,13 @@ export function damageBlocks(lab: ZfsLab, damage: BlockDamage): number {
   const pool = poolByName(lab.world, HOST, poolNameOf(dataset));
   const runs = pool?.content.datasets[dataset]?.head.objects[file]?.runs;
   if (pool === undefined || runs === undefined) throw new Error(`there is no file ${file} in ${dataset}`);
-  const all = runs.reduce((sum, { count }) => sum + count, 0);
+  const totalBlocks = runs.reduce((sum, { count }) => sum + count, 0);
   lab.act(() => {
-    for (const block of chosenBlocks(blocks, all)) {
-      const run = runWith(runs, block);
+    for (const block of chosenBlocks(blocks, totalBlocks)) {
+      const run = blockRunContaining(runs, block);
       for (const dva of run?.dvas.slice(0, isFirstCopyOnly ? 1 : undefined) ?? [])
         damageCopy(pool, dva, block - (run?.first ?? 0), disks);
     }
   });
-  return all;
+  return totalBlocks;
 }

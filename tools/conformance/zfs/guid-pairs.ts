@@ -10,19 +10,19 @@ export class GuidPairs {
   readonly #recorded = new Map<string, string>();
 
   /** Whether the two GUIDs can denote the same pool, vdev or snapshot, given the pairs so far. */
-  canPair(recorded: string, shown: string): boolean {
-    const [known, other] = [this.#shown.get(recorded), this.#recorded.get(shown)];
-    return known === undefined && other === undefined ? true : known === shown && other === recorded;
+  canPair(recorded: string, simulated: string): boolean {
+    const [known, other] = [this.#shown.get(recorded), this.#recorded.get(simulated)];
+    return known === undefined && other === undefined ? true : known === simulated && other === recorded;
   }
 
   /** Pairs the GUIDs of two matching lines. Returns false if they contradict an earlier pair. */
-  pairLines(recordedLine: string, shownLine: string): boolean {
-    const [theirs, ours] = [recordedLine.match(GUID) ?? [], shownLine.match(GUID) ?? []];
-    return theirs.every((recorded, at) => {
-      const shown = ours[at] ?? '';
-      if (!this.canPair(recorded, shown)) return false;
-      this.#shown.set(recorded, shown);
-      this.#recorded.set(shown, recorded);
+  pairLines(recordedLine: string, simulatedLine: string): boolean {
+    const [recordedGuids, simulatedGuids] = [recordedLine.match(GUID) ?? [], simulatedLine.match(GUID) ?? []];
+    return recordedGuids.every((recorded, at) => {
+      const simulated = simulatedGuids[at] ?? '';
+      if (!this.canPair(recorded, simulated)) return false;
+      this.#shown.set(recorded, simulated);
+      this.#recorded.set(simulated, recorded);
       return true;
     });
   }

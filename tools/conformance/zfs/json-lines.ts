@@ -9,7 +9,7 @@ function flatten(path: string, value: unknown): string[] {
   const entries = Object.entries(value);
   return entries.length === 0
     ? [`${path} {}`]
-    : entries.flatMap(([key, below]) => flatten(`${path}.${key.replaceAll(/\s/g, '_')}`, below));
+    : entries.flatMap(([key, child]) => flatten(`${path}.${key.replaceAll(/\s/g, '_')}`, child));
 }
 
 /**
@@ -18,10 +18,12 @@ function flatten(path: string, value: unknown): string[] {
  */
 export function jsonLines(text: string): string | undefined {
   if (!text.startsWith('{')) return undefined;
-  const safe = text.replace(LARGE_INTEGER, '"$&"');
+  const withQuotedIntegers = text.replace(LARGE_INTEGER, '"$&"');
   try {
-    const value: unknown = JSON.parse(safe);
-    return `${JSON.stringify(value)}\n` === safe ? `${flatten('', value).join('\n')}\n` : undefined;
+    const value: unknown = JSON.parse(withQuotedIntegers);
+    return `${JSON.stringify(value)}\n` === withQuotedIntegers
+      ? `${flatten('', value).join('\n')}\n`
+      : undefined;
   } catch {
     return undefined;
   }

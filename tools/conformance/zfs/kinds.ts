@@ -50,9 +50,9 @@ export const METADATA_TOLERANCE_BYTES = 2 * 2 ** 20;
  * Relative tolerance for data sizes. For small amounts of data, the metadata varies by a few blocks; a larger
  * difference would indicate a different layout.
  */
-const DATA_SHARE = 1 / 8;
+const DATA_TOLERANCE = 1 / 8;
 /** Relative tolerance for the resilvered amount, which depends on the transaction groups written meanwhile. */
-export const RESILVERED_SHARE = 1 / 8;
+export const RESILVERED_TOLERANCE = 1 / 8;
 /** The tolerance for FRAG in percentage points. It depends on block placement, which varies between real runs. */
 export const FRAGMENTATION_POINTS = 10;
 
@@ -73,10 +73,10 @@ export function parseSize(text: string): Size | undefined {
   return { bytes: Number(`${digits}.${decimals}`) * factor, stepBytes };
 }
 
-function areSizesClose(recorded: string, shown: string, allowed: (larger: number) => number): boolean {
+function areSizesClose(recorded: string, simulated: string, allowed: (larger: number) => number): boolean {
   const a = parseSize(recorded);
-  const b = parseSize(shown);
-  if (a === undefined || b === undefined) return recorded === shown;
+  const b = parseSize(simulated);
+  if (a === undefined || b === undefined) return recorded === simulated;
   const step = Math.max(a.stepBytes, b.stepBytes);
   return Math.abs(a.bytes - b.bytes) <= allowed(Math.max(a.bytes, b.bytes)) + step * 1.001;
 }
@@ -85,8 +85,8 @@ function isZero(text: string): boolean {
   return /^0(\.0+)?[BKMGTPE]*$/.test(text);
 }
 
-function bothOrNeitherZero(recorded: string, shown: string): boolean {
-  return isZero(recorded) === isZero(shown);
+function bothOrNeitherZero(recorded: string, simulated: string): boolean {
+  return isZero(recorded) === isZero(simulated);
 }
 
 const poolSize: Comparer = (a, b) =>
@@ -94,36 +94,37 @@ const poolSize: Comparer = (a, b) =>
 
 const dataSize: Comparer = (a, b) =>
   bothOrNeitherZero(a, b) &&
-  areSizesClose(a, b, (larger) => Math.min(METADATA_TOLERANCE_BYTES, larger * DATA_SHARE));
+  areSizesClose(a, b, (larger) => Math.min(METADATA_TOLERANCE_BYTES, larger * DATA_TOLERANCE));
 
-function bothAre(pattern: RegExp): Comparer {
-  return (recorded, shown) => pattern.test(recorded) && pattern.test(shown);
+function bothMatch(pattern: RegExp): Comparer {
+  return (recorded, simulated) => pattern.test(recorded) && pattern.test(simulated);
 }
 
 /** Like `bothMatch`, but also accepts equal words that do not match the pattern, such as `-`. */
-function bothAreOrEqual(pattern: RegExp): Comparer {
-  return (recorded, shown) => recorded === shown || (pattern.test(recorded) && pattern.test(shown));
+function bothMatchOrEqual(pattern: RegExp): Comparer {
+  return (recorded, simulated) =>
+    recorded === simulated || (pattern.test(recorded) && pattern.test(simulated));
 }
 
-function within(recorded: string, shown: string, allowed: number): boolean {
-  const [a, b] = [recorded, shown].map((text) => /^(\d+(?:\.\d+)?)([%x]?)$/.exec(text));
-  if (!a || !b || a[2] !== b[2]) return recorded === shown;
+function areNumbersClose(recorded: string, simulated: string, allowed: number): boolean {
+  const [a, b] = [recorded, simulated].map((text) => /^(\d+(?:\.\d+)?)([%x]?)$/.exec(text));
+  if (!a || !b || a[2] !== b[2]) return recorded === simulated;
   return Math.abs(Number(a[1]) - Number(b[1])) <= allowed * 1.001;
 }
 
-function lastDigit(text: string): number {
+function roundingStep(text: string): number {
   return 1 / 10 ** (/\.(\d+)/.exec(text)?.[1]?.length ?? 0);
 }
 
 /** Compares used capacity in percent, allowing for the tolerance of ALLOC and for rounding. */
-const share: Comparer = (recorded, shown, { sizeBytes }) =>
-  within(
+const share: Comparer = (recorded, simulated, { sizeBytes }) =>
+  areNumbersClose(
     recorded,
-    shown,
-    lastDigit(recorded) + (sizeBytes ? (100 * METADATA_TOLERANCE_BYTES) / sizeBytes : 0),
+    simulated,
+    roundingStep(recorded) + (sizeBytes ? (100 * METADATA_TOLERANCE_BYTES) / sizeBytes : 0),
   );
 
-type Comparer = (recorded: string, shown: string, row: RowContext) => boolean;
+type Comparer = (recorded: string, simulated: string, row: RowContext) => boolean;
 
 const COMPARERS: Readonly<Record<ComparisonKind, Comparer>> = {
   exact: (a, b) => a === b,
@@ -131,33 +132,39 @@ const COMPARERS: Readonly<Record<ComparisonKind, Comparer>> = {
   'data-size': dataSize,
   // USED of a pool's root dataset includes the pool's metadata.
   used: (a, b, row) => (/[/@#]/.test(row.name) ? dataSize : poolSize)(a, b, row),
-  progress: bothAre(/^\d+(\.\d+)?[BKMGT]$/),
+  progress: bothMatch(/^\d+(\.\d+)?[BKMGT]$/),
   repaired: (a, b) =>
     bothOrNeitherZero(a, b) &&
-    areSizesClose(a, b, (larger) => Math.max(METADATA_TOLERANCE_BYTES, larger * RESILVERED_SHARE)),
+    areSizesClose(a, b, (larger) => Math.max(METADATA_TOLERANCE_BYTES, larger * RESILVERED_TOLERANCE)),
   resilvered: (a, b) =>
-    areSizesClose(a, b, (larger) => Math.max(METADATA_TOLERANCE_BYTES, larger * RESILVERED_SHARE)),
-  ratio: (a, b) => within(a, b, lastDigit(a)),
+    areSizesClose(a, b, (larger) => Math.max(METADATA_TOLERANCE_BYTES, larger * RESILVERED_TOLERANCE)),
+  ratio: (a, b) => areNumbersClose(a, b, roundingStep(a)),
   share,
-  fragmentation: (a, b) => within(a, b, FRAGMENTATION_POINTS),
-  percent: bothAre(/^\d+(\.\d+)?%$/),
-  errors: (a, b) => a === b || (bothAre(/^\d+(\.\d+)?[KMG]?$/)(a, b, NO_ROW) && (a === '0') === (b === '0')),
-  rate: bothAreOrEqual(/^\d+(\.\d+)?(e-\d+)?[KMGT]?$/),
-  speed: bothAre(/^\d+(\.\d+)?[BKMGT]\/s$/),
-  duration: bothAre(/^(\d\d:\d\d:\d\d|\d+h\d+m)$/),
-  moment: bothAre(/^(\d{10}|<moment>_*)$/),
-  number: bothAreOrEqual(/^\d+$/),
-  'number-or-zero': (a, b, row) => bothAreOrEqual(/^\d+$/)(a, b, row) && bothOrNeitherZero(a, b),
-  token: bothAreOrEqual(/^1-[0-9a-f]+-[0-9a-f]+-[0-9a-f]+$/),
-  hex: bothAre(/^0x[0-9a-f]+$/),
-  unit: bothAre(/^[kMG]i?B$/),
+  fragmentation: (a, b) => areNumbersClose(a, b, FRAGMENTATION_POINTS),
+  percent: bothMatch(/^\d+(\.\d+)?%$/),
+  errors: (a, b) =>
+    a === b || (bothMatch(/^\d+(\.\d+)?[KMG]?$/)(a, b, NO_ROW) && (a === '0') === (b === '0')),
+  rate: bothMatchOrEqual(/^\d+(\.\d+)?(e-\d+)?[KMGT]?$/),
+  speed: bothMatch(/^\d+(\.\d+)?[BKMGT]\/s$/),
+  duration: bothMatch(/^(\d\d:\d\d:\d\d|\d+h\d+m)$/),
+  moment: bothMatch(/^(\d{10}|<moment>_*)$/),
+  number: bothMatchOrEqual(/^\d+$/),
+  'number-or-zero': (a, b, row) => bothMatchOrEqual(/^\d+$/)(a, b, row) && bothOrNeitherZero(a, b),
+  token: bothMatchOrEqual(/^1-[0-9a-f]+-[0-9a-f]+-[0-9a-f]+$/),
+  hex: bothMatch(/^0x[0-9a-f]+$/),
+  unit: bothMatch(/^[kMG]i?B$/),
   'dd-records': (a, b) => areSizesClose(`${a}M`, `${b}M`, () => METADATA_TOLERANCE_BYTES),
-  'dd-size': (a, b) => bothAre(/^\d+(\.\d+)?$/)(a, b, NO_ROW) && Math.abs(Number(a) - Number(b)) <= 3,
+  'dd-size': (a, b) => bothMatch(/^\d+(\.\d+)?$/)(a, b, NO_ROW) && Math.abs(Number(a) - Number(b)) <= 3,
 };
 
 const NO_ROW: RowContext = { name: '' };
 
 /** Whether a recorded and a simulated word match within the tolerance of their kind. */
-export function isSameWord(kind: ComparisonKind, recorded: string, shown: string, row: RowContext): boolean {
-  return COMPARERS[kind](recorded, shown, row);
+export function isSameWord(
+  kind: ComparisonKind,
+  recorded: string,
+  simulated: string,
+  row: RowContext,
+): boolean {
+  return COMPARERS[kind](recorded, simulated, row);
 }

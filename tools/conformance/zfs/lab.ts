@@ -84,10 +84,10 @@ export function createZfsLab(recording: ZfsRecording): ZfsLab {
       isRotational,
     });
   }
-  const waiting: ((ctx: ShellContext) => void)[] = [];
+  const queuedActions: ((ctx: ShellContext) => void)[] = [];
   const actionSubsystem: Subsystem<ShellWorld> = {
     name: 'lab',
-    inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => waiting.shift()?.(ctx) } },
+    inputs: { 'lab.act': { schema: z.object({}), apply: (ctx) => queuedActions.shift()?.(ctx) } },
   };
   const engine = createEngine<ShellWorld>(world, [
     ...clusterSubsystems.map((make) => make()),
@@ -123,7 +123,7 @@ export function createZfsLab(recording: ZfsRecording): ZfsLab {
     world,
     type,
     act(act) {
-      waiting.push(act);
+      queuedActions.push(act);
       engine.apply({ kind: 'lab.act' });
     },
     runUntil,

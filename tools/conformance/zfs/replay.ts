@@ -1,6 +1,6 @@
 /** Replays the steps of a recorded ZFS scenario in the simulator and compares the output. */
 import { isUncomparedZfsStep } from '../exclusions.ts';
-import { FREES_SCANS, HOLDS_SCANS } from '../normalise-zfs.ts';
+import { THROTTLE_SCAN_COMMAND, UNTHROTTLE_SCAN_COMMAND } from '../normalise-zfs.ts';
 import type { ZfsRecording } from '../recording.ts';
 import type { ScenarioResult } from '../result.ts';
 import type { ReplayOutput } from '../shell-lab.ts';
@@ -28,23 +28,26 @@ export function replayScenario(recording: ZfsRecording): ReplayOutput[] {
  * Returns, for each step, whether scrubs and resilvers run at full speed after it. Some steps suspend them or slow a
  * disk.
  */
-function scanFreeByStep(recording: ZfsRecording): boolean[] {
-  let isFree = true;
+function fullScanSpeedByStep(recording: ZfsRecording): boolean[] {
+  let isFullSpeed = true;
   return recording.steps.map(({ cmd }) => {
-    if (HOLDS_SCANS.test(cmd)) isFree = false;
-    if (FREES_SCANS.test(cmd)) isFree = true;
-    return isFree;
+    if (THROTTLE_SCAN_COMMAND.test(cmd)) isFullSpeed = false;
+    if (UNTHROTTLE_SCAN_COMMAND.test(cmd)) isFullSpeed = true;
+    return isFullSpeed;
   });
 }
 
 /** Compares a scenario with the result of `replayScenario`. */
-export function compareScenario(recording: ZfsRecording, shown: readonly ReplayOutput[]): ScenarioResult {
+export function compareScenario(
+  recording: ZfsRecording,
+  simulatedOutputs: readonly ReplayOutput[],
+): ScenarioResult {
   const guids = new GuidPairs();
-  const free = scanFreeByStep(recording);
+  const fullSpeedByStep = fullScanSpeedByStep(recording);
   const steps = recording.steps.flatMap((step, index) => {
-    const typed = shown[index];
-    if (typed === undefined || isUncomparedZfsStep(step.cmd)) return [];
-    return [compareStep(index + 1, step, typed, { guids, isScanFree: free[index] ?? false })];
+    const output = simulatedOutputs[index];
+    if (output === undefined || isUncomparedZfsStep(step.cmd)) return [];
+    return [compareStep(index + 1, step, output, { guids, isScanFree: fullSpeedByStep[index] ?? false })];
   });
   return { scenario: recording.name, group: recording.family, steps };
 }

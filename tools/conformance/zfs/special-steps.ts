@@ -4,25 +4,25 @@
  */
 import type { ReplayOutput } from '../shell-lab.ts';
 import {
+  clearIoFaults,
   damageBlocks,
-  endRequestFaults,
-  failRequests,
+  injectIoDelay,
+  injectIoErrors,
   plugDisks,
   powerCycle,
   pullDisk,
-  slowDown,
 } from './faults.ts';
 import type { ZfsLab } from './lab.ts';
 
 interface SpecialStep {
   readonly pattern: RegExp;
   /** Executes the step and returns its stdout. `args` are the pattern's capture groups. */
-  readonly execute: (lab: ZfsLab, words: readonly string[]) => string;
+  readonly execute: (lab: ZfsLab, args: readonly string[]) => string;
 }
 
-function withoutOutput(act: (lab: ZfsLab, words: readonly string[]) => void): SpecialStep['execute'] {
-  return (lab, words) => {
-    act(lab, words);
+function withoutOutput(act: (lab: ZfsLab, args: readonly string[]) => void): SpecialStep['execute'] {
+  return (lab, args) => {
+    act(lab, args);
     return '';
   };
 }
@@ -33,12 +33,12 @@ function corruptFile(
   lab: ZfsLab,
   [dataset = '', file = '', count = '', rest = '']: readonly string[],
 ): string {
-  const words = rest.split(' ');
+  const args = rest.split(' ');
   const blocks = Number(count);
-  const isFirstCopyOnly = words.includes(FIRST_COPY);
-  const disks = words.filter((word) => word !== FIRST_COPY);
-  const all = damageBlocks(lab, { dataset, file, blocks, disks, isFirstCopyOnly });
-  return `${blocks} of ${all} blocks overwritten\n`;
+  const isFirstCopyOnly = args.includes(FIRST_COPY);
+  const disks = args.filter((word) => word !== FIRST_COPY);
+  const totalBlocks = damageBlocks(lab, { dataset, file, blocks, disks, isFirstCopyOnly });
+  return `${blocks} of ${totalBlocks} blocks overwritten\n`;
 }
 
 const SPECIAL_STEPS: readonly SpecialStep[] = [
@@ -48,9 +48,9 @@ const SPECIAL_STEPS: readonly SpecialStep[] = [
   },
   {
     pattern: /^rescan-disks(?:; (.+))?$/,
-    execute: withoutOutput((lab, [then]) => {
+    execute: withoutOutput((lab, [nextCommand]) => {
       plugDisks(lab);
-      if (then !== undefined) lab.type(then);
+      if (nextCommand !== undefined) lab.type(nextCommand);
     }),
   },
   { pattern: /^reboot -f$/, execute: withoutOutput((lab) => powerCycle(lab)) },
@@ -59,14 +59,14 @@ const SPECIAL_STEPS: readonly SpecialStep[] = [
     pattern: /^zinject -d (\w+) -e io -T (read|write) -f (\d+) \S+$/,
     execute: withoutOutput((lab, [disk = '', type, percent]) => {
       const requests = type === 'read' ? 'read' : 'write';
-      failRequests(lab, { disk, requests, percent: Number(percent) });
+      injectIoErrors(lab, { disk, requests, percent: Number(percent) });
     }),
   },
   {
     pattern: /^zinject -d (\w+) -D (\d+):\d+ \S+$/,
-    execute: withoutOutput((lab, [disk = '', ms]) => slowDown(lab, disk, Number(ms))),
+    execute: withoutOutput((lab, [disk = '', ms]) => injectIoDelay(lab, disk, Number(ms))),
   },
-  { pattern: /^zinject -c all$/, execute: withoutOutput((lab) => endRequestFaults(lab)) },
+  { pattern: /^zinject -c all$/, execute: withoutOutput((lab) => clearIoFaults(lab)) },
 ];
 
 export function isSpecialStep(command: string): boolean {
@@ -76,6 +76,6 @@ export function isSpecialStep(command: string): boolean {
 export function runSpecialStep(lab: ZfsLab, command: string): ReplayOutput {
   const step = SPECIAL_STEPS.find(({ pattern }) => pattern.test(command));
   if (step === undefined) throw new Error(`'${command}' is no special step`);
-  const [, ...words] = step.pattern.exec(command) ?? [];
-  return { stdout: step.execute(lab, words), stderr: '', exit: 0 };
+  const [, ...args] = step.pattern.exec(command) ?? [];
+  return { stdout: step.execute(lab, args), stderr: '', exit: 0 };
 }

@@ -24,8 +24,8 @@ interface Cell {
 }
 
 function column(pairs: readonly LinePair[], at: number): Cell[] {
-  return pairs.flatMap(({ line, shown }) => {
-    const [a, b] = [line.words[at], shown[at]];
+  return pairs.flatMap(({ line, shown: simulatedWords }) => {
+    const [a, b] = [line.words[at], simulatedWords[at]];
     if (a === undefined || b === undefined) return [];
     return [
       {
@@ -38,7 +38,7 @@ function column(pairs: readonly LinePair[], at: number): Cell[] {
   });
 }
 
-function common(values: readonly number[]): number | undefined {
+function commonValue(values: readonly number[]): number | undefined {
   return values.every((value) => value === values[0]) ? values[0] : undefined;
 }
 
@@ -47,18 +47,18 @@ function common(values: readonly number[]): number | undefined {
  * that shift.
  */
 function nextShifts(base: number, cells: readonly Cell[]): number[] {
-  const grown =
+  const widthIncrease =
     Math.max(...cells.map((cell) => cell.shownWidth)) - Math.max(...cells.map((cell) => cell.recordedWidth));
-  const right = common(cells.map((cell) => cell.rightShift));
-  const left = common(cells.map((cell) => cell.leftShift));
-  const flushRight = right !== undefined && (right === base || right === base + grown) ? [right] : [];
-  const flushLeft = left === base ? [base, base + grown] : [];
+  const right = commonValue(cells.map((cell) => cell.rightShift));
+  const left = commonValue(cells.map((cell) => cell.leftShift));
+  const flushRight = right !== undefined && (right === base || right === base + widthIncrease) ? [right] : [];
+  const flushLeft = left === base ? [base, base + widthIncrease] : [];
   return [...flushRight, ...flushLeft];
 }
 
 /** Whether the columns of both tables are aligned in the same way. */
-export function hasSameShape(pairs: readonly LinePair[]): boolean {
-  const columns = Math.max(0, ...pairs.map(({ shown }) => shown.length));
+export function hasSameAlignment(pairs: readonly LinePair[]): boolean {
+  const columns = Math.max(0, ...pairs.map(({ shown: simulatedWords }) => simulatedWords.length));
   let bases = [0];
   for (let at = 0; at < columns; at++) {
     const cells = column(pairs, at);
@@ -68,11 +68,11 @@ export function hasSameShape(pairs: readonly LinePair[]): boolean {
 }
 
 /** Whether two lines have identical white space between and around their words. */
-export function hasSameGaps(line: RecordedLine, shownText: string): boolean {
-  return line.text.replace(/\S+/g, '#') === shownText.replace(/\S+/g, '#');
+export function hasSameGaps(line: RecordedLine, simulatedText: string): boolean {
+  return line.text.replace(/\S+/g, '#') === simulatedText.replace(/\S+/g, '#');
 }
 
 /** Whether two lines have the same trailing white space. */
-export function hasSameTrailingSpace(line: RecordedLine, shownText: string): boolean {
-  return /\s*$/.exec(line.text)?.[0] === /\s*$/.exec(shownText)?.[0];
+export function hasSameTrailingSpace(line: RecordedLine, simulatedText: string): boolean {
+  return /\s*$/.exec(line.text)?.[0] === /\s*$/.exec(simulatedText)?.[0];
 }

@@ -33,9 +33,9 @@ export interface RecordedLine {
 export function maskTimestamps(text: string): string {
   return TIMESTAMP_MASKS.reduce(
     (result, { pattern }) =>
-      result.replace(pattern, (moment) => {
-        const blank = moment.endsWith(' ') ? ' ' : '';
-        return '<moment>'.padEnd(moment.length - blank.length, '_') + blank;
+      result.replace(pattern, (timestamp) => {
+        const blank = timestamp.endsWith(' ') ? ' ' : '';
+        return '<moment>'.padEnd(timestamp.length - blank.length, '_') + blank;
       }),
     text,
   );
@@ -54,24 +54,29 @@ export function stripAffixes(text: string, { before, after }: WordRule): string 
   return fits ? text.slice(before.length, text.length - after.length) : undefined;
 }
 
-function isExactWord(recorded: string, shown: string, guids: GuidPairs): boolean {
-  if (recorded === shown) return true;
-  const [ours, theirs] = [shown.match(GUID) ?? [], recorded.match(GUID) ?? []];
-  if (ours.length !== theirs.length || recorded.replace(GUID, '#') !== shown.replace(GUID, '#')) return false;
-  return theirs.every((guid, at) => guids.canPair(guid, ours[at] ?? ''));
+function isExactWord(recorded: string, simulated: string, guids: GuidPairs): boolean {
+  if (recorded === simulated) return true;
+  const [simulatedGuids, recordedGuids] = [simulated.match(GUID) ?? [], recorded.match(GUID) ?? []];
+  if (
+    simulatedGuids.length !== recordedGuids.length ||
+    recorded.replace(GUID, '#') !== simulated.replace(GUID, '#')
+  )
+    return false;
+  return recordedGuids.every((guid, at) => guids.canPair(guid, simulatedGuids[at] ?? ''));
 }
 
-function matchesWord(line: RecordedLine, at: number, shown: string, guids: GuidPairs): boolean {
+function matchesWord(line: RecordedLine, at: number, simulated: string, guids: GuidPairs): boolean {
   const recorded = line.words[at]?.text ?? '';
   const rule = line.rules[at] ?? EXACT;
-  if (rule.kind === 'exact') return isExactWord(recorded, shown, guids);
-  const [a, b] = [stripAffixes(recorded, rule), stripAffixes(shown, rule)];
+  if (rule.kind === 'exact') return isExactWord(recorded, simulated, guids);
+  const [a, b] = [stripAffixes(recorded, rule), stripAffixes(simulated, rule)];
   return a !== undefined && b !== undefined && isSameWord(rule.kind, a, b, line.row);
 }
 
 /** Whether the words of both lines match within their tolerances. White space is compared separately. */
-export function hasSameWords(line: RecordedLine, shown: readonly Word[], guids: GuidPairs): boolean {
+export function hasSameWords(line: RecordedLine, simulated: readonly Word[], guids: GuidPairs): boolean {
   return (
-    line.words.length === shown.length && shown.every((word, at) => matchesWord(line, at, word.text, guids))
+    line.words.length === simulated.length &&
+    simulated.every((word, at) => matchesWord(line, at, word.text, guids))
   );
 }

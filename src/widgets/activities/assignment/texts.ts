@@ -17,7 +17,7 @@ export function timeText(atMs: number, lang: Lang): string {
 }
 
 /** Summarises a task in one line, such as "Quiz · 10 questions · 10 min". */
-export function taskFacts(lang: Lang, task: AssignedTask): string {
+export function taskSummaryText(lang: Lang, task: AssignedTask): string {
   const text = assignmentTexts(lang);
   return [
     text(`kind.${task.kind}`),

@@ -33,7 +33,7 @@ import { shownSteps, stepAt } from './outline.ts';
 import { Player } from './Player.tsx';
 import { planOnPage } from './page-plan.ts';
 import { DemoInputModeSwitch } from './StepInput.tsx';
-import { isForAudience, withoutPastDowntime } from './slide-picture.ts';
+import { isPhaseShownOnSlide, withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
 import { useLinkedFields, usePositionInUrl } from './useDemoAddress.ts';
 import { useDemoPlayback } from './useDemoPlayback.ts';
@@ -58,11 +58,11 @@ function Demo(props: DemoProps) {
   const onSlide = layout === 'slide';
   const isPage = layout === 'page';
   const scene = openDemoScene(props);
-  const place = { scene, name, session: hosts[0] ?? '', isRunOptional: true };
+  const linkOptions = { scene, name, session: hosts[0] ?? '', isRunOptional: true };
   const linked = useLinkedFields(name, !onSlide);
   const [version, setVersion] = useState<Version>(isPage ? 'short' : 'whole');
   const plan = props.plan ?? (onSlide ? planOnPage() : planOfVersion(version));
-  const playback = useDemoPlayback(place, { ...props, onSlide, linked }, plan);
+  const playback = useDemoPlayback(linkOptions, { ...props, onSlide, linked }, plan);
   const controls = usePlayback(playback);
   const steps = shownSteps(outline, playback?.selection.chosen ?? chosenIndexes(outline, plan?.steps));
   const opening = openingOf(outline, linked) ?? { stepIndex: stepAt(steps, from)?.index ?? from };
@@ -86,11 +86,13 @@ function Demo(props: DemoProps) {
   const position = isPage && !isOffScript(play) ? openingFields(outline, play, version) : undefined;
   usePositionInUrl(name, isLoading(play) ? undefined : position, isOffScript(play));
   const { link } = useExercise({
-    ...place,
+    ...linkOptions,
     // On a slide, the presentation saves the state instead.
     store: onSlide ? undefined : 'page',
     fields: () =>
-      position ? undefined : { ...(playback?.linkFields ?? linkedFields(place)), ...(isPage && { version }) },
+      position
+        ? undefined
+        : { ...(playback?.linkFields ?? linkedFields(linkOptions)), ...(isPage && { version }) },
   });
 
   // In a lesson, the player fills the window from its first use until the reader leaves full size.
@@ -125,10 +127,13 @@ function Demo(props: DemoProps) {
 
   const step = playback?.selection.steps[shownIndex(play)];
   const panes = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
-  const stepMs = playback?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
+  const stepStartMs = playback?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
   const firstStepMs = playback?.shown.memory.marks[playback.selection.from]?.atMs ?? 0;
-  const adaptPicture = useCallback((view: ClusterView) => withoutPastDowntime(view, stepMs), [stepMs]);
-  const isWatched = step && !hasCommands(step) && play.phase !== 'done';
+  const adaptPicture = useCallback(
+    (view: ClusterView) => withoutPastDowntime(view, stepStartMs),
+    [stepStartMs],
+  );
+  const isPictureOnlyStep = step && !hasCommands(step) && play.phase !== 'done';
   return (
     <Workbench
       {...{ lang, name, scene, hosts, layout, adaptPicture, isFullSize }}
@@ -147,8 +152,8 @@ function Demo(props: DemoProps) {
       isScripted={play.state.kind !== 'taken-over' && play.state.kind !== 'finished'}
       onClose={isFullSize ? () => setFullSize(false) : undefined}
       view={step?.view}
-      showsPhase={onSlide ? (phase) => isForAudience(phase, firstStepMs) : undefined}
-      pane={panes === 'picture' || isWatched || play.phase === 'ready' ? 'cluster' : 'terminal'}
+      showsPhase={onSlide ? (phase) => isPhaseShownOnSlide(phase, firstStepMs) : undefined}
+      pane={panes === 'picture' || isPictureOnlyStep || play.phase === 'ready' ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
       webHighlight={showsResult(play) ? (step?.showClicked ?? step?.show) : undefined}
       outputFrom={play.outputFrom}

@@ -109,8 +109,10 @@ export function layoutOf(
 type Reasons = readonly (string | Readonly<Record<string, string>>)[];
 
 function reasonsText(text: Texts<DemoText>, lang: Lang, reasons: Reasons): string {
-  const stored = reasons.flatMap((reason) => (typeof reason === 'string' ? [] : [inLanguage(reason, lang)]));
-  return stored.length > 0 ? stored.join(' ') : text('notMet', { goals: reasons.join('; ') });
+  const legacyTexts = reasons.flatMap((reason) =>
+    typeof reason === 'string' ? [] : [inLanguage(reason, lang)],
+  );
+  return legacyTexts.length > 0 ? legacyTexts.join(' ') : text('notMet', { goals: reasons.join('; ') });
 }
 
 function failureText(text: Texts<DemoText>, lang: Lang, failure: ScriptFailure): string {

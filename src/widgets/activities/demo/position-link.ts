@@ -23,11 +23,15 @@ const PHASES = ['ready', 'running', 'done'] as const;
  * other steps by replaying the script.
  */
 export function encodePosition(steps: readonly Step[], position: DemoPosition): Fields {
-  const shown = shownIndex(position);
+  const shownStepIndex = shownIndex(position);
   const marks = position.marks
-    .slice(shown, shown + 2)
+    .slice(shownStepIndex, shownStepIndex + 2)
     .map((mark) => (mark ? `${mark.position}.${mark.atMs}.${mark.output ?? 0}` : ''));
-  const fields = { step: steps[shown]?.id ?? '', phase: position.phase, marks: marks.join('-') || '-' };
+  const fields = {
+    step: steps[shownStepIndex]?.id ?? '',
+    phase: position.phase,
+    marks: marks.join('-') || '-',
+  };
   return {
     ...fields,
     ...(position.isTakenOver && { manual: '1' }),
@@ -40,13 +44,13 @@ export function encodePosition(steps: readonly Step[], position: DemoPosition): 
  * run.
  */
 export function decodePosition(steps: readonly Step[], fields: Fields): DemoPosition | undefined {
-  const shown = steps.findIndex(({ id }) => id === fields.step);
+  const shownStepIndex = steps.findIndex(({ id }) => id === fields.step);
   const phase = PHASES.find((one) => one === fields.phase);
-  if (shown < 0 || !phase) return undefined;
-  const stepIndex = phase === 'done' ? shown + 1 : shown;
+  if (shownStepIndex < 0 || !phase) return undefined;
+  const stepIndex = phase === 'done' ? shownStepIndex + 1 : shownStepIndex;
   const saved = fields.marks?.split('-') ?? [];
   const marks = Array.from({ length: stepIndex + 1 }, (_, index) => {
-    const match = /^(\d+)\.(\d+)\.(\d+)$/.exec(saved[index - shown] ?? '');
+    const match = /^(\d+)\.(\d+)\.(\d+)$/.exec(saved[index - shownStepIndex] ?? '');
     return match
       ? { position: Number(match[1]), atMs: Number(match[2]), output: Number(match[3]) }
       : undefined;

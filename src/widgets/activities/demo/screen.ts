@@ -20,7 +20,7 @@ const POINT_MS = 800;
 const FILL_MS = 60;
 const READ_MS = { page: 2500, task: 3500 };
 
-type Clicks = typeof import('./click-mode.tsx');
+type ClickModeModule = typeof import('./click-mode.tsx');
 
 export interface ScreenOptions {
   readonly lang: Lang;
@@ -30,7 +30,7 @@ export interface ScreenOptions {
 
 export class DemoScreen {
   /** The click mode module; undefined until that mode is first selected. */
-  readonly clicks: Signal<Clicks | undefined> = signal(undefined);
+  readonly clicks: Signal<ClickModeModule | undefined> = signal(undefined);
   form: InputMode = 'type';
   /** Set while the code for the selected input mode is loading. */
   loading: Promise<void> | undefined;
@@ -157,7 +157,7 @@ export class DemoScreen {
     this.clicks.value = clicks;
   }
 
-  get #activeClicks(): Clicks | undefined {
+  get #activeClicks(): ClickModeModule | undefined {
     return this.form === 'click' ? this.clicks.peek() : undefined;
   }
 }

@@ -6,7 +6,7 @@ import type { Phase } from '../../workbench/timeline/phases.ts';
  * Whether a timeline phase appears on the slide. Installation and configuration are hidden, because the terminal
  * shows them. Before the first shown step, only failures matter.
  */
-export function isForAudience({ kind, state, atMs }: Phase, firstStepMs: number): boolean {
+export function isPhaseShownOnSlide({ kind, state, atMs }: Phase, firstStepMs: number): boolean {
   if (kind === 'package-installed' || kind === 'configured') return false;
   return (
     atMs >= firstStepMs || kind === 'start' || kind === 'earlier' || state === 'failed' || state === 'fenced'
@@ -17,10 +17,10 @@ export function isForAudience({ kind, state, atMs }: Phase, firstStepMs: number)
  * Hides the downtime counter of a healthy cluster, unless the outage is ongoing or ended after `stepStartMs`, when
  * the current demo step began.
  */
-export function withoutPastDowntime(view: ClusterView, stepMs: number): ClusterView {
+export function withoutPastDowntime(view: ClusterView, stepStartMs: number): ClusterView {
   const { summary, nodes } = view;
   if (!summary || nodes.some(({ tone }) => tone !== 'healthy')) return view;
   const isCurrent = ({ id, tone, ms, untilAtMs }: Counter) =>
-    id !== 'downtime' || tone !== undefined || (ms > 0 && untilAtMs !== undefined && untilAtMs > stepMs);
+    id !== 'downtime' || tone !== undefined || (ms > 0 && untilAtMs !== undefined && untilAtMs > stepStartMs);
   return { ...view, summary: { ...summary, counters: summary.counters.filter(isCurrent) } };
 }

@@ -29,7 +29,7 @@ export function useLinkedFields(name: string, isLinkable: boolean): Fields | und
  * Writes the demo's position to the URL whenever it changes. `position` is undefined while the demo loads, and after
  * the viewer has taken control or a step has failed (`isOffScript`).
  */
-export function usePositionInUrl(name: string, position: Fields | undefined, isManual: boolean): void {
+export function usePositionInUrl(name: string, position: Fields | undefined, isOffScript: boolean): void {
   const isOpening = useRef(true);
   useEffect(() => {
     if (position && !isOpening.current) {
@@ -38,6 +38,6 @@ export function usePositionInUrl(name: string, position: Fields | undefined, isM
       writeAnchor(name);
       writePart(name, position);
     }
-    if (position || isManual) isOpening.current = false;
-  }, [JSON.stringify(position), isManual]);
+    if (position || isOffScript) isOpening.current = false;
+  }, [JSON.stringify(position), isOffScript]);
 }

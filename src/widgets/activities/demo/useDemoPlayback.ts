@@ -27,33 +27,33 @@ interface Options extends ScriptSource {
 }
 
 /** The link fields of the scene's current run; undefined for a fresh run. */
-function fieldsOfRun(place: SceneLinkOptions, isFirst: boolean): Fields | undefined {
-  if (!place.scene.canUndo.peek()) return undefined;
-  if (isFirst) return linkedFields(place);
+function fieldsOfRun(linkOptions: SceneLinkOptions, isFirstRun: boolean): Fields | undefined {
+  if (!linkOptions.scene.canUndo.peek()) return undefined;
+  if (isFirstRun) return linkedFields(linkOptions);
   // Use the URL's fields only if the run came from there. It may instead come from the timeline's what-if comparison.
-  const part = partInAddress(place.name);
-  return part.kind === 'fields' && part.fields.run === place.scene.source ? part.fields : {};
+  const part = partInAddress(linkOptions.name);
+  return part.kind === 'fields' && part.fields.run === linkOptions.scene.source ? part.fields : {};
 }
 
 /**
  * Returns the input mode for a run. A link with a `run` or `form` field determines it; other links and saved work
  * follow the learner's preference.
  */
-function inputModeOfRun(place: SceneLinkOptions, isFirst: boolean): InputMode | undefined {
-  const part = partInAddress(place.name);
+function inputModeOfRun(linkOptions: SceneLinkOptions, isFirstRun: boolean): InputMode | undefined {
+  const part = partInAddress(linkOptions.name);
   if (part.kind !== 'fields' || !(part.fields.run ?? part.fields.form))
-    return isFirst ? initialInputMode() : undefined;
-  if (isFirst) return initialInputMode(linkedFields(place) ?? part.fields);
-  return part.fields.run === place.scene.source ? initialInputMode(part.fields) : undefined;
+    return isFirstRun ? initialInputMode() : undefined;
+  if (isFirstRun) return initialInputMode(linkedFields(linkOptions) ?? part.fields);
+  return part.fields.run === linkOptions.scene.source ? initialInputMode(part.fields) : undefined;
 }
 
 /** Returns the demo's playback controller, or undefined until the script, simulator and plan have loaded. */
 export function useDemoPlayback(
-  place: SceneLinkOptions,
+  linkOptions: SceneLinkOptions,
   options: Options,
   plan: DemoPlan | undefined,
 ): DemoPlayback | undefined {
-  const { scene } = place;
+  const { scene } = linkOptions;
   const playback = useSignal<DemoPlayback | undefined>(undefined);
   const modules = useModule(() => loadScript(options), true);
   const hasRun = scene.runs.value > 0;
@@ -72,16 +72,16 @@ export function useDemoPlayback(
     });
     if (options.onSlide && player.canClick) player.screen.choose(talkInputMode());
     playback.value = player;
-    pageDemoPlaybacks.add({ name: place.name, scene, playback: player });
+    pageDemoPlaybacks.add({ name: linkOptions.name, scene, playback: player });
     // In a talk, the window that controls the presentation sets the demo's position.
     if (options.onSlide) return undefined;
     const first = scene.runs.peek();
     return scene.runs.subscribe((run) => {
-      const isFirst = run === first;
+      const isFirstRun = run === first;
       void player.begin(
-        fieldsOfRun(place, isFirst),
-        inputModeOfRun(place, isFirst),
-        isFirst ? options.linked : undefined,
+        fieldsOfRun(linkOptions, isFirstRun),
+        inputModeOfRun(linkOptions, isFirstRun),
+        isFirstRun ? options.linked : undefined,
       );
     });
   }, [modules, hasRun, plan === undefined]);

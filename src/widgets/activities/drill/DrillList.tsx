@@ -35,8 +35,8 @@ function TicketCard({ lang, ticket, record, isLoaded }: CardProps) {
   const details = (['unaided', 'helped', 'named'] as const)
     .filter((kind) => tally[kind] > 0)
     .map((kind) => text(`tally.${kind}`, { count: tally[kind] }));
-  const open = unfinishedCase(record, ticket);
-  const href = isLoaded ? casePath(lang, open?.number ?? drawCase(record, [ticket])) : undefined;
+  const unfinished = unfinishedCase(record, ticket);
+  const href = isLoaded ? casePath(lang, unfinished?.number ?? drawCase(record, [ticket])) : undefined;
   return (
     <li id={id}>
       <a href={href}>{title}</a>
@@ -48,7 +48,7 @@ function TicketCard({ lang, ticket, record, isLoaded }: CardProps) {
           )}
         </span>
         {text('tally', { solved, causes: drills.length })}
-        {open ? <strong>{text('inProgress')}</strong> : null}
+        {unfinished ? <strong>{text('inProgress')}</strong> : null}
       </p>
       {details.length > 0 && <p class="drill-tally">{details.join(' · ')}</p>}
     </li>
@@ -91,8 +91,10 @@ function DrillList({ lang, tickets }: Props) {
   const text = drillTexts(lang);
   const { record, isLoaded } = useRecord();
   const openRandom = () => {
-    const waiting = tickets.filter((ticket) => !unfinishedCase(record, ticket));
-    location.assign(casePath(lang, drawCase(record, waiting.length > 0 ? waiting : tickets)));
+    const availableTickets = tickets.filter((ticket) => !unfinishedCase(record, ticket));
+    location.assign(
+      casePath(lang, drawCase(record, availableTickets.length > 0 ? availableTickets : tickets)),
+    );
   };
   return (
     <div class="drill-queue wide not-content">

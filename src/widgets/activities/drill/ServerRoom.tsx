@@ -24,7 +24,7 @@ interface HostProps {
   readonly host: HostSpec;
   readonly networks: readonly NetworkSpec[];
   readonly chosen: Choice | undefined;
-  readonly onChoose: (choice: Choice, button: HTMLElement) => void;
+  readonly onChoose: (choice: Choice, buttonProps: HTMLElement) => void;
 }
 
 function HostCard({
@@ -35,7 +35,7 @@ function HostCard({
   onChoose,
 }: HostProps) {
   const text = drillTexts(lang);
-  const button = (kind: Choice['kind'], name: string, label: string) => ({
+  const buttonProps = (kind: Choice['kind'], name: string, label: string) => ({
     'aria-label': label,
     'aria-pressed': chosen?.label === label,
     title: label,
@@ -46,7 +46,7 @@ function HostCard({
     <>
       <b>{host}</b>
       {role === 'witness' ? <span>QDevice</span> : null}
-      <PowerButton class="draw-choice" {...button('power', '', text('part.power', { host }))} />
+      <PowerButton class="draw-choice" {...buttonProps('power', '', text('part.power', { host }))} />
     </>
   );
   return (
@@ -58,7 +58,7 @@ function HostCard({
             type="button"
             class="draw-choice room-cable"
             key={name}
-            {...button(
+            {...buttonProps(
               'cable',
               nic,
               text('part.cable', { host, nic, address: addresses[name] ?? '', label }),
@@ -73,7 +73,7 @@ function HostCard({
             type="button"
             class="draw-choice draw-disk"
             key={device}
-            {...button('disk', device, text('part.disk', { host, device, serial }))}
+            {...buttonProps('disk', device, text('part.disk', { host, device, serial }))}
           >
             <HardDrive /> {device}
           </button>
@@ -97,8 +97,8 @@ export function ServerRoom({ lang, incident, scene }: Props) {
   const jobs = useRef<HTMLDivElement>(null);
   const opener = useRef<HTMLElement>();
   useLayoutEffect(() => jobs.current?.querySelector('button')?.focus(), [chosen]);
-  const choose = (choice: Choice, button: HTMLElement) => {
-    opener.current = button;
+  const choose = (choice: Choice, buttonProps: HTMLElement) => {
+    opener.current = buttonProps;
     setReport('');
     setChosen(choice.label === chosen?.label ? undefined : choice);
   };

@@ -16,16 +16,16 @@ export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: n
   const text = drillTexts(lang);
   const directions = useDirections(incident, lang);
   if (!directions) return null;
-  const hint = (words: string, more?: ComponentChildren) => (
-    <div key={words}>
+  const hint = (markdown: string, more?: ComponentChildren) => (
+    <div key={markdown}>
       <p>
-        <InlineMarkdown text={words} />
+        <InlineMarkdown text={markdown} />
       </p>
       {more}
     </div>
   );
   const hints = [
-    ...directions.hints.map((words) => hint(words)),
+    ...directions.hints.map((markdown) => hint(markdown)),
     hint(text('hintClues'), <ClickPath steps={directions.clues.flat()} detail="all" />),
     hint(
       incident.fix,

@@ -21,32 +21,34 @@ interface Props extends CaseProps {
 }
 
 /** The Help button's action when 0, 1 or 2 hints are left. With more left, it offers an ordinary hint. */
-const OFFERS = ['giveUp', 'fix', 'clues'] as const;
+const HELP_BY_HINTS_LEFT = ['giveUp', 'fix', 'clues'] as const;
 
 export function TicketView({ lang, incident, lessons, work, scene, onHint, onClose }: Props) {
   const text = drillTexts(lang);
   const [wantsToGiveUp, setGivingUp] = useState(false);
   const met = useGoalsMet(incident, scene);
   const isRestored = met.every(Boolean);
-  const isAsking = wantsToGiveUp && !isRestored;
+  const isConfirmingGiveUp = wantsToGiveUp && !isRestored;
   const shown = work.hints.value;
   const isReady = work.isReady.value;
   const outdated = work.outdated.value;
-  const help = OFFERS[work.hintsMax - shown] ?? 'hint';
+  const help = HELP_BY_HINTS_LEFT[work.hintsMax - shown] ?? 'hint';
   const offer = {
     label: text(`offer.${help}`, { number: shown + 1, hints: work.hintsMax }),
     give: help === 'giveUp' ? () => setGivingUp(true) : onHint,
   };
   const actions = (
     <>
-      {isAsking ? <Button onClick={({ detail }) => detail <= 1 && onClose()}>{text('giveUp')}</Button> : null}
-      {isAsking || (isRestored && help === 'giveUp') ? null : <HelpButton {...{ lang, offer }} />}
+      {isConfirmingGiveUp ? (
+        <Button onClick={({ detail }) => detail <= 1 && onClose()}>{text('giveUp')}</Button>
+      ) : null}
+      {isConfirmingGiveUp || (isRestored && help === 'giveUp') ? null : <HelpButton {...{ lang, offer }} />}
       <WaitButton {...{ lang, scene }} />
       <Button
-        isPrimary={isRestored || isAsking}
-        onClick={() => (isRestored ? onClose() : setGivingUp(!isAsking))}
+        isPrimary={isRestored || isConfirmingGiveUp}
+        onClick={() => (isRestored ? onClose() : setGivingUp(!isConfirmingGiveUp))}
       >
-        {text(isAsking ? 'carryOn' : 'close')}
+        {text(isConfirmingGiveUp ? 'carryOn' : 'close')}
       </Button>
     </>
   );
@@ -65,7 +67,7 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
         {isReady && shown > 0 ? <TicketHints {...{ lang, incident, lessons, shown }} /> : null}
       </div>
       <div role="status">
-        {isAsking ? (
+        {isConfirmingGiveUp ? (
           <p class="guide-warning" ref={reveal}>
             {text('notRestored')}
           </p>

@@ -9,7 +9,7 @@ import { type LearnerRecord, readEntry } from '../../../course/record/record.ts'
 export { casePath, DRILL_PART } from '../../ui/frame/case-path.ts';
 
 /** The `result` of a saved attempt in which the learner has closed the ticket and reached the debrief. */
-export const CLOSED = 'closed';
+export const CLOSED_RESULT = 'closed';
 
 export function attemptKey(drillId: string): string {
   return `drill:${drillId}`;
@@ -19,7 +19,7 @@ export function attemptKey(drillId: string): string {
 export function unfinishedCase(record: LearnerRecord, ticket: TicketEntry): DrillCase | undefined {
   const attempt = ticket.drills
     .map((id) => readEntry(record, 'runs', attemptKey(id)))
-    .find((fields) => fields !== undefined && fields.result !== CLOSED);
+    .find((fields) => fields !== undefined && fields.result !== CLOSED_RESULT);
   return parseCase([ticket], attempt?.case ?? '');
 }
 

@@ -53,7 +53,7 @@ function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boo
   });
 }
 
-function inSentence({ tab, crumbs, command }: PathStep, lang: Lang): string {
+function inlineStepText({ tab, crumbs, command }: PathStep, lang: Lang): string {
   const place = `**${crumbs.map(({ label }) => label).join(ARROW)}**`;
   if (command !== undefined) return drillTexts(lang)('commandOnly', { command, place });
   return tab ? `${tab.charAt(0).toLowerCase()}${tab.slice(1)} ${place}` : place;
@@ -65,11 +65,11 @@ function inSentence({ tab, crumbs, command }: PathStep, lang: Lang): string {
  */
 function solutionSteps({ step }: Incident, start: ShellWorld, lang: Lang): PathStep[] {
   const run = runFrom(start);
-  const roomNote = drillTexts(lang)('roomPlace', { tab: overviewTab(lang) });
+  const serverRoomNote = drillTexts(lang)('roomPlace', { tab: overviewTab(lang) });
   return step.solution.flatMap((line, index) => {
     const steps = line.kind === 'command' ? stepsFor(line, run.world, lang) : typedSteps(line, lang);
     if (index < step.solution.length - 1) runAtOnce([line], run, { timeoutMs: step.timeoutMs });
-    return line.kind === 'fault' ? steps.map((job) => ({ ...job, note: roomNote })) : steps;
+    return line.kind === 'fault' ? steps.map((job) => ({ ...job, note: serverRoomNote })) : steps;
   });
 }
 
@@ -79,7 +79,7 @@ export function clickDirections(incident: Incident, lang: Lang): Directions {
   return {
     hints: hintsWith(incident, (command) =>
       stepsFor(command, start, lang)
-        .map((step) => inSentence(step, lang))
+        .map((step) => inlineStepText(step, lang))
         .join('; '),
     ),
     clues: incident.clues.map(({ command, inShell }) => stepsFor(command, start, lang, inShell)),

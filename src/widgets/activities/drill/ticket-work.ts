@@ -16,12 +16,12 @@ import type { RecordStore } from '../../ui/record/store.ts';
 import { asOwner } from '../../workbench/scene/owner.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { AttemptStore } from '../../workbench/useExercise.ts';
-import { attemptKey, CLOSED } from './cases.ts';
+import { attemptKey, CLOSED_RESULT } from './cases.ts';
 
 /** The number of hints added after the ticket's authored ones: the commands that reveal the cause, and then the fix. */
 const GENERATED_HINTS = 2;
 /** The `result` of a saved attempt whose ticket is closed, until the learner names the cause. */
-const ASKING = 'asking';
+const AWAITING_CAUSE = 'asking';
 
 /** The state of a closed ticket. `isAsking` is true while the learner has yet to name the cause. */
 export interface ClosedTicket {
@@ -86,7 +86,7 @@ export function courseTicketStore(store: RecordStore, drillId: string): TicketSt
 }
 
 /** Wraps a store so that it writes only if this browser tab owns the attempt. */
-function ownedStore(scene: ClusterScene, store: TicketStore): TicketStore {
+function ownerOnlyStore(scene: ClusterScene, store: TicketStore): TicketStore {
   return {
     ...store,
     save: (fields) => asOwner(scene, () => store.save(fields)),
@@ -125,13 +125,13 @@ export class TicketWork implements AttemptStore {
     this.#case = String(caseNumber);
     this.#incident = incident;
     this.#scene = scene;
-    this.#store = ownedStore(scene, store);
+    this.#store = ownerOnlyStore(scene, store);
     this.key = store.key;
     this.hintsMax = incident.step.hints.length + GENERATED_HINTS;
     const saved = this.saved();
     if (saved?.case !== this.#case || saved.run === undefined) return;
     if (hasOtherSetup(saved.run, incident)) {
-      this.outdated.value = saved.result === CLOSED ? 'finished' : 'unfinished';
+      this.outdated.value = saved.result === CLOSED_RESULT ? 'finished' : 'unfinished';
       store.saveEarlier(saved);
       return;
     }
@@ -177,7 +177,7 @@ export class TicketWork implements AttemptStore {
     const saved = this.#resumed;
     if (saved?.result !== undefined && !this.#scene.isIncomplete) {
       this.#isClosingSaved = true;
-      this.#judge({ help: readHelp(saved), isAsking: saved.result === ASKING, answer: saved.answer });
+      this.#judge({ help: readHelp(saved), isAsking: saved.result === AWAITING_CAUSE, answer: saved.answer });
     }
     this.isReady.value = true;
   }
@@ -250,7 +250,7 @@ export class TicketWork implements AttemptStore {
     const { help, isAsking, answer } = closing;
     return {
       ...writeHelp(help),
-      result: isAsking ? ASKING : CLOSED,
+      result: isAsking ? AWAITING_CAUSE : CLOSED_RESULT,
       ...(answer === undefined ? {} : { answer }),
     };
   }
@@ -258,7 +258,7 @@ export class TicketWork implements AttemptStore {
   /** Makes this case the drill's current attempt. Abandoning an unfinished case of the same drill counts as a reset. */
   #claim(): void {
     const saved = this.saved();
-    const isAbandoned = saved && saved.case !== this.#case && saved.result !== CLOSED;
+    const isAbandoned = saved && saved.case !== this.#case && saved.result !== CLOSED_RESULT;
     if (isAbandoned && !this.#hasClaimed) this.count('resets');
     this.#hasClaimed = true;
   }

@@ -26,7 +26,7 @@ interface Props {
 }
 
 /** The maximum length of a name at full size. A longer name is set in smaller type. */
-const SHORT_NAME = 32;
+const FULL_SIZE_NAME_LENGTH_MAX = 32;
 
 type Rows = readonly (readonly [name: string, value: string])[];
 
@@ -65,7 +65,8 @@ function Part({ title, total, rows, children }: PartProps) {
 function Parts({ lang, course, attempt, score, result }: Props) {
   const text = examTexts(lang);
   const countOf = (count: number, total: number) => text('countOf', { count, total });
-  const shown = (isShown: boolean) => text(isShown ? 'certificate.shown' : 'certificate.notShown');
+  const skillStatusText = (isDemonstrated: boolean) =>
+    text(isDemonstrated ? 'certificate.shown' : 'certificate.notShown');
   const { measured } = result;
   return (
     <div class="certificate-parts">
@@ -80,7 +81,7 @@ function Parts({ lang, course, attempt, score, result }: Props) {
       <Part
         title={text('build')}
         total={text('tasksMet', { met: metTasks(result).length, total: TASKS.length })}
-        rows={course.tasks.map(({ id, title }) => [title, shown(result.met.includes(id))])}
+        rows={course.tasks.map(({ id, title }) => [title, skillStatusText(result.met.includes(id))])}
       />
       {measured ? (
         <Part
@@ -142,7 +143,7 @@ export function Certificate(props: Props) {
           <p class="certificate-brand">Quorate</p>
           <h2>{text('certificate.title')}</h2>
           <p class="certificate-kind">{text('certificate.kind')}</p>
-          <p class="certificate-name" data-long={name.length > SHORT_NAME}>
+          <p class="certificate-name" data-long={name.length > FULL_SIZE_NAME_LENGTH_MAX}>
             {name}
           </p>
           <p>{text('certificate.text', { date })}</p>

@@ -23,7 +23,7 @@ interface Props {
   readonly course: ExamCourseData;
 }
 
-function Part({ lang, course }: Props) {
+function CurrentPart({ lang, course }: Props) {
   const { record, isLoaded } = useRecord();
   const attempts = useMemo(() => readAttempts(record), [record]);
   const open = attempts.findLast(({ clock }) => clock);
@@ -68,7 +68,7 @@ function Part({ lang, course }: Props) {
 function Exam(props: Props) {
   return (
     <div class="exam not-content" data-pagefind-ignore>
-      <Part {...props} />
+      <CurrentPart {...props} />
     </div>
   );
 }

@@ -27,17 +27,17 @@ interface Props {
 
 const CRITERIA = ['isSolved', 'isHarmless', 'isCauseRight'] as const;
 
-const unmet = ({ result }: ExamIncident) => CRITERIA.filter((criterion) => !result?.[criterion]);
+const unmetCriteria = ({ result }: ExamIncident) => CRITERIA.filter((criterion) => !result?.[criterion]);
 
 export function IncidentResults({ lang, course, attempt, isNext }: Props) {
   const text = examTexts(lang);
   const incidents = incidentsOf(attempt);
-  const isDone = missingIncidents(attempt) === 0;
+  const hasPassedEnough = missingIncidents(attempt) === 0;
   const passed = passedIncidents(attempt).length;
   return (
     <section class="exam-card exam-incidents">
       <h3>
-        {text('incidents')} {isDone ? <PassBadge lang={lang} isPassed /> : null}
+        {text('incidents')} {hasPassedEnough ? <PassBadge lang={lang} isPassed /> : null}
       </h3>
       <p class="exam-size">
         {text(incidents.length > 0 ? 'incidentsPassed' : 'incidentsSize', { ...RULES, passed })}
@@ -49,7 +49,7 @@ export function IncidentResults({ lang, course, attempt, isNext }: Props) {
               {ticketTitle(course, incident.drill)}{' '}
               <PassBadge lang={lang} isPassed={isIncidentPassed(incident)} />
               <p class="exam-note">
-                {unmet(incident)
+                {unmetCriteria(incident)
                   .map((criterion) => text(`incident.not.${criterion}`))
                   .join(' ')}
               </p>
@@ -60,7 +60,7 @@ export function IncidentResults({ lang, course, attempt, isNext }: Props) {
         <p>{text('incidentsAbout')}</p>
       )}
       <p class="exam-note">{text('incidentsRule')}</p>
-      {isDone ? null : attempt.practical?.result ? (
+      {hasPassedEnough ? null : attempt.practical?.result ? (
         <p class="exam-start">
           <button
             type="button"

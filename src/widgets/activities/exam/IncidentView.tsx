@@ -49,16 +49,16 @@ interface Props {
   readonly lessons: LessonLinks;
 }
 
-let visits = 0;
+let mountCount = 0;
 
 export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props) {
   const text = examTexts(lang);
   const { verdict, result } = drawn;
-  const before = incidentsOf(attempt).slice(0, -1);
-  const name = `exam-incident-${before.length + 1}`;
+  const earlierIncidents = incidentsOf(attempt).slice(0, -1);
+  const name = `exam-incident-${earlierIncidents.length + 1}`;
   // Give each mount its own scene, because the incidents of a later attempt reuse the same names.
-  const visit = useMemo(() => visits++, []);
-  const scene = openScene(`${name} ${visit}`, { scenario: incident.start, lang });
+  const mountId = useMemo(() => mountCount++, []);
+  const scene = openScene(`${name} ${mountId}`, { scenario: incident.start, lang });
   const save = (run: string | undefined, closed?: ExamIncident['verdict']) => {
     if (run !== undefined)
       asOwner(scene, () =>
@@ -70,7 +70,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
   const session = useExercise({
     ...{ scene, name },
     store: {
-      ...examPartStore(attempt, (latest) => incidentsOf(latest)[before.length]?.run),
+      ...examPartStore(attempt, (latest) => incidentsOf(latest)[earlierIncidents.length]?.run),
       read: () =>
         drawn.run === undefined || hasOtherSetup(drawn.run, incident) ? undefined : { run: drawn.run },
       write: ({ run }) => save(run),
@@ -146,7 +146,7 @@ export function IncidentView({ lang, attempt, drawn, incident, lessons }: Props)
     />
   );
   const hosts = useMemo(() => incident.start.cluster.hosts.map((host) => host.name), [incident]);
-  const number = before.filter(isIncidentPassed).length + 1;
+  const number = earlierIncidents.filter(isIncidentPassed).length + 1;
   return (
     <Workbench
       {...{ lang, name, scene, hosts, guide }}

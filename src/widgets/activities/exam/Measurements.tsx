@@ -17,7 +17,7 @@ interface Props {
   readonly onChange: (report: keyof Reports, typed: string) => void;
 }
 
-function isUnreadable(typed: string, lang: Lang): boolean {
+function isInvalidDuration(typed: string, lang: Lang): boolean {
   const verdict = gradeNumber(typed, { value: 0, tolerance: 0, unit: 's' }, lang);
   return typed.trim() !== '' && verdict !== 'right' && verdict !== 'wrong';
 }
@@ -43,11 +43,11 @@ export function Measurements({ lang, status, hasFailover, asked, reports, onChan
               autocomplete="off"
               maxLength={40}
               value={reports[report]}
-              aria-invalid={isUnreadable(reports[report], lang)}
+              aria-invalid={isInvalidDuration(reports[report], lang)}
               onInput={({ currentTarget: { value } }) => onChange(report, value)}
             />
           </label>
-          <p role="status">{isUnreadable(reports[report], lang) ? text('notDuration') : ''}</p>
+          <p role="status">{isInvalidDuration(reports[report], lang) ? text('notDuration') : ''}</p>
           <p class="guide-note">
             <InlineMarkdown text={text(`measure.${report}`)} />
           </p>

@@ -116,7 +116,7 @@ export function PracticalGuide(props: Props) {
     </>
   );
   const next = nextOpenTask(steps, met, shown);
-  const move = task ? (
+  const forwardButton = task ? (
     <Button isPrimary={isMet} onClick={() => setShown(next)}>
       {text(next < steps.length ? 'nextTask' : 'next')}
     </Button>
@@ -128,7 +128,7 @@ export function PracticalGuide(props: Props) {
       onSubmit={finish}
     />
   );
-  const needsAnother = practical.revealedUntilS !== undefined && !hasFailover;
+  const needsAnotherFailover = practical.revealedUntilS !== undefined && !hasFailover;
   return (
     <GuideFrame
       class="exam-guide"
@@ -139,11 +139,11 @@ export function PracticalGuide(props: Props) {
       actions={
         <>
           <WaitButton {...{ lang, scene }} />
-          {move}
+          {forwardButton}
         </>
       }
     >
-      {needsAnother ? <p>{text('practicalAgain')}</p> : null}
+      {needsAnotherFailover ? <p>{text('practicalAgain')}</p> : null}
       {task ? <PracticalTask key={task.id} {...{ lang, task, isMet }} facts={exercise.intro} /> : null}
       {task || asked.length === 0 ? null : (
         <Measurements

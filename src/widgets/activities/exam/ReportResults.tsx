@@ -14,7 +14,7 @@ interface Props {
   readonly result: PracticalResult;
 }
 
-function calculation(lang: Lang, report: keyof Reports, times: FailoverTimes): string {
+function calculationText(lang: Lang, report: keyof Reports, times: FailoverTimes): string {
   const { lostFromS, cutS, startedS, backS } = times;
   const [from, to] = report === 'downtimeS' ? [cutS, backS] : [lostFromS, cutS];
   const values = { from: String(from), to: String(to), seconds: String(to - from), boot: backS - startedS };
@@ -41,7 +41,9 @@ export function ReportResults({ lang, reports, result: { measured, isRight, time
             </p>
             {mistake && times ? (
               <p>
-                <InlineMarkdown text={`${calculation(lang, report, times)} ${text(`mistake.${mistake}`)}`} />
+                <InlineMarkdown
+                  text={`${calculationText(lang, report, times)} ${text(`mistake.${mistake}`)}`}
+                />
               </p>
             ) : null}
           </div>

@@ -11,8 +11,8 @@ const ATTEMPT_CHARACTERS = 130_000;
 
 export function StorageWarning({ lang }: { readonly lang: Lang }) {
   const { isLoaded, problem } = useRecord();
-  const isShort = useMemo(() => isLoaded && !hasStorageSpaceFor(ATTEMPT_CHARACTERS), [isLoaded, problem]);
-  if (problem !== 'newer' && problem !== 'unsaved' && !isShort) return null;
+  const lacksSpace = useMemo(() => isLoaded && !hasStorageSpaceFor(ATTEMPT_CHARACTERS), [isLoaded, problem]);
+  if (problem !== 'newer' && problem !== 'unsaved' && !lacksSpace) return null;
   return (
     <p class="exam-prose exam-storage" role="alert">
       <TriangleAlert /> {examTexts(lang)(problem === 'newer' ? 'storageNewer' : 'storageFull')}

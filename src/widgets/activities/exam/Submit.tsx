@@ -15,14 +15,14 @@ interface Props {
 
 export function Submit({ lang, summary, isReady, onSubmit }: Props) {
   const text = examTexts(lang);
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <>
-      <Button isPrimary={isReady} onClick={() => setAsking(true)}>
+      <Button isPrimary={isReady} onClick={() => setConfirming(true)}>
         {text('submit')}
       </Button>
-      {isAsking ? (
-        <Dialog title={text('submitTitle')} close={text('close')} onClose={() => setAsking(false)}>
+      {isConfirming ? (
+        <Dialog title={text('submitTitle')} close={text('close')} onClose={() => setConfirming(false)}>
           <div>
             <p>{summary}</p>
           </div>

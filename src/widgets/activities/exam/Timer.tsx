@@ -58,10 +58,10 @@ function changeClock(attempt: Attempt, change: (clock: Clock) => Clock): void {
 export function Timer(props: Props) {
   const text = examTexts(props.lang);
   const seconds = useSecondsLeft(props);
-  const isShort = seconds <= WARNING_S;
+  const isTimeLow = seconds <= WARNING_S;
   const minutes = EXTENSION_MINUTES;
   return (
-    <div class="exam-timer" data-short={isShort}>
+    <div class="exam-timer" data-short={isTimeLow}>
       <span role="timer" aria-label={text('timeLeft')}>
         <TimerIcon /> {minuteClockText(seconds)}
       </span>
@@ -69,7 +69,7 @@ export function Timer(props: Props) {
         <span class="sr-only">{text('extendTitle')} </span>
         {text('extend', { minutes })}
       </Button>
-      <p role="status">{isShort ? text('timeShort') : ''}</p>
+      <p role="status">{isTimeLow ? text('timeShort') : ''}</p>
     </div>
   );
 }

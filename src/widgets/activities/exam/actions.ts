@@ -33,18 +33,18 @@ export const newSeed = () => Math.floor(Math.random() * 2 ** 31);
  * Returns a key that identifies the exam part in progress, such as the cluster build or an incident (a
  * troubleshooting ticket).
  */
-const partOf = (attempt: Attempt) =>
+const openPartKey = (attempt: Attempt) =>
   attempt.clock && `exam:${attemptId(attempt)} ${attempt.practical?.seed} ${incidentsOf(attempt).length}`;
 
 /**
  * The key of the exam part that this browser tab was opened with or has started, as opposed to one started in another
  * tab.
  */
-let ownPart: string | undefined;
+let partKeyOfThisTab: string | undefined;
 
 /** Records that this browser tab is working on the attempt's open part. */
 export function enterPart(attempt: Attempt): void {
-  ownPart = partOf(attempt);
+  partKeyOfThisTab = openPartKey(attempt);
 }
 
 /**
@@ -53,8 +53,8 @@ export function enterPart(attempt: Attempt): void {
  */
 export function examPartStore(attempt: Attempt, runOf: (latest: Attempt) => string | undefined) {
   return {
-    key: partOf(attempt) ?? '',
-    isBegunElsewhere: partOf(attempt) !== ownPart,
+    key: openPartKey(attempt) ?? '',
+    isBegunElsewhere: openPartKey(attempt) !== partKeyOfThisTab,
     saved() {
       const latest = readAttempts(recordStore.record).find(
         ({ startedAt }) => startedAt === attempt.startedAt,
@@ -67,7 +67,7 @@ export function examPartStore(attempt: Attempt, runOf: (latest: Attempt) => stri
 export function changeAttempt(attempt: Attempt, change: (latest: Attempt) => Attempt): void {
   const apply = (latest: Attempt) => {
     const changed = change(latest);
-    if (partOf(changed) !== partOf(latest)) enterPart(changed);
+    if (openPartKey(changed) !== openPartKey(latest)) enterPart(changed);
     return changed;
   };
   recordStore.update((record) => withAttemptChange(record, attemptId(attempt), apply, Date.now()));

@@ -54,21 +54,21 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
     summary.current?.scrollIntoView({ block: 'start' });
   }, [judged]);
 
-  const refuse = (message: string | undefined) => {
+  const resetWithMessage = (message: string | undefined) => {
     job.clear();
     setRefusal(message);
   };
   const check = async () => {
     const { importCluster } = await importWithRetry(() => import('../../../my-cluster/resolve/resolve.ts'));
     const result = importCluster(box.current?.value ?? '');
-    if (!result.ok) return refuse(refusalText(formText, result.refusal));
+    if (!result.ok) return resetWithMessage(refusalText(formText, result.refusal));
     setRefusal(undefined);
     job.run({ exercise, inventory: result.inventory });
   };
   const clear = () => {
     if (box.current) box.current.value = '';
     box.current?.focus();
-    refuse(undefined);
+    resetWithMessage(undefined);
   };
 
   const problem = () => {
@@ -103,7 +103,7 @@ function LabCheck({ lang, exercise, tasks, paths }: Props) {
           placeholder={text('placeholder')}
           submitLabel={text(job.phase === 'running' && !part ? 'checking' : 'check')}
           hasExample={false}
-          onProblem={refuse}
+          onProblem={resetWithMessage}
           onAnalyse={check}
           onClear={clear}
         />

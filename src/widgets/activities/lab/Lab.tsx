@@ -52,8 +52,8 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
     return loading.current;
   };
   const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand', loadMore });
-  const place = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
-  const { guide, LabGuide, link } = useGuide(loadMore, { ...place, store: host?.store });
+  const guideOptions = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
+  const { guide, LabGuide, link } = useGuide(loadMore, { ...guideOptions, store: host?.store });
   const text = labTexts(lang);
   const step = guide?.lab.steps[guide.view.value.openIndex];
   const front = guide?.paneSwitcher.front.value;

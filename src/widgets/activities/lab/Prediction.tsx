@@ -80,36 +80,39 @@ interface ResultProps extends Props {
 /** Grades the prediction against the outcome; undefined if it was skipped or the outcome is not known yet. */
 function verdictOf({ prediction, predicted, outcome }: Omit<ResultProps, 'lang'>) {
   const index = prediction.options.findIndex(({ id }) => id === predicted);
-  const own = outcome && 'options' in outcome ? outcome.options[index] : undefined;
-  return own && (own.right ? 'right' : 'wrong');
+  const predictedOption = outcome && 'options' in outcome ? outcome.options[index] : undefined;
+  return predictedOption && (predictedOption.right ? 'right' : 'wrong');
 }
 
 export function PredictionResult({ lang, prediction, predicted, outcome }: ResultProps) {
   const text = labTexts(lang);
-  const own = prediction.options.find(({ id }) => id === predicted);
+  const predictedOption = prediction.options.find(({ id }) => id === predicted);
   const options = outcome && 'options' in outcome ? outcome.options : [];
-  const happened = options.find(({ right }) => right);
+  const actualOption = options.find(({ right }) => right);
   const isRight = verdictOf({ prediction, predicted, outcome }) === 'right';
-  if (!own && !happened) return null;
+  if (!predictedOption && !actualOption) return null;
   return (
-    <dl class="lab-answered lab-prediction" data-right={own && happened ? isRight : undefined}>
+    <dl
+      class="lab-answered lab-prediction"
+      data-right={predictedOption && actualOption ? isRight : undefined}
+    >
       <dt>
         <InlineMarkdown text={prediction.text} />
       </dt>
-      {own ? (
+      {predictedOption ? (
         <dd>
           <strong>{text(isRight ? 'predict.right' : 'predict.own')}</strong>{' '}
-          <InlineMarkdown text={own.text} />
+          <InlineMarkdown text={predictedOption.text} />
         </dd>
       ) : null}
-      {happened && !isRight ? (
+      {actualOption && !isRight ? (
         <dd>
-          <strong>{text('predict.happened')}</strong> <InlineMarkdown text={happened.text} />
+          <strong>{text('predict.happened')}</strong> <InlineMarkdown text={actualOption.text} />
         </dd>
       ) : null}
-      {happened?.why ? (
+      {actualOption?.why ? (
         <dd>
-          <InlineMarkdown text={happened.why} />
+          <InlineMarkdown text={actualOption.why} />
         </dd>
       ) : null}
     </dl>

@@ -24,11 +24,11 @@ interface Props {
 }
 
 export function Questions({ lang, id, questions, answered, revealed, isInView, onRight, onWrong }: Props) {
-  const closed = questions.filter((asked) => answered.includes(asked.id));
-  const open = questions.find((asked) => !closed.includes(asked));
+  const answeredQuestions = questions.filter((asked) => answered.includes(asked.id));
+  const open = questions.find((asked) => !answeredQuestions.includes(asked));
   return (
     <>
-      {closed.map((asked) => (
+      {answeredQuestions.map((asked) => (
         <Answered key={asked.id} lang={lang} question={asked} />
       ))}
       {open ? (
@@ -37,7 +37,7 @@ export function Questions({ lang, id, questions, answered, revealed, isInView, o
           lang={lang}
           id={`${id}-${open.id}`}
           question={open}
-          isInView={isInView || closed.length > 0}
+          isInView={isInView || answeredQuestions.length > 0}
           onRight={(answer) => onRight(open.id, answer)}
           onWrong={onWrong}
         />

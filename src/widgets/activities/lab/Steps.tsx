@@ -12,11 +12,11 @@ import type { GuideScreen, StepLessons } from './guide-props.ts';
 import './lab.css';
 import { labTexts } from './texts.ts';
 
-type ShownStep = Pick<Step, 'id' | 'chapter' | 'title' | 'idea' | 'lesson' | 'task' | 'done'>;
+type StepTexts = Pick<Step, 'id' | 'chapter' | 'title' | 'idea' | 'lesson' | 'task' | 'done'>;
 
 interface Props {
   readonly lang: Lang;
-  readonly steps: readonly ShownStep[];
+  readonly steps: readonly StepTexts[];
   readonly lessons?: StepLessons;
   readonly intro: string;
   /** Whether later steps repeat the introduction expanded or collapsed. The first step always shows it. */
@@ -41,7 +41,7 @@ function Result({
   resultOf,
   step,
   index,
-}: Props & { readonly step: ShownStep; readonly index: number }) {
+}: Props & { readonly step: StepTexts; readonly index: number }) {
   const text = labTexts(lang);
   const { before, after } = resultOf(index);
   const link = lessons?.[step.lesson ?? ''];
@@ -69,7 +69,7 @@ function Result({
   );
 }
 
-function positionOf({ lang, steps }: Props, index: number): string {
+function progressLabel({ lang, steps }: Props, index: number): string {
   const text = labTexts(lang);
   if (index >= steps.length) return text('allDone');
   const chapter = steps.slice(0, index + 1).findLast((step) => step.chapter)?.chapter;
@@ -118,7 +118,7 @@ export function Steps(props: Props) {
       position={
         <StepMenu
           lang={lang}
-          label={positionOf(props, index)}
+          label={progressLabel(props, index)}
           steps={items}
           shown={index}
           onShow={setChosen}

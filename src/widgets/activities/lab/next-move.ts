@@ -52,15 +52,17 @@ export interface StepButtons {
  * Returns the first action of the solution that the learner has not performed. Commands are counted rather than
  * compared, because a different command may also work.
  */
-function openAction(
+function nextSolutionAction(
   { solution }: Step,
   inputs: readonly Input[],
-  caused: readonly string[],
+  injectedFaults: readonly string[],
 ): ScriptLine | undefined {
   let commands = inputs.filter(isCommand).length;
   return solution
     .filter(isAction)
-    .find((line) => (line.kind === 'fault' ? !caused.includes(formatFault(line.fault)) : commands-- <= 0));
+    .find((line) =>
+      line.kind === 'fault' ? !injectedFaults.includes(formatFault(line.fault)) : commands-- <= 0,
+    );
 }
 
 export function stepButtons(
@@ -73,9 +75,13 @@ export function stepButtons(
   if (guide.lab.kind !== 'lab')
     return { faults: [], offersWait: !isReached, primary: isReached ? 'answer' : undefined };
   const inputs = guide.inputs.slice(step.setup?.filter(({ kind }) => kind !== 'advance').length);
-  const caused = inputs.flatMap((input) => (input.kind === 'hardware.fault' ? formatFault(input.fault) : []));
-  const faults = isReached ? [] : step.buttons.filter(({ fault }) => formatFault(fault) !== caused.at(-1));
-  const action = openAction(step, inputs, caused);
+  const injectedFaults = inputs.flatMap((input) =>
+    input.kind === 'hardware.fault' ? formatFault(input.fault) : [],
+  );
+  const faults = isReached
+    ? []
+    : step.buttons.filter(({ fault }) => formatFault(fault) !== injectedFaults.at(-1));
+  const action = nextSolutionAction(step, inputs, injectedFaults);
   const tracked = clicks?.mode === 'click' ? clicks : undefined;
   const kind = tracked ? tracked.nextKind.value : action?.kind;
   const isWaitNext = kind !== 'command' && kind !== 'fault';
@@ -91,12 +97,12 @@ export function stepButtons(
     // Only guided labs highlight Reset. Elsewhere the warning often suggests a repair, which teaches more.
     if (warnings.length > 0) return guide.lab.guided ? 'reset' : undefined;
     if (!isReached && kind === 'fault')
-      return faults.find(({ fault }) => !caused.includes(formatFault(fault)));
+      return faults.find(({ fault }) => !injectedFaults.includes(formatFault(fault)));
     if (kind === 'command') return tracked?.elsewhere.value ? 'open' : undefined;
     if (isReached) return 'answer';
     // Do not suggest waiting after a typed command: if it missed the goal, it is more likely wrong than slow.
-    const isSlow = tracked || step.clock === 'manual' || !inputs.some(isCommand);
-    return isPaused && isSlow ? 'wait' : undefined;
+    const shouldSuggestWaiting = tracked || step.clock === 'manual' || !inputs.some(isCommand);
+    return isPaused && shouldSuggestWaiting ? 'wait' : undefined;
   };
   return { faults, offersWait, primary: primary() };
 }

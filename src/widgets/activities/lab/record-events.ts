@@ -5,13 +5,16 @@ import { recordStore } from '../../ui/record/store.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 
 /** Maps a lab to the record key from which lesson 11.1 reads the learner's failover measurement. */
-const MEASUREMENTS: Readonly<Record<string, string>> = { 'LAB-11': 'lab', 'first-hour': 'first-hour' };
+const MEASUREMENT_KEY_BY_LAB: Readonly<Record<string, string>> = {
+  'LAB-11': 'lab',
+  'first-hour': 'first-hour',
+};
 
 /** Returns a listener that writes the learner's lab progress to the learner record. */
 export function recordEvents(lab: Exercise, scene: ClusterScene): (event: LabEvent) => void {
   return (event) => {
     recordStore.update((record) => withLabEvent(record, lab, event, Date.now()));
-    const name = MEASUREMENTS[lab.id];
+    const name = MEASUREMENT_KEY_BY_LAB[lab.id];
     const cut = name && event.kind === 'done' && scene.world && measurePowerCut(scene.world);
     if (cut)
       recordStore.set('measurements', name, { downtimeS: cut.downtimeMs / 1000, lostS: cut.lostMs / 1000 });

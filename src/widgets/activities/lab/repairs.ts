@@ -24,10 +24,10 @@ export function repairsFor(button: Fault, { steps }: Exercise, inputs: readonly 
   const repairs = new Map<string, Fault>();
   for (const input of inputs) {
     if (input.kind !== 'hardware.fault') continue;
-    const words = formatFault(input.fault);
+    const faultText = formatFault(input.fault);
     const inverse = inverseOf(input.fault);
-    repairs.delete(words);
-    if (inverse && !planned.includes(words)) repairs.set(formatFault(inverse), inverse);
+    repairs.delete(faultText);
+    if (inverse && !planned.includes(faultText)) repairs.set(formatFault(inverse), inverse);
   }
   return [...repairs.values()];
 }

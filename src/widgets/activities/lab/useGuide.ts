@@ -37,15 +37,15 @@ export type LoadedLab = Awaited<ReturnType<typeof loadLab>>;
 /**
  * Returns a lab's guide controller and component (both undefined until loaded), and a link to the learner's attempt.
  */
-export function useGuide(load: () => Promise<LoadedLab>, place: GuideOptions) {
-  const { scene, name, hosts, canBeOlder, lessonPath, store } = place;
+export function useGuide(load: () => Promise<LoadedLab>, guideOptions: GuideOptions) {
+  const { scene, name, hosts, canBeOlder, lessonPath, store } = guideOptions;
   const guide = useSignal<Guide | undefined>(undefined);
-  const pane = useRef<LoadedLab['LabGuide']>();
+  const guideComponent = useRef<LoadedLab['LabGuide']>();
   useEffect(() => void moveLessonWork(name, lessonPath, location.pathname), [name]);
   // Start loading now; the scene would do so only after the next paint.
   useLayoutEffect(() => void load(), []);
   const session = useExercise({
-    ...place,
+    ...guideOptions,
     store: store ?? 'own',
     fields: () => guide.peek()?.fields,
     onHelp: (kind) => guide.peek()?.countHelp(kind),
@@ -59,12 +59,12 @@ export function useGuide(load: () => Promise<LoadedLab>, place: GuideOptions) {
       load(),
       session.open().then(() => (canBeOlder ? applyChosenRelease(scene) : undefined)),
     ]);
-    const linked = () => (store && scene.source ? store.read() : linkedFields(place));
+    const linked = () => (store && scene.source ? store.read() : linkedFields(guideOptions));
     const startGuide = (parts: LoadedLab, lab: Exercise): void => {
       if (isUnmounted) return;
       stop?.();
       const record = parts.recordEvents(lab, scene);
-      pane.current = parts.LabGuide;
+      guideComponent.current = parts.LabGuide;
       guide.value = new parts.Guide(lab, scene, terminal, (event) => {
         asOwner(scene, () => record(event));
         session.save();
@@ -87,5 +87,5 @@ export function useGuide(load: () => Promise<LoadedLab>, place: GuideOptions) {
       stop?.();
     };
   }, [scene]);
-  return { guide: guide.value, LabGuide: pane.current, link: session.link };
+  return { guide: guide.value, LabGuide: guideComponent.current, link: session.link };
 }

@@ -53,12 +53,12 @@ function advance(steps: readonly PaperStep[], progress: Progress): Progress {
   return isDone ? { ...NO_PROGRESS, step: progress.step + 1, result: progress.step } : progress;
 }
 
-export function usePaperProgress(id: string, name: string, order: PaperSteps, ownStore?: PaperStore) {
+export function usePaperProgress(id: string, name: string, order: PaperSteps, customStore?: PaperStore) {
   const { steps } = order;
   const [progress, setProgress] = useState(NO_PROGRESS);
   const [opened, setOpened] = useState<{ readonly store: PaperStore; readonly ownership: Ownership }>();
   useLayoutEffect(() => {
-    const store = ownStore ?? courseStore(id, name, order);
+    const store = customStore ?? courseStore(id, name, order);
     const ownership = new Ownership(store);
     setOpened({ store, ownership });
     const fields = store.read();

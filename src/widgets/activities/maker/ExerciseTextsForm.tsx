@@ -101,7 +101,7 @@ interface Props {
 
 export function ExerciseTextsForm({ lang, words, onChange, onSubmit, children }: Props) {
   const text = makerTexts(lang);
-  const hasSteps = words.steps.length > 1;
+  const hasSeveralSteps = words.steps.length > 1;
   return (
     <form
       class="maker-stack"
@@ -118,10 +118,12 @@ export function ExerciseTextsForm({ lang, words, onChange, onSubmit, children }:
       />
       {words.steps.map((step, index) => (
         <fieldset key={index} class="choice maker-stack">
-          <legend class={hasSteps ? 'maker-step' : 'sr-only'}>{text('step', { number: index + 1 })}</legend>
+          <legend class={hasSeveralSteps ? 'maker-step' : 'sr-only'}>
+            {text('step', { number: index + 1 })}
+          </legend>
           <StepFields
             {...{ lang, step }}
-            hasTitle={hasSteps}
+            hasTitle={hasSeveralSteps}
             isFirst={index === 0}
             onChange={(changed) => onChange({ ...words, steps: words.steps.with(index, changed) })}
           />

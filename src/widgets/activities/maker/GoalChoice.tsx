@@ -9,7 +9,7 @@ import { makerTexts } from './texts.ts';
 import type { Recorder } from './useRecording.ts';
 
 const keyOf = ({ check }: GoalOffer) => JSON.stringify(check);
-const isByWaiting = ({ caveat }: GoalOffer) => caveat === 'waiting';
+const isMetByWaiting = ({ caveat }: GoalOffer) => caveat === 'waiting';
 
 /**
  * Returns each step's chosen goals from its offers (candidate goals). The default is the top-ranked offer, unless it
@@ -42,14 +42,14 @@ export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props)
   };
   return (
     <>
-      {recorded.steps.every(({ offers }) => offers.every(isByWaiting)) ? null : <p>{text('goals.how')}</p>}
+      {recorded.steps.every(({ offers }) => offers.every(isMetByWaiting)) ? null : <p>{text('goals.how')}</p>}
       {recorded.differs ? <p class="maker-warning">{text('goals.differs')}</p> : null}
       {recorded.steps.map(({ offers }, step) => (
         <fieldset key={step} class="choice maker-goals">
           <legend class="field-label">
             {recorded.steps.length > 1 ? text('goals.ofStep', { number: step + 1 }) : text('goals.legend')}
           </legend>
-          {offers.every(isByWaiting) ? (
+          {offers.every(isMetByWaiting) ? (
             <p class="maker-warning">{text(offers.length === 0 ? 'goals.none' : 'goals.onlyWaiting')}</p>
           ) : null}
           {offers.map((offer) => (
@@ -65,7 +65,7 @@ export function GoalChoice({ lang, recorder, recorded, goals, onChange }: Props)
               onChange={(isOn) => toggle(step, offer, isOn)}
             />
           ))}
-          {offers.every(isByWaiting) ? null : (
+          {offers.every(isMetByWaiting) ? null : (
             <p class="field-hint" role="status">
               {chosen[step]?.length ? null : text('goals.choose')}
             </p>

@@ -39,11 +39,11 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
   const isRecording = stage === 'build' || stage === 'solve';
   const recorded = useRecording(scene, recorder, isRecording ? undefined : marks, lang);
   const shared = { lang, scene, ...session };
-  const reopen = () => {
+  const reopenLastStep = () => {
     update(withMarks(draft, marks.length - 1));
     if (scene.pace.peek() === 'paused' && !scene.isInPast.peek()) scene.returnToPresent();
   };
-  const begin = () => {
+  const startNewExercise = () => {
     update({ ...EMPTY_DRAFT, id: undefined });
     resetTabs(scene);
     void scene.reset();
@@ -52,7 +52,7 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
   if (stage === 'build') return <BuildStage {...shared} recorder={recorder} />;
   if (stage === 'solve') return <SolveStage {...shared} recorder={recorder} />;
   if (stage === 'texts') return <TextStage {...shared} />;
-  if (stage === 'share') return <ShareStage {...shared} onNew={begin} />;
+  if (stage === 'share') return <ShareStage {...shared} onNew={startNewExercise} />;
   if (!recorded || !recorder || 'problem' in recorded) {
     return (
       <>
@@ -60,13 +60,13 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
           {recorded && 'problem' in recorded ? problemText(lang, recorded) : text('record.running')}
         </p>
         <div class="button-row">
-          <Button onClick={reopen}>{text(recorded ? 'back' : 'cancel')}</Button>
+          <Button onClick={reopenLastStep}>{text(recorded ? 'back' : 'cancel')}</Button>
         </div>
       </>
     );
   }
   return stage === 'goals' ? (
-    <GoalStage {...shared} {...{ recorded, recorder }} onBack={reopen} />
+    <GoalStage {...shared} {...{ recorded, recorder }} onBack={reopenLastStep} />
   ) : (
     <CheckStage {...shared} recorded={recorded} />
   );

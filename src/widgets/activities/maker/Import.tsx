@@ -17,7 +17,7 @@ import { exerciseDraftFile } from './draft.ts';
 import { importedDraft, saveExercise } from './saved-exercises.ts';
 import { makerTexts } from './texts.ts';
 
-type Tools = typeof import('./files.ts');
+type FilesModule = typeof import('./files.ts');
 
 interface Outcome {
   readonly name: string;
@@ -26,7 +26,7 @@ interface Outcome {
 }
 
 interface Batch {
-  readonly tools: Tools;
+  readonly tools: FilesModule;
   readonly names: readonly string[];
   readonly files: readonly string[];
 }
@@ -35,8 +35,8 @@ interface Batch {
  * Saves an imported exercise unless an identical one exists. If its id is taken, it gets a new one, so that nothing
  * is overwritten.
  */
-function add(
-  { readStandaloneExercise, uniqueExerciseId, rewriteId }: Tools,
+function saveImportedExercise(
+  { readStandaloneExercise, uniqueExerciseId, rewriteId }: FilesModule,
   text: string,
 ): Outcome['result'] {
   const read = readStandaloneExercise(text);
@@ -77,7 +77,7 @@ export function Import({ lang }: { readonly lang: Lang }) {
   const onResult =
     ({ tools, names, files }: Batch) =>
     (checked: CheckResult, index: number) => {
-      const result = hasPassed(checked) ? add(tools, files[index] ?? '') : checked;
+      const result = hasPassed(checked) ? saveImportedExercise(tools, files[index] ?? '') : checked;
       const found = 'refusal' in checked ? [] : tools.readYaml(files[index] ?? '').warnings();
       const warnings = exerciseWarningTexts(lang, found);
       setOutcomes((before) => [...before, { name: names[index] ?? '', result, warnings }]);

@@ -15,7 +15,7 @@ import { makerTexts } from './texts.ts';
 import { type DraftSession, MAKER } from './useDraft.ts';
 import type { Recorder } from './useRecording.ts';
 
-const NOW = -1;
+const START_NOW_OPTION = -1;
 const LABEL_LENGTH_MAX = 60;
 
 interface Props extends DraftSession {
@@ -68,7 +68,7 @@ export function LateActions({ lang, scene, draft }: Pick<Props, 'lang' | 'scene'
 export function BuildStage({ lang, scene, recorder, update }: Props) {
   const text = makerTexts(lang);
   const { actions, busy, isReady } = useRun(scene);
-  const [chosen, setChosen] = useState(NOW);
+  const [chosen, setChosen] = useState(START_NOW_OPTION);
   const earlier = actions.find(({ mark }) => mark.position === chosen)?.mark;
   const options = actions.map((action, index) => ({
     value: action.mark.position,
@@ -85,8 +85,8 @@ export function BuildStage({ lang, scene, recorder, update }: Props) {
         <Select
           id="maker-start"
           label={text('build.start')}
-          options={[{ value: NOW, label: text('build.now') }, ...options]}
-          value={earlier?.position ?? NOW}
+          options={[{ value: START_NOW_OPTION, label: text('build.now') }, ...options]}
+          value={earlier?.position ?? START_NOW_OPTION}
           onChange={setChosen}
         />
       )}
@@ -146,14 +146,14 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
   );
   const hasOpenStep = Boolean(steps.at(-1)?.length);
   const canMark = isReady && busy === undefined;
-  const ended = () => (hasOpenStep ? [...marks, presentMark(scene)] : marks);
+  const marksWithStepEnded = () => (hasOpenStep ? [...marks, presentMark(scene)] : marks);
   const finish = () => {
-    update({ stage: 'goals', marks: ended() });
+    update({ stage: 'goals', marks: marksWithStepEnded() });
     scene.setPace('paused');
   };
-  const [isAsking, setAsking] = useState(false);
-  const again = (isSure: boolean) => {
-    setAsking(false);
+  const [isConfirmingRestart, setConfirmingRestart] = useState(false);
+  const onRestartAnswer = (isSure: boolean) => {
+    setConfirmingRestart(false);
     if (!isSure) return;
     const [start] = marks;
     if (start) scene.returnTo({ position: start.position, atMs: scene.startMs.peek() + start.afterMs });
@@ -170,7 +170,11 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
         <Button isPrimary disabled={!canMark || (!hasOpenStep && marks.length < 2)} onClick={finish}>
           {text('solve.done')}
         </Button>
-        <Button disabled={!canMark} aria-disabled={!hasOpenStep} onClick={() => update({ marks: ended() })}>
+        <Button
+          disabled={!canMark}
+          aria-disabled={!hasOpenStep}
+          onClick={() => update({ marks: marksWithStepEnded() })}
+        >
           {text('solve.endStep')}
         </Button>
       </div>
@@ -180,17 +184,22 @@ export function SolveStage({ lang, scene, recorder, draft, update }: Props) {
         <button type="button" class="button-link" onClick={() => update(withMarks(draft, marks.length - 1))}>
           {text(marks.length > 1 ? 'solve.reopen' : 'solve.moveStart')}
         </button>
-        <button type="button" class="button-link" disabled={!isReady} onClick={() => setAsking(true)}>
+        <button
+          type="button"
+          class="button-link"
+          disabled={!isReady}
+          onClick={() => setConfirmingRestart(true)}
+        >
           {text('solve.again')}
         </button>
       </div>
-      {isAsking ? (
+      {isConfirmingRestart ? (
         <Confirm
           text={text}
           title={text('solve.againTitle')}
           warning={text('solve.againWarning')}
           action={text('solve.again')}
-          onAnswer={again}
+          onAnswer={onRestartAnswer}
         />
       ) : null}
     </>

@@ -132,7 +132,7 @@ export function ShareStage({
   const text = makerTexts(lang);
   const file = useMemo(() => ownExercises.read(id), [id, savedExercisesVersion.value]);
   // Reload the texts from the saved file, because the trainer may have edited them in the list of saved exercises.
-  const change = async (): Promise<void> => {
+  const editTexts = async (): Promise<void> => {
     const tools = await importWithRetry(() => import('./files.ts'));
     const read = tools.readStandaloneExercise(ownExercises.read(id) ?? '');
     update({ stage: 'texts', ...('file' in read && { words: tools.formTextsOf(read.file, lang) }) });
@@ -150,7 +150,7 @@ export function ShareStage({
         </>
       )}
       <div class="button-row">
-        <button type="button" class="button-link" onClick={change}>
+        <button type="button" class="button-link" onClick={editTexts}>
           {text('share.change')}
         </button>
         <button type="button" class="button-link" onClick={onNew}>

@@ -30,13 +30,13 @@ export function AssumptionFields({ lang, cluster, onChange }: Props) {
   const upTo = (count: number) => Array.from({ length: count }, (_, at) => at);
   const isCluster = inventory.nodes.length > 1;
   const guesses = STORAGE_GUESSES.filter((guess) => guess !== 'ceph' || inventory.nodes.length >= 3);
-  const matters = {
+  const isRelevant = {
     bootSeconds: inventory.guests.some(({ isStopped }) => !isStopped),
     diskGb: lacksDiskSize(withAssumedStorage(cluster).inventory.pools),
   };
   return (
     <div class="mc-fields">
-      {NUMBERS.filter((key) => matters[key]).map((key) => (
+      {NUMBERS.filter((key) => isRelevant[key]).map((key) => (
         <WholeNumberField
           key={key}
           lang={lang}

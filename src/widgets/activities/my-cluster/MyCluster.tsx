@@ -40,21 +40,21 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
   const [problem, setProblem] = useState<string>();
 
   useEffect(() => {
-    let followed = '';
-    const follow = () => {
+    let lastLinkJson = '';
+    const loadFromUrl = () => {
       const part = partInAddress(WIDGET_ID);
-      if (JSON.stringify(part) === followed) return;
-      followed = JSON.stringify(part);
+      if (JSON.stringify(part) === lastLinkJson) return;
+      lastLinkJson = JSON.stringify(part);
       if (part.kind === 'absent') return;
       const cluster = part.kind === 'fields' ? decodeCluster(part.fields) : undefined;
-      const isRead = typeof cluster === 'object';
-      setProblem(isRead ? undefined : text(cluster === 'too-large' ? 'largeLink' : 'badLink'));
-      setImported(isRead ? { cluster } : undefined);
+      const isDecoded = typeof cluster === 'object';
+      setProblem(isDecoded ? undefined : text(cluster === 'too-large' ? 'largeLink' : 'badLink'));
+      setImported(isDecoded ? { cluster } : undefined);
     };
-    follow();
-    const carried = takeSavedCluster();
-    if (carried) setImported({ cluster: carried });
-    return onAddressChange(follow);
+    loadFromUrl();
+    const savedCluster = takeSavedCluster();
+    if (savedCluster) setImported({ cluster: savedCluster });
+    return onAddressChange(loadFromUrl);
   }, []);
   useLayoutEffect(() => imported && saveClusterOnLanguageSwitch(imported.cluster), [imported]);
 

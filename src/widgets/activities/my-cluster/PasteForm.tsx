@@ -31,8 +31,8 @@ export function PasteForm(props: Props) {
   const addFiles = async (files: readonly File[]) => {
     if (files.reduce((sum, { size }) => sum + size, 0) > LIMITS.bytes)
       return onProblem(refusalText(text, 'bytes'));
-    const typed = box.current?.value ?? '';
-    const parts = typed.trim() === '' || typed === EXAMPLE ? [] : [typed];
+    const existingText = box.current?.value ?? '';
+    const parts = existingText.trim() === '' || existingText === EXAMPLE ? [] : [existingText];
     for (const file of files) {
       const bytes = await file.arrayBuffer().catch(() => undefined);
       if (!bytes) return onProblem(text('input.unreadable', { name: file.name }));

@@ -86,7 +86,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
     // The Cancel button has disappeared and may have had the focus.
     if (rows && document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   }, [rows]);
-  const count =
+  const failureCountText =
     rows?.length === 0
       ? text('report.nothing')
       : `${text('report.done', { total: simulation.done })} ${text('report.merged')}`;
@@ -120,7 +120,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       <h4>{text('assumed.title')}</h4>
       <Sentences sentences={assumed} />
       <h3>{text('report.title')}</h3>
-      <p class="mc-muted mc-lead">{rows ? count : text('report.unfinished')}</p>
+      <p class="mc-muted mc-lead">{rows ? failureCountText : text('report.unfinished')}</p>
       {simulation.rows.length > 0 ? (
         <FailureTable {...{ lang, cluster, findings }} rows={simulation.rows} />
       ) : null}

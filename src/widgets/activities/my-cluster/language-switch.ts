@@ -15,16 +15,16 @@ const KEY = 'quorate-my-cluster-switch';
  * removes the listeners.
  */
 export function saveClusterOnLanguageSwitch(cluster: Cluster): () => void {
-  const carry = () => writeSessionStorage(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
+  const saveCluster = () => writeSessionStorage(KEY, fragmentTo(WIDGET_ID, encodeCluster(cluster, true)));
   const onClick = ({ target, ctrlKey, metaKey, shiftKey, altKey }: MouseEvent): void => {
     const staysInTab = !(ctrlKey || metaKey || shiftKey || altKey);
-    if (staysInTab && target instanceof Element && target.closest('a[data-keep-fragment]')) carry();
+    if (staysInTab && target instanceof Element && target.closest('a[data-keep-fragment]')) saveCluster();
   };
   addEventListener('click', onClick);
-  addEventListener(RELOAD_EVENT, carry);
+  addEventListener(RELOAD_EVENT, saveCluster);
   return () => {
     removeEventListener('click', onClick);
-    removeEventListener(RELOAD_EVENT, carry);
+    removeEventListener(RELOAD_EVENT, saveCluster);
   };
 }
 

@@ -24,11 +24,11 @@ function sizesOf({ disks }: Vdev, diskGb: number): number[] {
 
 export function builderFields(pool: Pool, diskGb: number): Fields {
   const vdevs = dataVdevs(pool);
-  let place = 0;
+  let diskIndex = 0;
   return {
     disks: writeRack(vdevs.flatMap((vdev) => sizesOf(vdev, diskGb))),
     vdevs: writeVdevs(
-      vdevs.map((vdev) => ({ layout: layoutOf(vdev), disks: vdev.disks.map(() => place++) })),
+      vdevs.map((vdev) => ({ layout: layoutOf(vdev), disks: vdev.disks.map(() => diskIndex++) })),
     ),
     pool: pool.name,
     // The pool exists, so the builder must not refuse mixed vdevs.
@@ -49,13 +49,13 @@ export function plannerFields(pool: Pool, diskGb: number): Fields | undefined {
     list.map((vdev) => `${vdev.type === 'disk' ? 'stripe' : vdev.type}.${disksOf(vdev)}`).join('~');
   const fits = (list: readonly Vdev[]) => list.flatMap(({ disks }) => disks).length <= limits.disks;
   if (!fits(vdevs)) return undefined;
-  const lone = vdevs.filter(({ type }) => type === 'disk');
+  const singleDiskVdevs = vdevs.filter(({ type }) => type === 'disk');
   const mirrored = vdevs.map(
     (vdev): Vdev =>
       vdev.type === 'disk' ? { ...vdev, type: 'mirror', disks: [...vdev.disks, ...vdev.disks] } : vdev,
   );
-  const wanted = lone.length > 0 ? mirrored : [...vdevs, first];
-  const added = lone.length > 0 ? lone : [first];
+  const wanted = singleDiskVdevs.length > 0 ? mirrored : [...vdevs, first];
+  const added = singleDiskVdevs.length > 0 ? singleDiskVdevs : [first];
   return {
     start: rowsOf(vdevs),
     wanted: rowsOf(fits(wanted) ? wanted : vdevs),

@@ -33,7 +33,7 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
   const [isWorkbenchOpen, setWorkbenchOpen] = useState(false);
   const workbench = useModule(() => import('./AttemptWorkbench.tsx'), isWorkbenchOpen);
   const actions = result.actions?.flatMap((position) => journal?.entries[position] ?? []);
-  const graded = (actions?.length ?? 0) - (result.actionsAfterPass ?? 0);
+  const gradedActionCount = (actions?.length ?? 0) - (result.actionsAfterPass ?? 0);
   const list = useModule(() => import('../../workbench/ActionList.tsx'), actions !== undefined);
   const title = `${plainText(received.name)}: ${taskTitle(tasks, task)}`;
   return (
@@ -56,14 +56,14 @@ export function Details({ lang, tasks, attempt: { received, task, result }, star
             <>
               <h3>{text('actions')}</h3>
               {actions.length > 0 ? (
-                <list.ActionList lang={lang} entries={actions.slice(0, graded)} />
+                <list.ActionList lang={lang} entries={actions.slice(0, gradedActionCount)} />
               ) : (
                 <p>{text('actions.none')}</p>
               )}
-              {graded < actions.length ? (
+              {gradedActionCount < actions.length ? (
                 <>
                   <h3>{text('actions.afterPass')}</h3>
-                  <list.ActionList lang={lang} entries={actions.slice(graded)} />
+                  <list.ActionList lang={lang} entries={actions.slice(gradedActionCount)} />
                 </>
               ) : null}
             </>

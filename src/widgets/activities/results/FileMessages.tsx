@@ -30,7 +30,7 @@ export function FileMessages({ lang, inbox, shownId }: Props) {
     tone: refusal.kind === 'duplicate' ? ('unknown' as const) : ('failed' as const),
     cause: causeText(lang, refusal),
   }));
-  const elsewhere = inbox.handIns
+  const forOtherAssignments = inbox.handIns
     .filter(({ assignment }) => assignment.id !== shownId)
     .map(({ fileName, assignment: { id, title } }) => {
       const other = title === shown?.title ? 'file.other-version' : 'file.other-missing';
@@ -38,7 +38,7 @@ export function FileMessages({ lang, inbox, shownId }: Props) {
       const cause = text(inbox.assignments.has(id) ? 'file.other' : missing, { title: plainText(title) });
       return { fileName, tone: 'degraded' as const, cause };
     });
-  const messages = [...refused, ...elsewhere];
+  const messages = [...refused, ...forOtherAssignments];
   if (messages.length === 0) return null;
   return (
     <section class="results-messages" aria-label={text('files.messages')} ref={ref} tabIndex={tabIndex}>

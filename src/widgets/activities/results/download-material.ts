@@ -41,9 +41,9 @@ async function loadPaperLab(id: string, lang: Lang, revision: number): Promise<P
 async function loadKnownQuestions(keys: readonly string[], lang: Lang): Promise<Questions> {
   const modules = [...new Set(keys.map(moduleOfKey))].filter((module) => /^M\d+$/.test(module));
   const banks = modules.map(async (module) => {
-    const own = keys.filter((key) => moduleOfKey(key) === module);
+    const moduleKeys = keys.filter((key) => moduleOfKey(key) === module);
     try {
-      return [...(await loadQuestions(lang, [module], own))];
+      return [...(await loadQuestions(lang, [module], moduleKeys))];
     } catch (error) {
       if (error instanceof Error && error.cause === 404) return [];
       throw error;

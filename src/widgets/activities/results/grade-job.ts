@@ -6,8 +6,8 @@ import { gradeAll } from '../../../course/assignment/grade/grade.ts';
 import type { GradePart, GradeRequest } from '../../../course/assignment/grade/material.ts';
 import type { ExerciseCode } from '../../../course/exercise/exercise.ts';
 
-const CODE = import.meta.glob<ExerciseCode>('../../../../labs/**/checks.ts', { eager: true });
+const CHECKS_BY_PATH = import.meta.glob<ExerciseCode>('../../../../labs/**/checks.ts', { eager: true });
 
 export function gradeHandIns(request: GradeRequest): AsyncIterable<GradePart> {
-  return gradeAll(request, ({ folder }) => CODE[`../../../../labs/${folder}/checks.ts`] ?? {});
+  return gradeAll(request, ({ folder }) => CHECKS_BY_PATH[`../../../../labs/${folder}/checks.ts`] ?? {});
 }

@@ -21,12 +21,12 @@ export async function readFile(file: File): Promise<DroppedFile> {
  * refers to them.
  */
 export function withOwnAssignments(inbox: Inbox): Inbox {
-  const named = new Set([inbox.chosenId, ...inbox.handIns.map(({ assignment }) => assignment.id)]);
+  const referencedIds = new Set([inbox.chosenId, ...inbox.handIns.map(({ assignment }) => assignment.id)]);
   return ownAssignments
     .ids()
-    .filter((id) => named.has(id) && !inbox.assignments.has(id))
-    .reduce((some, id) => {
+    .filter((id) => referencedIds.has(id) && !inbox.assignments.has(id))
+    .reduce((updatedInbox, id) => {
       const assignment = readAssignment(ownAssignments.read(id) ?? '');
-      return 'problem' in assignment ? some : withKnownAssignment(some, id, { assignment });
+      return 'problem' in assignment ? updatedInbox : withKnownAssignment(updatedInbox, id, { assignment });
     }, inbox);
 }

@@ -18,7 +18,7 @@ const REDRAW_MS = 1000;
  * The reason why grading stopped: the trainer `cancelled` it, the worker failed (`broken`), or the course's exercises
  * or questions could not be downloaded (`unloaded`).
  */
-type Stop = 'cancelled' | 'broken' | 'unloaded';
+type StopReason = 'cancelled' | 'broken' | 'unloaded';
 
 interface Input {
   readonly lang: Lang;
@@ -31,7 +31,7 @@ export function useGrading({ lang, tickets, assignment, handIns }: Input) {
   const [book] = useState(() => new Gradebook());
   /** Incremented whenever the gradebook changes. */
   const [revision, setRevision] = useState(0);
-  const [stop, setStop] = useState<Stop>();
+  const [stop, setStop] = useState<StopReason>();
   const [batch, setBatch] = useState<readonly ReceivedHandIn[]>();
   const [loaded, setLoaded] = useState<{
     readonly assignment: Assignment;

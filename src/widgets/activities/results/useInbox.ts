@@ -44,7 +44,10 @@ export function useInbox() {
     const dropped: [string, DroppedFile][] = [];
     for (const file of files) dropped.push([file.name, await readFile(file)]);
     setInbox((before) => {
-      const filled = dropped.reduce((some, [name, file]) => withFile(some, name, file), before);
+      const filled = dropped.reduce(
+        (updatedInbox, [name, file]) => withFile(updatedInbox, name, file),
+        before,
+      );
       return withPinnedAssignment(withOwnAssignments(filled));
     });
   };

@@ -19,7 +19,7 @@ interface Props extends GuideProps {
   readonly cluster: ClusterSpec;
 }
 
-function OtherJobs({ lang, guide, scene, cluster }: Props) {
+function HardwareJobMenu({ lang, guide, scene, cluster }: Props) {
   const text = sharedTexts(lang);
   const jobs = useMemo(() => {
     const wording = { lang, sentences: checkSentences(lang) };
@@ -64,7 +64,7 @@ export function DrillAccess(props: Props) {
       <p class="guide-note">
         <InlineMarkdown text={text('access.text', { password: ROOT_PASSWORD })} />
       </p>
-      <OtherJobs {...props} />
+      <HardwareJobMenu {...props} />
     </>
   );
 }

@@ -36,7 +36,7 @@ function createLabHost({ setting, lab, start }: Props) {
   const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand' });
   const store = new StepsStore(attempt, lab, scene);
   const cluster = specOf(start.cluster);
-  const room = { start: { cluster }, deadNode: undefined };
+  const serverRoomIncident = { start: { cluster }, deadNode: undefined };
   const isDrill = lab.kind !== 'lab';
   const LabGuide: LoadedLab['LabGuide'] = (props) => {
     const verdict = useOwnVerdict(lab, start, store.finished);
@@ -64,12 +64,12 @@ function createLabHost({ setting, lab, start }: Props) {
       </>
     );
   };
-  const hiding = (guide: Guide | undefined): Partial<WorkbenchProps> => {
-    const isOpen = guide?.view.value.stepIndex !== lab.steps.length;
+  const drillWorkbenchProps = (guide: Guide | undefined): Partial<WorkbenchProps> => {
+    const isUnsolved = guide?.view.value.stepIndex !== lab.steps.length;
     return {
-      conceal: isOpen,
-      picture: isOpen ? (
-        <ServerRoom key={scene.runs.value} {...{ lang, scene }} incident={room} />
+      conceal: isUnsolved,
+      picture: isUnsolved ? (
+        <ServerRoom key={scene.runs.value} {...{ lang, scene }} incident={serverRoomIncident} />
       ) : undefined,
       ...{ pane: 'terminal', highlight: [] },
     };
@@ -77,18 +77,18 @@ function createLabHost({ setting, lab, start }: Props) {
   const host: LabHost = {
     load: async () => ({ ...parts, lab, LabGuide, recordEvents: () => (event) => store.report(event) }),
     store,
-    workbench: (guide) => ({ link, ...(isDrill && hiding(guide)) }),
+    workbench: (guide) => ({ link, ...(isDrill && drillWorkbenchProps(guide)) }),
   };
   return { name, scene, host, hosts: cluster.hosts.map((one) => one.name) };
 }
 
 export function PlayedLab(props: Props) {
   const { setting, lab, start } = props;
-  const { scene, ...place } = useMemo(() => createLabHost(props), []);
+  const { scene, ...labProps } = useMemo(() => createLabHost(props), []);
   useEffect(() => () => scene.setPace('paused'), []);
   return (
     <Lab
-      {...place}
+      {...labProps}
       lang={setting.lang}
       id={lab.id}
       title={lab.title}

@@ -20,7 +20,7 @@ interface Props {
 const loadPlayer = () => import('./open.tsx');
 
 /** Asks for an exercise file and encodes it in the URL, so that it survives a reload or a language switch. */
-function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?: string }) {
+function ExerciseFilePicker({ lang, problem = '' }: { readonly lang: Lang; readonly problem?: string }) {
   const text = sharedTexts(lang);
   const [message, setMessage] = useState('');
   // Screen readers announce an alert only if its text is set after the element exists.
@@ -52,10 +52,10 @@ function Opener({ lang, problem = '' }: { readonly lang: Lang; readonly problem?
 function SharedExercise({ lang, lessons }: Props) {
   const fields = useFragmentFields(EXERCISE_PART);
   const player = useModule(loadPlayer, Boolean(fields));
-  if (!fields) return <Opener lang={lang} />;
+  if (!fields) return <ExerciseFilePicker lang={lang} />;
   if (!player) return <p role="status">{sharedTexts(lang)('loading')}</p>;
   const field = fields.file ?? '';
-  const refuse = (problem: string) => <Opener {...{ lang, problem }} />;
+  const refuse = (problem: string) => <ExerciseFilePicker {...{ lang, problem }} />;
   return <player.LinkedExercise key={field} {...{ lang, lessons, field, refuse }} />;
 }
 

@@ -19,10 +19,10 @@ function stringsIn(value: unknown): readonly string[] {
 /** Maps each untranslated text, reduced by `lettersOf`, to its language. */
 export function foreignTexts({ texts = {} }: ExerciseFile, lang: Lang, names: Values = {}) {
   const named = fillStrings(texts, names);
-  const own = new Set(['', ...stringsIn(named[lang])]);
+  const pageLanguageTexts = new Set(['', ...stringsIn(named[lang])]);
   return new Map(
     Object.entries(named).flatMap(([other, written]) =>
-      stringsIn(written).flatMap((text) => (own.has(text) ? [] : [[text, other] as const])),
+      stringsIn(written).flatMap((text) => (pageLanguageTexts.has(text) ? [] : [[text, other] as const])),
     ),
   );
 }
@@ -48,11 +48,11 @@ export function markForeignTexts(foreign: ReadonlyMap<string, string>, pageLang:
   const markAll = () => {
     for (const place of document.querySelectorAll(TEXT_CONTAINERS)) mark(place, foreign, pageLang);
   };
-  const matters = ({ target }: MutationRecord) => {
+  const affectsExerciseText = ({ target }: MutationRecord) => {
     const element = target instanceof Element ? target : target.parentElement;
     return element?.closest(TEXT_CONTAINERS) ?? element?.querySelector(TEXT_CONTAINERS);
   };
-  const observer = new MutationObserver((changes) => changes.some(matters) && markAll());
+  const observer = new MutationObserver((changes) => changes.some(affectsExerciseText) && markAll());
   if (foreign.size > 0) {
     observer.observe(document.body, { subtree: true, childList: true, characterData: true });
     markAll();

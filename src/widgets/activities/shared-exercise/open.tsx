@@ -28,8 +28,8 @@ export async function packExerciseFile(
   });
   const read = await readText(chosen, BYTES_MAX);
   if ('problem' in read) return refuse(read);
-  const passed = readStandaloneExercise(read.text);
-  return 'problem' in passed ? refuse(passed) : { field: packFile(read.text) };
+  const parsed = readStandaloneExercise(read.text);
+  return 'problem' in parsed ? refuse(parsed) : { field: packFile(read.text) };
 }
 
 function readLink(field: string) {

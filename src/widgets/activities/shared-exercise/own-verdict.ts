@@ -15,17 +15,17 @@ import { checkSentences } from '../../ui/text/check-sentences.ts';
 import { buildCluster } from '../../workbench/scene/cluster-scene.ts';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 
-const FAILED: TaskVerdict = { status: 'cannot-tell', items: [], note: { reason: 'error' } };
+const GRADING_ERROR_VERDICT: TaskVerdict = { status: 'cannot-tell', items: [], note: { reason: 'error' } };
 
 export function* gradeOwnWork(exercise: Exercise, start: Start, saved: Fields): Task<TaskVerdict> {
   try {
     const { journal, ...work } = yield* runWorkOf(saved);
-    if (!journal) return FAILED;
+    if (!journal) return GRADING_ERROR_VERDICT;
     yield* waitFor(loadAllPrograms());
     const { world } = yield* buildCluster(start, exercise.lang);
     const baseline = stepBaseline(exercise, world, checkSentences(exercise.lang));
     return yield* gradeSteps(exercise, start, baseline, { ...work, journal });
   } catch {
-    return FAILED;
+    return GRADING_ERROR_VERDICT;
   }
 }

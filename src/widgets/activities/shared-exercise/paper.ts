@@ -15,9 +15,9 @@ export function paperExerciseOf({
   steps,
   releasedSteps,
 }: Exercise): PaperExercise {
-  const asked = steps.map(({ id: step, title: heading, task, done, hints, questions }) => ({
+  const paperSteps = steps.map(({ id: step, title: heading, task, done, hints, questions }) => ({
     ...{ id: step, title: heading, task, done, hints },
     questions: questions.map(({ ask }) => ask()),
   }));
-  return { id, revision, title, tool, goal: intro, steps: asked, releasedSteps };
+  return { id, revision, title, tool, goal: intro, steps: paperSteps, releasedSteps };
 }

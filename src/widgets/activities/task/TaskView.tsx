@@ -44,7 +44,7 @@ function Refusal({ message, back }: { readonly message: string; readonly back: L
 }
 
 /** Swallows a `RangeError`, which means that the course has no exercise of that id and revision. */
-function unlessUnknown(error: unknown): undefined {
+function ignoreUnknownExercise(error: unknown): undefined {
   if (!(error instanceof RangeError)) throw error;
   return undefined;
 }
@@ -56,12 +56,12 @@ async function loadTaskContent(
 ): Promise<ComponentChildren> {
   const { lang } = course;
   const refuse = (message: string) => <Refusal message={message} back={setting.back} />;
-  const unknown = refuse(taskTexts(lang)('unknown', { title: task.title }));
+  const unknownTaskView = refuse(taskTexts(lang)('unknown', { title: task.title }));
   if (task.kind === 'drill') {
     const drillCase = parseCase(course.tickets, String(task.case));
     const incident =
-      drillCase && (await loadIncident(drillCase, lang, assignedRevision(task)).catch(unlessUnknown));
-    return incident ? <PlayedTicket {...{ setting, incident }} number={task.case} /> : unknown;
+      drillCase && (await loadIncident(drillCase, lang, assignedRevision(task)).catch(ignoreUnknownExercise));
+    return incident ? <PlayedTicket {...{ setting, incident }} number={task.case} /> : unknownTaskView;
   }
   if (task.kind === 'exercise') {
     const { OwnExercise } = await importWithRetry(() => import('./OwnExercise.tsx'));
@@ -73,10 +73,10 @@ async function loadTaskContent(
       course.paperLabs.filter(({ id }) => id === task.lab),
       assignedRevision(task),
     );
-    return paper ? <PlayedPaper {...{ setting, paper }} /> : unknown;
+    return paper ? <PlayedPaper {...{ setting, paper }} /> : unknownTaskView;
   }
-  const lab = await loadExercise(task.lab, lang, {}, assignedRevision(task)).catch(unlessUnknown);
-  return lab?.kind === 'lab' ? <PlayedLab {...{ setting, lab }} start={task.start} /> : unknown;
+  const lab = await loadExercise(task.lab, lang, {}, assignedRevision(task)).catch(ignoreUnknownExercise);
+  return lab?.kind === 'lab' ? <PlayedLab {...{ setting, lab }} start={task.start} /> : unknownTaskView;
 }
 
 interface Props {
@@ -96,11 +96,11 @@ export function TaskView({ course, id, taskId }: Props) {
   useEffect(() => {
     if (!assignment || !task) return;
     const { title, tasks } = assignment;
-    const place = text('note', { title, number: tasks.indexOf(task) + 1, tasks: tasks.length });
+    const positionNote = text('note', { title, number: tasks.indexOf(task) + 1, tasks: tasks.length });
     const setting: ExercisePageContext = {
       ...{ lang, lessons, back },
       attempt: new SavedAttempt(recordStore, workKey(id, taskId)),
-      note: task.kind === 'exercise' ? `${place} ${text('own')}` : place,
+      note: task.kind === 'exercise' ? `${positionNote} ${text('own')}` : positionNote,
       ending: text('ending'),
       next: { href, label: text('next') },
     };

@@ -15,7 +15,7 @@ const FRAME_MS = 50;
 /** The minimum simulated time per frame. */
 const FRAME_SPAN_MIN_MS = 1000;
 /** The maximum simulated time per call into the simulator. */
-const PIECE_MS = 10_000;
+const ADVANCE_MAX_MS = 10_000;
 /** Real time after which the player yields to the event loop. */
 const SLICE_MS = 20;
 
@@ -90,7 +90,7 @@ export class TranscriptPlayer {
       }
       const frameSpanMs = Math.max(FRAME_SPAN_MIN_MS, Math.ceil(input.ms / FRAMES_MAX));
       for (let doneMs = 0; doneMs < input.ms; ) {
-        const ms = Math.min(PIECE_MS, input.ms - doneMs, frameSpanMs - (doneMs % frameSpanMs));
+        const ms = Math.min(ADVANCE_MAX_MS, input.ms - doneMs, frameSpanMs - (doneMs % frameSpanMs));
         this.#scene.advance(ms);
         doneMs += ms;
         yield doneMs % frameSpanMs === 0;

@@ -22,9 +22,17 @@ interface WagerProps {
 
 function Wager({ lang, id = 'wager', answers }: WagerProps) {
   const text = betTexts(lang);
-  const { draft, places, placed, isOpen, status, fill, submit, reopen, forget } = useBet(
-    answers ? ['dual-node'] : architectures,
-  );
+  const {
+    draft,
+    places: betArchitectures,
+    placed,
+    isOpen,
+    status,
+    fill,
+    submit,
+    reopen,
+    forget,
+  } = useBet(answers ? ['dual-node'] : architectures);
   return (
     <WidgetFrame
       lang={lang}
@@ -39,7 +47,7 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
             <BetForm
               lang={lang}
               id={id}
-              architectures={places}
+              architectures={betArchitectures}
               draft={draft}
               marksMissing={status === 'incomplete'}
               change={fill}
@@ -51,7 +59,7 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
           </noscript>
         </>
       }
-      summary={summaryText(lang, status, draft, places)}
+      summary={summaryText(lang, status, draft, betArchitectures)}
       onReset={forget}
     />
   );
@@ -61,11 +69,13 @@ function summaryText(
   lang: Lang,
   status: BetStatus,
   draft: BetDraft,
-  places: readonly Architecture[],
+  betArchitectures: readonly Architecture[],
 ): string {
   const text = betTexts(lang);
   if (status !== 'incomplete') return text(`happened.${status}`);
-  const missing = places.flatMap((place) => guessKinds.filter((kind) => !draft[place][kind])).length;
+  const missing = betArchitectures.flatMap((place) =>
+    guessKinds.filter((kind) => !draft[place][kind]),
+  ).length;
   return text.plural('incomplete', missing);
 }
 

@@ -85,9 +85,9 @@ export function writeBet(bet: Bet): string {
 export function readBet(text: string | null): StoredBet {
   if (text === null) return { kind: 'none' };
   const [head = '', ...parts] = text.split('|');
-  const written = /^v(\d+)$/u.exec(head)?.[1];
-  if (written !== undefined && Number(written) > version) return { kind: 'newer' };
-  if (written !== String(version)) return { kind: 'damaged' };
+  const savedVersion = /^v(\d+)$/u.exec(head)?.[1];
+  if (savedVersion !== undefined && Number(savedVersion) > version) return { kind: 'newer' };
+  if (savedVersion !== String(version)) return { kind: 'damaged' };
   let draft = emptyBetDraft;
   for (const architecture of architectures) {
     const part = parts.find((candidate) => candidate.startsWith(`${architecture}:`));

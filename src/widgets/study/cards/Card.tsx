@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** Scrolls the card into view as little as possible. If it is taller than the window, its question stays visible. */
-export function showCard(card: Element | null | undefined): void {
+export function scrollCardIntoView(card: Element | null | undefined): void {
   if (!card) return;
   card.scrollIntoView({ block: 'nearest' });
   // Measure the card rather than its face, whose position is unreliable during the flip animation.
@@ -37,7 +37,7 @@ export function Card({ lang, front, details, back, nextDueTexts, onGrade }: Prop
   useLayoutEffect(() => {
     if (!isTurned) return;
     goodButton.current?.focus({ preventScroll: true });
-    showCard(card.current);
+    scrollCardIntoView(card.current);
   }, [isTurned]);
 
   return (

@@ -10,7 +10,7 @@ import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../quiz/quiz.css';
-import { Card, showCard } from './Card.tsx';
+import { Card, scrollCardIntoView } from './Card.tsx';
 import './cards.css';
 import { faceOf, faceOfQuestion } from './faces.tsx';
 import {
@@ -44,7 +44,7 @@ function Cards({ lang, cards, modules }: Props) {
   const [side, setSide] = useState<Side>('term');
   const [newCardLimit, setNewCardLimit] = useState(NEW_CARDS_PER_DAY);
   const frame = useRef<HTMLElement>(null);
-  const hasMoved = useRef(false);
+  const shouldMoveFocus = useRef(false);
 
   const deck = deckOf(cards, deckName, side);
   const questions = missedIn(missed, deckName, modules);
@@ -57,19 +57,19 @@ function Cards({ lang, cards, modules }: Props) {
   const [id = ''] = queue;
   const card = deck.get(id);
   const question = questions.get(id);
-  const asked = card ? faceOf(card, side) : question && faceOfQuestion(question, lang);
-  const learned = parseCardHistory(memory[id]);
-  const cardKey = `${id} ${learned?.reps}`;
+  const currentFaces = card ? faceOf(card, side) : question && faceOfQuestion(question, lang);
+  const cardHistory = parseCardHistory(memory[id]);
+  const cardKey = `${id} ${cardHistory?.reps}`;
   // Focus the next card, or the closing message after the last one. Changing the deck does not move the focus.
   useEffect(() => {
-    if (hasMoved.current) {
+    if (shouldMoveFocus.current) {
       frame.current?.querySelector<HTMLElement>('button.card-front, .quiz-score')?.focus();
-      showCard(frame.current?.querySelector('.card'));
+      scrollCardIntoView(frame.current?.querySelector('.card'));
     }
-    hasMoved.current = false;
+    shouldMoveFocus.current = false;
   }, [cardKey]);
   const withFocusMove = (step: () => void) => {
-    hasMoved.current = true;
+    shouldMoveFocus.current = true;
     step();
   };
 
@@ -107,19 +107,19 @@ function Cards({ lang, cards, modules }: Props) {
         />
       </div>
       <div class="cards-table">
-        {isReady && asked ? (
+        {isReady && currentFaces ? (
           <>
             <p class="question-hint">{text.plural('left', queue.length)}</p>
             <Card
               key={cardKey}
               lang={lang}
-              {...asked}
-              nextDueTexts={dueTextsByGrade(learned, nowMs, lang)}
+              {...currentFaces}
+              nextDueTexts={dueTextsByGrade(cardHistory, nowMs, lang)}
               onGrade={(grade) => withFocusMove(() => answer(id, grade))}
             />
           </>
         ) : null}
-        {isReady && !asked ? (
+        {isReady && !currentFaces ? (
           <div class="card cards-end">
             <p class="quiz-score" tabIndex={-1}>
               {count(deckName) === 0 ? text('noneMissed') : doneSentence(next, lang)}

@@ -65,11 +65,11 @@ export function missedIn(
 
 /** Returns the card's next due date for each rating: “today”, “in 3 days”. */
 export function dueTextsByGrade(
-  learned: CardHistory | undefined,
+  cardHistory: CardHistory | undefined,
   nowMs: number,
   lang: Lang,
 ): Record<Grade, string> {
-  const when = (grade: Grade) => dayText(daysBetween(nowMs, withGrade(learned, grade, nowMs).due), lang);
+  const when = (grade: Grade) => dayText(daysBetween(nowMs, withGrade(cardHistory, grade, nowMs).due), lang);
   const [again, hard, good, easy] = GRADES.map(when);
   return { 1: again ?? '', 2: hard ?? '', 3: good ?? '', 4: easy ?? '' };
 }

@@ -30,16 +30,16 @@ function Placement({ lang, course, modules }: Props) {
     modules,
   );
   const frame = useRef<HTMLElement>(null);
-  const hasMoved = useRef(false);
+  const shouldMoveFocus = useRef(false);
   const questionKey = round && `${round.seed} ${round.at}`;
   // After a reload, an unanswered question takes the focus too, so that the keyboard shortcuts keep working.
   useLayoutEffect(() => {
     const target = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title, button');
-    if (hasMoved.current) target?.focus();
+    if (shouldMoveFocus.current) target?.focus();
     else if (questionKey && document.activeElement === document.body) target?.focus({ preventScroll: true });
   }, [questionKey]);
-  const move = (step: () => unknown) => {
-    hasMoved.current = true;
+  const withFocusMove = (step: () => unknown) => {
+    shouldMoveFocus.current = true;
     step();
   };
 
@@ -60,13 +60,13 @@ function Placement({ lang, course, modules }: Props) {
             question={question}
             seed={round.seed}
             label={`${quizText('progress', { at: round.at + 1, count: round.queue.length })} · ${module?.title}`}
-            onAnswer={(given) => move(() => answer(given))}
+            onAnswer={(given) => withFocusMove(() => answer(given))}
           />
           <div class="quiz-foot placement-foot">
             <p>{text('keys')}</p>
             <details>
               <summary>{text('cancel')}</summary>
-              <Button onClick={() => move(cancel)}>{text('discard')}</Button>
+              <Button onClick={() => withFocusMove(cancel)}>{text('discard')}</Button>
             </details>
           </div>
         </>
@@ -86,7 +86,11 @@ function Placement({ lang, course, modules }: Props) {
             </>
           )}
           <p>
-            <Button isPrimary={!result} disabled={!isReady && !hasFailed} onClick={() => move(start)}>
+            <Button
+              isPrimary={!result}
+              disabled={!isReady && !hasFailed}
+              onClick={() => withFocusMove(start)}
+            >
               {hasFailed ? quizText('reload') : text(result ? 'repeat' : 'start')}
             </Button>
           </p>

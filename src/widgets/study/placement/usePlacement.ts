@@ -57,7 +57,7 @@ export function usePlacement(lang: Lang, modules: readonly PlacementModule[]) {
     const isOver = currentQuestionId(next) === undefined;
     const nowMs = Date.now();
     recordStore.update((latest) => {
-      const moved = withEntry(
+      const updatedRecord = withEntry(
         latest,
         'quizzes',
         PLACEMENT_QUIZ,
@@ -65,20 +65,26 @@ export function usePlacement(lang: Lang, modules: readonly PlacementModule[]) {
         nowMs,
       );
       return isOver
-        ? withEntry(moved, 'placement', 'result', gradePlacement(next, questions, modules, nowMs), nowMs)
-        : moved;
+        ? withEntry(
+            updatedRecord,
+            'placement',
+            'result',
+            gradePlacement(next, questions, modules, nowMs),
+            nowMs,
+          )
+        : updatedRecord;
     });
   };
-  const isWaiting = stored !== undefined && !bank;
+  const isAwaitingQuestions = stored !== undefined && !bank;
   return {
-    result: isWaiting ? undefined : result,
+    result: isAwaitingQuestions ? undefined : result,
     round,
     question: round && questions.get(currentQuestionId(round) ?? ''),
-    isReady: isLoaded && !isWaiting,
+    isReady: isLoaded && !isAwaitingQuestions,
     hasFailed,
     /** Whether a started test cannot be resumed, because it is damaged or its questions have changed. */
-    isLost: entry !== undefined && !isWaiting && !round,
-    start: isWaiting ? load : start,
+    isLost: entry !== undefined && !isAwaitingQuestions && !round,
+    start: isAwaitingQuestions ? load : start,
     cancel,
     answer,
   };

@@ -49,7 +49,7 @@ function Backup({ lang }: { readonly lang: Lang }) {
   const text = progressTexts(lang);
   const { record, isLoaded } = useRecord();
   const [outcome, setOutcome] = useState<Outcome>();
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirmingDelete, setConfirmingDelete] = useState(false);
   const [pending, setPending] = useState<PendingImport>();
   const onFiles = async (files: readonly File[]) => {
     const read = await readImport(files);
@@ -67,7 +67,7 @@ function Backup({ lang }: { readonly lang: Lang }) {
         <button type="button" class="button" onClick={() => setOutcome(exportRecord())}>
           <Download /> {text('export')}
         </button>
-        <button type="button" class="button" onClick={() => setAsking(true)}>
+        <button type="button" class="button" onClick={() => setConfirmingDelete(true)}>
           <Trash2 /> {text('delete')}
         </button>
       </fieldset>
@@ -89,8 +89,8 @@ function Backup({ lang }: { readonly lang: Lang }) {
           }}
         />
       ) : null}
-      {isAsking ? (
-        <Dialog title={text('deleteTitle')} close={text('close')} onClose={() => setAsking(false)}>
+      {isConfirmingDelete ? (
+        <Dialog title={text('deleteTitle')} close={text('close')} onClose={() => setConfirmingDelete(false)}>
           <div>
             <p>{text('deleteWarning')}</p>
           </div>

@@ -14,7 +14,7 @@ import { labStatus } from '../../../course/exercise/credit.ts';
 import { completionOf, isQuizPassed, skippableLessons } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { basisOf } from './basis.ts';
+import { describeEvidence } from './basis.ts';
 import { type StepLink, stepLinks, type TitledCourse, type TitledModule } from './outline.ts';
 import { progressTexts } from './texts.ts';
 
@@ -52,8 +52,8 @@ function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof I
 export function ModuleRow({ lang, course, module, number, record, evidence }: Props) {
   const text = progressTexts(lang);
   const { lessons, labs, quiz, percent } = completionOf(record, module);
-  const { level, gaps, evidence: own } = moduleLevel(module, evidence);
-  const basis = basisOf(lang, course, record, module, own);
+  const { level, gaps, evidence: moduleEvidence } = moduleLevel(module, evidence);
+  const basis = describeEvidence(lang, course, record, module, moduleEvidence);
   const parts = [
     text('part.lessons', { ...lessons }),
     ...(labs.total > 0 ? [text('part.labs', { ...labs })] : []),

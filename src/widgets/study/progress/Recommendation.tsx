@@ -18,13 +18,15 @@ interface Props {
 export function Recommendation({ lang, course, record }: Props): JSX.Element {
   const text = progressTexts(lang);
   const percent = coursePercent(record, course.modules);
-  const isPlaced = readEntry(record, 'placement', 'result') !== undefined;
+  const hasPlacementResult = readEntry(record, 'placement', 'result') !== undefined;
   return (
     <div class="next-step">
       <p>
         <strong>{percent > 0 ? text('coursePercent', { percent }) : text('next')}</strong>{' '}
-        {isPlaced ? null : text('experienced')}{' '}
-        <a href={pagePath(lang, 'placement')}>{text(isPlaced ? 'placement.result' : 'placement.take')}</a>
+        {hasPlacementResult ? null : text('experienced')}{' '}
+        <a href={pagePath(lang, 'placement')}>
+          {text(hasPlacementResult ? 'placement.result' : 'placement.take')}
+        </a>
       </p>
       <NextStepButton lang={lang} path={course.path} />
     </div>

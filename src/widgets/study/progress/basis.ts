@@ -12,7 +12,11 @@ import { progressTexts } from './texts.ts';
 
 const FLAWS = ['helped', 'copied', 'wrongCause', 'harm'] as const;
 
-function tally(lang: Lang, source: Exclude<Source, 'score'>, evidence: readonly Evidence[]): string {
+function summariseEvidence(
+  lang: Lang,
+  source: Exclude<Source, 'score'>,
+  evidence: readonly Evidence[],
+): string {
   const text = progressTexts(lang);
   const done = evidence.filter(({ isDone }) => isDone).length;
   const flaws = FLAWS.flatMap((flaw) => {
@@ -23,28 +27,28 @@ function tally(lang: Lang, source: Exclude<Source, 'score'>, evidence: readonly 
 }
 
 /** Returns one phrase for each source of evidence that the learner has in the module. */
-export function basisOf(
+export function describeEvidence(
   lang: Lang,
   course: TitledCourse,
   record: LearnerRecord,
   module: TitledModule,
   evidence: readonly Evidence[],
 ): readonly string[] {
-  const placed = readEntry(record, 'placement', 'result');
+  const placementResult = readEntry(record, 'placement', 'result');
   return SOURCES.flatMap((source) => {
-    const own = evidence.filter((one) => one.source === source);
-    if (own.length === 0) return [];
-    if (source === 'placement' && placed) {
+    const sourceEvidence = evidence.filter((one) => one.source === source);
+    if (sourceEvidence.length === 0) return [];
+    if (source === 'placement' && placementResult) {
       // Use the placement test's stored score, because `evidence` omits questions that the learner has answered again
       // since.
       const { right, total } = placementScore(
         module.lessons.map(({ id }) => id),
-        placed,
+        placementResult,
         (key) => course.lessonOf.question[idOfKey(key)],
       );
       return [progressTexts(lang)('basis.placement', { done: right, total })];
     }
-    if (source !== 'score') return [tally(lang, source, own)];
+    if (source !== 'score') return [summariseEvidence(lang, source, sourceEvidence)];
     return [progressTexts(lang)('basis.score', { ...readEntry(record, 'scores', module.slug) })];
   });
 }

@@ -18,7 +18,7 @@ export function MatchEntry(props: EntryProps<'match', 'match'>) {
   const { rights } = props.answer;
   if (graded) return <RowFeedback lang={lang} graded={graded} />;
   const order = shownOrder(question, seed);
-  const free = order.filter((place) => !rights.includes(place));
+  const unassigned = order.filter((place) => !rights.includes(place));
   return (
     <>
       <p class="question-hint">{text('match')}</p>
@@ -52,10 +52,10 @@ export function MatchEntry(props: EntryProps<'match', 'match'>) {
           </li>
         ))}
       </ul>
-      {free.length > 0 ? (
+      {unassigned.length > 0 ? (
         <ul class="quiz-pool" aria-hidden="true">
           <li class="question-hint">{text('matchPool')}</li>
-          {free.map((place) => (
+          {unassigned.map((place) => (
             <li
               key={place}
               class="quiz-chip"

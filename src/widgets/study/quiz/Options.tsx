@@ -9,27 +9,27 @@ import { quizTexts } from './texts.ts';
 export function Options(props: EntryProps<ChoiceType, 'choice'>) {
   const { lang, question, seed, id, graded, onChange } = props;
   const { chosen } = props.answer;
-  const isMultiple = question.type === 'multiple';
+  const allowsMultipleAnswers = question.type === 'multiple';
   const text = quizTexts(lang);
   return (
     <>
-      {isMultiple ? <p class="question-hint">{text('multiple')}</p> : null}
+      {allowsMultipleAnswers ? <p class="question-hint">{text('multiple')}</p> : null}
       <ol class="quiz-options">
-        {shownOrder(question, seed).map((place, at) => {
-          const option = question.options[place];
+        {shownOrder(question, seed).map((optionIndex, at) => {
+          const option = question.options[optionIndex];
           if (!option) return null;
-          const isChosen = chosen.includes(place);
+          const isChosen = chosen.includes(optionIndex);
           return (
-            <li key={place} data-state={graded ? stateOf(option, isChosen) : undefined}>
+            <li key={optionIndex} data-state={graded ? stateOf(option, isChosen) : undefined}>
               <label class="question-option">
                 <input
-                  type={isMultiple ? 'checkbox' : 'radio'}
+                  type={allowsMultipleAnswers ? 'checkbox' : 'radio'}
                   name={id}
-                  value={place}
+                  value={optionIndex}
                   checked={isChosen}
                   disabled={graded !== undefined}
                   data-digit={at + 1}
-                  onChange={() => onChange(withOption(chosen, place, isMultiple))}
+                  onChange={() => onChange(withOption(chosen, optionIndex, allowsMultipleAnswers))}
                 />
                 <span class="quiz-digit" aria-hidden="true">
                   {at + 1}

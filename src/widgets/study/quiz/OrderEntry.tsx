@@ -11,13 +11,13 @@ import { withMove } from './model.ts';
 import { RowFeedback } from './RowFeedback.tsx';
 import { quizTexts } from './texts.ts';
 
-type Step = -1 | 1;
+type Direction = -1 | 1;
 
 export function OrderEntry({ lang, question, answer, graded, onChange }: EntryProps<'order', 'order'>) {
   const text = quizTexts(lang);
   const list = useRef<HTMLOListElement>(null);
   const [dragged, setDragged] = useState<number>();
-  const [pressed, setPressed] = useState<{ readonly item: number; readonly step: Step }>();
+  const [pressed, setPressed] = useState<{ readonly item: number; readonly step: Direction }>();
   const { order } = answer;
   // Restore the focus, which the browser drops when a button moves with its list item.
   useLayoutEffect(() => {
@@ -26,7 +26,7 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
   }, [pressed, order]);
   if (graded) return <RowFeedback lang={lang} graded={graded} />;
 
-  const move = (from: number, to: number, step: Step) => {
+  const move = (from: number, to: number, step: Direction) => {
     setPressed({ item: order[from] ?? 0, step });
     onChange(withMove(order, from, to));
   };
@@ -35,15 +35,15 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
     <>
       <p class="question-hint">{text('order')}</p>
       <ol class="quiz-order" ref={list}>
-        {order.map((pick, at) => {
-          const words = question.items[pick]?.text ?? '';
+        {order.map((itemIndex, at) => {
+          const itemText = question.items[itemIndex]?.text ?? '';
           return (
             <li
-              key={pick}
+              key={itemIndex}
               draggable
               class={dragged === at ? 'is-dragged' : undefined}
               onDragStart={(event) => {
-                event.dataTransfer?.setData('text/plain', words);
+                event.dataTransfer?.setData('text/plain', itemText);
                 setDragged(at);
               }}
               onDragOver={(event) => event.preventDefault()}
@@ -55,13 +55,13 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
               }}
             >
               <span>
-                <InlineMarkdown text={words} />
+                <InlineMarkdown text={itemText} />
               </span>
               {([-1, 1] as const).map((step) => (
                 <Button
                   key={step}
-                  data-move={`${pick} ${step}`}
-                  aria-label={text(step < 0 ? 'moveUp' : 'moveDown', { item: plain(words) })}
+                  data-move={`${itemIndex} ${step}`}
+                  aria-label={text(step < 0 ? 'moveUp' : 'moveDown', { item: plain(itemText) })}
                   onClick={() => move(at, at + step, step)}
                 >
                   <span aria-hidden="true">{step < 0 ? '↑' : '↓'}</span>

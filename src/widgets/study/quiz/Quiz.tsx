@@ -19,24 +19,24 @@ function Quiz(props: Props) {
   const { isReady, hasFailed, round, notice, questions, best, start, reload, answer, next, retry } =
     useRound(props);
   const frame = useRef<HTMLElement>(null);
-  const hasMoved = useRef(false);
+  const shouldMoveFocus = useRef(false);
   const questionKey = round && `${round.seed} ${round.pass} ${round.at}`;
   // Focus each new question and the result. On page load, focus only an open question, so that the keyboard shortcuts
   // keep working, and only if nothing else has the focus.
   useEffect(() => {
     const heading = frame.current?.querySelector<HTMLElement>('legend, .quiz-result-title');
-    if (hasMoved.current) heading?.focus();
+    if (shouldMoveFocus.current) heading?.focus();
     else if (heading?.localName === 'legend' && document.activeElement === document.body)
       heading.focus({ preventScroll: true });
   }, [questionKey]);
   const withFocusMove = (step: () => unknown) => () => {
-    hasMoved.current = true;
+    shouldMoveFocus.current = true;
     step();
   };
 
-  const asked = round && questions.get(currentQuestionId(round) ?? '');
+  const currentQuestion = round && questions.get(currentQuestionId(round) ?? '');
   const isLast = round !== undefined && round.at === round.queue.length - 1;
-  const shownNotice = hasFailed ? 'failed' : notice === 'continued' && !asked ? undefined : notice;
+  const shownNotice = hasFailed ? 'failed' : notice === 'continued' && !currentQuestion ? undefined : notice;
   return (
     <section class="quiz not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
       <p class="quiz-notice" role="status">
@@ -52,21 +52,21 @@ function Quiz(props: Props) {
           </Button>
         </div>
       )}
-      {round && asked ? (
+      {round && currentQuestion ? (
         <>
           <progress value={round.at} max={round.queue.length} aria-hidden="true" />
           <QuestionForm
             key={questionKey}
             lang={lang}
             id={`quiz-${round.at}`}
-            question={asked}
+            question={currentQuestion}
             seed={round.seed}
             label={text(round.pass === 1 ? 'progress' : 'progressRetry', {
               at: round.at + 1,
               count: round.queue.length,
             })}
-            settled={round.given[asked.id]}
-            onSettle={(given) => answer(asked, given)}
+            settled={round.given[currentQuestion.id]}
+            onSettle={(given) => answer(currentQuestion, given)}
           >
             <Button isPrimary onClick={withFocusMove(next)}>
               {text(isLast ? 'finish' : 'next')}
@@ -74,7 +74,7 @@ function Quiz(props: Props) {
           </QuestionForm>
         </>
       ) : null}
-      {round && !asked ? (
+      {round && !currentQuestion ? (
         <Result
           lang={lang}
           round={round}
@@ -84,7 +84,7 @@ function Quiz(props: Props) {
           onRestart={withFocusMove(start)}
         />
       ) : null}
-      {asked ? null : <p class="quiz-foot">{text('where')}</p>}
+      {currentQuestion ? null : <p class="quiz-foot">{text('where')}</p>}
     </section>
   );
 }

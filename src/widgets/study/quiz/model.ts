@@ -23,8 +23,12 @@ export function blankAnswer(question: LocalQuestion, seed: number): Answer {
 }
 
 /** Selects an option, or toggles it if several may be right. */
-export function withOption(chosen: readonly number[], option: number, isMultiple: boolean): Answer {
-  if (!isMultiple) return { kind: 'choice', chosen: [option] };
+export function withOption(
+  chosen: readonly number[],
+  option: number,
+  allowsMultipleAnswers: boolean,
+): Answer {
+  if (!allowsMultipleAnswers) return { kind: 'choice', chosen: [option] };
   const others = chosen.filter((one) => one !== option);
   return { kind: 'choice', chosen: others.length < chosen.length ? others : [...chosen, option] };
 }
@@ -55,7 +59,7 @@ export function valueText(value: number, unit: string, lang: Lang): string {
 type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
 
 /** The messages for an answer that cannot be graded yet, for quizzes and for the questions in lessons. */
-export function unclearSentences(question: LocalQuestion, lang: Lang): Record<Reason, string> {
+export function ungradableAnswerMessages(question: LocalQuestion, lang: Lang): Record<Reason, string> {
   const text = quizTexts(lang);
   const unit = question.type === 'numeric' ? question.unit : '';
   return {
@@ -70,6 +74,6 @@ export function unclearSentences(question: LocalQuestion, lang: Lang): Record<Re
 /** Returns the live region's text for a grade. */
 export function verdictSentence(question: LocalQuestion, graded: Grade, lang: Lang): string {
   return graded.verdict === 'unclear'
-    ? unclearSentences(question, lang)[graded.reason]
+    ? ungradableAnswerMessages(question, lang)[graded.reason]
     : quizTexts(lang)(graded.verdict);
 }

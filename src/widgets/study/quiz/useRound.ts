@@ -56,7 +56,7 @@ export function useRound({ lang, quiz, modules, size }: QuizSpec) {
   const [hasActed, setActed] = useState(false);
 
   const needed = stored ? [...stored.queue, ...stored.missed] : [];
-  const isComplete = needed.every((key) => keys.includes(key));
+  const hasLoadedQuestions = needed.every((key) => keys.includes(key));
   const load = () => {
     setFailed(false);
     loadQuestions(lang, modules, needed).then(
@@ -65,10 +65,10 @@ export function useRound({ lang, quiz, modules, size }: QuizSpec) {
     );
   };
   useEffect(() => {
-    if (!isComplete) load();
-  }, [isComplete, stored?.seed]);
+    if (!hasLoadedQuestions) load();
+  }, [hasLoadedQuestions, stored?.seed]);
 
-  const known = stored && isComplete ? withKnownQuestions(stored, questions) : undefined;
+  const known = stored && hasLoadedQuestions ? withKnownQuestions(stored, questions) : undefined;
   const round = known && known.queue.length > 0 ? known : undefined;
   const save = (next: Round) => {
     setActed(true);
@@ -86,17 +86,18 @@ export function useRound({ lang, quiz, modules, size }: QuizSpec) {
     save(startRound(drawn, seed));
   };
   const found = known === stored ? 'continued' : 'outdated';
-  const opening = saved.kind === 'found' ? found : saved.kind;
-  const notice: Notice | undefined = hasActed || !isComplete || opening === 'none' ? undefined : opening;
+  const initialNotice = saved.kind === 'found' ? found : saved.kind;
+  const notice: Notice | undefined =
+    hasActed || !hasLoadedQuestions || initialNotice === 'none' ? undefined : initialNotice;
   return {
-    isReady: isLoaded && isComplete,
+    isReady: isLoaded && hasLoadedQuestions,
     hasFailed,
     notice,
     round,
     questions,
     best: readEntry(record, 'scores', quiz),
     start,
-    reload: isComplete ? start : load,
+    reload: hasLoadedQuestions ? start : load,
     answer: (question: LocalQuestion, given: Answer) => {
       if (!round) return;
       save(withAnswer(round, question, given));

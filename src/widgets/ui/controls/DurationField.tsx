@@ -41,7 +41,7 @@ export function DurationField(props: Props) {
     explain: (typed) => fieldNote(typed, lang, value.unit, range),
     onChange,
   });
-  const written = formatDuration(value, lang);
+  const formattedValue = formatDuration(value, lang);
   return (
     <TextField
       lang={lang}
@@ -49,7 +49,7 @@ export function DurationField(props: Props) {
       label={label}
       draft={draft}
       notation={{ limit: (hours) => formatHours(hours, lang), example: `2${separators[lang].decimal}5 h` }}
-      lastValidText={written}
+      lastValidText={formattedValue}
       issue={props.issue}
       hint={props.hint}
       below={
@@ -62,7 +62,7 @@ export function DurationField(props: Props) {
             max={stops.length - 1}
             value={nearestStop(stops, value)}
             aria-label={text('sliderOf', { label })}
-            aria-valuetext={written}
+            aria-valuetext={formattedValue}
             onInput={(event) => onChange(stops[event.currentTarget.valueAsNumber] ?? value)}
           />
         ) : null

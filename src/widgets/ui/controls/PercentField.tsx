@@ -19,7 +19,7 @@ export function PercentField({ range, readsShares, ...field }: Props) {
     <NotationField
       {...field}
       format={(share) => formatNumber(percentOf(share), lang, digits)}
-      read={(text) => readPercent(readsShares ? text : withSign(text), lang, range)}
+      read={(text) => readPercent(readsShares ? text : withPercentSign(text), lang, range)}
       notation={{
         limit: (percent) => `${formatNumber(percent, lang, digits)}${noBreakSpace}%`,
         example: `99${separators[lang].decimal}99`,
@@ -35,6 +35,6 @@ export function PercentField({ range, readsShares, ...field }: Props) {
 }
 
 /** Appends a percent sign to a bare number, matching the one shown beside the input. */
-function withSign(text: string): string {
+function withPercentSign(text: string): string {
   return /\d[.,]?$/.test(text.trim()) ? `${text}%` : text;
 }

@@ -18,8 +18,8 @@ export interface MathProps {
 }
 
 export function ExpressionMath({ lang, shown, expression }: MathProps) {
-  const part = (inner: Expression, binding = 0) => (
-    <Bracketed lang={lang} shown={shown} expression={inner} binding={binding} />
+  const part = (inner: Expression, outerPrecedence = 0) => (
+    <Bracketed lang={lang} shown={shown} expression={inner} binding={outerPrecedence} />
   );
   switch (expression.kind) {
     case 'number':
@@ -65,9 +65,9 @@ export function ExpressionMath({ lang, shown, expression }: MathProps) {
 }
 
 /** Adds brackets if the enclosing operator has higher precedence. */
-function Bracketed({ binding, ...math }: MathProps & { readonly binding: number }) {
+function Bracketed({ binding: outerPrecedence, ...math }: MathProps & { readonly binding: number }) {
   const inner = <ExpressionMath {...math} />;
-  if (precedenceOf(math.expression) >= binding) return inner;
+  if (precedenceOf(math.expression) >= outerPrecedence) return inner;
   return (
     <mrow>
       <mo>(</mo>

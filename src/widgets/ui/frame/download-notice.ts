@@ -13,7 +13,7 @@ export const RETRY_EVENT = 'quorate:retry-downloads';
 /** Dispatched on `window` before the message reloads the page. */
 export const RELOAD_EVENT = 'quorate:reload';
 
-let retried: Promise<void> | undefined;
+let pendingRetry: Promise<void> | undefined;
 
 function createButton(textContent: string, onclick: () => void): HTMLButtonElement {
   return Object.assign(document.createElement('button'), { className: 'button', textContent, onclick });
@@ -61,12 +61,12 @@ function showNotice(isRepeat: boolean, onRetry: () => void): void {
 
 /** Shows the message, and resolves when the reader asks for a retry or the browser comes back online. */
 export function waitForRetry(isRepeat: boolean): Promise<void> {
-  retried ??= new Promise((resolve) => {
+  pendingRetry ??= new Promise((resolve) => {
     showNotice(isRepeat, () => {
-      retried = undefined;
+      pendingRetry = undefined;
       dispatchEvent(new Event(RETRY_EVENT));
       resolve();
     });
   });
-  return retried;
+  return pendingRetry;
 }

@@ -12,7 +12,7 @@ interface Embed {
   readonly height: number;
 }
 
-const attribute = (text: string) => text.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
+const escapeAttribute = (text: string) => text.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
 
 /** Returns the HTML that embeds a widget in another site, as an iframe with only that widget. */
 export function embedCode({ lang, id, title, link, height }: Embed): string {
@@ -21,8 +21,8 @@ export function embedCode({ lang, id, title, link, height }: Embed): string {
   const page = new URL(pagePath(lang, `embed/${id}`) + settings, link);
   const script = new URL(`${pagePath(ROOT_LANGUAGE, '')}embed.js`, link);
   return [
-    `<iframe data-quorate src="${attribute(page.href)}" title="${attribute(title)}"`,
+    `<iframe data-quorate src="${escapeAttribute(page.href)}" title="${escapeAttribute(title)}"`,
     ` width="100%" height="${Math.ceil(height)}" style="border:0" loading="lazy" allow="clipboard-write"></iframe>\n`,
-    `<script async src="${attribute(script.href)}"></script>`,
+    `<script async src="${escapeAttribute(script.href)}"></script>`,
   ].join('');
 }

@@ -18,7 +18,7 @@ interface SavedPart {
   readonly part: PartReading;
 }
 
-const NO_ADDRESS = JSON.stringify({ kind: 'absent' });
+const ABSENT_PART_JSON = JSON.stringify({ kind: 'absent' });
 
 /** The saved work as it was when the page opened. Later saves apply only to the next page load. */
 const savedAtPageLoad = new Map<string, readonly (SavedPart | undefined)[]>();
@@ -32,15 +32,15 @@ export function workId(path: string, widget: string): string {
 }
 
 /** Returns the session storage key of a widget's work. Both languages of a page share it. */
-const nameOf = (widget: string) => `quorate-kept ${inRootLanguage(location.pathname)} ${widget}`;
+const sessionKeyOf = (widget: string) => `quorate-kept ${inRootLanguage(location.pathname)} ${widget}`;
 
 /** Returns the key used by the first release, which kept a separate entry for the English page. */
-const legacyNameOf = (widget: string) => `quorate-kept ${location.pathname} ${widget}`;
+const legacySessionKeyOf = (widget: string) => `quorate-kept ${location.pathname} ${widget}`;
 
-const addressOf = (widget: string) => JSON.stringify(partInAddress(widget));
+const urlPartJson = (widget: string) => JSON.stringify(partInAddress(widget));
 
-function readTab(widget: string): SavedPart | undefined {
-  const text = readSessionStorage(legacyNameOf(widget)) ?? readSessionStorage(nameOf(widget));
+function readFromSession(widget: string): SavedPart | undefined {
+  const text = readSessionStorage(legacySessionKeyOf(widget)) ?? readSessionStorage(sessionKeyOf(widget));
   const [address, fragment] = text?.split('\n') ?? [];
   if (address === undefined || fragment === undefined) return undefined;
   return { address, part: readPart(parseFragment(fragment), widget) };
@@ -48,13 +48,14 @@ function readTab(widget: string): SavedPart | undefined {
 
 function readRecord(widget: string): SavedPart | undefined {
   const fields = recordStore.get('runs', workId(location.pathname, widget));
-  return fields && { address: NO_ADDRESS, part: { kind: 'fields', fields } };
+  return fields && { address: ABSENT_PART_JSON, part: { kind: 'fields', fields } };
 }
 
 /** Returns a widget's initial state: its saved work, or else its part of the URL. */
 export function initialPart(widget: string): PartReading {
-  if (!savedAtPageLoad.has(widget)) savedAtPageLoad.set(widget, [readTab(widget), readRecord(widget)]);
-  const match = savedAtPageLoad.get(widget)?.find((one) => one?.address === addressOf(widget));
+  if (!savedAtPageLoad.has(widget))
+    savedAtPageLoad.set(widget, [readFromSession(widget), readRecord(widget)]);
+  const match = savedAtPageLoad.get(widget)?.find((one) => one?.address === urlPartJson(widget));
   return match?.part ?? partInAddress(widget);
 }
 
@@ -64,11 +65,15 @@ export function initialPart(widget: string): PartReading {
  * storage could save it.
  */
 export function savePart(widget: string, fields: Fields | undefined, isOwn = false): boolean {
-  const isPlain = addressOf(widget) === NO_ADDRESS;
-  const isInRecord = (isPlain || isOwn) && recordStore.set('runs', workId(location.pathname, widget), fields);
-  const text = fields && `${addressOf(widget)}\n${fragmentTo(widget, fields)}`;
-  if (legacyNameOf(widget) !== nameOf(widget)) writeSessionStorage(legacyNameOf(widget), undefined);
-  return writeSessionStorage(nameOf(widget), isPlain && isInRecord ? undefined : text) || isInRecord;
+  const hasNoUrlPart = urlPartJson(widget) === ABSENT_PART_JSON;
+  const isInRecord =
+    (hasNoUrlPart || isOwn) && recordStore.set('runs', workId(location.pathname, widget), fields);
+  const text = fields && `${urlPartJson(widget)}\n${fragmentTo(widget, fields)}`;
+  if (legacySessionKeyOf(widget) !== sessionKeyOf(widget))
+    writeSessionStorage(legacySessionKeyOf(widget), undefined);
+  return (
+    writeSessionStorage(sessionKeyOf(widget), hasNoUrlPart && isInRecord ? undefined : text) || isInRecord
+  );
 }
 
 /** Describes a widget's entry in the record, which all tabs share. `isOwn` has the same meaning as in `savePart`. */
@@ -78,9 +83,10 @@ export function pageWork(widget: string, isOwn: boolean): SavedWork {
     saved: () => readRecord(widget),
     savedAtOpening: () =>
       savedAtPageLoad.has(widget) ? savedAtPageLoad.get(widget)?.[1] : readRecord(widget),
-    isShared: () => isOwn || addressOf(widget) === NO_ADDRESS,
+    isShared: () => isOwn || urlPartJson(widget) === ABSENT_PART_JSON,
     dropTabCopy() {
-      for (const name of [nameOf(widget), legacyNameOf(widget)]) writeSessionStorage(name, undefined);
+      for (const name of [sessionKeyOf(widget), legacySessionKeyOf(widget)])
+        writeSessionStorage(name, undefined);
       writePart(widget, null);
     },
   };

@@ -60,7 +60,7 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
   const [round, setRound] = useState(0);
   const isPrinting = usePrinting();
 
-  const open = () => {
+  const restoreDefaults = () => {
     const opening = 'lessonPage' in document.documentElement.dataset ? codec.opening : undefined;
     setSettings(opening ?? codec.initial);
     setPhase(opening === undefined ? 'still' : 'opening');
@@ -73,23 +73,23 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
    * The encoded settings that this hook last wrote to the URL. A jump to a heading keeps them, and must not count as
    * opening a new link.
    */
-  const ownPart = useRef<string | undefined>(undefined);
+  const lastWrittenPart = useRef<string | undefined>(undefined);
 
   // A layout effect, so that reading the URL cannot overwrite early user input.
   useLayoutEffect(() => {
     const read = () => {
       const part = partInAddress(codec.id);
       if (part.kind === 'absent' && !isInUrl.current) return;
-      if (part.kind === 'fields' && encodeFields(part.fields) === ownPart.current) return;
-      ownPart.current = undefined;
+      if (part.kind === 'fields' && encodeFields(part.fields) === lastWrittenPart.current) return;
+      lastWrittenPart.current = undefined;
       isInUrl.current = part.kind !== 'absent';
       const decoded = part.kind === 'fields' ? codec.decode(part.fields) : null;
       setDamaged(isInUrl.current && decoded === null);
-      if (decoded === null) return open();
+      if (decoded === null) return restoreDefaults();
       setSettings(decoded);
       setPhase('linked');
     };
-    if (codec.opening !== undefined) open();
+    if (codec.opening !== undefined) restoreDefaults();
     read();
     return onAddressChange(read);
   }, [codec.id]);
@@ -100,15 +100,15 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
     setPhase((before) => (before === 'linked' ? before : 'changed'));
     isInUrl.current = true;
     const fields = codec.encode(next);
-    ownPart.current = encodeFields(fields);
+    lastWrittenPart.current = encodeFields(fields);
     writePart(codec.id, fields);
   };
   const reset = () => {
-    open();
+    restoreDefaults();
     setRound(round + 1);
     setDamaged(false);
     isInUrl.current = false;
-    ownPart.current = undefined;
+    lastWrittenPart.current = undefined;
     writePart(codec.id, null);
   };
   const linkText = (one: Settings) => encodeFields(codec.encode(one));

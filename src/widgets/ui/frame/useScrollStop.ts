@@ -13,7 +13,7 @@ interface ScrollStop<E extends HTMLElement> {
  */
 export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
   const ref = useRef<E>(null);
-  const [isScrolling, setScrolling] = useState(true);
+  const [isScrollable, setScrollable] = useState(true);
   const observer = useRef<ResizeObserver>();
   useEffect(() => {
     const { current } = ref;
@@ -21,7 +21,7 @@ export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
     observer.current ??= new ResizeObserver(([entry]) => {
       if (!entry) return;
       const { scrollWidth, clientWidth, scrollHeight, clientHeight } = entry.target;
-      setScrolling(scrollWidth > clientWidth || scrollHeight > clientHeight);
+      setScrollable(scrollWidth > clientWidth || scrollHeight > clientHeight);
     });
     // Observe again after each render. The callback runs after layout, whereas measuring now would force an extra
     // one.
@@ -29,5 +29,5 @@ export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
     observer.current.observe(current);
   });
   useEffect(() => () => observer.current?.disconnect(), []);
-  return { ref, tabIndex: isScrolling ? 0 : undefined };
+  return { ref, tabIndex: isScrollable ? 0 : undefined };
 }

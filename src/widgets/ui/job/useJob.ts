@@ -52,15 +52,15 @@ export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}
   };
 
   const run = (request: Request) => {
-    let used = worker.current;
+    let activeWorker = worker.current;
     const send = (onDone: () => void, onFailed: (event: Event) => void) => {
       // The job was cancelled or replaced while it waited for a retry.
-      if (worker.current !== used) return onDone();
-      if (used?.isBusy) stop();
-      used = worker.current ?? start();
-      used.isBusy = true;
-      used.worker.onmessage = ({ data }: MessageEvent<JobMessage<Part>>) => data.isDone && onDone();
-      used.worker.onerror = (event: Event) => {
+      if (worker.current !== activeWorker) return onDone();
+      if (activeWorker?.isBusy) stop();
+      activeWorker = worker.current ?? start();
+      activeWorker.isBusy = true;
+      activeWorker.worker.onmessage = ({ data }: MessageEvent<JobMessage<Part>>) => data.isDone && onDone();
+      activeWorker.worker.onerror = (event: Event) => {
         // A plain event means that the script could not be downloaded.
         if (!(event instanceof ErrorEvent) || isDownloadError(new Error(event.message)))
           return onFailed(event);
@@ -68,7 +68,7 @@ export function useJob<Request, Part>(name: JobName, { keepsWorker = true } = {}
         setState((before) => ({ ...before, phase: 'broken' }));
       };
       setState({ phase: 'running', parts: [] });
-      used.worker.postMessage({ name, request } satisfies JobRequest<JobName, Request>);
+      activeWorker.worker.postMessage({ name, request } satisfies JobRequest<JobName, Request>);
     };
     void loadWithRetry(() => new Promise<void>(send));
   };

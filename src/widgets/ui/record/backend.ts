@@ -20,7 +20,7 @@ export interface RecordBackend {
   clearOld?(): void;
 }
 
-function releasedKeys(): readonly string[] {
+function legacyKeys(): readonly string[] {
   try {
     return Object.keys(localStorage).filter(isLegacyStorageKey);
   } catch {
@@ -36,7 +36,7 @@ export function localBackend(learner?: string): RecordBackend {
   const base = import.meta.env.BASE_URL.replace(/\/?$/, '/');
   const key = `quorate.record ${base}${learner === undefined ? '' : ` ${learner}`}`;
   const backupKey = `quorate.unreadable ${key}`;
-  const oldKeys = () => (learner === undefined ? releasedKeys() : []);
+  const oldKeys = () => (learner === undefined ? legacyKeys() : []);
   return {
     load: () => {
       try {

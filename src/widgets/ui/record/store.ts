@@ -28,7 +28,7 @@ export type RecordProblem = 'unsaved' | 'newer' | 'damaged';
 const RESULTS: readonly Section[] = ['lessons', 'labs', 'scores', 'cards', 'drills', 'exams', 'placement'];
 
 /** Whether the record holds real progress, beyond visiting pages and trying widgets. */
-function holdsWork({ sections }: LearnerRecord): boolean {
+function hasProgress({ sections }: LearnerRecord): boolean {
   const idsIn = (section: Section) => Object.keys(sections[section] ?? {});
   return (
     RESULTS.some((section) => idsIn(section).length > 0) ||
@@ -96,12 +96,12 @@ export class RecordStore {
   update(change: (record: LearnerRecord) => LearnerRecord): boolean {
     const backend = this.#open();
     const before = this.#record;
-    const isBehind = this.#read(backend);
+    const isStorageStale = this.#read(backend);
     const latest = this.#record;
     this.#record = change(latest);
-    const mustSave = this.#record !== latest || isBehind || this.#isUnsaved;
+    const mustSave = this.#record !== latest || isStorageStale || this.#isUnsaved;
     if (mustSave) this.#save(backend);
-    if (this.#record !== latest && holdsWork(this.#record)) requestPersistence();
+    if (this.#record !== latest && hasProgress(this.#record)) requestPersistence();
     if (mustSave || this.#record !== before) this.#notify();
     return !this.#isNewer && !this.#isUnsaved;
   }
@@ -141,15 +141,15 @@ export class RecordStore {
     if (this.#backend) return this.#backend;
     const backend = this.#createBackend();
     this.#backend = backend;
-    const isBehind = this.#read(backend);
+    const isStorageStale = this.#read(backend);
     // The old keys stay, because an offline copy of the first release may still use them.
-    const released = migrate(backend.loadReleased?.() ?? {});
-    const isOldDamage = this.#text === null && released.damagedEntries > 0;
-    const hasMore = isAhead(released.record, this.#record);
+    const legacyData = migrate(backend.loadReleased?.() ?? {});
+    const isOldDamage = this.#text === null && legacyData.damagedEntries > 0;
+    const hasMore = isAhead(legacyData.record, this.#record);
     this.#isDamaged ||= isOldDamage;
-    if (hasMore) this.#record = mergeRecords(this.#record, released.record);
+    if (hasMore) this.#record = mergeRecords(this.#record, legacyData.record);
     this.#saved = this.#record;
-    if (isBehind || hasMore || isOldDamage) this.#save(backend);
+    if (isStorageStale || hasMore || isOldDamage) this.#save(backend);
     this.#stop = backend.subscribe(() => {
       if (this.#read(backend)) this.#save(backend);
       this.#notify();
@@ -177,10 +177,10 @@ export class RecordStore {
       this.#isDamaged = true;
       backend.backUp?.(text);
     }
-    const isBehind = stored.damagedEntries > 0 || isAhead(this.#record, stored.record);
+    const isStorageStale = stored.damagedEntries > 0 || isAhead(this.#record, stored.record);
     this.#record = mergeRecords(this.#record, stored.record);
     this.#saved = mergeRecords(this.#saved, stored.record);
-    return isBehind;
+    return isStorageStale;
   }
 
   #save(backend: RecordBackend): void {

@@ -31,10 +31,10 @@ function contextFor(click: Click, world: ShellWorld, lang: Lang): Context {
   const rows = clusterResources(world, host);
   const type = kindOf(resource);
   const isMissing = (type === 'qemu' || type === 'lxc') && !rows.some(({ id }) => id === resource);
-  const standIn: ResourceRow[] = isMissing
+  const placeholderRows: ResourceRow[] = isMissing
     ? [{ id: resource, type, vmid: Number(resource.split('/')[1]), node: host, status: 'running' }]
     : [];
-  return contextOf({ world, host, text: clusterViewTexts(lang) }, click, [...rows, ...standIn]);
+  return contextOf({ world, host, text: clusterViewTexts(lang) }, click, [...rows, ...placeholderRows]);
 }
 
 /** The resource's label in the tree. */
@@ -126,9 +126,11 @@ function groupsOf(form: Form, click: Click, context: Context, text: PathTexts): 
 
 /** Builds the action's form with the click's values filled in, including values that this World does not offer yet. */
 function formOf(action: Action | undefined, context: Context, { values = {} }: Click): Form | undefined {
-  const pasted = (value: string) =>
+  const resolvePasted = (value: string) =>
     value === COPIED ? (action?.copiedSample?.(context, values) ?? '') : value;
-  const entered = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, pasted(value)]));
+  const entered = Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [name, resolvePasted(value)]),
+  );
   const filled = action && fillForm(action, context, entered);
   return filled && action.form?.(context, { ...filled.values, ...entered });
 }

@@ -33,7 +33,7 @@ interface FieldProps {
   readonly change: (part: Partial<Choices>) => void;
 }
 
-const NODES = Array.from({ length: NODES_MAX }, (_, at) => String(at + 1));
+const NODE_COUNTS = Array.from({ length: NODES_MAX }, (_, at) => String(at + 1));
 
 function ClusterFields({ lang, text, start, change }: FieldProps) {
   const id = useId();
@@ -45,7 +45,7 @@ function ClusterFields({ lang, text, start, change }: FieldProps) {
       <Select
         id={`${id}-nodes`}
         label={text('nodes')}
-        options={NODES.map((value) => ({ value, label: value }))}
+        options={NODE_COUNTS.map((value) => ({ value, label: value }))}
         value={String(nodes)}
         onChange={(value) => change({ nodes: Number(value) })}
       />
@@ -73,9 +73,9 @@ const POOLS = ['none', 'mirror', 'mirrors', 'raidz1', 'raidz2'] as const;
 function StorageFields({ text, start, change }: FieldProps) {
   const id = useId();
   const { pool, ceph, hasGuests, topology, nodes } = start;
-  const cephs = canHaveCeph(start) ? (['none', 'installed', 'running'] as const) : (['none'] as const);
+  const cephOptions = canHaveCeph(start) ? (['none', 'installed', 'running'] as const) : (['none'] as const);
   const guests = canHaveGuests(start, pool) ? (['none', 'some'] as const) : (['none'] as const);
-  const running = text(topology === 'apart' || nodes === 1 ? 'guests.apart' : 'guests.some');
+  const someGuestsLabel = text(topology === 'apart' || nodes === 1 ? 'guests.apart' : 'guests.some');
   return (
     <>
       <Select
@@ -88,15 +88,18 @@ function StorageFields({ text, start, change }: FieldProps) {
       <Select
         id={`${id}-ceph`}
         label={text('ceph')}
-        options={cephs.map((value) => ({ value, label: text(`ceph.${value}`) }))}
+        options={cephOptions.map((value) => ({ value, label: text(`ceph.${value}`) }))}
         value={ceph}
         onChange={(value) => change({ ceph: value })}
-        hint={cephs.length > 1 ? undefined : text('cephHint')}
+        hint={cephOptions.length > 1 ? undefined : text('cephHint')}
       />
       <Select
         id={`${id}-guests`}
         label={text('guests')}
-        options={guests.map((value) => ({ value, label: value === 'none' ? text('guests.none') : running }))}
+        options={guests.map((value) => ({
+          value,
+          label: value === 'none' ? text('guests.none') : someGuestsLabel,
+        }))}
         value={hasGuests ? 'some' : 'none'}
         onChange={(value) => change({ hasGuests: value === 'some' })}
         hint={guests.length > 1 ? undefined : text('guestsHint')}
@@ -109,17 +112,17 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
   const text = beginTexts(lang);
   const scene = openScene(name, { scenario, lang, programs: 'on-demand' });
   /** Choices that the reader has made but not submitted yet. They are kept when another run begins. */
-  const [chosen, setChosen] = useState<Choices | undefined>();
+  const [draft, setDraft] = useState<Choices | undefined>();
   /** The fields are disabled until hydration, because earlier choices would be lost. */
   const [isHydrated, setIsHydrated] = useState(false);
   const [buildStatus, setBuildStatus] = useState<'building' | 'built' | undefined>();
-  const run = scene.runs.value;
-  const start = chosen ?? choicesOf(isHydrated ? scene.start : scene.pageStart);
+  const runCount = scene.runs.value;
+  const start = draft ?? choicesOf(isHydrated ? scene.start : scene.pageStart);
   useEffect(() => {
     // Apply the Proxmox VE release chosen for the whole course to the first run only. A cluster built later keeps the
     // release selected in this form.
     if (scene.runs.peek() === 1 && initialPart(name).kind === 'absent') void applyChosenRelease(scene);
-  }, [run]);
+  }, [runCount]);
   useEffect(() => setIsHydrated(true), []);
 
   const build = (origin: Start) => {
@@ -128,11 +131,11 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
     setTimeout(async () => {
       await scene.wake();
       await scene.begin(origin);
-      setChosen((now) => (now === chosen ? undefined : now));
+      setDraft((now) => (now === draft ? undefined : now));
       setBuildStatus('built');
     });
   };
-  const change = (part: Partial<Choices>) => setChosen(normaliseChoices({ ...start, ...part }));
+  const change = (part: Partial<Choices>) => setDraft(normaliseChoices({ ...start, ...part }));
   const fields = { lang, text, start, change };
   return (
     <details class="widget begin not-content" data-pagefind-ignore>

@@ -32,7 +32,7 @@ export interface Choices extends CustomCluster {
 }
 
 /** The choices shown for the `pair-qdevice` cluster, and for clusters that the form cannot describe. */
-const PAIR: CustomCluster = {
+const DEFAULT_CLUSTER: CustomCluster = {
   nodes: 2,
   topology: 'qdevice',
   ceph: 'none',
@@ -44,16 +44,18 @@ export function canHaveGuests({ ceph }: Pick<CustomCluster, 'ceph'>, pool: Choic
 }
 
 /** Resets choices that conflict with the others. Ceph is available only with the newest release. */
-export function normaliseChoices(start: Choices): Choices {
-  const topology = topologiesOf(start.nodes).includes(start.topology) ? start.topology : 'cluster';
-  const ceph = canHaveCeph({ ...start, topology }) ? start.ceph : 'none';
-  const release = ceph === 'none' ? start.release : '9.1';
+export function normaliseChoices(formChoices: Choices): Choices {
+  const topology = topologiesOf(formChoices.nodes).includes(formChoices.topology)
+    ? formChoices.topology
+    : 'cluster';
+  const ceph = canHaveCeph({ ...formChoices, topology }) ? formChoices.ceph : 'none';
+  const release = ceph === 'none' ? formChoices.release : '9.1';
   return {
-    ...start,
+    ...formChoices,
     topology,
     ceph,
     release,
-    hasGuests: start.hasGuests && canHaveGuests({ ceph }, start.pool),
+    hasGuests: formChoices.hasGuests && canHaveGuests({ ceph }, formChoices.pool),
   };
 }
 
@@ -84,8 +86,8 @@ export function choicesOf({ cluster, release = '9.1', workload, setup }: Start):
       hasGuests: true,
       release,
     });
-  const own = typeof cluster === 'string' ? parseCustomClusterName(cluster) : undefined;
+  const customCluster = typeof cluster === 'string' ? parseCustomClusterName(cluster) : undefined;
   const pool = LAYOUTS.find(({ vdevs }) => vdevs === workload?.pools?.[0]?.vdevs)?.pool ?? 'none';
   const hasGuests = Boolean(workload?.guests?.length) || setup?.[0] === CEPH_VM_UNDER_HA[0];
-  return normaliseChoices({ ...(own ?? PAIR), pool, hasGuests, release });
+  return normaliseChoices({ ...(customCluster ?? DEFAULT_CLUSTER), pool, hasGuests, release });
 }

@@ -37,16 +37,16 @@ export function GuideFrame({
   class: extra = '',
 }: Props) {
   const root = useRef<HTMLDivElement>(null);
-  const text = useScrollStop<HTMLDivElement>();
-  const shownKey = useRef(takesFocus ? undefined : stepKey);
+  const scrollArea = useScrollStop<HTMLDivElement>();
+  const previousStepKey = useRef(takesFocus ? undefined : stepKey);
   const focused = root.current?.querySelector(':focus');
   useLayoutEffect(() => {
-    if (text.ref.current?.scrollTop) text.ref.current.scrollTop = 0;
+    if (scrollArea.ref.current?.scrollTop) scrollArea.ref.current.scrollTop = 0;
   }, [stepKey, isDone]);
   useLayoutEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
-    if (shownKey.current !== stepKey) {
-      shownKey.current = stepKey;
+    if (previousStepKey.current !== stepKey) {
+      previousStepKey.current = stepKey;
       // Do not take the focus from a control outside the guide, such as Undo or Reset, which also change the step.
       if (focused || document.activeElement === document.body) find('h2')?.focus();
     } else if (focused && !focused.isConnected) {
@@ -56,7 +56,7 @@ export function GuideFrame({
   return (
     <div class={`guide ${extra}`} ref={root}>
       {position ? <div class="guide-position">{position}</div> : null}
-      <div class="guide-text" ref={text.ref} tabIndex={text.tabIndex}>
+      <div class="guide-text" ref={scrollArea.ref} tabIndex={scrollArea.tabIndex}>
         <h2 tabIndex={-1}>{title}</h2>
         {children}
       </div>

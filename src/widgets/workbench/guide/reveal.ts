@@ -5,10 +5,13 @@
 export function reveal(element: Element | null): void {
   // As a ref callback this runs before the rest of the guide has its final layout.
   queueMicrotask(() => {
-    const text = element?.closest('.guide-text');
-    if (!element || !text) return;
-    const inner = element.getBoundingClientRect();
-    const outer = text.getBoundingClientRect();
-    text.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+    const scrollArea = element?.closest('.guide-text');
+    if (!element || !scrollArea) return;
+    const elementBox = element.getBoundingClientRect();
+    const scrollAreaBox = scrollArea.getBoundingClientRect();
+    scrollArea.scrollTop += Math.min(
+      elementBox.top - scrollAreaBox.top,
+      Math.max(0, elementBox.bottom - scrollAreaBox.bottom),
+    );
   });
 }

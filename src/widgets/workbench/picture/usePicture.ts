@@ -39,7 +39,7 @@ const MAX_INTERVAL_MS = 1000;
  * The update interval as a multiple of the last update's duration. A slow device thus spends about a tenth of its
  * time on updates and the rest on input.
  */
-const INTERVAL_PER_COST = 10;
+const INTERVAL_FACTOR = 10;
 
 let model: Model | undefined;
 
@@ -71,7 +71,7 @@ export function usePicture<View>(
     let timer: ReturnType<typeof setTimeout> | undefined;
     let isActive = true;
     let nextAtMs = 0;
-    let shown = '';
+    let renderedJson = '';
     const update = async () => {
       timer = undefined;
       const loaded = scene.world && (await loadModel());
@@ -79,10 +79,10 @@ export function usePicture<View>(
       const startMs = performance.now();
       const next = build(loaded, scene.world);
       const json = JSON.stringify(next);
-      if (json !== shown) setView(next);
-      shown = json;
+      if (json !== renderedJson) setView(next);
+      renderedJson = json;
       setError(undefined);
-      const intervalMs = (performance.now() - startMs) * INTERVAL_PER_COST;
+      const intervalMs = (performance.now() - startMs) * INTERVAL_FACTOR;
       nextAtMs = startMs + Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, intervalMs));
     };
     const fail = (cause: unknown) => {
@@ -94,7 +94,7 @@ export function usePicture<View>(
     };
     const schedule = () => {
       if (timer !== undefined || !scene.world) return;
-      const isFirst = hasInitialView && view === undefined && shown === '';
+      const isFirst = hasInitialView && view === undefined && renderedJson === '';
       // Nest two timers, so that the first delay starts only after the long task that opens the run has ended.
       if (isFirst) timer = setTimeout(() => updateAfter(MIN_INTERVAL_MS));
       else updateAfter(nextAtMs - performance.now());

@@ -40,14 +40,15 @@ function onPlaybackChange(scene: ClusterScene, listener: () => void): () => void
     pace: scene.pace.value,
     nowMs: scene.nowMs.value,
   });
-  let known: ReturnType<typeof read> | undefined;
+  let lastState: ReturnType<typeof read> | undefined;
   return effect(() => {
-    const before = known;
-    known = read();
+    const before = lastState;
+    lastState = read();
     if (!before?.isOpen) return;
-    const isSamePace = known.pace === before.pace;
-    const isMoved = known.pace === 'paused' ? isSamePace && known.nowMs !== before.nowMs : !isSamePace;
-    if (isMoved || known.generation !== before.generation) listener();
+    const isSamePace = lastState.pace === before.pace;
+    const isClockAdjusted =
+      lastState.pace === 'paused' ? isSamePace && lastState.nowMs !== before.nowMs : !isSamePace;
+    if (isClockAdjusted || lastState.generation !== before.generation) listener();
   });
 }
 

@@ -22,7 +22,7 @@ export function virtualMs(speed: Exclude<ClockSpeed, 'event'>, realMs: number): 
 }
 
 /** Virtual time advances in steps of this size, so that control can return to the browser in between. */
-const PIECE_MS = 500;
+const STEP_MS = 500;
 
 /** Advances by up to `ms`, and by at least one step. Returns the virtual time still due when the time slice ends. */
 export function passTime<W extends KernelWorld>(
@@ -32,9 +32,9 @@ export function passTime<W extends KernelWorld>(
 ): number {
   let leftMs = ms;
   do {
-    const pieceMs = Math.min(leftMs, PIECE_MS);
-    simulation.apply({ kind: 'advance', ms: pieceMs });
-    leftMs -= pieceMs;
+    const stepMs = Math.min(leftMs, STEP_MS);
+    simulation.apply({ kind: 'advance', ms: stepMs });
+    leftMs -= stepMs;
   } while (leftMs > 0 && hasTime());
   return leftMs;
 }
@@ -50,11 +50,14 @@ export function watchActivity<W extends KernelWorld>(
   simulation: Simulation<W>,
   { isNoteworthy, outputCount }: ActivityFilter<W>,
 ): () => boolean {
-  const seen = simulation.world.events.length;
-  const shown = outputCount(simulation.world);
+  const initialEventCount = simulation.world.events.length;
+  const initialOutputCount = outputCount(simulation.world);
   return () => {
     const { world } = simulation;
-    return outputCount(world) > shown || world.events.slice(seen).some((event) => isNoteworthy(event, world));
+    return (
+      outputCount(world) > initialOutputCount ||
+      world.events.slice(initialEventCount).some((event) => isNoteworthy(event, world))
+    );
   };
 }
 

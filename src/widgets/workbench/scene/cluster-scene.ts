@@ -43,11 +43,11 @@ async function loadSetup(reference: StepsReference, lang: Lang) {
  * needs another download.
  */
 function setupPrograms({ workload, setup = [] }: Start): readonly string[] {
-  const own = setup.flatMap((entry) => {
+  const scriptPrograms = setup.flatMap((entry) => {
     if (typeof entry === 'string') return wordsIn(entry);
     return 'line' in entry ? wordsIn(entry.line) : registry.names;
   });
-  return workload ? ['zpool', 'qm', 'pct', 'pvesm', 'pvesr', ...own] : own;
+  return workload ? ['zpool', 'qm', 'pct', 'pvesm', 'pvesr', ...scriptPrograms] : scriptPrograms;
 }
 
 export function buildCluster(

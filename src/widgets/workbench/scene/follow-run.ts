@@ -21,17 +21,17 @@ const isSame = (one: JournalEntry | undefined, other: JournalEntry | undefined) 
  * Brings `simulation` to the state described by `target`. Returns true if it had to be rewound or truncated, rather
  * than only advanced.
  */
-export function followRun<W extends KernelWorld>(simulation: Simulation<W>, shown: ShownRun): boolean {
-  const { entries, endMs, nowMs } = shown;
+export function followRun<W extends KernelWorld>(simulation: Simulation<W>, target: ShownRun): boolean {
+  const { entries, endMs, nowMs } = target;
   // Compare all entries, because seeking in a demo can replace earlier inputs and leave the latest one unchanged.
   const firstChange = simulation.journal.entries.findIndex((entry, index) => !isSame(entry, entries[index]));
-  let isChanged = firstChange >= 0;
-  if (isChanged) simulation.truncate(firstChange, entries[firstChange - 1]?.atMs ?? simulation.startMs);
+  let wasRewound = firstChange >= 0;
+  if (wasRewound) simulation.truncate(firstChange, entries[firstChange - 1]?.atMs ?? simulation.startMs);
   const goTo = (atMs: number) => {
     if (atMs >= simulation.nowMs) simulation.apply({ kind: 'advance', ms: atMs - simulation.nowMs });
     else {
       simulation.rewindToTime(atMs);
-      isChanged = true;
+      wasRewound = true;
     }
   };
   for (const { atMs, input } of entries.slice(simulation.journal.entries.length)) {
@@ -41,5 +41,5 @@ export function followRun<W extends KernelWorld>(simulation: Simulation<W>, show
   if (firstChange >= 0) goTo(endMs);
   goTo(nowMs);
   if (nowMs === endMs) simulation.discardFuture();
-  return isChanged;
+  return wasRewound;
 }

@@ -13,14 +13,14 @@ export function isLearnerInput({ kind }: Input): boolean {
  */
 export function onLearnerInput(scene: ClusterScene, listener: (input: Input) => void): () => void {
   const read = () => ({ run: scene.runs.peek() + scene.restores.peek(), entries: scene.run?.entries });
-  let known = read();
+  let lastState = read();
   return effect(() => {
     scene.version.value;
     scene.generation.value;
-    const before = known;
-    known = read();
-    if (known.run !== before.run || scene.isLed.peek()) return;
-    const added = known.entries?.filter((entry, index) => entry !== before.entries?.[index]) ?? [];
+    const before = lastState;
+    lastState = read();
+    if (lastState.run !== before.run || scene.isLed.peek()) return;
+    const added = lastState.entries?.filter((entry, index) => entry !== before.entries?.[index]) ?? [];
     for (const { input } of added) if (isLearnerInput(input)) untracked(() => listener(input));
   });
 }

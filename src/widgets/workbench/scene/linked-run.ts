@@ -54,9 +54,9 @@ export function whenPartChanges(
 ): (part: PartReading) => void {
   let before = JSON.stringify(first);
   return (part) => {
-    const written = JSON.stringify(part);
-    if (part.kind !== 'absent' && written !== before) act(part);
-    before = written;
+    const json = JSON.stringify(part);
+    if (part.kind !== 'absent' && json !== before) act(part);
+    before = json;
   };
 }
 

@@ -13,7 +13,7 @@ export function noticeText(text: Texts<SceneText>, notice: Notice | undefined): 
     case 'damaged':
       if (isLimitProblem(notice.problem))
         return `${limitText(text, notice.problem, notice.detail)} ${text('startsAfresh')}`;
-      return text(damagedKey(notice.problem), { detail: notice.detail ?? '' });
+      return text(damagedLinkTextKey(notice.problem), { detail: notice.detail ?? '' });
     case 'partial':
       return text(`partial.${notice.reason}`, {
         time: clockText(notice.playedMs),
@@ -47,7 +47,7 @@ export function limitText(text: Texts<SceneText>, problem: `limit-${RunLimit}`, 
   return text(problem, { limit: groupThousands(limit) });
 }
 
-function damagedKey(problem: DamagedLink): SceneText {
+function damagedLinkTextKey(problem: DamagedLink): SceneText {
   switch (problem) {
     case 'newer-format':
       return 'damagedNewer';

@@ -10,7 +10,7 @@
 export const TICK_MS = 50;
 
 /** The time slice for one tick, short enough to keep keys and clicks responsive. */
-const COMPUTING_MS = 6;
+const TIME_SLICE_MS = 6;
 
 /** Returns false once the current time slice is used up. */
 export type HasTime = () => boolean;
@@ -22,20 +22,20 @@ export type HasTime = () => boolean;
  */
 export function runPageClock(tick: (realMs: number, hasTime: HasTime) => boolean): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let beforeMs = 0;
+  let reportedUntilMs = 0;
   let isStopped = false;
   const runTick = () => {
     const nowMs = performance.now();
-    const passedMs = Math.floor((nowMs - beforeMs) / TICK_MS) * TICK_MS;
-    beforeMs += passedMs;
-    const isBusy = tick(passedMs, () => performance.now() < nowMs + COMPUTING_MS);
+    const passedMs = Math.floor((nowMs - reportedUntilMs) / TICK_MS) * TICK_MS;
+    reportedUntilMs += passedMs;
+    const isBusy = tick(passedMs, () => performance.now() < nowMs + TIME_SLICE_MS);
     if (isStopped) return;
-    timer = setTimeout(runTick, isBusy ? 0 : Math.ceil(beforeMs + TICK_MS - performance.now()));
+    timer = setTimeout(runTick, isBusy ? 0 : Math.ceil(reportedUntilMs + TICK_MS - performance.now()));
   };
   const runWhileVisible = () => {
     clearTimeout(timer);
     if (document.hidden) return;
-    beforeMs = performance.now();
+    reportedUntilMs = performance.now();
     timer = setTimeout(runTick, TICK_MS);
   };
   document.addEventListener('visibilitychange', runWhileVisible);

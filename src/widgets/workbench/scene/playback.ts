@@ -100,18 +100,18 @@ export class Playback<W extends KernelWorld> {
 
   /** Applies inputs now. After a rewind, this discards the rest of the run. */
   apply(...inputs: readonly Input[]): void {
-    const left = [...inputs];
+    const remainingInputs = [...inputs];
     this.current?.runtime.prefetch?.(inputs);
     this.change((simulation, { isHousekeeping }) => {
       if (simulation.position < simulation.journal.entries.length) this.reportTakeBack('undos');
       if (simulation.isInPast) this.generation.value++;
-      for (const input of [...left]) {
+      for (const input of [...remainingInputs]) {
         simulation.apply(input);
-        left.shift();
+        remainingInputs.shift();
       }
       if (this.#paceBeforeRewind) this.setPace(this.#paceBeforeRewind);
       if (this.#paceBeforeIdle && !inputs.every(isHousekeeping)) this.setPace(this.#paceBeforeIdle);
-    }, left);
+    }, remainingInputs);
   }
 
   /** Advances virtual time by `ms`, regardless of the speed. */
@@ -162,9 +162,9 @@ export class Playback<W extends KernelWorld> {
   /** Undoes the user's last input. */
   undo(): void {
     this.change((simulation, { isHousekeeping, prepare }) => {
-      const done = simulation.journal.entries.slice(0, simulation.position);
-      const position = done.findLastIndex(({ input }) => !isHousekeeping(input));
-      const entry = done[position];
+      const appliedEntries = simulation.journal.entries.slice(0, simulation.position);
+      const position = appliedEntries.findLastIndex(({ input }) => !isHousekeeping(input));
+      const entry = appliedEntries[position];
       if (!entry) return;
       this.reportTakeBack('undos');
       simulation.truncate(position, entry.atMs);
@@ -199,7 +199,7 @@ export class Playback<W extends KernelWorld> {
   tick(realMs: number, hasTime: HasTime = () => true): boolean {
     if (this.pending.peek()) return false;
     const pace = this.pace.peek();
-    const pass = (simulation: Simulation<W>, runtime: SceneRuntime<W>): void => {
+    const advanceClock = (simulation: Simulation<W>, runtime: SceneRuntime<W>): void => {
       if (pace === 'event') this.#search(simulation, runtime, hasTime);
       else {
         const dueMs = Math.min(
@@ -209,7 +209,7 @@ export class Playback<W extends KernelWorld> {
         this.#owedMs = passTime(simulation, dueMs, hasTime);
       }
     };
-    this.change(pass, [], realMs);
+    this.change(advanceClock, [], realMs);
     return this.#owedMs > 0 || this.pace.peek() === 'event';
   }
 

@@ -29,7 +29,7 @@ export interface LoadedRun<W extends KernelWorld> {
 }
 
 /** The cluster's name without its release and ZFS sandbox suffixes. */
-function baseName(start: Start): string {
+function baseClusterName(start: Start): string {
   return splitRelease(splitSandboxName(scenarioName(start)).lab).lab;
 }
 
@@ -86,7 +86,7 @@ export class RunLoader<W extends KernelWorld> {
     return { ...loaded, origin, notice, shellWork: work() };
   }
 
-  *open(source: string, isFree: boolean): Task<LoadedRun<W>> {
+  *open(source: string, allowsAnyCluster: boolean): Task<LoadedRun<W>> {
     const read = yield* this.#runtime.readRun(source);
     if (!read.ok) {
       const hasDetail = read.problem === 'bad-start' || read.problem.startsWith('limit-');
@@ -94,7 +94,8 @@ export class RunLoader<W extends KernelWorld> {
     }
     const { run } = read;
     const start = toStart(run.scenario, run.seed);
-    if (!isFree && baseName(start) !== baseName(this.#pageStart)) return yield* this.refuse('other-scene');
+    if (!allowsAnyCluster && baseClusterName(start) !== baseClusterName(this.#pageStart))
+      return yield* this.refuse('other-scene');
     let loaded: LoadedRun<W>;
     try {
       loaded = yield* this.fresh(start);
@@ -107,8 +108,8 @@ export class RunLoader<W extends KernelWorld> {
     const notice = yield* this.#replay(loaded.simulation, { ...run, ...journal }, knownStop);
     // Runs saved in format 1 have their setup in the journal, not in the Start, so a lab or the demo must reset to
     // the page's Start instead.
-    const isFixed = !isFree && hasSetup(this.#pageStart);
-    const origin = isFixed ? toStart({ ...this.#pageStart, release: start.release }) : start;
+    const resetsToPageStart = !allowsAnyCluster && hasSetup(this.#pageStart);
+    const origin = resetsToPageStart ? toStart({ ...this.#pageStart, release: start.release }) : start;
     return { ...loaded, origin, source, notice, shellWork: work() };
   }
 

@@ -33,7 +33,7 @@ export interface SceneConfig<W extends KernelWorld> {
  */
 const FINGERPRINT_EVENTS_MAX = 20_000;
 
-type Request<W extends KernelWorld> = (loader: RunLoader<W>) => Task<LoadedRun<W>>;
+type RunRequest<W extends KernelWorld> = (loader: RunLoader<W>) => Task<LoadedRun<W>>;
 
 /**
  * Adds loading and saving to `Playback`. Methods that replace the run resolve once the scene has a run again and
@@ -49,7 +49,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
   readonly #runner: TaskRunner;
   readonly #waiting: (() => void)[] = [];
   #runtime: SceneRuntime<W> | undefined;
-  #request: Request<W> | undefined;
+  #request: RunRequest<W> | undefined;
   #loader: RunLoader<W> | undefined;
   #hasCrashed = false;
   /** Journal position of the current run when it was loaded. */
@@ -148,8 +148,8 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
    * Replays a saved run as far as possible. Resolves to false and sets a notice if none of it could be used. Unless
    * `allowsAnyCluster` is set, the run must use the page's cluster.
    */
-  async open(saved: string, isFree = false): Promise<boolean> {
-    await this.#replace((loader) => loader.open(saved, isFree));
+  async open(saved: string, allowsAnyCluster = false): Promise<boolean> {
+    await this.#replace((loader) => loader.open(saved, allowsAnyCluster));
     return this.source === saved;
   }
 
@@ -209,7 +209,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     });
   }
 
-  #replace(request: Request<W>): Promise<void> {
+  #replace(request: RunRequest<W>): Promise<void> {
     if (!this.#runner.isRunning) this.#hasCrashed = this.status.peek() === 'failed';
     this.#request = request;
     this.#loader = undefined;
@@ -224,7 +224,7 @@ export class Scene<W extends KernelWorld> extends Playback<W> {
     return this.#settled();
   }
 
-  *#prepare(request: Request<W>): Task<LoadedRun<W> | Notice> {
+  *#prepare(request: RunRequest<W>): Task<LoadedRun<W> | Notice> {
     try {
       this.#runtime ??= yield* waitFor(this.#load());
       this.#loader = new RunLoader(this.#runtime, this.pageStart);

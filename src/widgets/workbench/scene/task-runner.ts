@@ -9,7 +9,7 @@ const SLICE_MS = typeof document === 'undefined' ? Number.POSITIVE_INFINITY : 20
  * Yields to the browser's event loop. Uses a message because, unlike a timeout, it is not throttled in a background
  * tab.
  */
-function nextTask(): Promise<void> {
+function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => {
@@ -48,7 +48,7 @@ export class TaskRunner {
           untracked(() => onDone(step.value));
         } else if (typeof step.value === 'number') {
           this.progress.value = Math.floor(step.value * 1000) / 1000;
-          await nextTask();
+          await yieldToEventLoop();
         } else await step.value;
       }
     } finally {

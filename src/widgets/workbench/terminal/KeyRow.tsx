@@ -4,13 +4,13 @@ import type { Texts } from '../../../i18n/texts.ts';
 import type { Key } from '../../../shell/lineeditor/key.ts';
 import type { TerminalText } from './texts.ts';
 
-const plain = (name: string): Key => ({ name, ctrl: false, alt: false });
+const unmodifiedKey = (name: string): Key => ({ name, ctrl: false, alt: false });
 
 const KEYS = [
-  ['keyTab', 'keyTabLabel', plain('Tab')],
+  ['keyTab', 'keyTabLabel', unmodifiedKey('Tab')],
   ['keyInterrupt', 'keyInterruptLabel', { name: 'c', ctrl: true, alt: false }],
-  ['keyUp', 'keyUpLabel', plain('ArrowUp')],
-  ['keyDown', 'keyDownLabel', plain('ArrowDown')],
+  ['keyUp', 'keyUpLabel', unmodifiedKey('ArrowUp')],
+  ['keyDown', 'keyDownLabel', unmodifiedKey('ArrowDown')],
 ] as const;
 
 /** Keeps the focus in the field, so that a phone's keyboard stays open. */
@@ -26,9 +26,9 @@ export function KeyRow({ text, press, insert }: Props) {
   return (
     <fieldset class="term-keys">
       <legend class="sr-only">{text('keys')}</legend>
-      {KEYS.map(([face, label, key]) => (
+      {KEYS.map(([caption, label, key]) => (
         <button
-          key={face}
+          key={caption}
           type="button"
           class="button"
           aria-label={text(label)}
@@ -36,7 +36,7 @@ export function KeyRow({ text, press, insert }: Props) {
           onMouseDown={keepFocus}
           onClick={() => press(key)}
         >
-          {text(face)}
+          {text(caption)}
         </button>
       ))}
       <button

@@ -17,9 +17,9 @@ const WRITE_OUT = '\u000f';
 const EXIT = '\u0018';
 const CANCEL = '\u0003';
 const ENTER = '\r';
-const EMPTY_ANSWER = '\u0001\u000b';
+const CLEAR_ANSWER = '\u0001\u000b';
 
-function TypedAnswer({ text, editor: { question }, type }: Props) {
+function TextPrompt({ text, editor: { question }, type }: Props) {
   const id = useId();
   const [answer, setAnswer] = useState(question?.typed ?? '');
   const field = useRef<HTMLInputElement>(null);
@@ -29,7 +29,7 @@ function TypedAnswer({ text, editor: { question }, type }: Props) {
       class="term-entry"
       onSubmit={(event) => {
         event.preventDefault();
-        type(EMPTY_ANSWER + answer + ENTER);
+        type(CLEAR_ANSWER + answer + ENTER);
       }}
     >
       <label class="term-prompt" for={id} lang="en" translate={false}>
@@ -81,9 +81,9 @@ function TextField({ text, editor, type }: Props) {
    * The text currently in nano's buffer. Edits are sent in batches, because each letter would otherwise be a separate
    * input.
    */
-  const known = useRef('');
+  const bufferText = useRef('');
   useLayoutEffect(() => {
-    known.current = editor.text;
+    bufferText.current = editor.text;
     if (field.current && field.current.value !== editor.text) field.current.value = editor.text;
   }, [editor.text]);
   useLayoutEffect(() => {
@@ -91,12 +91,12 @@ function TextField({ text, editor, type }: Props) {
     field.current?.focus();
   }, []);
   const sendEdits = () => {
-    const typed = field.current?.value ?? known.current;
-    if (typed === known.current) return;
+    const editedText = field.current?.value ?? bufferText.current;
+    if (editedText === bufferText.current) return;
     // Clearing an empty file would make nano report "Nothing was cut".
-    const clear = known.current === '' ? '' : CLEAR_BUFFER;
-    known.current = typed;
-    type(clear + typed.replace(/\n/g, ENTER));
+    const clear = bufferText.current === '' ? '' : CLEAR_BUFFER;
+    bufferText.current = editedText;
+    type(clear + editedText.replace(/\n/g, ENTER));
   };
   const save = () => {
     sendEdits();
@@ -144,6 +144,6 @@ export function PlainEditor(props: Props) {
   return question.typed === undefined ? (
     <Choice key={question.text} {...props} />
   ) : (
-    <TypedAnswer key={question.text} {...props} />
+    <TextPrompt key={question.text} {...props} />
   );
 }

@@ -106,19 +106,20 @@ function labelKey(mode: SessionView['mode']) {
   return mode === 'question' ? 'answer' : 'input';
 }
 
-function Entry({ text, terminals, view }: Props) {
+function InputLine({ text, terminals, view }: Props) {
   const field = useRef<HTMLInputElement>(null);
   const id = useId();
   const { host, mode, prompt } = view;
   const { text: typed, cursor } = terminals.line(host);
 
   useLayoutEffect(() => {
-    const early = field.current?.value ?? '';
+    const textBeforeHydration = field.current?.value ?? '';
     // Lines that the user entered before this script had loaded; see `site/client/early-lines.ts`.
     const lines = field.current?.dataset.earlyLines;
     delete field.current?.dataset.earlyLines;
     if (lines) terminals.paste(host, lines);
-    if (early !== '' && terminals.line(host).text === '') terminals.setLine(host, early, early.length);
+    if (textBeforeHydration !== '' && terminals.line(host).text === '')
+      terminals.setLine(host, textBeforeHydration, textBeforeHydration.length);
   }, [terminals, host]);
 
   useLayoutEffect(() => {
@@ -195,7 +196,7 @@ export function PlainScreen(props: Props) {
       {editor && PlainEditor ? (
         <PlainEditor text={text} editor={editor} type={(data) => terminals.type(host, data)} />
       ) : (
-        <Entry {...props} />
+        <InputLine {...props} />
       )}
     </div>
   );

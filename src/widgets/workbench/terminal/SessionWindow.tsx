@@ -52,14 +52,14 @@ export function SessionWindow({
   const text = terminalTexts(lang);
   const view = useSessionView(scene, host, outputFrom);
   const [size, setSize] = useState<ScreenSize>();
-  const isRich = screen.kind === 'rich';
+  const usesXterm = screen.kind === 'rich';
   const onResize = useCallback(
     (next: ScreenSize) => {
       terminals.resize(next.columns, Math.max(ROWS_MIN, next.rows));
       // The plain log scrolls sideways instead of wrapping.
-      setSize(isRich ? next : { ...next, columns: Number.POSITIVE_INFINITY });
+      setSize(usesXterm ? next : { ...next, columns: Number.POSITIVE_INFINITY });
     },
-    [terminals, isRich],
+    [terminals, usesXterm],
   );
   const { linesBack, toggle } = useOutputScroll(terminals, view, size, highlight);
   const hint = terminals.hint.value;
@@ -99,7 +99,7 @@ export function SessionWindow({
         ) : null}
       </div>
       <div class="term-panel" role="tabpanel" id={panelId} aria-labelledby={tabId(panelId, host)}>
-        {isRich ? (
+        {usesXterm ? (
           <RichScreen
             {...shared}
             scene={scene}
@@ -110,7 +110,7 @@ export function SessionWindow({
         ) : (
           <PlainScreen {...shared} />
         )}
-        {view.editor && !isRich ? null : (
+        {view.editor && !usesXterm ? null : (
           <KeyRow
             text={text}
             press={(key) => terminals.press(host, key)}

@@ -48,8 +48,8 @@ export class Painter {
     this.#last = state;
     const { output, session, generation, columns, line } = state;
     let text = '';
-    const isOther = generation !== this.#generation || session !== this.#session;
-    if (this.#seen === undefined || isOther || output.length < this.#seen) {
+    const isScreenStale = generation !== this.#generation || session !== this.#session;
+    if (this.#seen === undefined || isScreenStale || output.length < this.#seen) {
       text += CLEAR_ALL;
       this.#screen = EMPTY_SCREEN;
       this.#shown = { text: '', cursor: 0 };
@@ -57,15 +57,15 @@ export class Painter {
       this.#generation = generation;
       this.#session = session;
     }
-    const fresh = chunksToDraw(output, session, this.#seen)
+    const newOutput = chunksToDraw(output, session, this.#seen)
       .map((chunk) => colourChunk(chunk, highlight))
       .join('');
     // A window that mirrors another may receive `outputFrom` before it has the output up to that index. Repaint fully
     // until then.
     this.#seen = output.length < (outputFrom ?? 0) ? undefined : output.length;
-    if (fresh !== '') {
-      text += this.#show(columns, this.#bare()) + fresh;
-      this.#screen = writeToScreen(this.#screen, fresh);
+    if (newOutput !== '') {
+      text += this.#show(columns, this.#bare()) + newOutput;
+      this.#screen = writeToScreen(this.#screen, newOutput);
       this.#shown = this.#bare();
     }
     text += this.#show(columns, this.#withLine(line));

@@ -17,16 +17,16 @@ export interface PoolSetupVdev {
  * raidz would become one of its members, so it needs its own command.
  */
 function batches(vdevs: readonly PoolSetupVdev[]): readonly (readonly PoolSetupVdev[])[] {
-  const found: PoolSetupVdev[][] = [];
+  const groups: PoolSetupVdev[][] = [];
   for (const vdev of vdevs) {
-    const batch = found.at(-1);
+    const batch = groups.at(-1);
     const last = batch?.at(-1);
     const isAlike = last?.purpose === vdev.purpose && last.ashift === vdev.ashift;
-    const isSwallowed = vdev.layout.type === 'disk' && last?.layout.type !== 'disk';
-    if (batch && isAlike && !isSwallowed) batch.push(vdev);
-    else found.push([vdev]);
+    const wouldJoinPreviousVdev = vdev.layout.type === 'disk' && last?.layout.type !== 'disk';
+    if (batch && isAlike && !wouldJoinPreviousVdev) batch.push(vdev);
+    else groups.push([vdev]);
   }
-  return found;
+  return groups;
 }
 
 /**

@@ -31,7 +31,7 @@ interface Cursor {
 
 const ALTERNATE_SCREEN = '?1049';
 
-function put(at: Cursor, text: string): void {
+function writeAtCursor(at: Cursor, text: string): void {
   at.line = at.line.padEnd(at.column).slice(0, at.column) + text + at.line.slice(at.column + text.length);
   at.column += text.length;
 }
@@ -65,8 +65,8 @@ function applyToken(
     at.column = 0;
   } else if (token === '\r') at.column = 0;
   else if (token === '\b') at.column = Math.max(0, at.column - 1);
-  else if (token === '\t') put(at, ' '.repeat(TAB_STOP - (at.column % TAB_STOP)));
-  else if (!/^\p{Cc}/u.test(token)) put(at, token);
+  else if (token === '\t') writeAtCursor(at, ' '.repeat(TAB_STOP - (at.column % TAB_STOP)));
+  else if (!/^\p{Cc}/u.test(token)) writeAtCursor(at, token);
 }
 
 /** Returns the screen after writing more text. */

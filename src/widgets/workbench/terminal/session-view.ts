@@ -38,7 +38,7 @@ export class SessionReader {
    */
   view(world: Readonly<ShellWorld> | undefined, generation: number): SessionView {
     const session = world?.shell.sessions[this.#host];
-    if (!world || !session) return firstView(this.#host);
+    if (!world || !session) return placeholderView(this.#host);
     // A window that mirrors another may receive `outputFrom` before it has the output up to that index.
     const wasBehind = this.#seen < this.#outputFrom;
     if (wasBehind || generation !== this.#generation || world.output.length < this.#seen) {
@@ -80,7 +80,7 @@ function isSame(one: SessionView, other: SessionView): boolean {
 }
 
 /** The placeholder view until the simulator has loaded. */
-function firstView(host: string): SessionView {
+function placeholderView(host: string): SessionView {
   return {
     host,
     mode: 'prompt',

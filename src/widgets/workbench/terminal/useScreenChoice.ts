@@ -33,28 +33,29 @@ export function useScreenChoice(scene: ClusterScene): ScreenChoice {
   ).value;
   // xterm.js is a fifth of the download. Unless the reader chose it, load it only when it cannot delay the first
   // command.
-  const isDue = hasCommand || !onDemandScenes.has(scene) || hasAllPrograms();
+  const mayLoadXterm = hasCommand || !onDemandScenes.has(scene) || hasAllPrograms();
   const chosen = useRef<'plain' | 'rich'>();
   const [wanted, setWanted] = useState<'plain' | 'rich'>('plain');
   const [mount, setMount] = useState<{ readonly mount: Mount }>();
 
   useEffect(() => {
-    const fits = matchMedia(FULL_TERMINAL_MEDIA).matches;
-    const choice = chosen.current ?? readStorage(STORAGE_KEY) ?? (fits && isDue ? 'rich' : 'plain');
+    const isSuitableDevice = matchMedia(FULL_TERMINAL_MEDIA).matches;
+    const choice =
+      chosen.current ?? readStorage(STORAGE_KEY) ?? (isSuitableDevice && mayLoadXterm ? 'rich' : 'plain');
     if (choice === 'rich') setWanted('rich');
-  }, [isDue]);
+  }, [mayLoadXterm]);
 
   useEffect(() => {
     if (wanted !== 'rich' || mount) return undefined;
-    let isGone = false;
+    let isCancelled = false;
     importWithRetry(() => import('./xterm-screen.ts')).then(
       ({ mountXterm }) => {
-        if (!isGone) setMount({ mount: mountXterm });
+        if (!isCancelled) setMount({ mount: mountXterm });
       },
       () => setWanted('plain'),
     );
     return () => {
-      isGone = true;
+      isCancelled = true;
     };
   }, [wanted, mount]);
 

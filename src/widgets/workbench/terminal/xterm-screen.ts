@@ -35,21 +35,21 @@ const SCROLLBACK_LINES = 5000;
 /** The most characters per write. xterm.js yields to the browser between writes, but not within one. */
 const WRITE_CHARACTERS = 10_000;
 /** The number of lines mirrored for screen readers, and the minimum interval between updates. */
-const READ_LINES = 200;
-const READ_PAUSE_MS = 200;
+const MIRRORED_LINES = 200;
+const MIRROR_INTERVAL_MS = 200;
 
 /** Whether the browser should handle this key itself: copy, paste or move the focus. */
 function isForBrowser(event: KeyboardEvent, terminal: Terminal, terminals: TerminalController): boolean {
-  const isCommand = event.ctrlKey || event.metaKey;
+  const hasModifier = event.ctrlKey || event.metaKey;
   const name = event.key.toLowerCase();
   if (event.key === 'Tab') return event.shiftKey || terminals.isLeaving.peek();
-  if (isCommand && name === 'c') return terminal.hasSelection();
-  return isCommand && name === 'v';
+  if (hasModifier && name === 'c') return terminal.hasSelection();
+  return hasModifier && name === 'v';
 }
 
 function textOf({ buffer: { active } }: Terminal): string {
   let text = '';
-  for (let at = Math.max(0, active.length - READ_LINES); at < active.length; at++) {
+  for (let at = Math.max(0, active.length - MIRRORED_LINES); at < active.length; at++) {
     const line = active.getLine(at);
     if (line) text += `${line.isWrapped ? '' : '\n'}${line.translateToString(true)}`;
   }
@@ -72,20 +72,20 @@ function rowAbove({ buffer: { active } }: Terminal, lines: number): number {
  * each line, which would delay input on a busy cluster.
  */
 function mirrorText(terminal: Terminal, element: HTMLElement): () => void {
-  const twin = document.createElement('p');
-  twin.className = 'term-twin sr-only';
-  element.prepend(twin);
+  const mirror = document.createElement('p');
+  mirror.className = 'term-twin sr-only';
+  element.prepend(mirror);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const renew = () => {
+  const updateMirror = () => {
     timer = undefined;
-    twin.textContent = textOf(terminal);
+    mirror.textContent = textOf(terminal);
   };
   terminal.onRender(() => {
-    timer ??= setTimeout(renew, READ_PAUSE_MS);
+    timer ??= setTimeout(updateMirror, MIRROR_INTERVAL_MS);
   });
   return () => {
     clearTimeout(timer);
-    twin.remove();
+    mirror.remove();
   };
 }
 

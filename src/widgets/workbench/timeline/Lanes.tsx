@@ -12,8 +12,8 @@ import type { StoryView } from './story-view.ts';
 import type { TimelineText } from './texts.ts';
 
 /** The height of one lane, including the name above its bar. */
-const ROW = 40;
-const BAR = 22;
+const ROW_HEIGHT = 40;
+const BAR_HEIGHT = 22;
 
 interface Props {
   readonly text: Texts<TimelineText>;
@@ -25,29 +25,29 @@ interface Props {
 
 export function Lanes({ text, story, range: { fromMs, toMs }, shownMs }: Props) {
   const { originMs, startMs, steps, outages } = story;
-  const words = outages.map(({ label, span }) => `${label}: ${span}`).join('; ');
+  const outageSummary = outages.map(({ label, span }) => `${label}: ${span}`).join('; ');
   const lanes = lanesOf(story, text);
   return (
     <Chart
-      description={words === '' ? text('lanesQuiet') : text('lanes', { outages: words })}
+      description={outageSummary === '' ? text('lanesQuiet') : text('lanes', { outages: outageSummary })}
       x={{
         domain: [fromMs, toMs],
         ticks: ticksOf(toMs - startMs).map((ms) => startMs + ms),
         label: '',
         format: (atMs) => `+${clockText(atMs - originMs)}`,
       }}
-      height={lanes.length * ROW + 34}
+      height={lanes.length * ROW_HEIGHT + 34}
     >
       {(plot) => {
         const x = (atMs: number) => plot.x(Math.min(Math.max(atMs, fromMs), toMs));
         return (
           <>
             {lanes.map(({ name, spans }, row) => (
-              <g key={name} transform={`translate(0 ${(row + 1) * ROW - BAR})`}>
+              <g key={name} transform={`translate(0 ${(row + 1) * ROW_HEIGHT - BAR_HEIGHT})`}>
                 <text class="lane-strong lane-halo" x={plot.left} y={-4}>
                   {name}
                 </text>
-                <Lane plot={plot} y={0} height={BAR} spans={spans} />
+                <Lane plot={plot} y={0} height={BAR_HEIGHT} spans={spans} />
               </g>
             ))}
             <path

@@ -14,12 +14,12 @@ interface Props {
 function outageText(text: Texts<TimelineText>, lang: Lang, outage: ShownOutage): string {
   const { label, span, records, lost, untilAtMs } = outage;
   const count = records.toLocaleString(lang);
-  const away = text(untilAtMs === undefined ? 'stillAway' : 'wasAway', {
+  const downtimeText = text(untilAtMs === undefined ? 'stillAway' : 'wasAway', {
     guest: label,
     span,
     records: count,
   });
-  return lost === undefined ? away : `${away} ${text('lost', { span: lost })}`;
+  return lost === undefined ? downtimeText : `${downtimeText} ${text('lost', { span: lost })}`;
 }
 
 export function Outages({ lang, text, story: { outages } }: Props) {

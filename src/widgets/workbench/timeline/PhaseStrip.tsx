@@ -11,7 +11,7 @@ import { useShownTime } from '../scene/shown-time.ts';
 import { type Phase, phasesOf, positionAt, segmentsOf, timeAt } from './phases.ts';
 import { timelineTexts } from './texts.ts';
 
-const STEPS = 200;
+const SLIDER_STEPS = 200;
 /** The most names listed in a phase's label. Longer lists are abbreviated, as in `PMX1 +2`. */
 const NAMES_MAX = 2;
 
@@ -55,11 +55,13 @@ export function PhaseStrip({ lang, scene, phases, isShown }: Props) {
   const clock = (atMs: number) => `+${clockText(Math.max(0, atMs - startMs))}`;
   // Several slider positions can map to the same time. Remember the chosen one, or the arrow keys would get stuck
   // there.
-  const chosen = useRef({ step: STEPS, atMs: -1, generation: -1 });
-  const current = scene.isInPast.value ? Math.round(positionAt(segments, nowMs) * STEPS) : STEPS;
+  const chosen = useRef({ step: SLIDER_STEPS, atMs: -1, generation: -1 });
+  const current = scene.isInPast.value
+    ? Math.round(positionAt(segments, nowMs) * SLIDER_STEPS)
+    : SLIDER_STEPS;
   const rewind = (step: number) => {
-    const atMs = timeAt(segments, step / STEPS);
-    if (step === STEPS) scene.returnToPresent();
+    const atMs = timeAt(segments, step / SLIDER_STEPS);
+    if (step === SLIDER_STEPS) scene.returnToPresent();
     else scene.rewindTo(atMs);
     chosen.current = { step, atMs, generation: scene.generation.peek() };
   };
@@ -75,7 +77,7 @@ export function PhaseStrip({ lang, scene, phases, isShown }: Props) {
       <input
         type="range"
         min={0}
-        max={STEPS}
+        max={SLIDER_STEPS}
         value={
           chosen.current.atMs === nowMs && chosen.current.generation === generation
             ? chosen.current.step

@@ -116,7 +116,12 @@ const MERGE_MS = 500;
 
 const startsPhase = (kind: string): kind is PhaseKind => Object.hasOwn(PHASE_STATES, kind);
 
-const opening = (kind: Phase['kind'], atMs: number): Phase => ({ kind, state: 'unknown', atMs, about: [] });
+const initialPhase = (kind: Phase['kind'], atMs: number): Phase => ({
+  kind,
+  state: 'unknown',
+  atMs,
+  about: [],
+});
 
 /**
  * Builds the phases from chronological events. A long run keeps only its latest phases, since the last fault; the
@@ -143,7 +148,7 @@ export function phasesOf(events: readonly PhaseStart[], startMs: number): readon
     ({ kind, state }) => state === 'failed' && kind !== 'replication-failed',
   );
   const first = kept.length > PHASES_MAX ? Math.max(lastFault, kept.length - PHASES_MAX) : 0;
-  return [opening(first > 0 ? 'earlier' : 'start', startMs), ...kept.slice(first)];
+  return [initialPhase(first > 0 ? 'earlier' : 'start', startMs), ...kept.slice(first)];
 }
 
 /**
@@ -178,7 +183,7 @@ export function segmentsOf(
   const neededEm = sized.reduce((sum, { label }) => sum + labelEm(label), 0);
   if (neededEm > stripEm && phases.length > 2)
     return segmentsOf(
-      [opening('earlier', phases[0]?.atMs ?? 0), ...phases.slice(2)],
+      [initialPhase('earlier', phases[0]?.atMs ?? 0), ...phases.slice(2)],
       endMs,
       stripEm,
       labelOf,

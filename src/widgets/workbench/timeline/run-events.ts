@@ -10,7 +10,7 @@ import { poolOperationsOf } from '../../../simulator/story/pool-operations.ts';
 import type { ShownStep } from './shown-step.ts';
 import { timelineTexts } from './texts.ts';
 
-function shownOperation(operation: Operation, { lang, guest }: StoryFormatOptions): ShownStep {
+function describeOperation(operation: Operation, { lang, guest }: StoryFormatOptions): ShownStep {
   const { seq, atMs, kind, host, other = '', error, isMinor = false } = operation;
   const about = operation.isGuest ? operation.about.map(guest) : operation.about;
   const name = about.join(', ') || '–';
@@ -27,7 +27,7 @@ export function runEvents(
   world: Readonly<ShellWorld>,
   steps: readonly ShownStep[],
   startMs: number,
-  reader: StoryFormatOptions,
+  formatOptions: StoryFormatOptions,
 ): readonly ShownStep[] {
   const operations = [
     ...operationsOf(world, succeededLine).filter(({ atMs }) => atMs >= startMs),
@@ -35,8 +35,8 @@ export function runEvents(
   ];
   // Avoid listing a command twice if `steps` already quotes it as the cause of other events.
   const quoted = new Set(steps.filter(({ kind }) => kind === 'typed').map(({ text }) => text));
-  const shown = operations
-    .map((operation) => shownOperation(operation, reader))
+  const operationSteps = operations
+    .map((operation) => describeOperation(operation, formatOptions))
     .filter(({ text }) => !quoted.has(text));
-  return [...steps, ...shown].sort((a, b) => a.key - b.key);
+  return [...steps, ...operationSteps].sort((a, b) => a.key - b.key);
 }

@@ -12,16 +12,16 @@ export interface ShownStep extends PhaseStart {
 }
 
 /** Converts an event of a story (a fault and its consequences) to a localised timeline entry. */
-export function shownStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
+export function describeStoryStep(step: StoryStep, formatOptions: StoryFormatOptions): ShownStep {
   const { seq, atMs, what, waitedFor } = step;
   const isGuest = what.kind.startsWith('guest-') || what.kind === 'no-place';
   return {
     key: seq,
     atMs,
     kind: what.kind,
-    about: 'unit' in what ? [what.unit] : isGuest ? step.about.map(reader.guest) : step.about,
+    about: 'unit' in what ? [what.unit] : isGuest ? step.about.map(formatOptions.guest) : step.about,
     isConsequence: step.because !== undefined && step.because.what.kind !== 'typed',
-    text: stepText(step, reader),
-    ...(waitedFor ? { detail: waitText(waitedFor, reader) } : {}),
+    text: stepText(step, formatOptions),
+    ...(waitedFor ? { detail: waitText(waitedFor, formatOptions) } : {}),
   };
 }

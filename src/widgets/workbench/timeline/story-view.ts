@@ -15,7 +15,7 @@ import type { StepKind, StoryStep } from '../../../simulator/story/step.ts';
 import { type Story, splitIntoStories, storiesOf } from '../../../simulator/story/stories.ts';
 import { type Phase, phasesOf } from './phases.ts';
 import { runEvents } from './run-events.ts';
-import { type ShownStep, shownStep } from './shown-step.ts';
+import { describeStoryStep, type ShownStep } from './shown-step.ts';
 import { timelineTexts } from './texts.ts';
 
 export interface ShownOutage {
@@ -54,7 +54,11 @@ export interface StoryView {
   readonly outages: readonly ShownOutage[];
 }
 
-function shownOutage(world: ShellWorld, { vmid, sinceMs, untilAtMs, lost }: Outage, lang: Lang): ShownOutage {
+function describeOutage(
+  world: ShellWorld,
+  { vmid, sinceMs, untilAtMs, lost }: Outage,
+  lang: Lang,
+): ShownOutage {
   const { nowMs } = world.kernel;
   return {
     vmid,
@@ -84,17 +88,17 @@ function lastIncident(world: Readonly<ShellWorld>, stories: readonly Story[]): S
  * Returns the run's stories. If the setup injected a fault, its consequences during the run (such as its repair) are
  * prepended as another story. Events of the setup itself are omitted.
  */
-function runStories(world: Readonly<ShellWorld>, own: readonly Story[]): readonly Story[] {
+function runStories(world: Readonly<ShellWorld>, storiesAfterSetup: readonly Story[]): readonly Story[] {
   const { events, firstRunSeq = 0 } = world;
   const setup = events.slice(0, Math.max(0, firstRunSeq - (events[0]?.seq ?? 0)));
   const hasSetupFault = setup.some(({ atMs, type }) => atMs >= 0 && type.startsWith('hardware.'));
-  if (!hasSetupFault) return own;
-  const untilSeq = own[0]?.faults[0]?.seq ?? Number.POSITIVE_INFINITY;
+  if (!hasSetupFault) return storiesAfterSetup;
+  const untilSeq = storiesAfterSetup[0]?.faults[0]?.seq ?? Number.POSITIVE_INFINITY;
   const [first, ...steps] = storiesOf({ events }, typedLine)
     .flatMap((story) => story.steps)
     .filter(({ seq }) => seq >= firstRunSeq && seq < untilSeq)
     .sort((a, b) => a.seq - b.seq);
-  return first ? [{ faults: [first], before: [], steps }, ...own] : own;
+  return first ? [{ faults: [first], before: [], steps }, ...storiesAfterSetup] : storiesAfterSetup;
 }
 
 /** The steps that are worth showing while nothing has failed. */
@@ -109,24 +113,28 @@ const HEALTHY_STEPS: ReadonlySet<StepKind> = new Set([
 ] satisfies StepKind[]);
 
 /** Describes a step that precedes any fault. A guest that comes up is then not called "reachable again". */
-function healthyStep(step: StoryStep, reader: StoryFormatOptions): ShownStep {
-  const shown = shownStep(step, reader);
+function describeHealthyStep(step: StoryStep, formatOptions: StoryFormatOptions): ShownStep {
+  const shown = describeStoryStep(step, formatOptions);
   if (shown.kind !== 'guest-answers') return shown;
-  return { ...shown, text: timelineTexts(reader.lang)('event.guest-up', { name: shown.about.join(', ') }) };
+  return {
+    ...shown,
+    text: timelineTexts(formatOptions.lang)('event.guest-up', { name: shown.about.join(', ') }),
+  };
 }
 
 /** Builds the timeline's view model. Returns undefined while nothing has happened in the run. */
 export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0): StoryView | undefined {
   const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
-  const reader: StoryFormatOptions = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
+  const formatOptions: StoryFormatOptions = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
   const run = splitIntoStories(world, typedLine);
   const stories = runStories(world, run.stories);
-  const shown = ({ faults, steps }: Story) => [...faults, ...steps].map((step) => shownStep(step, reader));
+  const shown = ({ faults, steps }: Story) =>
+    [...faults, ...steps].map((step) => describeStoryStep(step, formatOptions));
   const faultSteps = stories.flatMap(shown);
   const healthy = run.prelude
     .filter(({ seq, what }) => HEALTHY_STEPS.has(what.kind) && !faultSteps.some(({ key }) => key === seq))
-    .map((step) => healthyStep(step, reader));
-  const all = runEvents(world, [...healthy, ...faultSteps], originMs, reader);
+    .map((step) => describeHealthyStep(step, formatOptions));
+  const all = runEvents(world, [...healthy, ...faultSteps], originMs, formatOptions);
   const latest = all.findLast(({ isMinor }) => !isMinor) ?? all.at(-1);
   if (!latest) return undefined;
   const story = lastIncident(world, stories);
@@ -140,6 +148,6 @@ export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0)
     nowMs: world.kernel.nowMs,
     steps: story ? shown(story) : [],
     nodes: Object.keys(world.pmxcfs.hosts).map((name) => ({ name, spans: nodeSpans(world, name) })),
-    outages: story ? outagesOf(world, story).map((outage) => shownOutage(world, outage, lang)) : [],
+    outages: story ? outagesOf(world, story).map((outage) => describeOutage(world, outage, lang)) : [],
   };
 }

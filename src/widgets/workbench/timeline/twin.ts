@@ -63,16 +63,18 @@ export async function createTwin(run: SavedRun, faultMs: number, difference: Dif
 
 /** The what-if changes that are relevant to this run. */
 export function changesFor(world: ShellWorld, run: SavedRun, faultMs: number): readonly WhatIfChange[] {
-  const witness = Object.keys(world.hardware.hosts).find((host) => qnetdView(world, host)?.clusters.length);
-  const lost = Object.keys(world.pmxcfs.hosts).find((host) => hasPowerCut(run, faultMs, host));
+  const qdeviceHost = Object.keys(world.hardware.hosts).find(
+    (host) => qnetdView(world, host)?.clusters.length,
+  );
+  const powerCutHost = Object.keys(world.pmxcfs.hosts).find((host) => hasPowerCut(run, faultMs, host));
   // Offer to add a QDevice only if there is no setup script, since one written for two votes may fail with three.
   const { cluster, setup } = toStart(run.scenario);
   return [
-    ...(witness === undefined ? [] : [{ kind: 'no-device', host: witness } as const]),
-    ...(cluster === 'pair' && !setup && witness === undefined
+    ...(qdeviceHost === undefined ? [] : [{ kind: 'no-device', host: qdeviceHost } as const]),
+    ...(cluster === 'pair' && !setup && qdeviceHost === undefined
       ? [{ kind: 'with-device', scenario: 'pair-qdevice' } as const]
       : []),
-    ...(lost === undefined ? [] : [{ kind: 'shut-down', host: lost } as const]),
+    ...(powerCutHost === undefined ? [] : [{ kind: 'shut-down', host: powerCutHost } as const]),
     { kind: 'later' },
   ];
 }

@@ -7,14 +7,15 @@ import type { StoryView } from './story-view.ts';
 
 /** Returns the timeline's view model, updated at a throttled rate. After a rewind, it still covers the whole run. */
 export function useStory(scene: ClusterScene, lang: Lang, isShown: boolean): StoryView | undefined {
-  const whole = useRef<{ readonly lang: Lang; readonly story: StoryView | undefined }>();
+  const wholeRunView = useRef<{ readonly lang: Lang; readonly story: StoryView | undefined }>();
   return useThrottledView(
     scene,
     () => import('./story-view.ts'),
     ({ storyView }, world) => {
-      const isKept = scene.isInPast.peek() && whole.current?.lang === lang;
-      if (!isKept) whole.current = { lang, story: storyView(world, lang, scene.startMs.peek()) };
-      return whole.current?.story;
+      const usesCachedView = scene.isInPast.peek() && wholeRunView.current?.lang === lang;
+      if (!usesCachedView)
+        wholeRunView.current = { lang, story: storyView(world, lang, scene.startMs.peek()) };
+      return wholeRunView.current?.story;
     },
     { dependencies: [lang, scene.runs.value], isShown },
   );

@@ -45,33 +45,33 @@ function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props
   const changes = useWorldChanges(scene, useIsShown(root));
   const { world } = scene;
   const stored = tabOf(state.value, host);
-  const picture = useMemo(
+  const model = useMemo(
     () =>
       world && isWebInterfaceUp(world, host)
         ? interfaceModelOf({ world, host, text }, stored.view)
         : undefined,
     [world, host, text, stored.view, changes],
   );
-  const tab = useMemo(() => (picture ? withoutStaleReferences(picture, stored) : stored), [picture, stored]);
-  const shown = useRef({ stored, tab });
-  shown.current = { stored, tab };
+  const tab = useMemo(() => (model ? withoutStaleReferences(model, stored) : stored), [model, stored]);
+  const lastRender = useRef({ stored, tab });
+  lastRender.current = { stored, tab };
   const marked = marker.value?.control;
   const takesFocus = !isScripted.value;
-  const takeOver = (): void =>
+  const notifyUserInput = (): void =>
     terminalControllerOf(scene, Object.keys(scene.world?.os ?? {})).onUserInput?.();
   // A click on a dialog's backdrop does nothing in the interface, but it must interrupt a running demo.
   const onPointerUp = ({ target }: PointerEvent): void => {
-    if (target instanceof Element && target.matches('.pve-mask')) takeOver();
+    if (target instanceof Element && target.matches('.pve-mask')) notifyUserInput();
   };
   const controls = useMemo(() => {
     const onGesture = (gesture: Gesture) => {
-      takeOver();
+      notifyUserInput();
       if (onTab && gesture.kind === 'tab') return onTab(gesture.host);
       const before = state.peek();
       // Apply the gesture to the tab as displayed, without resources that no longer exist.
-      const seen = before.tabs[host] === shown.current.stored ? shown.current.tab : {};
+      const displayedTab = before.tabs[host] === lastRender.current.stored ? lastRender.current.tab : {};
       batch(() => {
-        state.value = { ...withTab(before, host, seen), front: host };
+        state.value = { ...withTab(before, host, displayedTab), front: host };
         makeGesture(clickTargetOf(scene, lang), gesture);
         if (onTab) state.value = { ...state.peek(), front: before.front };
       });
@@ -90,10 +90,10 @@ function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props
     <div class="pve not-content" ref={root} data-pagefind-ignore>
       <ControlsContext.Provider value={controls}>
         <div class="pve-stage" key={host} onPointerUp={onPointerUp}>
-          {picture ? (
+          {model ? (
             <>
-              <Workspace picture={picture} tab={tab} shell={shell} isInert={hasWindow} />
-              <Windows picture={picture} tab={tab} />
+              <Workspace picture={model} tab={tab} shell={shell} isInert={hasWindow} />
+              <Windows picture={model} tab={tab} />
             </>
           ) : (
             world && <NotResponding world={world} host={host} />

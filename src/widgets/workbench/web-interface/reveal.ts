@@ -10,7 +10,7 @@ export const REVEAL_EVENT = 'pve-reveal';
  * The scroll distance that brings the range `start`–`end` into the visible range `from`–`to`. If it does not fit, its
  * start is shown.
  */
-function distance(start: number, end: number, from: number, to: number): number {
+function scrollDistance(start: number, end: number, from: number, to: number): number {
   return start < from ? start - from : Math.min(start - from, Math.max(0, end - to));
 }
 
@@ -21,8 +21,8 @@ export function scrollWithin(element: Element, scope: Element | null): void {
     const inner = element.getBoundingClientRect();
     const outer = pane.getBoundingClientRect();
     const scale = outer.width / pane.offsetWidth || 1;
-    pane.scrollTop += distance(inner.top, inner.bottom, outer.top, outer.bottom) / scale;
-    pane.scrollLeft += distance(inner.left, inner.right, outer.left, outer.right) / scale;
+    pane.scrollTop += scrollDistance(inner.top, inner.bottom, outer.top, outer.bottom) / scale;
+    pane.scrollLeft += scrollDistance(inner.left, inner.right, outer.left, outer.right) / scale;
   }
 }
 

@@ -24,8 +24,8 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
     let dueMs = Number.POSITIVE_INFINITY;
     let backoffMs = 0;
     let version = scene.version.peek();
-    const renderWithin = (leastMs: number) => () => {
-      const waitMs = Math.max(leastMs, backoffMs);
+    const renderWithin = (minDelayMs: number) => () => {
+      const waitMs = Math.max(minDelayMs, backoffMs);
       if (performance.now() + waitMs >= dueMs) return;
       dueMs = performance.now() + waitMs;
       clearTimeout(timer);

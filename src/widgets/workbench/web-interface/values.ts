@@ -27,7 +27,7 @@ export function usedOfTotalText(used: number, total: number, text: ClusterViewTe
 }
 
 /** Formats usage as a percentage and in bytes: `19.91% (3.11 GiB of 15.62 GiB)`. */
-export function shareText(
+export function usagePercentText(
   used: number | undefined,
   total: number | undefined,
   text: ClusterViewTexts,
@@ -37,7 +37,7 @@ export function shareText(
 }
 
 /** A table cell with a percentage, such as `1.3%`, and a usage bar. */
-export function shareCell(used: number | undefined, total: number | undefined): Cell {
+export function usageBarCell(used: number | undefined, total: number | undefined): Cell {
   if (used === undefined || !total) return NO_VALUE;
   return { text: `${((100 * used) / total).toFixed(1)}%`, share: used / total };
 }

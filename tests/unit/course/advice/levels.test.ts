@@ -4,7 +4,7 @@ import { TASKS } from '../../../../src/course/exam/tasks.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
-import { basisOf } from '../../../../src/widgets/study/progress/basis.ts';
+import { describeEvidence } from '../../../../src/widgets/study/progress/basis.ts';
 import {
   assess,
   bank,
@@ -120,7 +120,7 @@ describe('a level', () => {
 it('keeps the placement score when one of its questions is missed later', () => {
   const result = placementResultFor('M1');
   const sessions = [placementEntries(result), quiz([idOfKey(result.right[0])], false)];
-  const [basis] = basisOf(
+  const [basis] = describeEvidence(
     'en',
     course,
     recordOf(...sessions),

@@ -28,12 +28,12 @@ import { customExerciseTask, taskFromChoice } from './new-task.ts';
 import { readComposerFile } from './read-file.ts';
 import { ShareDialog } from './ShareDialog.tsx';
 import { SharedList } from './SharedList.tsx';
-import { listShared, type SharedAssignment, saveSharedAssignment } from './shared-assignments.ts';
+import { listSharedAssignments, type SharedAssignment, saveSharedAssignment } from './shared-assignments.ts';
 import { TaskPicker } from './TaskPicker.tsx';
 import { composerTexts } from './texts.ts';
 import { useStoredDraft } from './useStoredDraft.ts';
 
-const PART = 'composer';
+const FRAGMENT_KEY = 'composer';
 
 export interface Preset {
   readonly title: string;
@@ -71,7 +71,7 @@ function Composer({ lang, syllabus, presets }: Props) {
   const [notices, setNotices] = useState<readonly Notice[]>([]);
   const [refusal, setRefusal] = useState<string>();
   const [shared, setShared] = useState<readonly SharedAssignment[]>([]);
-  const [shown, setShown] = useState<Assignment>();
+  const [assignmentInDialog, setAssignmentInDialog] = useState<Assignment>();
   const [replacement, setReplacement] = useState<Draft>();
   const titleField = useRef<HTMLInputElement>(null);
 
@@ -89,14 +89,14 @@ function Composer({ lang, syllabus, presets }: Props) {
     change(next);
     titleField.current?.focus();
   };
-  const offer = ({ title, note, tasks }: Draft) =>
+  const requestReplacement = ({ title, note, tasks }: Draft) =>
     (isEmptyDraft(current()) ? replace : setReplacement)({ title, note, tasks });
   const openFiles = async (files: readonly File[]) => {
     const tasks: (NewTask | string)[] = [];
     for (const file of files)
       for (const read of await readComposerFile(lang, file)) {
         if (typeof read === 'string') tasks.push(`${file.name}: ${read}`);
-        else if ('tasks' in read) offer(read);
+        else if ('tasks' in read) requestReplacement(read);
         else tasks.push(read);
       }
     if (tasks.length > 0) add(tasks);
@@ -106,20 +106,20 @@ function Composer({ lang, syllabus, presets }: Props) {
     if (!preset) return setNotices([problem(text('unknownPreset'))]);
     const tasks = await Promise.all(preset.tasks.map((choice) => taskFromChoice(lang, syllabus, choice)));
     const built = withTasks(lang, { title: preset.title, note: preset.note ?? '', tasks: [] }, tasks);
-    offer(built.draft);
+    requestReplacement(built.draft);
     setNotices(built.notices.filter(({ isProblem }) => isProblem));
   };
   const followLink = async () => {
-    const part = partInAddress(PART);
+    const part = partInAddress(FRAGMENT_KEY);
     if (part.kind === 'absent') return;
     const { preset, exercise } = part.kind === 'fields' ? part.fields : {};
     if (exercise !== undefined) add([await customExerciseTask(lang, exercise)]);
     else await openPreset(preset ?? '');
     // Remove the link's fields from the URL, so that a reload does not apply them again.
-    writePart(PART, null);
+    writePart(FRAGMENT_KEY, null);
   };
   useEffect(() => {
-    setShared(listShared());
+    setShared(listSharedAssignments());
     void followLink();
     return onAddressChange(followLink);
   }, []);
@@ -134,8 +134,8 @@ function Composer({ lang, syllabus, presets }: Props) {
     if ('problem' in assignment)
       return setRefusal(`${text('cannotShare')} ${fileProblemText(lang, 'assignment', assignment)}`);
     if (saveSharedAssignment(assignment)) change(EMPTY_DRAFT);
-    setShared(listShared());
-    setShown(assignment);
+    setShared(listSharedAssignments());
+    setAssignmentInDialog(assignment);
   };
 
   return (
@@ -181,7 +181,9 @@ function Composer({ lang, syllabus, presets }: Props) {
             <Button isPrimary onClick={share}>
               {text('share')}
             </Button>
-            {!isEmptyDraft(draft) && <Button onClick={() => offer(EMPTY_DRAFT)}>{text('discard')}</Button>}
+            {!isEmptyDraft(draft) && (
+              <Button onClick={() => requestReplacement(EMPTY_DRAFT)}>{text('discard')}</Button>
+            )}
           </div>
           <Notices notices={refusal ? [problem(refusal)] : []} />
           <p class="assignment-facts">{text('shareHint')}</p>
@@ -189,16 +191,22 @@ function Composer({ lang, syllabus, presets }: Props) {
       </fieldset>
       <SharedList
         {...{ lang, shared }}
-        onShow={setShown}
-        onReuse={offer}
+        onShow={setAssignmentInDialog}
+        onReuse={requestReplacement}
         onDelete={(id) => {
           ownAssignments.remove(id);
-          setShared(listShared());
+          setShared(listSharedAssignments());
           setNotices([{ text: text('deleted') }]);
           titleField.current?.focus();
         }}
       />
-      {shown && <ShareDialog lang={lang} assignment={shown} onClose={() => setShown(undefined)} />}
+      {assignmentInDialog && (
+        <ShareDialog
+          lang={lang}
+          assignment={assignmentInDialog}
+          onClose={() => setAssignmentInDialog(undefined)}
+        />
+      )}
       {replacement && (
         <Confirm
           text={assignmentTexts(lang)}
@@ -209,9 +217,9 @@ function Composer({ lang, syllabus, presets }: Props) {
               : text('replaceWarning', { title: replacement.title || text('draft') })
           }
           action={text('discard')}
-          onAnswer={(isSure) => {
+          onAnswer={(isConfirmed) => {
             setReplacement(undefined);
-            if (isSure) replace(replacement);
+            if (isConfirmed) replace(replacement);
           }}
         />
       )}

@@ -5,7 +5,7 @@ import type { AssignedTask } from '../../../../course/assignment/assignment.ts';
 import { type Draft, withMovedTask } from '../../../../course/assignment/draft.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
-import { taskFacts, totalText } from '../texts.ts';
+import { taskSummaryText, totalText } from '../texts.ts';
 import { composerTexts } from './texts.ts';
 
 interface Props {
@@ -22,22 +22,25 @@ const MOVES = [
 export function DraftTasks({ lang, draft, onChange }: Props) {
   const text = composerTexts(lang);
   const { tasks } = draft;
-  const [done, setDone] = useState<{ readonly said: string; readonly focus: string }>();
+  const [lastAction, setLastAction] = useState<{ readonly said: string; readonly focus: string }>();
   const root = useRef<HTMLDivElement>(null);
   // Restore the focus, which is lost when its row is moved or removed.
   useLayoutEffect(() => {
-    if (done) root.current?.querySelector<HTMLElement>(done.focus)?.focus();
-  }, [done]);
+    if (lastAction) root.current?.querySelector<HTMLElement>(lastAction.focus)?.focus();
+  }, [lastAction]);
   const move = ({ id, title }: AssignedTask, from: number, { name, by }: (typeof MOVES)[number]) => {
     const moved = withMovedTask(draft, from, from + by);
     if (moved === draft) return;
     onChange(moved);
-    setDone({ said: text('moved', { title, number: from + by + 1 }), focus: `#composer-${name}-${id}` });
+    setLastAction({
+      said: text('moved', { title, number: from + by + 1 }),
+      focus: `#composer-${name}-${id}`,
+    });
   };
   const remove = ({ title }: AssignedTask, at: number) => {
     const next = tasks[at + 1] ?? tasks[at - 1];
     onChange({ ...draft, tasks: tasks.toSpliced(at, 1) });
-    setDone({ said: text('removed', { title }), focus: next ? `#composer-remove-${next.id}` : 'h2' });
+    setLastAction({ said: text('removed', { title }), focus: next ? `#composer-remove-${next.id}` : 'h2' });
   };
   return (
     <div class="assignment-stack" ref={root}>
@@ -53,7 +56,7 @@ export function DraftTasks({ lang, draft, onChange }: Props) {
             <li key={task.id}>
               <div>
                 <p class="assignment-name">{task.title}</p>
-                <p class="assignment-facts">{taskFacts(lang, task)}</p>
+                <p class="assignment-facts">{taskSummaryText(lang, task)}</p>
               </div>
               <div class="composer-order">
                 {MOVES.map((step) => (
@@ -80,7 +83,7 @@ export function DraftTasks({ lang, draft, onChange }: Props) {
         </ol>
       )}
       <p class="sr-only" role="status">
-        {done?.said}
+        {lastAction?.said}
       </p>
     </div>
   );

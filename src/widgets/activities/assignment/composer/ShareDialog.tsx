@@ -10,7 +10,7 @@ import { Dialog } from '../../../ui/frame/Dialog.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { publicAddress } from '../../../ui/frame/public-address.ts';
-import { ASSIGNMENT_PART, resultsPath } from '../links.ts';
+import { ASSIGNMENT_FRAGMENT_KEY, resultsPath } from '../links.ts';
 import { assignmentTexts } from '../texts.ts';
 import { saveAssignmentFile } from './shared-assignments.ts';
 import { composerTexts } from './texts.ts';
@@ -25,7 +25,7 @@ export function ShareDialog({ lang, assignment, onClose }: Props) {
   const text = composerTexts(lang);
   const page = publicAddress(pagePath(lang, 'assignment'));
   const fragment = useMemo(
-    () => fragmentTo(ASSIGNMENT_PART, { file: packFile(writeAssignment(assignment)) }),
+    () => fragmentTo(ASSIGNMENT_FRAGMENT_KEY, { file: packFile(writeAssignment(assignment)) }),
     [assignment],
   );
   return (

@@ -20,7 +20,7 @@ interface Props {
 
 function Row({ lang, id, read, onShow, onReuse, onDelete }: Omit<Props, 'shared'> & SharedAssignment) {
   const text = composerTexts(lang);
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const title = 'problem' in read ? text('unreadable') : read.title;
   return (
     <li>
@@ -42,15 +42,15 @@ function Row({ lang, id, read, onShow, onReuse, onDelete }: Omit<Props, 'shared'
             <Button onClick={() => onReuse(read)}>{text('reuse')}</Button>
           </>
         )}
-        <Button onClick={() => setAsking(true)}>{text('delete')}</Button>
+        <Button onClick={() => setConfirming(true)}>{text('delete')}</Button>
       </fieldset>
-      {isAsking && (
+      {isConfirming && (
         <Confirm
           text={assignmentTexts(lang)}
           title={text('deleteTitle')}
           warning={text('deleteWarning', { title })}
           action={text('delete')}
-          onAnswer={(isSure) => (isSure ? onDelete(id) : setAsking(false))}
+          onAnswer={(isConfirmed) => (isConfirmed ? onDelete(id) : setConfirming(false))}
         />
       )}
     </li>

@@ -93,8 +93,8 @@ export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
   const text = composerTexts(lang);
   const [{ ticket, drill }, setChosen] = useState({ ticket: tickets[0]?.id ?? BY_NUMBER, drill: ANY });
   const [number, setNumber] = useState('');
-  const shown = tickets.find(({ id }) => id === ticket);
-  const choice: TaskChoice = shown
+  const selectedTicket = tickets.find(({ id }) => id === ticket);
+  const choice: TaskChoice = selectedTicket
     ? { kind: 'drill', ticket, drill: drill === ANY ? undefined : drill }
     : { kind: 'case', number };
   return (
@@ -109,14 +109,14 @@ export function DrillPicker({ lang, syllabus: { tickets }, onChoose }: Props) {
         value={ticket}
         onChange={(id) => setChosen({ ticket: id, drill: ANY })}
       />
-      {shown ? (
+      {selectedTicket ? (
         <Select
           id="composer-cause"
           label={text('cause')}
           hint={text('causeHint')}
           options={[
             { value: ANY, label: text('randomCause') },
-            ...shown.drills.map((id, at) => ({ value: id, label: shown.causes[at] ?? id })),
+            ...selectedTicket.drills.map((id, at) => ({ value: id, label: selectedTicket.causes[at] ?? id })),
           ]}
           value={drill}
           onChange={(id) => setChosen({ ticket, drill: id })}

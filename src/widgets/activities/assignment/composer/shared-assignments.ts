@@ -15,10 +15,10 @@ export interface SharedAssignment {
   readonly read: Assignment | FileProblem;
 }
 
-const nameOf = ({ title }: Assignment) => fileNameOf(['assignment', title], 'json');
+const assignmentFileName = ({ title }: Assignment) => fileNameOf(['assignment', title], 'json');
 
 /** Lists the shared assignments, newest first. */
-export function listShared(): readonly SharedAssignment[] {
+export function listSharedAssignments(): readonly SharedAssignment[] {
   const listed = ownAssignments
     .ids()
     .map((id) => ({ id, read: readAssignment(ownAssignments.read(id) ?? '') }));
@@ -27,9 +27,13 @@ export function listShared(): readonly SharedAssignment[] {
 
 /** Saves the assignment in browser storage. Returns false if that fails. */
 export function saveSharedAssignment(assignment: Assignment): boolean {
-  return ownAssignments.write(assignmentId(assignment), writeAssignment(assignment), nameOf(assignment));
+  return ownAssignments.write(
+    assignmentId(assignment),
+    writeAssignment(assignment),
+    assignmentFileName(assignment),
+  );
 }
 
 export function saveAssignmentFile(assignment: Assignment): void {
-  saveJsonFile(nameOf(assignment), writeAssignment(assignment));
+  saveJsonFile(assignmentFileName(assignment), writeAssignment(assignment));
 }

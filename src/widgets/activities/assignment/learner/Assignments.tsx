@@ -10,7 +10,7 @@ import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { recordStore } from '../../../ui/record/store.ts';
 import { useRecord } from '../../../ui/record/useRecord.ts';
 import '../assignment.css';
-import { ASSIGNMENT_PART } from '../links.ts';
+import { ASSIGNMENT_FRAGMENT_KEY } from '../links.ts';
 import { type Notice, Notices } from '../Notices.tsx';
 import { assignmentTexts } from '../texts.ts';
 import { SavedAssignmentList } from './SavedAssignmentList.tsx';
@@ -32,13 +32,13 @@ interface View {
 }
 
 function viewFromUrl(lang: Lang): View {
-  const part = partInAddress(ASSIGNMENT_PART);
+  const part = partInAddress(ASSIGNMENT_FRAGMENT_KEY);
   if (part.kind === 'absent') return { notices: [] };
   const { id, task, file = '' } = part.kind === 'fields' ? part.fields : {};
   if (id !== undefined) return { id, task, notices: [] };
   const opened = openLink(lang, file);
   // Shorten the URL only if the assignment was stored. Otherwise the URL is the only copy that survives a reload.
-  if (opened.id !== undefined && opened.isStored) writePart(ASSIGNMENT_PART, { id: opened.id });
+  if (opened.id !== undefined && opened.isStored) writePart(ASSIGNMENT_FRAGMENT_KEY, { id: opened.id });
   return opened;
 }
 
@@ -47,22 +47,22 @@ function Assignments({ lang, syllabus }: Props) {
   const { record, isLoaded } = useRecord();
   const [view, setView] = useState<View>({ notices: [] });
   const root = useRef<HTMLDivElement>(null);
-  const hasMoved = useRef(false);
-  const move = (next: View) => {
-    hasMoved.current = true;
+  const hasNavigated = useRef(false);
+  const navigate = (next: View) => {
+    hasNavigated.current = true;
     setView(next);
   };
   useLayoutEffect(() => {
     setView(viewFromUrl(lang));
-    return onAddressChange(() => move(viewFromUrl(lang)));
+    return onAddressChange(() => navigate(viewFromUrl(lang)));
   }, []);
   useLayoutEffect(() => {
-    if (hasMoved.current) root.current?.querySelector<HTMLElement>('h2')?.focus();
+    if (hasNavigated.current) root.current?.querySelector<HTMLElement>('h2')?.focus();
   }, [view.id, view.task]);
 
   const show = (id: string | undefined, notices: readonly Notice[] = []) => {
-    writePart(ASSIGNMENT_PART, id === undefined ? null : { id });
-    move({ id, notices });
+    writePart(ASSIGNMENT_FRAGMENT_KEY, id === undefined ? null : { id });
+    navigate({ id, notices });
   };
   const openFiles = async (files: readonly File[]) => {
     const opened = await Promise.all(files.map((file) => openFile(lang, file)));

@@ -6,7 +6,7 @@ import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-pre
 import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { recordStore } from '../../../ui/record/store.ts';
-import { assignmentTexts, taskFacts, totalText } from '../texts.ts';
+import { assignmentTexts, taskSummaryText, totalText } from '../texts.ts';
 import { HandInForm } from './HandInForm.tsx';
 import { RemoveButton } from './RemoveButton.tsx';
 import { type AssignmentContext, doneText, isTaskPending, type TaskRow, taskRows } from './task-rows.ts';
@@ -51,7 +51,7 @@ function Row({ lang, row }: { readonly lang: Lang; readonly row: TaskRow }) {
       <div>
         <p class="assignment-name">{href ? <a href={href}>{title}</a> : title}</p>
         <p class="assignment-facts">
-          {taskFacts(lang, task)}
+          {taskSummaryText(lang, task)}
           {task.kind === 'exercise' && ` · ${text('notOfCourse')}`}
         </p>
         {status === 'unknown' && <p class="assignment-facts">{text('unknownTask')}</p>}

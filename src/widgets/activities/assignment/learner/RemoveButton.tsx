@@ -12,19 +12,19 @@ interface Props {
 
 export function RemoveButton({ lang, title, onRemove }: Props) {
   const text = assignmentTexts(lang);
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <>
-      <button type="button" class="button-link" onClick={() => setAsking(true)}>
+      <button type="button" class="button-link" onClick={() => setConfirming(true)}>
         {text('remove')}
       </button>
-      {isAsking && (
+      {isConfirming && (
         <Confirm
           text={text}
           title={text('removeTitle')}
           warning={text('removeWarning', { title })}
           action={text('removeNow')}
-          onAnswer={(isSure) => (isSure ? onRemove() : setAsking(false))}
+          onAnswer={(isConfirmed) => (isConfirmed ? onRemove() : setConfirming(false))}
         />
       )}
     </>

@@ -42,8 +42,8 @@ export function StepLocation({ step, ...props }: Props & { readonly step: Step }
   const kinds = props.clicks.moves.map(({ kind }) => kind);
   if (kinds.every((kind) => kind === 'line')) return null;
   const { guided } = props.guide.lab;
-  const hasPath = !guided && props.guide.view.value.hints >= hintsOf(step, props).length;
-  if (hasPath) return null;
+  const isPathShownAsHint = !guided && props.guide.view.value.hints >= hintsOf(step, props).length;
+  if (isPathShownAsHint) return null;
   return (
     <section class="lab-where" aria-label={text('where')}>
       {step.hidesPath ? (

@@ -9,7 +9,7 @@ import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
 import { readDialog } from '../../../../course/web-interface/press.ts';
 
 /** Dialog fields that accept any valid value unless the task names one, because no later click depends on them. */
-const FREE_FIELDS = ['clustername', 'comment', 'description'];
+const LEARNER_CHOSEN_FIELDS = ['clustername', 'comment', 'description'];
 
 function adaptClick(click: Click, task: string, { browser, world, text }: ClickTarget): Click {
   const { host, resource, action, values } = click;
@@ -19,14 +19,18 @@ function adaptClick(click: Click, task: string, { browser, world, text }: ClickT
   if (action === 'service.log' && pages.node === 'syslog') return { host, resource, page: 'syslog' };
   if (!values || !dialog || dialog.action !== action) return click;
   const filled = readDialog({ world, host, text }, dialog)?.filled;
-  const own = Object.entries(values).map(([name, value]) => {
-    const isFree = FREE_FIELDS.includes(name) && !task.includes(value);
+  const adaptedValues = Object.entries(values).map(([name, value]) => {
+    const acceptsAnyValue = LEARNER_CHOSEN_FIELDS.includes(name) && !task.includes(value);
     const entered = name in dialog.entered && !filled?.problems[name] && filled?.values[name];
-    return [name, (isFree && entered) || value];
+    return [name, (acceptsAnyValue && entered) || value];
   });
-  return { ...click, values: Object.fromEntries(own) };
+  return { ...click, values: Object.fromEntries(adaptedValues) };
 }
 
-export function adaptMoveToLearner(move: ClickPathMove, task: string, stage: ClickTarget): ClickPathMove {
-  return move.kind === 'click' ? { ...move, click: adaptClick(move.click, task, stage) } : move;
+export function adaptMoveToLearner(
+  move: ClickPathMove,
+  task: string,
+  clickTarget: ClickTarget,
+): ClickPathMove {
+  return move.kind === 'click' ? { ...move, click: adaptClick(move.click, task, clickTarget) } : move;
 }

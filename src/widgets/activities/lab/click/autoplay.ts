@@ -37,7 +37,7 @@ export type AutoplayOutcome = 'done' | 'stuck' | 'stopped';
 /** A running autoplay. It yields the real milliseconds to wait before it is resumed. */
 export type Autoplay = Generator<number, AutoplayOutcome, void>;
 
-const NO_REQUEST_RUNS: Condition = {
+const ALL_REQUESTS_FINISHED: Condition = {
   text: '',
   isMet: ({ shell }) => !shell.requests?.some(({ exitCode }) => exitCode === undefined),
 };
@@ -46,7 +46,7 @@ const NO_REQUEST_RUNS: Condition = {
  * Performs the moves with `runClicks`, and also yields before each fault, so that autoplay can point at the fault's
  * button.
  */
-function* runOf(
+function* runMoves(
   moves: readonly ClickPathMove[],
   { goals, guards, timeoutMs }: Step,
   stage: ClickTarget,
@@ -55,29 +55,33 @@ function* runOf(
   ScriptFailure | undefined,
   void
 > {
-  let part: ClickPathMove[] = [{ kind: 'line', line: { kind: 'until', conditions: [NO_REQUEST_RUNS] } }];
+  let pendingMoves: ClickPathMove[] = [
+    { kind: 'line', line: { kind: 'until', conditions: [ALL_REQUESTS_FINISHED] } },
+  ];
   for (const move of moves) {
     if (move.kind === 'line' && move.line.kind === 'fault') {
-      const failure = yield* runClicks(part, stage, { timeoutMs });
+      const failure = yield* runClicks(pendingMoves, stage, { timeoutMs });
       if (failure) return failure;
       yield move.line;
-      part = [];
+      pendingMoves = [];
     }
-    part.push(move.kind === 'shell' ? { ...move, command: { ...move.command, isFresh: true } } : move);
+    pendingMoves.push(
+      move.kind === 'shell' ? { ...move, command: { ...move.command, isFresh: true } } : move,
+    );
   }
-  return yield* runClicks(part, stage, { goals: [...goals, ...guards], timeoutMs });
+  return yield* runClicks(pendingMoves, stage, { goals: [...goals, ...guards], timeoutMs });
 }
 
 function* typeLine(
   pause: Pause & { kind: 'typing' },
   { guide, scene, terminals }: AutoplayContext,
-  isAtOnce: boolean,
+  isInstant: boolean,
 ) {
   const { session, line, isSecret } = pause;
   browserOf(scene).marker.value = undefined;
   guide.paneSwitcher.show('terminal');
   try {
-    if (isAtOnce) return;
+    if (isInstant) return;
     for (let length = 0; length < line.length && !isSecret; length += CHARACTERS_PER_TICK) {
       terminals.demonstrate(session, line.slice(0, length + CHARACTERS_PER_TICK));
       yield TICK_MS;
@@ -95,8 +99,8 @@ function* pointAt(control: string, { scene }: AutoplayContext) {
 }
 
 /** Advances the clock. Returns false if the learner has paused it meanwhile. */
-function* letTimePass(wait: Wait, { guide, scene, stage }: AutoplayContext, isAtOnce: boolean) {
-  if (isAtOnce) {
+function* letTimePass(wait: Wait, { guide, scene, stage }: AutoplayContext, isInstant: boolean) {
+  if (isInstant) {
     scene.advance(timeToPass(wait, stage.world, 'polled'));
     yield 0;
     return true;
@@ -116,10 +120,10 @@ export function* autoplayMoves(
   moves: readonly ClickPathMove[],
   step: Step,
   context: AutoplayContext,
-  isAtOnce: boolean,
+  isInstant: boolean,
 ): Autoplay {
   const { guide, scene, stage } = context;
-  const run = runOf(moves, step, stage);
+  const run = runMoves(moves, step, stage);
   let lastProgressAtMs = scene.nowMs.peek();
   for (let next = run.next(); ; next = run.next()) {
     if (next.done) return next.value ? 'stuck' : 'done';
@@ -129,14 +133,14 @@ export function* autoplayMoves(
     if (scene.nowMs.peek() - lastProgressAtMs > WARNING_MS_MAX) return 'stuck';
     // Yield so that the caller can stop autoplay if the last input has completed the step.
     yield 0;
-    if (pause.kind === 'typing') yield* typeLine(pause, context, isAtOnce);
+    if (pause.kind === 'typing') yield* typeLine(pause, context, isInstant);
     else if (pause.kind === 'wait') {
-      if (!(yield* letTimePass(pause, context, isAtOnce))) return 'stopped';
+      if (!(yield* letTimePass(pause, context, isInstant))) return 'stopped';
     } else if (pause.kind === 'fault') {
-      if (!isAtOnce) yield* pointAt(faultControl(pause.fault), context);
+      if (!isInstant) yield* pointAt(faultControl(pause.fault), context);
       guide.prepareFor(pause.fault);
       guide.paneSwitcher.show('cluster');
-    } else if (isAtOnce) continue;
+    } else if (isInstant) continue;
     else if (pause.kind === 'shown') yield READING_MS;
     else yield* pointAt(controlOf(pause.gesture), context);
   }

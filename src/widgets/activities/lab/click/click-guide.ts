@@ -169,7 +169,7 @@ export class ClickGuide {
   }
 
   /** Starts "Do it for me". All shell programs must have loaded. */
-  doIt(isAtOnce: boolean): void {
+  doIt(isInstant: boolean): void {
     const { guide, scene, terminals: terminalController } = this.#place;
     const step = this.#step;
     if (!step || !this.#canHelp || this.#autoplay) return;
@@ -177,7 +177,7 @@ export class ClickGuide {
     if (scene.isInPast.peek()) scene.returnToPresent();
     this.#end();
     const moves = this.#openMoves().map((move) => this.#adaptMove(move));
-    this.#autoplay = autoplayMoves(moves, step, this.#place, isAtOnce);
+    this.#autoplay = autoplayMoves(moves, step, this.#place, isInstant);
     this.#dueMs = 0;
     terminalController.onUserInput = () => this.stop();
     browserOf(scene).isScripted.value = true;
@@ -195,10 +195,10 @@ export class ClickGuide {
     this.#dueMs -= realMs;
     while (this.#autoplay && this.#dueMs <= 0 && !scene.pending.peek()) {
       if (!hasTime()) return true;
-      const performance = this.#autoplay;
+      const autoplay = this.#autoplay;
       // The batch stops reactions to an input from closing the generator while it is running.
-      const next = batch(() => performance.next());
-      if (performance !== this.#autoplay) break;
+      const next = batch(() => autoplay.next());
+      if (autoplay !== this.#autoplay) break;
       if (next.done) this.#end(next.value);
       else this.#dueMs = next.value;
     }
@@ -299,7 +299,7 @@ export class ClickGuide {
   #follow(): void {
     const { guide, scene, stage, terminals: terminalController } = this.#place;
     if (!this.#autoplay && scene.pace.peek() === 'paused') browserOf(scene).isScripted.value = false;
-    assign(this.failure, this.#canHelp ? failureAdvice(guide, stage.world) : undefined);
+    setIfChanged(this.failure, this.#canHelp ? failureAdvice(guide, stage.world) : undefined);
     let open = this.#canHelp ? this.#openMoves() : [];
     for (let [move] = open; move?.kind === 'click' && this.#isInView(move); [move] = open) {
       if (move.until && !move.until.isMet(stage.world)) break;
@@ -313,7 +313,7 @@ export class ClickGuide {
     const isThere = front?.isTerminal
       ? tab === undefined && terminalController.active.peek() === front.host
       : tab === front?.host;
-    assign(this.elsewhere, isThere ? undefined : front);
+    setIfChanged(this.elsewhere, isThere ? undefined : front);
     const previous = this.next;
     this.next = open[0] && this.#adaptMove(open[0]);
     this.nextKind.value = this.next && this.#kindOf(this.next);
@@ -347,8 +347,8 @@ export class ClickGuide {
     const instruction = instructionFor(this.next, situation);
     const { sentence, control, terminal } = instruction;
     const prefix = this.#reading && this.next && !instruction.isAdvice ? `${clickTexts(lang)('read')} ` : '';
-    assign(this.instruction, { ...instruction, sentence: prefix + sentence });
-    assign(browserOf(scene).marker, control === undefined ? undefined : { control, style: 'frame' });
+    setIfChanged(this.instruction, { ...instruction, sentence: prefix + sentence });
+    setIfChanged(browserOf(scene).marker, control === undefined ? undefined : { control, style: 'frame' });
     const isReading = this.#reading !== undefined || this.#hasWindow || previous?.kind === 'shell';
     if (terminal !== undefined && previous !== this.next && !isReading)
       this.bringToFront({ host: terminal, isTerminal: true });
@@ -356,6 +356,6 @@ export class ClickGuide {
 }
 
 /** Sets a signal only if its content differs, because most clock ticks change nothing and must not cause a render. */
-function assign<T>(target: Signal<T>, value: T): void {
+function setIfChanged<T>(target: Signal<T>, value: T): void {
   if (JSON.stringify(value) !== JSON.stringify(target.peek())) target.value = value;
 }

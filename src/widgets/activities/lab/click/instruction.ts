@@ -46,7 +46,7 @@ export interface InstructionContext {
   readonly hasAdvice: boolean;
 }
 
-function inDialog(gesture: Gesture, host: string, { lang, stage }: InstructionContext): string {
+function dialogSentence(gesture: Gesture, host: string, { lang, stage }: InstructionContext): string {
   const text = clickTexts(lang);
   const { dialog } = tabOf(stage.browser, host);
   const filled = dialog && readDialog({ world: stage.world, host, text: stage.text }, dialog)?.filled;
@@ -91,7 +91,7 @@ function sentenceOf(gesture: Gesture, click: Click, situation: InstructionContex
       });
     }
     default:
-      return inDialog(gesture, click.host, situation);
+      return dialogSentence(gesture, click.host, situation);
   }
 }
 
@@ -102,7 +102,7 @@ function waitInstruction({ lang, isPaused }: InstructionContext): Instruction {
     : { sentence: text('waiting') };
 }
 
-function forClick(
+function clickInstruction(
   move: ClickPathMove & { readonly kind: 'click' },
   situation: InstructionContext,
 ): Instruction {
@@ -123,7 +123,7 @@ function forClick(
   return { sentence: sentenceOf(gesture, click, situation), control: controlOf(gesture), navigation };
 }
 
-function forCommand(command: Command, situation: InstructionContext): Instruction {
+function commandInstruction(command: Command, situation: InstructionContext): Instruction {
   const { world } = situation.stage;
   const text = clickTexts(situation.lang);
   const { host, answers = [] } = command;
@@ -136,7 +136,7 @@ function forCommand(command: Command, situation: InstructionContext): Instructio
   return answer ? inTerminal(text('reply', { host, line: answer.line })) : waitInstruction(situation);
 }
 
-function forFault(fault: Fault, { lang, step }: InstructionContext): Instruction {
+function faultInstruction(fault: Fault, { lang, step }: InstructionContext): Instruction {
   const text = clickTexts(lang);
   const button = step.buttons.find((one) => formatFault(one.fault) === formatFault(fault));
   return button
@@ -151,9 +151,9 @@ function forFault(fault: Fault, { lang, step }: InstructionContext): Instruction
 export function instructionFor(move: ClickPathMove | undefined, situation: InstructionContext): Instruction {
   const text = clickTexts(situation.lang);
   if (situation.hasAdvice) return { sentence: text('advice'), isAdvice: true };
-  if (move?.kind === 'click') return forClick(move, situation);
-  if (move?.kind === 'shell') return forCommand(move.command, situation);
-  if (move?.line.kind === 'fault') return forFault(move.line.fault, situation);
+  if (move?.kind === 'click') return clickInstruction(move, situation);
+  if (move?.kind === 'shell') return commandInstruction(move.command, situation);
+  if (move?.line.kind === 'fault') return faultInstruction(move.line.fault, situation);
   const { isReached, warnings } = situation.view;
   if (isReached) return { sentence: text('answer') };
   if (!situation.isPaused) return waitInstruction(situation);

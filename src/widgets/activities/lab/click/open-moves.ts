@@ -37,7 +37,7 @@ export function isChange(move: ClickPathMove): boolean {
 const wordsOf = (line: string) => line.replace(/['"]/g, '').trim().split(/\s+/);
 
 /** Whether the typed line contains the wanted command. Extra options, such as `-y`, are allowed. */
-function contains(typed: string, wanted: string): boolean {
+function containsCommand(typed: string, wanted: string): boolean {
   const needed = wordsOf(wanted);
   return statementsOf(typed).some(({ source }) => {
     const given = wordsOf(source);
@@ -52,7 +52,7 @@ export function isRunning({ host, text }: Command, world: ShellWorld): boolean {
 }
 
 function isLatest(text: string, history: readonly string[]): boolean {
-  return statementsOf(text).some(({ source }) => contains(history.at(-1) ?? '', source));
+  return statementsOf(text).some(({ source }) => containsCommand(history.at(-1) ?? '', source));
 }
 
 /** The position of the input that completed the command, or -1. */
@@ -64,24 +64,27 @@ function findTyped(command: Command, after: number, { inputs, world }: StepSoFar
   const found = statementsOf(text).map(({ source }) =>
     inputs.findIndex(
       (input, at) =>
-        at > after && input.kind === 'shell.line' && input.session === host && contains(input.text, source),
+        at > after &&
+        input.kind === 'shell.line' &&
+        input.session === host &&
+        containsCommand(input.text, source),
     ),
   );
   return found.includes(-1) ? -1 : Math.max(...found);
 }
 
-const recognized = new WeakMap<Input, readonly Click[]>();
+const clicksByInput = new WeakMap<Input, readonly Click[]>();
 
 /** Returns the web interface clicks equivalent to an input, whether it was clicked or typed. */
 function clicksOf(input: Input, world: ShellWorld): readonly Click[] {
   if (input.kind !== 'shell.line' && input.kind !== 'shell.request') return [];
   const [host, text] = input.kind === 'shell.line' ? [input.session, input.text] : [input.host, input.line];
   const clicks =
-    recognized.get(input) ??
+    clicksByInput.get(input) ??
     clickPath([{ kind: 'command', host, text }], world).flatMap((move) =>
       move.kind === 'click' ? [move.click] : [],
     );
-  recognized.set(input, clicks);
+  clicksByInput.set(input, clicks);
   return clicks;
 }
 
@@ -148,15 +151,15 @@ function findChange(move: ClickPathMove, after: number, soFar: StepSoFar): numbe
   });
 }
 
-function isOver(move: ClickPathMove, world: ShellWorld): boolean {
+function isWaitOver(move: ClickPathMove, world: ShellWorld): boolean {
   if (move.kind !== 'line' || move.line.kind !== 'until') return false;
   return move.line.conditions.every(({ isMet }) => isMet(world));
 }
 
 /** Returns the index of the last move that the learner no longer needs, however they met the goals. */
-function lastPassed(moves: readonly ClickPathMove[], { world, hasMetGoals }: StepSoFar): number {
+function lastUnneededIndex(moves: readonly ClickPathMove[], { world, hasMetGoals }: StepSoFar): number {
   if (!hasMetGoals) return -1;
-  const waited = moves.findLastIndex((move) => isOver(move, world));
+  const waited = moves.findLastIndex((move) => isWaitOver(move, world));
   if (waited >= 0) return waited;
   // Keep a final shell command, because it prints the output that the question is about.
   return moves.findLastIndex(
@@ -172,15 +175,15 @@ function isCopied(click: Click, { world, text, browser }: StepSoFar): boolean {
 }
 
 /** Whether both moves run the same shell command. The learner may run it on the hosts in any order. */
-function isParallel(one: ClickPathMove, other: ClickPathMove): boolean {
+function isSameCommand(one: ClickPathMove, other: ClickPathMove): boolean {
   return one.kind === 'shell' && other.kind === 'shell' && one.command.text === other.command.text;
 }
 
 export function remainingMoves(moves: readonly ClickPathMove[], soFar: StepSoFar): ClickPathMove[] {
-  const passed = lastPassed(moves, soFar);
+  const passed = lastUnneededIndex(moves, soFar);
   const madeAt = new Map<ClickPathMove, number>();
   for (const move of moves.slice(passed + 1).filter(isChange)) {
-    const earlier = [...madeAt].flatMap(([other, at]) => (isParallel(move, other) ? [] : [at]));
+    const earlier = [...madeAt].flatMap(([other, at]) => (isSameCommand(move, other) ? [] : [at]));
     const isEarly = move.kind === 'shell' && earlier.includes(-1);
     const at = isEarly ? -1 : findChange(move, Math.max(-1, ...earlier), soFar);
     madeAt.set(move, at >= 0 ? at : findOtherFault(move, moves, soFar));
@@ -190,7 +193,7 @@ export function remainingMoves(moves: readonly ClickPathMove[], soFar: StepSoFar
   const open: ClickPathMove[] = [];
   for (const [at, move] of moves.entries()) {
     if (at <= passed || isMade(move) || (at < lastMade && !isChange(move))) continue;
-    if (isOver(move, soFar.world)) continue;
+    if (isWaitOver(move, soFar.world)) continue;
     if (move.kind === 'click' && (soFar.seen.has(move) || isCopied(move.click, soFar))) continue;
     // Keep a pause, key press or prompt reply only if the move before it also remains.
     const isTrailing = move.kind === 'line' && move.line.kind !== 'until' && !isChange(move);

@@ -14,12 +14,12 @@ export interface Shortcut {
 
 export function shortcutOf(clicks: ClickGuide, lang: Lang): Shortcut | undefined {
   const text = clickTexts(lang);
-  const open = (front: HostView): Shortcut => ({
-    label: text(front.isTerminal ? 'openTerminal' : 'openTab', { host: front.host }),
+  const open = (hostView: HostView): Shortcut => ({
+    label: text(hostView.isTerminal ? 'openTerminal' : 'openTab', { host: hostView.host }),
     take() {
-      clicks.bringToFront(front);
-      if (front.isTerminal) focusTerminal();
-      else focusControl(`tab:${front.host}`);
+      clicks.bringToFront(hostView);
+      if (hostView.isTerminal) focusTerminal();
+      else focusControl(`tab:${hostView.host}`);
     },
   });
   const isCommandNext = clicks.nextKind.value === 'command';

@@ -86,7 +86,7 @@ function RatingFields({ lang, id, block: { rating }, change }: Props) {
           lang={lang}
           id={`${id}-${kind}`}
           label={text(kind)}
-          value={readable(rating[`${kind}Hours`])}
+          value={toReadableDuration(rating[`${kind}Hours`])}
           range={kind === 'mttf' ? { minimumExclusive: 0, maximum: 1e9 } : { minimum: 0, maximum: 1e9 }}
           units={units}
           onChange={(value) => change({ rating: { ...rating, [`${kind}Hours`]: hoursOf(value) } })}
@@ -97,7 +97,7 @@ function RatingFields({ lang, id, block: { rating }, change }: Props) {
 }
 
 /** Converts hours to a readable unit and removes floating-point noise. */
-function readable(hours: number) {
+function toReadableDuration(hours: number) {
   const { value, unit } = durationIn(readableUnit(hours), hours);
   return { value: Number(value.toPrecision(10)), unit };
 }

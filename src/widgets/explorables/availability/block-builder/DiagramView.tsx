@@ -59,7 +59,7 @@ function Node({
           onClick={() => shared.select(node.id)}
         >
           <span class="bb-name">{node.name}</span> <span class="bb-a">{availability}</span>
-          {view.best?.blockId === node.id ? <Gain lang={lang} /> : null}
+          {view.best?.blockId === node.id ? <BestImprovementBadge lang={lang} /> : null}
         </button>
       </li>
     );
@@ -83,7 +83,7 @@ function Node({
   );
 }
 
-function Gain({ lang }: { readonly lang: Lang }) {
+function BestImprovementBadge({ lang }: { readonly lang: Lang }) {
   return (
     <span class="bb-gain">
       <Status tone="degraded">{builderTexts(lang)('gain')}</Status>

@@ -23,10 +23,10 @@ export function savings(chain: Group): readonly number[] {
  * devices and changed nothing else.
  */
 export function bestDevice(chain: Group, now: Group) {
-  const asked = chain.members
+  const singleDuplications = chain.members
     .slice(0, DEVICES.length)
     .map(({ id }) => writeDiagram(addInParallel(chain, id)));
-  if (!asked.includes(writeDiagram(now))) return undefined;
+  if (!singleDuplications.includes(writeDiagram(now))) return undefined;
   const saved = savings(chain);
   return DEVICES[saved.indexOf(Math.max(...saved))];
 }

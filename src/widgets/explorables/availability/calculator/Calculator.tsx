@@ -28,21 +28,21 @@ function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorPr
   const linked = useLinkedSettings(calculatorCodec(id, opening));
   const view = calculate(linked.settings);
   const guess = useGuess(lang, opening, linked);
-  const asksForOffer = preset !== 'failover' && preset !== 'conventions';
+  const comparesImprovements = preset !== 'failover' && preset !== 'conventions';
   return (
     <LinkedFrame
       lang={lang}
       linked={linked}
       text={text}
       question={questionText(lang, preset, linked.settings)}
-      {...(asksForOffer && linked.settings.sought === 'availability' ? { guess } : {})}
+      {...(comparesImprovements && linked.settings.sought === 'availability' ? { guess } : {})}
       isCompact
       hasControlsFirst
       stageClass="calc"
       presets={
         <>
           <Examples lang={lang} linked={linked} names={MAIN_EXAMPLES} legend={text('presets')} />
-          {asksForOffer && <OfferSteps linked={linked} opening={opening} />}
+          {comparesImprovements && <OfferSteps linked={linked} opening={opening} />}
         </>
       }
       controls={

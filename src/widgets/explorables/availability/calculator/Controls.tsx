@@ -26,8 +26,16 @@ export function Controls(props: Props): JSX.Element {
   const { sought } = props.linked.settings;
   return (
     <div class="calc-controls">
-      {sought === 'mtbf' ? <Goal {...props} /> : <Time key="mtbf" {...props} time="mtbf" />}
-      {sought === 'mttr' ? <Goal {...props} /> : <Time key="mttr" {...props} time="mttr" />}
+      {sought === 'mtbf' ? (
+        <TargetAvailabilityField {...props} />
+      ) : (
+        <Time key="mtbf" {...props} time="mtbf" />
+      )}
+      {sought === 'mttr' ? (
+        <TargetAvailabilityField {...props} />
+      ) : (
+        <Time key="mttr" {...props} time="mttr" />
+      )}
     </div>
   );
 }
@@ -68,7 +76,7 @@ function Time({ lang, linked, issues, time }: Props & { readonly time: Offer }):
   );
 }
 
-function Goal({ lang, linked }: Props): JSX.Element {
+function TargetAvailabilityField({ lang, linked }: Props): JSX.Element {
   const text = calculatorTexts(lang);
   const { update, listeners } = useEdit(linked);
   return (

@@ -38,16 +38,16 @@ export function Modes({ lang, linked, view }: Props): JSX.Element {
   const { settings, field } = linked;
   const update = (changes: Partial<CalculatorSettings>): void =>
     linked.change(withBaseline(settings, { ...settings, ...changes }));
-  const inUse = [
+  const nonDefaultLabels = [
     settings.sought !== 'availability' && text(`sought.${settings.sought}`),
     settings.convention !== 'uptime' && text('convention.cycle'),
     settings.year !== 'common' && text(`year.${settings.year}`),
   ].filter(Boolean);
   // Once a link has expanded the section, returning to the defaults must not collapse it.
   const isOpen = useRef(false);
-  isOpen.current ||= linked.phase === 'linked' && inUse.length > 0;
+  isOpen.current ||= linked.phase === 'linked' && nonDefaultLabels.length > 0;
   return (
-    <Disclosure title={text('modes')} note={inUse.join(' · ')} isOpen={isOpen.current}>
+    <Disclosure title={text('modes')} note={nonDefaultLabels.join(' · ')} isOpen={isOpen.current}>
       <div class="calc-modes">
         <div class="widget-stack">
           <Choice

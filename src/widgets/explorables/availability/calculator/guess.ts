@@ -22,7 +22,10 @@ function annualHours(settings: CalculatorSettings): number {
  * Returns the baseline settings if `state` differs from them by exactly one offer, whether the reader clicked its
  * button or typed the value. `opening` is the calculator's initial settings.
  */
-export function startOf(opening: CalculatorSettings, state: CalculatorState): CalculatorSettings | undefined {
+export function baselineOf(
+  opening: CalculatorSettings,
+  state: CalculatorState,
+): CalculatorSettings | undefined {
   const start = (state.offer && state.before) ?? opening;
   return OFFERS.some((offer) => inputKey(toggleOffer(start, offer)) === inputKey(state)) ? start : undefined;
 }
@@ -31,7 +34,7 @@ export function startOf(opening: CalculatorSettings, state: CalculatorState): Ca
  * Compares the downtime with each offer. Undefined until the reader has tried each on its own. `seen` holds the
  * `inputKey` of every state so far.
  */
-export function betterOffer(
+export function compareOffers(
   start: CalculatorSettings,
   seen: ReadonlySet<string>,
 ): OfferComparison | undefined {

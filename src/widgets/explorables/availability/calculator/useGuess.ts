@@ -9,7 +9,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import type { GuessProps } from '../../../ui/frame/Guess.tsx';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { type CalculatorState, inputKey } from './comparison.ts';
-import { ANSWERS, betterOffer, startOf } from './guess.ts';
+import { ANSWERS, baselineOf, compareOffers } from './guess.ts';
 import { calculatorTexts } from './texts.ts';
 
 export function useGuess(
@@ -20,8 +20,8 @@ export function useGuess(
   const text = calculatorTexts(lang);
   const seen = useMemo(() => new Set<string>(), [round]);
   seen.add(inputKey(settings));
-  const start = startOf(opening, settings);
-  const verdict = start && betterOffer(start, seen);
+  const start = baselineOf(opening, settings);
+  const verdict = start && compareOffers(start, seen);
   const figures = Object.entries(verdict?.hours ?? {}).map(([key, hours]) => [key, formatHours(hours, lang)]);
   return {
     options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),

@@ -25,7 +25,7 @@ export interface Settings extends Setup {
   readonly isMultiple: boolean;
 }
 
-const BARE: Settings = {
+const MINIMAL_DUAL_NODE: Settings = {
   architecture: 'dual-node',
   hasSecondSwitch: false,
   hasSecondUps: false,
@@ -37,12 +37,12 @@ const BARE: Settings = {
   isMultiple: false,
 };
 
-const REFERENCE: Settings = { ...BARE, hasSecondUps: true, qdevice: 'external', hasLinks: true };
+const REFERENCE: Settings = { ...MINIMAL_DUAL_NODE, hasSecondUps: true, qdevice: 'external', hasLinks: true };
 
 export const EXAMPLES = {
-  'single-node': { ...BARE, architecture: 'single-node' },
-  'dual-node': BARE,
-  ceph: { ...BARE, architecture: 'ceph' },
+  'single-node': { ...MINIMAL_DUAL_NODE, architecture: 'single-node' },
+  'dual-node': MINIMAL_DUAL_NODE,
+  ceph: { ...MINIMAL_DUAL_NODE, architecture: 'ceph' },
   reference: REFERENCE,
   backup: { ...REFERENCE, hasLinks: false, isLanBusy: true },
   links: { ...REFERENCE, failed: ['link1', 'link2'], isMultiple: true },
@@ -57,7 +57,10 @@ export type Topic = 'stages' | 'dual-node';
 export const TOPICS: Readonly<
   Record<Topic, { readonly initial: Settings; readonly examples: readonly (keyof typeof EXAMPLES)[] }>
 > = {
-  stages: { initial: { ...BARE, failed: ['switch1'], tested: ['switch1'] }, examples: architectures },
+  stages: {
+    initial: { ...MINIMAL_DUAL_NODE, failed: ['switch1'], tested: ['switch1'] },
+    examples: architectures,
+  },
   'dual-node': { initial: REFERENCE, examples: ['reference', 'backup', 'links', 'twoVotes'] },
 };
 
@@ -84,7 +87,7 @@ const onOff = optional(flag('on', 'off'));
  */
 const parts = optional(list(anyText as Format<Part>, '-'));
 
-function fits(topic: Topic, settings: Settings): boolean {
+function isValidForTopic(topic: Topic, settings: Settings): boolean {
   const existing = partsOf(settings);
   const isValid = (named: readonly Part[]) =>
     existing.filter((part) => named.includes(part)).length === named.length;
@@ -109,8 +112,8 @@ const FIELDS: LinkFields<Settings> = {
 export function codecFor(topic: Topic) {
   const { initial } = TOPICS[topic];
   const codec = linkCodec(`spof-${topic}`, initial, FIELDS, {
-    defaults: { ...BARE, qdevice: initial.qdevice },
-    check: (settings) => (fits(topic, settings) ? settings : null),
+    defaults: { ...MINIMAL_DUAL_NODE, qdevice: initial.qdevice },
+    check: (settings) => (isValidForTopic(topic, settings) ? settings : null),
   });
   return { ...codec, opening: { ...initial, failed: [], tested: [] } };
 }

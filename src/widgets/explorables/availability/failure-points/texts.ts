@@ -16,8 +16,8 @@ export function describeOutcome(text: FailureTexts, settings: Settings, outcome:
   const isFenced = outcome.nodes.some(({ state }) => state === 'fenced');
   if (down?.cause === 'network' && isFenced) return text('say.networkFenced');
   if (down?.cause) {
-    const isSharedFate = settings.qdevice === 'guest' && settings.failed.join() === 'node1';
-    const key = down.cause === 'quorum' && isSharedFate ? 'guestDevice' : down.cause;
+    const hasQdeviceFailedWithHost = settings.qdevice === 'guest' && settings.failed.join() === 'node1';
+    const key = down.cause === 'quorum' && hasQdeviceFailedWithHost ? 'guestDevice' : down.cause;
     return text(`say.${key}`, { guest: down.name, node: down.node });
   }
   const moved = outcome.guests.find(({ home, node }) => home !== node);

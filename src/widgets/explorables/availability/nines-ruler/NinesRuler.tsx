@@ -6,7 +6,7 @@ import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { DowntimeGrids } from './DowntimeGrids.tsx';
-import { ANSWERS, allowedDowntime } from './guess.ts';
+import { ANSWERS, allowedDowntimeAnswer } from './guess.ts';
 import { Headline } from './Headline.tsx';
 import { availabilityRange, rulerPeriods, rulerViewOf } from './model.ts';
 import { summaryText, valueText } from './summary.ts';
@@ -36,7 +36,7 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
       isCompact
       guess={{
         options: Object.fromEntries(ANSWERS.map((answer) => [answer, text(`guess.${answer}`)])),
-        outcome: allowedDowntime(settings),
+        outcome: allowedDowntimeAnswer(settings),
       }}
       hasControlsFirst
       stageClass="ruler-stage"

@@ -12,7 +12,7 @@ export const ANSWERS = ['decimal', 'minutes', 'hours'] as const;
  * Returns the answer option that matches the computed downtime to the minute. Undefined until the ruler shows a year
  * at 99.99 %.
  */
-export function allowedDowntime(settings: RulerSettings) {
+export function allowedDowntimeAnswer(settings: RulerSettings) {
   if (settings.availability !== 0.9999 || settings.period !== 'year') return undefined;
   const { downtimeHours } = rulerViewOf(settings);
   return ANSWERS.find((answer) => Math.abs(HOURS[answer] - downtimeHours) < 1 / 60);

@@ -41,12 +41,12 @@ export interface RulerView {
   readonly seconds: CellGrid;
 }
 
-const hourFields: Readonly<Record<RulerPeriod, { columns: number; rows: number }>> = {
+const HOUR_GRID_SIZES: Readonly<Record<RulerPeriod, { columns: number; rows: number }>> = {
   year: { columns: 120, rows: 73 },
   month: { columns: 73, rows: 10 },
   week: { columns: 24, rows: 7 },
 };
-const secondField = { columns: 60, rows: 60 };
+const SECONDS_GRID_SIZE = { columns: 60, rows: 60 };
 
 export function rulerViewOf({ availability, period }: RulerSettings): RulerView {
   const { unavailability } = fromAvailability(availability);
@@ -55,14 +55,14 @@ export function rulerViewOf({ availability, period }: RulerSettings): RulerView 
     unavailability,
     downtimeHours,
     periodMinutes: periodHours * 60,
-    hours: fillGrid(hourFields[period], downtimeHours),
-    seconds: fillGrid(secondField, Math.min(1, downtimeHours) * 3_600),
+    hours: fillGrid(HOUR_GRID_SIZES[period], downtimeHours),
+    seconds: fillGrid(SECONDS_GRID_SIZE, Math.min(1, downtimeHours) * 3_600),
   };
 }
 
 /** Computes the rectangles that cover the first `cells` of a grid: the full rows, a partial row and a partial cell. */
-export function fillGrid(field: { columns: number; rows: number }, cells: number): CellGrid {
-  const { columns, rows } = field;
+export function fillGrid(gridSize: { columns: number; rows: number }, cells: number): CellGrid {
+  const { columns, rows } = gridSize;
   const whole = Math.floor(cells);
   const wholeRows = Math.floor(whole / columns);
   const cellsInLastRow = whole % columns;

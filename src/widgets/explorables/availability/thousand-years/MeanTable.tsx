@@ -18,12 +18,12 @@ interface Props {
 
 export function MeanTable({ lang, rows, beside }: Props) {
   const text = yearsTexts(lang);
-  const expected = (unavailability: number) =>
+  const expectedText = (unavailability: number) =>
     text('value', {
       time: formatHours(hoursOf(unavailability), lang),
       availability: formatAvailability(unavailability, lang),
     });
-  const counted = ({ meanHours, marginHours }: DowntimeStatistics) =>
+  const simulatedText = ({ meanHours, marginHours }: DowntimeStatistics) =>
     text('valueMargin', {
       time: formatHours(meanHours, lang),
       margin: formatHours(marginHours, lang),
@@ -37,8 +37,8 @@ export function MeanTable({ lang, rows, beside }: Props) {
       {rows.map(({ architecture, simulated, [beside]: other }) => (
         <tr key={architecture}>
           <th scope="row">{comparisonTexts(lang)(`architecture.${architecture}`)}</th>
-          <td data-label={text('simulated')}>{simulated ? counted(simulated) : text('notYet')}</td>
-          <td data-label={text(beside)}>{expected(other)}</td>
+          <td data-label={text('simulated')}>{simulated ? simulatedText(simulated) : text('notYet')}</td>
+          <td data-label={text(beside)}>{expectedText(other)}</td>
         </tr>
       ))}
     </ArchitectureTable>

@@ -34,15 +34,15 @@ interface Props {
 }
 
 /** The fault presets that a presenter's clicker steps through, in the order of the slide's speaker notes. */
-const ON_SLIDE = ['F3', 'F9', 'F8'] as const;
+const PRESENTATION_PRESETS = ['F3', 'F9', 'F8'] as const;
 
 function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {
   const text = comparisonTexts(lang);
   const { linked, timeline, job, play, results, isInitial } = useComparison(id, lang, initial);
   const { settings, change, field } = linked;
   const preset = presetOf(settings);
-  const bet = usePlacedBet();
-  const isBetScenario = preset === 'F3' || preset === 'F4';
+  const learnerEstimate = usePlacedBet();
+  const isPowerCutPreset = preset === 'F3' || preset === 'F4';
   const isHealthy = timeline.faults.length === 0;
   const isDone = isInitial || job.phase === 'done';
   return (
@@ -86,7 +86,11 @@ function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {
           ).map((value) => ({ value, label: text(`preset.${value}`) }))}
           onChange={(name) => name !== 'own' && change(name === 'none' ? NO_FAULT : presetSettings(name))}
         />
-        <ClickerSteps values={ON_SLIDE} current={preset} onChange={(name) => change(presetSettings(name))} />
+        <ClickerSteps
+          values={PRESENTATION_PRESETS}
+          current={preset}
+          onChange={(name) => change(presetSettings(name))}
+        />
         <JobBar
           phase={isInitial ? 'idle' : job.phase}
           progress={job.parts.length / architectures.length}
@@ -103,7 +107,7 @@ function ArchitectureComparison({ lang, id = 'arena', initial }: Props) {
         absent={
           isHealthy ? 'healthy' : job.phase === 'idle' || job.phase === 'running' ? 'waiting' : 'missing'
         }
-        bet={isBetScenario ? bet : undefined}
+        bet={isPowerCutPreset ? learnerEstimate : undefined}
       />
       {job.phase === 'broken' && <p>{text('happened.broken')}</p>}
     </LinkedFrame>

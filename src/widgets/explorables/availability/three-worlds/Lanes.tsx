@@ -11,7 +11,7 @@ import { Chart, type Plot } from '../../../ui/chart/Chart.tsx';
 import { Lane, type Span } from '../../../ui/chart/Lanes.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { excerptOf, ticksOf, wholeAxis } from './axis.ts';
+import { ticksOf, wholeAxis, zoomedAxisOf } from './axis.ts';
 import type { TimeRange } from './result.ts';
 import { summaryText } from './summary.ts';
 import { comparisonTexts } from './texts.ts';
@@ -67,7 +67,7 @@ export function Lanes({ lang, timeline, results }: Props) {
   const text = comparisonTexts(lang);
   const [isZoomed, setZoomed] = useState(false);
   const whole = wholeAxis(timeline, results);
-  const excerpt = excerptOf(whole, results);
+  const excerpt = zoomedAxisOf(whole, results);
   const axis = (isZoomed && excerpt) || whole;
   return (
     <figure class="arena-lanes">

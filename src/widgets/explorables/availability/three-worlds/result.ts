@@ -18,7 +18,7 @@ import {
 import { guestLabel } from '../../../../simulator/story/outages.ts';
 import type { StoryStep } from '../../../../simulator/story/step.ts';
 import { storiesOf } from '../../../../simulator/story/stories.ts';
-import { type ShownStep, shownStep } from '../../../workbench/timeline/shown-step.ts';
+import { describeStoryStep, type ShownStep } from '../../../workbench/timeline/shown-step.ts';
 import { momentText } from './moment-text.ts';
 import { comparisonTexts } from './texts.ts';
 
@@ -47,25 +47,27 @@ export interface ArchitectureResult {
 /** The result for each architecture. `null` means that the faults do not apply to it. */
 export type ComparisonResult = Readonly<Record<Architecture, ArchitectureResult | null>>;
 
-function reasonFor(
+function downtimeReason(
   { client, obstacles }: TimelineRun,
   steps: readonly StoryStep[],
-  reader: StoryFormatOptions,
+  formatOptions: StoryFormatOptions,
 ): string | undefined {
   const [outage] = client.outages;
   if (outage === undefined) return undefined;
   const obstacle = obstacles.find(({ kind }) => kind === 'no-quorum') ?? obstacles[0];
   const repair = steps.find(({ what, atMs }) => what.kind === 'powered-on' && atMs > outage.sinceMs);
-  if (obstacle?.kind === 'all-off' && repair) return comparisonTexts(reader.lang)('untilRepair');
+  if (obstacle?.kind === 'all-off' && repair) return comparisonTexts(formatOptions.lang)('untilRepair');
   if (obstacle?.kind === 'stopped-on-request' || obstacle?.kind === 'not-started')
-    return comparisonTexts(reader.lang)('stopped');
-  if (obstacle) return obstacleText(obstacle, reader);
+    return comparisonTexts(formatOptions.lang)('stopped');
+  if (obstacle) return obstacleText(obstacle, formatOptions);
   const [longest] = steps.flatMap(({ waitedFor }) => waitedFor ?? []).toSorted((a, b) => b.ms - a.ms);
   if (longest?.what === 'lock-lifetime')
-    return comparisonTexts(reader.lang)('lockWait', { time: spanText(longest.ms, reader.lang) });
-  if (longest) return waitText(longest, reader);
+    return comparisonTexts(formatOptions.lang)('lockWait', {
+      time: spanText(longest.ms, formatOptions.lang),
+    });
+  if (longest) return waitText(longest, formatOptions);
   const first = steps[0];
-  return first && stepText(first, reader);
+  return first && stepText(first, formatOptions);
 }
 
 function secondsSince(startMs: number) {
@@ -79,7 +81,7 @@ function secondsSince(startMs: number) {
 export function summariseRun(run: TimelineRun | undefined, lang: Lang): ArchitectureResult | null {
   if (!run) return null;
   const { world, startMs, client } = run;
-  const reader: StoryFormatOptions = {
+  const formatOptions: StoryFormatOptions = {
     lang,
     clock: (atMs) => momentText(atMs - startMs),
     guest: (vmid) => guestLabel(world, vmid),
@@ -89,7 +91,7 @@ export function summariseRun(run: TimelineRun | undefined, lang: Lang): Architec
     .filter(({ atMs }) => atMs >= startMs);
   const downtimeS = downtimeMs(client) / 1000;
   const lostRecords = missingRecords(client);
-  const reason = reasonFor(run, steps, reader);
+  const reason = downtimeReason(run, steps, formatOptions);
   return {
     downtimeS,
     downtime: spanText(Math.round(downtimeS) * 1000, lang),
@@ -99,6 +101,6 @@ export function summariseRun(run: TimelineRun | undefined, lang: Lang): Architec
     lost: client.lost.map(secondsSince(startMs)),
     isBack: client.isAnswered,
     ...(reason === undefined ? {} : { reason }),
-    steps: steps.map((step) => ({ ...shownStep(step, reader), atMs: step.atMs - startMs })),
+    steps: steps.map((step) => ({ ...describeStoryStep(step, formatOptions), atMs: step.atMs - startMs })),
   };
 }

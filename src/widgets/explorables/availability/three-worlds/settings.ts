@@ -33,14 +33,14 @@ export const faultsMax = 8;
 export const faultTimeRange: Range = { minimum: 0, maximum: 48 };
 
 /** Converts seconds to minutes if that gives a whole number. */
-function momentOf(atS: number): Duration {
+function durationFromSeconds(atS: number): Duration {
   return atS % 60 === 0 ? { value: atS / 60, unit: 'min' } : { value: atS, unit: 's' };
 }
 
 /** Returns the settings for a fault preset. */
 export function presetSettings(preset: FaultPreset): ComparisonSettings {
   const { faults, master }: Timeline = faultPresets[preset];
-  return { faults: faults.map(({ kind, atS }) => ({ kind, at: momentOf(atS) })), master };
+  return { faults: faults.map(({ kind, atS }) => ({ kind, at: durationFromSeconds(atS) })), master };
 }
 
 /** Converts the settings to the timeline to simulate. */

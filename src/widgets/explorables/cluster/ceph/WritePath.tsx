@@ -11,7 +11,7 @@ import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Arrows } from './Arrows.tsx';
 import { writeAnswerOf } from './guess.ts';
 import { groupName, Nodes } from './Nodes.tsx';
-import { codecFor, OBJECTS, STEPS, STORED, stateOf, TOPICS } from './settings.ts';
+import { COPIES_STORED_BY_STEP, codecFor, OBJECT_COUNT, STEPS, stateOf, TOPICS } from './settings.ts';
 import { cephTexts } from './texts.ts';
 
 /**
@@ -48,7 +48,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
             label={text('object')}
             {...linked.field('object')}
             valueText={`${object}`}
-            range={{ min: 1, max: OBJECTS }}
+            range={{ min: 1, max: OBJECT_COUNT }}
           />
           <Checkbox
             label={text('fourth')}
@@ -80,7 +80,7 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
             text={text}
             nodes={nodes}
             state={state}
-            write={{ group, stored: group.acting.slice(0, STORED[step]) }}
+            write={{ group, stored: group.acting.slice(0, COPIES_STORED_BY_STEP[step]) }}
           />
         </div>
         <div class="widget-stack cx-side">

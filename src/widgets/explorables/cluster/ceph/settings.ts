@@ -10,11 +10,11 @@ import {
   whole,
 } from '../../../ui/controls/link-fields.ts';
 
-export const OBJECTS = 16;
+export const OBJECT_COUNT = 16;
 /** The steps of one Ceph write, in order. */
 export const STEPS = ['locate', 'send', 'replicate', 'confirm', 'acknowledge'] as const;
 /** The number of copies stored at each step. */
-export const STORED = [0, 0, 1, 3, 3];
+export const COPIES_STORED_BY_STEP = [0, 0, 1, 3, 3];
 export const EVENTS_MAX = 60;
 
 export interface Settings {
@@ -63,7 +63,7 @@ const step: Format<number> = {
 };
 
 const FIELDS: Readonly<Record<Topic, LinkFields<Settings>>> = {
-  write: { nodes: whole(3, 4), object: whole(1, OBJECTS), step },
+  write: { nodes: whole(3, 4), object: whole(1, OBJECT_COUNT), step },
   failure: {
     nodes: whole(3, 4),
     minSize: ['min', whole(1, 2)],

@@ -21,6 +21,6 @@ function situationOf({ cluster, groups, copies, io, failed }: CephState, minSize
 
 export function describeState(text: CephTexts, { minSize, nodes }: Settings, state: CephState): string {
   const sentence = text(`say.${situationOf(state, minSize)}`, { minSize });
-  const isOnlyCorosync = state.runningNodes < majorityOf(nodes) && state.cluster.quorum.length > 0;
-  return isOnlyCorosync ? `${sentence} ${text('say.noQuorum')}` : sentence;
+  const hasLostOnlyCorosyncQuorum = state.runningNodes < majorityOf(nodes) && state.cluster.quorum.length > 0;
+  return hasLostOnlyCorosyncQuorum ? `${sentence} ${text('say.noQuorum')}` : sentence;
 }

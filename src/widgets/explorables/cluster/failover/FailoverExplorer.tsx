@@ -42,7 +42,7 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
   const linked = useLinkedSettings(codecFor(setup));
   const { settings, update } = linked;
   const isHealthy = linked.phase === 'opening';
-  const story = failoverTimelineOf(setup, settings);
+  const timeline = failoverTimelineOf(setup, settings);
   const slider = (key: 'loss' | 'watchdog' | 'lock' | 'boot') => (
     <Slider
       label={text(key)}
@@ -52,10 +52,10 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
     />
   );
   const steps = clickerSteps(setup);
-  const calculator =
-    pagePath(lang, 'availability/mttr') + fragmentTo('calculator', { mttr: `${story.answeredS}s` });
+  const calculatorUrl =
+    pagePath(lang, 'availability/mttr') + fragmentTo('calculator', { mttr: `${timeline.answeredS}s` });
   const options = Object.fromEntries(ANSWERS[topic].map((id) => [id, text(`guess.${id}`)]));
-  const master = (
+  const masterCheckbox = (
     <Checkbox
       label={text('master')}
       value={settings.master === 1}
@@ -68,7 +68,7 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
       linked={linked}
       text={(key) => text(key === 'noScript' ? key : `${topic}.${key}`)}
       stageClass="drawing widget-stack widget-pinned timed"
-      summary={isHealthy ? text('say.healthy') : describeFailover(lang, topic, story)}
+      summary={isHealthy ? text('say.healthy') : describeFailover(lang, topic, timeline)}
       guess={{ options, outcome: answerOf(setup, settings) }}
       more={
         <>
@@ -84,16 +84,16 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
             <Slider
               label={text('loss')}
               {...linked.field('loss')}
-              valueText={secondsText(story.lockAgeS)}
+              valueText={secondsText(timeline.lockAgeS)}
               range={RANGES.loss}
             />
             {topic === 'fencing' && slider('watchdog')}
-            {topic === 'fencing' && master}
+            {topic === 'fencing' && masterCheckbox}
           </div>
         </>
       }
     >
-      <Nodes text={text} story={story} settings={settings} isHealthy={isHealthy}>
+      <Nodes text={text} story={timeline} settings={settings} isHealthy={isHealthy}>
         <Player
           text={text}
           {...linked.field('at')}
@@ -104,7 +104,7 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
       <Lanes
         text={text}
         setup={setup}
-        story={story}
+        story={timeline}
         settings={settings}
         isHealthy={isHealthy}
         change={update}
@@ -120,10 +120,10 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
           </Button>
         </span>
         {slider(topic === 'fencing' ? 'lock' : 'boot')}
-        {topic === 'mttr' && master}
+        {topic === 'mttr' && masterCheckbox}
         {topic === 'mttr' && (
-          <a class="button fx-calculate" href={calculator} data-healthy={isHealthy}>
-            {text('calculate', { seconds: story.answeredS })}
+          <a class="button fx-calculate" href={calculatorUrl} data-healthy={isHealthy}>
+            {text('calculate', { seconds: timeline.answeredS })}
           </a>
         )}
       </div>

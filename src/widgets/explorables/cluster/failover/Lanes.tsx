@@ -34,7 +34,7 @@ interface Props {
  * Draws a bracket below the lanes. It marks the downtime, or else the safety margin or overlap between the failed
  * node's reset and the guest's start on the other node.
  */
-function Result({ text, setup, story, plot }: Props & { readonly plot: Plot }) {
+function ResultBracket({ text, setup, story, plot }: Props & { readonly plot: Plot }) {
   const { resetS, startedS, answeredS, marginS } = story;
   const fencing = marginS < 0 ? 'overlap' : 'margin';
   const kind = setup.topic === 'mttr' ? 'downtime' : fencing;
@@ -125,7 +125,7 @@ function Marks(props: Props & { readonly plot: Plot }) {
   const firstTimerY = Y.timers + ((2 - timers.length) * TIMER_HEIGHT) / 2;
   return (
     <>
-      <Result {...props} />
+      <ResultBracket {...props} />
       <Cursor x={plot.x(0)} top={Y.handles} bottom={Y.result - 6} tone="failed" />
       <Cursor x={plot.x(settings.at)} top={Y.handles} bottom={Y.result - 6} />
       <Lane

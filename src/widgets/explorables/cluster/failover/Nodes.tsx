@@ -57,23 +57,23 @@ export function Nodes({ text, story, settings: { at, watchdog, lock }, isHealthy
         </PairedNode>
       </NodePair>
     );
-  const [old, next] = [phaseAt(story.failed, at), phaseAt(story.survivor, at)];
-  const [isAlive, hasStarted] = [old === 'isolated', at >= story.startedS];
-  const copyTone = isAlive && hasStarted ? 'failed' : undefined;
+  const [failedPhase, survivorPhase] = [phaseAt(story.failed, at), phaseAt(story.survivor, at)];
+  const [isAlive, hasStarted] = [failedPhase === 'isolated', at >= story.startedS];
+  const runningTwiceTone = isAlive && hasStarted ? 'failed' : undefined;
   const lockLeftS = lock - story.lockAgeS - at;
-  const watchdogOver = old === 'off' ? 'timer.none' : 'timer.watchdog.over';
-  const guestOnOld = copyTone ? 'guest.twice' : 'guest.running';
-  const guestOnNext = next === 'boot' && !copyTone ? 'guest.booting' : guestOnOld;
-  const nextTone = copyTone ?? (next === 'boot' ? 'degraded' : 'healthy');
+  const watchdogOver = failedPhase === 'off' ? 'timer.none' : 'timer.watchdog.over';
+  const runningGuestKey = runningTwiceTone ? 'guest.twice' : 'guest.running';
+  const survivorGuestKey = survivorPhase === 'boot' && !runningTwiceTone ? 'guest.booting' : runningGuestKey;
+  const survivorTone = runningTwiceTone ?? (survivorPhase === 'boot' ? 'degraded' : 'healthy');
   return (
     <NodePair>
       <PairedNode
         name="PMX1"
         isDown={!isAlive}
-        tone={isAlive ? (copyTone ?? 'healthy') : 'unknown'}
-        guest={text(isAlive ? guestOnOld : 'guest.stopped')}
+        tone={isAlive ? (runningTwiceTone ?? 'healthy') : 'unknown'}
+        guest={text(isAlive ? runningGuestKey : 'guest.stopped')}
       >
-        <span class="fx-status">{text(`status.${old}`)}</span>
+        <span class="fx-status">{text(`status.${failedPhase}`)}</span>
         <Countdown
           label={text(isAlive ? 'timer.watchdog.left' : watchdogOver)}
           leftS={isAlive ? story.resetS - at : 0}
@@ -83,10 +83,10 @@ export function Nodes({ text, story, settings: { at, watchdog, lock }, isHealthy
       {children}
       <PairedNode
         name="PMX2"
-        tone={hasStarted ? nextTone : 'unknown'}
-        guest={text(hasStarted ? guestOnNext : 'guest.stopped')}
+        tone={hasStarted ? survivorTone : 'unknown'}
+        guest={text(hasStarted ? survivorGuestKey : 'guest.stopped')}
       >
-        <span class="fx-status">{text(`status.${next}`, { delay: story.fenceDelayS })}</span>
+        <span class="fx-status">{text(`status.${survivorPhase}`, { delay: story.fenceDelayS })}</span>
         <Countdown
           label={text(lockLeftS > 0 ? 'timer.lock.left' : 'timer.lock.over')}
           leftS={lockLeftS}

@@ -9,9 +9,9 @@ import type { Topic } from './settings.ts';
 export const failoverTexts = (lang: Lang) => textsFor(lang, { de, en });
 export type FailoverTexts = ReturnType<typeof failoverTexts>;
 
-export function describeFailover(lang: Lang, topic: Topic, story: FailoverTimeline): string {
+export function describeFailover(lang: Lang, topic: Topic, timeline: FailoverTimeline): string {
   const text = failoverTexts(lang);
-  const { resetS: reset, startedS: start, answeredS: total, marginS, lockAgeS: age } = story;
+  const { resetS: reset, startedS: start, answeredS: total, marginS, lockAgeS: age } = timeline;
   if (topic === 'mttr') return text('say.downtime', { start, total, boot: total - start });
   return text(marginS < 0 ? 'say.overlap' : 'say.safe', { reset, start, age, seconds: Math.abs(marginS) });
 }

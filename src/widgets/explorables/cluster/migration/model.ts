@@ -51,15 +51,15 @@ export function positionAt(plan: MigrationPlan, seconds: number): number {
   return Math.round(rounds * positionsPerRound(plan));
 }
 
-const ALL = Array.from({ length: PAGES }, (_, page) => page);
+const ALL_PAGES = Array.from({ length: PAGES }, (_, page) => page);
 
 /** The pages that the guest writes to in a round, in an order that looks random. */
-function writtenIn(round: number, count: number): readonly number[] {
+function pagesDirtiedIn(round: number, count: number): readonly number[] {
   const rank = (page: number) => {
     const mixed = Math.imul(page + 1 + round * PAGES, 0x9e3779b1);
     return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b);
   };
-  return ALL.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
+  return ALL_PAGES.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
 }
 
 export function migrationStateAt(plan: MigrationPlan, ramGiB: number, position: number): MigrationState {
@@ -67,16 +67,16 @@ export function migrationStateAt(plan: MigrationPlan, ramGiB: number, position: 
   const last = rounds.length - 1;
   const pagesOf = (round: number) => Math.ceil(((rounds[round]?.sentGiB ?? restGiB) / ramGiB) * PAGES);
   if (pauseS !== undefined && position === END) {
-    const [source, target] = [ALL.map((): Page => 'missing'), ALL.map((): Page => 'current')];
+    const [source, target] = [ALL_PAGES.map((): Page => 'missing'), ALL_PAGES.map((): Page => 'current')];
     return { phase: 'done', round: last, seconds: copyS + pauseS, throttle: 0, source, target };
   }
   const progress = Math.min(rounds.length, position / positionsPerRound(plan));
   const round = Math.min(last, Math.floor(progress));
   const share = progress - round;
-  const due = round === 0 ? ALL : writtenIn(round - 1, pagesOf(round)).toSorted((a, b) => a - b);
+  const due = round === 0 ? ALL_PAGES : pagesDirtiedIn(round - 1, pagesOf(round)).toSorted((a, b) => a - b);
   const unsent = new Set(due.slice(Math.round(share * due.length)));
-  const written = new Set(writtenIn(round, Math.round(share * pagesOf(round + 1))));
-  const source = ALL.map(
+  const written = new Set(pagesDirtiedIn(round, Math.round(share * pagesOf(round + 1))));
+  const source = ALL_PAGES.map(
     (page): Page => (written.has(page) || (round > 0 && unsent.has(page)) ? 'dirty' : 'current'),
   );
   const { startS = 0, lengthS = 0, throttle = 0 } = rounds[round] ?? {};

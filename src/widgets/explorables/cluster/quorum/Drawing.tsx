@@ -52,11 +52,11 @@ export function Drawing({ view }: { readonly view: View }) {
     <div class="drawing qx-drawing" data-topic={view.topic} style={{ '--nodes': count }}>
       {settings.device !== 'none' && <Device view={view} />}
       {outcome.nodes.map(({ id, tone }) => {
-        const ending = outcome.segments.find(({ first, size }) => first + size - 1 === id);
+        const segmentEndingHere = outcome.segments.find(({ first, size }) => first + size - 1 === id);
         return (
           <Fragment key={id}>
             <NodeCard view={view} id={id} tone={tone} />
-            {ending && <VoteCount view={view} segment={ending} />}
+            {segmentEndingHere && <VoteCount view={view} segment={segmentEndingHere} />}
             {id < count && (
               <div class="qx-link" style={{ '--at': id, '--span': 2 }}>
                 {id === 1 && <span class="qx-network">Corosync</span>}

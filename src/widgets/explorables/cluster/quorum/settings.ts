@@ -118,7 +118,7 @@ const FIELDS: LinkFields<Settings> = {
 };
 
 /** Whether the controls of this topic can produce these settings. */
-function fits(topic: Topic, settings: Settings): boolean {
+function isValidForTopic(topic: Topic, settings: Settings): boolean {
   const { votes, versions, device, hasHa, forced, cuts, off, unlinked, previous } = settings;
   const { initial, isEditable } = TOPICS[topic];
   if (votes.length < 1 || votes.length > NODES_MAX || versions.length !== votes.length) return false;
@@ -134,7 +134,7 @@ export function codecFor(topic: Topic) {
     defaults: clusterSettings(0),
     check: (read) => {
       const settings = read.versions.length > 0 ? read : { ...read, versions: read.votes.map(() => 1) };
-      return fits(topic, settings) ? settings : null;
+      return isValidForTopic(topic, settings) ? settings : null;
     },
   });
   return { ...codec, opening };

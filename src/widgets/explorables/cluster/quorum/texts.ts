@@ -17,18 +17,18 @@ export function describeOutcome(lang: Lang, outcome: Outcome): string {
   const text = quorumTexts(lang);
   if (outcome.tallies.size === 0) return text('say.allOff');
   if (outcome.isSplitBrain) return text('say.splitBrain');
-  const about = (tone: Exclude<NodeTone, 'failed'>) => {
+  const describeNodes = (tone: Exclude<NodeTone, 'failed'>) => {
     const ids = outcome.nodes.filter((node) => node.tone === tone).map(({ id }) => id);
     return ids.length === 0 ? '' : text.plural(`say.${tone}`, ids.length, { nodes: listOf(lang, ids) });
   };
-  const isDecisive = outcome.segments.some(
+  const isDeviceDecisive = outcome.segments.some(
     ({ tally }) => tally?.isQuorate && tally.total - tally.fromDevice < tally.quorum,
   );
   return [
-    isDecisive ? text('say.device') : '',
-    about('healthy') || text('say.nobody', { quorum: outcome.quorum }),
-    about('blocked'),
-    about('fenced'),
+    isDeviceDecisive ? text('say.device') : '',
+    describeNodes('healthy') || text('say.nobody', { quorum: outcome.quorum }),
+    describeNodes('blocked'),
+    describeNodes('fenced'),
   ]
     .filter(Boolean)
     .join(' ');

@@ -34,11 +34,11 @@ function RunArrow({
   readonly crashS: number;
 }) {
   const { startS, endS, failCount } = run;
-  const isCut = startS < crashS && crashS < endS && failCount === 0;
-  const hasFailed = failCount > 0 || isCut;
-  const share = isCut ? Math.max(0.3, (crashS - startS) / (endS - startS)) : 0.5;
+  const isInterrupted = startS < crashS && crashS < endS && failCount === 0;
+  const hasFailed = failCount > 0 || isInterrupted;
+  const share = isInterrupted ? Math.max(0.3, (crashS - startS) / (endS - startS)) : 0.5;
   const [dx, length] = [
-    Math.min(plot.right, plot.x(isCut ? crashS : endS)) - plot.x(startS),
+    Math.min(plot.right, plot.x(isInterrupted ? crashS : endS)) - plot.x(startS),
     Y.target - Y.runs - 1,
   ];
   const dy = hasFailed ? length * share : length;

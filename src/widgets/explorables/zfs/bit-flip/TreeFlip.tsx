@@ -28,7 +28,7 @@ import { Select } from '../../../ui/controls/Select.tsx';
 import { Status, StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { BlockFrame, Moves, Result } from '../parts/parts.tsx';
-import { blockInFocus, isAskedPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
+import { blockInFocus, isQuestionPool, TREE_PRESETS, treeCodec, treeOutcome } from './settings.ts';
 import { type BitFlipTexts, bitFlipTexts, COPY_TONES } from './texts.ts';
 import './tree.css';
 
@@ -47,10 +47,10 @@ const isOnPath = ({ focus }: View, block: TreeBlock) =>
   POINTER_BLOCKS.some((parent) => parent === block && CHILDREN[parent].some((child) => child === focus));
 
 function describe({ text, focus, tree: { outcomes, mismatches, blocks, place } }: View): string {
-  const hidden = [...blocks].some(([block, copies]) =>
+  const hasDamagedCopy = [...blocks].some(([block, copies]) =>
     copies.some(({ content }) => content !== contentOf(block)),
   );
-  if (outcomes.size === 0 && hidden) return text('say.tree.damaged');
+  if (outcomes.size === 0 && hasDamagedCopy) return text('say.tree.damaged');
   if (outcomes.size === 0) return text(place === 'beside' ? 'say.tree.beside' : 'say.tree.intact');
   for (const outcome of ['wrong', 'eio'] as const) {
     const affected = [...outcomes].filter(([, one]) => one === outcome).map(([block]) => block);
@@ -64,7 +64,7 @@ function describe({ text, focus, tree: { outcomes, mismatches, blocks, place } }
       found: shortChecksum(first.found),
     });
   if (mismatches > 0) return text.plural('say.tree.repaired', mismatches, { mismatches });
-  return text(hidden ? 'say.tree.hidden' : 'say.tree.correct');
+  return text(hasDamagedCopy ? 'say.tree.hidden' : 'say.tree.correct');
 }
 
 function Pointers({ view, blocks }: { readonly view: View; readonly blocks: readonly TreeBlock[] }) {
@@ -90,7 +90,7 @@ function Copies({ view, block }: { readonly view: View; readonly block: TreeBloc
     <div class="merkle-copies" data-intact={isIntact}>
       {copies.map(({ found, content, status }, copy) => {
         const isDamaged = content !== contentOf(block);
-        const isHidden = isDamaged && status !== 'invalid';
+        const isUndetected = isDamaged && status !== 'invalid';
         const hasChecksum = found !== contentOf(block) || block === view.focus;
         return (
           <button
@@ -98,7 +98,7 @@ function Copies({ view, block }: { readonly view: View; readonly block: TreeBloc
             type="button"
             class="draw-disk"
             aria-pressed={isDamaged}
-            data-tone={isHidden ? 'failed' : COPY_TONES[status]}
+            data-tone={isUndetected ? 'failed' : COPY_TONES[status]}
             data-repaired={status === 'repaired'}
             onClick={() => run(['damage', block, copy])}
           >
@@ -203,7 +203,7 @@ function TreeFlip({ lang }: { readonly lang: Lang }) {
       guess={{
         options: { wrong: text('guess.old'), eio: text('guess.error'), correct: text('guess.new') },
         outcome: treeOutcome(tree),
-        isOffTrack: !isAskedPool(tree),
+        isOffTrack: !isQuestionPool(tree),
       }}
       more={
         <div class="blk-controls blk-secondary">

@@ -77,11 +77,13 @@ export const blockInFocus = (actions: readonly TreeAction[]): DataBlock =>
  * Whether the pool matches the tree widget's prediction question: a mirror with each checksum in the parent block, as
  * in ZFS.
  */
-export const isAskedPool = ({ layout, place }: ChecksumTree) => layout === 'mirror' && place === 'parent';
+export const isQuestionPool = ({ layout, place }: ChecksumTree) => layout === 'mirror' && place === 'parent';
 
 /**
  * Returns the answer to the tree widget's prediction question: the result of reading block B. Undefined until ZFS has
  * read the damaged copy.
  */
 export const treeOutcome = (tree: ChecksumTree) =>
-  isAskedPool(tree) && tree.blocks.get('B')?.[0]?.status === 'repaired' ? tree.outcomes.get('B') : undefined;
+  isQuestionPool(tree) && tree.blocks.get('B')?.[0]?.status === 'repaired'
+    ? tree.outcomes.get('B')
+    : undefined;

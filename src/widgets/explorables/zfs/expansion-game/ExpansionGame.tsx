@@ -54,7 +54,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   const scene = gameViewOf(position, entered?.game === game ? entered.input : initialInput(position));
   const { draft } = scene;
   const setInput = (input: Input): void => setEntered({ game, input });
-  const place = (input: Input): void => {
+  const handleBoardInput = (input: Input): void => {
     setInput(input);
     const { move, selected } = input.draft;
     // A new vdev may need more disks. Any other move is complete.
@@ -132,7 +132,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
             <p>{task}</p>
             {goal && <GoalList lang={lang} requirements={requirements} />}
           </div>
-          <Board lang={lang} scene={scene} groups={groups} onInput={place} />
+          <Board lang={lang} scene={scene} groups={groups} onInput={handleBoardInput} />
           <div class="game-side">
             <dl class="game-facts">
               {facts.map(({ label, value, note, tone }) => (

@@ -72,16 +72,16 @@ function suggestType({ vdevs }: Pool, count: number): VdevType {
 
 function withDisks(pool: Pool, addition: AddMove | undefined, disks: readonly string[]): AddMove | undefined {
   if (disks.length === 0) return undefined;
-  const isChosen = addition && addition.type !== suggestType(pool, addition.disks.length);
+  const hasCustomType = addition && addition.type !== suggestType(pool, addition.disks.length);
   return {
     verb: 'add',
-    type: isChosen ? addition.type : suggestType(pool, disks.length),
+    type: hasCustomType ? addition.type : suggestType(pool, disks.length),
     disks,
     isForced: false,
   };
 }
 
-function moveIn(pool: Pool, draft: Draft, disk: string, place: Part): Move | undefined {
+function moveForFreeDisk(pool: Pool, draft: Draft, disk: string, place: Part): Move | undefined {
   const addition = additionOf(draft);
   if (place.name === NEW_VDEV.name || addition?.disks.includes(place.name))
     return withDisks(pool, addition, [
@@ -99,15 +99,17 @@ function moveIn(pool: Pool, draft: Draft, disk: string, place: Part): Move | und
  * Returns the move that picking this target would plan. Of several selected disks, attach and replace take the last.
  */
 export function moveTo(pool: Pool, draft: Draft, place: Part): Move | undefined {
-  const held = draft.selected.at(-1);
-  if (!held) return undefined;
-  const vdev = vdevAt(pool, held);
-  if (!vdev) return moveIn(pool, draft, held.name, place);
-  if (held.kind === 'disk' && isFree(pool, place))
-    return { verb: 'replace', target: held.name, disk: place.name };
+  const selectedPart = draft.selected.at(-1);
+  if (!selectedPart) return undefined;
+  const vdev = vdevAt(pool, selectedPart);
+  if (!vdev) return moveForFreeDisk(pool, draft, selectedPart.name, place);
+  if (selectedPart.kind === 'disk' && isFree(pool, place))
+    return { verb: 'replace', target: selectedPart.name, disk: place.name };
   if (place.name !== OUTSIDE.name) return undefined;
-  const isMember = held.kind === 'disk' && vdev.layout.type !== 'disk';
-  return isMember ? { verb: 'detach', target: held.name } : { verb: 'remove', target: vdevName(vdev) };
+  const isMember = selectedPart.kind === 'disk' && vdev.layout.type !== 'disk';
+  return isMember
+    ? { verb: 'detach', target: selectedPart.name }
+    : { verb: 'remove', target: vdevName(vdev) };
 }
 
 /**
@@ -134,9 +136,9 @@ function putBack(pool: Pool, draft: Draft): Draft {
   };
 }
 
-const inUse = (pool: Pool, draft: Draft, held: Part): Draft => ({
+const withInUseNotice = (pool: Pool, draft: Draft, selectedPart: Part): Draft => ({
   ...draft,
-  notice: isMoving(pool, draft, held) ? 'run-first' : 'in-use',
+  notice: isMoving(pool, draft, selectedPart) ? 'run-first' : 'in-use',
 });
 
 /** Handles a click, a tap or Enter on a part of the drawing. */
@@ -146,9 +148,9 @@ export function pick(pool: Pool, draft: Draft, part: Part): Draft {
   const move = moveTo(pool, draft, part);
   if (move) return plan(draft, move);
   if (part.kind !== 'bay') return select(pool, draft, part);
-  const [held] = others;
-  if (!held) return { ...draft, notice: 'select-first' };
-  return isFree(pool, held) ? putBack(pool, draft) : inUse(pool, draft, held);
+  const [selectedPart] = others;
+  if (!selectedPart) return { ...draft, notice: 'select-first' };
+  return isFree(pool, selectedPart) ? putBack(pool, draft) : withInUseNotice(pool, draft, selectedPart);
 }
 
 /** Starts a drag. Dragging a selected disk takes the whole selection along. */
@@ -164,5 +166,7 @@ export function drop(pool: Pool, draft: Draft, dragged: Part, target: Part = OUT
   const move = moveTo(pool, draft, source && isFree(pool, target) ? OUTSIDE : target);
   if (move) return plan(draft, move);
   if (target.name !== dragged.name && isMoving(pool, draft, target)) return { ...draft, notice: 'run-first' };
-  return !source || source === vdevAt(pool, target) ? putBack(pool, draft) : inUse(pool, draft, dragged);
+  return !source || source === vdevAt(pool, target)
+    ? putBack(pool, draft)
+    : withInUseNotice(pool, draft, dragged);
 }

@@ -39,13 +39,13 @@ function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: GameVi
 
 function survivalFact(lang: Lang, { pool, attempt }: GameView): Fact {
   const text = gameTexts(lang);
-  const words = ({ vdevs }: Pool): string => {
+  const toleranceText = ({ vdevs }: Pool): string => {
     const { guaranteed: count, best } = poolSurvival(vdevs);
     if (count === 0) return text(best > 0 ? 'mayFail.some' : 'mayFail.none');
     return text.plural('mayFail', count);
   };
   const { guaranteed, best } = poolSurvival(pool.vdevs);
-  const [before, value] = [words(attempt?.before ?? pool), words(pool)];
+  const [before, value] = [toleranceText(attempt?.before ?? pool), toleranceText(pool)];
   const bestCase = best > guaranteed ? text('mayFail.best', { count: best }) : '';
   const weakest = text('mayFail.weakest', { name: worstDisks(pool.vdevs, 1).join() });
   const note = before === value ? bestCase : text('before', { value: before });

@@ -38,10 +38,10 @@ function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): s
   if (pool.vdevs.length === 1) return text('lost.only');
   const remove: Move = { verb: 'remove', target: vdevName(vdev) };
   const removal = applyMove(pool, remove, conditions);
-  const wayBack = removal?.ok
+  const remedy = removal?.ok
     ? text('back.remove', { command: formatMove(remove) })
     : text(removal?.rule === 'raidz-present' ? 'back.permanent' : 'back.attach');
-  return `${text('lost.stripe')} ${wayBack}`;
+  return `${text('lost.stripe')} ${remedy}`;
 }
 
 function testFeedback(lang: Lang, position: Position, disks: readonly string[]): Feedback {
@@ -61,18 +61,18 @@ function selectionFeedback(
   { draft: { selected, notice, move }, position }: GameView,
 ): Feedback | undefined {
   const text = gameTexts(lang);
-  const held = selected.at(-1);
+  const selectedPart = selected.at(-1);
   if (notice) return { title: '', body: text(`notice.${notice}`) };
-  if (!held) return undefined;
-  const vdev = vdevAt(position.pool, held);
+  if (!selectedPart) return undefined;
+  const vdev = vdevAt(position.pool, selectedPart);
   const title = text('selected', { names: selected.map(({ name }) => name).join(', ') });
   if (move && (vdev || move.verb !== 'add')) return { title, body: text('selected.instead') };
   if (!vdev)
     return {
       title,
-      body: text(selected.length > 1 ? 'selected.several' : 'selected.free', { name: held.name }),
+      body: text(selected.length > 1 ? 'selected.several' : 'selected.free', { name: selectedPart.name }),
     };
-  if (held.kind === 'disk') return { title, body: text('selected.member') };
+  if (selectedPart.kind === 'disk') return { title, body: text('selected.member') };
   return { title: text('selected', { names: vdevName(vdev) }), body: text('selected.vdev') };
 }
 

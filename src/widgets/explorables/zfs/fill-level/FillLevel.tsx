@@ -33,8 +33,8 @@ function FillLevel({ lang, id = 'fill-level' }: FillLevelProps) {
   const { files, seed, search } = settings;
   const run = useMemo(() => runOf({ files, seed, search }), [files, seed, search]);
   const view = useMemo(() => fillView(run, settings), [run, settings]);
-  const [wanted, choose] = useState<number>();
-  const chosen = wanted ?? view.active;
+  const [selectedMetaslab, choose] = useState<number>();
+  const chosen = selectedMetaslab ?? view.active;
   return (
     <LinkedFrame
       lang={lang}

@@ -47,7 +47,7 @@ function moveFocus(event: JSX.TargetedKeyboardEvent<HTMLElement>): void {
 function Group({ group, ...props }: Props & { readonly group: DrawnGroup }): JSX.Element {
   const { lang, scale, isCompact, lostBlocks = [], selected = [], actionAt, onPick } = props;
   const { name, kind, title, note, problem, tone, disks, bay } = group;
-  const whole: Part = { kind: 'group', name };
+  const groupPart: Part = { kind: 'group', name };
   const bayPart: Part = { kind: 'bay', name };
   const BayIcon = kind === 'free' ? LogOut : Plus;
   const selectionOf = (part: Part, tabIndex = 0): ComponentProps<typeof Disk>['selection'] =>
@@ -62,10 +62,10 @@ function Group({ group, ...props }: Props & { readonly group: DrawnGroup }): JSX
   };
   return (
     <Vdev
-      {...partAttributes(whole)}
+      {...partAttributes(groupPart)}
       data-kind={kind}
       heading={kind === 'vdev' ? <b>{title}</b> : title}
-      selection={kind === 'vdev' ? selectionOf(whole) : undefined}
+      selection={kind === 'vdev' ? selectionOf(groupPart) : undefined}
       note={note && <span class="pool-note">{note}</span>}
       problem={problem}
       tone={tone}

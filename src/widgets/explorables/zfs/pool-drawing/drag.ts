@@ -44,12 +44,12 @@ export function beginDrag(
   const listeners = new AbortController();
   const { signal } = listeners;
   let ghost: HTMLElement | undefined;
-  let over: Element | undefined;
+  let hovered: Element | undefined;
 
   const hover = (element: Element | null | undefined): void => {
-    over?.removeAttribute('data-over');
-    over = element && root.contains(element) ? element : undefined;
-    over?.setAttribute('data-over', '');
+    hovered?.removeAttribute('data-over');
+    hovered = element && root.contains(element) ? element : undefined;
+    hovered?.setAttribute('data-over', '');
   };
   const end = (): void => {
     listeners.abort();
@@ -71,7 +71,7 @@ export function beginDrag(
   };
   const drop = ({ pointerId }: PointerEvent): void => {
     if (pointerId !== down.pointerId) return;
-    const target = partOf(over);
+    const target = partOf(hovered);
     end();
     if (!ghost) return;
     ignoreClick();

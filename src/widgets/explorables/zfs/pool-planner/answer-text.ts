@@ -59,9 +59,12 @@ export function summaryText(lang: Lang, request: PlanRequest, view: PlannerView)
   const { answer } = view;
   if (!answer.ok) return `${asked} ${answer.obstacles.map((one) => obstacleText(lang, one)).join(' ')}`;
   if (answer.steps.length === 0) return `${asked} ${text('same')}`;
-  const oneWay = answer.steps.filter(({ isReversible }) => !isReversible).length;
+  const irreversibleCount = answer.steps.filter(({ isReversible }) => !isReversible).length;
   const count = answer.steps.length;
   const steps = text.plural('happened.steps', count);
-  const end = oneWay === 0 ? text('happened.allBack') : text('happened.oneWay', { count: oneWay });
+  const end =
+    irreversibleCount === 0
+      ? text('happened.allBack')
+      : text('happened.oneWay', { count: irreversibleCount });
   return `${asked} ${steps} ${end}`;
 }

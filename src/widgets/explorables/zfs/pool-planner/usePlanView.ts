@@ -8,17 +8,17 @@ import type { PlanRequest } from '../../../../course/models/pool-planner/plan-re
 import { TaskRunner } from '../../../workbench/scene/task-runner.ts';
 
 /** The number of search steps run synchronously, which is enough for the presets. */
-const STEPS_AT_ONCE = 500;
+const MAX_SYNC_STEPS = 500;
 /** The synchronous search also stops once its reported progress exceeds this fraction. */
-const PROGRESS_AT_ONCE = 0.01;
+const MAX_SYNC_PROGRESS = 0.01;
 
 /** Runs the first steps of the search synchronously. The result has a `view` only if the search finished. */
 export function beginSearch(request: PlanRequest) {
   const task = plannerView(request);
-  for (let count = 0; count < STEPS_AT_ONCE; count++) {
+  for (let count = 0; count < MAX_SYNC_STEPS; count++) {
     const step = task.next();
     if (step.done) return { task, view: step.value };
-    if (typeof step.value === 'number' && step.value > PROGRESS_AT_ONCE) break;
+    if (typeof step.value === 'number' && step.value > MAX_SYNC_PROGRESS) break;
   }
   return { task };
 }
@@ -26,12 +26,12 @@ export function beginSearch(request: PlanRequest) {
 /** Returns the planner's result for a request; undefined while the search is running. */
 export function usePlanView(request: PlanRequest): PlannerView | undefined {
   const search = useMemo(() => beginSearch(request), [request]);
-  const [late, setLate] = useState<{ readonly search: object; readonly view: PlannerView }>();
+  const [asyncResult, setAsyncResult] = useState<{ readonly search: object; readonly view: PlannerView }>();
   useEffect(() => {
     if (search.view) return undefined;
     const runner = new TaskRunner();
-    void runner.run(search.task, (view) => setLate({ search, view }));
+    void runner.run(search.task, (view) => setAsyncResult({ search, view }));
     return () => runner.abort();
   }, [search]);
-  return search.view ?? (late?.search === search ? late.view : undefined);
+  return search.view ?? (asyncResult?.search === search ? asyncResult.view : undefined);
 }

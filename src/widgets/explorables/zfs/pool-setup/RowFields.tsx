@@ -46,7 +46,7 @@ function SizeField(props: Props): JSX.Element {
     onChange: (sizes) => onChange({ sizes, count: sizes.length > 1 ? sizes.length : row.count }),
   });
   // The field has limits for the number of disks as well as for their size.
-  const limit = (value: number): string =>
+  const formatLimit = (value: number): string =>
     value < diskSizeRange.minimum ? text('countLimit', { count: value }) : sizeText(lang, value);
   return (
     <div class="setup-size">
@@ -56,7 +56,7 @@ function SizeField(props: Props): JSX.Element {
         label={text('size')}
         draft={draft}
         lastValidText={sizesText(lang, row)}
-        notation={{ limit, example: sizeText(lang, diskCatalogue.hdd4) }}
+        notation={{ limit: formatLimit, example: sizeText(lang, diskCatalogue.hdd4) }}
       />
     </div>
   );
@@ -66,7 +66,7 @@ export function RowFields(props: Props): JSX.Element {
   const { lang, id, kinds, row, onChange } = props;
   const text = setupTexts(lang);
   const { kind = 'stripe', count } = row;
-  const least = kinds && requiredDisks({ kind, count });
+  const minDisks = kinds && requiredDisks({ kind, count });
   return (
     <>
       {kinds && (
@@ -84,17 +84,17 @@ export function RowFields(props: Props): JSX.Element {
         </label>
         <SelectInput
           id={`${id}-count`}
-          aria-invalid={least !== undefined}
-          aria-describedby={least ? `${id}-issue` : undefined}
+          aria-invalid={minDisks !== undefined}
+          aria-describedby={minDisks ? `${id}-issue` : undefined}
           options={Array.from({ length: maxCount(props) }, (_, at) => at + 1)}
           value={count}
           onChange={(chosen) => onChange({ count: chosen })}
         />
       </div>
       <SizeField {...props} />
-      {least && (
+      {minDisks && (
         <p class="field-issue setup-issue" id={`${id}-issue`} role="alert">
-          {text('tooFew', { kind: text(`kind.${kind}`), least })}
+          {text('tooFew', { kind: text(`kind.${kind}`), least: minDisks })}
         </p>
       )}
     </>

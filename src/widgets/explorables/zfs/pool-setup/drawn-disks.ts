@@ -23,12 +23,14 @@ export function drawnDisks(
   const vdevs = topLevelsOf(setup).map(({ layout, disks }) => ({ layout, disks: disksAt(setup, disks) }));
   const blocks = sampleBlocks(vdevs, setup.used / 100, scale);
   const filled = vdevs.flatMap((vdev, at) => {
-    const own = sizeRefusal(vdev.layout, vdev.disks.length) ? [] : (blocks[at] ?? []);
+    const vdevBlocks = sizeRefusal(vdev.layout, vdev.disks.length) ? [] : (blocks[at] ?? []);
     return fillDisks(
       vdev,
       firstNewBlock === undefined
-        ? own
-        : own.slice(0, 1).map((block) => ({ ...block, name: blockName(firstNewBlock + at), isNew: true })),
+        ? vdevBlocks
+        : vdevBlocks
+            .slice(0, 1)
+            .map((block) => ({ ...block, name: blockName(firstNewBlock + at), isNew: true })),
     );
   });
   return setup.vdevs.map(({ disks }) => filled.splice(0, disks.length));

@@ -11,7 +11,7 @@ import { MAX_USED } from '../../../../course/models/pool-design/rows.ts';
 import { oneOf, whole } from '../../../ui/controls/link-fields.ts';
 import { encodeFields, type Fields } from '../../../ui/frame/fragment.ts';
 
-export const POOL_PART = 'pool';
+export const POOL_FRAGMENT_KEY = 'pool';
 
 export function encodePool({ version, rack, vdevs, ashift, used, isPartial, isWidened }: SharedPool): Fields {
   return {
@@ -52,9 +52,10 @@ export function currentPool<Settings extends object>(
   settings: Settings,
   received: SharedPool | undefined,
 ): SharedPool {
-  const taken = received && fromPool(received);
-  if (!received || typeof taken !== 'object') return toPool(settings);
+  const importedSettings = received && fromPool(received);
+  if (!received || typeof importedSettings !== 'object') return toPool(settings);
   const pool = toPool(settings, received);
-  const isUnchanged = encodeFields(encodePool(pool)) === encodeFields(encodePool(toPool(taken, received)));
+  const isUnchanged =
+    encodeFields(encodePool(pool)) === encodeFields(encodePool(toPool(importedSettings, received)));
   return isUnchanged ? received : pool;
 }

@@ -12,7 +12,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { onAddressChange, partInAddress, writePart } from '../../../ui/frame/address.ts';
 import { formatFragment, parseFragment, withPart } from '../../../ui/frame/fragment.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { currentPool, decodePool, encodePool, POOL_PART } from './pool-link.ts';
+import { currentPool, decodePool, encodePool, POOL_FRAGMENT_KEY } from './pool-link.ts';
 import { setupTexts } from './texts.ts';
 
 interface Received {
@@ -34,7 +34,7 @@ function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
   const parts = new Map(
     [...parseFragment(location.hash).parts].filter(([name]) => isUnchanged || name === id),
   );
-  const hash = formatFragment(withPart({ anchor: '', parts }, POOL_PART, encodePool(pool)));
+  const hash = formatFragment(withPart({ anchor: '', parts }, POOL_FRAGMENT_KEY, encodePool(pool)));
   for (const tab of document.querySelectorAll<HTMLAnchorElement>('.page-tabs a'))
     tab.hash = tab.hasAttribute('aria-current') ? location.hash : hash;
 }
@@ -49,17 +49,18 @@ export function usePoolHandover<Settings extends object>(
 
   useLayoutEffect(() => {
     const read = (): void => {
-      const part = partInAddress(POOL_PART);
+      const part = partInAddress(POOL_FRAGMENT_KEY);
       if (part.kind === 'absent') return;
       const pool = part.kind === 'fields' ? decodePool(part.fields) : undefined;
-      const taken = pool ? adapter.fromPool(pool) : 'damaged';
-      setReceived({ pool, problem: typeof taken === 'string' ? taken : undefined });
+      const importResult = pool ? adapter.fromPool(pool) : 'damaged';
+      setReceived({ pool, problem: typeof importResult === 'string' ? importResult : undefined });
       // Do not import if the URL already has this tool's own settings: after a reload or a return, they hold the
       // reader's changes.
-      if (typeof taken !== 'string' && !parseFragment(location.hash).parts.has(id)) linked.change(taken);
+      if (typeof importResult !== 'string' && !parseFragment(location.hash).parts.has(id))
+        linked.change(importResult);
     };
     if (round > 0) {
-      writePart(POOL_PART, null);
+      writePart(POOL_FRAGMENT_KEY, null);
       setReceived({});
     }
     read();
@@ -70,8 +71,8 @@ export function usePoolHandover<Settings extends object>(
   // A pool that this tool cannot import is still passed on to the other tabs, until the reader edits the example
   // shown instead.
   const problem = received.problem && partInAddress(id).kind === 'absent' ? received.problem : undefined;
-  const passed = (problem && received.pool) ?? pool;
-  useLayoutEffect(() => linkTabs(id, passed, passed === received.pool));
+  const forwardedPool = (problem && received.pool) ?? pool;
+  useLayoutEffect(() => linkTabs(id, forwardedPool, forwardedPool === received.pool));
 
   const text = setupTexts(lang);
   if (problem) return { pool, notice: text(`handover.${problem}`, { limit: adapter.maxDisks }) };

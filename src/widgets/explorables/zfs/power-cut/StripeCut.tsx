@@ -41,8 +41,8 @@ const TONES = {
   'stale-parity': 'degraded',
   corrupt: 'failed',
 } as const;
-const HALF = STRIPE_STEPS.indexOf('half');
-const DONE = STRIPE_STEPS.indexOf('committed');
+const HALF_WRITTEN_STEP = STRIPE_STEPS.indexOf('half');
+const COMMITTED_STEP = STRIPE_STEPS.indexOf('committed');
 
 interface SectorProps {
   readonly disk: number;
@@ -160,7 +160,8 @@ function describe({ text, failure }: View): string {
   const raid = raidAfter(failure);
   const { isPowered, failedDisk, step } = failure;
   if (raid.outcome === 'writing') return text('say.writing');
-  if (isPowered && failedDisk === undefined) return text(step < HALF ? 'say.healthy' : 'say.finished');
+  if (isPowered && failedDisk === undefined)
+    return text(step < HALF_WRITTEN_STEP ? 'say.healthy' : 'say.finished');
   const disk = failedDisk ?? 0;
   const values = { name: NAMES[disk] ?? '', wrong: raid.data[disk] ?? 0, right: OLD_STRIPE[disk] ?? 0 };
   const withoutLog = raidAfter({ ...failure, hasPpl: false });
@@ -171,10 +172,11 @@ function describe({ text, failure }: View): string {
 function StripeMoves({ view: { text, failure, change } }: { readonly view: View }) {
   const { step, isPowered, failedDisk } = failure;
   const Icon = isPowered ? Plug : Unplug;
-  const isWriting = isPowered && step === HALF;
-  const write = () => change({ step: isWriting ? DONE : HALF, isPowered: true, failedDisk: undefined });
+  const isWriting = isPowered && step === HALF_WRITTEN_STEP;
+  const write = () =>
+    change({ step: isWriting ? COMMITTED_STEP : HALF_WRITTEN_STEP, isPowered: true, failedDisk: undefined });
   const next = () => {
-    if (step !== HALF) return 0;
+    if (step !== HALF_WRITTEN_STEP) return 0;
     if (isPowered) return 1;
     return failedDisk === undefined ? 2 : undefined;
   };

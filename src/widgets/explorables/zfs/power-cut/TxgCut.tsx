@@ -31,22 +31,22 @@ const EDGES = { root: 'M25 11V50', leaves: 'M25 58L12.5 79M25 58L37.5 79M25 58L6
 
 function Tree({ text, after, isPowered }: Props) {
   const old = after.isCommitted ? 'freed' : 'live';
-  const fresh = (isWritten: boolean) => {
+  const newBlockState = (isWritten: boolean) => {
     if (after.isCommitted) return 'live';
     if (!isWritten) return 'free';
     return isPowered ? 'written' : 'orphan';
   };
   const halfWritten = isPowered ? 'writing' : 'torn';
-  const uberblock = after.hasUberblock && !after.isCommitted ? halfWritten : fresh(false);
+  const uberblock = after.hasUberblock && !after.isCommitted ? halfWritten : newBlockState(false);
   const blocks = [
     { area: 'u1', name: 'Uberblock 41', state: after.isCommitted ? 'previous' : 'live' },
     { area: 'u2', name: 'Uberblock 42', state: uberblock },
     { area: 'p1', name: text('pointers'), state: old },
-    { area: 'p2', name: `${text('pointers')}′`, state: fresh(after.hasPointers) },
+    { area: 'p2', name: `${text('pointers')}′`, state: newBlockState(after.hasPointers) },
     { area: 'a1', name: `A: ${balance(text, 'old')}`, state: old },
     { area: 'b', name: 'B', state: 'live' },
     { area: 'c', name: 'C', state: 'live' },
-    { area: 'a2', name: `A′: ${balance(text, 'new')}`, state: fresh(after.hasData) },
+    { area: 'a2', name: `A′: ${balance(text, 'new')}`, state: newBlockState(after.hasData) },
   ] as const;
   return (
     <div class="cut-tree">

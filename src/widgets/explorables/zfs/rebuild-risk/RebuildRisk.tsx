@@ -93,7 +93,7 @@ function Disks({ view: { text, setup, rebuild, values } }: Props) {
 
 function Rebuilds({ view: { text, setup, rebuild, values } }: Props) {
   const hit = Math.round(100 * rebuild.chance);
-  const spared = setup.isHealthy ? 'unknown' : 'healthy';
+  const errorFreeTone = setup.isHealthy ? 'unknown' : 'healthy';
   return (
     <div class="drawing draw-panel risk-panel">
       <p>
@@ -105,7 +105,7 @@ function Rebuilds({ view: { text, setup, rebuild, values } }: Props) {
         aria-label={text(setup.isHealthy ? 'noRebuild' : 'runs.description', { hit })}
       >
         {indices(100).map((run) => (
-          <StatusIcon key={run} tone={run < hit ? TONES[rebuild.loss] : spared} />
+          <StatusIcon key={run} tone={run < hit ? TONES[rebuild.loss] : errorFreeTone} />
         ))}
       </div>
       <p>

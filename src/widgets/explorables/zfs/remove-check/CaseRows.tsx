@@ -51,7 +51,7 @@ export function CaseRows({ lang, id, value: rows, onChange }: Props) {
           value: row[key],
           onChange: (value: CaseRow[Key]) => edit({ [key]: value }),
         });
-        const isSingle = isAuxiliary(row);
+        const isAuxiliaryVdev = isAuxiliary(row);
         return (
           <>
             <Select
@@ -62,13 +62,13 @@ export function CaseRows({ lang, id, value: rows, onChange }: Props) {
             <RowFields
               lang={lang}
               id={`${id}-${number}`}
-              kinds={isSingle ? undefined : KINDS_WITHOUT_DRAID}
+              kinds={isAuxiliaryVdev ? undefined : KINDS_WITHOUT_DRAID}
               remainingDisks={remainingDisks}
               knownSizes={rows.flatMap(sizesOf)}
               row={row}
               onChange={edit}
             />
-            {!isSingle && <Select {...field('ashift')} label={builder('ashift')} options={ASHIFTS} />}
+            {!isAuxiliaryVdev && <Select {...field('ashift')} label={builder('ashift')} options={ASHIFTS} />}
           </>
         );
       }}

@@ -18,7 +18,7 @@ import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { refusalText } from '../vdev-builder/refusal-text.ts';
 import { CasePool } from './CasePool.tsx';
 import { CaseRows } from './CaseRows.tsx';
-import { ASKED_CASE, GUESSED_LIMITS, limitOutcome } from './guess.ts';
+import { LIMIT_OPTIONS, limitOutcome, QUESTION_CASE } from './guess.ts';
 import { removalSandboxStart } from './terminal-start.ts';
 import './remove-check.css';
 import { removeCodec } from './settings.ts';
@@ -35,20 +35,20 @@ interface RemoveCheckProps {
 function RemoveCheck({ lang, preset = 'mirrors', id = 'remove-check' }: RemoveCheckProps) {
   const text = removeTexts(lang);
   const codec = removeCodec(id, presets[preset]);
-  const isAsked = codec.initial === ASKED_CASE;
-  const linked = useLinkedSettings(isAsked ? { ...codec, opening: ASKED_CASE } : codec);
+  const hasPredictionQuestion = codec.initial === QUESTION_CASE;
+  const linked = useLinkedSettings(hasPredictionQuestion ? { ...codec, opening: QUESTION_CASE } : codec);
   const { settings, update, field } = linked;
   const { notice } = usePoolHandover(lang, linked, removalAdapter);
   const view = useMemo(() => removeView(settings), [settings]);
   const outcome = useMemo(() => limitOutcome(settings), [settings.used]);
-  const options = GUESSED_LIMITS.map((used) => [used, text('guess', { used })]);
+  const options = LIMIT_OPTIONS.map((used) => [used, text('guess', { used })]);
   return (
     <LinkedFrame
       lang={lang}
       linked={linked}
       text={text}
-      question={text(isAsked ? 'question' : 'questionOpen')}
-      {...(isAsked && { guess: { options: Object.fromEntries(options), outcome } })}
+      question={text(hasPredictionQuestion ? 'question' : 'questionOpen')}
+      {...(hasPredictionQuestion && { guess: { options: Object.fromEntries(options), outcome } })}
       isCompact
       notice={notice}
       more={

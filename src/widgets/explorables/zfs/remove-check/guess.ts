@@ -2,13 +2,13 @@
 import { presets, type RemoveCase } from '../../../../course/models/remove-check/case.ts';
 import { removeView } from '../../../../course/models/remove-check/model.ts';
 
-export const ASKED_CASE = presets.mirrors;
+export const QUESTION_CASE = presets.mirrors;
 
 /** The answer options: pool usage in per cent. */
-export const GUESSED_LIMITS = [50, 70, 90] as const;
+export const LIMIT_OPTIONS = [50, 70, 90] as const;
 
 function isRefusedAt(used: number): boolean {
-  const view = removeView({ ...ASKED_CASE, used });
+  const view = removeView({ ...QUESTION_CASE, used });
   return view.kind === 'pool' && !view.verdict.isAllowed;
 }
 
@@ -17,5 +17,5 @@ function isRefusedAt(used: number): boolean {
  * removal.
  */
 export function limitOutcome({ used }: RemoveCase): string | undefined {
-  return isRefusedAt(used) ? GUESSED_LIMITS.find(isRefusedAt)?.toString() : undefined;
+  return isRefusedAt(used) ? LIMIT_OPTIONS.find(isRefusedAt)?.toString() : undefined;
 }

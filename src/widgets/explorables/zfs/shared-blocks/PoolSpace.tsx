@@ -80,10 +80,10 @@ function PoolSpace({ lang }: { readonly lang: Lang }) {
     ...repeat('reserved', demand.hasReservation ? DB_RESERVATION - pool.db : 0),
   ];
   const describe = (side: 'partitions' | 'pool', stored: Stored) => {
-    const short = FILE_SYSTEMS.filter((name) => stored[name] < demand[name]).map((name) => `/${name}`);
+    const outOfSpace = FILE_SYSTEMS.filter((name) => stored[name] < demand[name]).map((name) => `/${name}`);
     const free = FILE_SYSTEMS.reduce((left, name) => left - stored[name], TOTAL_BLOCKS);
-    const names = new Intl.ListFormat(LOCALES[lang]).format(short);
-    return text(`say.${side}.${short.length > 0 ? 'short' : 'fits'}`, { names, free });
+    const names = new Intl.ListFormat(LOCALES[lang]).format(outOfSpace);
+    return text(`say.${side}.${outOfSpace.length > 0 ? 'short' : 'fits'}`, { names, free });
   };
   const slider = (name: FileSystem) => (
     <Slider

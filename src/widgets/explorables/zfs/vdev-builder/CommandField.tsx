@@ -15,7 +15,7 @@ import { builderTexts } from './texts.ts';
 export function CommandField({ lang, linked }: EditorProps) {
   const { id, settings: design, change } = linked;
   const text = builderTexts(lang);
-  const written = writeCommand(design);
+  const command = writeCommand(design);
   const draft = useDraft<Design, LineIssue>({
     value: design,
     format: writeCommand,
@@ -26,7 +26,7 @@ export function CommandField({ lang, linked }: EditorProps) {
         .join(' '),
     onChange: change,
   });
-  const isTyped = draft.text !== written;
+  const isEdited = draft.text !== command;
   return (
     <div class="vb-line">
       <label class="field-label" for={`${id}-line`}>
@@ -49,7 +49,7 @@ export function CommandField({ lang, linked }: EditorProps) {
         {draft.issue ? (
           <p class="field-issue">
             <span aria-hidden="true">✕ </span>
-            {issueSentence(lang, draft.issue, design)} {isTyped ? text('lineKept') : null}
+            {issueSentence(lang, draft.issue, design)} {isEdited ? text('lineKept') : null}
           </p>
         ) : (
           <p class="field-hint">{text('lineHint')}</p>
@@ -58,11 +58,11 @@ export function CommandField({ lang, linked }: EditorProps) {
       </div>
       <div class="copy-row">
         <CopyButton
-          key={written}
+          key={command}
           label={text('copy')}
           copied={text('copied')}
           refused={text('copyRefused')}
-          content={async () => written}
+          content={async () => command}
         />
       </div>
     </div>

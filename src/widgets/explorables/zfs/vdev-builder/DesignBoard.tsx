@@ -42,8 +42,8 @@ export function DesignBoard({ lang, linked, used, editedVdev, onEditVdev }: Prop
     if (!canMove(places, target)) return;
     const next = moveDisks(design, places, target);
     change(next);
-    const landed = groupOfDisk(next, places[0] ?? -1);
-    if (typeof landed === 'number') onEditVdev(landed);
+    const destination = groupOfDisk(next, places[0] ?? -1);
+    if (typeof destination === 'number') onEditVdev(destination);
   };
   const pick = (part: Part): void => {
     const place = slotOfDisk(design, part.name);

@@ -34,7 +34,7 @@ export function Failures({ lang, view, hasDraid }: Props) {
         {shown.map((chance) => (
           <tr key={chance.failures}>
             <th scope="row">{chance.failures}</th>
-            <td>{cases(lang, chance)}</td>
+            <td>{survivedCombinationsText(lang, chance)}</td>
             <td>
               <LevelMeter share={chance.probability} /> {shareText(lang, chance.probability)}
             </td>
@@ -57,7 +57,7 @@ export function Failures({ lang, view, hasDraid }: Props) {
   );
 }
 
-function cases(lang: Lang, { survived, ways }: SurvivalChance): string {
+function survivedCombinationsText(lang: Lang, { survived, ways }: SurvivalChance): string {
   if (ways > countLimit) return '–';
   const number = (count: bigint) => formatNumber(Number(count), lang, exact);
   return builderTexts(lang)('waysOf', { survived: number(survived), ways: number(ways) });

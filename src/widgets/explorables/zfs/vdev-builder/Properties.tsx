@@ -18,7 +18,7 @@ import { builderTexts } from './texts.ts';
 /** The ashift values found in practice. The command field accepts up to 16. */
 const usualAshifts = [9, 10, 11, 12, 13] as const;
 /** The ashift below which a warning is shown, because the sectors would be smaller than those of nearly all disks. */
-const usualAshift = 12;
+const minRecommendedAshift = 12;
 /** The smallest block size offered. Blocks below 4 KiB make sense only below ashift 12. */
 const minShownBlockBytes = 4096;
 
@@ -68,7 +68,7 @@ export function Properties({ lang, linked }: EditorProps) {
       <Choice {...field('ashift')} legend={text('ashift')} options={ashifts} />
       <p class="field-hint">
         {text('ashiftHint', { size: binaryText(2 ** design.ashift, lang) })}{' '}
-        {design.ashift < usualAshift ? text('ashiftWarning') : null}
+        {design.ashift < minRecommendedAshift ? text('ashiftWarning') : null}
       </p>
       <Checkbox label={text('force')} {...field('isForced')} />
     </div>

@@ -26,7 +26,7 @@ export function Refusals({ lang, design, problems }: Props) {
             <li key={problem.vdev}>{refusalText(lang, problem.refusal)}</li>
           ))}
         </ul>
-        <ProgramOutput lines={impossible.flatMap(programLine)} />
+        <ProgramOutput lines={impossible.flatMap(zpoolErrorLines)} />
       </Verdict>
     );
   }
@@ -46,7 +46,7 @@ export function Refusals({ lang, design, problems }: Props) {
   );
 }
 
-function programLine({ refusal }: VdevProblem): readonly string[] {
+function zpoolErrorLines({ refusal }: VdevProblem): readonly string[] {
   switch (refusal.rule) {
     case 'add.version':
     case 'attach.expansion-unknown':

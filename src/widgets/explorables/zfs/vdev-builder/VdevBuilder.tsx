@@ -18,7 +18,7 @@ import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { CommandField } from './CommandField.tsx';
 import { DesignBoard } from './DesignBoard.tsx';
 import { FillMarks, Headline } from './Figures.tsx';
-import { ASKED_DESIGN, capacityOutcome } from './guess.ts';
+import { capacityOutcome, QUESTION_DESIGN } from './guess.ts';
 import { Panels } from './Panels.tsx';
 import { BlockSize, Properties } from './Properties.tsx';
 import { RackEditor } from './RackEditor.tsx';
@@ -39,16 +39,16 @@ interface VdevBuilderProps {
 function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevBuilderProps) {
   const text = builderTexts(lang);
   const codec = builderCodec(id, presetDesigns[preset]);
-  const isAsked = codec.initial === ASKED_DESIGN;
-  const linked = useLinkedSettings(isAsked ? { ...codec, opening: ASKED_DESIGN } : codec);
+  const hasPredictionQuestion = codec.initial === QUESTION_DESIGN;
+  const linked = useLinkedSettings(hasPredictionQuestion ? { ...codec, opening: QUESTION_DESIGN } : codec);
   const { settings: design } = linked;
   const [wantedVdev, selectVdev] = useState(0);
   const { pool, notice } = usePoolHandover(lang, linked, builderAdapter);
-  const shown = useMemo(() => builderViewOf(design), [design]);
+  const builderView = useMemo(() => builderViewOf(design), [design]);
   const selectedVdev = Math.max(0, Math.min(wantedVdev, design.vdevs.length - 1));
   const start = builderStart(design);
   const common = { lang, linked };
-  const noResult = <p>{text(shown.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
+  const noResult = <p>{text(builderView.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
   const guess = {
     options: { all: text('guess.all'), most: text('guess.most'), half: text('guess.half') },
     outcome: capacityOutcome(design),
@@ -58,8 +58,8 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       lang={lang}
       linked={linked}
       text={text}
-      question={text(isAsked ? 'question' : 'questionOpen')}
-      {...(isAsked && { guess })}
+      question={text(hasPredictionQuestion ? 'question' : 'questionOpen')}
+      {...(hasPredictionQuestion && { guess })}
       isCompact
       notice={notice}
       presets={
@@ -71,10 +71,14 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
           legend={text('presets')}
         />
       }
-      headline={shown.kind === 'result' ? <Headline lang={lang} view={shown} /> : noResult}
+      headline={builderView.kind === 'result' ? <Headline lang={lang} view={builderView} /> : noResult}
       details={
         <Disclosure title={text('details')} note={text('detailsNote')}>
-          {shown.kind === 'result' ? <Panels lang={lang} design={design} view={shown} /> : noResult}
+          {builderView.kind === 'result' ? (
+            <Panels lang={lang} design={design} view={builderView} />
+          ) : (
+            noResult
+          )}
         </Disclosure>
       }
       stageClass="widget-stack vb"
@@ -106,11 +110,11 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
           </MoreInColumn>
         </div>
       }
-      summary={summaryText(lang, design, shown)}
+      summary={summaryText(lang, design, builderView)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
     >
-      {shown.kind === 'result' ? <FillMarks lang={lang} view={shown} /> : null}
-      <Refusals lang={lang} design={design} problems={shown.problems} />
+      {builderView.kind === 'result' ? <FillMarks lang={lang} view={builderView} /> : null}
+      <Refusals lang={lang} design={design} problems={builderView.problems} />
       <DesignBoard {...common} used={pool.used} editedVdev={selectedVdev} onEditVdev={selectVdev} />
     </LinkedFrame>
   );

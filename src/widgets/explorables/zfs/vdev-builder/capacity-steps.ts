@@ -52,7 +52,7 @@ export function capacityStepsOf(
   diskSizes: readonly number[],
 ): readonly CapacityStep[] {
   const text = builderTexts(lang);
-  const sold = total(vdevs, (vdev) => vdev.diskBytes);
+  const nominalBytes = total(vdevs, (vdev) => vdev.diskBytes);
   const partitions = total(vdevs, (vdev) => vdev.partitionBytes);
   const counted = total(vdevs, (vdev) => vdev.disks * vdev.memberBytes);
   const leaves = total(vdevs, (vdev) => vdev.disks * vdev.leafBytes);
@@ -64,8 +64,12 @@ export function capacityStepsOf(
   );
   const ratios = [...new Set(vdevs.map((vdev) => `× ${vdev.deflateRatio}/512`))].join(', ');
   const steps: readonly Omit<CapacityStep, 'label' | 'isResult'>[] = [
-    { key: 'disks', bytes: sold, how: groupedSum(diskSizes.map((size) => decimalText(size, lang))) },
-    { key: 'partitions', bytes: partitions, how: text('step.partitions.how', perDisk(sold - partitions)) },
+    { key: 'disks', bytes: nominalBytes, how: groupedSum(diskSizes.map((size) => decimalText(size, lang))) },
+    {
+      key: 'partitions',
+      bytes: partitions,
+      how: text('step.partitions.how', perDisk(nominalBytes - partitions)),
+    },
     ...(counted === partitions ? [] : [{ key: 'smallest', bytes: counted, how: '' } as const]),
     { key: 'leaves', bytes: leaves, how: text('step.leaves.how', perDisk(counted - leaves)) },
     ...(isNegligible(leaves - top, vdevs.length)

@@ -10,12 +10,12 @@ import { builderTexts } from './texts.ts';
 /** Returns a name such as `raidz2-0`. The index counts top-level vdevs, of which a stripe has one per disk. */
 export function vdevName(lang: Lang, { vdevs }: Pick<Design, 'vdevs'>, group: number): string {
   const vdev = vdevs[group];
-  const word = vdev && vdevKeyword(vdev);
-  if (word === undefined) return builderTexts(lang).plural('stripeOf', vdev?.disks.length ?? 0);
-  const place = vdevs
+  const keyword = vdev && vdevKeyword(vdev);
+  if (keyword === undefined) return builderTexts(lang).plural('stripeOf', vdev?.disks.length ?? 0);
+  const topLevelIndex = vdevs
     .slice(0, group)
     .reduce((sum, { layout, disks }) => sum + (layout.type === 'disk' ? disks.length : 1), 0);
-  return `${word}-${place}`;
+  return `${keyword}-${topLevelIndex}`;
 }
 
 export function toleratesText(lang: Lang, count: number): string {

@@ -33,7 +33,7 @@ function pair([first, second]: readonly [number, number]) {
   return { first, second };
 }
 
-const shownNames = 12;
+const MAX_LISTED_DISKS = 12;
 
 export function issueSentence(lang: Lang, issue: LineIssue, design: Design): string {
   const text = builderTexts(lang);
@@ -41,7 +41,7 @@ export function issueSentence(lang: Lang, issue: LineIssue, design: Design): str
   if (issue.code === 'empty') return text('issue.empty', { example: 'zpool create tank mirror sda sdb' });
   if (issue.code === 'no-such-disk') {
     const names = design.rack.flatMap((bytes, place) => (bytes > 0 ? [diskName(place)] : []));
-    const shown = names.length > shownNames ? [...names.slice(0, shownNames), '…'] : names;
+    const shown = names.length > MAX_LISTED_DISKS ? [...names.slice(0, MAX_LISTED_DISKS), '…'] : names;
     if (names.length === 0) return text('issue.no-disks', { name: issue.name });
     return text('issue.no-such-disk', { name: issue.name, names: shown.join(', ') });
   }

@@ -19,15 +19,15 @@ import type { Fault } from '../../../../simulator/hardware/types.ts';
 import type { FaultAction } from '../view.ts';
 import { type Context, createContext, isPowered } from './context.ts';
 
-function toggle({ world, text }: Context, part: Part, harm: FailureMode): FaultAction {
+function toggleAction({ world, text }: Context, part: Part, failureMode: FailureMode): FaultAction {
   return {
-    label: text(`${harm.isDone ? 'repair' : 'fail'}.${harm.kind}`, { name: harm.name }),
-    isRepair: harm.isDone,
-    inputs: toggleInputs(world, part, harm),
+    label: text(`${failureMode.isDone ? 'repair' : 'fail'}.${failureMode.kind}`, { name: failureMode.name }),
+    isRepair: failureMode.isDone,
+    inputs: toggleInputs(world, part, failureMode),
   };
 }
 
-function repair(label: string, faults: readonly Fault[]): FaultAction {
+function repairAction(label: string, faults: readonly Fault[]): FaultAction {
   return { label, isRepair: true, inputs: faults.map((fault) => ({ kind: 'hardware.fault', fault })) };
 }
 
@@ -40,10 +40,10 @@ function isOffered(context: Context, part: Part, { kind }: FailureMode): boolean
   return 'shell' in context.world && isPowered(context, part.host ?? part.name);
 }
 
-function ownActions(context: Context, part: Part): readonly FaultAction[] {
+function failureModeActions(context: Context, part: Part): readonly FaultAction[] {
   return part.harms
-    .filter((harm) => isOffered(context, part, harm))
-    .map((harm) => toggle(context, part, harm));
+    .filter((failureMode) => isOffered(context, part, failureMode))
+    .map((failureMode) => toggleAction(context, part, failureMode));
 }
 
 function cableActions({ world, text }: Context, { ports }: HostUnit): readonly FaultAction[] {
@@ -53,7 +53,7 @@ function cableActions({ world, text }: Context, { ports }: HostUnit): readonly F
     inputs: ports.flatMap((port) =>
       port.harms
         .filter(({ kind, isDone }) => kind === 'cable' && isDone === isRepair)
-        .flatMap((harm) => toggleInputs(world, port, harm)),
+        .flatMap((failureMode) => toggleInputs(world, port, failureMode)),
     ),
   }));
 }
@@ -62,11 +62,11 @@ function cableActions({ world, text }: Context, { ports }: HostUnit): readonly F
  * The one-way network faults of a QDevice host. They are in the host's menu, because the picture draws no cable to
  * it.
  */
-function directionActions(context: Context, { kind, ports }: HostUnit): readonly FaultAction[] {
+function oneWayFaultActions(context: Context, { kind, ports }: HostUnit): readonly FaultAction[] {
   return (kind === 'witness' ? ports : []).flatMap((port) =>
     port.harms
-      .filter((harm) => harm.kind !== 'cable')
-      .map((harm) => toggle(context, port, harm))
+      .filter((failureMode) => failureMode.kind !== 'cable')
+      .map((failureMode) => toggleAction(context, port, failureMode))
       .map((action) => ({ ...action, label: `${action.label} (${port.label})` })),
   );
 }
@@ -74,7 +74,7 @@ function directionActions(context: Context, { kind, ports }: HostUnit): readonly
 /** The repair that restores all cut network paths to and from a host, including those of a partition made by a lab. */
 function pathRepair({ world, text }: Context, host: string | undefined): FaultAction {
   const cuts = world.hardware.pathCuts.filter(({ from, to }) => from === host || to === host);
-  return repair(
+  return repairAction(
     text('repair.paths'),
     cuts.map((cut) => ({ kind: 'restore-path', ...cut })),
   );
@@ -85,23 +85,23 @@ function diskActions({ world, text }: Context, part: Part): readonly FaultAction
   const disk = world.hardware.hosts[host]?.disks.find(({ device }) => device === name);
   return [
     { label: text('fail.corrupt'), isRepair: false, inputs: corruptInputs(world, part) },
-    repair(text('repair.slow'), disk?.slowMs ? [{ kind: 'disk-slow', host, disk: name, ms: 0 }] : []),
+    repairAction(text('repair.slow'), disk?.slowMs ? [{ kind: 'disk-slow', host, disk: name, ms: 0 }] : []),
   ];
 }
 
 function allActions(context: Context, rack: Rack, part: Part): readonly FaultAction[] {
-  const own = ownActions(context, part);
-  if (part.kind === 'disk') return [...own, ...diskActions(context, part)];
-  if (part.kind === 'port') return [...own, pathRepair(context, part.host)];
+  const partActions = failureModeActions(context, part);
+  if (part.kind === 'disk') return [...partActions, ...diskActions(context, part)];
+  if (part.kind === 'port') return [...partActions, pathRepair(context, part.host)];
   const unit = rack.find((candidate) => candidate.part === part);
   const feed = rack.find((candidate) => candidate.kind === 'feed' && candidate.part.name === unit?.feed);
   return [
-    ...own.slice(0, 1),
-    ...(feed ? ownActions(context, feed.part) : []),
+    ...partActions.slice(0, 1),
+    ...(feed ? failureModeActions(context, feed.part) : []),
     ...(unit && isHostUnit(unit)
-      ? [...cableActions(context, unit), ...directionActions(context, unit), pathRepair(context, part.name)]
+      ? [...cableActions(context, unit), ...oneWayFaultActions(context, unit), pathRepair(context, part.name)]
       : []),
-    ...own.slice(1),
+    ...partActions.slice(1),
   ];
 }
 

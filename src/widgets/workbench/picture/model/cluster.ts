@@ -40,8 +40,8 @@ function hostState(
   if (world.hardware.hosts[host]?.power === 'on' && world.os[host]?.bootProblem)
     return ['failed', text('host.bootFailed')];
   if (conceal && world.os[host]?.boot === 'up') return ['unknown', text('host.on')];
-  const own = facts.filter((fact) => 'host' in fact && fact.host === host);
-  const state = HOST_STATES.find(([code]) => own.some((fact) => fact.code === code));
+  const hostFacts = facts.filter((fact) => 'host' in fact && fact.host === host);
+  const state = HOST_STATES.find(([code]) => hostFacts.some((fact) => fact.code === code));
   return state && [state[1], text(`host.${state[0]}`)];
 }
 
@@ -50,7 +50,7 @@ function nodeItem(context: GuestContext, facts: readonly Fact[], unit: HostUnit)
   const { part, picture, reset } = unit;
   const [tone, status] = hostState(context, facts, part.name) ?? ['unknown', ''];
   const isFencing = !conceal && ha?.node_status[part.name] === 'fence';
-  const failed = part.harms.filter(
+  const failedServices = part.harms.filter(
     ({ kind, name }) => kind === 'service' && world.os[part.name]?.units[name]?.active === 'failed',
   );
   return {
@@ -59,7 +59,7 @@ function nodeItem(context: GuestContext, facts: readonly Fact[], unit: HostUnit)
     ...(picture?.count && !conceal ? { votes: text('host.votes', { ...picture.count }) } : {}),
     warnings: [
       ...(reset && !conceal ? [text('host.reset', { span: countdown(context, reset.inMs) })] : []),
-      ...(conceal ? [] : failed).map(({ name }) => text('host.serviceFailed', { name })),
+      ...(conceal ? [] : failedServices).map(({ name }) => text('host.serviceFailed', { name })),
     ],
     guests: guestItems(context, unit),
     storage: diskGroups(context, unit),
@@ -89,29 +89,29 @@ function witnessItem(
   // Include the host name, which labels the QDevice's terminal tab, unless there is no terminal (as on the landing
   // page).
   const name = 'shell' in world ? `QDevice ${part.name}` : 'QDevice';
-  const isDevice = unit.vote !== undefined;
+  const isQDevice = unit.vote !== undefined;
   const isConfigured =
-    isDevice && nodes.some((node) => quorumView(world, node.part.name)?.device !== undefined);
+    isQDevice && nodes.some((node) => quorumView(world, node.part.name)?.device !== undefined);
   const isLinked = (node: HostUnit) =>
     (context.conceal || node.picture?.hasDeviceVote === true) &&
     Object.keys(world.hardware.networks).some((network) =>
       canReach(world, node.part.name, part.name, network),
     );
   const configs = nodes.flatMap((node) => corosyncConfig(world, node.part.name) ?? []);
-  const isUnused = !isDevice || (configs.length > 0 && configs.every(({ device }) => !device));
+  const isUnused = !isQDevice || (configs.length > 0 && configs.every(({ device }) => !device));
   const state: readonly [Tone, string] =
     isUnused && world.os[part.name]?.boot === 'up'
       ? ['unknown', context.text('witness.notSetUp')]
       : (hostState(context, facts, part.name) ?? witnessState(context, unit, isConfigured));
   return {
     ...itemOf(context, part, ...state),
-    ...(isDevice ? { label: name, name } : {}),
+    ...(isQDevice ? { label: name, name } : {}),
     isOn: isPowered(context, part.name),
     links: isConfigured ? nodes.map(isLinked) : [],
   };
 }
 
-function serverItem(context: Context, facts: readonly Fact[], { part, ports }: HostUnit): WitnessItem {
+function storageServerItem(context: Context, facts: readonly Fact[], { part, ports }: HostUnit): WitnessItem {
   const { text } = context;
   const isCutOff = ports.every(({ carries }) => carries === 'nothing');
   const state: readonly [Tone, string] =
@@ -139,9 +139,9 @@ function replicationArrow(context: Context, nodes: readonly HostUnit[]): Pick<Cl
 
 /** Reads the HA manager's status. Returns undefined while `/etc/pve` is not mounted or the status file is damaged. */
 function haStatus(world: World): GuestContext['ha'] {
-  const viewer = referenceNodeOf(world);
+  const referenceNode = referenceNodeOf(world);
   try {
-    return viewer === undefined ? undefined : readManagerStatus(world, viewer);
+    return referenceNode === undefined ? undefined : readManagerStatus(world, referenceNode);
   } catch (error) {
     if (error instanceof ClusterFileError) return undefined;
     throw error;
@@ -164,7 +164,7 @@ export function clusterView(world: World, lang: Lang, conceal: Conceal = false):
     .filter(({ kind }) => kind === 'witness')
     .map((unit) =>
       world.hardware.hosts[unit.part.name]?.exports
-        ? serverItem(context, facts, unit)
+        ? storageServerItem(context, facts, unit)
         : witnessItem(context, facts, unit, units),
     );
   const networks = rack

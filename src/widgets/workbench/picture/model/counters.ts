@@ -23,10 +23,12 @@ const OUTAGE_MIN_MS = 1000;
  * lowest VMID wins, so the counter does not switch between them.
  */
 export function mainOutage(outages: readonly Outage[]): Outage | undefined {
-  const open = outages.filter(
+  const ongoingFailures = outages.filter(
     ({ obstacle }) => obstacle && obstacle.kind !== 'not-started' && obstacle.kind !== 'stopped-on-request',
   );
-  const sinceMs = Math.max(...(open.length > 0 ? open : outages).map((outage) => outage.sinceMs));
+  const sinceMs = Math.max(
+    ...(ongoingFailures.length > 0 ? ongoingFailures : outages).map((outage) => outage.sinceMs),
+  );
   return outages
     .filter((outage) => outage.sinceMs === sinceMs)
     .sort((a, b) => Number(a.vmid) - Number(b.vmid))[0];
@@ -62,9 +64,9 @@ function dataCounter(
 ): readonly Counter[] {
   const outage = outages.find(({ vmid }) => vmid === guest.name);
   const copies = nodes.flatMap((node) => node.copies).filter((copy) => copy.guest === guest.label);
-  const isOnTime = copies.some(({ state }) => state === 'fresh');
+  const hasFreshReplica = copies.some(({ state }) => state === 'fresh');
   const { lost, untilAtMs = world.kernel.nowMs } = outage ?? {};
-  if (lost && (!isOnTime || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
+  if (lost && (!hasFreshReplica || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
     return [
       {
         id: 'lost',
@@ -80,7 +82,7 @@ function dataCounter(
       id: 'unreplicated',
       label: text('counter.unreplicated', { guest: guest.label }),
       ms,
-      ...(isOnTime ? {} : { tone: 'degraded' }),
+      ...(hasFreshReplica ? {} : { tone: 'degraded' }),
     },
   ];
 }
@@ -116,8 +118,8 @@ export function counters(context: GuestContext, nodes: readonly HostUnit[]): rea
     ...(outage?.obstacle ? { tone: 'failed' } : {}),
   };
   const replicated = new Set(nodes.flatMap(({ copies }) => copies.map((copy) => copy.guest)));
-  const usual = guests.find(({ label, state }) => state !== 'stopped' && replicated.has(label));
-  const atRisk = outage && threatensData(world, outage) ? guest : (usual ?? guest);
+  const replicatedGuest = guests.find(({ label, state }) => state !== 'stopped' && replicated.has(label));
+  const atRisk = outage && threatensData(world, outage) ? guest : (replicatedGuest ?? guest);
   // Round to whole seconds, so that the view changes and is rendered only once per second.
   return [downtime, ...dataCounter(context, atRisk, nodes)].map((counter) => ({
     ...counter,

@@ -28,16 +28,22 @@ export function describeCluster(world: World, lang: Lang, forecast?: Forecast): 
   const rack = rackOf(world);
   const facts = factsOf(world, rack, forecast);
   const outagesFirst = facts.toSorted((a, b) => Number(isAboutOutage(b)) - Number(isAboutOutage(a)));
-  const reader: StoryFormatOptions = { lang, clock: clockText, guest: (vmid) => guestLabel(world, vmid) };
+  const formatOptions: StoryFormatOptions = {
+    lang,
+    clock: clockText,
+    guest: (vmid) => guestLabel(world, vmid),
+  };
   const { nodes, witnesses, networks } = clusterView(world, lang);
-  const part = ({ name, status, key }: Item, inside: readonly Item[] = []) => {
-    const harms = findPart(rack, key)?.harms ?? [];
-    const stopped = harms.filter(({ kind, isDone }) => kind === 'service' && isDone);
+  const describePart = ({ name, status, key }: Item, inside: readonly Item[] = []) => {
+    const failureModes = findPart(rack, key)?.harms ?? [];
+    const stoppedServices = failureModes.filter(
+      ({ kind, isDone: isInEffect }) => kind === 'service' && isInEffect,
+    );
     return {
       name,
       states: [
         status,
-        ...stopped.map(({ name: unit }) => workbenchTexts(lang)('serviceStopped', { unit })),
+        ...stoppedServices.map(({ name: unit }) => workbenchTexts(lang)('serviceStopped', { unit })),
         ...inside.map((item) => `${item.name.replace(`${name}, `, '')}: ${item.status}`),
       ],
     };
@@ -47,12 +53,12 @@ export function describeCluster(world: World, lang: Lang, forecast?: Forecast): 
     ...storage.flatMap(({ pool, disks }) => (pool ? [pool, ...disks] : disks)),
   ];
   return {
-    sentences: describeFacts(world, outagesFirst, lang, (obstacle) => obstacleText(obstacle, reader)),
+    sentences: describeFacts(world, outagesFirst, lang, (obstacle) => obstacleText(obstacle, formatOptions)),
     downGuests: facts.flatMap((fact) => (fact.code === 'away' ? [fact.outage.vmid] : [])),
     parts: [
-      ...nodes.map((node) => part(node, contents(node))),
-      ...witnesses.map((witness) => part(witness)),
-      ...networks.map((network) => part(network, network.cables)),
+      ...nodes.map((node) => describePart(node, contents(node))),
+      ...witnesses.map((witness) => describePart(witness)),
+      ...networks.map((network) => describePart(network, network.cables)),
     ],
   };
 }

@@ -36,9 +36,9 @@ function diskItem(context: Context, disk: DrawnDisk, tone: Tone, status: string)
 
 export function poolItem(context: Context, pool: DrawnPool): Item {
   if (context.conceal) return itemOf(context, pool, 'unknown', context.text('hidden'));
-  const { state, harms } = pool;
+  const { state, harms: failureModes } = pool;
   if (state === undefined) return itemOf(context, pool, 'unknown', context.text('pool.notImported'));
-  const isFull = state === 'ONLINE' && harms.some(({ isDone }) => isDone);
+  const isFull = state === 'ONLINE' && failureModes.some(({ isDone: isInEffect }) => isInEffect);
   return isFull
     ? itemOf(context, pool, 'failed', context.text('pool.full'))
     : itemOf(context, pool, zfsTone(state), state);
@@ -49,11 +49,11 @@ export function otherDisks(
   context: Context,
   disks: readonly DrawnDisk[],
 ): Record<'osds' | 'unused', readonly Item[]> {
-  const known = Object.values(context.world.ceph).flatMap((cluster) => cluster.osds);
+  const allOsds = Object.values(context.world.ceph).flatMap((cluster) => cluster.osds);
   const osds: Item[] = [];
   const unused: Item[] = [];
   for (const disk of disks) {
-    const osd = known.find(({ host, device }) => host === disk.host && device === disk.name);
+    const osd = allOsds.find(({ host, device }) => host === disk.host && device === disk.name);
     if (!osd) {
       unused.push(diskItem(context, disk, 'unknown', context.text('disk.unused')));
       continue;

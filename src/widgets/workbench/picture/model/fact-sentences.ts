@@ -62,13 +62,13 @@ function countdown(ms: number, lang: Lang): string {
   return spanText(Math.ceil(ms / 1000) * 1000, lang);
 }
 
-function copyValues(fact: Extract<Fact, { copy: unknown }>, lang: Lang): TextValues {
+function replicaPlaceholders(fact: Extract<Fact, { copy: unknown }>, lang: Lang): TextValues {
   const { guest, from, to, ageMs = 0 } = fact.copy;
   return { guest, from, host: to, age: spanText(Math.floor(ageMs / 1000) * 1000, lang) };
 }
 
 function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {
-  if ('copy' in fact) return copyValues(fact, lang);
+  if ('copy' in fact) return replicaPlaceholders(fact, lang);
   if ('outage' in fact) {
     const { sinceMs, untilAtMs = nowMs } = fact.outage;
     const seconds = Math.floor((untilAtMs - sinceMs) / 1000);
@@ -97,7 +97,7 @@ function keyOfFact(fact: Fact): string {
 }
 
 /** Facts whose sentence can name several hosts. */
-const SHARED = [
+const MULTI_HOST_CODES = [
   'off',
   'starting',
   'alone',
@@ -108,15 +108,15 @@ const SHARED = [
   'linkDown',
 ] as const;
 
-function isShared(code: Fact['code']): code is (typeof SHARED)[number] {
-  return SHARED.some((shared) => shared === code);
+function isMultiHostCode(code: Fact['code']): code is (typeof MULTI_HOST_CODES)[number] {
+  return MULTI_HOST_CODES.some((shared) => shared === code);
 }
 
 /** Groups facts that differ only in their host. */
 function groupAcrossHosts(facts: readonly Fact[]): readonly (readonly [Fact, ...Fact[]])[] {
   const groups = new Map<string, [Fact, ...Fact[]]>();
   for (const fact of facts) {
-    const key = isShared(fact.code) ? JSON.stringify({ ...fact, host: '' }) : keyOfFact(fact);
+    const key = isMultiHostCode(fact.code) ? JSON.stringify({ ...fact, host: '' }) : keyOfFact(fact);
     const group = groups.get(key);
     if (group) group.push(fact);
     else groups.set(key, [fact]);
@@ -141,7 +141,7 @@ export function describeFacts(
     const hosts = group.flatMap((one) => ('host' in one ? [one.host] : []));
     const sentence = () => {
       if (fact.code === 'obstacle') return describeObstacle(fact.obstacle);
-      if (!isShared(fact.code)) return text(`fact.${fact.code}`, values);
+      if (!isMultiHostCode(fact.code)) return text(`fact.${fact.code}`, values);
       const host = hosts.length > 1 ? listFormat(LOCALES[lang]).format(hosts) : hosts.join('');
       return text.plural(`fact.${fact.code}`, hosts.length, { ...values, host });
     };

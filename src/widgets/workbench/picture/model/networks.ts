@@ -19,10 +19,10 @@ function cableState(context: Context, { host = '', name, carries }: DrawnPort): 
   return hasCuts ? ['degraded', text('cable.dropsSome')] : ['healthy', text('cable.connected')];
 }
 
-function switchState({ text }: Context, { harms }: Part): readonly [Tone, string] {
-  const harm = harms.find(({ isDone }) => isDone);
-  if (!harm) return ['healthy', text('switch.on')];
-  return harm.kind === 'switch' ? ['failed', text('switch.off')] : ['degraded', text('switch.slow')];
+function switchState({ text }: Context, { harms: failureModes }: Part): readonly [Tone, string] {
+  const activeFailure = failureModes.find(({ isDone: isInEffect }) => isInEffect);
+  if (!activeFailure) return ['healthy', text('switch.on')];
+  return activeFailure.kind === 'switch' ? ['failed', text('switch.off')] : ['degraded', text('switch.slow')];
 }
 
 export function networkItem(context: Context, part: Part, nodes: readonly HostUnit[]): NetworkItem {

@@ -115,7 +115,7 @@ function progressBars({ world, text, pool }: PoolContext): PoolItem['bars'] {
   ];
 }
 
-function figures(context: PoolContext): Pick<PoolItem, 'bars' | 'notes'> {
+function barsAndNotes(context: PoolContext): Pick<PoolItem, 'bars' | 'notes'> {
   const { pool, text, conceal } = context;
   if (!pool.isLoaded) return { bars: [], notes: [] };
   if (conceal) return { bars: progressBars(context), notes: [] };
@@ -153,7 +153,7 @@ export function poolView(world: World, host: string, lang: Lang, conceal = false
       const pool = active[index];
       if (!pool) return [];
       const poolContext = { ...context, host, pool, part };
-      return [{ ...poolItem(context, part), ...figures(poolContext), vdevs: vdevs(poolContext) }];
+      return [{ ...poolItem(context, part), ...barsAndNotes(poolContext), vdevs: vdevs(poolContext) }];
     }),
     otherDisks: [
       { label: 'Ceph', disks: osds },

@@ -32,7 +32,7 @@ const MINOR: readonly Fact['code'][] = [
   'copyDisabled',
 ];
 
-function firstFact(
+function topFactSentence(
   { world, lang }: Context,
   facts: readonly Fact[],
   codes: readonly Fact['code'][],
@@ -87,8 +87,8 @@ function bootFailure({ world, text }: Context): Sentence | undefined {
 }
 
 function powerOffSentence(context: Context, facts: readonly Fact[]): Sentence | undefined {
-  const off = firstFact(context, facts, ['off']);
-  const quorate = firstFact(context, facts, ['quorate']);
+  const off = topFactSentence(context, facts, ['off']);
+  const quorate = topFactSentence(context, facts, ['quorate']);
   return off && quorate ? { key: off.key + quorate.key, text: `${off.text} ${quorate.text}` } : off;
 }
 
@@ -96,7 +96,7 @@ function healthySentence(context: Context, facts: readonly Fact[]): Sentence {
   const counts = facts.flatMap((fact) => (fact.code === 'quorate' ? [fact.count] : []));
   const [count] = counts;
   if (!count || counts.some(({ total, expected }) => total !== expected || total < counts.length))
-    return firstFact(context, facts, ['quorate']) ?? { key: '', text: '' };
+    return topFactSentence(context, facts, ['quorate']) ?? { key: '', text: '' };
   const text = context.text('say.healthy', { ...count });
   return { key: text, text };
 }
@@ -110,22 +110,22 @@ export function statusSentence(
   facts: readonly Fact[],
   parts: readonly Item[],
 ): Sentence {
-  const open = context.outages.filter(({ obstacle }) => obstacle !== undefined);
+  const ongoingOutages = context.outages.filter(({ obstacle }) => obstacle !== undefined);
   const isStopped = ({ obstacle }: Outage) =>
     obstacle?.kind === 'not-started' || obstacle?.kind === 'stopped-on-request';
   const broken = parts.find(({ tone }) => tone === 'failed' || tone === 'degraded');
   return (
-    firstFact(context, facts, URGENT) ??
+    topFactSentence(context, facts, URGENT) ??
     migrationSentence(context) ??
-    outageSentence(context, mainOutage(open.filter((outage) => !isStopped(outage)))) ??
+    outageSentence(context, mainOutage(ongoingOutages.filter((outage) => !isStopped(outage)))) ??
     bootFailure(context) ??
-    firstFact(context, facts, PROBLEMS) ??
+    topFactSentence(context, facts, PROBLEMS) ??
     failoverSentence(context) ??
     powerOffSentence(context, facts) ??
-    firstFact(context, facts, MINOR) ??
+    topFactSentence(context, facts, MINOR) ??
     (broken && { key: broken.key + broken.status, text: `${broken.name}: ${broken.status}.` }) ??
-    outageSentence(context, mainOutage(open)) ??
-    firstFact(context, facts, ['alone']) ??
+    outageSentence(context, mainOutage(ongoingOutages)) ??
+    topFactSentence(context, facts, ['alone']) ??
     healthySentence(context, facts)
   );
 }

@@ -48,7 +48,7 @@ export function Radios({ field, value, onChange, attributes, labelId, notSimulat
   );
 }
 
-function toggled(items: readonly string[], item: string, isSame = (one: string) => one === item): string {
+function toggleItem(items: readonly string[], item: string, isSame = (one: string) => one === item): string {
   return (items.some(isSame) ? items.filter((one) => !isSame(one)) : [...items, item]).join(',');
 }
 
@@ -92,7 +92,7 @@ export function MultiSelect({
                 type="checkbox"
                 checked={items.includes(option.value)}
                 disabled={option.isNotSimulated}
-                onChange={() => onChange(toggled(items, option.value))}
+                onChange={() => onChange(toggleItem(items, option.value))}
               />
               {optionLabel(option, notSimulated)}
             </label>
@@ -128,7 +128,7 @@ export function Grid({ field, value, onChange, attributes, labelId }: ControlPro
               type="checkbox"
               checked={item !== undefined}
               disabled={option.isNotSimulated}
-              onChange={() => onChange(toggled(items, option.value, isSame))}
+              onChange={() => onChange(toggleItem(items, option.value, isSame))}
             />
             {first}
           </label>

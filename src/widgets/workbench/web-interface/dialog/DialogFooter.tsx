@@ -21,7 +21,7 @@ interface Props {
 export function DialogFooter({ text, formId, form, dialog, request, isSending, onGesture }: Props) {
   const { fields, isWizard, tabs = [], copies, question, notes = [] } = form;
   const [copyResult, setCopyResult] = useState('');
-  const goesOn = isWizard && dialog.tab < tabs.length - 1;
+  const hasNextStep = isWizard && dialog.tab < tabs.length - 1;
   const copy = (content: string) =>
     copyText(content).then(
       () => setCopyResult(text('dialog.copied')),
@@ -29,7 +29,7 @@ export function DialogFooter({ text, formId, form, dialog, request, isSending, o
     );
   return (
     <>
-      {request && !goesOn ? (
+      {request && !hasNextStep ? (
         <p class="pve-dialog-command">
           {text('sameAs')} <code>{requestText(request)}</code>
         </p>
@@ -61,10 +61,10 @@ export function DialogFooter({ text, formId, form, dialog, request, isSending, o
         form={formId}
         class="pve-button is-primary"
         data-control="submit"
-        aria-disabled={isSending || (!goesOn && notes.some(({ mark }) => mark === 'error'))}
+        aria-disabled={isSending || (!hasNextStep && notes.some(({ mark }) => mark === 'error'))}
         onClick={copies === undefined ? undefined : () => void copy(copies)}
       >
-        {goesOn ? text('next') : form.submit}
+        {hasNextStep ? text('next') : form.submit}
       </button>
       {question !== undefined && fields.length === 0 ? (
         <button type="button" class="pve-button is-primary" onClick={() => onGesture({ kind: 'close' })}>

@@ -46,17 +46,17 @@ function sizeOf({ fields, tabs }: Form): 'narrow' | 'medium' | 'wide' {
 function Fields({ text, dialog, shown, onGesture, fields }: Props & { readonly fields: readonly Field[] }) {
   const { form, values, problems } = shown.filled;
   const hasTwoColumns = form.fields.some(({ column }) => column === 'right');
-  const draw = (field: Field) => {
+  const renderField = (field: Field) => {
     const { name } = field;
-    const isTyped = isEditable(field) && !('options' in field);
-    const isMarked = dialog.isChecked || name in dialog.entered || values[name] !== '';
+    const isTextInput = isEditable(field) && !('options' in field);
+    const showsProblem = dialog.isChecked || name in dialog.entered || values[name] !== '';
     return (
       <FieldView
         key={name}
         text={text}
         field={field}
-        value={(isTyped ? dialog.entered[name] : undefined) ?? values[name] ?? ''}
-        problem={(isMarked ? problems[name] : undefined) ?? dialog.refusals?.[name]}
+        value={(isTextInput ? dialog.entered[name] : undefined) ?? values[name] ?? ''}
+        problem={(showsProblem ? problems[name] : undefined) ?? dialog.refusals?.[name]}
         onChange={(value) => onGesture({ kind: 'field', name, value })}
       />
     );
@@ -66,11 +66,11 @@ function Fields({ text, dialog, shown, onGesture, fields }: Props & { readonly f
       {blocksOf(fields).map((block) =>
         hasTwoColumns && !block.some(isWide) ? (
           <div key={block[0]?.name} class="pve-columns">
-            <div>{block.filter(({ column }) => column !== 'right').map(draw)}</div>
-            <div>{block.filter(({ column }) => column === 'right').map(draw)}</div>
+            <div>{block.filter(({ column }) => column !== 'right').map(renderField)}</div>
+            <div>{block.filter(({ column }) => column === 'right').map(renderField)}</div>
           </div>
         ) : (
-          block.map(draw)
+          block.map(renderField)
         ),
       )}
     </>
@@ -80,7 +80,9 @@ function Fields({ text, dialog, shown, onGesture, fields }: Props & { readonly f
 function Tabs({ dialog, shown, onGesture }: Props) {
   const { tabs = [], isWizard, fields } = shown.filled.form;
   const invalidTabs = fields.filter(({ name }) => name in shown.filled.problems).map(({ tab = 0 }) => tab);
-  const lastOpen = isWizard ? Math.max(dialog.tab, Math.min(dialog.tab + 1, ...invalidTabs)) : tabs.length;
+  const lastEnabledTab = isWizard
+    ? Math.max(dialog.tab, Math.min(dialog.tab + 1, ...invalidTabs))
+    : tabs.length;
   return (
     <div class="pve-dialog-tabs">
       {tabs.map((label, tab) => (
@@ -89,7 +91,7 @@ function Tabs({ dialog, shown, onGesture }: Props) {
           type="button"
           data-control={controlOf({ kind: 'dialog-tab', tab })}
           aria-current={tab === dialog.tab ? 'step' : undefined}
-          disabled={tab > lastOpen}
+          disabled={tab > lastEnabledTab}
           onClick={() => onGesture({ kind: 'dialog-tab', tab })}
         >
           {label}
@@ -144,8 +146,8 @@ export function DialogView(props: Props) {
   const { form } = filled;
   const id = useId();
   const element = useRef<HTMLFormElement>(null);
-  const onTab = form.fields.filter(({ tab = 0 }) => tab === dialog.tab);
-  const advanced = onTab.filter(({ isAdvanced }) => isAdvanced && dialog.isAdvanced);
+  const currentTabFields = form.fields.filter(({ tab = 0 }) => tab === dialog.tab);
+  const advanced = currentTabFields.filter(({ isAdvanced }) => isAdvanced && dialog.isAdvanced);
   const isLastTab = dialog.tab >= (form.tabs?.length ?? 1) - 1;
   const refusal = dialog.refusals?.[''];
   const notes: Note[] = [
@@ -191,7 +193,7 @@ export function DialogView(props: Props) {
       >
         {form.question ? <p>{form.question}</p> : null}
         {form.summary && isLastTab ? <Summary text={text} rows={form.summary} /> : null}
-        <Fields {...props} fields={onTab.filter(({ isAdvanced }) => !isAdvanced)} />
+        <Fields {...props} fields={currentTabFields.filter(({ isAdvanced }) => !isAdvanced)} />
         {advanced.length > 0 ? <hr /> : null}
         <Fields {...props} fields={advanced} />
         <Notes notes={notes} />

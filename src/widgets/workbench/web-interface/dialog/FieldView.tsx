@@ -24,7 +24,7 @@ function TextControl({
   onChange,
   attributes,
 }: ControlProps<'text' | 'secret' | 'lines' | 'number'>) {
-  const typed = {
+  const inputProps = {
     ...attributes,
     value,
     placeholder: field.placeholder,
@@ -35,14 +35,14 @@ function TextControl({
     onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
       onChange(currentTarget.value),
   };
-  if (field.kind === 'lines') return <textarea {...typed} rows={3} />;
-  if (field.kind === 'secret') return <input {...typed} type="password" />;
+  if (field.kind === 'lines') return <textarea {...inputProps} rows={3} />;
+  if (field.kind === 'secret') return <input {...inputProps} type="password" />;
   if (field.kind !== 'text' || !field.suggestions)
-    return <input {...typed} type="text" inputMode={field.kind === 'number' ? 'decimal' : undefined} />;
+    return <input {...inputProps} type="text" inputMode={field.kind === 'number' ? 'decimal' : undefined} />;
   const list = `${attributes.id}-suggestions`;
   return (
     <>
-      <input {...typed} type="text" list={list} />
+      <input {...inputProps} type="text" list={list} />
       <datalist id={list}>
         {field.suggestions.map((option) => (
           <option key={option.value} value={option.value} label={option.label} />

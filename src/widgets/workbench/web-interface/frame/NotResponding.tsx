@@ -4,7 +4,7 @@ import type { ShellWorld } from '../../../../shell/types.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 
-const addressOf = (host: string) => `https://${host.toLowerCase()}:8006`;
+const webInterfaceUrl = (host: string) => `https://${host.toLowerCase()}:8006`;
 
 export function NotResponding({ world, host }: { readonly world: ShellWorld; readonly host: string }) {
   const { text, onGesture } = useControls();
@@ -12,7 +12,7 @@ export function NotResponding({ world, host }: { readonly world: ShellWorld; rea
   return (
     <div class="pve-silent" tabIndex={-1}>
       <Icon shape={Unplug} />
-      <p role="alert">{text('silent', { address: addressOf(host) })}</p>
+      <p role="alert">{text('silent', { address: webInterfaceUrl(host) })}</p>
       <p>{text(others.length > 0 ? 'silentOthers' : 'silentAlone')}</p>
       <div class="pve-toolbar">
         {others.map((other) => (
@@ -22,7 +22,7 @@ export function NotResponding({ world, host }: { readonly world: ShellWorld; rea
             class="pve-button is-primary"
             onClick={() => onGesture({ kind: 'tab', host: other })}
           >
-            {text('openAddress', { address: addressOf(other) })}
+            {text('openAddress', { address: webInterfaceUrl(other) })}
           </button>
         ))}
       </div>

@@ -25,7 +25,9 @@ interface Props {
 export function PageMenu({ kind, label, items, page, pageId }: Props) {
   const { text, onGesture, marked } = useControls();
   const ref = useRef<HTMLDivElement>(null);
-  const [chosen, setChosen] = useState<Partial<Record<`${ResourceKind} ${PageId}`, boolean>>>({});
+  const [expandedGroups, setExpandedGroups] = useState<Partial<Record<`${ResourceKind} ${PageId}`, boolean>>>(
+    {},
+  );
   useTabStops(ref, TABS, isSelected);
   useEffect(() => {
     const menu = ref.current;
@@ -40,11 +42,12 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
   }, [kind, page]);
   const groups = Map.groupBy(items, ({ parent }) => parent);
   const childrenOf = (id: PageId) => groups.get(id) ?? [];
-  const isNeeded = ({ id }: MenuItem) => id === page || controlOf({ kind: 'page', page: id }) === marked;
+  const mustBeVisible = ({ id }: MenuItem) => id === page || controlOf({ kind: 'page', page: id }) === marked;
   const isOpen = (id: PageId) =>
-    childrenOf(id).some(isNeeded) ||
-    (chosen[`${kind} ${id}`] ?? childrenOf(id).some(({ isSimulated }) => isSimulated));
-  const setOpen = (id: PageId, value: boolean) => setChosen({ ...chosen, [`${kind} ${id}`]: value });
+    childrenOf(id).some(mustBeVisible) ||
+    (expandedGroups[`${kind} ${id}`] ?? childrenOf(id).some(({ isSimulated }) => isSimulated));
+  const setOpen = (id: PageId, value: boolean) =>
+    setExpandedGroups({ ...expandedGroups, [`${kind} ${id}`]: value });
   return (
     <div
       class="pve-menu"

@@ -11,8 +11,8 @@ const DELAY_MS = 600;
  */
 function anchorOf(owner: HTMLElement): Anchor {
   const { left, right, top, bottom } = owner.getBoundingClientRect();
-  const isListed = owner.nextElementSibling?.getBoundingClientRect().left === left;
-  return isListed ? { left: right, top, bottom: top } : { left, top, bottom };
+  const isInVerticalList = owner.nextElementSibling?.getBoundingClientRect().left === left;
+  return isInVerticalList ? { left: right, top, bottom: top } : { left, top, bottom };
 }
 
 export function Tooltip({ root }: { readonly root: RefObject<HTMLElement> }) {

@@ -34,10 +34,10 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
   const root = useRef<HTMLDivElement>(null);
   const [pane, setPane] = useState<(typeof PANES)[number]>('tree');
   // Hidden panes are not updated, unless a guide is pointing at a control (`marked`), which may be in one of them.
-  const followed = (isShown: boolean) => (isShown || marked !== undefined) && picture;
-  const forTree = followed(useIsShown(root, '.pve-side'));
-  const forPanel = followed(useIsShown(root, '.pve-panel'));
-  const forLog = followed(useIsShown(root, '.pve-logs'));
+  const modelIfNeeded = (isShown: boolean) => (isShown || marked !== undefined) && picture;
+  const forTree = modelIfNeeded(useIsShown(root, '.pve-side'));
+  const forPanel = modelIfNeeded(useIsShown(root, '.pve-panel'));
+  const forLog = modelIfNeeded(useIsShown(root, '.pve-logs'));
   const panel = useMemo(() => panelOf(picture, tab, hasShell), [forPanel, resource, pages, hasShell]);
   useEffect(() => {
     const isUntouched = resource === DATACENTER && pages.datacenter === undefined;

@@ -27,7 +27,7 @@ const rowControl = ({ id }: Row) => controlOf({ kind: 'row', row: id });
 const taskControl = ({ upid }: Row) => upid && controlOf({ kind: 'task', upid });
 
 /** A spacer for the rows that are not rendered. */
-function Gap({ rows }: { readonly rows: number }) {
+function RowSpacer({ rows }: { readonly rows: number }) {
   return rows > 0 ? <tbody class="pve-gap" style={{ '--rows': rows }} /> : null;
 }
 
@@ -45,11 +45,11 @@ export function Grid({ table, selected, onSelect }: Props) {
   const markedAt = marked
     ? rows.findIndex((row) => [rowControl(row), taskControl(row)].includes(marked))
     : -1;
-  const wanted = markedAt < 0 ? at : markedAt;
+  const scrollTarget = markedAt < 0 ? at : markedAt;
   const { ref, onScroll, from, to, isWindowed } = useRowWindow<HTMLDivElement>(
     rows.length,
-    wanted,
-    rows[wanted]?.id,
+    scrollTarget,
+    rows[scrollTarget]?.id,
   );
   const select = (row: Row) => (onSelect ? onSelect(row.id) : onGesture({ kind: 'row', row: row.id }));
   const activate = ({ upid }: Row) => {
@@ -57,8 +57,8 @@ export function Grid({ table, selected, onSelect }: Props) {
     else if (open) onGesture({ kind: 'button', action: open.id });
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    const isChoice = event.key === 'Enter' || event.key === ' ';
-    const row = rows[isChoice ? Math.max(0, at) : (indexAfterKey(event.key, at, rows.length) ?? -1)];
+    const isSelectKey = event.key === 'Enter' || event.key === ' ';
+    const row = rows[isSelectKey ? Math.max(0, at) : (indexAfterKey(event.key, at, rows.length) ?? -1)];
     if (!row) return;
     event.preventDefault();
     if (event.key === 'Enter' && at >= 0) activate(row);
@@ -92,7 +92,7 @@ export function Grid({ table, selected, onSelect }: Props) {
             </tr>
           </thead>
         ) : null}
-        <Gap rows={from} />
+        <RowSpacer rows={from} />
         <tbody>
           {rows.slice(from, to).map((row, offset) => (
             <tr
@@ -125,7 +125,7 @@ export function Grid({ table, selected, onSelect }: Props) {
             </tr>
           ))}
         </tbody>
-        <Gap rows={rows.length - to} />
+        <RowSpacer rows={rows.length - to} />
       </table>
       {rows.length === 0 ? <p class="pve-empty">{text('empty')}</p> : null}
     </div>

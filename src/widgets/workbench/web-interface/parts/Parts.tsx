@@ -43,20 +43,20 @@ function Facts({ table: { title, rows } }: { readonly table: Table }) {
 }
 
 function TablePart({ table, context, isInWindow }: Props & { readonly table: Table }) {
-  const [own, setOwn] = useState<string>();
+  const [localRow, setLocalRow] = useState<string>();
   const { title, head, rows, tools = [], open, hidesTitle } = table;
   // The selected row may have gone, or belong to another table of the page.
-  const row = rows.find(({ id }) => id === (isInWindow ? own : context.row))?.id;
+  const row = rows.find(({ id }) => id === (isInWindow ? localRow : context.row))?.id;
   const isGrid =
     head !== undefined || open !== undefined || tools.some((tool) => 'id' in tool && tool.needsRow);
-  const shown = (row !== undefined && table.rowTools?.({ ...context, row })) || tools;
-  const buttons = shown.map((tool) => buttonOf(tool, isInWindow ? context : { ...context, row }));
+  const currentTools = (row !== undefined && table.rowTools?.({ ...context, row })) || tools;
+  const buttons = currentTools.map((tool) => buttonOf(tool, isInWindow ? context : { ...context, row }));
   return (
     <div class={hidesTitle ? 'pve-part is-bare' : 'pve-part'}>
       {hidesTitle ? null : <p class="pve-heading">{title}</p>}
       {buttons.length > 0 ? <Toolbar label={title} buttons={buttons} /> : null}
       {isGrid ? (
-        <Grid table={table} selected={row} onSelect={isInWindow ? setOwn : undefined} />
+        <Grid table={table} selected={row} onSelect={isInWindow ? setLocalRow : undefined} />
       ) : (
         <Facts table={table} />
       )}
@@ -134,10 +134,10 @@ export function Parts({ parts, ...shared }: Props & { readonly parts: readonly P
       scrollWithin(line, line.closest('.pve'));
   }, [highlight, highlight && parts]);
   const [first] = parts;
-  const isFilled =
+  const fillsPage =
     parts.length === 1 && (first?.kind === 'table' ? first.hidesTitle : first?.kind !== 'tiles');
   return (
-    <div class={isFilled ? 'pve-parts is-filled' : 'pve-parts'} ref={ref} tabIndex={tabIndex}>
+    <div class={fillsPage ? 'pve-parts is-filled' : 'pve-parts'} ref={ref} tabIndex={tabIndex}>
       {parts.map((part, at) => (
         // Key by index, because a title may contain the uptime and so change constantly.
         <PartView key={`${part.kind}:${at}`} part={part} {...shared} />

@@ -62,9 +62,10 @@ function DropDown({ menu, buttons, hasIcons, isArrow }: DropDownProps) {
 export function Toolbar({ label, buttons, hasIcons = false }: Props) {
   const { text } = useControls();
   const ref = useRef<HTMLDivElement>(null);
-  const [last, setLast] = useState<EventTarget | null>(null);
+  const [lastFocused, setLastFocused] = useState<EventTarget | null>(null);
   useTabStops(ref, ENTRIES, (entry) => {
-    if (last instanceof Element && last.isConnected && last.matches(ENTRIES)) return entry === last;
+    if (lastFocused instanceof Element && lastFocused.isConnected && lastFocused.matches(ENTRIES))
+      return entry === lastFocused;
     const first = (selector: string) => ref.current?.querySelector(selector);
     return entry === (first(`${ENTRIES}:not([aria-disabled="true"])`) ?? first(ENTRIES));
   });
@@ -77,7 +78,7 @@ export function Toolbar({ label, buttons, hasIcons = false }: Props) {
       role="toolbar"
       aria-label={label}
       ref={ref}
-      onFocusIn={({ target }) => setLast(target)}
+      onFocusIn={({ target }) => setLastFocused(target)}
       onKeyDown={(event) => moveFocus(event, ENTRIES, 'horizontal')}
     >
       {shown.map((button, at) => {

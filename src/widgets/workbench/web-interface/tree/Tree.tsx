@@ -26,14 +26,14 @@ interface Props {
 }
 
 /** Letters typed within this time of each other form one type-ahead prefix. */
-const TYPING_MS = 700;
+const TYPE_AHEAD_MS = 700;
 
 /** Collects letters typed in quick succession into a type-ahead prefix. */
 function useTypeAhead(): (event: KeyboardEvent) => string | undefined {
   const typed = useRef({ text: '', atMs: 0 });
   return ({ key, timeStamp, ctrlKey, altKey, metaKey }) => {
     if (ctrlKey || altKey || metaKey || !/^[\p{L}\p{N}]$/u.test(key)) return undefined;
-    const before = timeStamp - typed.current.atMs < TYPING_MS ? typed.current.text : '';
+    const before = timeStamp - typed.current.atMs < TYPE_AHEAD_MS ? typed.current.text : '';
     typed.current = { text: before + key, atMs: timeStamp };
     return typed.current.text;
   };
@@ -67,19 +67,19 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
   // Remember which entry was selected, because in the Tag View one guest can have several.
   const [chosen, setChosen] = useState('');
   const prefixAfter = useTypeAhead();
-  const own = items.filter((item) => resourceOf(item.id) === selected);
-  const current = own.find((item) => item.id === chosen) ?? own[0];
-  const wanted = (marked && items.find((item) => controlFor(item) === marked)) || current;
+  const selectedEntries = items.filter((item) => resourceOf(item.id) === selected);
+  const current = selectedEntries.find((item) => item.id === chosen) ?? selectedEntries[0];
+  const scrollTarget = (marked && items.find((item) => controlFor(item) === marked)) || current;
   useEffect(() => {
-    const ancestors = new Set(wanted?.parent === undefined ? [] : [DATACENTER, wanted.parent]);
+    const ancestors = new Set(scrollTarget?.parent === undefined ? [] : [DATACENTER, scrollTarget.parent]);
     setFolded((before) => (before.isDisjointFrom(ancestors) ? before : before.difference(ancestors)));
-  }, [wanted?.id, wanted?.parent, marked]);
+  }, [scrollTarget?.id, scrollTarget?.parent, marked]);
   const visible = visibleItems(items, folded);
   const at = current ? visible.indexOf(current) : -1;
   const { ref, onScroll, from, to } = useRowWindow<HTMLDivElement>(
     visible.length,
-    wanted ? visible.indexOf(wanted) : -1,
-    wanted?.id,
+    scrollTarget ? visible.indexOf(scrollTarget) : -1,
+    scrollTarget?.id,
   );
   const toggle = (entry: string) => setFolded((before) => before.symmetricDifference(new Set([entry])));
   const select = (entry: string) => {

@@ -19,7 +19,7 @@ const TOGGLE: TreeMove = { kind: 'toggle' };
  * Handles the left and right arrow keys. Right expands the entry, then moves to its first child; Left collapses it,
  * then moves to its parent.
  */
-function sideways(key: string, item: TreeItem, next: TreeItem | undefined, isFolded: boolean) {
+function moveHorizontally(key: string, item: TreeItem, next: TreeItem | undefined, isFolded: boolean) {
   const isOpen = item.hasChildren && !isFolded;
   if (key === 'ArrowLeft') return isOpen ? TOGGLE : goTo(item.parent);
   if (isOpen) return goTo(next?.id);
@@ -42,9 +42,9 @@ export function typeAheadTarget(
   const wanted = typed.toLowerCase();
   const isOneLetter = [...wanted].every((letter) => letter === wanted[0]);
   const from = visible.findIndex(({ id }) => id === selected) + (isOneLetter ? 1 : 0);
-  const start = isOneLetter ? wanted.slice(0, 1) : wanted;
-  const round = [...visible.slice(from), ...visible.slice(0, from)];
-  return round.find(({ label }) => label.toLowerCase().startsWith(start))?.id;
+  const prefix = isOneLetter ? wanted.slice(0, 1) : wanted;
+  const searchOrder = [...visible.slice(from), ...visible.slice(0, from)];
+  return searchOrder.find(({ label }) => label.toLowerCase().startsWith(prefix))?.id;
 }
 
 /** Returns the move for a key, or undefined if the key has no effect. */
@@ -60,7 +60,7 @@ export function moveInTree(
   switch (key) {
     case 'ArrowRight':
     case 'ArrowLeft':
-      return sideways(key, item, visible[at + 1], folded.has(selected));
+      return moveHorizontally(key, item, visible[at + 1], folded.has(selected));
     case 'ArrowDown':
       return goTo(visible[at + 1]?.id);
     case 'ArrowUp':

@@ -37,7 +37,7 @@ function folder(id: string, kind: ItemKind, label: string, members: readonly Res
   return { head: { id, parent: DATACENTER, level: 2, kind, label, hasChildren: true }, members };
 }
 
-function belowNodes(rows: readonly ResourceRow[], isShown: (row: ResourceRow) => boolean): Folder[] {
+function byNode(rows: readonly ResourceRow[], isShown: (row: ResourceRow) => boolean): Folder[] {
   const nodes = rows.filter((row) => row.type === 'node').toSorted(compare);
   return nodes.map((node) => {
     const members = rows.filter(
@@ -85,9 +85,9 @@ function byTag(guests: readonly GuestResourceRow[]): Folder[] {
 function foldersOf(rows: readonly ResourceRow[], view: TreeView, text: ClusterViewTexts): Folder[] {
   switch (view) {
     case 'server':
-      return belowNodes(rows, () => true);
+      return byNode(rows, () => true);
     case 'storage':
-      return belowNodes(rows, ({ type }) => type === 'storage');
+      return byNode(rows, ({ type }) => type === 'storage');
     case 'folder':
       return byType(rows, text);
     case 'pool':
@@ -98,7 +98,7 @@ function foldersOf(rows: readonly ResourceRow[], view: TreeView, text: ClusterVi
 }
 
 /** Guests without a pool or tag, which appear directly below the root. */
-function looseGuests(rows: readonly ResourceRow[], view: TreeView): ResourceRow[] {
+function ungroupedGuests(rows: readonly ResourceRow[], view: TreeView): ResourceRow[] {
   if (view !== 'pool' && view !== 'tag') return [];
   return rows
     .filter(isGuest)
@@ -119,7 +119,7 @@ export function treeOf(
       return itemOf(row, head.id, 3, id);
     }),
   ]);
-  const loose = looseGuests(rows, view)
+  const loose = ungroupedGuests(rows, view)
     .toSorted(compare)
     .map((row) => itemOf(row, DATACENTER, 2));
   const hasChildren = below.length + loose.length > 0;

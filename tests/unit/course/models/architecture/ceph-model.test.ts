@@ -14,7 +14,7 @@ import { createWorld } from '../../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 import {
   EXAMPLES,
-  OBJECTS,
+  OBJECT_COUNT,
   stateOf,
   withEvent,
 } from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
@@ -98,6 +98,6 @@ it('the cluster recovers when the last copy returns', () => {
 });
 
 it('the objects on the slider cover exactly the eight PGs', () => {
-  const groups = new Set(Array.from({ length: OBJECTS }, (_, at) => groupOfObject(at + 1)));
+  const groups = new Set(Array.from({ length: OBJECT_COUNT }, (_, at) => groupOfObject(at + 1)));
   expect([...groups].sort()).toEqual([0, 1, 2, 3, 4, 5, 6, 7]);
 });

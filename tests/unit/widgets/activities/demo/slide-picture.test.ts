@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import {
-  isForAudience,
+  isPhaseShownOnSlide,
   withoutPastDowntime,
 } from '../../../../../src/widgets/activities/demo/slide-picture.ts';
 
@@ -28,5 +28,5 @@ it.each([
   ['migration-begins', 'unknown', STEP_MS, true],
   ['configured', 'unknown', 70_000, false],
 ])('decides whether the audience sees the phase %s', (kind, state, atMs, isShown) => {
-  expect(isForAudience({ kind, state, atMs }, STEP_MS)).toBe(isShown);
+  expect(isPhaseShownOnSlide({ kind, state, atMs }, STEP_MS)).toBe(isShown);
 });

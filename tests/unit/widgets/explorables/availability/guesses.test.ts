@@ -20,7 +20,7 @@ import {
   codecFor,
   withPartToggled,
 } from '../../../../../src/widgets/explorables/availability/failure-points/settings.ts';
-import { allowedDowntime } from '../../../../../src/widgets/explorables/availability/nines-ruler/guess.ts';
+import { allowedDowntimeAnswer } from '../../../../../src/widgets/explorables/availability/nines-ruler/guess.ts';
 import { rulerCodec } from '../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
 import { outageFreeYearsAnswer } from '../../../../../src/widgets/explorables/availability/thousand-years/guess.ts';
 import { summarise } from '../../../../../src/widgets/explorables/availability/thousand-years/model.ts';
@@ -42,8 +42,8 @@ const diagrams = presetDiagrams(text);
 describe('a guess has no outcome initially, and the right one after the action', () => {
   it('four nines allow 53 minutes', () => {
     const { opening } = rulerCodec('ruler', 'year');
-    expect(allowedDowntime(opening)).toBeUndefined();
-    expect(allowedDowntime({ ...opening, availability: 0.9999 })).toBe('minutes');
+    expect(allowedDowntimeAnswer(opening)).toBeUndefined();
+    expect(allowedDowntimeAnswer({ ...opening, availability: 0.9999 })).toBe('minutes');
   });
 
   it('splitting an outage keeps the availability', () => {

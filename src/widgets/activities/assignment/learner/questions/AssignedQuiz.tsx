@@ -13,13 +13,13 @@ import type { QuestionSheet } from './sheet.ts';
 export function AssignedQuiz(sheet: QuestionSheet) {
   const { lang, keys, questions, seed, work, change } = sheet;
   const text = quizTexts(lang);
-  const firstOpen = keys.findIndex((key) => !(key in work.answers));
-  const at = firstOpen < 0 ? work.at : Math.min(work.at, firstOpen);
+  const firstUnanswered = keys.findIndex((key) => !(key in work.answers));
+  const at = firstUnanswered < 0 ? work.at : Math.min(work.at, firstUnanswered);
   const question = questions.get(keys[at] ?? '');
   const frame = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => frame.current?.querySelector('legend')?.focus(), [at]);
   if (!question) return <Outcome {...sheet} isExam={false} />;
-  const given = work.answers[question.id];
+  const savedAnswer = work.answers[question.id];
   return (
     <div class="quiz" ref={frame}>
       <progress value={at} max={keys.length} aria-hidden="true" />
@@ -28,7 +28,7 @@ export function AssignedQuiz(sheet: QuestionSheet) {
         {...{ lang, question, seed }}
         id={`quiz-${at}`}
         label={text('progress', { at: at + 1, count: keys.length })}
-        settled={given && matchesQuestionType(question, given) ? given : undefined}
+        settled={savedAnswer && matchesQuestionType(question, savedAnswer) ? savedAnswer : undefined}
         onSettle={(answer) => change((latest) => withFirstAnswer(latest, keys, question, answer))}
       >
         <Button isPrimary onClick={() => change((latest) => ({ ...latest, at: at + 1 }))}>

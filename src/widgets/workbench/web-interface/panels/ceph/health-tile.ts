@@ -11,8 +11,8 @@ import type { Tile } from '../../panel.ts';
 const MARKS: Readonly<Record<string, Mark>> = { HEALTH_OK: 'online', HEALTH_WARN: 'warning' };
 
 export function healthTile(title: string, checks: readonly HealthCheck[]): Tile {
-  const word = healthStatus(checks);
-  return { title, mark: MARKS[word] ?? 'error', text: word };
+  const status = healthStatus(checks);
+  return { title, mark: MARKS[status] ?? 'error', text: status };
 }
 
 /** The Ceph health tile of Datacenter > Summary; undefined if Ceph is not configured. */

@@ -16,11 +16,13 @@ import { usedBytes, usedBytesByOsd } from '../../../../../simulator/ceph/space.t
 import type { CephCluster, Osd } from '../../../../../simulator/ceph/types.ts';
 import { bytesText } from '../../../../../simulator/os/format.ts';
 import type { Part, Row, Value } from '../../panel.ts';
-import { shareCell, yesNoCell } from '../../values.ts';
+import { usageBarCell, yesNoCell } from '../../values.ts';
 
 export function monitorPage({ world, text }: Context, cluster: CephCluster): Part[] {
   const { monitors, quorum, managers } = cluster;
-  const disabled = (['start', 'stop', 'restart'] as const).map((label) => ({ label: text(label) }));
+  const notSimulatedButtons = (['start', 'stop', 'restart'] as const).map((label) => ({
+    label: text(label),
+  }));
   const destroy = { label: text('destroy') };
   const reachable = reachableHosts(world, cluster, managers);
   const managerStatus = (host: string) => ['unknown', 'active'][reachable.indexOf(host) + 1] ?? 'standby';
@@ -28,7 +30,7 @@ export function monitorPage({ world, text }: Context, cluster: CephCluster): Par
     {
       kind: 'table',
       title: 'Monitor',
-      tools: [...disabled, createMonitor, destroy],
+      tools: [...notSimulatedButtons, createMonitor, destroy],
       head: [text('name'), 'Host', text('status'), text('address.label'), 'Quorum'],
       minor: [1, 3],
       rows: monitors.map(({ host, address }) => {
@@ -41,7 +43,7 @@ export function monitorPage({ world, text }: Context, cluster: CephCluster): Par
     {
       kind: 'table',
       title: 'Manager',
-      tools: [...disabled, createManager, destroy],
+      tools: [...notSimulatedButtons, createManager, destroy],
       head: [text('name'), 'Host', text('status')],
       rows: managers.map((host) => ({
         id: `mgr.${host}`,
@@ -64,11 +66,11 @@ export function osdPage({ world, text }: Context, cluster: CephCluster): Part[] 
   };
   const osdRow = (osd: Osd): Row => {
     const { id, deviceClass, sizeBytes } = osd;
-    const fill = [shareCell(used.get(id) ?? 0, sizeBytes), bytesText(sizeBytes)];
+    const usageCells = [usageBarCell(used.get(id) ?? 0, sizeBytes), bytesText(sizeBytes)];
     return {
       id: `osd.${id}`,
       level: 2,
-      cells: [`osd.${id}`, deviceClass, 'bluestore', osdStatus(osd), ...fill],
+      cells: [`osd.${id}`, deviceClass, 'bluestore', osdStatus(osd), ...usageCells],
     };
   };
   const hosts = cluster.crushHosts.flatMap((name) => [

@@ -34,14 +34,14 @@ function devices(text: LabelText, config: GuestConfig): Setting[] {
  * Builds a table of guest settings. A change that is pending until the guest's next start is shown after the current
  * value.
  */
-function table(context: Context, title: Label, settings: Settings, rowTools: Tools): Part[] {
+function settingsTable(context: Context, title: Label, settings: Settings, rowTools: Tools): Part[] {
   const { text } = context;
   const { config, pending = {} } = selectedFile(context);
   const deleted = itemsOf(pending.delete?.replaceAll('!', ''));
-  const present = new Map(settings(config).map(([key, , value]) => [key, value]));
+  const currentValues = new Map(settings(config).map(([key, , value]) => [key, value]));
   const rows = settings({ ...config, ...pending }).map(([id, name, value]): Row => {
     const next = deleted.includes(id) ? '-' : value;
-    const now = present.get(id) ?? '-';
+    const now = currentValues.get(id) ?? '-';
     const cell = { text: `${now} (${text('pending')}: ${next})`, mark: 'warning' } as const;
     return { id, cells: [name, now === next ? now : cell] };
   });
@@ -59,30 +59,30 @@ function editTool(context: Context): Tool {
     : { label: context.text('edit') };
 }
 
-function deviceTools(context: Context, ...own: readonly Tool[]): Tool[] {
+function deviceTools(context: Context, ...extraTools: readonly Tool[]): Tool[] {
   const { text } = context;
   const remove = isDiskRow(context) && context.row !== 'rootfs' ? detachDisk : removeDevice;
-  return [{ label: text('add') }, remove, editTool(context), ...own, { label: text('revert') }];
+  return [{ label: text('add') }, remove, editTool(context), ...extraTools, { label: text('revert') }];
 }
 
 export function hardwarePage(context: Context): Part[] {
   const { text } = context;
-  const standard = (name: string) => `${text('default')} (${name})`;
+  const defaultText = (name: string) => `${text('default')} (${name})`;
   const settings: Settings = (config) => {
     const { sockets = 1, cores = 1, cpu, bios, vga, machine, scsihw = '' } = config;
     const processors = `${guestCores(config)} (${sockets} sockets, ${cores} cores)${cpu ? ` [${cpu}]` : ''}`;
     return [
       ['memory', text('memory'), bytesText(guestMemoryBytes(config))],
       ['cores', text('vmProcessors'), processors],
-      ['bios', 'BIOS', bios === 'ovmf' ? 'OVMF (UEFI)' : standard('SeaBIOS')],
+      ['bios', 'BIOS', bios === 'ovmf' ? 'OVMF (UEFI)' : defaultText('SeaBIOS')],
       ['vga', text('display'), vga ?? text('default')],
-      ['machine', text('machine'), machine ?? standard('i440fx')],
-      ['scsihw', text('scsiController'), CONTROLLERS[scsihw] ?? standard('LSI 53C895A')],
+      ['machine', text('machine'), machine ?? defaultText('i440fx')],
+      ['scsihw', text('scsiController'), CONTROLLERS[scsihw] ?? defaultText('LSI 53C895A')],
       ...devices(text, config),
     ];
   };
   const resize: Tool = { label: text('resize'), menu: 'diskAction' };
-  return table(context, 'page.hardware', settings, (row) => deviceTools(row, moveDisk, resize));
+  return settingsTable(context, 'page.hardware', settings, (row) => deviceTools(row, moveDisk, resize));
 }
 
 export function resourcesPage(context: Context): Part[] {
@@ -94,7 +94,7 @@ export function resourcesPage(context: Context): Part[] {
     ['rootfs', text('rootDisk'), config.rootfs ?? ''],
     ...devices(text, config).filter(([key]) => !key.startsWith('net')),
   ];
-  return table(context, 'page.resources', settings, (row) =>
+  return settingsTable(context, 'page.resources', settings, (row) =>
     deviceTools(row, { label: text('volumeAction') }),
   );
 }
@@ -102,16 +102,19 @@ export function resourcesPage(context: Context): Part[] {
 export function optionsPage(context: Context): Part[] {
   const { text, selected } = context;
   const isVm = selected?.type === 'qemu';
-  const answer = (value: string | undefined) => text(value === '1' ? 'yes' : 'no');
+  const yesOrNo = (value: string | undefined) => text(value === '1' ? 'yes' : 'no');
   const settings: Settings = (config) => [
     ...(isVm ? [['name', text('name'), config.name ?? `VM ${selectedId(context)}`] as const] : []),
-    ['onboot', text('startAtBoot'), answer(config.onboot)],
+    ['onboot', text('startAtBoot'), yesOrNo(config.onboot)],
     ['startup', text('startupOrder'), config.startup ?? 'order=any'],
     ['ostype', text('osType'), config.ostype ?? 'other'],
     isVm
       ? ['boot', text('bootOrder'), config.boot?.replace('order=', '').replaceAll(';', ', ') || '-']
-      : ['unprivileged', text('unprivileged'), answer(config.unprivileged)],
-    ['protection', text('protection'), answer(config.protection)],
+      : ['unprivileged', text('unprivileged'), yesOrNo(config.unprivileged)],
+    ['protection', text('protection'), yesOrNo(config.protection)],
   ];
-  return table(context, 'page.options', settings, (row) => [editTool(row), { label: text('revert') }]);
+  return settingsTable(context, 'page.options', settings, (row) => [
+    editTool(row),
+    { label: text('revert') },
+  ]);
 }

@@ -6,7 +6,7 @@ import { editNotes } from '../../../../../course/web-interface/actions/guests/se
 import { bytesText } from '../../../../../simulator/os/format.ts';
 import { factsTable, type Part } from '../../panel.ts';
 import { markOf } from '../../tree/item.ts';
-import { cpuText, NO_VALUE, shareText, uptimeText } from '../../values.ts';
+import { cpuText, NO_VALUE, uptimeText, usagePercentText } from '../../values.ts';
 
 export function summaryPage(context: Context): Part[] {
   const { text } = context;
@@ -25,7 +25,7 @@ export function summaryPage(context: Context): Part[] {
       [text('cpuUsage'), { text: cpuText(row, text), ...(cpu === undefined ? {} : { share: cpu }) }],
       [
         text('memoryUsage'),
-        { text: shareText(mem, maxmem, text), ...(maxmem ? { share: (mem ?? 0) / maxmem } : {}) },
+        { text: usagePercentText(mem, maxmem, text), ...(maxmem ? { share: (mem ?? 0) / maxmem } : {}) },
       ],
       [text('bootdiskSize'), maxdisk ? bytesText(maxdisk) : NO_VALUE],
     ]),

@@ -20,7 +20,7 @@ import type { Tool } from '../../panel.ts';
 function commonTools(context: Context) {
   const { text, selected } = context;
   const hibernate: Tool = { label: text('hibernate'), menu: 'shutdown' };
-  const copies: Tool[] = [
+  const cloneTools: Tool[] = [
     { label: text('clone'), menu: 'more' },
     { label: text('convertToTemplate'), menu: 'more' },
   ];
@@ -29,24 +29,34 @@ function commonTools(context: Context) {
     pauses: selected?.type === 'qemu' ? [pauseGuest, hibernate] : [],
     reset: selected?.type === 'qemu' ? [resetGuest] : [],
     migrate: hasOtherNodes(context) ? [migrateGuest] : [],
-    copies,
+    copies: cloneTools,
     console: { label: text('page.console') },
   };
 }
 
 export function titleTools(context: Context): Tool[] {
-  const { start, pauses, reset, migrate, copies, console } = commonTools(context);
-  const more = [...copies, manageHa, removeGuest];
+  const { start, pauses: pauseTools, reset, migrate, copies: cloneTools, console } = commonTools(context);
+  const more = [...cloneTools, manageHa, removeGuest];
   if (selectedGuest(context)?.template) return [...migrate, ...more];
-  return [start, shutDownGuest, rebootGuest, ...pauses, stopGuest, ...reset, ...migrate, console, ...more];
+  return [
+    start,
+    shutDownGuest,
+    rebootGuest,
+    ...pauseTools,
+    stopGuest,
+    ...reset,
+    ...migrate,
+    console,
+    ...more,
+  ];
 }
 
 export function contextMenu(context: Context): Tool[][] {
-  const { start, pauses, reset, migrate, copies, console } = commonTools(context);
-  if (selectedGuest(context)?.template) return [[...migrate, ...copies]];
+  const { start, pauses: pauseTools, reset, migrate, copies: cloneTools, console } = commonTools(context);
+  if (selectedGuest(context)?.template) return [[...migrate, ...cloneTools]];
   return [
-    [start, ...pauses, shutDownGuest, stopGuest, rebootGuest, ...reset],
-    [...migrate, ...copies, takeSnapshot],
+    [start, ...pauseTools, shutDownGuest, stopGuest, rebootGuest, ...reset],
+    [...migrate, ...cloneTools, takeSnapshot],
     [console],
   ];
 }

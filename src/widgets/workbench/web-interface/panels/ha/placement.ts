@@ -36,7 +36,12 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
           cells: [yesNoCell(!isTrueValue(disable), text), stateCell(id), ...cells(rule), comment],
         };
       });
-  const head = (...own: string[]) => [text('enabled'), text('state'), ...own, text('comment')];
+  const head = (...extraColumns: string[]) => [
+    text('enabled'),
+    text('state'),
+    ...extraColumns,
+    text('comment'),
+  ];
   return [
     {
       kind: 'table',

@@ -4,8 +4,8 @@ import { formatEntry } from '../../../../../shell/programs/systemd/journal-text.
 import { journalOf } from '../../../../../simulator/journal.ts';
 import type { Log, WindowContent } from '../../panel.ts';
 
-const LINES = 200;
-const FIRST_SPAN = 500;
+const LINES_MAX = 200;
+const INITIAL_EVENTS_TO_SCAN = 500;
 
 /**
  * Returns the last lines of the journal, optionally of one unit. Scans back only as far as needed, because the page
@@ -13,12 +13,12 @@ const FIRST_SPAN = 500;
  */
 function lastLines({ world, node }: Context, unit?: string): string[] {
   const { length } = world.events;
-  for (let span = FIRST_SPAN; ; span *= 4) {
+  for (let span = INITIAL_EVENTS_TO_SCAN; ; span *= 4) {
     const entries = journalOf(world, node, Math.max(0, length - span)).filter(
       (entry) => unit === undefined || entry.unit === unit,
     );
-    if (entries.length >= LINES || span >= length)
-      return entries.slice(-LINES).map((entry) => formatEntry(world, node, entry, 'short').trimEnd());
+    if (entries.length >= LINES_MAX || span >= length)
+      return entries.slice(-LINES_MAX).map((entry) => formatEntry(world, node, entry, 'short').trimEnd());
   }
 }
 

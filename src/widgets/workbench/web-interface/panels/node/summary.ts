@@ -2,14 +2,14 @@
 import { type Context, isAtLeast } from '../../../../../course/web-interface/action.ts';
 import { nodeStatus } from '../../../../../shell/api/node-status.ts';
 import { type Cell, factsTable, type Part } from '../../panel.ts';
-import { cpuText, shareText, uptimeText } from '../../values.ts';
+import { cpuText, uptimeText, usagePercentText } from '../../values.ts';
 
 export function summaryParts(context: Context): Part[] {
   const { world, text, node } = context;
   const { cpu, cpuinfo, memory, rootfs, swap, uptime, pveversion, ...status } = nodeStatus(world, node);
   const { sysname, release, version } = status['current-kernel'];
   const usage = ({ used, total }: { used: number; total: number }): Cell =>
-    total === 0 ? 'N/A' : { text: shareText(used, total, text), share: used / total };
+    total === 0 ? 'N/A' : { text: usagePercentText(used, total, text), share: used / total };
   return [
     factsTable(`${node} (${text('uptime')}: ${uptimeText({ uptime }, text)})`, [
       [text('cpuUsage'), { text: cpuText({ cpu, maxcpu: cpuinfo.cpus }, text), share: cpu }],

@@ -3,7 +3,7 @@ import type { Context } from '../../../../../course/web-interface/action.ts';
 import { poolsOf } from '../../../../../shell/api/pools.ts';
 import type { ResourceRow } from '../../../../../shell/api/resources.ts';
 import { type Area, factsTable } from '../../panel.ts';
-import { objectsTable } from './search.ts';
+import { resourcesTable } from './search.ts';
 import { summaryParts } from './summary.ts';
 
 function membersOf({ resources, selected }: Context): ResourceRow[] {
@@ -11,7 +11,7 @@ function membersOf({ resources, selected }: Context): ResourceRow[] {
   return resources.filter((row) => row.type !== 'pool' && row.type !== 'node' && row.pool === pool);
 }
 
-function onNode({ resources, node }: Context): ResourceRow[] {
+function resourcesOnNode({ resources, node }: Context): ResourceRow[] {
   return resources.filter((row) => row.type !== 'pool' && row.type !== 'node' && row.node === node);
 }
 
@@ -21,17 +21,17 @@ function poolSummary({ world, host, text, selected }: Context) {
 }
 
 const search = (context: Context, rows = context.resources) => [
-  objectsTable(context, rows, context.text('search')),
+  resourcesTable(context, rows, context.text('search')),
 ];
 
 export const OVERVIEW_AREA: Area = {
   pages: {
     datacenter: { search, summary: summaryParts },
     folder: { search },
-    node: { search: (context) => search(context, onNode(context)) },
+    node: { search: (context) => search(context, resourcesOnNode(context)) },
     pool: {
       summary: poolSummary,
-      members: (context) => [objectsTable(context, membersOf(context), context.text('members'))],
+      members: (context) => [resourcesTable(context, membersOf(context), context.text('members'))],
     },
   },
 };

@@ -3,12 +3,12 @@ import type { ResourceRow } from '../../../../../shell/api/resources.ts';
 import { readList } from '../../../../../simulator/pmxcfs/section-config.ts';
 import type { Table } from '../../panel.ts';
 import { isGuest, markOf, nameOf } from '../../tree/item.ts';
-import { NO_VALUE, shareCell, uptimeText } from '../../values.ts';
+import { NO_VALUE, uptimeText, usageBarCell } from '../../values.ts';
 import type { Viewer } from '../../viewer.ts';
 
 type Load = Partial<Record<'cpu' | 'mem' | 'maxmem' | 'disk' | 'maxdisk' | 'uptime', number>>;
 
-export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], title: string): Table {
+export function resourcesTable({ text }: Viewer, rows: readonly ResourceRow[], title: string): Table {
   return {
     kind: 'table',
     title,
@@ -32,9 +32,9 @@ export function objectsTable({ text }: Viewer, rows: readonly ResourceRow[], tit
         cells: [
           row.type,
           { text: nameOf(row), ...(mark ? { mark } : {}) },
-          shareCell(disk, maxdisk),
-          shareCell(mem, maxmem),
-          shareCell(cpu, 1),
+          usageBarCell(disk, maxdisk),
+          usageBarCell(mem, maxmem),
+          usageBarCell(cpu, 1),
           uptimeText({ uptime }, text),
           isGuest(row) && row.tags ? readList(row.tags).join(' ') : NO_VALUE,
         ],

@@ -4,7 +4,7 @@ import { type ClusterStatusRow, clusterStatus } from '../../../../../shell/api/c
 import type { GuestResourceRow, NodeResourceRow, ResourceRow } from '../../../../../shell/api/resources.ts';
 import type { Part, Table, Tile, Tiles } from '../../panel.ts';
 import { isGuest } from '../../tree/item.ts';
-import { NO_VALUE, shareCell, uptimeText, usedOfTotalText, yesNoCell } from '../../values.ts';
+import { NO_VALUE, uptimeText, usageBarCell, usedOfTotalText, yesNoCell } from '../../values.ts';
 import type { Viewer } from '../../viewer.ts';
 import { cephTile } from '../ceph/health-tile.ts';
 
@@ -39,16 +39,16 @@ function health(viewer: Viewer, status: readonly ClusterStatusRow[], members: re
 
 function guests({ text }: Viewer, rows: readonly GuestResourceRow[]): Tiles {
   const tile = (title: string, type: 'qemu' | 'lxc'): Tile => {
-    const own = rows.filter((row) => row.type === type);
+    const guestsOfType = rows.filter((row) => row.type === type);
     const guestsIn = (status: GuestResourceRow['status']) =>
-      own.filter((row) => row.status === status && !row.template).length;
-    const more = [
+      guestsOfType.filter((row) => row.status === status && !row.template).length;
+    const optionalCounts = [
       { mark: 'unknown', label: text('mark.unknown'), count: guestsIn('unknown') },
-      { mark: 'stopped', label: text('templates'), count: own.filter((row) => row.template).length },
+      { mark: 'stopped', label: text('templates'), count: guestsOfType.filter((row) => row.template).length },
       {
         mark: 'error',
         label: text('mark.error'),
-        count: own.filter((row) => row.hastate === 'error').length,
+        count: guestsOfType.filter((row) => row.hastate === 'error').length,
       },
     ] as const;
     return {
@@ -56,7 +56,7 @@ function guests({ text }: Viewer, rows: readonly GuestResourceRow[]): Tiles {
       counts: [
         { mark: 'running', label: text('mark.running'), count: guestsIn('running') },
         { mark: 'stopped', label: text('mark.stopped'), count: guestsIn('stopped') },
-        ...more.filter(({ count }) => count > 0),
+        ...optionalCounts.filter(({ count }) => count > 0),
       ],
     };
   };
@@ -90,7 +90,7 @@ function resources({ text }: Viewer, rows: readonly ResourceRow[], nodes: readon
   const memory = { used: sum(({ mem }) => mem), total: sum(({ maxmem }) => maxmem) };
   const storage = storageSpace(rows);
   const busy = sum(({ cpu = 0, maxcpu = 0 }) => cpu * maxcpu);
-  const part = (title: string, { used, total }: { used: number; total: number }): Tile =>
+  const usageTile = (title: string, { used, total }: { used: number; total: number }): Tile =>
     total > 0
       ? { title, share: used / total, text: usedOfTotalText(used, total, text) }
       : { title, text: NO_VALUE };
@@ -101,8 +101,8 @@ function resources({ text }: Viewer, rows: readonly ResourceRow[], nodes: readon
       cpus > 0
         ? { title: 'CPU', share: busy / cpus, text: text('ofAllCpus', { count: cpus }) }
         : { title: 'CPU', text: NO_VALUE },
-      part(text('memory'), memory),
-      part(text('storage'), storage),
+      usageTile(text('memory'), memory),
+      usageTile(text('storage'), storage),
     ],
   };
 }
@@ -133,8 +133,8 @@ function nodesTable(
           String(nodeid),
           yesNoCell(online === 1, text),
           ip,
-          shareCell(cpu, 1),
-          shareCell(mem, maxmem),
+          usageBarCell(cpu, 1),
+          usageBarCell(mem, maxmem),
           uptimeText({ uptime }, text),
         ],
       };

@@ -17,7 +17,7 @@ import { isShared } from '../../../../../simulator/storage/plugins.ts';
 import type { Content, Storage } from '../../../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../../../simulator/storage/volumes.ts';
 import { factsTable, type Part, type Tool } from '../../panel.ts';
-import { shareText, yesNoCell } from '../../values.ts';
+import { usagePercentText, yesNoCell } from '../../values.ts';
 
 /** The content type that each content page lists. A storage shows the page only if it allows that type. */
 export const CONTENT_PAGES: Partial<Readonly<Record<PageId, Content>>> = {
@@ -83,7 +83,7 @@ export function storageSummary(context: Context): Part[] {
       [text('active'), yesNoCell(isActive, text)],
       [text('content'), contentText(context, storage)],
       [text('type'), storageTypeName(context, storage.type)],
-      [text('usage'), shareText(resource.disk, resource.maxdisk, text)],
+      [text('usage'), usagePercentText(resource.disk, resource.maxdisk, text)],
     ]),
   ];
 }

@@ -20,8 +20,8 @@ import {
   withBaseline,
 } from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
 import {
-  betterOffer,
-  startOf,
+  baselineOf,
+  compareOffers,
 } from '../../../../../../src/widgets/explorables/availability/calculator/guess.ts';
 import {
   adviceText,
@@ -179,10 +179,10 @@ describe('the two offers, double MTBF and half MTTR,', () => {
 
   it('get a verdict only once each was seen alone', () => {
     const both = withBaseline(doubled, { ...doubled, mttr: halved.mttr });
-    expect(startOf(server, both)).toBeUndefined();
-    expect(startOf(server, { ...server, mttr: { value: 240, unit: 'min' } })).toEqual(server);
-    expect(betterOffer(server, new Set([doubled, both].map(inputKey)))).toBeUndefined();
-    expect(betterOffer(server, new Set([doubled, halved].map(inputKey)))?.answer).toBe('same');
+    expect(baselineOf(server, both)).toBeUndefined();
+    expect(baselineOf(server, { ...server, mttr: { value: 240, unit: 'min' } })).toEqual(server);
+    expect(compareOffers(server, new Set([doubled, both].map(inputKey)))).toBeUndefined();
+    expect(compareOffers(server, new Set([doubled, halved].map(inputKey)))?.answer).toBe('same');
     for (const state of [doubled, halved])
       expect(plain(summaryText('en', state, calculate(state)))).toMatch(/down 1\.33 h.*Before: .* 2\.67 h/);
   });

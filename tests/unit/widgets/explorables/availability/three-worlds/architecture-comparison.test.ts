@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { presetNames } from '../../../../../../src/course/worlds/timeline.ts';
 import {
-  excerptOf,
   ticksOf,
   wholeAxis,
+  zoomedAxisOf,
 } from '../../../../../../src/widgets/explorables/availability/three-worlds/axis.ts';
 import { momentText } from '../../../../../../src/widgets/explorables/availability/three-worlds/moment-text.ts';
 import type { ArchitectureResult } from '../../../../../../src/widgets/explorables/availability/three-worlds/result.ts';
@@ -56,12 +56,12 @@ describe('the time axis of the architecture comparison', () => {
   });
 
   it('has an excerpt around the first outage if it is long', () => {
-    const excerpt = excerptOf(wholeAxis(timeline, results), results);
+    const excerpt = zoomedAxisOf(wholeAxis(timeline, results), results);
     expect(excerpt).toEqual({ fromS: 10_500, lengthS: 900 });
     expect(excerpt && ticksOf(excerpt)).toEqual([10_500, 10_800, 11_100]);
     const short = { 'dual-node': withOutage(240, 402) };
-    expect(excerptOf(wholeAxis(timelineOf(presetSettings('F1')), short), short)).toBeUndefined();
-    expect(excerptOf(wholeAxis(timeline, {}), {})).toBeUndefined();
+    expect(zoomedAxisOf(wholeAxis(timelineOf(presetSettings('F1')), short), short)).toBeUndefined();
+    expect(zoomedAxisOf(wholeAxis(timeline, {}), {})).toBeUndefined();
   });
 });
 
