@@ -70,7 +70,7 @@ export function totalBytes(database: Database): number {
   return bytes;
 }
 
-/** The used space that `df` reports: the total size rounded up to 4 KiB blocks, at least one (recorded). */
+/** The used space that `df` reports: the total size rounded up to 4 KiB blocks, at least one (recorded on a real node). */
 export function usedBytes(database: Database | undefined): number {
   const blocks = Math.ceil((database === undefined ? 0 : totalBytes(database)) / BLOCK_BYTES);
   return Math.max(1, blocks) * BLOCK_BYTES;

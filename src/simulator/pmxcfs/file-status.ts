@@ -41,7 +41,7 @@ function generatedStatus(world: PmxcfsWorld, running: RunningPmxcfs, name: Gener
 
 /**
  * The `stat` result for a path relative to the mount point, without following links; undefined if it does not exist.
- * Without quorum the write bits are cleared, except on the mount point and `.debug` (recorded).
+ * Without quorum the write bits are cleared, except on the mount point and `.debug` (recorded on a real node).
  */
 export function statusOf(world: PmxcfsWorld, running: RunningPmxcfs, path: string): FileStat | undefined {
   const epochMs = -world.kernel.startEpochMs;

@@ -1,4 +1,4 @@
-/** Converts between the pool planner's request and the pool description that the ZFS tools share. */
+/** Converts between the pool planner's request and the pool description that the site's pool tools share. */
 import { type PoolAdapter, sizeProblem } from '../pool-design/handover.ts';
 import { writeVdevs } from '../pool-design/notation.ts';
 import { fromRows, toRows } from '../pool-design/rows.ts';
@@ -11,7 +11,7 @@ export const plannerAdapter: PoolAdapter<PlanRequest> = {
     const problem = sizeProblem(pool, limits.disks);
     if (problem) return problem;
     const rows = toRows(pool);
-    // A row cannot say how many data disks and spares a dRAID has.
+    // The planner's form has no fields for a dRAID's data disks and spares.
     if (writeVdevs(fromRows(rows).vdevs) !== writeVdevs(pool.vdevs)) return 'draid';
     const { version, used, ashift } = pool;
     const { vdevs: start, free, places } = rows;

@@ -9,8 +9,8 @@ import { TaskList } from './TaskList.tsx';
 import { examTexts } from './texts.ts';
 
 /**
- * The tasks that show the measuring instructions instead of `facts`. The candidate must read them first, because the
- * failover also affects a later task and the downtime and data loss to report.
+ * The tasks that explain how to measure a failover, instead of repeating the introduction. The candidate must know this
+ * before cutting the power: a later task and the reported downtime and data loss depend on the same failover.
  */
 const FAILOVER_TASKS = ['failover', 'master-failover'];
 

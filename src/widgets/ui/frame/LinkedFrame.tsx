@@ -1,6 +1,6 @@
 /**
- * A `WidgetFrame` for a widget whose settings are stored in the URL. It wires up the damaged-link notice, Reset, Copy
- * link and the debounced summary.
+ * A `WidgetFrame` for a widget whose settings are stored in the URL. It adds a notice for an unreadable URL, the
+ * Reset and Copy link buttons, and the debounced summary.
  */
 
 import type { ComponentChildren } from 'preact';

@@ -26,8 +26,11 @@ interface BoundField<Value> {
 }
 
 /**
- * The origin of the settings. `still`: the static build. `opening`: a lesson's untouched opening state. `changed`:
- * the reader. `linked`: a link.
+ * Where the current settings came from:
+ * - `still`: the defaults that the build rendered
+ * - `opening`: the healthy state with which a lesson opens the widget
+ * - `changed`: the reader's own input
+ * - `linked`: the URL
  */
 export type SettingsPhase = 'still' | 'opening' | 'changed' | 'linked';
 

@@ -15,14 +15,18 @@ import { type Label, nameWidth } from '../vdev-label.ts';
 
 export interface ConfigStyle {
   readonly label: Label;
+  /** Prints exact numbers (`-p`). */
   readonly isExact: boolean;
+  /** Adds the count of slow I/Os (`-s`). */
   readonly showsSlow: boolean;
   readonly showsPower: boolean;
+  /** Adds the count of Direct I/O errors (`-d`). */
   readonly showsDirect: boolean;
   readonly showsTrim: boolean;
   readonly showsInitialize: boolean;
   /** Omits vdevs whose leaves are all healthy (`-e`). */
   readonly isUnhealthyOnly: boolean;
+  /** Formats a virtual time as a date. */
   readonly time: (atMs: number) => string;
 }
 
