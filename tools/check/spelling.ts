@@ -47,7 +47,7 @@ export async function checkSpelling(): Promise<CheckResult> {
       const hint =
         found.length === 0
           ? []
-          : [`${lang}: mend the word, or add it to ${wordListPath(lang)} if it is right`];
+          : [`${lang}: correct the word, or add it to ${wordListPath(lang)} if it is right`];
       return { problems: [...found, ...hint, ...wordListProblems(lang)], summary: `${lang}: ${summary}` };
     }),
   );

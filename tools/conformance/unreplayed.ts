@@ -2,7 +2,7 @@
 import type { TableRecording } from './recording.ts';
 import type { ScenarioResult, StepResult } from './result.ts';
 
-const NOT_REPLAYED = '(the simulator has no room that carries this out)';
+const NOT_REPLAYED = '(no subsystem of the simulator handles this)';
 
 function failed(step: number, command: string, expected: string): StepResult {
   return { step, command, expected, actual: NOT_REPLAYED, isEqual: false };

@@ -22,7 +22,7 @@ function readPage(lang: Lang, slug: string): Page {
   const html = readFileSync(new URL(`${address}index.html`, SITE), 'utf8').replace(SCRIPT, '');
   const content = /<main\b[^>]*>([\s\S]*)<\/main>/.exec(html)?.[1];
   if (content === undefined)
-    throw new Error(`${address} has no main part. Build the site anew: npm run build`);
+    throw new Error(`${address} has no main part. Build the site again: npm run build`);
   return { address: `/${address}`, styles: html.match(STYLE) ?? [], content };
 }
 

@@ -3,7 +3,7 @@
 import type { Lang } from '../../../i18n/language.ts';
 import type { LinkedSettings } from '../frame/useLinkedSettings.ts';
 import { Button } from './Button.tsx';
-import { explorableTexts } from './step-texts.ts';
+import { stepTexts } from './step-texts.ts';
 import './fields.css';
 import './steps.css';
 
@@ -27,7 +27,7 @@ export function Presets<Settings, Name extends string>(props: Props<Settings, Na
   const { lang, linked, presets, label, legend } = props;
   const { names = Object.keys(presets) as Name[], isCurrent = linked.holds } = props;
   return (
-    <fieldset class="choice presets" aria-label={legend ? undefined : explorableTexts(lang)('examples')}>
+    <fieldset class="choice presets" aria-label={legend ? undefined : stepTexts(lang)('examples')}>
       {legend && <legend class="field-label">{legend}</legend>}
       <div class="button-row" data-steps="presets">
         {names.map((name) => (

@@ -3,7 +3,7 @@ import { ChevronLeft, ChevronRight } from 'lucide-preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from './Button.tsx';
 import './steps.css';
-import { explorableTexts } from './step-texts.ts';
+import { stepTexts } from './step-texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function Stepper({ lang, labels, at, onChange }: Props) {
-  const text = explorableTexts(lang);
+  const text = stepTexts(lang);
   const exists = (step: number) => step >= 0 && step < labels.length;
   // Uses `aria-disabled`, so that Back and Next keep the focus at the first and last step.
   const moveTo = (step: number) => ({

@@ -4,4 +4,4 @@ import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
 
 /** Returns the localised labels of the stepper and the preset buttons. */
-export const explorableTexts = (lang: Lang) => textsFor(lang, { de, en });
+export const stepTexts = (lang: Lang) => textsFor(lang, { de, en });
