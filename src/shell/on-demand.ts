@@ -9,7 +9,7 @@ import { bootWorld, type ClusterSpec, createWorld } from '../simulator/scenario.
 import { customClusterSpec } from '../simulator/scenarios/custom-cluster.ts';
 import { parseCustomClusterName } from '../simulator/scenarios/custom-cluster-name.ts';
 import { presets } from '../simulator/scenarios/presets.ts';
-import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
+import { atRelease, NEWEST_RELEASE, splitRelease } from '../simulator/scenarios/releases.ts';
 import { zfsSandboxSpec } from '../simulator/scenarios/zfs-sandbox.ts';
 import { readZfsSandbox, splitSandboxName } from '../simulator/scenarios/zfs-sandbox-name.ts';
 import { registry } from './programs/registry.ts';
@@ -33,13 +33,13 @@ function labNamed(name: string): ClusterSpec | undefined {
   return own && customClusterSpec(own);
 }
 
-/** Like `labNamed`, but also accepts a name combined with an older release. */
+/** Like `labNamed`, but also accepts a name combined with a release. */
 function specNamed(name: string): ClusterSpec | undefined {
   const known = labNamed(name);
   if (known) return known;
   const { lab, release } = splitRelease(name);
   const spec = labNamed(lab);
-  return spec && release !== '9.1' ? atRelease(spec, release) : undefined;
+  return spec && release !== NEWEST_RELEASE ? atRelease(spec, release) : spec;
 }
 
 /** Resolves a scenario name to its cluster specification. Throws a RangeError for an unknown name. */

@@ -23,6 +23,7 @@ import { AUTHKEY_PATH, authkeyText, CONFIG_PATH } from './quorum/config-check.ts
 import { CERTIFICATES } from './quorum/qdevice-requirements.ts';
 import { emptyQuorumState } from './quorum/state.ts';
 import type { CorosyncConfig } from './quorum/types.ts';
+import { migrateRelease, type ReleaseName } from './scenarios/releases.ts';
 import { ROOT_PASSWORD } from './scenarios/root-password.ts';
 import { emptyZfsHost } from './zfs/subsystem.ts';
 import type { OpenZfsVersion, ZfsHost } from './zfs/types.ts';
@@ -39,8 +40,8 @@ export interface NetworkSpec {
 export interface HostSpec {
   readonly name: string;
   readonly role: HostRole;
-  /** The Proxmox VE release of a `pve` host. Default: 9.1. */
-  readonly release?: PveRelease;
+  /** The Proxmox VE release of a `pve` host. Default: the newest. */
+  readonly release?: ReleaseName;
   /** Network → address of this host; the first one is what the host's name resolves to. */
   readonly addresses: Readonly<Record<string, string>>;
   /** Versions of extra packages, in addition to the role's standard set. */
@@ -118,7 +119,8 @@ function buildHost(spec: ClusterSpec, host: HostSpec, hostIndex: number): Host {
     const mac = macOf(hostIndex, nicIndex);
     return { name: nic, network: name, address, prefixLength, mac, cable: 'plugged' };
   });
-  const { name, role, release = RELEASE } = host;
+  const { name, role } = host;
+  const release = migrateRelease(host.release);
   const disks = structuredClone([...(host.disks ?? [])]).map((disk) =>
     host.bootMirror?.includes(disk.device) ? bootMirrorDisk(name, disk, release) : disk,
   );
@@ -136,19 +138,18 @@ function buildHost(spec: ClusterSpec, host: HostSpec, hostIndex: number): Host {
   };
 }
 
-const RELEASE: PveRelease = '9.1';
 /** The OpenZFS version shipped with each Proxmox VE release. */
 const ZFS_VERSIONS: Readonly<Record<PveRelease, OpenZfsVersion>> = {
   '7.3': '2.1',
   '8.4': '2.2',
-  '9.1': '2.3',
+  '9.2': '2.3',
 };
 /** Host ids of a scenario's machines count up from here. */
 const FIRST_HOST_ID = 0xa8c00b00;
 
-function buildZfs({ zfs, release = RELEASE }: HostSpec, index: number): ZfsHost {
+function buildZfs({ zfs, release }: HostSpec, index: number): ZfsHost {
   const hostId = zfs?.hostId ?? (FIRST_HOST_ID + index + 1).toString(16);
-  return emptyZfsHost(zfs?.version ?? ZFS_VERSIONS[release], hostId);
+  return emptyZfsHost(zfs?.version ?? ZFS_VERSIONS[migrateRelease(release)], hostId);
 }
 
 function textFile(content: string, mode: number): FileNode {
@@ -224,10 +225,10 @@ function assembleWorld(spec: ClusterSpec, seed: number): World {
   }
   const os = spec.hosts.map((host, index) => {
     const machine = hosts[index] ?? buildHost(spec, host, index);
-    const { packages = {}, release = RELEASE } = host;
+    const { packages = {}, release } = host;
     const installed = installOs(machine, {
       packages,
-      release,
+      release: migrateRelease(release),
       rootPassword: ROOT_PASSWORD,
       timezone: DEFAULT_TIMEZONE,
     });

@@ -86,7 +86,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 test('the version chosen in one terminal applies on other pages', async ({ page }) => {
   await openMenu(await openWidget(page, '/terminal/', 'terminal'));
   const release = page.getByLabel(/^Version/);
-  await expect(release).toHaveValue('9.1');
+  await expect(release).toHaveValue('9.2');
   await release.selectOption('7.3');
   await page.goto('/clustering/quorum/#quorum');
   await openMenu(await waitForWidget(page, 'quorum'));

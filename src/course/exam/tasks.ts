@@ -105,7 +105,7 @@ export function mergeWithEarlierResult(result: PracticalResult, earlier: Practic
 }
 
 /** The version of Proxmox VE that the practical part simulates. */
-export const EXAM_RELEASE = '9.1';
+export const EXAM_RELEASE = '9.2';
 
 /** Returns the Start of the practical part: two standalone nodes and a Debian host. */
 export const practicalStart = (seed: number): Start => ({

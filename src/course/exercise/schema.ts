@@ -1,7 +1,7 @@
 /** The exercise format. `docs/authoring/exercises.md` describes it, and `npm run exercise -- schema` derives the JSON Schema. */
 
 import * as z from 'zod/mini';
-import { RELEASES } from '../../simulator/scenarios/releases.ts';
+import { RELEASE_NAMES, RELEASES } from '../../simulator/scenarios/releases.ts';
 import { answerUnits } from '../quiz/unit.ts';
 import { startSchema } from '../start/schema.ts';
 import { drillFields } from './drill-schema.ts';
@@ -13,8 +13,8 @@ const { cluster, seed, workload } = startSchema().shape;
 /** The Proxmox VE release. Numbers are accepted too, because YAML reads `8.4` as one. */
 const release = z.optional(
   z.pipe(
-    z.literal([...RELEASES, ...RELEASES.map(Number)], `Expected one of ${RELEASES.join(', ')}.`),
-    z.transform((written) => RELEASES.find((known) => known === String(written))),
+    z.literal([...RELEASE_NAMES, ...RELEASE_NAMES.map(Number)], `Expected one of ${RELEASES.join(', ')}.`),
+    z.transform((written) => RELEASE_NAMES.find((known) => known === String(written))),
   ),
 );
 

@@ -70,7 +70,7 @@ export function yamlWarnings(
       const keys = keysOf(path);
       const isScript =
         !isText(keys) && (SCRIPT_KEYS.includes(keys.at(-1) ?? '') || keys[0] === 'earlierSetups');
-      // A comment after a setting, as in `release: 9.1 # or 8.4`, is normal.
+      // A comment after a setting, as in `release: 9.2 # or 8.4`, is normal.
       if (isPlain(node) && node.comment && (isText(keys) || isScript || /^\S/.test(node.comment)))
         warn('comment', end);
       if (isText(keys) && isAlteredByYaml(node, aliases)) warn('changed', start);

@@ -3,7 +3,7 @@ import { installClientLog } from '../../shell/client-log.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { Simulation, type SimulationDefinition } from '../../simulator/kernel/simulation.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { atRelease } from '../../simulator/scenarios/releases.ts';
+import { atRelease, migrateRelease, NEWEST_RELEASE } from '../../simulator/scenarios/releases.ts';
 import type { Task } from '../base/task.ts';
 import { hideSetup } from './hide-setup.ts';
 import { parseStart } from './schema.ts';
@@ -22,9 +22,10 @@ const CACHE_SIZE = 12;
 const cache = new Map<string, ShellWorld>();
 
 function clusterOf(start: Start): string | ClusterSpec {
-  const { cluster, release = '9.1' } = start;
+  const { cluster } = start;
   if (typeof cluster === 'string') return scenarioName(start);
-  return release === '9.1' ? cluster : atRelease(cluster, release);
+  const release = migrateRelease(start.release);
+  return release === NEWEST_RELEASE ? cluster : atRelease(cluster, release);
 }
 
 function* buildWorld(

@@ -1,7 +1,7 @@
 /** Validates an untrusted cluster description. */
 import * as z from 'zod/mini';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { RELEASES } from '../../simulator/scenarios/releases.ts';
+import { RELEASE_NAMES } from '../../simulator/scenarios/releases.ts';
 import { OPENZFS_VERSIONS } from '../../simulator/zfs/features.ts';
 
 const HOSTS_MAX = 32;
@@ -40,7 +40,7 @@ const host = () =>
   z.strictObject({
     name,
     role: z.enum(['pve', 'witness', 'storage']),
-    release: z.optional(z.enum(RELEASES)),
+    release: z.optional(z.enum(RELEASE_NAMES)),
     addresses: z.record(name, address),
     packages: z.optional(z.record(word, word)),
     disabledUnits: z.optional(list(word, 100)),

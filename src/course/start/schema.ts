@@ -1,6 +1,6 @@
 /** Validates a Start from an author or from a link. */
 import * as z from 'zod/mini';
-import { RELEASES } from '../../simulator/scenarios/releases.ts';
+import { RELEASE_NAMES } from '../../simulator/scenarios/releases.ts';
 import { clusterProblems, clusterSchema, hostNames, integer, list, name, text } from './cluster-schema.ts';
 import type { Start } from './start.ts';
 
@@ -42,7 +42,7 @@ export const startSchema = () =>
   z.strictObject({
     // The longest name is that of a ZFS sandbox with a hundred different disks.
     cluster: z.union([text(2500), clusterSchema]),
-    release: z.optional(z.enum(RELEASES)),
+    release: z.optional(z.enum(RELEASE_NAMES)),
     seed: z.optional(z.int()),
     workload: z.optional(
       z.strictObject({ pools: z.optional(list(pool(), 256)), guests: z.optional(list(guest(), 200)) }),

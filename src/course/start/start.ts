@@ -2,9 +2,14 @@
  * A Start describes the initial state of a simulation, as plain data. This module loads neither the simulator nor the
  * schema.
  */
-import type { PveRelease } from '../../simulator/os/pve-releases.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
+import {
+  migrateRelease,
+  NEWEST_RELEASE,
+  type ReleaseName,
+  splitRelease,
+  withRelease,
+} from '../../simulator/scenarios/releases.ts';
 import { splitSandboxName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { SetupLine } from '../script/script.ts';
@@ -49,7 +54,7 @@ export type SetupEntry = string | SetupLine | StepsReference;
 export interface Start {
   /** A scenario name or a full description. */
   readonly cluster: string | ClusterSpec;
-  readonly release?: PveRelease;
+  readonly release?: ReleaseName;
   readonly seed?: number;
   readonly workload?: Workload;
   /** The script that runs once the workload is up. */
@@ -66,11 +71,12 @@ export interface Start {
 export function toStart(source: string | Start, fallbackSeed = DEFAULT_SEED): Start {
   const start: Start = typeof source === 'string' ? { cluster: source } : source;
   const named = typeof start.cluster === 'string' ? splitRelease(start.cluster) : undefined;
-  const { release = named?.release ?? '9.1', seed = fallbackSeed, setup = [], ...rest } = start;
+  const { release: name = named?.release, seed = fallbackSeed, setup = [], ...rest } = start;
+  const release = migrateRelease(name);
   return {
     ...rest,
     cluster: named?.lab ?? start.cluster,
-    ...(release === '9.1' ? {} : { release }),
+    ...(release === NEWEST_RELEASE ? {} : { release }),
     ...(seed === DEFAULT_SEED ? {} : { seed }),
     ...(setup.length === 0 ? {} : { setup }),
   };

@@ -117,7 +117,7 @@ export function withCeph(spec: ClusterSpec, cluster: Cluster): ClusterSpec {
         ? {
             ...host,
             disks: [...(host.disks ?? []), ...disksOn(host.name)],
-            packages: { ...host.packages, ...cephPackages('9.1') },
+            packages: { ...host.packages, ...cephPackages('9.2') },
           }
         : host,
     ),

@@ -4,7 +4,7 @@
  * made with, and qemu-server 9.1.4, the first that refuses to rename a cloud-init drive during a migration.
  */
 
-export type PveRelease = '7.3' | '8.4' | '9.1';
+export type PveRelease = '7.3' | '8.4' | '9.2';
 
 /** The kernel version, as `uname` reports it. */
 export interface KernelRelease {
@@ -128,8 +128,8 @@ export const pveReleases: Readonly<Record<PveRelease, ReleaseFacts>> = {
     },
     debian: bookworm,
   },
-  '9.1': {
-    pveVersion: '9.1.1/42db4a6cf33dac83',
+  '9.2': {
+    pveVersion: '9.2.11/f6997e698c7933ea',
     kernel: {
       release: '6.17.2-1-pve',
       version: '#1 SMP PREEMPT_DYNAMIC PMX 6.17.2-1 (2025-10-21T11:55Z)',
@@ -140,8 +140,8 @@ export const pveReleases: Readonly<Record<PveRelease, ReleaseFacts>> = {
       corosync: '3.1.9-pve2',
       libknet1: '1.30-pve2',
       libqb: '2.0.8-1',
-      'proxmox-ve': '9.1.0',
-      'pve-manager': '9.1.1',
+      'proxmox-ve': '9.2.0',
+      'pve-manager': '9.2.11',
       'pve-cluster': '9.1.6',
       'pve-ha-manager': '5.2.0',
       'pve-qemu-kvm': '10.1.2-4',
@@ -159,7 +159,7 @@ export const pveReleases: Readonly<Record<PveRelease, ReleaseFacts>> = {
 export function releaseOf(pveVersion: string): ReleaseFacts {
   const name = /^\d+\.\d+/.exec(pveVersion)?.[0];
   const known = Object.entries(pveReleases).find(([release]) => release === name);
-  return known?.[1] ?? pveReleases['9.1'];
+  return known?.[1] ?? pveReleases['9.2'];
 }
 
 /** The Debian release with this major version. Falls back to the newest. */

@@ -21,7 +21,7 @@ scsihw: virtio-scsi-single
 };
 
 function nodeOf(n: number, { topology, ceph }: CustomCluster): HostSpec {
-  if (ceph !== 'none') return labNode(n, { packages: cephPackages('9.1') });
+  if (ceph !== 'none') return labNode(n, { packages: cephPackages('9.2') });
   if (topology !== 'qdevice') return labNode(n);
   return labNode(n, {
     packages: { 'corosync-qdevice': QDEVICE_VERSION },

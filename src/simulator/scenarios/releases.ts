@@ -1,28 +1,40 @@
 /** Variants of a lab with an older Proxmox VE: `pair-qdevice-8.4` is `pair-qdevice` with release 8.4. */
-import type { Lang } from '../../i18n/language.ts';
 import type { PveRelease } from '../os/pve-releases.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
-type OlderRelease = Exclude<PveRelease, '9.1'>;
+export const NEWEST_RELEASE = '9.2';
+
+type OlderRelease = Exclude<PveRelease, typeof NEWEST_RELEASE>;
 
 /** The simulated Proxmox VE releases, newest first. */
-export const RELEASES = ['9.1', '8.4', '7.3'] as const satisfies readonly PveRelease[];
+export const RELEASES = [NEWEST_RELEASE, '8.4', '7.3'] as const satisfies readonly PveRelease[];
+
+/** What a file or link may call a release. `9.1` is the former name of the newest. */
+export const RELEASE_NAMES = [...RELEASES, '9.1'] as const;
+export type ReleaseName = (typeof RELEASE_NAMES)[number];
+
+/**
+ * The release that runs for a name, by default the newest. Call it when a cluster is built, not when a file is read:
+ * the ids of assignments and shared exercises are hashes over the name as written.
+ */
+export function migrateRelease(name: ReleaseName = NEWEST_RELEASE): PveRelease {
+  return name === '9.1' ? '9.2' : name;
+}
 
 /** The version of the QDevice packages in each release's Debian base. */
 const QDEVICE_VERSIONS: Readonly<Record<OlderRelease, string>> = { '8.4': '3.0.3-1', '7.3': '3.0.1-1' };
 
 /** Splits a scenario name into lab and release. */
 export function splitRelease(scenario: string): { readonly lab: string; readonly release: PveRelease } {
-  const release = RELEASES.find((one) => scenario.endsWith(`-${one}`));
-  return release
-    ? { lab: scenario.slice(0, -release.length - 1), release }
-    : { lab: scenario, release: '9.1' };
+  const name = RELEASE_NAMES.find((one) => scenario.endsWith(`-${one}`));
+  return { lab: name ? scenario.slice(0, -name.length - 1) : scenario, release: migrateRelease(name) };
 }
 
 /** The scenario name for a lab with this release. The newest release has no suffix. */
-export function withRelease(scenario: string, release: PveRelease): string {
+export function withRelease(scenario: string, name: ReleaseName): string {
   const { lab } = splitRelease(scenario);
-  return release === '9.1' ? lab : `${lab}-${release}`;
+  const release = migrateRelease(name);
+  return release === NEWEST_RELEASE ? lab : `${lab}-${release}`;
 }
 
 /** Whether a lab can run any release. One with Ceph cannot, since its Ceph packages match only one. */
@@ -41,10 +53,4 @@ export function atRelease(lab: ClusterSpec, release: OlderRelease): ClusterSpec 
   if (!lab.cluster) return older;
   const { tokenCoefficientMs: _since9, ...cluster } = lab.cluster;
   return { ...older, cluster };
-}
-
-/** The name to show for a release. The newest is 9.1 with later HA and cluster packages, so it has `disarm-ha` of 9.2. */
-export function releaseLabel(release: PveRelease, lang: Lang): string {
-  if (release !== '9.1') return release;
-  return { de: `${release} + Updates`, en: `${release} + updates` }[lang];
 }

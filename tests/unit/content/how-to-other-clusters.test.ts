@@ -107,7 +107,7 @@ describe('removing a dead node', () => {
       expect(text.split('QDevice')[0]).toContain('`pvecm expected 1`');
   });
 
-  it.each(['9.1', '8.4', '7.3'] as const)('leaves no job and no snapshot on %s', async (release) => {
+  it.each(['9.2', '8.4', '7.3'] as const)('leaves no job and no snapshot on %s', async (release) => {
     const { play } = withVm({ cluster: 'pair-qdevice', release }, ['PMX2'], false);
     expect(play('@ fault power-off PMX2', '@ advance 6m', snapshotsOf('PMX1'))).toContain(
       '__replicate_100-0',

@@ -115,7 +115,7 @@ const CASES: readonly Case[] = [
     ...table,
   },
   { code: 'missingStorage', shape: 'trio', broken: ['PMX1# pvesm set vmdata --nodes PMX1,PMX2'], ...table },
-  ...(['8.4', '9.1'] as const).map(
+  ...(['8.4', '9.2'] as const).map(
     (release): Case => ({
       code: 'missingStorage',
       shape: 'trio',
@@ -175,7 +175,7 @@ function scriptOf({ node, line }: { node: string; line: string }): SetupEntry[] 
     : [typed];
 }
 
-it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.1' as const, ...each })))(
+it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.2' as const, ...each })))(
   'the commands for $code remove it on $shape with $release',
   ({ code, shape, release, broken = [], prepared = [], isFromTable }) => {
     const find = (cluster: Cluster) =>

@@ -30,14 +30,14 @@ function host(name: string, role: Host['role'], number: number): Host {
   });
   const nics = [nic('ens18', 'lan', `192.0.2.${number}`), nic('ens19', 'corosync', `10.10.10.${number}`)];
   const disks = [{ device: 'nvme0n1', byId: 'nvme-A', sizeBytes: 1e12, sectorBytes: 4096 }];
-  const systemDisk = newSystemDisk({ name, role, disks }, '9.1');
+  const systemDisk = newSystemDisk({ name, role, disks }, '9.2');
   return { name, role, power: 'on', poweredOnAtMs: 0, nics, disks, systemDisk, memoryBytes: 2 ** 34 };
 }
 
 function system(machine: Host): OsHost {
   return {
     hostname: machine.name,
-    ...(machine.role === 'pve' ? { pveVersion: pveReleases['9.1'].pveVersion } : {}),
+    ...(machine.role === 'pve' ? { pveVersion: pveReleases['9.2'].pveVersion } : {}),
     boot: 'up',
     upSinceMs: -3_600_000,
     bootCount: 1,

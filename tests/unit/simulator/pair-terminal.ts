@@ -8,7 +8,7 @@ export const MINUTE_MS = 60_000;
  * Creates two nodes with the ZFS storage `vmdata` and the stopped VM 100. `run` returns a command's output without
  * the prompt and log timestamps.
  */
-export function pairWithVm(name: PresetName = 'pair', release: '7.3' | '8.4' | '9.1' = '9.1') {
+export function pairWithVm(name: PresetName = 'pair', release: '7.3' | '8.4' | '9.2' = '9.2') {
   const preset: ClusterSpec = presets[name];
   const cluster = terminalOf({ ...preset, hosts: preset.hosts.map((host) => ({ ...host, release })) });
   const run = (line: string, host = 'PMX1') =>

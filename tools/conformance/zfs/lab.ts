@@ -72,7 +72,7 @@ export function createZfsLab(recording: ZfsRecording): ZfsLab {
   const world = bootedWorld();
   const machine = world.hardware.hosts[HOST];
   // The recorded machine's operating system was not on any of the lab disks.
-  if (machine) machine.systemDisk = newSystemDisk({ name: HOST, role: 'pve', disks: [] }, '9.1');
+  if (machine) machine.systemDisk = newSystemDisk({ name: HOST, role: 'pve', disks: [] }, '9.2');
   for (const { device, serial, sizeBytes, isRotational } of labDisks(recording)) {
     const byId = `wwn-0x${worldWideName(serial)}`;
     machine?.disks.push({

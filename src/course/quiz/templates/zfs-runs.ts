@@ -6,7 +6,7 @@ import { begin, read } from './play.ts';
  * Starts a simulation and runs the commands on PMX1. Returns a function that runs further commands and gives their
  * transcript.
  */
-function setUpPool(commands: readonly string[], release: '8.4' | '9.1' = '9.1') {
+function setUpPool(commands: readonly string[], release: '8.4' | '9.2' = '9.2') {
   const onNode = (line: string) => (line.startsWith('@') ? line : `PMX1# ${line}`);
   const { play } = begin({ cluster: 'pair', release, setup: commands.map(onNode) });
   return (...lines: readonly string[]) => play(...lines.map(onNode));

@@ -27,7 +27,7 @@ function cephPackage(
   dependsOn: readonly string[] = [],
 ): PackageFacts {
   return {
-    version: CEPH_VERSIONS['9.1'],
+    version: CEPH_VERSIONS['9.2'],
     architecture: 'amd64',
     origin: 'ceph',
     downloadBytes: downloadKb * 1000,

@@ -125,7 +125,7 @@ export const crmCommands: readonly CommandDeclaration[] = [
   },
   {
     words: ['crm-command', 'disarm-ha'],
-    since: '9.1',
+    since: '9.2',
     implementedBy: 'PVE::CLI::ha_manager',
     arguments: [
       {
@@ -144,7 +144,7 @@ export const crmCommands: readonly CommandDeclaration[] = [
   },
   {
     words: ['crm-command', 'arm-ha'],
-    since: '9.1',
+    since: '9.2',
     implementedBy: 'PVE::CLI::ha_manager',
     arguments: [],
     options: [],

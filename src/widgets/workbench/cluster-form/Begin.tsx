@@ -5,7 +5,7 @@
 import { useEffect, useId, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/custom-cluster-name.ts';
-import { RELEASES, releaseLabel } from '../../../simulator/scenarios/releases.ts';
+import { RELEASES } from '../../../simulator/scenarios/releases.ts';
 import '../../ui/controls/fields.css';
 import { Select } from '../../ui/controls/Select.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
@@ -60,7 +60,7 @@ function ClusterFields({ lang, text, start, change }: FieldProps) {
       <Select
         id={`${id}-release`}
         label={text('release')}
-        options={releases.map((value) => ({ value, label: releaseLabel(value, lang) }))}
+        options={releases.map((value) => ({ value, label: value }))}
         value={release}
         onChange={(value) => change({ release: value })}
       />

@@ -12,6 +12,7 @@ import {
   parseCustomClusterName,
   topologiesOf,
 } from '../../../simulator/scenarios/custom-cluster-name.ts';
+import { migrateRelease, NEWEST_RELEASE } from '../../../simulator/scenarios/releases.ts';
 
 /** Vdevs of the pool `tank` that every node gets, on its SATA disks. */
 const LAYOUTS = [
@@ -49,7 +50,7 @@ export function normaliseChoices(formChoices: Choices): Choices {
     ? formChoices.topology
     : 'cluster';
   const ceph = canHaveCeph({ ...formChoices, topology }) ? formChoices.ceph : 'none';
-  const release = ceph === 'none' ? formChoices.release : '9.1';
+  const release = ceph === 'none' ? formChoices.release : NEWEST_RELEASE;
   return {
     ...formChoices,
     topology,
@@ -76,7 +77,8 @@ export function startOf(choices: Choices): Start {
 }
 
 /** Derives the form's choices from a Start; the inverse of `startOf`. */
-export function choicesOf({ cluster, release = '9.1', workload, setup }: Start): Choices {
+export function choicesOf({ cluster, release: name, workload, setup }: Start): Choices {
+  const release = migrateRelease(name);
   if (cluster === 'talk-screenshot')
     return normaliseChoices({
       nodes: 3,

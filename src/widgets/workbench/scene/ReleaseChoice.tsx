@@ -1,7 +1,7 @@
 /** A drop-down for the Proxmox VE release that runs on the nodes. */
 import { useId } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import { RELEASES, releaseLabel, splitRelease } from '../../../simulator/scenarios/releases.ts';
+import { RELEASES, splitRelease } from '../../../simulator/scenarios/releases.ts';
 import type { ClusterScene } from './page-scenes.ts';
 import { chooseRelease } from './release.ts';
 import { sceneTexts } from './texts.ts';
@@ -26,7 +26,7 @@ export function ReleaseChoice({ lang, scene }: { readonly lang: Lang; readonly s
       >
         {RELEASES.map((release) => (
           <option key={release} value={release}>
-            {text('releaseName', { release: releaseLabel(release, lang) })}
+            {text('releaseName', { release })}
           </option>
         ))}
       </select>

@@ -1,7 +1,7 @@
 /** The release of Proxmox VE that the reader has chosen for the whole course. */
 import { isSameStart } from '../../../course/start/start.ts';
 import type { PveRelease } from '../../../simulator/os/pve-releases.ts';
-import { RELEASES } from '../../../simulator/scenarios/releases.ts';
+import { migrateRelease, RELEASE_NAMES } from '../../../simulator/scenarios/releases.ts';
 import { readStorage } from '../../ui/browser/web-storage.ts';
 import { storeOrReport } from '../../ui/frame/unsaved.ts';
 import type { ClusterScene } from './page-scenes.ts';
@@ -10,7 +10,7 @@ const STORAGE_KEY = 'quorate-release';
 
 function chosenRelease(): PveRelease {
   const stored = readStorage(STORAGE_KEY);
-  return RELEASES.find((release) => release === stored) ?? '9.1';
+  return migrateRelease(RELEASE_NAMES.find((name) => name === stored));
 }
 
 /** Restarts the scene with this release, and saves it as the choice for all clusters that support it. */

@@ -23,7 +23,7 @@ describe('the schema', () => {
   const spec = customCluster(1);
   const [host] = spec.hosts;
   it.each([
-    [{ cluster: 'pair', release: '6.4' }, 'release: expected one of 9.1, 8.4, 7.3'],
+    [{ cluster: 'pair', release: '6.4' }, 'release: expected one of 9.2, 8.4, 7.3, 9.1'],
     [{ cluster: 'pair', steup: [] }, "unknown field 'steup'"],
     [{ cluster: { ...spec, hosts: [host, host] } }, "duplicate host 'hv-muc-a'"],
     [{ cluster: { ...spec, clientNetwork: 'lan' } }, "unknown network 'lan'"],

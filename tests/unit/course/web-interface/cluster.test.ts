@@ -22,7 +22,7 @@ async function beforeJoin(create = CREATE) {
 }
 
 describe('creating a cluster by clicking', () => {
-  test.each(['9.1', '8.4', '7.3'])('gives both nodes two links on %s', async (release) => {
+  test.each(['9.2', '8.4', '7.3'])('gives both nodes two links on %s', async (release) => {
     const clicker = await openClicker({ cluster: 'empty-pair', release });
     clicker.clickThrough(`${CREATE}\n${JOIN}\n@ answer "password" proxmox`);
     expect(configuredNodes(clicker.stage.world, 'PMX2').map(({ addresses }) => addresses)).toEqual([

@@ -18,7 +18,7 @@ const TEMPLATE = 'local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst';
 const HEADER = { host: 'PMX1', resource: 'datacenter' };
 
 describe('the guest wizards', () => {
-  test.each(['7.3', '8.4', '9.1'] as const)(
+  test.each(['7.3', '8.4', '9.2'] as const)(
     'create running guests with their defaults on %s',
     async (release) => {
       const clicker = await openClicker({ cluster: 'pair', release }, STORAGE);

@@ -40,7 +40,7 @@ function deviceNames({ stage }: Clicker, pool: string): string[] {
 }
 
 describe('Create: ZFS', () => {
-  test.each(['7.3', '8.4', '9.1'])(
+  test.each(['7.3', '8.4', '9.2'])(
     '%s: Add Storage is for one node, and a second pool extends it',
     async (release) => {
       const clicker = await openClicker({ ...PAIR, release });

@@ -30,7 +30,7 @@ function configOf(nodes: number): CorosyncConfig {
   };
 }
 
-function specOf({ nodes, release = '9.1', isApart = false }: ReferenceClusterOptions): ClusterSpec {
+function specOf({ nodes, release = '9.2', isApart = false }: ReferenceClusterOptions): ClusterSpec {
   const node = (at: number): HostSpec => ({
     name: `pve${at + 1}`,
     role: 'pve',

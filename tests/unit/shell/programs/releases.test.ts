@@ -83,7 +83,7 @@ describe('a cluster being upgraded from 8 to 9', () => {
   });
 
   it('refuses groups once all nodes run 9', () => {
-    const { stderr } = clusterOn('9.1');
+    const { stderr } = clusterOn('9.2');
     expect(stderr('ha-manager groupadd prefer --nodes PMX1')).toBe(
       'cannot create group: ha groups have been migrated to rules\n',
     );

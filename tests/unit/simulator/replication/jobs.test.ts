@@ -36,7 +36,7 @@ describe('the volumes of a job', () => {
 
 describe('a job', () => {
   it.each([
-    ['9.1', false],
+    ['9.2', false],
     ['8.4', false],
     ['7.3', true],
   ] as const)('that is disabled and then deleted on %s stays: %s', (release, stays) => {

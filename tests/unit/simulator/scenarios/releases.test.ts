@@ -1,18 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
-import {
-  RELEASES,
-  releaseLabel,
-  splitRelease,
-  withRelease,
-} from '../../../../src/simulator/scenarios/releases.ts';
+import { RELEASES, splitRelease, withRelease } from '../../../../src/simulator/scenarios/releases.ts';
 
 describe('a lab with an older Proxmox VE', () => {
   it('has a name made of the lab and the release', () => {
     for (const release of RELEASES) {
       const name = withRelease('pair-qdevice', release);
       expect(splitRelease(name)).toEqual({ lab: 'pair-qdevice', release });
-      expect(withRelease(name, '9.1')).toBe('pair-qdevice');
+      expect(withRelease(name, '9.2')).toBe('pair-qdevice');
     }
   });
 
@@ -26,10 +21,4 @@ describe('a lab with an older Proxmox VE', () => {
   it('is rejected if the lab does not exist', () => {
     expect(() => startSimulation('castle-8.4')).toThrow(/no scenario 'castle-8.4'/);
   });
-});
-
-it('labels only the newest release as updated', () => {
-  expect(releaseLabel('9.1', 'en')).toBe('9.1 + updates');
-  expect(releaseLabel('9.1', 'de')).toBe('9.1 + Updates');
-  expect(releaseLabel('8.4', 'en')).toBe('8.4');
 });

@@ -20,7 +20,7 @@ const MACHINE: Host = {
   poweredOnAtMs: 0,
   nics: [],
   disks: [],
-  systemDisk: newSystemDisk({ name: HOST, role: 'pve', disks: [] }, '9.1'),
+  systemDisk: newSystemDisk({ name: HOST, role: 'pve', disks: [] }, '9.2'),
   memoryBytes: 2 ** 34,
 };
 const MIB = 1024 * 1024;

@@ -85,7 +85,7 @@ describe('a live migration', () => {
   });
 
   it('logs additional details on Proxmox VE 9', () => {
-    const log = migrationLog('9.1');
+    const log = migrationLog('9.2');
     expect(log).toContain("disk 'local-zfs:vm-100-disk-0' (attached)\n");
     expect(log).toMatch(
       /conntrack state migration not supported or disabled[^\n]*\n\S+ \S+ starting migration/,

@@ -86,7 +86,7 @@ const USAGE = `USAGE: ha-manager <COMMAND> [ARGS] [OPTIONS]
 `;
 
 /** Creates the reference cluster with pve1 as the HA master and VM 100 on the node `home`. */
-function withMaster(nodes: 2 | 3, home = 'pve1', release: PveRelease = '9.1') {
+function withMaster(nodes: 2 | 3, home = 'pve1', release: PveRelease = '9.2') {
   const cluster = referenceCluster({ nodes, release });
   const others = ['pve2', 'pve3'].slice(0, nodes - 1);
   for (const host of others) cluster.type(host, 'systemctl stop pve-ha-crm');
@@ -104,7 +104,7 @@ describe('samples of ha-manager', () => {
   it.each([
     ['7.3', 3, STATUS],
     ['8.4', 3, STATUS],
-    ['9.1', 2, STATUS_9],
+    ['9.2', 2, STATUS_9],
   ] as const)('shows the status as %s does', (release, nodes, sample) => {
     const { shown } = withMaster(nodes, 'pve1', release);
     expect(maskVolatileValues(shown('ha-manager status'))).toBe(maskVolatileValues(sample));
@@ -137,7 +137,7 @@ describe('samples of the journal of a failover', () => {
   it.each([
     ['7.3', 'client watchdog expired - disable watchdog updates\n'],
     [
-      '9.1',
+      '9.2',
       'client (PID N) watchdog is about to expire\nclient (PID N) watchdog expired - disable watchdog updates\n',
     ],
   ] as const)(

@@ -227,7 +227,7 @@ function withoutAnswers(sample: string): string {
 }
 
 describe('samples of pvecm', () => {
-  it.each(['7.3', '9.1'] as const)('creates a cluster and adds a node on %s', (release) => {
+  it.each(['7.3', '9.2'] as const)('creates a cluster and adds a node on %s', (release) => {
     const { shown, type } = referenceCluster({ nodes: 2, isApart: true, release });
     expect(shown('pvecm create demo')).toBe(CREATE);
     const { text } = type('pve2', 'pvecm add 192.168.1.11', 'proxmox', 'yes');

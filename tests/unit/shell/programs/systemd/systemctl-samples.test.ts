@@ -18,7 +18,7 @@ function maskVolatileValues(text: string): string {
 it.each([
   ['7.3', '/lib/systemd/system/corosync.service; enabled; vendor preset: enabled'],
   ['8.4', '/lib/systemd/system/corosync.service; enabled; preset: enabled'],
-  ['9.1', '/usr/lib/systemd/system/corosync.service; enabled; preset: enabled'],
+  ['9.2', '/usr/lib/systemd/system/corosync.service; enabled; preset: enabled'],
 ] as const)('prints the status header of Proxmox VE %s', (release, loaded) => {
   const { shown } = referenceCluster({ nodes: 2, release });
   const status = shown('systemctl status corosync --no-pager').replace(/ Invocation: .*\n/, '');

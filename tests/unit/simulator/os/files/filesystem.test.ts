@@ -21,7 +21,7 @@ const HOST: Host = {
     { name: 'eno1', network: 'lan', address: '192.0.2.11', prefixLength: 24, mac: '', cable: 'plugged' },
   ],
   disks: [],
-  systemDisk: newSystemDisk({ name: 'PMX1', role: 'pve', disks: [] }, '9.1'),
+  systemDisk: newSystemDisk({ name: 'PMX1', role: 'pve', disks: [] }, '9.2'),
 };
 
 /** Creates a context for a World with one host, at a simulated time of 5 seconds. */

@@ -12,7 +12,7 @@ import { type Choices, choicesOf, startOf } from '../../../../../src/widgets/wor
 function build(
   name: string,
   contents: Pick<Choices, 'pool' | 'hasGuests'>,
-  release: '9.1' | '8.4' | '7.3' = '9.1',
+  release: '9.2' | '8.4' | '7.3' = '9.2',
 ) {
   const cluster = parseCustomClusterName(name);
   if (!cluster) throw new Error(`no cluster '${name}'`);
@@ -29,7 +29,7 @@ describe('a cluster from the form', () => {
     for (const host of nodes) expect(isPoolHealthy(world, host, 'tank')).toBe(true);
   });
 
-  it.each(['9.1', '8.4', '7.3'] as const)('has running, replicated guests with release %s', (release) => {
+  it.each(['9.2', '8.4', '7.3'] as const)('has running, replicated guests with release %s', (release) => {
     const { world } = build('2-nodes-qdevice', { pool: 'mirror', hasGuests: true }, release);
     expect(['100', '101'].map((vmid) => answersOn(world, 'PMX1', vmid))).toEqual([true, true]);
     expect(isReplicated(world, 'PMX1', '100-0', '101-0')).toBe(true);
@@ -59,7 +59,7 @@ describe('a cluster from the form', () => {
       ceph: 'none',
       pool: 'none',
       hasGuests: true,
-      release: '9.1',
+      release: '9.2',
     });
     expect([start.workload, start.setup]).toEqual([undefined, []]);
   });

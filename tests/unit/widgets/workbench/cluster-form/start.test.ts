@@ -20,7 +20,7 @@ describe('the choices in the cluster form', () => {
     ['a QDevice with three nodes', { ...FIRST, nodes: 3 }, { topology: 'cluster' }],
     ['Ceph on two nodes, and its guests with it', { ...ceph, nodes: 2 }, { ceph: 'none', hasGuests: false }],
     ['Ceph on nodes that are apart', { ...ceph, topology: 'apart' }, { ceph: 'none' }],
-    ['an older release with Ceph', { ...ceph, release: '7.3' }, { release: '9.1', ceph: 'running' }],
+    ['an older release with Ceph', { ...ceph, release: '7.3' }, { release: '9.2', ceph: 'running' }],
     ['guests without a storage', { ...FIRST, hasGuests: true }, { hasGuests: false }],
   ] satisfies [string, Choices, Partial<Choices>][])('drop %s', (_, start, rest) => {
     expect(normaliseChoices(start)).toMatchObject(rest);
