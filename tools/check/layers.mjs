@@ -53,6 +53,7 @@ export const COURSE_FOLDERS = [
   'judge',
   'demo',
   'drill',
+  'how-to',
   'maker',
   'exam',
   'advice',

@@ -7,6 +7,7 @@ import { runExerciseCommand } from '../../src/cli/exercise/command.ts';
 import { CHECK_OPTIONS, CHECK_USAGE } from '../../src/cli/exercise/usage.ts';
 import { LABS_FOLDER } from '../../src/site/exercises/files.ts';
 import { generatedFiles } from './generated.ts';
+import { runMatrixCommand } from './matrix.ts';
 import { createLab } from './new.ts';
 import { releaseExercises } from './release.ts';
 import { repositoryProblems } from './repository.ts';
@@ -16,6 +17,7 @@ const DEFAULT_LESSON = 'L0.1';
 const USAGE = `Usage:
   npm run exercise -- new NAME [--lesson ID]   create labs/NAME for a lesson (default: ${DEFAULT_LESSON})
   npm run exercise -- ${CHECK_USAGE}       validate and play
+  npm run exercise -- matrix [GUIDE[/VARIANT]] play how-to guides on every cluster, or print one run
   npm run exercise -- release                  keep a copy of each new revision in labs/released
   npm run exercise -- schema                   write the JSON Schema and the list of checks again
 
@@ -39,6 +41,7 @@ async function main(args: readonly string[]): Promise<void> {
   else if (action === 'check' && name) await check(positionals.slice(1));
   else if (action === 'new' && name && more.length === 0)
     console.log(createLab(LABS_FOLDER, name, values.lesson));
+  else if (action === 'matrix') runMatrixCommand(positionals.slice(1));
   else if (action === 'release' && !name) await releaseExercises();
   else if (action === 'schema')
     for (const [path, text] of Object.entries(generatedFiles())) writeFileSync(path, text);

@@ -28,3 +28,7 @@ steps:
       - Ohne `--force` schlägt das Löschen erneut fehl und hinterlässt eine neue Sperre. Entsperren Sie die VM dann noch einmal.
       - "Auf PMX1: `qm delsnapshot 100 before-update --force`, dann `qm start 100`"
     done: Die VM läuft, und die Ursache der Sperre ist beseitigt.
+names:
+  node: { label: Node des Gastes }
+  guest: { label: Gast-ID }
+  snapshot: { label: Defekter Snapshot }

@@ -28,3 +28,7 @@ steps:
       - Without `--force`, the deletion fails again and leaves a new lock. Unlock the VM again in that case.
       - "On PMX1: `qm delsnapshot 100 before-update --force`, then `qm start 100`"
     done: The VM runs, and the cause of the lock is gone.
+names:
+  node: { label: Node of the guest }
+  guest: { label: Guest ID }
+  snapshot: { label: Broken snapshot }

@@ -12,35 +12,35 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32 }
   setup: |
-    PMX1# qm snapshot 100 before-update
-    PMX1# zfs destroy tank/vm-100-disk-0@before-update
-    PMX1# qm shutdown 100
-    ? PMX1# qm delsnapshot 100 before-update
+    {node}# {qm} snapshot {guest} {snapshot}
+    {node}# zfs destroy {dataset}/{prefix}-{guest}-disk-0@before-update
+    {node}# {qm} shutdown {guest}
+    ? {node}# {qm} delsnapshot {guest} {snapshot}
     @ advance 2m
 steps:
   - id: check
     solution: |
-      PMX1# qm start 100
-      PMX1# qm config 100
-      PMX1# pvenode task list --source active
-      PMX1# pvenode task list --errors --vmid 100
+      {node}# {qm} start {guest}
+      {node}# {qm} config {guest}
+      {node}# pvenode task list --source active
+      {node}# pvenode task list --errors --vmid {guest}
     questions:
       - id: lock
         options: { backup: false, snapshot-delete: true, migrate: false }
     show: ['VM is locked', '^lock:', qmdelsnapshot]
-    inShell: [qm config 100]
+    inShell: ['{qm} config {guest}']
   - id: unlock
     solution: |
-      PMX1# qm unlock 100
+      {node}# {qm} unlock {guest}
     goals:
       - id: unlocked
         vm-changeable: vm:100
   - id: start
     solution: |
-      PMX1# qm listsnapshot 100
-      PMX1# qm delsnapshot 100 before-update --force
-      PMX1# qm start 100
-      PMX1# qm status 100
+      {node}# {qm} listsnapshot {guest}
+      {node}# {qm} delsnapshot {guest} {snapshot} --force
+      {node}# {qm} start {guest}
+      {node}# {qm} status {guest}
     goals:
       - id: tidy
         not:
@@ -48,3 +48,12 @@ steps:
       - id: runs
         guest-runs: { guest: vm:100, node: PMX1 }
     wait: 2m
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    guest: { kind: guest, example: 100 }
+    snapshot: { kind: snapshot, example: before-update }
+  values: { dataset: tank }
+  goals:
+    - id: runs
+      guest-runs: '{guest}'

@@ -74,7 +74,8 @@ export const conditionFinder =
   (name) =>
     goals.find(({ id }) => id === name);
 
-function patternOf(text: string): RegExp {
+/** Converts an entry of a step's `show` to a regular expression. */
+export function patternOf(text: string): RegExp {
   const literal = (part: string) => part.replace(/[$()+.?[\\\]^{|}]/g, '\\$&').replace(/\s+/g, '\\s+');
   const [, start = '', middle = '', end = ''] = /^(\^?)(.*?)(\$?)$/s.exec(text) ?? [];
   return new RegExp(start + middle.split('*').map(literal).join('.*') + end);

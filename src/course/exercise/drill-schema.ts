@@ -6,7 +6,7 @@ import { CAUSES_MAX, TICKETS_MAX } from './ticket-limits.ts';
 const role = z.enum(['a', 'b', 'c']);
 
 /** The healthy cluster that a drill breaks. */
-const layout = fields({
+export const layout = fields({
   nodes: z.literal([2, 3], 'Expected 2 or 3.'),
   /** The third node is installed but is not a cluster member. */
   hasOutsider: z.optional(z.boolean()),
@@ -30,7 +30,7 @@ const harms = z.optional(
   listById(checkWith({ id, losesData: z.optional(z.boolean()) }).check(z.meta({ id: 'harm' }))),
 );
 
-const variant = fields({
+export const variant = fields({
   id,
   /** The lesson to reread. */
   lesson: z.optional(lesson),

@@ -53,7 +53,7 @@ const pattern = z.string().check(
 
 const timeout = z.optional(span);
 
-const step = fields({
+export const step = fields({
   id,
   /** The lesson that explains the step's idea at length. */
   lesson: z.optional(lesson),

@@ -31,10 +31,13 @@ function problemsOf(issue: z.core.$ZodIssue, parent: Path): readonly Problem[] {
   return [{ path, message: `${name ? `${name}: ` : ''}${cause}${advice}` }];
 }
 
-export function validateExercise(
-  data: unknown,
-): { readonly file: ExerciseFile } | { readonly problems: readonly Problem[] } {
-  const parsed = exerciseSchema.safeParse(data, { reportInput: true });
+type Validated<File> = { readonly file: File } | { readonly problems: readonly Problem[] };
+
+export const validateExercise = (data: unknown): Validated<ExerciseFile> =>
+  validateWith(exerciseSchema, data);
+
+export function validateWith<File>(schema: z.ZodMiniType<File>, data: unknown): Validated<File> {
+  const parsed = schema.safeParse(data, { reportInput: true });
   return parsed.success
     ? { file: parsed.data }
     : { problems: parsed.error.issues.flatMap((issue) => problemsOf(issue, [])) };

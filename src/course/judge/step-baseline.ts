@@ -29,7 +29,7 @@ function hasCrashed(world: World, vmid: string): boolean {
  * `content/i18n/checks.<lang>.json`.
  */
 export function stepBaseline(
-  { steps, lang }: Exercise,
+  { steps, lang }: Pick<Exercise, 'steps' | 'lang'>,
   start: World,
   sentences: Wording['sentences'],
 ): Baseline {

@@ -11,6 +11,7 @@ import type { ExerciseFile } from '../../course/exercise/schema.ts';
 import { validateExercise } from '../../course/exercise/validate.ts';
 import { WARNING_MESSAGES } from '../../course/exercise/yaml-warnings.ts';
 import { decodeFile } from '../../course/files/decode-file.ts';
+import { type GuideTemplate, validateGuide } from '../../course/how-to/template.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
 import { loadCode } from './code.ts';
@@ -22,6 +23,8 @@ const TEXTS_FILE = /^([a-z]{2,3})\.yaml$/;
 
 export interface ExerciseSource {
   readonly file: ExerciseFile;
+  /** The same exercise with its placeholders and variants, if it belongs to a how-to guide. */
+  readonly template?: GuideTemplate | undefined;
   /** The folder below `labs/`, if the exercise is built in. */
   readonly folder: string | undefined;
   readonly hasCode: boolean;
@@ -90,7 +93,7 @@ export function readExercise(path: string): ExerciseSource {
     return `${place}: ${stepName(data, problem)}${problem.message}`;
   };
   const folder = directory && builtInFolder(directory);
-  const result = validateExercise(data);
+  const result = isObject(data) && 'guide' in data ? validateGuide(data) : validateExercise(data);
   const problems = 'problems' in result ? result.problems : lintExercise(result.file, folder !== undefined);
   if ('problems' in result || problems.length > 0) throw new Error(problems.map(describe).join('\n'));
   const hasCode = folder !== undefined && existsSync(join(LABS_FOLDER, folder, 'checks.ts'));
@@ -98,7 +101,7 @@ export function readExercise(path: string): ExerciseSource {
     [{ path: mainPath, ...main }, ...languages.values()].flatMap((yaml) =>
       yaml.warnings().map(({ line, cause }) => `${yaml.path}:${line}: warning: ${WARNING_MESSAGES[cause]}`),
     );
-  return { file: result.file, folder, hasCode, warnings, describe };
+  return { ...result, folder, hasCode, warnings, describe };
 }
 
 export async function codeOf({ folder, hasCode }: ExerciseSource): Promise<ExerciseCode> {

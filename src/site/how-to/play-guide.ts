@@ -1,51 +1,55 @@
-/** Plays a guide's exercise, so that the guide shows what its commands really print. */
-import { stripVTControlCharacters } from 'node:util';
-import { playStep } from '../../course/exercise/play.ts';
-import { playLine } from '../../course/script/play.ts';
-import { describeFailure } from '../../course/script/run.ts';
-import { loadSimulation } from '../../course/start/simulation.ts';
+/** Plays a guide's example, so that the page shows what its commands really print. */
+import { patternOf } from '../../course/exercise/bind.ts';
+import { problemOf } from '../../course/exercise/problem.ts';
+import { actionsOf } from '../../course/how-to/guide.ts';
+import { type Observer, Reader } from '../../course/how-to/reader.ts';
+import { beginJourney, EXAMPLE } from '../../course/how-to/run-variant.ts';
+import { fillText, valuesOf } from '../../course/how-to/template.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { loadExercise, loadSetup } from '../exercises/index.ts';
 import { type ClickLine, clickLines } from '../sessions/click-lines.ts';
 import { excerpt } from './excerpt.ts';
+import { loadGuide, runContext } from './files.ts';
 
 export interface PlayedCommand {
   readonly host: string;
   readonly text: string;
-  /** The command's output, shortened to the lines that the step is about. */
+  /** The host and the command with their placeholders. */
+  readonly template: { readonly host: string; readonly text: string };
+  /** The output, shortened to the lines that the step is about. Empty if the example does not need the command. */
   readonly output: string;
   readonly path: readonly ClickLine[];
 }
 
-/** The commands of each step, keyed by step id. */
-type PlayedGuide = ReadonlyMap<string, readonly PlayedCommand[]>;
+/** What each command showed when it was first played, by the key of its action. */
+type PlayedGuide = Map<string, Pick<PlayedCommand, 'output' | 'path'>>;
 
-async function play(id: string, lang: Lang): Promise<PlayedGuide> {
-  const { start, steps } = await loadExercise(id, lang);
-  if (!start) throw new Error(`The exercise '${id}' has no cluster, so it cannot back a guide.`);
-  const simulation = await loadSimulation(start, loadSetup);
-  const view = { session: Object.keys(simulation.world.hardware.hosts)[0] ?? '' };
-  const played = steps.map((step): [string, PlayedCommand[]] => {
-    const commands = step.solution.flatMap((line) => {
-      const canClick = line.kind === 'command' && !step.inShell?.includes(line.text);
-      const path = canClick ? clickLines(line, simulation.world, lang) : [];
-      const output = stripVTControlCharacters(playLine(simulation, line, view));
-      if (line.kind !== 'command') return [];
-      return [{ host: line.host, text: line.text, output: excerpt(output, step.show), path }];
-    });
-    const failure = playStep({ ...step, solution: [] }, simulation);
-    if (failure) throw new Error(`Guide '${id}', step '${step.id}': ${describeFailure(failure)}`);
-    return [step.id, commands];
-  });
-  return new Map(played);
+function playExample(id: string, lang: Lang): PlayedGuide {
+  const guide = loadGuide(id, lang);
+  const played: PlayedGuide = new Map();
+  const onCommand: Observer['onCommand'] = ({ key, step }, command, stage) => {
+    const fill = (text: string): string => fillText(text, stage.values);
+    const canClick = !step.inShell?.map(fill).includes(command.text);
+    const path = canClick ? clickLines(command, stage.simulation.world, lang) : [];
+    return (output) => {
+      if (stage.guide !== guide || played.has(key)) return;
+      played.set(key, { path, output: excerpt(output, (step.show ?? []).map(fill).map(patternOf)) });
+    };
+  };
+  const variant = guide.variants?.find((one) => one.id === EXAMPLE) ?? { id: EXAMPLE };
+  try {
+    new Reader(beginJourney(guide, variant, { ...runContext(), onCommand }), guide, variant).read();
+  } catch (cause) {
+    throw new Error(`Guide '${id}': ${problemOf(cause, []).message}`, { cause });
+  }
+  return played;
 }
 
-const guides = new Map<string, Promise<PlayedGuide>>();
+const guides = new Map<string, PlayedGuide>();
 
 /**
  * Returns a step's commands with their output. If `prefixes` is given, each one selects the next command that starts
  * with it.
- * @throws Error when the exercise has no such step or command, or its solution misses a goal.
+ * @throws Error when the exercise has no such step or command, or the example misses a goal.
  */
 export async function playedCommands(
   id: string,
@@ -53,17 +57,13 @@ export async function playedCommands(
   step: string,
   prefixes?: readonly string[],
 ): Promise<readonly PlayedCommand[]> {
-  const guide = guides.get(`${lang}/${id}`) ?? play(id, lang);
-  guides.set(`${lang}/${id}`, guide);
-  const commands = (await guide).get(step);
-  if (!commands) throw new Error(`The exercise '${id}' has no step '${step}'.`);
-  let from = 0;
-  const pick = (prefix: string): PlayedCommand => {
-    from = commands.findIndex(({ text }, index) => index >= from && text.startsWith(prefix)) + 1;
-    const command = commands[from - 1];
-    if (!command)
-      throw new Error(`Step '${step}' of '${id}' has no further command that begins with '${prefix}'.`);
-    return command;
-  };
-  return prefixes?.map(pick) ?? commands;
+  const guide = loadGuide(id, lang);
+  const played = guides.get(`${lang}/${id}`) ?? playExample(id, lang);
+  guides.set(`${lang}/${id}`, played);
+  const example = valuesOf(guide);
+  return actionsOf(guide, step, prefixes).flatMap(({ key, command }) => {
+    if (!command) return [];
+    const filled = { host: fillText(command.host, example), text: fillText(command.text, example) };
+    return { ...filled, template: command, output: '', path: [], ...played.get(key) };
+  });
 }

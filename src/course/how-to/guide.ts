@@ -1,0 +1,79 @@
+/** A guide as the runner sees it: its exercise, and what its page tells the reader to do. */
+import type { StepFile } from '../exercise/schema.ts';
+import { fillText, type GuideTemplate, valuesOf } from './template.ts';
+
+export type Instruction = { readonly line: number } & (
+  | { readonly kind: 'play'; readonly step: string; readonly prefixes?: readonly string[] | undefined }
+  | { readonly kind: 'link'; readonly guide: string }
+  /** `condition` lists signs and given facts that must all hold, or with `!` must not. */
+  | { readonly kind: 'if' | 'stop'; readonly condition: string; readonly body: readonly Instruction[] }
+  /** Repeats the body with `name` set to each match of a sign. */
+  | {
+      readonly kind: 'each';
+      readonly name: string;
+      readonly sign: string;
+      readonly body: readonly Instruction[];
+    }
+);
+
+export interface Guide extends GuideTemplate {
+  readonly instructions: readonly Instruction[];
+}
+
+/** A command with its placeholders, and the answers, waits and faults that belong to it. */
+export interface Action {
+  readonly key: string;
+  readonly step: Pick<StepFile, 'id' | 'show' | 'inShell' | 'goals'>;
+  readonly script: string;
+  /** Undefined for a step that has only faults and waits. */
+  readonly command: { readonly host: string; readonly text: string } | undefined;
+}
+
+const COMMAND = /^\??\s*([\w{][\w.}-]*)#\s?(.*)$/;
+
+export const allInstructions = (instructions: readonly Instruction[]): readonly Instruction[] =>
+  instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]);
+
+/** Splits a solution before each command but the first. */
+function splitSolution(step: Action['step'], solution: string): readonly Action[] {
+  const rows = solution.trim().split('\n');
+  const starts = rows.flatMap((row, index) => (COMMAND.test(row) ? [index] : []));
+  if (starts.length === 0) return [{ key: step.id, step, script: solution, command: undefined }];
+  return starts.map((start, index) => {
+    const [, host = '', text = ''] = COMMAND.exec(rows[start] ?? '') ?? [];
+    const script = rows.slice(index === 0 ? 0 : start, starts[index + 1]).join('\n');
+    return { key: `${step.id}/${index}`, step, script, command: { host, text } };
+  });
+}
+
+/** Whether a command begins with `prefix`, which may be written with placeholders or with the example's names. */
+export function beginsWith(template: GuideTemplate, command: string, prefix: string): boolean {
+  const example = valuesOf(template);
+  return fillText(command, example).startsWith(fillText(prefix, example));
+}
+
+/**
+ * Returns the actions of a step. Each of the `prefixes` selects the next command that begins with it.
+ * @throws RangeError when there is no such step or command.
+ */
+export function actionsOf(
+  template: GuideTemplate,
+  id: string,
+  prefixes?: readonly string[],
+): readonly Action[] {
+  const { lab, guide } = template;
+  const step = [...lab.steps, ...(guide.steps ?? [])].find((one) => one.id === id);
+  if (!step) throw new RangeError(`The exercise '${lab.id}' has no step '${id}'.`);
+  const actions = splitSolution(step, step.solution ?? '');
+  let rest = actions;
+  const pick = (prefix: string): Action => {
+    const action = rest.find(({ command }) => command && beginsWith(template, command.text, prefix));
+    if (!action)
+      throw new RangeError(
+        `Step '${id}' of '${lab.id}' has no further command that begins with '${prefix}'.`,
+      );
+    rest = rest.slice(rest.indexOf(action) + 1);
+    return action;
+  };
+  return prefixes?.map(pick) ?? actions;
+}

@@ -1,0 +1,23 @@
+/** The names that a reader fills in at the top of a guide. */
+
+export const NAME_KINDS = [
+  ...(['node', 'nodes', 'guest', 'pool', 'dataset', 'storage', 'disk', 'vdev', 'snapshot', 'job'] as const),
+  ...(['rule', 'address', 'interface', 'number', 'volume', 'path', 'word'] as const),
+] as const;
+
+export type NameKind = (typeof NAME_KINDS)[number];
+
+/** The placeholders that follow from whether the guest is a VM or a container. */
+export const GUEST_WORDS = {
+  vm: {
+    type: 'vm',
+    qm: 'qm',
+    configs: 'qemu-server',
+    prefix: 'vm',
+    migration: '--online --with-local-disks',
+  },
+  ct: { type: 'ct', qm: 'pct', configs: 'lxc', prefix: 'subvol', migration: '--restart' },
+} as const;
+
+/** As the host of a command: run it on each cluster node that is up, one after the other. */
+export const EVERY_NODE = '{all}';

@@ -1,0 +1,199 @@
+/** Follows a guide's page from top to bottom, and decides each branch from the output that a reader would see. */
+import { nodesOf } from '../exercise/facts/since-start.ts';
+import { type Command, commandsOf } from '../script/script.ts';
+import { type Action, actionsOf, beginsWith, type Guide, type Instruction } from './guide.ts';
+import { EVERY_NODE } from './names.ts';
+import { isReadOnly } from './read-only.ts';
+import type { Follow, GuideValues } from './schema.ts';
+import { mergeGoals, parseScript, play, type Stage } from './stage.ts';
+import { fillText, valuesOf } from './template.ts';
+
+/** The time that a reader needs from one command to the next. */
+const READING_MS = 5000;
+const COLOR_CODE = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
+
+export interface Observer {
+  /** Called for each instruction that the reader carries out. */
+  readonly onInstruction?: (guide: Guide, instruction: Instruction) => void;
+  /** Called before a command is typed. The returned function receives its output. */
+  readonly onCommand?: (action: Action, command: Command, stage: Stage) => (output: string) => void;
+}
+
+/** What the guides of one run share. */
+export interface Journey extends Pick<Stage, 'simulation' | 'wording'>, Observer {
+  readonly cluster: Pick<Follow, 'values' | 'given'>;
+  readonly loadGuide: (id: string) => Guide;
+  /** The links that the reader has yet to follow, in order. */
+  readonly links: Follow[];
+  /** The guides in which the reader has changed something. */
+  readonly changedBy: Set<Guide>;
+}
+
+type Next = NonNullable<Follow['next']> | 'stopped';
+
+export class Reader {
+  /** The condition of the first check that stopped the reader. */
+  stoppedBy: string | undefined;
+  readonly #journey: Journey;
+  readonly #guide: Guide;
+  readonly #own: Pick<Follow, 'values' | 'given' | 'goals'>;
+  readonly #seen: { readonly command: string; readonly output: string }[] = [];
+  #loopValues: GuideValues = {};
+  #firstChange: string | undefined;
+
+  constructor(journey: Journey, guide: Guide, own: Pick<Follow, 'values' | 'given' | 'goals'>) {
+    this.#journey = journey;
+    this.#guide = guide;
+    this.#own = own;
+  }
+
+  get stage(): Stage {
+    const { simulation, wording, cluster } = this.#journey;
+    const values = valuesOf(this.#guide, { ...cluster.values, ...this.#own.values, ...this.#loopValues });
+    return { simulation, wording, values, guide: this.#guide };
+  }
+
+  /**
+   * Reads the page, and waits for the guide's goals if the reader gets to its end.
+   * @throws Error when a command fails, a goal is missed, or a check stops the reader after a change.
+   */
+  read(): 'done' | 'left' | 'stopped' {
+    const next = this.#readAll(this.#guide.instructions, false);
+    if (next === 'restart') return this.read();
+    if (next !== 'continue') return next === 'end' ? 'left' : next;
+    play(this.stage, [], mergeGoals(this.#guide.guide.goals, this.#own.goals));
+    return 'done';
+  }
+
+  #readAll(instructions: readonly Instruction[], isInStop: boolean): Next {
+    for (const instruction of instructions) {
+      const next = this.#readOne(instruction, isInStop);
+      if (next !== 'continue') return next;
+    }
+    return 'continue';
+  }
+
+  #readOne(instruction: Instruction, isInStop: boolean): Next {
+    if (instruction.kind === 'link') return this.#follow(instruction, isInStop);
+    if ('condition' in instruction && !this.#holds(instruction.condition)) return 'continue';
+    this.#journey.onInstruction?.(this.#guide, instruction);
+    switch (instruction.kind) {
+      case 'play':
+        for (const action of actionsOf(this.#guide, instruction.step, instruction.prefixes))
+          this.#act(action);
+        return 'continue';
+      case 'each':
+        return this.#repeat(instruction, isInStop);
+      case 'if':
+        return this.#readAll(instruction.body, isInStop);
+      case 'stop':
+        return this.#stop(instruction.condition, instruction.body);
+    }
+  }
+
+  #stop(condition: string, body: readonly Instruction[]): Next {
+    if (this.#firstChange)
+      throw new Error(`The check '${condition}' stops the reader only after '${this.#firstChange}'.`);
+    this.stoppedBy ??= condition;
+    const next = this.#readAll(body, true);
+    return next === 'continue' ? 'stopped' : next;
+  }
+
+  #repeat({ name, sign, body }: Extract<Instruction, { kind: 'each' }>, isInStop: boolean): Next {
+    const outer = this.#loopValues;
+    for (const value of this.#matches(sign)) {
+      this.#loopValues = { ...outer, [name]: value };
+      const next = this.#readAll(body, isInStop);
+      this.#loopValues = outer;
+      if (next !== 'continue') return next;
+    }
+    return 'continue';
+  }
+
+  #follow(instruction: Extract<Instruction, { kind: 'link' }>, isInStop: boolean): Next {
+    const { links, loadGuide, onInstruction } = this.#journey;
+    const [link] = links;
+    if (link?.guide !== instruction.guide) return 'continue';
+    links.shift();
+    if (link.skip) {
+      links.unshift({ ...link, skip: link.skip - 1 });
+      return 'continue';
+    }
+    onInstruction?.(this.#guide, instruction);
+    const other = new Reader(this.#journey, loadGuide(link.guide), link);
+    if (other.read() === 'stopped')
+      throw new Error(
+        `The link to '${link.guide}' is a dead end: its check '${other.stoppedBy}' stops the reader.`,
+      );
+    if (!link.next && links[0]?.guide === link.guide) return this.#follow(instruction, isInStop);
+    return link.next ?? (isInStop ? 'end' : 'continue');
+  }
+
+  #holds(condition: string): boolean {
+    const { signs = {}, given: usual = [] } = this.#guide.guide;
+    const given = [...(this.#journey.cluster.given ?? []), ...(this.#own.given ?? usual)];
+    return condition.split(/\s+/).every((term) => {
+      const name = term.replace(/^!/, '');
+      const isTrue = name in signs ? this.#matches(name).length > 0 : given.includes(name);
+      return isTrue !== term.startsWith('!');
+    });
+  }
+
+  /** What a sign finds in the latest output of its command: each match, or its first group. */
+  #matches(name: string): readonly string[] {
+    const sign = this.#guide.guide.signs?.[name];
+    const seen = sign && this.#seen.findLast(({ command }) => beginsWith(this.#guide, command, sign.in));
+    if (!sign || !seen) throw new Error(`The page has not shown a command with the sign '${name}'.`);
+    const pattern = new RegExp(fillText(sign.shows, this.stage.values), 'gm');
+    return [...new Set([...seen.output.matchAll(pattern)].map(([whole, group]) => group ?? whole))];
+  }
+
+  #act(action: Action): void {
+    const { stage } = this;
+    const { world } = stage.simulation;
+    const isMember = (node: string): boolean =>
+      world.hardware.hosts[node]?.power === 'on' &&
+      world.os[node]?.files['/etc/corosync/corosync.conf'] !== undefined;
+    const stages =
+      action.command?.host === EVERY_NODE
+        ? nodesOf(world)
+            .filter(isMember)
+            .map((all) => ({ ...stage, values: { ...stage.values, all } }))
+        : [stage];
+    const output = stages.map((one) => this.#type(action, one)).join('');
+    if (action.command) this.#seen.push({ command: action.command.text, output });
+  }
+
+  #type(action: Action, stage: Stage): string {
+    const lines = parseScript(stage, action.script, action.step.goals);
+    const [command] = commandsOf(lines);
+    if (!command) {
+      play(stage, lines);
+      return '';
+    }
+    const isHarmless = isReadOnly(command.text);
+    if (!isHarmless) {
+      this.#firstChange ??= command.text;
+      this.#journey.changedBy.add(this.#guide);
+    }
+    // `grep`, `diff` and `ping` report their finding in the exit code, so only an error message counts for them.
+    const isQuery = isHarmless && command.exit === 0;
+    const report = this.#journey.onCommand?.(action, command, stage);
+    const chunks = play(
+      stage,
+      isQuery ? lines.with(lines.indexOf(command), { ...command, exit: 'ends' }) : lines,
+    );
+    const output = chunks
+      .map(({ text }) => text)
+      .join('')
+      .replace(COLOR_CODE, '');
+    report?.(output);
+    const hasFailed =
+      stage.simulation.world.shell.sessions[command.host]?.lastExit !== 0 &&
+      chunks.some(({ stream }) => stream === 'stderr');
+    if ((isQuery && hasFailed) || output.includes(': not simulated yet'))
+      throw new Error(`'${command.host}# ${command.text}' failed. ${output.trim()}`);
+    stage.simulation.apply({ kind: 'advance', ms: READING_MS });
+    return output;
+  }
+}

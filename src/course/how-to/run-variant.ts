@@ -1,0 +1,103 @@
+/** Plays a guide on one variant of its exercise, and judges the result. */
+import { runSync } from '../base/task.ts';
+import type { World } from '../exercise/exercise.ts';
+import { problemOf } from '../exercise/problem.ts';
+import { harmsOfFinished } from '../judge/avoidable-harms.ts';
+import { runFrom } from '../judge/baseline.ts';
+import type { PossibleHarm } from '../judge/harm.ts';
+import { stepBaseline } from '../judge/step-baseline.ts';
+import { hideSetup } from '../start/hide-setup.ts';
+import { openCluster } from './clusters.ts';
+import type { Guide } from './guide.ts';
+import { type Journey, type Observer, Reader } from './reader.ts';
+import type { MatrixCluster, Variant } from './schema.ts';
+import { mergeGoals, parseScript, play } from './stage.ts';
+import { fillTemplate, valuesOf } from './template.ts';
+
+/** The variant with the lab's own start. The page shows its output. */
+export const EXAMPLE = 'example';
+
+export interface RunContext extends Pick<Journey, 'wording' | 'loadGuide'>, Observer {
+  readonly matrix: readonly MatrixCluster[];
+}
+
+export interface Outcome {
+  /** The condition of the check that stopped the reader. Undefined if the reader reached the goal. */
+  readonly stoppedBy?: string | undefined;
+  /** The harms that occurred and that the guide declares unavoidable. */
+  readonly costs?: readonly string[] | undefined;
+}
+
+export interface VariantResult extends Outcome {
+  readonly problems: readonly string[];
+}
+
+/** The example, every cluster of the matrix, and the guide's additional variants. */
+export function variantsOf({ variants = [] }: Guide, matrix: readonly MatrixCluster[]): readonly Variant[] {
+  const ids = new Set([EXAMPLE, ...[...matrix, ...variants].map(({ id }) => id)]);
+  return [...ids].map((id) => variants.find((variant) => variant.id === id) ?? { id });
+}
+
+function clusterOf(guide: Guide, { id, cluster }: Variant, matrix: readonly MatrixCluster[]): MatrixCluster {
+  const found = matrix.find((one) => one.id === (cluster ?? id));
+  if (found) return found;
+  if (cluster) throw new RangeError(`The matrix has no cluster '${cluster}'.`);
+  const start = fillTemplate(guide.lab.start, valuesOf(guide));
+  if (!start)
+    throw new RangeError(`The exercise '${guide.lab.id}' has no cluster, so it cannot back a guide.`);
+  return { id: EXAMPLE, start: { ...start, setup: '' } };
+}
+
+/** Builds the variant's cluster and plays its setup. Harm counts from the returned `start` on. */
+export function beginJourney(
+  guide: Guide,
+  variant: Variant,
+  context: RunContext,
+): Journey & { readonly start: World } {
+  const cluster = clusterOf(guide, variant, context.matrix);
+  const shared = cluster.id === EXAMPLE ? undefined : guide.guide;
+  const written = { ...cluster.start, ...variant.start };
+  const simulation = openCluster(written, { ...shared?.layout, ...variant.layout });
+  const values = valuesOf(guide, { ...cluster.values, ...variant.values });
+  const stage = { simulation, guide, values, wording: context.wording };
+  play(stage, parseScript(stage, variant.setup ?? shared?.setup ?? guide.lab.start?.setup));
+  const start = simulation.snapshot();
+  if (!start) throw new Error('The setup ends while a command is running that cannot be resumed.');
+  hideSetup(start, { cluster: written.cluster });
+  const links = [...(variant.follow ?? [])];
+  return { ...context, start, cluster, links, simulation: runFrom(start), changedBy: new Set() };
+}
+
+function readToEnd(reader: Reader, { guide }: Guide, variant: Variant): void {
+  const ending = reader.read();
+  if (ending === 'stopped') return;
+  const usual = ending === 'done' ? guide.later : undefined;
+  const goals = mergeGoals(usual?.goals, variant.later?.goals);
+  play(reader.stage, parseScript(reader.stage, variant.later?.script ?? usual?.script, goals), goals);
+}
+
+/** The harms that would not have occurred if the reader had done nothing. */
+function harmsSince(start: World, { simulation, wording }: Journey): readonly PossibleHarm[] {
+  const baseline = stepBaseline({ steps: [], lang: wording.lang }, start, wording.sentences);
+  return runSync(harmsOfFinished(baseline, { world: simulation.world, entries: simulation.journal.entries }));
+}
+
+/** @throws Error when the variant's setup fails. */
+export function runVariant(guide: Guide, variant: Variant, context: RunContext): VariantResult {
+  const journey = beginJourney(guide, variant, context);
+  const reader = new Reader(journey, guide, variant);
+  const problems: string[] = [];
+  try {
+    readToEnd(reader, guide, variant);
+    problems.push(...journey.links.map((link) => `The reader found no link to '${link.guide}'.`));
+  } catch (error) {
+    problems.push(problemOf(error, []).message);
+  }
+  const isUntouched = reader.stoppedBy !== undefined && journey.changedBy.size === 0;
+  const harms = isUntouched ? [] : harmsSince(journey.start, journey);
+  const parts = [variant, ...[...journey.changedBy].map((one) => one.guide)];
+  const unavoidable = new Set(parts.flatMap((part) => part.unavoidable ?? []));
+  for (const { id, text } of harms) if (!unavoidable.has(id)) problems.push(`Harm '${id}': ${text}.`);
+  const costs = [...unavoidable].filter((id) => harms.some((harm) => harm.id === id)).sort();
+  return { stoppedBy: reader.stoppedBy, costs: costs.length > 0 ? costs : undefined, problems };
+}

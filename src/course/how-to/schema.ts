@@ -1,0 +1,78 @@
+/** The fields that make a lab the script of a how-to guide. `docs/authoring/how-to.md` describes them. */
+import * as z from 'zod/mini';
+import { variant as drillVariant, layout } from '../exercise/drill-schema.ts';
+import { exerciseSchema, step } from '../exercise/schema.ts';
+import { fields, id, listById, script } from '../exercise/schema-parts.ts';
+import { NAME_KINDS } from './names.ts';
+
+const { goals } = step.shape;
+const { start, conditions } = exerciseSchema.shape;
+const placeholder = z.string().check(z.regex(/^\w+$/, 'Expected a name of letters and digits.'));
+const word = z.union([z.string(), z.number()]);
+const values = z.optional(z.record(placeholder, z.union([word, z.array(z.string())])));
+/** What the reader knows without a command, such as that there is no free disk bay. */
+const given = z.optional(z.array(id));
+
+/** What a guide sets for all its variants, and a variant for itself. */
+const situation = {
+  ...z.pick(drillVariant, { setup: true, goals: true, unavoidable: true }).shape,
+  layout: z.optional(z.pick(layout, { hasOutsider: true, hasSingleLink: true })),
+  values,
+  given,
+  /** What happens after the reader has finished, such as a reboot, and what must hold then. */
+  later: z.optional(fields({ script: z.optional(script), goals })),
+};
+
+/** A link to another guide that the reader follows. */
+const follow = fields({
+  guide: id,
+  /** How many links to that guide the reader passes first. */
+  skip: z.optional(z.int()),
+  values,
+  given,
+  goals,
+  /** How the first guide goes on. Default: `end` after a check has stopped the reader, otherwise `continue`. */
+  next: z.optional(z.enum(['continue', 'restart', 'end'])),
+});
+
+const variant = fields({
+  id,
+  /** The cluster of the matrix that an additional variant begins with. Default: the lab's. */
+  cluster: z.optional(id),
+  /** Replaces parts of that cluster's start. */
+  start: z.optional(z.partial(start.def.innerType)),
+  ...situation,
+  follow: z.optional(z.array(follow)),
+});
+
+export const guideFields = {
+  guide: fields({
+    names: z.record(placeholder, fields({ kind: z.enum(NAME_KINDS), example: word })),
+    /** Commands that the page shows and the lab does not need. */
+    steps: z.optional(listById(z.pick(step, { id: true, solution: true, show: true, inShell: true }))),
+    /** What the reader looks for: a regular expression for the output of the command that begins with `in`. */
+    signs: z.optional(z.record(id, fields({ in: z.string(), shows: z.string() }))),
+    conditions,
+    ...situation,
+  }),
+  variants: z.optional(listById(variant)),
+};
+
+const labels = z.optional(z.record(id, fields({ label: z.string(), hint: z.optional(z.string()) })));
+
+export const guideTextFields = { names: labels, variants: labels };
+
+/** Reads a guide's own fields and drops those of its lab. */
+export const guideSchema = z.object({
+  ...guideFields,
+  texts: z.record(z.string(), z.object(guideTextFields)),
+});
+
+/** The clusters on which every guide is played. */
+export const matrixSchema = listById(fields({ id, start: start.def.innerType, values, given }));
+
+export type GuideFile = z.infer<typeof guideSchema>;
+export type Variant = z.infer<typeof variant>;
+export type Follow = z.infer<typeof follow>;
+export type MatrixCluster = z.infer<typeof matrixSchema>[number];
+export type GuideValues = Readonly<NonNullable<z.infer<typeof values>>>;

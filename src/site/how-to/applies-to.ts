@@ -1,0 +1,2 @@
+export const stopAnchor = (condition: string): string =>
+  `stop-${condition.replaceAll('!', 'not-').replace(/\s+/g, '-')}`;

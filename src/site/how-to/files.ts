@@ -1,0 +1,56 @@
+/** Reads a guide's page, exercise and recorded outcomes, and the matrix of clusters. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readYaml } from '../../course/exercise/read.ts';
+import type { Guide } from '../../course/how-to/guide.ts';
+import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
+import { matrixSchema } from '../../course/how-to/schema.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
+import { LABS_FOLDER, readExercise } from '../exercises/files.ts';
+import { type GuidePage, readPage } from './read-page.ts';
+
+export const GUIDES_FOLDER = join(LABS_FOLDER, 'how-to');
+
+export const pageFile = (id: string, lang: Lang): string =>
+  join('content/docs', lang === 'de' ? '' : lang, 'how-to', `${id}.mdx`);
+
+export const outcomesFile = (id: string): string => join(GUIDES_FOLDER, id, 'outcomes.json');
+
+const guides = new Map<string, Guide & GuidePage>();
+
+function readGuide(id: string, lang: Lang): Guide & GuidePage {
+  const { file, template } = readExercise(join(GUIDES_FOLDER, id));
+  const page = readPage(readFileSync(pageFile(id, lang), 'utf8'));
+  if (template) return { ...template, ...page };
+  // Without `guide`, the page may leave out commands that the lab needs, and the solution may show errors.
+  const steps = file.steps.map((step) => ({
+    ...step,
+    solution: [
+      step.solution?.replace(/^(?=[\w.-]+#)/gm, '? '),
+      ...(step.goals ?? []).map((goal) => `@ until ${goal.id}`),
+    ].join('\n'),
+  }));
+  const instructions = steps.map((step) => ({ kind: 'play', line: 0, step: step.id }) as const);
+  return { ...page, instructions, lab: { ...file, steps }, guide: { names: {} }, texts: {} };
+}
+
+export function loadGuide(id: string, lang: Lang = 'en'): Guide & GuidePage {
+  const guide = guides.get(`${lang}/${id}`) ?? readGuide(id, lang);
+  guides.set(`${lang}/${id}`, guide);
+  return guide;
+}
+
+export function runContext(): RunContext {
+  const { data } = readYaml(readFileSync(join(GUIDES_FOLDER, 'matrix.yaml'), 'utf8'));
+  return {
+    matrix: matrixSchema.parse(data),
+    loadGuide,
+    wording: { lang: 'en', sentences: checkSentences('en') },
+  };
+}
+
+/** How each variant ended when the matrix was last played. Empty if it never was. */
+export function readOutcomes(id: string): Readonly<Record<string, Outcome>> {
+  return existsSync(outcomesFile(id)) ? JSON.parse(readFileSync(outcomesFile(id), 'utf8')) : {};
+}

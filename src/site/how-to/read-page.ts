@@ -1,0 +1,77 @@
+/** Reads from a guide's MDX what it tells the reader to do. */
+import { type MdastNode, mdxToMdast } from 'satteri';
+import type { Instruction } from '../../course/how-to/guide.ts';
+
+/** The fifth section, "What not to do", holds no instructions. */
+const WARNINGS_SECTION = 4;
+
+export interface GuidePage {
+  readonly instructions: readonly Instruction[];
+  /** The `<Played>` elements inside `<NotSimulated>`, which are shown but not run. */
+  readonly unplayed: readonly Instruction[];
+  /** The inline code of the instructions' prose. */
+  readonly code: readonly { readonly text: string; readonly line: number }[];
+}
+
+const childrenOf = (node: MdastNode): readonly MdastNode[] => ('children' in node ? node.children : []);
+const descendantsOf = (node: MdastNode): readonly MdastNode[] => [
+  node,
+  ...childrenOf(node).flatMap(descendantsOf),
+];
+const lineOf = (node: MdastNode): number => node.position?.start.line ?? 0;
+const componentOf = (node: MdastNode): string => ('name' in node && node.name) || '';
+
+function attribute(node: MdastNode, name: string): string {
+  if (node.type !== 'mdxJsxFlowElement' && node.type !== 'mdxJsxTextElement') return '';
+  const { value } = node.attributes.find((one) => 'name' in one && one.name === name) ?? {};
+  return typeof value === 'string' ? value : (value?.value ?? '');
+}
+
+function prefixesOf(node: MdastNode): readonly string[] | undefined {
+  const list = attribute(node, 'commands');
+  return list
+    ? [...list.matchAll(/(['"])(.+?)\1(?=\s*[,\]])/g)].map(([, , prefix = '']) => prefix)
+    : undefined;
+}
+
+function instructionsOf(node: MdastNode): readonly Instruction[] {
+  const line = lineOf(node);
+  const guide = node.type === 'link' && /^(?:\/\w\w)?\/how-to\/([\w-]+)/.exec(node.url)?.[1];
+  if (guide) return [{ kind: 'link', line, guide }];
+  const body = childrenOf(node).flatMap(instructionsOf);
+  switch (componentOf(node)) {
+    case 'Played':
+      return [{ kind: 'play', line, step: attribute(node, 'step'), prefixes: prefixesOf(node) }];
+    case 'If':
+      return [{ kind: 'if', line, condition: attribute(node, 'is'), body }];
+    case 'Stop':
+      if (!descendantsOf(node).some(({ type }) => type === 'link'))
+        throw new Error(`Line ${line}: a <Stop> needs a link that says where to go instead.`);
+      return [{ kind: 'stop', line, condition: attribute(node, 'if'), body }];
+    case 'ForEach':
+      return [{ kind: 'each', line, name: attribute(node, 'name'), sign: attribute(node, 'in'), body }];
+    case 'NotSimulated':
+      return [];
+    default:
+      return body;
+  }
+}
+
+function codeOf(node: MdastNode): GuidePage['code'] {
+  if (node.type === 'inlineCode') return [{ text: node.value, line: lineOf(node) }];
+  return componentOf(node) === 'NotSimulated' ? [] : childrenOf(node).flatMap(codeOf);
+}
+
+export function readPage(mdx: string): GuidePage {
+  const blocks = childrenOf(mdxToMdast(mdx));
+  const headings = blocks.flatMap((node, index) =>
+    node.type === 'heading' && node.depth === 2 ? [index] : [],
+  );
+  const read = blocks.slice(0, headings[WARNINGS_SECTION]);
+  const notes = read.flatMap(descendantsOf).filter((node) => componentOf(node) === 'NotSimulated');
+  return {
+    instructions: read.flatMap(instructionsOf),
+    unplayed: notes.flatMap(childrenOf).flatMap(instructionsOf),
+    code: read.flatMap(codeOf),
+  };
+}

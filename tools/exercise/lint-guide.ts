@@ -1,0 +1,67 @@
+/** Finds what would let a guide's page differ from what the matrix plays. */
+import { actionsOf, allInstructions, type Instruction } from '../../src/course/how-to/guide.ts';
+import { GUEST_WORDS } from '../../src/course/how-to/names.ts';
+import { variantsOf } from '../../src/course/how-to/run-variant.ts';
+import { fillText, valuesOf } from '../../src/course/how-to/template.ts';
+import { type loadGuide, runContext } from '../../src/site/how-to/files.ts';
+
+type Guide = ReturnType<typeof loadGuide>;
+
+const COMMAND =
+  /^(qm\w*|pct|pve\w+|vzdump|ha-manager|zfs|zpool|systemctl|journalctl|corosync[\w-]*|proxmox-[\w-]+|ceph|apt|sgdisk|parted|wipefs|ifreload|ssh[\w-]*|shutdown|kill|lsblk|ls|cat|grep|sed|nano|mv|cp|rm|ip|ping) /;
+const EXAMPLE_NAME = /\b(PMX\d|zeuge|tank|vmdata|10[0-2]|SSD960|nvme-[AB]|192\.0\.2|10\.10\.\d+)\b/;
+
+function shownCommands(guide: Guide): readonly string[] {
+  return allInstructions([...guide.instructions, ...guide.unplayed])
+    .flatMap((one) => (one.kind === 'play' ? actionsOf(guide, one.step, one.prefixes) : []))
+    .flatMap(({ command }) => (command ? [`${command.host}# ${command.text}`] : []));
+}
+
+function* commandProblems(guide: Guide): Generator<string> {
+  const commands = shownCommands(guide);
+  const fields = Object.keys(guide.guide.names);
+  const known = [...fields, ...Object.keys(GUEST_WORDS.vm), 'all'];
+  for (const command of commands) {
+    const [literal] = EXAMPLE_NAME.exec(command) ?? [];
+    if (literal) yield `'${command}' has the example's '${literal}' instead of a placeholder.`;
+    for (const [, name = ''] of command.matchAll(/(?<!\$)\{([a-z]\w*)\}/gi))
+      if (!known.includes(name)) yield `'${command}' uses {${name}}, which the reader cannot fill in.`;
+  }
+  for (const name of fields)
+    if (!commands.join().includes(`{${name}}`)) yield `No command uses the name '${name}'.`;
+  const filled = ['vm', 'ct'].map((type) => fillText(commands.join('\n'), valuesOf(guide, { type }))).join();
+  for (const { text, line } of guide.code)
+    if (COMMAND.test(text) && (!filled.includes(text) || EXAMPLE_NAME.test(text)))
+      yield `Line ${line}: the command '${text}' stands only in prose. Show it with <Played>.`;
+}
+
+function* conditionProblems(guide: Guide): Generator<string> {
+  const sources = [guide.guide, ...runContext().matrix, ...(guide.variants ?? [])];
+  const known = [...Object.keys(guide.guide.signs ?? {}), ...sources.flatMap(({ given = [] }) => given)];
+  for (const one of allInstructions(guide.instructions))
+    for (const name of 'condition' in one ? one.condition.replaceAll('!', '').split(/\s+/) : [])
+      if (!known.includes(name))
+        yield `Line ${one.line}: '${name}' is neither a sign nor given in a variant.`;
+}
+
+function* labelProblems(guide: Guide, lang: string): Generator<string> {
+  const { matrix } = runContext();
+  const { names = {}, variants = {} } = guide.texts[lang] ?? {};
+  for (const name of Object.keys(guide.guide.names))
+    if (!names[name]) yield `The text 'names.${name}.label' does not exist.`;
+  for (const { id, follow } of variantsOf(guide, matrix).slice(matrix.length + 1))
+    if (!follow && !variants[id]) yield `The text 'variants.${id}.label' does not exist.`;
+}
+
+const outline = (instructions: readonly Instruction[]): string =>
+  JSON.stringify(instructions, (key, value: unknown) => (key === 'line' ? undefined : value));
+
+export function lintGuide(pages: Readonly<Record<'de' | 'en', Guide>>): readonly string[] {
+  const problems = Object.entries(pages).flatMap(([lang, guide]) =>
+    [...commandProblems(guide), ...conditionProblems(guide), ...labelProblems(guide, lang)].map(
+      (problem) => `${lang}: ${problem}`,
+    ),
+  );
+  const [de, en] = [pages.de, pages.en].map((page) => outline([...page.instructions, ...page.unplayed]));
+  return de === en ? problems : [...problems, 'The languages differ in their commands, checks or links.'];
+}
