@@ -23,7 +23,7 @@ const ON_NODES: readonly Rule[] = [
   [/^man\b/, 'manual'],
   [/^pvecm (expected|e)\b/, 'expected'],
   [/^pvecm delnode\b/, 'remove-node'],
-  [/^ha-manager crm-command (node-maintenance|(dis)?arm-ha)\b/, 'ha-maintenance'],
+  [/^ha-manager crm-command node-maintenance\b/, 'ha-maintenance'],
   [/^pvesr delete .*--(force|keep)/, 'forced-job'],
   [/^ifreload\b|^(sed|nano) .*\/etc\/network\/interfaces$/, 'network'],
   [/^(pvecm (status|nodes)|corosync-(quorumtool|qdevice-tool))\b/, 'votes'],

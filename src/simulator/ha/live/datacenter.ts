@@ -21,6 +21,11 @@ function number(value: string | undefined): number | undefined {
   return value === undefined || Number.isNaN(Number(value)) ? undefined : Number(value);
 }
 
+function fractionOf(percent: string | undefined): number | undefined {
+  const value = number(percent);
+  return value === undefined ? undefined : value / 100;
+}
+
 const readOptions = memoize((text): HaOptions => {
   const ha = property(text, 'ha');
   const crs = property(text, 'crs');
@@ -29,9 +34,9 @@ const readOptions = memoize((text): HaOptions => {
     scheduler: crs.ha,
     rebalanceOnStart: TRUE.test(crs['ha-rebalance-on-start'] ?? ''),
     autoRebalance: TRUE.test(crs['ha-auto-rebalance'] ?? ''),
-    rebalanceThreshold: number(crs['ha-auto-rebalance-threshold']),
+    rebalanceThreshold: fractionOf(crs['ha-auto-rebalance-threshold']),
     rebalanceHoldRounds: number(crs['ha-auto-rebalance-hold-duration']),
-    rebalanceMargin: number(crs['ha-auto-rebalance-margin']),
+    rebalanceMargin: fractionOf(crs['ha-auto-rebalance-margin']),
     rebalanceMethod: crs['ha-auto-rebalance-method'],
   };
 });

@@ -40,6 +40,8 @@ export interface Table {
   readonly head?: readonly string[];
   readonly rows: readonly Row[];
   readonly tools?: readonly Tool[];
+  /** Whether `tools` belong to the whole page. They then stand above the title, the last one at the far end. */
+  readonly hasPageToolbar?: boolean;
   /** Replaces `tools` while a row is selected, for buttons that differ from row to row. */
   readonly rowTools?: (context: Context) => readonly Tool[];
   /** The action that a double click on a row triggers. */

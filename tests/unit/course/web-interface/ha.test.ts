@@ -42,7 +42,7 @@ describe('HA resources by clicking', () => {
     const clicker = await openClicker(PAIR, GUESTS);
     clicker.clickThrough(`PMX1# ha-manager add 100 --max_restart 3 --comment '$(a) b'\n@ advance 90s`);
     expect(rowsOf(clicker, 'ha')[1]).toEqual([
-      ['vm:100', 'started', 'PMX1', 'web1', '3', '1', 'Yes', '$(a) b'],
+      ['vm:100', 'started', 'PMX1', 'web1', '3', '1', 'Yes', 'Yes', '$(a) b'],
     ]);
     clicker.clickThrough('PMX2# ha-manager set vm:100 --failback 0 --delete comment');
     expect(clicker.request().line).toBe('ha-manager set vm:100 --failback 0 --delete comment');
@@ -166,6 +166,9 @@ test('each dialog of Proxmox VE 9 round-trips through its command', async () => 
   for (const action of Object.values(RESOURCE_RULE_ACTIONS))
     expectRoundTrip(clicker, { action, ...DATACENTER, row: 'apart' });
   expect(
-    kindsOf(clicker, 'PMX1# ha-manager groupadd a1 --nodes PMX1\nPMX1# ha-manager remove vm:100 --purge 0'),
+    kindsOf(
+      clicker,
+      'PMX1# ha-manager groupadd a1 --nodes PMX1\nPMX1# ha-manager set vm:100 --auto-rebalance 0',
+    ),
   ).toEqual(['shell', 'shell']);
 });

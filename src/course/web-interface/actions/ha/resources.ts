@@ -5,6 +5,7 @@ import { groupSections } from '../../../../shell/api/ha-rules.ts';
 import type { Request, ShellWorld } from '../../../../shell/types.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
+import { hasFeature } from '../../features.ts';
 import { type Field, type Form, type Note, optionsFor, type Values } from '../../form.ts';
 import { DATACENTER } from '../../menus.ts';
 import { commentField, guestLabel, guestsOf, sidOf, typedSid } from './fields.ts';
@@ -53,6 +54,14 @@ function resourceForm(context: Context, guest: Field, row: HaResourceRow | undef
   const setting = (name: string, label: string) => ({ name, label, initial: settings[name] ?? '' });
   const tries = { kind: 'number', minimum: 0, maximum: TRIES_MAX, isRequired: true } as const;
   const groups = optionsFor(groupSections(world, host).map(({ id }) => id));
+  const autoRebalance: Field = {
+    kind: 'switch',
+    name: 'autoRebalance',
+    label: text('autoRebalance'),
+    initial: '1',
+    isNotSimulated: true,
+    column: 'right',
+  };
   return {
     title: `${text(row ? 'edit' : 'add')}: ${text('haResource')}`,
     fields: [
@@ -62,6 +71,7 @@ function resourceForm(context: Context, guest: Field, row: HaResourceRow | undef
       isAtLeast(context, '9')
         ? { kind: 'switch', ...setting('failback', 'Failback'), column: 'right' }
         : { kind: 'choice', ...setting('group', text('group')), options: groups, column: 'right' },
+      ...(hasFeature(context, 'autoRebalance') ? [autoRebalance] : []),
       {
         kind: 'choice',
         ...setting('state', text('requestState')),
@@ -83,7 +93,11 @@ function guestForm(context: Context, sid: string, values: Values): Form {
   return resourceForm(context, guest, findResource(context, sid), values);
 }
 
-function resourceRequest(context: Context, sid: string, { guest: _, ...values }: Values): Request {
+function resourceRequest(
+  context: Context,
+  sid: string,
+  { guest: _, autoRebalance: __, ...values }: Values,
+): Request {
   const row = findResource(context, sid);
   const changed = changedOptions(settingsOf(row), values);
   const options = row ? changed : { state: values.state, ...changed };
@@ -161,19 +175,34 @@ export const editResource: Action = {
   },
 };
 
+function removalForm(context: Context): Form {
+  const { text, row = '' } = context;
+  if (!hasFeature(context, 'purgeResource'))
+    return confirmation(context, text('removeEntry', { entry: row }));
+  return {
+    // Proxmox VE does not translate this question.
+    ...confirmation(context, `Are you sure you want to remove resource '${row}'?`),
+    fields: [{ kind: 'switch', name: 'purge', label: text('purgeFromRules'), initial: '1', column: 'wide' }],
+  };
+}
+
 export const removeResource: Action = {
   id: 'ha.remove',
   label: 'remove',
   needsRow: true,
   isEnabled: hasResource,
-  form: (context) => confirmation(context, context.text('removeEntry', { entry: context.row ?? '' })),
-  request: ({ host, row = '' }) => ({ host, line: commandLine(['ha-manager', 'remove', row]) }),
+  form: removalForm,
+  request: ({ host, row = '' }, { purge }) => ({
+    host,
+    line: commandLine(['ha-manager', 'remove', row], purge === '0' ? { purge } : {}),
+  }),
   recognize({ host, words }, world) {
-    const typed = readArguments(words, 'ha-manager remove')?.positional[0];
-    if (typed === undefined) return undefined;
-    return [
-      { host, resource: DATACENTER, page: 'ha', row: typedSid(world, host, typed), action: 'ha.remove' },
-    ];
+    const switches = hasFeature({ world, host }, 'purgeResource') ? ['purge'] : [];
+    const given = readArguments(words, 'ha-manager remove', { switches });
+    const typed = given?.positional[0];
+    if (!given || typed === undefined) return undefined;
+    const row = typedSid(world, host, typed);
+    return [{ host, resource: DATACENTER, page: 'ha', row, action: 'ha.remove', values: given.options }];
   },
 };
 

@@ -7,6 +7,7 @@ import { contentMd5 } from '../../../../simulator/os/hashes/md5.ts';
 import { isTrueValue } from '../../../../simulator/pmxcfs/section-config.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
+import { hasFeature } from '../../features.ts';
 import { type Field, type Form, itemsOf, type Values } from '../../form.ts';
 import { DATACENTER } from '../../menus.ts';
 import {
@@ -69,6 +70,22 @@ function resourcesField(context: Context, resources = ''): Field {
   };
 }
 
+/** The simulator has only the default, so this field adds nothing to the command. */
+function nodeAffinityField({ text }: Context): Field {
+  return {
+    kind: 'choice',
+    name: 'nodeAffinity',
+    label: text('affinity'),
+    initial: 'positive',
+    isRequired: true,
+    column: 'right',
+    options: [
+      { value: 'positive', label: `${text('preferNodes')} (positive)` },
+      { value: 'negative', label: `${text('avoidNodes')} (negative)`, isNotSimulated: true },
+    ],
+  };
+}
+
 function ruleForm(context: Context, type: RuleType, rule?: HaRuleRow): Form {
   const { text } = context;
   const isForNodes = type === 'node-affinity';
@@ -102,6 +119,7 @@ function ruleForm(context: Context, type: RuleType, rule?: HaRuleRow): Form {
       },
       resourcesField(context, rule?.resources),
       isForNodes ? strict : affinity,
+      ...(isForNodes && hasFeature(context, 'avoidNodes') ? [nodeAffinityField(context)] : []),
       commentField(context, rule?.comment),
       ...(isForNodes ? [nodesField(context, rule?.nodes)] : []),
     ],

@@ -52,7 +52,7 @@ function TablePart({ table, context, isInWindow }: Props & { readonly table: Tab
   const currentTools = (row !== undefined && table.rowTools?.({ ...context, row })) || tools;
   const buttons = currentTools.map((tool) => buttonOf(tool, isInWindow ? context : { ...context, row }));
   return (
-    <div class={hidesTitle ? 'pve-part is-bare' : 'pve-part'}>
+    <div class={hidesTitle ? 'pve-part is-bare' : 'pve-part'} data-page-toolbar={table.hasPageToolbar}>
       {hidesTitle ? null : <p class="pve-heading">{title}</p>}
       {buttons.length > 0 ? <Toolbar label={title} buttons={buttons} /> : null}
       {isGrid ? (

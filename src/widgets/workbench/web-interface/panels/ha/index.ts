@@ -12,8 +12,7 @@ export const HA_AREA: Area = {
       ha: statusParts,
       'ha-rules': ruleParts,
       'ha-groups': groupParts,
-      // Proxmox VE does not translate this message.
-      fencing: () => [{ kind: 'message', title: 'Use watchdog based fencing.' }],
+      fencing: ({ text }) => [{ kind: 'message', title: text('watchdogFencing') }],
     },
     node: { replication: nodeJobs },
     qemu: { replication: nodeJobs },
