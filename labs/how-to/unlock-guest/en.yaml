@@ -31,4 +31,8 @@ steps:
 names:
   node: { label: Node of the guest }
   guest: { label: Guest ID }
-  snapshot: { label: Broken snapshot }
+  snapshot: { label: Broken snapshot, hint: Only for step 2 }
+variants:
+  backup-lock: { label: running guest with a backup lock }
+  task-running: { label: migration in progress }
+  hibernated: { label: hibernated VM }

@@ -54,6 +54,61 @@ guide:
     guest: { kind: guest, example: 100 }
     snapshot: { kind: snapshot, example: before-update }
   values: { dataset: tank }
+  setup: |
+    {node}# {qm} snapshot {guest} {snapshot}
+    {node}# zfs destroy {dataset}/{prefix}-{guest}-disk-0@{snapshot}
+    {node}# {qm} shutdown {guest}
+    @ advance 1m
+    ? {node}# {qm} delsnapshot {guest} {snapshot}
+  steps:
+    - id: tasks
+      solution: |
+        {all}# pvenode task list --source active
+    - id: snapshot
+      solution: |
+        {node}# grep -E '^(\[|snapstate)' /etc/pve/{configs}/{guest}.conf
+        ? {node}# {qm} delsnapshot {guest} {snapshot}
+    - id: restart
+      solution: |
+        ? {node}# {qm} start {guest}
+  signs:
+    hibernated: { in: '{qm} config', shows: '^lock: suspended' }
+    snapshot-lock: { in: '{qm} config', shows: '^lock: snapshot' }
+    busy: { in: pvenode task list --source, shows: '(?<!vncproxy):{guest}:|:vzdump::' }
+    snapshot-gone: { in: '{qm} delsnapshot', shows: could not find any snapshots }
+    stopped: { in: '{qm} status', shows: stopped }
+    ha-error: { in: '{qm} start', shows: in error state }
   goals:
+    - id: unlocked
+      not: { file-contains: { host: '{node}', path: '/etc/pve/{configs}/{guest}.conf', text: 'lock:' } }
+    - id: tidy
+      not: { file-contains: { host: '{node}', path: '/etc/pve/{configs}/{guest}.conf', text: snapstate } }
     - id: runs
       guest-runs: '{guest}'
+variants:
+  - id: backup-lock
+    setup: |
+      {node}# qm snapshot {guest} {snapshot}
+      {node}# qm set {guest} --lock backup
+    goals:
+      - id: kept
+        snapshot-exists: { node: '{node}', dataset: 'tank/vm-{guest}-disk-0', name: '{snapshot}' }
+  - id: task-running
+    cluster: pair-qdevice
+    setup: |
+      {node}# echo 'bwlimit: migration=1024' >> /etc/pve/datacenter.cfg
+      {node}# ha-manager migrate vm:{guest} {replica}
+      @ advance 30s
+  - id: hibernated
+    setup: |
+      {node}# qm stop {guest}
+      {node}# qm set {guest} --lock suspended
+  - id: ha-error
+    cluster: pair-qdevice
+    setup: |
+      {node}# ha-manager set vm:{guest} --state stopped --max_relocate 0
+      @ advance 1m
+      {node}# qm set {guest} --lock migrate
+      {node}# ha-manager set vm:{guest} --state started
+      @ advance 3m
+    follow: [{ guide: clear-ha-error }]

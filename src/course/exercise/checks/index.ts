@@ -1,4 +1,5 @@
 /** All named checks. Each has a sentence, and one for its negation, in `content/i18n/checks.<lang>.json`. */
+import { BACKUP_CHECKS } from './backups.ts';
 import { CEPH_CHECKS } from './ceph.ts';
 import { CLUSTER_CHECKS } from './cluster.ts';
 import { DATASET_CHECKS } from './datasets.ts';
@@ -30,4 +31,5 @@ export const CHECKS: Readonly<Record<string, CheckDefinition>> = {
   ...INTEGRITY_CHECKS,
   ...DATASET_CHECKS,
   ...FILE_CHECKS,
+  ...BACKUP_CHECKS,
 };

@@ -1,0 +1,43 @@
+title: Back up and restore a guest
+intro: An upgrade inside VM 100 on PMX1 has gone wrong. The VM has had the tag `upgraded` since then, and the storage `local` holds a backup from before.
+steps:
+  backup:
+    title: Back up the present state
+    task: A restore overwrites the disk, so back up VM 100 to `local` with `vzdump` first. Keep the older backup.
+    hints:
+      - "On PMX1: `vzdump 100 --storage local --mode snapshot --compress zstd --prune-backups keep-all=1`, then `pvesm list local --content backup --vmid 100`"
+    done: The VM kept running during the backup.
+  stop:
+    title: Shut down the VM
+    task: Shut down VM 100. A running VM cannot be overwritten.
+    hints:
+      - "On PMX1: `qm shutdown 100`, then `qm status 100`"
+    done: HA has carried out the request and leaves the VM stopped.
+  restore:
+    title: Restore the older backup
+    task: Restore the older of the two backups over VM 100 with `qmrestore`. `pvesm list local` shows their names.
+    hints:
+      - The name contains the time of the backup. Overwriting a VM needs `--force`.
+      - "On PMX1: `qmrestore {archive} 100 --storage vmdata --force`"
+    done: The disk and the configuration are as they were before the upgrade.
+  start:
+    title: Start the VM
+    task: Start VM 100 and wait until it responds.
+    hints:
+      - "On PMX1: `qm start 100`, then `qm status 100`"
+    done: What the VM wrote between the two backups is now only in the newer one.
+names:
+  guest: { label: Guest ID }
+  node: { label: Your node, hint: Where the guest is or will run }
+  backups: { label: Backup storage }
+  archive: { label: Backup to restore, hint: "`Volid` in step 2" }
+  storage: { label: Storage for the disks, hint: Only for a restore }
+  lost: { label: Failed node, hint: Only if the guest is still on it }
+variants:
+  deleted: { label: deleted guest }
+  keep-last: { label: storage that keeps one backup }
+  lost-node: { label: lost node }
+  lost-node-ha: { label: lost node with HA }
+  other-node: { label: guest on another node }
+  excluded-volume: { label: volume without backup }
+  locked: { label: locked guest }

@@ -1,0 +1,162 @@
+# yaml-language-server: $schema=../../exercise.schema.json
+format: quorate-exercise
+version: 1
+id: back-up-and-restore
+kind: lab
+lesson: L5.3
+needsNewest: true
+start:
+  cluster: pair-qdevice
+  workload:
+    pools:
+      - { name: tank, vdevs: mirror sda sdb, storage: vmdata }
+    guests:
+      - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 8, ha: true }
+  setup: |
+    @ advance 1m
+    {node}# vzdump {guest} --storage {backups} --compress zstd
+    @ advance 5m
+    {node}# {qm} set {guest} --tags upgraded
+steps:
+  - id: backup
+    solution: |
+      {node}# vzdump {guest} --storage {backups} --mode snapshot --compress zstd --prune-backups keep-all=1
+      {node}# pvesm list {backups} --content backup --vmid {guest}
+    goals:
+      - id: saved
+        has-backups: { guest: '{type}:{guest}', node: '{node}', count: 2 }
+    show: [creating vzdump archive, Backup job finished]
+  - id: stop
+    solution: |
+      {node}# {qm} shutdown {guest}
+      @ until stopped
+      {node}# {qm} status {guest}
+    goals:
+      - id: stopped
+        not: { guest-process: '{type}:{guest}' }
+    wait: 1m
+  - id: restore
+    solution: |
+      {node}# qmrestore {archive} {guest} --storage {storage} --force
+    goals:
+      - id: restored
+        guest-restored: { guest: '{type}:{guest}', node: '{node}' }
+      - id: older
+        not:
+          file-contains: { host: '{node}', path: '/etc/pve/{configs}/{guest}.conf', text: upgraded }
+    show: [new volume ID, total bytes]
+  - id: start
+    solution: |
+      {node}# {qm} start {guest}
+      @ until runs
+      {node}# {qm} status {guest}
+    goals:
+      - id: runs
+        guest-runs: '{type}:{guest}'
+    wait: 2m
+guide:
+  names:
+    guest: { kind: guest, example: 100 }
+    node: { kind: node, example: PMX1 }
+    backups: { kind: storage, example: local }
+    archive: { kind: volume, example: 'local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst' }
+    storage: { kind: storage, example: vmdata }
+    lost: { kind: node, example: PMX2 }
+  steps:
+    - id: check
+      solution: |
+        {node}# grep '"{guest}":' /etc/pve/.vmlist
+        {node}# {qm} config {guest}
+        {node}# pvesm status
+      show: ['^scsi0', '^Name', active]
+    - id: take-over
+      solution: |
+        {node}# pvecm nodes
+        {node}# mv /etc/pve/nodes/{lost}/{configs}/{guest}.conf /etc/pve/nodes/{node}/{configs}/
+    - id: disable
+      solution: |
+        {node}# ha-manager status
+        {node}# ha-manager set {type}:{guest} --state disabled
+        @ until cleared
+      show: ['^service']
+    - id: container
+      solution: |
+        {node}# pct restore {guest} {archive} --storage {storage} --force
+    - id: jobs
+      solution: |
+        @ advance 7m
+        {node}# pvesr status
+  conditions:
+    cleared: { not: { ha-error: '{guest}' } }
+  signs:
+    here: { in: grep, shows: '"node": "{node}"' }
+    elsewhere: { in: grep, shows: '"node": "(?!{node}")' }
+    member: { in: pvecm nodes, shows: ' {lost}( \(local\))?$' }
+    locked: { in: '{qm} config', shows: '^lock:' }
+    excluded: { in: '{qm} config', shows: 'backup=(0|no)|^mp\d+: (?!/|.*backup=1)' }
+    in-error: { in: ha-manager status, shows: ':{guest} \(.*error\)' }
+    oldest: { in: pvesm list, shows: '^Volid.*\n(\S+)' }
+    job-fails: { in: pvesr status, shows: '^{guest}-\d+ (?!.* (OK|SYNCING)\s*$)' }
+  goals:
+    - id: restored
+      guest-restored: { guest: '{guest}', node: '{node}' }
+    - id: runs
+      guest-runs: { guest: '{guest}', node: '{node}' }
+  unavoidable: [outage, data-loss]
+variants:
+  - id: deleted
+    setup: |
+      @ advance 1m
+      {node}# vzdump {guest} --storage {backups}
+      {node}# ha-manager remove vm:{guest}
+      @ advance 1m
+      {node}# qm stop {guest}
+      {node}# qm destroy {guest}
+  - id: keep-last
+    setup: |
+      @ advance 1m
+      {node}# pvesm set {backups} --prune-backups keep-last=1
+      {node}# vzdump {guest} --storage {backups}
+      @ advance 5m
+    goals:
+      - id: both
+        has-backups: { guest: '{guest}', node: '{node}', count: 2 }
+  - id: lost-node
+    # The guest never had a job, which shows only once it is on a running node.
+    unavoidable: [unreplicated]
+    values: { node: PMX2, lost: PMX1 }
+    given: [node-lost]
+    setup: |
+      @ advance 1m
+      {lost}# ha-manager remove vm:{guest}
+      {lost}# vzdump {guest} --storage {backups}
+      {lost}# scp /var/lib/vz/dump/*.vma 192.0.2.12:/var/lib/vz/dump/
+      @ answer "continue connecting" yes
+      @ advance 1m
+      @ fault power-off {lost}
+      @ advance 2m
+  - id: lost-node-ha
+    values: { node: PMX2, lost: PMX1 }
+    given: [node-lost]
+    setup: |
+      @ advance 1m
+      {lost}# vzdump {guest} --storage {backups}
+      {lost}# scp /var/lib/vz/dump/*.vma 192.0.2.12:/var/lib/vz/dump/
+      @ answer "continue connecting" yes
+      @ fault power-off {lost}
+      @ advance 20m
+  - id: other-node
+    values: { node: PMX2, lost: PMX1 }
+    setup: ''
+  - id: excluded-volume
+    cluster: container
+    setup: |
+      @ advance 1m
+      {node}# vzdump {guest} --storage {backups}
+      {node}# pct set {guest} --mp0 {storage}:1,mp=/srv
+  - id: locked
+    setup: |
+      @ advance 1m
+      {node}# vzdump {guest} --storage {backups}
+      {node}# qm set {guest} --lock backup
+    follow: [{ guide: unlock-guest, next: restart }]
