@@ -17,6 +17,7 @@ const SLOW = [
   'unit/labs/drills/clicked',
   'unit/labs/click-help',
   'unit/labs/from-hints',
+  'unit/labs/how-to-matrix',
   'unit/labs/releases',
   'unit/labs/mistakes/sweep',
   'unit/shell/damage/any-damage',

@@ -3,13 +3,18 @@ import * as z from 'zod/mini';
 import { CHECKS } from '../../src/course/exercise/checks/index.ts';
 import { exerciseSchema } from '../../src/course/exercise/schema.ts';
 import { textsSchema } from '../../src/course/exercise/texts-schema.ts';
+import { guideFields } from '../../src/course/how-to/schema.ts';
 import { SHOWN_CHECKS } from '../../src/my-cluster/lab-check/observable-checks.ts';
 import { checkSentences } from '../../src/widgets/ui/text/check-sentences.ts';
 
 /** Returns the JSON Schema that editors use to validate exercise files. `#/$defs/texts` describes a language file. */
 function jsonSchema(): string {
   z.globalRegistry.add(textsSchema, { id: 'texts' });
-  return `${JSON.stringify(z.toJSONSchema(exerciseSchema, { io: 'input' }))}\n`;
+  const schema = z.extend(exerciseSchema, {
+    guide: z.optional(guideFields.guide),
+    variants: z.optional(z.union([exerciseSchema.shape.variants, guideFields.variants])),
+  });
+  return `${JSON.stringify(z.toJSONSchema(schema, { io: 'input' }))}\n`;
 }
 
 function checkItem(name: string): string {

@@ -59,7 +59,10 @@ export function listById<Item extends z.ZodMiniType<{ readonly id: string }>>(it
 const placeholder = z.string().check(z.regex(/^\{\w+\}$/));
 const word = z.string().check(z.minLength(1), z.maxLength(1000));
 const GUEST = 'Expected a guest such as 100, vm:100 or ct:101.';
-const guest = z.union([z.int(), z.string().check(z.regex(/^((vm|ct):)?(\d+|\{\w+\})$/, GUEST))], GUEST);
+const guest = z.union(
+  [z.int(), z.string().check(z.regex(/^((vm|ct|\{type\}):)?(\d+|\{\w+\})$/, GUEST))],
+  GUEST,
+);
 
 const ARGUMENTS: Readonly<Record<ArgumentKind, z.ZodMiniType>> = {
   host: word,

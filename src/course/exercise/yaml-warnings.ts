@@ -20,7 +20,7 @@ export interface YamlWarning {
 
 const SCRIPT_KEYS = ['setup', 'solution', 'verify', 'script', 'run'];
 const keysOf = (path: readonly unknown[]) => path.filter(isPair).map(({ key }) => String(key));
-const lineCount = (text: string) => text.split('\n').filter((line) => line.trim() !== '').length;
+const lineCount = (text: string) => Math.max(1, text.split('\n').filter((line) => line.trim() !== '').length);
 const isPlain = (node: unknown): node is Scalar => isScalar(node) && node.type === 'PLAIN';
 
 /**

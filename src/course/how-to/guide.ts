@@ -1,5 +1,5 @@
 /** A guide as the runner sees it: its exercise, and what its page tells the reader to do. */
-import type { StepFile } from '../exercise/schema.ts';
+import type { ExerciseFile, StepFile } from '../exercise/schema.ts';
 import { fillText, type GuideTemplate, valuesOf } from './template.ts';
 
 export type Instruction = { readonly line: number } & (
@@ -76,4 +76,20 @@ export function actionsOf(
     return action;
   };
   return prefixes?.map(pick) ?? actions;
+}
+
+/**
+ * Makes a guide of an exercise without the field `guide`. Its page may leave out commands and its solution may show
+ * errors, so all steps are played and only their goals count.
+ */
+export function guideOfLab(lab: ExerciseFile): Guide {
+  const steps = lab.steps.map((step) => ({
+    ...step,
+    solution: [
+      step.solution?.replace(/^(?=[\w.-]+#)/gm, '? '),
+      ...(step.goals ?? []).map((goal) => `@ until ${goal.id}`),
+    ].join('\n'),
+  }));
+  const instructions = steps.map((step) => ({ kind: 'play', line: 0, step: step.id }) as const);
+  return { instructions, lab: { ...lab, steps }, guide: { names: {} }, texts: {} };
 }

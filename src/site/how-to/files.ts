@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readYaml } from '../../course/exercise/read.ts';
-import type { Guide } from '../../course/how-to/guide.ts';
+import { type Guide, guideOfLab } from '../../course/how-to/guide.ts';
 import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
 import { matrixSchema } from '../../course/how-to/schema.ts';
 import type { Lang } from '../../i18n/language.ts';
@@ -22,17 +22,7 @@ const guides = new Map<string, Guide & GuidePage>();
 function readGuide(id: string, lang: Lang): Guide & GuidePage {
   const { file, template } = readExercise(join(GUIDES_FOLDER, id));
   const page = readPage(readFileSync(pageFile(id, lang), 'utf8'));
-  if (template) return { ...template, ...page };
-  // Without `guide`, the page may leave out commands that the lab needs, and the solution may show errors.
-  const steps = file.steps.map((step) => ({
-    ...step,
-    solution: [
-      step.solution?.replace(/^(?=[\w.-]+#)/gm, '? '),
-      ...(step.goals ?? []).map((goal) => `@ until ${goal.id}`),
-    ].join('\n'),
-  }));
-  const instructions = steps.map((step) => ({ kind: 'play', line: 0, step: step.id }) as const);
-  return { ...page, instructions, lab: { ...file, steps }, guide: { names: {} }, texts: {} };
+  return { ...page, ...(template ?? guideOfLab(file)) };
 }
 
 export function loadGuide(id: string, lang: Lang = 'en'): Guide & GuidePage {

@@ -3,9 +3,11 @@ import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { guideOf } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
+import { groupRuns } from '../../../src/site/how-to/applies-to.ts';
 import { excerpt } from '../../../src/site/how-to/excerpt.ts';
+import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
 import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
-import { findPlayedSteps } from './played-in.ts';
+import { lintGuide } from '../../../tools/exercise/lint-guide.ts';
 
 const SECTIONS = {
   de: /^(Symptom|Wann Sie das brauchen),Prüfen,Schritte,Kontrollieren,Was Sie nicht tun sollten$/,
@@ -28,24 +30,41 @@ describe.each(['de', 'en'])('the how-to guides in %s', (lang) => {
   });
 });
 
-describe.each(exercises)('the guide $id', ({ id, source }) => {
-  const [de, en] = ['de', 'en'].map((lang) =>
-    findPlayedSteps(readFileSync(`${FOLDERS[lang]}/${id}.mdx`, 'utf8')),
-  );
+it.each(exercises)(
+  '$id has placeholders for all names, no command in prose, and matching languages',
+  ({ id }) => {
+    expect(lintGuide({ de: loadGuide(id, 'de'), en: loadGuide(id) })).toEqual([]);
+  },
+);
 
-  it('shows the same commands in both languages, and covers every step that has commands', async () => {
-    expect(de).toEqual(en);
-    for (const { step, beginnings } of en)
-      expect(await playedCommands(id, 'en', step, beginnings)).not.toEqual([]);
-    const typing = source.file.steps.filter(({ solution }) => /^[\w? ]+#/m.test(solution ?? ''));
-    expect(en.map(({ step }) => step)).toEqual(expect.arrayContaining(typing.map((step) => step.id)));
+describe('"Applies to"', () => {
+  it('groups the runs by outcome, and links each stopped one to its check', () => {
+    const outcomes = {
+      example: {},
+      container: { costs: ['outage'] },
+      'no-ha': {},
+      'zfs-root': { stoppedBy: 'boot !mirror', costs: ['outage'] },
+      lost: { costs: ['data-loss', 'outage'] },
+    };
+    expect(groupRuns(outcomes, { en: { variants: { lost: { label: 'lost node' } } } }, 'en')).toMatchObject([
+      { id: 'done', runs: [{ label: 'no HA' }] },
+      { id: 'downtime', runs: [{ label: 'containers' }] },
+      { id: 'loss', runs: [{ label: 'lost node' }] },
+      { id: 'stopped', runs: [{ label: 'ZFS root', anchor: 'stop-boot-not-mirror' }] },
+    ]);
+  });
+
+  it('names every cluster of the matrix', () => {
+    const { matrix } = runContext();
+    const [{ runs }] = groupRuns(Object.fromEntries(matrix.map(({ id }) => [id, {}])), {}, 'de');
+    expect(runs).toHaveLength(matrix.length);
   });
 });
 
 describe('played commands', () => {
   it('have the output of the simulator', async () => {
-    const [start] = await playedCommands('unlock-guest', 'en', 'check', ['qm start']);
-    expect(start.output).toBe('VM is locked (snapshot-delete)');
+    const [config] = await playedCommands('unlock-guest', 'en', 'check', ['qm config']);
+    expect(config.output).toContain('lock: snapshot-delete');
   });
 
   it('throw for a step or command that the exercise lacks', async () => {

@@ -17,7 +17,9 @@ export const BACKUP_CHECKS = {
   'guest-restored': defineCheck({
     parameters: { guest: 'guest', node: 'host' },
     holds: (world, { guest, node }) =>
-      tasksOf(world, node).some(({ type, id, status }) => type.endsWith('restore') && id === guest && status === 'OK'),
+      tasksOf(world, node).some(
+        ({ type, id, status }) => type.endsWith('restore') && id === guest && status === 'OK',
+      ),
     evidence: [],
   }),
 };

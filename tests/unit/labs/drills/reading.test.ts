@@ -1,11 +1,12 @@
 /** The further reading of each cause names the commands of its fix. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { allInstructions } from '../../../../src/course/how-to/guide.ts';
 import { commandsOf } from '../../../../src/course/script/script.ts';
 import { statementsOf } from '../../../../src/course/web-interface/command-line.ts';
 import { COURSE, lessonSlug } from '../../../../src/site/course/course-map.ts';
+import { loadGuide } from '../../../../src/site/how-to/files.ts';
 import { playedCommands } from '../../../../src/site/how-to/play-guide.ts';
-import { findPlayedSteps } from '../../content/played-in.ts';
 import { incidentFor, TICKETS } from './play.ts';
 
 const SLUGS = new Map(
@@ -19,8 +20,11 @@ const SLUGS = new Map(
 async function visibleText(id: string, folder: string): Promise<string> {
   const source = readFileSync(`${folder}/${SLUGS.get(id) ?? `how-to/${id}`}.mdx`, 'utf8');
   const lines = [source.replace(/^---.*?\n---|before=\{\[.*?\]\}|<Slide .*?<\/Slide>/gs, '')];
-  for (const { step, beginnings } of findPlayedSteps(source))
-    lines.push(...(await playedCommands(id, 'en', step, beginnings)).map(({ text }) => text));
+  const { instructions = [], unplayed = [] } = SLUGS.has(id) ? {} : loadGuide(id);
+  for (const { step, prefixes } of allInstructions([...instructions, ...unplayed]).filter(
+    ({ kind }) => kind === 'play',
+  ))
+    lines.push(...(await playedCommands(id, 'en', step, prefixes)).map(({ text }) => text));
   return lines.join('\n');
 }
 
