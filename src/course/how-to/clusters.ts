@@ -31,13 +31,25 @@ function withSingleLink(spec: ClusterSpec): ClusterSpec {
   return { ...spec, cluster: { ...spec.cluster, linkNumbers: [0], nodes } };
 }
 
+function withDisks(spec: ClusterSpec, { bootMirror, largeDisks }: Variant['layout'] = {}): ClusterSpec {
+  const hosts = spec.hosts.map((host) => {
+    if (host.role !== 'pve') return host;
+    const disks = (host.disks ?? []).map((disk) =>
+      largeDisks?.includes(disk.device) ? { ...disk, sizeBytes: 2 * disk.sizeBytes } : disk,
+    );
+    return { ...(bootMirror && { bootMirror }), ...host, disks };
+  });
+  return { ...spec, hosts };
+}
+
 const worlds = new Map<string, World>();
 
 export function openCluster(
   { setup = '', ...rest }: MatrixCluster['start'],
-  { hasOutsider, hasSingleLink }: Variant['layout'] = {},
+  { hasOutsider, hasSingleLink, ...disks }: Variant['layout'] = {},
 ): Simulation<ShellWorld> {
-  const cluster = hasSingleLink ? withSingleLink(specOf(rest.cluster)) : rest.cluster;
+  const linked = hasSingleLink ? withSingleLink(specOf(rest.cluster)) : rest.cluster;
+  const cluster = disks.bootMirror || disks.largeDisks ? withDisks(specOf(linked), disks) : linked;
   const plain = { ...rest, cluster, setup: scriptEntries(setup) };
   const start = hasOutsider ? withOutsider(plain) : plain;
   const key = JSON.stringify(start);

@@ -16,7 +16,15 @@ const given = z.optional(z.array(id));
 /** What a guide sets for all its variants, and a variant for itself. */
 const situation = {
   ...z.pick(drillVariant, { setup: true, goals: true, unavoidable: true }).shape,
-  layout: z.optional(z.pick(layout, { hasOutsider: true, hasSingleLink: true })),
+  layout: z.optional(
+    fields({
+      ...z.pick(layout, { hasOutsider: true, hasSingleLink: true }).shape,
+      /** The devices from which each node boots with ZFS, unless it already does. */
+      bootMirror: z.optional(z.tuple([z.string(), z.string()])),
+      /** The devices that have twice the usual size on each node. */
+      largeDisks: z.optional(z.array(z.string())),
+    }),
+  ),
   values,
   given,
   /** What happens after the reader has finished, such as a reboot, and what must hold then. */
