@@ -28,7 +28,7 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await expect(page.getByRole('group', { name: 'Output of zpool status rpool' }).first()).toContainText(
     'FAULTED',
   );
-  await expect(page.getByRole('note').getByRole('link')).toHaveAttribute('href', /pve-docs/);
+  await expect(page.getByRole('link', { name: 'admin guide’s steps' })).toHaveAttribute('href', /pve-docs/);
   await expectNoViolations(page);
   await follow('Practise this');
   await expect(page.locator('.guide-task')).toContainText('rpool', { timeout: 30_000 });

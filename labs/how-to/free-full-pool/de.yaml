@@ -33,3 +33,30 @@ steps:
     hints:
       - "Auf PMX1: `zfs set refreservation=none tank/import`, dann `zfs list -o name,used,avail tank`"
     done: Der Pool hat wieder Platz, und nichts Benötigtes ist verloren.
+names:
+  node:
+    label: Node des Pools
+    hint: Wie im Baum der Weboberfläche
+  pool:
+    label: Pool
+    hint: Auf der Seite Disks → ZFS des Nodes
+  owner:
+    label: Dataset des Snapshots
+    hint: Der Teil vor dem @ in der Liste der Snapshots
+  snapshot:
+    label: Snapshot
+    hint: Der Teil hinter dem @
+  guest:
+    label: Gast-ID
+    hint: Nur bei der Disk eines Gasts; die erste Zahl in ihrem Namen
+  reserved:
+    label: Dataset mit Reservierung
+    hint: Siehe USEDREFRESERV unter „Prüfen“
+variants:
+  guest-snapshot: { label: Snapshot eines Gasts }
+  no-space: { label: Restlos voller Pool }
+  replica: { label: Snapshot auf einem Replikat }
+  leftover: { label: Snapshot eines gelöschten Replikationsjobs }
+  leftover-beside-job: { label: Einer von zwei Replikationsjobs gelöscht }
+  disabled-job: { label: Snapshot eines bestehenden Replikationsjobs }
+  rescued-original: { label: Nach einem Failover gerettetes Original }

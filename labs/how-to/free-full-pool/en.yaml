@@ -33,3 +33,30 @@ steps:
     hints:
       - "On PMX1: `zfs set refreservation=none tank/import`, then `zfs list -o name,used,avail tank`"
     done: The pool has room again, and nothing that was needed is lost.
+names:
+  node:
+    label: Node of the pool
+    hint: As in the tree of the web interface
+  pool:
+    label: Pool
+    hint: On the node’s page Disks → ZFS
+  owner:
+    label: Dataset of the snapshot
+    hint: The part before the @ in the list of snapshots
+  snapshot:
+    label: Snapshot
+    hint: The part after the @
+  guest:
+    label: Guest ID
+    hint: Only for a guest’s disk; the first number in its name
+  reserved:
+    label: Dataset with a reservation
+    hint: See USEDREFRESERV under “Checks”
+variants:
+  guest-snapshot: { label: A guest’s own snapshot }
+  no-space: { label: A completely full pool }
+  replica: { label: A snapshot on a replica }
+  leftover: { label: The snapshot of a deleted replication job }
+  leftover-beside-job: { label: One of two replication jobs deleted }
+  disabled-job: { label: The snapshot of an existing replication job }
+  rescued-original: { label: An original rescued after a failover }

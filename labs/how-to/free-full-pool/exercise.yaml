@@ -13,24 +13,24 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32 }
   setup: |
-    PMX1# zfs create tank/archive
-    PMX1# dd if=/dev/urandom of=/tank/archive/records.tar bs=1G count=10
-    PMX1# dd if=/dev/urandom of=/tank/archive/import.tmp bs=1G count=40
-    PMX1# zfs snapshot tank/archive@before-cleanup; rm /tank/archive/import.tmp; zpool sync
-    PMX1# zfs create -o refreservation=805G tank/import; zpool sync
+    PMX1# zfs create {pool}/archive
+    PMX1# dd if=/dev/urandom of=/{pool}/archive/records.tar bs=1G count=10
+    PMX1# dd if=/dev/urandom of=/{pool}/archive/import.tmp bs=1G count=40
+    PMX1# zfs snapshot {pool}/archive@before-cleanup; rm /{pool}/archive/import.tmp; zpool sync
+    PMX1# zfs create -o refreservation=805G {reserved}; zpool sync
 steps:
   - id: check
     solution: |
-      PMX1# zfs list -r -o name,avail,usedsnap,usedds,usedrefreserv tank
-      PMX1# zfs list -r -t snapshot -o name,used -s used tank
+      {node}# zfs list -r -o name,avail,usedsnap,usedds,usedrefreserv {pool}
+      {node}# zfs list -r -t snapshot -o name,used -s used {pool}
     questions:
       - id: largest
         options: { files: false, snapshot: false, reservation: true }
     show: [NAME, tank]
   - id: snapshot
     solution: |
-      PMX1# zfs destroy -nv tank/archive@before-cleanup
-      PMX1# zfs destroy tank/archive@before-cleanup
+      {node}# zfs destroy -nv {owner}@{snapshot}
+      {node}# zfs destroy {owner}@{snapshot}
     goals:
       - id: freed
         dataset-uses-less: { node: PMX1, dataset: tank/archive, size: 20 GiB }
@@ -42,9 +42,111 @@ steps:
     wait: 2m
   - id: reservation
     solution: |
-      PMX1# zfs set refreservation=none tank/import
-      PMX1# zfs list -o name,used,avail tank
+      {node}# zfs set refreservation=none {reserved}
+      {node}# zfs list -o name,used,avail {pool}
     goals:
       - id: freed
         space-available: { node: PMX1, pool: tank, size: 800 GiB }
     guards: *kept
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    pool: { kind: pool, example: tank }
+    owner: { kind: dataset, example: tank/archive }
+    snapshot: { kind: snapshot, example: before-cleanup }
+    guest: { kind: guest, example: 100 }
+    reserved: { kind: dataset, example: tank/import }
+  # The reader takes `disk` and `job` from the snapshot's full name.
+  values: { disk: vm-100-disk-0, job: 100-0 }
+  given: [snapshot, reservation]
+  steps:
+    - id: guest
+      solution: |
+        ? {node}# {qm} config {guest}
+        ? {node}# {qm} listsnapshot {guest}
+        {node}# pvesr list
+        {node}# {qm} delsnapshot {guest} {snapshot}
+  signs:
+    of-guest: { in: zfs destroy -nv, shows: '/(vm|subvol|base|basevol)-\d+-|@__replicate_' }
+    of-replication: { in: zfs destroy -nv, shows: '@__replicate_' }
+    in-use: { in: '{qm} config', shows: '^(?!unused)\w+: \S+[:/](?!base){disk}\b' }
+    listed: { in: '{qm} listsnapshot', shows: '-> {snapshot} ' }
+    job: { in: pvesr list, shows: '^{job} ' }
+  goals:
+    - id: deleted
+      not:
+        snapshot-exists: { node: '{node}', dataset: '{owner}', name: '{snapshot}' }
+    - id: freed
+      space-available: { node: '{node}', pool: '{pool}', size: 800 GiB }
+variants:
+  - { id: zfs-root, values: { owner: rpool/archive, reserved: rpool/import } }
+  - id: container
+    values: { owner: tank/subvol-100-disk-0, disk: subvol-100-disk-0 }
+    setup: &guest-snapshot |
+      PMX1# {qm} snapshot 100 {snapshot}
+      @ advance 6m
+      PMX1# zfs create -o refreservation=805G tank/import
+    later: &consistent
+      goals:
+        - id: unlisted
+          not:
+            file-contains: { host: PMX1, path: '/etc/pve/{configs}/100.conf', text: '{snapshot}' }
+        - { id: replicated, replicated-again: '{guest}' }
+  - id: guest-snapshot
+    cluster: pair-qdevice
+    values: { owner: tank/vm-100-disk-0 }
+    setup: *guest-snapshot
+    later: *consistent
+  - id: no-space
+    cluster: pair-qdevice
+    setup: |
+      PMX1# zfs create tank/archive; zfs snapshot tank/archive@before-cleanup
+      PMX1# zfs create -o refreservation=805G tank/import
+      @ fill-pool PMX1 tank
+      @ advance 6m
+    later: *consistent
+  - id: replica
+    cluster: pair-qdevice
+    values: { node: PMX2, owner: tank/vm-100-disk-0 }
+    setup: *guest-snapshot
+  # These setups give the job's snapshot a fixed time, so that the variants can name it.
+  - id: leftover
+    cluster: pair-qdevice
+    given: [snapshot]
+    values: &replication { owner: tank/vm-100-disk-0, snapshot: __replicate_100-0_1772438400__ }
+    setup: &leftover |
+      PMX1# pvesr delete 100-0 --force
+      PMX1# zfs rename $(zfs list -H -t snapshot -o name {owner} | grep _100-0_) {owner}@{snapshot}
+  - id: leftover-beside-job
+    cluster: trio-two-replicas
+    given: [snapshot]
+    values: *replication
+    setup: *leftover
+    later: *consistent
+  - id: disabled-job
+    cluster: pair-qdevice
+    given: [snapshot]
+    values: *replication
+    setup: |
+      PMX1# pvesr disable 100-0
+      PMX1# zfs rename $(zfs list -H -t snapshot -o name {owner}) {owner}@{snapshot}
+  - id: rescued-original
+    cluster: pair-qdevice
+    given: [snapshot]
+    values: { owner: tank/rescued-100, disk: rescued-100, snapshot: __replicate_100-0_1772438400__ }
+    setup: |
+      @ fault power-off PMX1
+      @ advance 5m
+      PMX2# pvesr delete 100-0 --force
+      @ fault power-on PMX1
+      @ advance 3m
+      PMX1# zfs rename tank/vm-100-disk-0 {owner}
+      PMX1# zfs rename $(zfs list -H -t snapshot -o name {owner}) {owner}@{snapshot}
+  - id: nothing-to-free
+    given: []
+    setup: PMX1# zfs create -o refreservation=805G tank/import
+    follow:
+      - guide: grow-pool
+        goals:
+          - id: larger
+            space-available: { node: PMX1, pool: tank, size: 800 GiB }

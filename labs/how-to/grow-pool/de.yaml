@@ -31,3 +31,28 @@ steps:
     hints:
       - "Auf PMX1: `zpool attach -w archive raidz1-0 ata-SSD960-106`, dann `zpool list -o name,size,cap,health`"
     done: Der vdev hat vier Disks und übersteht weiterhin den Ausfall einer davon.
+names:
+  node:
+    label: Node des Pools
+    hint: Wie im Baum der Weboberfläche
+  pool:
+    label: Pool
+    hint: Auf der Seite Disks → ZFS des Nodes
+  new:
+    label: Neue Disk
+    hint: Ihr Name in /dev/disk/by-id; siehe „Prüfen“
+  second:
+    label: Zweite neue Disk
+    hint: Nur für einen Spiegel; ihr Name in /dev/disk/by-id
+  vdev:
+    label: RAIDZ-vdev
+    hint: Nur für ein RAIDZ; sein Name im Status des Pools
+variants:
+  raidz: { label: RAIDZ }
+  older-raidz: { label: RAIDZ aus einer älteren Version }
+  raidz-8-4: { label: Verbreitern eines RAIDZ unter 8.4 }
+  raidz2-named-rpool: { label: RAIDZ2 aus ganzen Disks namens rpool }
+  used-disk: { label: 'Neue Disk, die nicht leer ist' }
+  single-disk: { label: Zusätzliche Disks für einen Pool ohne Redundanz }
+  no-bay: { label: Kein freier Schacht }
+  degraded: { label: Beeinträchtigter Pool }

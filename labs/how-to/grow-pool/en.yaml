@@ -31,3 +31,28 @@ steps:
     hints:
       - "On PMX1: `zpool attach -w archive raidz1-0 ata-SSD960-106`, then `zpool list -o name,size,cap,health`"
     done: The vdev has four disks and still survives the loss of one.
+names:
+  node:
+    label: Node of the pool
+    hint: As in the tree of the web interface
+  pool:
+    label: Pool
+    hint: On the node’s page Disks → ZFS
+  new:
+    label: New disk
+    hint: Its name in /dev/disk/by-id; see “Checks”
+  second:
+    label: Second new disk
+    hint: Only for a mirror; its name in /dev/disk/by-id
+  vdev:
+    label: RAIDZ vdev
+    hint: Only for a RAIDZ; its name in the pool’s status
+variants:
+  raidz: { label: A RAIDZ }
+  older-raidz: { label: A RAIDZ from an older release }
+  raidz-8-4: { label: Widening a RAIDZ on 8.4 }
+  raidz2-named-rpool: { label: A RAIDZ2 of whole disks named rpool }
+  used-disk: { label: A new disk that is not empty }
+  single-disk: { label: Adding disks to a pool without redundancy }
+  no-bay: { label: No free disk bay }
+  degraded: { label: A degraded pool }

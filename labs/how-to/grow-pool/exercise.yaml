@@ -24,8 +24,8 @@ steps:
     inShell: [zpool status]
   - id: mirror
     solution: |
-      PMX1# zpool add -n tank mirror ata-SSD960-104 ata-SSD960-105
-      PMX1# zpool add tank mirror ata-SSD960-104 ata-SSD960-105
+      {node}# zpool add -n {pool} mirror {new} {second}
+      {node}# zpool add {pool} mirror {new} {second}
     goals:
       - id: two
         pool-vdevs: { node: PMX1, pool: tank, count: 2 }
@@ -47,3 +47,108 @@ steps:
         not: { pool-redundant: { node: PMX1, pool: archive } }
     wait: 10m
     timeout: 30m
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    pool: { kind: pool, example: tank }
+    new: { kind: disk, example: ata-SSD960-104 }
+    second: { kind: disk, example: ata-SSD960-105 }
+    vdev: { kind: vdev, example: raidz1-0 }
+  steps:
+    - id: inspect
+      solution: |
+        {node}# zpool status {pool}
+        {node}# ls -l /dev/disk/by-id
+        {node}# lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new} /dev/disk/by-id/{second}
+      show: [ONLINE, ata-SSD960-104, ata-SSD960-105]
+    - id: widen
+      solution: |
+        {node}# lsblk -o NAME,FSTYPE,SIZE /dev/disk/by-id/{new}
+        {node}# zpool get all {pool} | grep raidz_expansion
+        {node}# zpool set feature@raidz_expansion=enabled {pool}
+        {node}# zpool attach -w {pool} {vdev} {new}
+    - id: swap
+      solution: |
+        {node}# zpool set autoexpand=on {pool}
+        {node}# zpool scrub -w {pool}
+        {node}# zpool status {pool}
+    - id: verify
+      solution: |
+        {node}# zpool list -o name,size,cap,health {pool}
+  signs:
+    boot-pool: { in: zpool status, shows: '^\t{pool} .*\n(\t .*\n)*?\t .*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
+    online: { in: zpool status, shows: 'state: ONLINE' }
+    mirror: { in: zpool status, shows: '^\t{pool} .*\n\s+mirror-' }
+    raidz: { in: zpool status, shows: '^\t{pool} .*\n\s+raidz' }
+    used: { in: lsblk, shows: '^(?!NAME)(\S+ +\S+ +\S+|[├└].*)$' }
+    expansion: { in: zpool get, shows: raidz_expansion }
+    disabled: { in: zpool get, shows: 'raidz_expansion +disabled' }
+  goals:
+    - id: larger
+      space-available: { node: '{node}', pool: '{pool}', size: 1500 GiB }
+    - id: sound
+      pools-sound: { node: '{node}', pool: '{pool}' }
+variants:
+  - id: raidz
+    values: { pool: archive }
+    goals: &wider
+      - id: larger
+        space-available: { node: PMX1, pool: '{pool}', size: 2000 GiB }
+  - id: older-raidz
+    start: { workload: {} }
+    setup: PMX1# zpool create -o feature@raidz_expansion=disabled tank raidz1 sda sdb sdc
+    goals: *wider
+  - { id: raidz-8-4, start: { release: 8.4 }, values: { pool: archive } }
+  - id: raidz2-named-rpool
+    start:
+      workload:
+        pools: [{ name: rpool, vdevs: raidz2 sda sdb sdc sde }]
+    values: { pool: rpool, vdev: raidz2-0 }
+    goals: *wider
+  - { id: used-disk, values: { second: ata-SSD960-101 } }
+  - id: single-disk
+    setup: PMX1# zpool detach tank nvme-B
+  - id: degraded
+    cluster: pair-qdevice
+    setup: |
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
+    follow: [{ guide: replace-data-disk, values: { old: sdb }, next: restart }]
+  - id: no-bay
+    cluster: pair-qdevice
+    given: [swap]
+    layout: { largeDisks: [sdc, sdd] }
+    setup: &not-installed |
+      @ fault pull-disk PMX1 sdc
+      @ fault pull-disk PMX1 sdd
+    follow:
+      - { guide: replace-data-disk, given: [no-bay], values: { old: sdb } }
+      - guide: replace-data-disk
+        given: [no-bay]
+        values: { old: sda, oldDevice: sda, new: ata-SSD960-104, newDevice: sdd }
+    later: &reboot
+      script: |
+        PMX1# ha-manager migrate vm:100 PMX2
+        @ until moved
+        ? PMX1# reboot
+      goals:
+        - id: moved
+          ha-started: { guest: vm:100, node: PMX2 }
+        - { id: up, rebooted: PMX1 }
+        - id: larger
+          space-available: { node: PMX1, pool: '{pool}', size: 1500 GiB }
+  - id: boot-pool-no-bay
+    cluster: zfs-root
+    given: [swap]
+    layout: { largeDisks: [sdc, sdd] }
+    setup: *not-installed
+    follow:
+      - { guide: replace-boot-disk, given: [no-bay, grow] }
+      - guide: replace-boot-disk
+        given: [no-bay, grow]
+        values: { old: ata-SSD960-101-part3, oldDevice: sda, healthy: ata-SSD960-103, new: ata-SSD960-104, newDevice: sdd }
+    later: *reboot
+  - id: free-first
+    setup: |
+      PMX1# zfs create -o refreservation=805G tank/import
+    follow: [{ guide: free-full-pool, given: [reservation] }]

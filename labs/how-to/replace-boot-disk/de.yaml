@@ -34,3 +34,30 @@ steps:
     hints:
       - "Auf PMX1: `proxmox-boot-tool format /dev/disk/by-id/ata-SSD960-103-part2`, `proxmox-boot-tool init /dev/disk/by-id/ata-SSD960-103-part2`, dann `proxmox-boot-tool status`"
     done: PMX1 kann jetzt von beiden Disks booten.
+names:
+  node:
+    label: Node des Pools
+    hint: Wie im Baum der Weboberfläche
+  pool:
+    label: Boot-Pool
+    hint: Der Installer nennt ihn rpool
+  old:
+    label: Alte Partition
+    hint: Ihr Name oder ihre Nummer, genau wie im Status des Pools
+  healthy:
+    label: Intakte Disk
+    hint: Ihr Name in /dev/disk/by-id, ohne -part3; siehe „Prüfen“
+  new:
+    label: Neue Disk
+    hint: Ihr Name in /dev/disk/by-id; siehe „Prüfen“
+variants:
+  no-bay: { label: Kein freier Schacht }
+  used-disk: { label: 'Neue Disk, die nicht leer ist' }
+  single-disk: { label: Pool ohne Redundanz }
+  single-disk-no-bay: { label: Weder Redundanz noch freier Schacht }
+  grub: { label: GRUB über proxmox-boot-tool }
+  plain-grub: { label: GRUB ohne proxmox-boot-tool }
+  fourth-partition: { label: Boot-Disks mit vierter Partition }
+  swapped-disks: { label: Intakte und neue Disk verwechselt }
+  lvm-root: { label: System auf LVM }
+  raidz2-named-rpool: { label: RAIDZ2 aus ganzen Disks namens rpool }

@@ -34,3 +34,30 @@ steps:
     hints:
       - "On PMX1: `proxmox-boot-tool format /dev/disk/by-id/ata-SSD960-103-part2`, `proxmox-boot-tool init /dev/disk/by-id/ata-SSD960-103-part2`, then `proxmox-boot-tool status`"
     done: PMX1 can now boot from either disk.
+names:
+  node:
+    label: Node of the pool
+    hint: As in the tree of the web interface
+  pool:
+    label: Boot pool
+    hint: The installer names it rpool
+  old:
+    label: Old partition
+    hint: Its name or number, exactly as in the pool’s status
+  healthy:
+    label: Healthy disk
+    hint: Its name in /dev/disk/by-id, without -part3; see “Checks”
+  new:
+    label: New disk
+    hint: Its name in /dev/disk/by-id; see “Checks”
+variants:
+  no-bay: { label: No free disk bay }
+  used-disk: { label: A new disk that is not empty }
+  single-disk: { label: A pool without redundancy }
+  single-disk-no-bay: { label: No redundancy and no free bay }
+  grub: { label: GRUB through proxmox-boot-tool }
+  plain-grub: { label: GRUB without proxmox-boot-tool }
+  fourth-partition: { label: Boot disks with a fourth partition }
+  swapped-disks: { label: Healthy and new disk mixed up }
+  lvm-root: { label: A system on LVM }
+  raidz2-named-rpool: { label: A RAIDZ2 of whole disks named rpool }

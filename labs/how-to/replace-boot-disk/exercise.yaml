@@ -8,29 +8,29 @@ view: pool
 start:
   cluster: pair-zfs-root
   setup: |
-    @ fault disk-errors PMX1 sdb 100 100
-    PMX1# zpool scrub -w rpool
+    @ fault disk-errors {node} {oldDevice} 100 100
+    {node}# zpool scrub -w {pool}
     @ advance 1m
 steps:
   - id: check
     solution: |
-      PMX1# zpool status rpool
-      PMX1# proxmox-boot-tool status
+      {node}# zpool status {pool}
+      {node}# proxmox-boot-tool status
     questions:
       - id: healthy
         options: { first: true, second: false, third: false }
     show: [part3]
   - id: partition
     solution: |
-      PMX1# sgdisk /dev/disk/by-id/ata-SSD960-101 -R /dev/disk/by-id/ata-SSD960-103
-      PMX1# sgdisk -G /dev/disk/by-id/ata-SSD960-103
+      {node}# sgdisk /dev/disk/by-id/{healthy} -R /dev/disk/by-id/{new}
+      {node}# sgdisk -G /dev/disk/by-id/{new}
     goals:
       - id: copied
         partitions-copied: { host: PMX1, disk: sdc, from: sda }
   - id: resilver
     solution: |
-      PMX1# zpool replace -f rpool ata-SSD960-102-part3 /dev/disk/by-id/ata-SSD960-103-part3
-      PMX1# zpool wait -t resilver rpool
+      {node}# zpool replace -f {pool} {old} /dev/disk/by-id/{new}-part3
+      {node}# zpool wait -t resilver {pool}
     goals:
       - id: sound
         pools-sound: { node: PMX1, pool: rpool }
@@ -40,13 +40,140 @@ steps:
     timeout: 30m
   - id: boot
     solution: |
-      PMX1# proxmox-boot-tool format /dev/disk/by-id/ata-SSD960-103-part2
-      PMX1# proxmox-boot-tool init /dev/disk/by-id/ata-SSD960-103-part2
-      @ fault pull-disk PMX1 sdb
-      PMX1# proxmox-boot-tool clean
-      PMX1# proxmox-boot-tool status
-      PMX1# zpool status rpool
+      {node}# proxmox-boot-tool format /dev/disk/by-id/{new}-part2
+      {node}# proxmox-boot-tool init /dev/disk/by-id/{new}-part2
+      @ fault pull-disk {node} {oldDevice}
+      {node}# proxmox-boot-tool clean
+      {node}# proxmox-boot-tool status
+      {node}# zpool status {pool}
     goals:
       - id: bootable
         not: { boot-loader-missing: PMX1 }
     show: [is configured with, WARN, part3]
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    pool: { kind: pool, example: rpool }
+    old: { kind: vdev, example: ata-SSD960-102-part3 }
+    healthy: { kind: disk, example: ata-SSD960-101 }
+    new: { kind: disk, example: ata-SSD960-103 }
+  values: { oldDevice: sdb, newDevice: sdc }
+  layout: { bootMirror: [nvme0n1, nvme1n1] }
+  steps:
+    - id: inspect
+      solution: |
+        ? {node}# zpool status {pool}
+        ? {node}# proxmox-boot-tool status
+        {node}# lsblk -o NAME,FSTYPE,LABEL,SIZE,LOG-SEC /dev/disk/by-id/{healthy}
+      show: ['state:', mirror-0, part3, is configured with, NAME*FSTYPE, sda]
+    - id: find
+      solution: |
+        {node}# ls -l /dev/disk/by-id
+        {node}# lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}
+      show: ['ata-SSD960-101 ', 'ata-SSD960-102 ', 'ata-SSD960-103 ']
+    - id: swap
+      solution: |
+        {node}# zpool offline {pool} {old}
+        @ fault pull-disk {node} {oldDevice}
+        @ fault plug-disk {node} {newDevice}
+    - id: enlarge
+      solution: |
+        {node}# sgdisk -e -d 3 -n 3:0:0 -t 3:BF01 /dev/disk/by-id/{new}
+        {node}# zpool set autoexpand=on {pool}
+    - id: grub
+      solution: |
+        {node}# proxmox-boot-tool init /dev/disk/by-id/{new}-part2 grub
+        @ fault pull-disk {node} {oldDevice}
+  signs:
+    partition: { in: zpool status, shows: '^\t +(?={old} ).*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
+    redundant: { in: zpool status, shows: '^\t    +{old} ' }
+    used: { in: 'lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}', shows: '^(?!NAME)(\S+ +\S+ +\S+ +\d+|[├└].*)$' }
+    plain-grub: { in: proxmox-boot-tool status, shows: proxmox-boot-uuids does not exist }
+    grub: { in: proxmox-boot-tool status, shows: 'is configured with:.*\bgrub\b' }
+    more-partitions: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '^[├└]\S+4 ' }
+    usual-layout: { in: 'lsblk -o NAME,FSTYPE,LABEL', shows: '2 +vfat .*\n\S+3 +zfs_member +{pool} ' }
+  goals:
+    - id: member
+      disk-online: { node: '{node}', pool: '{pool}', disk: '{new}-part3' }
+    - id: sound
+      pools-sound: { node: '{node}', pool: '{pool}' }
+    - id: bootable
+      not: { boot-loader-missing: '{node}' }
+variants:
+  - id: example
+    later: &boot-from-new-disk
+      script: |
+        @ fault pull-disk PMX1 sda
+        @ fault reset PMX1
+        @ until up
+        @ fault plug-disk PMX1 sda
+        @ advance 1m
+        PMX1# zpool online rpool ata-SSD960-101-part3
+      goals:
+        - { id: up, rebooted: PMX1 }
+  - { id: pair-qdevice, values: &nvme { pool: rpool, old: nvme-B-part3, healthy: nvme-A, oldDevice: nvme1n1 } }
+  - { id: pair, values: *nvme }
+  - { id: trio-one-replica, values: *nvme }
+  - { id: trio-two-replicas, values: *nvme }
+  - { id: container, values: *nvme }
+  - { id: no-ha, values: *nvme }
+  - { id: after-failover, values: *nvme }
+  - { id: release-8-4, values: *nvme }
+  - id: no-bay
+    given: [no-bay]
+    setup: |
+      @ fault pull-disk PMX1 sdc
+      @ fault disk-errors PMX1 sdb 100 100
+      PMX1# zpool scrub -w rpool
+    later: *boot-from-new-disk
+  - id: grub
+    setup: |
+      PMX1# proxmox-boot-tool init /dev/sda2 grub
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
+    later:
+      script: |
+        PMX1# proxmox-boot-tool status | grep -c 'with: grub' | grep -x 2
+  - id: single-disk
+    unavoidable: [single-disk]
+    given: [grow]
+    layout: { largeDisks: [sdc] }
+    values: { healthy: ata-SSD960-102 }
+    setup: &single |
+      PMX1# zpool detach rpool ata-SSD960-101-part3
+      @ fault pull-disk PMX1 sda
+    goals:
+      - id: sound
+        space-available: { node: PMX1, pool: rpool, size: 1500 GiB }
+    later:
+      script: '@ fault reset PMX1'
+      goals:
+        - { id: up, rebooted: PMX1 }
+  - { id: single-disk-no-bay, given: [no-bay], setup: *single }
+  - id: to-backup
+    given: [no-bay]
+    start:
+      workload:
+        pools: [{ name: tank, vdevs: mirror sde sdf, storage: vmdata }]
+        guests: [{ id: 100, type: vm, name: web, memoryMib: 512, storage: local-zfs, diskGib: 4 }]
+    setup: *single
+    follow: [{ guide: back-up-and-restore }]
+  - id: plain-grub
+    setup: PMX1# rm /etc/kernel/proxmox-boot-uuids
+  - id: fourth-partition
+    layout: { largeDisks: [sdd] }
+    values: { healthy: ata-SSD960-104 }
+    setup: |
+      PMX1# sgdisk /dev/sda -R /dev/sdd; sgdisk -G -n 4:0:+8G /dev/sdd
+      PMX1# proxmox-boot-tool format /dev/sdd2; proxmox-boot-tool init /dev/sdd2
+      PMX1# zpool replace -w rpool ata-SSD960-101-part3 ata-SSD960-104-part3
+  - { id: swapped-disks, values: { healthy: ata-SSD960-103, new: ata-SSD960-101 } }
+  - { id: used-disk, values: { new: ata-SSD960-101 } }
+  - { id: lvm-root, start: { cluster: pair-qdevice }, setup: '' }
+  - id: raidz2-named-rpool
+    start:
+      cluster: pair-qdevice
+      workload:
+        pools: [{ name: rpool, vdevs: raidz2 ata-SSD960-101 ata-SSD960-102 ata-SSD960-104 ata-SSD960-105, hosts: [PMX1] }]
+    values: { old: ata-SSD960-102 }
+    follow: [{ guide: replace-data-disk, values: { pool: rpool } }]

@@ -30,3 +30,24 @@ steps:
     hints:
       - "Auf PMX1: `zpool scrub -w tank`, dann `zpool status tank`"
     done: Jeder Block auf beiden Disks passt zu seiner Prüfsumme.
+names:
+  node:
+    label: Node des Pools
+    hint: Wie im Baum der Weboberfläche
+  pool:
+    label: Pool
+    hint: Auf der Seite Disks → ZFS des Nodes
+  old:
+    label: Alte Disk
+    hint: Ihr Name oder ihre Nummer, genau wie im Status des Pools
+  new:
+    label: Neue Disk
+    hint: Ihr Name in /dev/disk/by-id; siehe „Prüfen“
+variants:
+  no-bay: { label: Kein freier Schacht }
+  used-disk: { label: 'Neue Disk, die nicht leer ist' }
+  single-disk: { label: Pool ohne Redundanz }
+  single-disk-no-bay: { label: Weder Redundanz noch freier Schacht }
+  raidz2-named-rpool: { label: RAIDZ2 aus ganzen Disks namens rpool }
+  hot-spare: { label: Eingesprungenes Hot Spare }
+  suspended: { label: 'Pool, dem zu viele Disks fehlen' }

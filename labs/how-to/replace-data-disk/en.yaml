@@ -30,3 +30,24 @@ steps:
     hints:
       - "On PMX1: `zpool scrub -w tank`, then `zpool status tank`"
     done: Every block on both disks matches its checksum.
+names:
+  node:
+    label: Node of the pool
+    hint: As in the tree of the web interface
+  pool:
+    label: Pool
+    hint: On the node’s page Disks → ZFS
+  old:
+    label: Old disk
+    hint: Its name or number, exactly as in the pool’s status
+  new:
+    label: New disk
+    hint: Its name in /dev/disk/by-id; see “Checks”
+variants:
+  no-bay: { label: No free disk bay }
+  used-disk: { label: A new disk that is not empty }
+  single-disk: { label: A pool without redundancy }
+  single-disk-no-bay: { label: No redundancy and no free bay }
+  raidz2-named-rpool: { label: A RAIDZ2 of whole disks named rpool }
+  hot-spare: { label: A hot spare in use }
+  suspended: { label: A pool that has lost too many disks }

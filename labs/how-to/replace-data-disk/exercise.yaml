@@ -13,23 +13,23 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32 }
   setup: |
-    @ fault disk-errors PMX1 sdb 100 100
-    PMX1# zpool scrub -w tank
+    @ fault disk-errors {node} {oldDevice} 100 100
+    {node}# zpool scrub -w {pool}
     @ advance 1m
 steps:
   - id: check
     solution: |
-      PMX1# zpool status tank
+      {node}# zpool status {pool}
       PMX1# smartctl -H /dev/disk/by-id/ata-SSD960-102
       PMX1# lsblk -d -o NAME,SIZE,SERIAL
     questions:
       - id: serial
         options: { first: false, second: true, third: false }
-    show: ['state:', 'ata-SSD960-10* ONLINE', FAULTED, 'errors:', overall-health, ^NAME*SERIAL, ^sda, ^sdb, ^sdc]
+    show: ['state:', mirror-0, 'ata-SSD960-10* ONLINE', FAULTED, 'errors:', overall-health, ^NAME*SERIAL, ^sda, ^sdb, ^sdc]
   - id: replace
     solution: |
-      PMX1# zpool replace tank ata-SSD960-102 /dev/disk/by-id/ata-SSD960-103
-      PMX1# zpool wait -t resilver tank
+      {node}# zpool replace {pool} {old} /dev/disk/by-id/{new}
+      {node}# zpool wait -t resilver {pool}
     goals:
       - id: sound
         pools-sound: { node: PMX1, pool: tank }
@@ -40,11 +40,102 @@ steps:
     timeout: 30m
   - id: verify
     solution: |
-      PMX1# zpool scrub -w tank
-      PMX1# zpool status tank
+      {node}# zpool scrub -w {pool}
+      {node}# zpool status {pool}
     goals:
       - id: clean
         scrub-clean: { node: PMX1, pool: tank }
     show: ['state:', 'scan:', 'ata-SSD960', 'errors:']
     wait: 10m
     timeout: 30m
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    pool: { kind: pool, example: tank }
+    old: { kind: vdev, example: ata-SSD960-102 }
+    new: { kind: disk, example: ata-SSD960-103 }
+  values: { oldDevice: sdb, newDevice: sdc }
+  steps:
+    - id: find
+      solution: |
+        {node}# ls -l /dev/disk/by-id
+        {node}# lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}
+      show: ['ata-SSD960-101 ', 'ata-SSD960-102 ', 'ata-SSD960-103 ']
+    - id: swap
+      solution: |
+        {node}# zpool offline {pool} {old}
+        @ fault pull-disk {node} {oldDevice}
+        @ fault plug-disk {node} {newDevice}
+  signs:
+    stopped: { in: zpool status, shows: 'state: (SUSPENDED|UNAVAIL|FAULTED)' }
+    partition: { in: zpool status, shows: '^\t +(?={old} ).*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
+    redundant: { in: zpool status, shows: '^\t    +{old} ' }
+    used: { in: 'lsblk -o NAME,FSTYPE,SIZE,LOG-SEC /dev/disk/by-id/{new}', shows: '^(?!NAME)(\S+ +\S+ +\S+ +\d+|[├└].*)$' }
+  goals:
+    - id: member
+      disk-online: { node: '{node}', pool: '{pool}', disk: '{new}' }
+    - id: sound
+      pools-sound: { node: '{node}', pool: '{pool}' }
+    - id: clean
+      scrub-clean: { node: '{node}', pool: '{pool}' }
+  later:
+    script: |
+      @ fault pull-disk {node} {oldDevice}
+      @ advance 1m
+    goals:
+      - id: healthy
+        pool-healthy: { node: '{node}', pool: '{pool}' }
+variants:
+  - { id: pair-qdevice, values: &sdb { old: sdb } }
+  - { id: pair, values: *sdb }
+  - { id: trio-one-replica, values: *sdb }
+  - { id: trio-two-replicas, values: *sdb }
+  - { id: container, values: *sdb }
+  - { id: no-ha, values: *sdb }
+  - { id: after-failover, values: *sdb }
+  - { id: release-8-4, values: *sdb }
+  - { id: zfs-root, values: { old: ata-SSD960-102-part3 } }
+  - id: no-bay
+    given: [no-bay]
+    setup: |
+      @ fault pull-disk PMX1 sdc
+      @ fault disk-errors PMX1 sdb 100 100
+      PMX1# zpool scrub -w tank
+  - id: raidz2-named-rpool
+    start:
+      workload:
+        pools: [{ name: rpool, vdevs: raidz2 ata-SSD960-101 ata-SSD960-102 ata-SSD960-104 ata-SSD960-105, hosts: [PMX1] }]
+    values: { pool: rpool }
+  - id: hot-spare
+    setup: |
+      PMX1# zpool add tank spare ata-SSD960-104
+      @ fault pull-disk PMX1 sdb
+      @ advance 5m
+      PMX1# zpool status tank | grep INUSE
+    later:
+      script: PMX1# zpool status tank | grep -w AVAIL
+  - { id: used-disk, values: { new: ata-SSD960-101 } }
+  - id: single-disk
+    unavoidable: [single-disk]
+    setup: PMX1# zpool detach tank ata-SSD960-101
+    goals:
+      - id: sound
+        pool-healthy: { node: PMX1, pool: tank }
+  - id: single-disk-no-bay
+    given: [no-bay]
+    setup: PMX1# zpool detach tank ata-SSD960-101
+  - id: to-backup
+    given: [no-bay]
+    setup: |
+      PMX1# zpool detach tank ata-SSD960-101
+      PMX1# zpool create other mirror sde sdf; pvesm add zfspool other --pool other --nodes PMX1
+    follow: [{ guide: back-up-and-restore, values: { storage: other } }]
+  - id: suspended
+    setup: |
+      @ fault pull-disk PMX1 sda
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
+  - id: to-boot-disk
+    cluster: zfs-root
+    values: { old: ata-SSD960-102-part3 }
+    follow: [{ guide: replace-boot-disk }]
