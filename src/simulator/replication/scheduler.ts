@@ -6,11 +6,11 @@
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive, unitState } from '../os/units.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
-import { isWritable } from '../pmxcfs/cluster-status.ts';
-import { type LocalJob, localJobs, nextJob } from './due.ts';
+import { isWritable, runningPmxcfs } from '../pmxcfs/cluster-status.ts';
+import { localJobs, nextJob } from './due.ts';
 import { jobsOf, switchJobTargets, writeJobs } from './jobs.ts';
 import { isLocked, startRun } from './run.ts';
-import { purgeOldStates } from './state.ts';
+import { guestsWithState, purgeOldStates } from './state.ts';
 import type { ReplicationWorld } from './types.ts';
 
 const MINUTE_S = 60;
@@ -20,9 +20,14 @@ function isRunning(world: ReplicationWorld, host: string): boolean {
 }
 
 /** The next full minute with work to do, in seconds since 1970. */
-function nextRoundS(jobs: readonly LocalJob[], host: string, nowS: number): number | undefined {
+function nextRoundS(world: ReplicationWorld, host: string, nowS: number): number | undefined {
+  const jobs = localJobs(world, host);
   const following = (Math.floor(nowS / MINUTE_S) + 1) * MINUTE_S;
   if (jobs.some(({ job }) => job.source !== host)) return following;
+  const hasOldState = guestsWithState(world, host).some(
+    (guest) => !jobs.some(({ job }) => job.guest === guest),
+  );
+  if (hasOldState && runningPmxcfs(world, host)) return following;
   const due = jobs
     .filter(({ isActive }) => isActive)
     // No event signals that a failed job's target is back online, so such a job is checked every minute.
@@ -39,7 +44,7 @@ export function planRound<W extends ReplicationWorld>(ctx: Context<W>, host: str
     delete known.timer;
   }
   if (!isUnitActive(world, host, 'pvescheduler') || isRunning(world, host)) return;
-  const roundS = nextRoundS(localJobs(world, host), host, epochSecondsOf(world, ctx.nowMs));
+  const roundS = nextRoundS(world, host, epochSecondsOf(world, ctx.nowMs));
   if (roundS === undefined) return;
   const delayMs = roundS * 1000 - world.kernel.startEpochMs - ctx.nowMs;
   const state = known ?? { runs: {} };

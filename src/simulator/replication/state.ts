@@ -40,6 +40,10 @@ function allStates(world: OsWorld, host: string): States {
   return readStates(world.os[host]?.files[STATE_FILE]?.content ?? '{}');
 }
 
+export function guestsWithState(world: OsWorld, host: string): readonly string[] {
+  return Object.keys(allStates(world, host));
+}
+
 const NEW: JobState = { last_iteration: 0, last_try: 0, last_sync: 0, fail_count: 0 };
 
 /** The key of a target in the file. It is prefixed with the job type. */

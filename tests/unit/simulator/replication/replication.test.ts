@@ -85,6 +85,19 @@ describe('a replication job', () => {
     ).toBe(true);
   });
 
+  it('has no last sync after a failover to a node that ran the guest earlier', () => {
+    const simulation = replicated('*/2');
+    type(simulation, 'PMX1', 'ha-manager add vm:100');
+    wait(simulation, 3);
+    power(simulation, 'PMX1', 'off');
+    wait(simulation, 5);
+    power(simulation, 'PMX1', 'on');
+    wait(simulation, 8);
+    power(simulation, 'PMX2', 'off');
+    wait(simulation, 5);
+    expect(type(simulation, 'PMX1', 'pvesr status')).toMatch(/local\/PMX2 +- /);
+  });
+
   it('is tried again 5, 10, 15 and 30 minutes after a failure', () => {
     const simulation = replicated('*/1');
     wait(simulation, 2);
