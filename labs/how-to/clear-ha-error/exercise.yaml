@@ -12,18 +12,18 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
   setup: |
-    PMX1# ha-manager set vm:100 --state stopped --max_relocate 0
+    {node}# ha-manager set {type}:{guest} --state stopped --max_relocate 0
     @ advance 1m
-    PMX1# qm set 100 --cdrom local:iso/debian-13.1.0-amd64-netinst.iso
-    PMX1# rm /var/lib/vz/template/iso/debian-13.1.0-amd64-netinst.iso
-    PMX1# ha-manager set vm:100 --state started
+    {node}# qm set {guest} --cdrom local:iso/debian-13.1.0-amd64-netinst.iso
+    {node}# rm /var/lib/vz/template/iso/debian-13.1.0-amd64-netinst.iso
+    {node}# ha-manager set {type}:{guest} --state started
     @ advance 2m
 steps:
   - id: check
     solution: |
-      PMX1# ha-manager status
-      PMX1# journalctl -u pve-ha-lrm -n 20
-      PMX1# qm status 100
+      {node}# ha-manager status
+      {node}# journalctl -u pve-ha-lrm -n 20
+      {node}# {qm} status {guest}
     questions:
       - id: cause
         options: { quorum: false, iso: true, disk: false }
@@ -31,34 +31,168 @@ steps:
     inShell: [journalctl -u pve-ha-lrm -n 20]
   - id: disable
     solution: |
-      PMX1# ha-manager set vm:100 --state disabled
+      {node}# ha-manager set {type}:{guest} --state disabled
       @ until cleared
-      PMX1# ha-manager status
+      {node}# ha-manager status
     goals:
       - id: disabled
-        ha-resource: { guest: vm:100, state: disabled }
+        ha-resource: { guest: '{type}:{guest}', state: disabled }
       - id: cleared
-        not: { ha-error: vm:100 }
+        not: { ha-error: '{type}:{guest}' }
     show: ['^service']
   - id: fix
     solution: |
-      PMX1# qm set 100 --ide2 none,media=cdrom
+      {node}# qm set {guest} --{drive} none,media=cdrom
     goals:
       - id: ejected
         not:
           file-contains: { host: PMX1, path: /etc/pve/nodes/PMX1/qemu-server/100.conf, text: 'local:iso/' }
     advice:
       - id: again
-        ha-error: vm:100
+        ha-error: '{type}:{guest}'
   - id: start
     solution: |
-      PMX1# ha-manager set vm:100 --state started
+      {node}# ha-manager set {type}:{guest} --state started
       @ until started
-      PMX1# ha-manager status
+      {node}# ha-manager status
     goals:
       - id: started
-        ha-started: { guest: vm:100 }
+        ha-started: { guest: '{type}:{guest}' }
       - id: runs
-        guest-runs: vm:100
+        guest-runs: '{type}:{guest}'
     show: ['^service']
     wait: 1m
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    guest: { kind: guest, example: 100 }
+    drive: { kind: word, example: ide2 }
+    replica: { kind: node, example: PMX2 }
+    holders: { kind: nodes, example: 'PMX1,PMX2' }
+    job: { kind: job, example: 100-0 }
+    rule: { kind: rule, example: has-copy }
+  steps:
+    - id: cause
+      solution: |
+        {node}# journalctl -u pve-ha-lrm -o cat | grep 'end task' | grep :{guest}: | tail -n 1
+        {node}# {qm} status {guest}
+    - id: copies
+      solution: '? {all}# zfs list -t snapshot -o name,creation | grep /{prefix}-{guest}-'
+    - id: jobs
+      solution: |
+        {node}# pvesr list
+        {node}# pvesr disable {job}
+    - id: move
+      solution: |
+        {node}# mv /etc/pve/nodes/{node}/{configs}/{guest}.conf /etc/pve/nodes/{replica}/{configs}/
+        {node}# pveversion
+    - id: group
+      solution: |
+        {node}# ha-manager groupadd {rule} --nodes {holders} --restricted 1
+        {node}# ha-manager set {type}:{guest} --group {rule}
+    - id: rule
+      solution: |
+        {node}# ha-manager rules config --type node-affinity --resource {type}:{guest}
+        {node}# ha-manager rules add node-affinity {rule} --resources {type}:{guest} --nodes {holders} --strict 1
+        {node}# ha-manager rules set node-affinity {rule} --nodes {holders} --strict 1
+  signs:
+    error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
+    no-iso: { in: journalctl, shows: ':iso/' }
+    no-disk: { in: journalctl, shows: 'no zvol device link|-disk-.*does not exist|no such logical volume|no such pool|not available on node' }
+    copy: { in: zfs list, shows: '@__replicate_' }
+    jobs: { in: pvesr list, shows: '^{guest}-\d+' }
+    groups: { in: pveversion, shows: 'pve-manager/[78]\.' }
+    rule: { in: ha-manager rules config, shows: '{type}:{guest}\b' }
+  goals:
+    - { id: started, ha-started: { guest: '{guest}' } }
+    - { id: runs, guest-runs: '{guest}' }
+variants:
+  # HA recovers the guest to PMX2, which has no replica. The snapshot marks the writes since the last run.
+  - id: trio-one-replica
+    values: &stranded { node: PMX2, holders: 'PMX1,PMX3' }
+    setup: &failure |
+      @ advance 2m
+      PMX1# zfs snapshot tank/{prefix}-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 6m
+    unavoidable: &costs [data-loss, unreplicated]
+    later: &returns
+      script: |
+        @ fault power-on PMX1
+        @ advance 20m
+      goals:
+        - { id: original, snapshot-exists: { node: PMX1, dataset: 'tank/{prefix}-100-disk-0', name: unreplicated } }
+        - { id: stays, guest-runs: { guest: 100, node: PMX3 } }
+  - id: container
+    values: { node: PMX2, replica: PMX1, holders: PMX1 }
+    given: [back]
+    setup: |
+      PMX1# pvesr delete 100-0
+      @ advance 3m
+      @ fault power-off PMX1
+      @ advance 6m
+      @ fault power-on PMX1
+      @ advance 3m
+  - id: no-ha
+    setup: 'PMX1# qm shutdown 100'
+  - id: stranded-8-4
+    cluster: trio-one-replica
+    start: { release: 8.4 }
+    values: *stranded
+    setup: *failure
+    unavoidable: *costs
+    later: *returns
+  - id: failback-rule
+    cluster: trio-one-replica
+    start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1' }
+    values: { node: PMX2, holders: 'PMX1,PMX3', rule: home }
+    setup: *failure
+    unavoidable: *costs
+    later: *returns
+  # Without the strict rule, HA would choose PMX2 again when it has to move the guest.
+  - id: node-back
+    cluster: trio-one-replica
+    values: { node: PMX2, replica: PMX1, holders: 'PMX1,PMX3' }
+    given: [back]
+    setup: |
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 6m
+      @ fault power-on PMX1
+      @ advance 3m
+    later:
+      script: |
+        @ advance 6m
+        PMX1# ha-manager crm-command node-maintenance enable PMX1
+      goals:
+        - { id: moves, guest-runs: { guest: 100, node: PMX3 } }
+  - id: no-copy
+    cluster: pair-qdevice
+    values: { node: PMX2 }
+    setup: |
+      PMX1# pvesr delete 100-0
+      @ advance 3m
+      PMX1# vzdump 100 --storage local
+      PMX1# scp /var/lib/vz/dump/*.vma 192.0.2.12:/var/lib/vz/dump/
+      @ answer "continue connecting" yes
+      @ fault power-off PMX1
+      @ advance 6m
+    follow: [{ guide: back-up-and-restore, values: { node: PMX2, lost: PMX1 }, given: [node-lost] }]
+  - id: way-back
+    cluster: trio-one-replica
+    values: *stranded
+    setup: *failure
+    unavoidable: [data-loss]
+    follow: [{ guide: after-failover }]
+    later:
+      goals:
+        - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
+  - id: locked
+    cluster: pair-qdevice
+    setup: |
+      PMX1# ha-manager set vm:100 --state stopped --max_relocate 0
+      @ advance 1m
+      PMX1# qm set 100 --lock migrate
+      PMX1# ha-manager set vm:100 --state started
+      @ advance 3m
+    follow: [{ guide: unlock-guest }]

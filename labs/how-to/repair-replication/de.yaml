@@ -6,7 +6,7 @@ steps:
     task: Finden Sie auf PMX1 heraus, warum der Job 100-0 fehlschlägt.
     hints:
       - Der Status des Jobs und das Ende seines Logs nennen den Fehler.
-      - "Auf PMX1: `pvesr status`, `cat /var/log/pve/replicate/100-0`, dann `qm status 100`"
+      - "Auf PMX1: `pvesr status`, dann `cat /var/log/pve/replicate/100-0`"
     questions:
       cause:
         question: Was ist die Ursache?
@@ -17,16 +17,40 @@ steps:
         why: Ohne gemeinsamen Snapshot kann ZFS nicht nur die Änderungen senden. Das Replikat muss neu übertragen werden.
   resync:
     title: Das Replikat neu übertragen
-    task: Benennen Sie auf PMX2 das Replikat `tank/vm-100-disk-0` mit `zfs rename` in `tank/old-replica-100` um. Starten Sie dann auf PMX1 den Job 100-0.
+    task: Benennen Sie auf PMX2 das Replikat `tank/vm-100-disk-0` mit `zfs rename` in `tank/old-vm-100-disk-0` um. Starten Sie dann auf PMX1 den Job 100-0.
     warnings:
       source: VM 100 muss auf PMX1 weiterlaufen. Setzen Sie den Schritt zurück.
     hints:
       - Arbeiten Sie auf dem Ziel. Das gleichnamige Volume auf PMX1 ist die echte Disk der VM.
-      - "Auf PMX2: `zfs rename tank/vm-100-disk-0 tank/old-replica-100`. Dann auf PMX1: `pvesr schedule-now 100-0`"
+      - "Auf PMX2: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`. Dann auf PMX1: `pvesr schedule-now 100-0`"
     done: Der Job hat die ganze Disk übertragen.
   verify:
-    title: Das alte Replikat löschen
-    task: Prüfen Sie, dass der Job `OK` meldet. Löschen Sie dann `tank/old-replica-100` auf PMX2 mit `zfs destroy -r`. Das ist nur sicher, weil es keinen Failover gab; sonst enthielte dieses Volume Daten, die es nirgends mehr gibt.
+    title: Das Ergebnis prüfen
+    task: Prüfen Sie auf PMX1, dass der Job `OK` meldet.
     hints:
-      - "Auf PMX1: `pvesr status`. Dann auf PMX2: `zfs destroy -r tank/old-replica-100`"
+      - "Auf PMX1: `pvesr status`"
+    questions:
+      old:
+        question: Wann darf die umbenannte Disk weg?
+        options:
+          now: Sobald der Job `OK` meldet
+          checked: Wenn die Daten der VM nachweislich vollständig und gesichert sind
+          automatic: Der nächste Lauf löscht sie ohnehin.
+        why: Der Status besagt nur, dass die Übertragung gelungen ist. Nach einem unbemerkten Failover enthielte die umbenannte Disk Daten, die es sonst nirgends gibt.
     done: Beide Nodes haben wieder denselben Snapshot. Der nächste Lauf sendet also nur die Änderungen.
+names:
+  node: { label: Node des Gasts, hint: 'Im Ressourcenbaum über dem Gast' }
+  replica: { label: Ziel-Node, hint: 'Target im Status, ohne local/' }
+  job: { label: Fehlschlagender Job, hint: 'JobID im Status' }
+  dataset: { label: Dataset des Storage, hint: 'ZFS-Pool unter Rechenzentrum → Storage → Bearbeiten' }
+  disk: { label: Disk des Gasts, hint: 'Im Log, hinter dem Storage und seinem Doppelpunkt' }
+  pool: { label: Pool auf dem Node des Gasts, hint: 'Nur bei abweichenden Namen; siehe Disks → ZFS' }
+  misnamed: { label: Pool auf dem Ziel, hint: 'Nur bei abweichenden Namen; siehe Disks → ZFS' }
+variants:
+  two-disks: { label: 'Ein Gast mit zwei Disks' }
+  quota: { label: 'Eine Quota auf dem Ziel' }
+  pool-name: { label: 'Abweichende Pool-Namen' }
+  disabled: { label: 'Ein deaktivierter Job' }
+  target-down: { label: 'Ein ausgefallenes Ziel' }
+  broken-before-failover: { label: 'Ein Failover seit dem letzten erfolgreichen Lauf' }
+  new-job: { label: Ein neuer Job ohne SSH-Zugang }

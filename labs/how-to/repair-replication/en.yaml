@@ -6,7 +6,7 @@ steps:
     task: Find out on PMX1 why the job 100-0 fails.
     hints:
       - The job’s status and the end of its log give the error.
-      - "On PMX1: `pvesr status`, `cat /var/log/pve/replicate/100-0`, then `qm status 100`"
+      - "On PMX1: `pvesr status`, then `cat /var/log/pve/replicate/100-0`"
     questions:
       cause:
         question: What is the cause?
@@ -17,16 +17,40 @@ steps:
         why: Without a common snapshot, ZFS cannot send only the changes. The replica has to be transferred anew.
   resync:
     title: Transfer the replica anew
-    task: On PMX2, rename the replica `tank/vm-100-disk-0` to `tank/old-replica-100` with `zfs rename`. Then run the job 100-0 on PMX1.
+    task: On PMX2, rename the replica `tank/vm-100-disk-0` to `tank/old-vm-100-disk-0` with `zfs rename`. Then run the job 100-0 on PMX1.
     warnings:
       source: VM 100 must keep running on PMX1. Reset the step.
     hints:
       - Work on the target. The volume of the same name on PMX1 is the VM’s real disk.
-      - "On PMX2: `zfs rename tank/vm-100-disk-0 tank/old-replica-100`. Then on PMX1: `pvesr schedule-now 100-0`"
+      - "On PMX2: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`. Then on PMX1: `pvesr schedule-now 100-0`"
     done: The job has sent the whole disk.
   verify:
-    title: Delete the old replica
-    task: Check that the job reports `OK`. Then delete `tank/old-replica-100` on PMX2 with `zfs destroy -r`. This is safe only because the VM has not failed over; otherwise, that volume would hold data that exists nowhere else.
+    title: Check the result
+    task: Check on PMX1 that the job reports `OK`.
     hints:
-      - "On PMX1: `pvesr status`. Then on PMX2: `zfs destroy -r tank/old-replica-100`"
+      - "On PMX1: `pvesr status`"
+    questions:
+      old:
+        question: When can the renamed disk go?
+        options:
+          now: As soon as the job reports `OK`
+          checked: Once the VM’s data has proved complete and is backed up
+          automatic: The next run deletes it anyway.
+        why: The status says only that the transfer worked. After an unnoticed failover, the renamed disk would hold data that exists nowhere else.
     done: Both nodes have the same snapshot again, so the next run sends only the changes.
+names:
+  node: { label: Node of the guest, hint: 'Above the guest in the resource tree' }
+  replica: { label: Target node, hint: 'Target in the status, without local/' }
+  job: { label: Failing job, hint: 'JobID in the status' }
+  dataset: { label: Dataset of the storage, hint: 'ZFS Pool under Datacenter → Storage → Edit' }
+  disk: { label: Disk of the guest, hint: 'In the log, after the storage and its colon' }
+  pool: { label: Pool on the guest’s node, hint: 'Only if the names differ; see Disks → ZFS' }
+  misnamed: { label: Pool on the target, hint: 'Only if the names differ; see Disks → ZFS' }
+variants:
+  two-disks: { label: 'A guest with two disks' }
+  quota: { label: 'A quota on the target' }
+  pool-name: { label: 'Different pool names' }
+  disabled: { label: 'A disabled job' }
+  target-down: { label: 'A failed target' }
+  broken-before-failover: { label: 'A failover since the last good run' }
+  new-job: { label: A new job without SSH access }

@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: repair-replication
+revision: 2
 kind: lab
 lesson: L7.2
 start:
@@ -12,24 +13,26 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' } }
   setup: |
-    PMX2# zfs destroy tank/vm-100-disk-0@%
+    {replica}# zfs destroy {dataset}/{disk}@%
     @ advance 7m
 steps:
   - id: check
     solution: |
-      PMX1# pvesr status
-      PMX1# cat /var/log/pve/replicate/100-0
-      PMX1# qm status 100
+      {node}# pvesr status
+      {node}# cat /var/log/pve/replicate/{job}
     questions:
       - id: cause
         options: { space: false, network: false, snapshot: true }
+    show: ['volumes =>', 'No common base']
   - id: resync
     solution: |
-      PMX2# zfs rename tank/vm-100-disk-0 tank/old-replica-100
-      PMX1# pvesr schedule-now 100-0
+      {replica}# zfs rename {dataset}/{disk} {dataset}/old-{disk}
+      {node}# pvesr schedule-now {job}
     goals:
       - id: replicated
         replicated: { guest: vm:100, to: PMX2 }
+      - id: kept
+        dataset-exists: { node: PMX2, dataset: tank/old-vm-100-disk-0 }
     guards:
       - id: source
         guest-runs: { guest: vm:100, node: PMX1 }
@@ -37,10 +40,147 @@ steps:
     timeout: 15m
   - id: verify
     solution: |
-      PMX1# pvesr status
-      PMX2# zfs destroy -r tank/old-replica-100
-    goals:
-      - id: tidy
-        not: { dataset-exists: { node: PMX2, dataset: tank/old-replica-100 } }
-      - id: kept
-        dataset-exists: { node: PMX2, dataset: tank/vm-100-disk-0 }
+      {node}# pvesr status
+    questions:
+      - id: old
+        options: { now: false, checked: true, automatic: false }
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    replica: { kind: node, example: PMX2 }
+    job: { kind: job, example: 100-0 }
+    dataset: { kind: dataset, example: tank }
+    disk: { kind: word, example: vm-100-disk-0 }
+    pool: { kind: pool, example: tank }
+    misnamed: { kind: pool, example: tank2 }
+  values: { guest: 100 }
+  conditions:
+    synced: { replicated: { guest: '{guest}', to: '{replica}' } }
+  steps:
+    - id: members
+      solution: '{node}# pvecm nodes'
+      show: [Name, PMX]
+      inShell: [pvecm nodes]
+    - id: quota
+      solution: '{replica}# zfs set quota=none {dataset}'
+    - id: pool
+      solution: |
+        {replica}# zpool export {misnamed}
+        {replica}# zpool import {misnamed} {pool}
+    - id: ssh
+      solution: |
+        {replica}# grep -r ^PermitRootLogin /etc/ssh
+        {replica}# sed -i 's/^PermitRootLogin no/PermitRootLogin prohibit-password/' $(grep -rl '^PermitRootLogin no' /etc/ssh)
+        {replica}# systemctl reload ssh
+    - id: enable
+      solution: '{node}# pvesr enable {job}'
+    - id: wait
+      solution: '@ until synced'
+  signs:
+    never-synced: { in: pvesr status, shows: 'local/\S+ +- ' }
+    disabled: { in: pvesr status, shows: '^{job} +No ' }
+    member: { in: pvecm nodes, shows: ' {replica}( |$)' }
+    no-base: { in: cat, shows: No common base|already exists }
+    disks: { in: cat, shows: '(?<=volumes => .*:)[^,\s]+' }
+    full: { in: cat, shows: out of space }
+    quota: { in: cat, shows: quota exceeded }
+    no-pool: { in: cat, shows: could not activate storage }
+    ssh: { in: cat, shows: exit code 255 }
+    root-denied: { in: grep, shows: PermitRootLogin no }
+  setup: |
+    @ until synced
+    {replica}# zfs destroy {dataset}/{prefix}-{guest}-disk-0@%
+    @ advance 7m
+  goals:
+    - { id: synced, replicated: { guest: '{guest}', to: '{replica}' } }
+    - { id: again, replicated-again: '{guest}' }
+variants:
+  - id: trio-two-replicas
+    values: { job: 100-1 }
+  - id: two-disks
+    cluster: pair-qdevice
+    setup: |
+      PMX1# qm set 100 --scsi1 vmdata:1
+      @ advance 7m
+      PMX2# zfs destroy tank/vm-100-disk-0@%; zfs destroy tank/vm-100-disk-1@%
+      @ advance 7m
+  - id: quota
+    cluster: pair-qdevice
+    setup: |
+      PMX2# zfs set quota=$(zfs get -Hp -o value used tank) tank
+      @ advance 12m
+  - id: pool-name
+    cluster: pair-qdevice
+    setup: |
+      PMX2# zpool export tank; zpool import tank tank2
+      @ advance 7m
+  - id: disabled
+    cluster: pair-qdevice
+    setup: |
+      PMX1# pvesr disable 100-0
+      @ advance 7m
+  - id: target-down
+    cluster: pair-qdevice
+    setup: |
+      @ fault power-off PMX2
+      @ advance 7m
+    follow: [{ guide: remove-dead-node }]
+  - id: new-job
+    cluster: no-ha
+    given: [nothing-to-rescue]
+    setup: |
+      PMX1# pvesr delete 100-0
+      @ advance 3m
+      PMX2# echo PermitRootLogin no > /etc/ssh/sshd_config.d/hardening.conf; systemctl reload ssh
+      PMX1# pvesr create-local-job 100-0 PMX2
+      @ advance 3m
+  - id: target-full
+    cluster: pair-qdevice
+    setup: |
+      PMX2# zfs create -o refreservation=805G tank/import
+      @ fill-pool PMX2 tank
+      @ advance 12m
+    follow: [{ guide: free-full-pool, values: { node: PMX2 }, given: [reservation] }]
+  # From here on, the target holds the only copy of the writes that the snapshot marks.
+  - id: broken-before-failover
+    cluster: pair-qdevice
+    values: &reversed { node: PMX2, replica: PMX1 }
+    setup: &broken |
+      PMX2# zfs destroy tank/vm-100-disk-0@%
+      @ advance 20m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 5m
+      @ fault power-on PMX1
+      @ advance 10m
+    follow: [{ guide: after-failover }]
+    later: &kept
+      goals:
+        - id: original
+          any:
+            - snapshot-exists: { node: PMX1, dataset: tank/vm-100-disk-0, name: unreplicated }
+            - snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated }
+  - id: no-ssh-before-failover
+    cluster: pair-qdevice
+    values: *reversed
+    setup: |
+      PMX1# echo PermitRootLogin no > /etc/ssh/sshd_config.d/hardening.conf; systemctl reload ssh
+      PMX2# echo PermitRootLogin no > /etc/ssh/sshd_config.d/hardening.conf; systemctl reload ssh
+      @ advance 20m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 5m
+      @ fault power-on PMX1
+      PMX2# rm /etc/ssh/sshd_config.d/hardening.conf; systemctl reload ssh
+      @ advance 10m
+    follow:
+      - { guide: after-failover }
+      - { guide: repair-replication, values: *reversed, given: [nothing-to-rescue] }
+    later: *kept
+  - id: failback-keeps-failing
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1' }
+    values: *reversed
+    setup: *broken
+    follow: [{ guide: after-failover }]
+    later: *kept

@@ -18,16 +18,16 @@ start:
 steps:
   - id: check
     solution: |
-      PMX2# pvecm status
-      PMX2# ha-manager config
-      PMX2# zfs list -t snapshot -o name,creation
+      {replica}# pvecm status
+      {replica}# ha-manager config
+      {replica}# zfs list -t snapshot -o name,creation
     questions:
       - id: state
         options: { failure: false, snapshot: true, backup: false }
     show: ['Quorate:']
   - id: move
     solution: |
-      PMX2# mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/nodes/PMX2/qemu-server/
+      {replica}# mv /etc/pve/nodes/{failed}/{configs}/{guest}.conf /etc/pve/nodes/{replica}/{configs}/
     goals:
       - id: moved
         file-exists: { host: PMX2, path: /etc/pve/nodes/PMX2/qemu-server/100.conf }
@@ -36,9 +36,9 @@ steps:
         powered-off: PMX1
   - id: start
     solution: |
-      PMX2# pvesr disable 100-0
-      PMX2# qm start 100
-      PMX2# qm status 100
+      {replica}# pvesr disable {job}
+      {replica}# {qm} start {guest}
+      {replica}# {qm} status {guest}
     goals:
       - id: paused
         replication-disabled: [vm:100]
@@ -46,3 +46,105 @@ steps:
         guest-runs: { guest: vm:100, node: PMX2 }
     guards: *off
     wait: 2m
+guide:
+  names:
+    failed: { kind: node, example: PMX1 }
+    replica: { kind: node, example: PMX2 }
+    guest: { kind: guest, example: 100 }
+    job: { kind: job, example: 100-0 }
+  values: { dataset: tank }
+  steps:
+    - id: members
+      solution: '{replica}# pvecm nodes'
+      show: [Name, PMX]
+      inShell: [pvecm nodes]
+    - id: ha
+      solution: '{replica}# ha-manager status'
+    - id: recovery
+      solution: '@ advance 5m'
+    - id: disks
+      solution: |
+        {replica}# grep :{prefix}-{guest}-disk /etc/pve/nodes/{failed}/{configs}/{guest}.conf | grep -v ^unused
+        ? {replica}# zfs list -t snapshot -o name,creation | grep /{prefix}-{guest}-
+    - id: jobs
+      solution: |
+        {replica}# pvesr list
+        {replica}# pvesr status --guest {guest}
+        {replica}# pvesr enable {job}
+  signs:
+    member: { in: pvecm nodes, shows: ' {failed}( |$)' }
+    quorate: { in: pvecm status, shows: 'Quorate: +Yes' }
+    managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (?!ignored|disabled)' }
+    disks: { in: grep, shows: '{prefix}-{guest}-disk-\d+' }
+    copy: { in: zfs list, shows: '/{disk}@__replicate_' }
+    jobs: { in: pvesr list, shows: '^{guest}-\d+' }
+    other-jobs: { in: pvesr status, shows: '^({guest}-\d+) +No +local/(?!{failed} )' }
+  # The guide is about a guest without HA. The snapshot marks the writes since the last run, and is lost with them.
+  setup: &failure |
+    ? {failed}# ha-manager remove {type}:{guest}
+    @ advance 7m
+    {failed}# zfs snapshot {dataset}/{prefix}-{guest}-disk-0@unreplicated
+    @ fault power-off {failed}
+    @ advance 3m
+  goals:
+    - { id: runs, guest-runs: '{guest}' }
+  unavoidable: [data-loss, unreplicated]
+  later:
+    script: |
+      @ fault power-on {failed}
+      @ advance 20m
+    goals:
+      - id: original
+        snapshot-exists: { node: '{failed}', dataset: '{dataset}/{prefix}-{guest}-disk-0', name: unreplicated }
+      - { id: serves, guest-in-service: '{guest}' }
+variants:
+  - id: example
+    setup: *failure
+  - id: trio-two-replicas
+    goals:
+      - { id: second-copy, replicated: { guest: 100, to: PMX2 } }
+  - id: node-runs
+    cluster: no-ha
+    setup: '@ advance 1m'
+  - id: with-ha
+    cluster: pair-qdevice
+    setup: |
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 20s
+    unavoidable: [data-loss]
+    follow: [{ guide: after-failover }]
+  - id: skipped-disk
+    cluster: no-ha
+    setup: |
+      PMX1# qm set 100 --scsi1 vmdata:1,replicate=0
+      @ advance 7m
+      @ fault power-off PMX1
+      @ advance 1m
+  - id: ceph
+    start: { cluster: trio-ceph, workload: {} }
+    given: [shared]
+    later:
+      goals: [{ id: original, ceph-healthy: PMX1 }]
+  - id: way-back
+    cluster: trio-two-replicas
+    follow: [{ guide: after-failover }]
+    later:
+      goals:
+        - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
+  - id: backup-only
+    cluster: no-ha
+    setup: |
+      PMX1# pvesr delete 100-0
+      @ advance 3m
+      PMX1# vzdump 100 --storage local
+      PMX1# scp /var/lib/vz/dump/*.vma 192.0.2.12:/var/lib/vz/dump/
+      @ answer "continue connecting" yes
+      @ fault power-off PMX1
+      @ advance 1m
+    # The guest had no job before, which shows only once it is on a running node.
+    unavoidable: [unreplicated]
+    follow: [{ guide: back-up-and-restore, values: { node: PMX2, lost: PMX1 }, given: [node-lost] }]
+  - id: pair
+    follow:
+      - { guide: start-without-quorum, values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }, given: [], next: restart }

@@ -1,0 +1,64 @@
+title: After a failover
+intro: PMX1 has failed, and HA has started VM 100 from its replica on PMX2. The VM’s last writes exist only on PMX1.
+steps:
+  protect:
+    title: Protect the original
+    task: On PMX2, disable the replication job 100-0. Set the requested state of the HA resource `vm:100` to `ignored`, so that HA cannot move it back.
+    warnings:
+      off: PMX1 must stay off until its data is protected. Reset the step.
+    hints:
+      - "On PMX2: `pvesr disable 100-0`, then `ha-manager set vm:100 --state ignored`"
+    done: The VM keeps running, and nothing will write to its original disk.
+  cause:
+    title: Find the cause
+    task: Power on PMX1. Once it has quorum, read the end of its previous log with `journalctl -b -1 -n 50 --no-pager`.
+    warnings:
+      paused: The job must stay disabled, or it overwrites the original. Reset the step.
+    hints:
+      - "Power on PMX1 and wait. Then on PMX1: `journalctl -b -1 -n 50 --no-pager`"
+    questions:
+      cause:
+        question: What does the end of the log point to?
+        options:
+          fenced: Fencing after a loss of quorum
+          power: A power or hardware failure
+          shutdown: An orderly shutdown
+        why: The log ends without warning. Before fencing it would show the lost quorum, and before a shutdown the services being stopped.
+  rescue:
+    title: Set the original aside
+    task: On PMX1, rename `tank/vm-100-disk-0` to `tank/old-vm-100-disk-0` with `zfs rename`.
+    warnings:
+      paused: The job must stay disabled, or it overwrites the original. Reset the step.
+    hints:
+      - Work on PMX1. The VM runs on the disk of the same name on PMX2.
+      - "On PMX1: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`"
+    done: Replication ignores this name, so you can copy the missing data at any time.
+  resume:
+    title: Resume replication
+    task: On PMX2, enable the job 100-0 and run it.
+    hints:
+      - "On PMX2: `pvesr enable 100-0`, then `pvesr schedule-now 100-0`"
+    done: PMX1 has a current replica beside the original.
+  home:
+    title: Move the VM back
+    task: Migrate VM 100 to PMX1 while it runs. Then set the requested state of `vm:100` to `started`.
+    hints:
+      - "On PMX2: `qm migrate 100 PMX1 --online --with-local-disks`, then `ha-manager set vm:100 --state started`"
+    done: The VM runs on PMX1 again, with HA and replication.
+names:
+  failed: { label: Failed node, hint: 'Where the guest ran before; see the task log' }
+  replica: { label: Current node of the guest, hint: 'Above the guest in the resource tree' }
+  guest: { label: Guest ID, hint: 'The number before its name in the resource tree' }
+  job: { label: Replication job, hint: 'JobID under Checks, one after the other' }
+  dataset: { label: Dataset of the storage, hint: 'NAME in step 3, before the last slash' }
+  disk: { label: Disk of the guest, hint: 'NAME in step 3, after the last slash' }
+variants:
+  failback-rule: { label: 'An HA rule with failback' }
+  failback-group: { label: 'An HA group with failback' }
+  fenced: { label: 'A fenced node that has just rejoined' }
+  overwritten: { label: 'An original that is already overwritten' }
+  failed-back: { label: 'A guest that HA has already moved back' }
+  two-guests: { label: 'Several guests and disks' }
+  ceph: { label: 'A guest on Ceph' }
+  gone: { label: 'A node that is lost for good' }
+  stopped: { label: A stopped guest }

@@ -1,0 +1,212 @@
+# yaml-language-server: $schema=../../exercise.schema.json
+format: quorate-exercise
+version: 1
+id: after-failover
+kind: lab
+lesson: L8.3
+start:
+  cluster: pair-qdevice
+  workload:
+    pools:
+      - { name: tank, vdevs: mirror sda sdb, storage: vmdata }
+    guests:
+      - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 8, replication: { schedule: '*/5' }, ha: true }
+  setup: |
+    @ advance 7m
+    @ fault power-off PMX1
+    @ advance 5m
+steps:
+  - id: protect
+    solution: |
+      {replica}# pvesr disable {job}
+      {replica}# ha-manager set {type}:{guest} --state ignored
+      @ advance 30s
+    goals:
+      - &paused { id: paused, replication-disabled: [vm:100] }
+      - { id: ignored, ha-resource: { guest: vm:100, state: ignored } }
+    guards:
+      - { id: off, powered-off: PMX1 }
+  - id: cause
+    solution: |
+      @ fault power-on {failed}
+      @ until back
+      {failed}# journalctl -b -1 -n 50 --no-pager
+    goals:
+      - { id: back, quorate: '{failed}' }
+    guards: [*paused]
+    questions:
+      - id: cause
+        options: { fenced: false, power: true, shutdown: false }
+    inShell: [journalctl -b -1 -n 50 --no-pager]
+  - id: rescue
+    solution: |
+      {failed}# zfs rename {dataset}/{disk} {dataset}/old-{disk}
+    goals:
+      - { id: renamed, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0 } }
+    guards: [*paused]
+  - id: resume
+    solution: |
+      {replica}# pvesr enable {job}
+      {replica}# pvesr schedule-now {job}
+    goals:
+      - { id: replicated, replicated: { guest: vm:100, to: PMX1 } }
+    wait: 6m
+    timeout: 15m
+  - id: home
+    solution: |
+      {replica}# {qm} migrate {guest} {failed} {migration}
+      {replica}# ha-manager set {type}:{guest} --state started
+      @ until managed
+    goals:
+      - { id: runs, guest-runs: { guest: vm:100, node: PMX1 } }
+      - { id: managed, ha-started: { guest: '{type}:{guest}' } }
+    wait: 2m
+guide:
+  names:
+    failed: { kind: node, example: PMX1 }
+    replica: { kind: node, example: PMX2 }
+    guest: { kind: guest, example: 100 }
+    job: { kind: job, example: 100-0 }
+    dataset: { kind: dataset, example: tank }
+    disk: { kind: word, example: vm-100-disk-0 }
+  steps:
+    - id: check
+      solution: |
+        {replica}# ha-manager status
+        {replica}# ls /etc/pve/nodes/*/{configs}/{guest}.conf
+        {replica}# pvesr status
+      show: ['^service']
+    - id: reconnect
+      solution: '@ fault heal'
+    - id: disks
+      solution: '{failed}# zfs list -o name,used,avail | grep -e NAME -e /{prefix}-{guest}-'
+    - id: mount
+      solution: |
+        {failed}# lsblk -f /dev/zvol/{dataset}/old-{disk}
+        {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{disk}-part1 /mnt/rescue
+    - id: add-job
+      solution: "{replica}# pvesr create-local-job {guest}-9 {failed} --schedule '*/15'"
+    - id: synced
+      solution: |
+        @ advance 3m
+        {replica}# pvesr status --guest {guest}
+    - id: verify
+      solution: |
+        {failed}# pvesr status --guest {guest}
+        {failed}# ha-manager status
+      show: ['^service']
+  signs:
+    error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
+    managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|starting|migrate|relocate)' }
+    not-moved: { in: ls, shows: '/nodes/{failed}/' }
+    unsynced: { in: pvesr status, shows: '^(\S+) +\w+ +local/\S+ +- ' }
+    jobs: { in: pvesr status, shows: '^{guest}-\d+' }
+    job-back: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} ' }
+    overwritten: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} +\d' }
+    disks: { in: zfs list, shows: '/({prefix}-{guest}-\S+)' }
+  # The snapshot marks the writes since the last run, and is lost with them.
+  setup: &failure |
+    @ advance 7m
+    {failed}# zfs snapshot {dataset}/{prefix}-{guest}-disk-0@unreplicated
+    @ fault power-off {failed}
+    @ advance 10m
+  goals:
+    - { id: home, guest-runs: { guest: '{guest}', node: '{failed}' } }
+  later:
+    script: '@ advance 10m'
+    goals:
+      - id: original
+        snapshot-exists: { node: '{failed}', dataset: '{dataset}/old-{prefix}-{guest}-disk-0', name: unreplicated }
+      - { id: copied, replicated: { guest: '{guest}', to: '{replica}' } }
+variants:
+  - id: example
+    setup: *failure
+  # Without a third vote, the guest fails over only once quorum has been forced.
+  - id: pair
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 3m
+      PMX2# pvecm expected 1
+      @ advance 6m
+  - id: trio-one-replica
+    follow: [{ guide: clear-ha-error, values: { node: PMX2, holders: 'PMX1,PMX3' }, next: restart }]
+    unavoidable: [data-loss]
+  - id: trio-two-replicas
+    values: { replica: PMX2 }
+  - id: container
+    unavoidable: [outage]
+  - id: no-ha
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 1m
+      PMX2# mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/nodes/PMX2/qemu-server/; qm start 100
+      @ advance 10m
+  - id: not-recovered
+    cluster: no-ha
+    follow: [{ guide: start-from-replica, next: restart }]
+  - id: failback-rule
+    cluster: pair-qdevice
+    start: &rule { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1' }
+  - id: failback-group
+    cluster: release-8-4
+    start: { setup: 'PMX1# ha-manager groupadd home --nodes PMX1:2,PMX2:1 && ha-manager set vm:100 --group home' }
+  - id: fenced
+    cluster: pair-qdevice
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault partition PMX1 PMX2,zeuge
+      @ advance 5m
+      @ fault heal
+      @ advance 30s
+  - id: overwritten
+    cluster: pair-qdevice
+    setup: &returned |
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 5m
+      @ fault power-on PMX1
+      @ advance 10m
+    later:
+      goals: [{ id: original, not: { dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0 } } }]
+  - id: failed-back
+    cluster: pair-qdevice
+    start: *rule
+    setup: *returned
+  - id: two-guests
+    cluster: pair-qdevice
+    setup: |
+      PMX1# qm create 1000 --memory 512 --scsi0 vmdata:2 --scsi1 vmdata:1
+      PMX1# pvesr create-local-job 1000-0 PMX2 --schedule '*/5' && ha-manager add vm:1000
+      @ advance 7m
+      PMX1# zfs snapshot -r tank@unreplicated
+      @ fault power-off PMX1
+      @ advance 10m
+    follow: [{ guide: after-failover, values: { guest: 1000 } }]
+    later:
+      goals:
+        - { id: second, snapshot-exists: { node: PMX1, dataset: tank/old-vm-1000-disk-1, name: unreplicated } }
+  - id: ceph
+    start: { cluster: trio-ceph, workload: {}, setup: '? PMX1# ha-manager add vm:100' }
+    later:
+      goals:
+        - { id: original, guest-in-service: 100 }
+        - { id: copied, ceph-healthy: PMX1 }
+  - id: stopped
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# ha-manager set vm:100 --state stopped' }
+    goals:
+      - { id: home, file-exists: { host: PMX1, path: /etc/pve/nodes/PMX1/qemu-server/100.conf } }
+      - { id: stopped, ha-resource: { guest: vm:100, state: stopped } }
+  - id: no-ssh
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# echo PermitRootLogin no > /etc/ssh/sshd_config.d/hardening.conf' }
+    follow: [{ guide: repair-replication, values: { node: PMX2, replica: PMX1 }, given: [nothing-to-rescue] }]
+  - id: gone
+    cluster: pair-qdevice
+    given: [gone]
+    follow: [{ guide: remove-dead-node, values: { node: PMX2, dead: PMX1, address: 192.0.2.11 } }]
