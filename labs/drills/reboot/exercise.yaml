@@ -16,7 +16,7 @@ steps:
 variants:
   - id: single-link
     lesson: L7.4
-    howTo: change-corosync-address
+    howTo: add-corosync-link
     layout: { hasSingleLink: true }
     setup: |
       @ advance 2m

@@ -79,3 +79,162 @@ steps:
       - id: started
         ha-started: { guest: vm:100 }
     show: ['Total votes:', 'LINK:', '^fencing']
+guide:
+  names:
+    node: { kind: node, example: PMX2 }
+    old: { kind: address, example: 10.10.20.12 }
+    new: { kind: address, example: 10.10.20.22 }
+  values: { nodes: [PMX1, PMX2], votes: 3, nextVersion: 4 }
+  steps:
+    - id: votes
+      solution: |
+        {node}# pvecm status
+      show: ['Expected votes:', 'Total votes:']
+      inShell: [pvecm status]
+    - id: links
+      solution: |
+        {node}# corosync-cfgtool -s
+      show: ['^LINK', addr, connected]
+    - id: connected
+      solution: |
+        @ until redundant
+        {all}# corosync-cfgtool -n
+      show: ['LINK:']
+    - id: other-uses
+      solution: |
+        {node}# grep -swF {old} /etc/hosts /etc/pve/ceph.conf
+    - id: hosts
+      solution: |
+        {node}# nano /etc/hosts
+        @ type {node} "\u0017{old}\r\u000b{new} {node}.example.net {node}\r\u0018y\r"
+    - id: card
+      solution: |
+        {node}# nano /etc/network/interfaces
+        @ type {node} "\u0017{old}/\r\u000b  address {new}/24\r\u0018y\r"
+        {node}# ifreload -a
+        {all}# ping -c 3 {new}
+    # In nano, \u0017 searches, \u000b cuts the line and \u0018 exits.
+    - id: edit-copy
+      solution: |
+        {node}# cp /etc/pve/corosync.conf /root/corosync.conf.bak
+        {node}# cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new
+        {node}# nano /etc/pve/corosync.conf.new
+        @ type {node} "\u0017{old}\r\u000b    ring1_addr: {new}\r"
+        @ type {node} "\u0017config_version:\r\u000b  config_version: {nextVersion}\r\u0018y\r"
+    - id: activate
+      solution: |
+        {node}# diff /etc/pve/corosync.conf /etc/pve/corosync.conf.new
+        {node}# corosync -t -c /etc/pve/corosync.conf.new && mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf
+      show: ['^<', '^>']
+    - id: restart-each
+      solution: |
+        {all}# systemctl restart corosync
+        @ advance 20s
+        @ until complete
+    - id: announce
+      solution: |
+        {node}# systemctl restart pve-cluster
+    - id: ha-status
+      solution: |
+        {node}# ha-manager status
+      show: ['^fencing']
+    - id: disarm-ha
+      solution: |
+        {node}# ha-manager crm-command disarm-ha freeze
+        @ until disarmed
+        {node}# ha-manager status
+      show: ['^fencing']
+    - id: stop-ha
+      solution: |
+        {all}# systemctl stop pve-ha-lrm
+        {all}# systemctl stop pve-ha-crm
+    - id: arm-ha
+      solution: |
+        {node}# ha-manager crm-command arm-ha
+    - id: start-ha
+      solution: |
+        {all}# systemctl start pve-ha-crm pve-ha-lrm
+    - id: verify
+      solution: |
+        @ advance 2m
+        {node}# ha-manager status
+      show: ['^fencing', '^service']
+  signs:
+    all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
+    two-links: { in: corosync-cfgtool -s, shows: 'LINK ID[^]*LINK ID' }
+    spare-link:
+      in: corosync-cfgtool -s
+      shows: 'addr\s+= (?!{old}$).*\n\s+status:\n(?:\s+nodeid:.*\s(?:localhost|connected)\n)+(?!\s+nodeid)'
+    ceph-address: { in: grep -swF, shows: '^/etc/pve/ceph.conf' }
+    management: { in: grep -swF, shows: '^/etc/hosts' }
+    can-disarm: { in: ha-manager status, shows: '^fencing ' }
+  conditions:
+    disarmed:
+      file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+    complete:
+      all:
+        - cluster-complete: '{nodes}'
+        - total-votes: { node: '{node}', count: '{votes}' }
+    redundant:
+      links-redundant: '{nodes}'
+  goals:
+    - id: runs
+      guest-runs: { guest: 100, node: PMX1 }
+    - id: protected
+      any:
+        - not: { ha-resource: 100 }
+        - all: [{ ha-started: 100 }, { watchdog-armed: PMX1 }]
+    - id: address
+      link-address: { node: '{node}', link: 1, address: '{new}' }
+    - id: version
+      file-contains: { host: PMX1, path: /etc/corosync/corosync.conf, text: 'config_version: {nextVersion}' }
+  # Link 1 must carry the cluster alone.
+  later:
+    script: |
+      @ fault switch-off corosync0
+      @ advance 3m
+      @ until complete
+      @ fault switch-on corosync0
+    goals:
+      - id: redundant
+        links-redundant: '{nodes}'
+variants:
+  - id: pair
+    values: { nextVersion: 3 }
+  - id: higher-version
+    cluster: pair-qdevice
+    values: { nextVersion: 40 }
+    setup: |
+      PMX1# sed -i 's/config_version: .*/config_version: 39/' /etc/pve/corosync.conf
+      @ advance 10s
+  - id: management-address
+    layout: { hasSingleLink: true }
+    values: { old: 192.0.2.12, new: 192.0.2.32, nextVersion: 5 }
+    setup: |
+      PMX1# sed -i -E -e 's/ring0_addr: 10.10.10.(.*)/&\n    ring1_addr: 192.0.2.\1/' -e 's/config_version: 3/config_version: 4\n  interface {\n    linknumber: 1\n  }/' /etc/pve/corosync.conf
+      @ until redundant
+    later:
+      script: |
+        @ advance 6m
+      goals:
+        - id: replicated
+          replicated: 100
+  - id: one-link
+    layout: { hasSingleLink: true }
+    values: { nextVersion: 5 }
+    follow: [{ guide: add-corosync-link, next: restart }]
+  - id: other-link-down
+    setup: |
+      @ fault unplug PMX2 eno2
+      @ advance 1m
+  - id: ceph-network
+    start: { cluster: trio-ceph, workload: {} }
+    values: { nodes: [PMX1, PMX2, PMX3] }
+    setup: |
+      PMX1# ha-manager add vm:100
+      @ advance 1m
+  - id: node-down
+    cluster: trio-two-replicas
+    setup: |
+      @ fault power-off PMX3
+      @ advance 3m

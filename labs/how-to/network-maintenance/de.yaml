@@ -48,3 +48,11 @@ wayBack:
   title: Das Netzwerk wiederherstellen
   task: Verbinden Sie die Hosts wieder und warten Sie, bis HA VM 100 gestartet hat.
   done: Die VM ist wie nach einem Stromausfall neu gestartet.
+names:
+  node: { label: Node für die Befehle, hint: Ein beliebiger Node aus dem Baum der Weboberfläche }
+variants:
+  one-link: { label: Ein Corosync-Link }
+  all-networks: { label: Arbeit an allen Netzen }
+  all-networks-8-4: { label: Arbeit an allen Netzen mit Proxmox VE 8.4 }
+  release-7-3: { label: Proxmox VE 7.3 }
+  ceph-network: { label: Arbeit am Ceph-Netz }

@@ -48,3 +48,11 @@ wayBack:
   title: Restore the network
   task: Reconnect the hosts and wait until HA has started VM 100.
   done: The VM has booted as it would after a power cut.
+names:
+  node: { label: Node to work on, hint: Any node in the tree of the web interface }
+variants:
+  one-link: { label: One Corosync link }
+  all-networks: { label: Work on all networks }
+  all-networks-8-4: { label: Work on all networks with Proxmox VE 8.4 }
+  release-7-3: { label: Proxmox VE 7.3 }
+  ceph-network: { label: Work on the Ceph network }

@@ -15,17 +15,17 @@ start:
 steps:
   - id: check
     solution: |
-      PMX1# corosync-cfgtool -n
-      PMX1# ha-manager status
+      {node}# corosync-cfgtool -n
+      {node}# ha-manager status
     questions:
       - id: fenced
         options: { nothing: false, reset: true, migrates: false }
     show: ['LINK:', '^fencing', '^lrm']
   - id: disarm
     solution: |
-      PMX1# ha-manager crm-command disarm-ha freeze
+      {node}# ha-manager crm-command disarm-ha freeze
       @ until first second
-      PMX1# ha-manager status
+      {node}# ha-manager status
     goals:
       - id: first
         not: { watchdog-armed: PMX1 }
@@ -55,11 +55,11 @@ steps:
     solution: |
       @ fault heal
       @ until links vote
-      PMX1# corosync-cfgtool -n
-      PMX1# pvecm status
-      PMX1# ha-manager crm-command arm-ha
+      {node}# corosync-cfgtool -n
+      {node}# pvecm status
+      {node}# ha-manager crm-command arm-ha
       @ until armed started
-      PMX1# ha-manager status
+      {node}# ha-manager status
     goals:
       - id: links
         links-connected: { node: PMX1, count: 2 }
@@ -86,3 +86,98 @@ mistake:
     goals:
       - id: runs
         guest-runs: vm:100
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+  values:
+    nodes: [PMX1, PMX2]
+    votes: 3
+    work: |
+      @ fault switch-off corosync0
+      @ fault switch-off corosync1
+      @ advance 3m
+      @ fault switch-on corosync0
+      @ fault switch-on corosync1
+  steps:
+    - id: restart-switches
+      solution: |
+        {work}
+    - id: recovered
+      solution: |
+        @ until complete
+        {node}# corosync-cfgtool -n
+        {node}# pvecm status
+      show: ['LINK:', 'Expected votes:', 'Total votes:']
+      inShell: [pvecm status]
+    - id: ha-status
+      solution: |
+        {node}# ha-manager status
+      show: ['^fencing']
+    - id: disarm-ha
+      solution: |
+        {node}# ha-manager crm-command disarm-ha freeze
+        @ until disarmed
+        {node}# ha-manager status
+      show: ['^fencing']
+    - id: stop-ha
+      solution: |
+        {all}# systemctl stop pve-ha-lrm
+        {all}# systemctl stop pve-ha-crm
+    - id: arm-ha
+      solution: |
+        {node}# ha-manager crm-command arm-ha
+    - id: start-ha
+      solution: |
+        {all}# systemctl start pve-ha-crm pve-ha-lrm
+    - id: verify
+      solution: |
+        @ advance 2m
+        {node}# ha-manager status
+      show: ['^fencing', '^service']
+  signs:
+    can-disarm: { in: ha-manager status, shows: '^fencing ' }
+  conditions:
+    disarmed:
+      file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+    complete:
+      all:
+        - cluster-complete: '{nodes}'
+        - total-votes: { node: '{node}', count: '{votes}' }
+  goals:
+    - id: runs
+      guest-runs: { guest: 100, node: PMX1 }
+    - id: protected
+      any:
+        - not: { ha-resource: 100 }
+        - all: [{ ha-started: 100 }, { watchdog-armed: PMX1 }]
+variants:
+  - id: one-link
+    layout: { hasSingleLink: true }
+  - id: all-networks
+    values: &all-networks
+      work: |
+        @ fault partition PMX1 PMX2 zeuge
+        @ advance 3m
+        @ fault heal
+    unavoidable: [outage]
+  - id: all-networks-8-4
+    cluster: release-8-4
+    values: *all-networks
+    unavoidable: [outage]
+  - id: release-7-3
+    cluster: pair
+    start: { release: 7.3 }
+  - id: ceph-network
+    start: { cluster: trio-ceph, workload: {} }
+    values: { nodes: [PMX1, PMX2, PMX3] }
+    setup: |
+      PMX1# ha-manager add vm:100
+      @ advance 1m
+    given: [cuts-storage]
+    follow:
+      - guide: shut-down-cluster
+        given: [ceph]
+        values: { nodes: [PMX1, PMX2, PMX3], early: PMX3 }
+  - id: add-link-first
+    layout: { hasSingleLink: true }
+    follow: [{ guide: add-corosync-link }]

@@ -2,7 +2,7 @@
 format: quorate-exercise
 version: 1
 id: update-node
-revision: 2
+revision: 3
 kind: lab
 lesson: L1.2
 needsNewest: true
@@ -14,14 +14,12 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
       - { id: 101, type: ct, name: wiki, memoryMib: 512, storage: vmdata, diskGib: 8, replication: { schedule: '*/5' } }
-  setup: |
-    PMX1# ha-manager rules add node-affinity replicas --resources vm:100 --nodes PMX1,PMX2 --strict 1
 steps:
   - id: check
     solution: |
-      PMX1# pvecm status
-      PMX1# pvesr status
-      PMX1# ha-manager status
+      {node}# pvecm status
+      {node}# pvesr status
+      {node}# ha-manager status
     questions:
       - id: stays
         options: { vm: false, container: true, none: false }
@@ -29,10 +27,10 @@ steps:
     inShell: [pvecm status]
   - id: empty
     solution: |
-      PMX1# ha-manager crm-command node-maintenance enable PMX1
-      PMX1# pct migrate 101 PMX2 --restart
+      {node}# ha-manager crm-command node-maintenance enable {node}
+      {node}# pct migrate 101 PMX2 --restart
       @ until vm container
-      PMX1# ha-manager status
+      {node}# ha-manager status
     goals:
       - id: maintenance
         in-maintenance: PMX1
@@ -48,9 +46,9 @@ steps:
     wait: 1m
   - id: update
     solution: |
-      PMX1# apt update
-      PMX1# apt full-upgrade
-      PMX1# reboot
+      {node}# apt update
+      {node}# apt full-upgrade
+      {node}# reboot
     goals:
       - id: rebooted
         rebooted: PMX1
@@ -67,11 +65,11 @@ steps:
     wait: 2m
   - id: return
     solution: |
-      PMX1# pvecm status
-      PMX1# ha-manager crm-command node-maintenance disable PMX1
+      {node}# pvecm status
+      {node}# ha-manager crm-command node-maintenance disable {node}
       PMX2# pct migrate 101 PMX1 --restart
       @ until vm container
-      PMX1# ha-manager status
+      {node}# ha-manager status
     goals:
       - id: available
         not: { in-maintenance: PMX1 }
@@ -81,3 +79,185 @@ steps:
         guest-runs: { guest: ct:101, node: PMX1 }
     show: ['Total votes:', '^lrm PMX1', '^service']
     wait: 1m
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    replica: { kind: node, example: PMX2 }
+    guest: { kind: guest, example: 100 }
+    ct: { kind: guest, example: 101 }
+    copies: { kind: nodes, example: 'PMX1,PMX2' }
+  values: { nodes: [PMX1, PMX2], votes: 3 }
+  steps:
+    - id: votes
+      solution: |
+        {node}# pvecm status
+      show: ['Expected votes:', 'Total votes:']
+      inShell: [pvecm status]
+    - id: ceph
+      solution: |
+        {node}# ceph health
+        {node}# ceph osd set noout
+        {node}# ceph osd unset noout
+        @ until ceph-healthy
+        {node}# ceph health
+    - id: rules
+      solution: |
+        {node}# pveversion
+        {node}# grep -s . /etc/pve/ha/rules.cfg
+    - id: add-rule
+      solution: |
+        {node}# ha-manager rules add node-affinity copies-{guest} --resources {type}:{guest} --nodes {copies} --strict 1
+    - id: add-group
+      solution: |
+        {node}# ha-manager groupadd copies-{guest} --nodes {copies} --restricted 1
+        {node}# ha-manager set {type}:{guest} --group copies-{guest}
+    - id: maintenance
+      solution: |
+        {node}# ha-manager crm-command node-maintenance enable {node}
+        @ until moved
+        {node}# ha-manager status
+      show: ['^lrm {node}', '^service']
+    - id: remaining
+      solution: |
+        {node}# qm list
+        {node}# pct list
+    - id: move-vm
+      solution: |
+        {node}# qm migrate {guest} {replica} --online --with-local-disks
+    - id: move-container
+      solution: |
+        {node}# pct migrate {ct} {replica} --restart
+    - id: stop-ha
+      solution: |
+        {replica}# systemctl stop pve-ha-lrm
+        {replica}# systemctl stop pve-ha-crm
+    - id: back
+      solution: |
+        @ until rebooted complete
+        {node}# pvecm status
+      show: ['Expected votes:', 'Total votes:']
+      inShell: [pvecm status]
+    - id: start-ha
+      solution: |
+        {replica}# systemctl start pve-ha-crm pve-ha-lrm
+    - id: return-vm
+      solution: |
+        {replica}# qm migrate {guest} {node} --online --with-local-disks
+    - id: return-container
+      solution: |
+        {replica}# pct migrate {ct} {node} --restart
+    - id: verify
+      solution: |
+        @ until returned
+        {node}# ha-manager status
+      show: ['^lrm {node}', '^service']
+  signs:
+    all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
+    two-votes: { in: pvecm status, shows: 'Expected votes: +2$' }
+    three-nodes: { in: pvecm status, shows: '^Nodes: +(?![12]$)\d' }
+    replicated: { in: pvesr status, shows: '^(\d+)-\d+ ' }
+    job-fails: { in: pvesr status, shows: '^\d+-\d+(?: +\S+){5} +[1-9]' }
+    ceph-ok: { in: ceph health, shows: HEALTH_OK }
+    ha: { in: ha-manager status, shows: '^service ' }
+    managed: { in: ha-manager status, shows: '^service \w+:{guest} ' }
+    has-groups: { in: pveversion, shows: 'pve-manager/[78]\.' }
+    has-rule: { in: grep, shows: '^node-affinity:.*(?:\n\t.*)*\n\tresources .*:{guest}\b' }
+    # For a guest with one replica: an enabled, strict rule that names the replica's node and at most the guest's own.
+    rule-fits:
+      in: grep
+      shows: '^node-affinity:.*(?!(?:\n\t.*)*\n\tdisable)(?=(?:\n\t.*)*\n\tstrict 1)(?=(?:\n\t.*)*\n\tnodes (?=.*{replica})(?:(?:{node}|{replica})(?::\d+)?,?)+$)(?:\n\t.*)*\n\tresources .*:{guest}\b'
+    running-vms: { in: qm list, shows: '^ *(\d+) .* running ' }
+    running-containers: { in: pct list, shows: '^(\d+) +running ' }
+  conditions:
+    moved:
+      all:
+        - ha-started: '{guest}'
+        - not: { ha-started: { guest: '{guest}', node: '{node}' } }
+    rebooted:
+      rebooted: '{node}'
+    returned:
+      any:
+        - not: { ha-resource: '{guest}' }
+        - ha-started: { guest: '{guest}', node: '{node}' }
+    complete:
+      all:
+        - cluster-complete: '{nodes}'
+        - total-votes: { node: '{node}', count: '{votes}' }
+    ceph-healthy:
+      ceph-healthy: '{node}'
+  goals:
+    - id: runs
+      guest-runs: { guest: 100, node: PMX1 }
+    - id: protected
+      any:
+        - not: { ha-resource: 100 }
+        - all: [{ ha-started: 100 }, { watchdog-armed: PMX1 }]
+    - id: available
+      not: { in-maintenance: '{node}' }
+    - id: other-node-ready
+      service-runs: { host: '{replica}', unit: pve-ha-lrm }
+variants:
+  - id: example
+    unavoidable: [outage]
+    goals:
+      - id: container
+        guest-runs: { guest: '{ct}', node: '{node}' }
+      - id: vm-stayed-up
+        not: { guest-went-down: '{guest}' }
+  - id: container
+    unavoidable: [outage]
+  - id: trio-one-replica
+    values: { copies: 'PMX1,PMX3' }
+  - id: trio-two-replicas
+    values: { copies: 'PMX1,PMX2,PMX3' }
+  - id: trio-8-4
+    cluster: trio-one-replica
+    start: { release: 8.4 }
+    values: { copies: 'PMX1,PMX3' }
+  - id: pair-8-4
+    cluster: pair
+    start: { release: 8.4 }
+  - id: strict-rule
+    cluster: trio-one-replica
+    setup: |
+      PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX3:1 --strict 1
+  - id: loose-rule
+    cluster: trio-one-replica
+    setup: |
+      PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1
+  - id: more-guests
+    cluster: pair
+    setup: |
+      PMX1# qm create 1000 --memory 512 --scsi0 vmdata:1 --scsi1 vmdata:1 --start 1
+      PMX1# qm create 102 --memory 512 --scsi0 vmdata:1
+      PMX1# pvesr create-local-job 102-0 PMX2
+      PMX1# ha-manager add vm:102 --state stopped
+      @ advance 2m
+    goals:
+      - id: second
+        guest-process: { guest: 1000, node: PMX1 }
+      - id: still-stopped
+        not: { guest-process: 102 }
+  - id: ceph
+    given: [ceph]
+    start: { cluster: trio-ceph, workload: {} }
+    values: { nodes: [PMX1, PMX2, PMX3] }
+    setup: |
+      PMX1# ha-manager add vm:100
+      @ advance 1m
+  - id: ceph-degraded
+    given: [ceph]
+    start: { cluster: trio-ceph, workload: {} }
+    setup: |
+      @ fault pull-disk PMX3 nvme0n1
+      @ advance 2m
+  - id: failing-job
+    cluster: pair-qdevice
+    setup: |
+      PMX2# zfs destroy tank/vm-100-disk-0@%
+      @ advance 6m
+  - id: node-down
+    cluster: trio-two-replicas
+    setup: |
+      @ fault power-off PMX3
+      @ advance 3m

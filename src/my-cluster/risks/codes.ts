@@ -40,7 +40,7 @@ export const RISK_KINDS = {
   longToken: { severity: 'critical', page: 'dual-node/fencing' },
   decisiveVotes: { severity: 'critical', page: 'clustering/quorum' },
   singleNode: { severity: 'critical', page: 'stages/three-stages' },
-  oneLink: { severity: 'warning', page: 'how-to/network-maintenance' },
+  oneLink: { severity: 'warning', page: 'how-to/add-corosync-link' },
   sharedPort: { severity: 'warning', page: 'how-to/network-maintenance' },
   sharedSwitch: { severity: 'warning', page: 'how-to/network-maintenance' },
   servedStorage: { severity: 'critical', page: 'availability/series-parallel' },
