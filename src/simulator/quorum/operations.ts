@@ -1,4 +1,4 @@
-/** Administrative commands for a running corosync: set the expected votes, reload the configuration and kill a node. */
+/** Administrative commands for a running corosync: set votes, reload the configuration and kill a node. */
 
 import type { Context } from '../kernel/types.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
@@ -50,6 +50,22 @@ export function setExpectedVotes(
   if (votes < total || (vq.isQuorate && needed > total)) return { ok: false, error: 'CS_ERR_INVALID_PARAM' };
   setExpectedOnMembers(ctx, own, votes);
   return { ok: true };
+}
+
+/**
+ * Sets the cmap key `quorum.device.votes` on one node, until the next reload or restart. A changed value makes
+ * votequorum reread all its settings, which also undoes `setExpectedVotes`. Other members keep a higher value.
+ */
+export function setDeviceVotes(ctx: Context<QuorumWorld>, host: string, votes: number): void {
+  const own = runningCorosyncOn(ctx.world, host);
+  const device = own?.process.config.device;
+  if (!own || !device || device.votes === votes) return;
+  const { process } = own;
+  process.config = { ...process.config, device: { ...device, votes } };
+  const { hasNewExpected } = rereadVoteSettings(process.votequorum, process.config);
+  const { expectedVotes } = ownNode(process.votequorum);
+  broadcastVoteInfo(ctx, own);
+  if (hasNewExpected) setExpectedOnMembers(ctx, own, expectedVotes);
 }
 
 /** Addresses of links in use that the new configuration would change. */

@@ -1,4 +1,5 @@
-/** `corosync-cmapctl`: prints keys from corosync's configuration and runtime database (cmap). */
+/** `corosync-cmapctl`: prints keys from corosync's configuration and runtime database (cmap), and sets one. */
+import { setDeviceVotes } from '../../../simulator/quorum/operations.ts';
 import { consensusMs, tokenMs } from '../../../simulator/quorum/timing.ts';
 import type { QuorumView } from '../../../simulator/quorum/types.ts';
 import { corosyncConfig, quorumView } from '../../../simulator/quorum/views.ts';
@@ -92,6 +93,13 @@ function entriesOf(view: QuorumView, config: Config): Entry[] {
   ].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 }
 
+function setKey({ ctx, host, args }: Process, config: Config): number {
+  const [, votes] = /^-s quorum\.device\.votes u32 (\d{1,9})$/.exec(args.join(' ')) ?? [];
+  if (votes === undefined || !config.device) throw new NotSimulated(args.join(' '));
+  setDeviceVotes(ctx, host, Number(votes));
+  return 0;
+}
+
 function run(process: Process): number {
   const view = quorumView(process.ctx.world, process.host);
   const config = corosyncConfig(process.ctx.world, process.host);
@@ -99,6 +107,7 @@ function run(process: Process): number {
     process.err('Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n');
     return 1;
   }
+  if (process.args[0] === '-s') return setKey(process, config);
   const option = process.args.find((word) => word.startsWith('-') && word !== '-g' && word !== '-b');
   if (option) throw new NotSimulated(option);
   const isExact = process.args.includes('-g');
@@ -121,7 +130,9 @@ export const corosyncCmapctl: Program = {
 
 SYNOPSIS
        corosync-cmapctl [KEY]
+       corosync-cmapctl -s quorum.device.votes u32 VOTES
 
 DESCRIPTION
-       Prints one line for each key: name, type, value. With a key, those that begin with it; exit status 1 when there is none.`,
+       Prints one line for each key: name, type, value. With a key, those that begin with it; exit status 1 when there is none.
+       -s changes the votes of the QDevice on this node, until corosync reloads or restarts.`,
 };
