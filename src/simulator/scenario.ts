@@ -205,7 +205,8 @@ function buildPmxcfs(spec: ClusterSpec): PmxcfsState {
     putEntry(database, path, 'file', text, installed);
   }
   for (const { name, role } of spec.hosts) {
-    if (role === 'pve') state.hosts[name] = { database: copyDatabase(database), clusterLog: [] };
+    const isMember = role === 'pve' && cluster.nodes.some((node) => node.name === name);
+    if (isMember) state.hosts[name] = { database: copyDatabase(database), clusterLog: [] };
   }
   return state;
 }
