@@ -2,10 +2,12 @@
  * Builds the baseline for judging an exercise with steps. Unlike a ticket it has no `layout`, so its possible harms
  * are derived from the cluster at its start.
  */
+import { resourcesOf } from '../../simulator/ha/live/resources.ts';
 import { isEventOfType } from '../../simulator/story/event-steps.ts';
 import { bindGoals } from '../exercise/bind.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
 import type { Exercise, World } from '../exercise/exercise.ts';
+import { isRunning } from '../exercise/facts/cluster.ts';
 import { eventsSinceStart, nodesOf } from '../exercise/facts/since-start.ts';
 import type { Wording } from '../exercise/sentence.ts';
 import { Baseline } from './baseline.ts';
@@ -24,6 +26,12 @@ function hasCrashed(world: World, vmid: string): boolean {
   );
 }
 
+/** Whether the guest is known to be no HA resource. Unlike the check `ha-off`, this needs no quorum. */
+function lacksHa(world: World, guest: string): boolean {
+  const nodes = nodesOf(world).filter((node) => isRunning(world, node, 'pve-cluster'));
+  return nodes.length > 0 && !nodes.some((node) => resourcesOf(world, node).some(({ sid }) => sid === guest));
+}
+
 /**
  * Creates the baseline with the standard harms for every guest and node. `sentences` is the whole of
  * `content/i18n/checks.<lang>.json`.
@@ -38,7 +46,7 @@ export function stepBaseline(
   const written = standardHarmChecks({
     guests,
     replicated: guests,
-    withHa: guests,
+    withHa: guests.filter((guest) => !lacksHa(start, guest)),
     nodes,
     members: nodes,
     awaitingVote: nodes,
