@@ -13,12 +13,14 @@ steps:
           guest: Die Konfiguration eines Gasts
           job: Ein Replikationsjob
           rule: Eine HA-Regel
-        why: HA hat die Konfiguration von VM 100 verschoben. Ihr Job 100-0 hat jetzt PMX2 als Ziel, und die Regel `prefer-pmx2` nennt diesen Node.
+        why: HA hat die Konfiguration von VM 100 verschoben. Ihr Job 100-0 hat jetzt PMX2 als Ziel, und die Regel `web-nodes` nennt diesen Node.
   references:
-    title: Job und Regel entfernen
-    task: Löschen Sie die HA-Regel `prefer-pmx2` und den Replikationsjob 100-0. Das Ziel des Jobs lässt sich nicht mehr aufräumen. Verwenden Sie deshalb `pvesr delete 100-0 --keep`. Warten Sie, bis der Job seine lokalen Snapshots gelöscht hat und verschwunden ist.
+    title: Job löschen und Regel ändern
+    task: Ändern Sie die HA-Regel `web-nodes` so, dass sie nur PMX1 nennt, und löschen Sie den Replikationsjob 100-0. Das Ziel des Jobs lässt sich nicht mehr aufräumen. Verwenden Sie deshalb `pvesr delete 100-0 --keep`. Warten Sie, bis der Job seine lokalen Snapshots gelöscht hat und verschwunden ist.
+    warnings:
+      kept: Die Regel hält VM 100 von Nodes ohne Replikat fern. Setzen Sie den Schritt zurück und ändern Sie die Regel, statt sie zu löschen.
     hints:
-      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules remove prefer-pmx2`"
+      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
   remove:
     title: Node und QDevice entfernen
     task: Entfernen Sie PMX2 mit `pvecm delnode PMX2`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist.
@@ -35,3 +37,50 @@ steps:
     hints:
       - "Auf PMX1: `cp -r /etc/pve/nodes/PMX2 /root/`, `rm -r /etc/pve/nodes/PMX2` und `sed -i '/ root@PMX2$/d' /etc/pve/priv/authorized_keys`"
     done: Jetzt kann ein frisch installierter Server beitreten. Richten Sie danach das QDevice und die Replikation neu ein.
+names:
+  node:
+    label: Laufender Node
+    hint: Der Node, auf dem Sie die Befehle eingeben
+  dead:
+    label: Defekter Node
+    hint: Sein Name unter Rechenzentrum → Cluster
+  address:
+    label: IP-Adresse des defekten Nodes
+    hint: Die Adresse seiner Weboberfläche
+  count:
+    label: Zahl der laufenden Nodes
+    hint: Die Zeile „Nodes“ von pvecm status
+  job:
+    label: Replikationsjob
+    hint: Die Spalte „JobID“ in Schritt 1
+  rule:
+    label: HA-Regel oder -Gruppe
+    hint: Ihr Name aus der Liste in Schritt 2
+  allowed:
+    label: Übrige Nodes der Regel
+    hint: Die Zeile „nodes“ in Schritt 2, ohne den defekten Node
+variants:
+  ha-group:
+    label: HA-Gruppe unter Proxmox VE 8.4
+  release-7-3:
+    label: Proxmox VE 7.3
+  four-nodes:
+    label: Vier Nodes mit QDevice und strikter HA-Regel
+  away:
+    label: Node, der zurückkehren wird
+  running:
+    label: Node, der noch Mitglied ist
+  broken-links:
+    label: Laufender Node mit gestörten Corosync-Links
+  guest-with-replica:
+    label: Gast ohne HA auf dem defekten Node
+  guest-with-backup:
+    label: Gast, von dem es nur ein Backup gibt
+  two-of-three:
+    label: Zwei von drei Nodes defekt
+  qdevice-dead:
+    label: Node und QDevice defekt
+  two-of-four:
+    label: Zwei von vier Nodes defekt, mit QDevice
+  guest-in-error:
+    label: Gast nach gescheiterter Übernahme durch HA

@@ -13,12 +13,14 @@ steps:
           guest: The configuration of a guest
           job: A replication job
           rule: An HA rule
-        why: HA has moved the configuration of VM 100. Its job 100-0 now targets PMX2, and the rule `prefer-pmx2` names that node.
+        why: HA has moved the configuration of VM 100. Its job 100-0 now targets PMX2, and the rule `web-nodes` names that node.
   references:
-    title: Remove the job and the rule
-    task: Delete the HA rule `prefer-pmx2` and the replication job 100-0. The target of the job cannot be cleaned up, so use `pvesr delete 100-0 --keep`. Wait until the job has deleted its local snapshots and is gone.
+    title: Delete the job and edit the rule
+    task: Edit the HA rule `web-nodes` so that it names only PMX1, and delete the replication job 100-0. The target of the job cannot be cleaned up, so use `pvesr delete 100-0 --keep`. Wait until the job has deleted its local snapshots and is gone.
+    warnings:
+      kept: The rule keeps VM 100 away from nodes without a replica. Reset the step and edit it instead of deleting it.
     hints:
-      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules remove prefer-pmx2`"
+      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
   remove:
     title: Remove the node and the QDevice
     task: Remove PMX2 with `pvecm delnode PMX2`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline.
@@ -35,3 +37,50 @@ steps:
     hints:
       - "On PMX1: `cp -r /etc/pve/nodes/PMX2 /root/`, `rm -r /etc/pve/nodes/PMX2` and `sed -i '/ root@PMX2$/d' /etc/pve/priv/authorized_keys`"
     done: A freshly installed server can now join. Set up the QDevice and replication again afterwards.
+names:
+  node:
+    label: Running node
+    hint: The node on which you type the commands
+  dead:
+    label: Dead node
+    hint: Its name under Datacenter → Cluster
+  address:
+    label: IP address of the dead node
+    hint: The address of its web interface
+  count:
+    label: Number of running nodes
+    hint: The line “Nodes” of pvecm status
+  job:
+    label: Replication job
+    hint: The column “JobID” in step 1
+  rule:
+    label: HA rule or group
+    hint: Its name from the list in step 2
+  allowed:
+    label: Other nodes of the rule
+    hint: The line “nodes” in step 2, without the dead node
+variants:
+  ha-group:
+    label: HA group on Proxmox VE 8.4
+  release-7-3:
+    label: Proxmox VE 7.3
+  four-nodes:
+    label: Four nodes with a QDevice and a strict HA rule
+  away:
+    label: Node that will return
+  running:
+    label: Node that is still a member
+  broken-links:
+    label: Running node with broken Corosync links
+  guest-with-replica:
+    label: Guest without HA on the dead node
+  guest-with-backup:
+    label: Guest that has only a backup
+  two-of-three:
+    label: Two of three nodes dead
+  qdevice-dead:
+    label: Dead node and dead QDevice
+  two-of-four:
+    label: Two of four nodes dead, with a QDevice
+  guest-in-error:
+    label: Guest whose HA recovery failed

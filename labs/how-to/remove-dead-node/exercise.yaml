@@ -3,7 +3,7 @@ format: quorate-exercise
 version: 1
 id: remove-dead-node
 kind: lab
-revision: 2
+revision: 3
 lesson: L7.1
 needsNewest: true
 start:
@@ -14,17 +14,17 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
   setup: |
-    PMX1# ha-manager rules add node-affinity prefer-pmx2 --resources vm:100 --nodes PMX2:2,PMX1:1
+    PMX1# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX2:2,PMX1:1 --strict 1
     @ advance 3m
     @ fault power-off PMX2
     @ advance 6m
 steps:
   - id: check
     solution: |
-      PMX1# ha-manager status
-      PMX1# ls /etc/pve/nodes/PMX2/qemu-server /etc/pve/nodes/PMX2/lxc
-      PMX1# pvesr list
-      PMX1# cat /etc/pve/ha/rules.cfg
+      {node}# ha-manager status
+      {node}# ls /etc/pve/nodes/{dead}/qemu-server /etc/pve/nodes/{dead}/lxc
+      {node}# pvesr list
+      {node}# cat /etc/pve/ha/rules.cfg
     questions:
       - id: left
         multiple: true
@@ -32,22 +32,25 @@ steps:
     show: ['^quorum', '^lrm PMX2', '^service']
   - id: references
     solution: |
-      PMX1# pvesr delete 100-0 --keep
-      PMX1# ha-manager rules remove prefer-pmx2
+      {node}# pvesr delete {job} --keep
+      {node}# ha-manager rules set node-affinity {rule} --nodes {allowed}
     goals:
       - id: job
         not: { replication-job: { guest: vm:100, to: PMX2 } }
       - id: rule
         not:
           file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: PMX2 }
+    guards:
+      - id: kept
+        file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: 'vm:100' }
     wait: 1m
   - id: remove
     solution: |
-      PMX1# pvecm delnode PMX2
+      {node}# pvecm delnode {dead}
       @ advance 10s
-      PMX1# pvecm qdevice remove
+      {node}# pvecm qdevice remove
       @ until votes
-      PMX1# pvecm status
+      {node}# pvecm status
     goals:
       - id: removed
         node-was-removed: PMX2
@@ -61,10 +64,10 @@ steps:
     show: ['Quorate:', 'Expected votes:']
   - id: clean
     solution: |
-      PMX1# cp -r /etc/pve/nodes/PMX2 /root/
-      PMX1# rm -r /etc/pve/nodes/PMX2
-      PMX1# sed -i '/ root@PMX2$/d' /etc/pve/priv/authorized_keys
-      PMX1# ls /etc/pve/nodes
+      {node}# cp -r /etc/pve/nodes/{dead} /root/
+      {node}# rm -r /etc/pve/nodes/{dead}
+      {node}# sed -i '/ root@{dead}$/d' /etc/pve/priv/authorized_keys
+      {node}# ls /etc/pve/nodes
     goals:
       - id: directory
         not:
@@ -75,3 +78,184 @@ steps:
     guards:
       - id: running
         guest-in-service: vm:100
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    dead: { kind: node, example: PMX2 }
+    address: { kind: address, example: 192.0.2.12 }
+    count: { kind: number, example: 1 }
+    job: { kind: job, example: 100-0 }
+    rule: { kind: rule, example: web-nodes }
+    allowed: { kind: nodes, example: PMX1 }
+  values: { guest: 100 }
+  setup: |
+    @ fault power-off {dead}
+    @ advance 6m
+  steps:
+    - id: alive
+      solution: |
+        {node}# pvecm nodes
+        {node}# ping -c 2 {address}
+      show: [Name, PMX, received]
+    - id: quorum
+      solution: |
+        {node}# pvecm status
+      show: ['^Nodes:', 'Quorate:']
+      inShell: [pvecm status]
+    - id: device
+      solution: |
+        {node}# grep -cw device /etc/pve/corosync.conf
+    - id: jobs-gone
+      solution: |
+        @ advance 2m
+        {node}# pvesr list
+    - id: rules
+      solution: |
+        {node}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
+    - id: group
+      solution: |
+        {node}# ha-manager groupset {rule} --nodes {allowed}
+    - id: override
+      solution: |
+        {all}# systemctl stop corosync-qdevice
+        {all}# corosync-cmapctl -s quorum.device.votes u32 0
+        {node}# pvecm expected {count}
+    - id: remove-device
+      solution: |
+        ? {node}# pvecm qdevice remove
+  signs:
+    member: { in: pvecm nodes, shows: ' {dead}( \(local\))?$' }
+    answers: { in: ping, shows: bytes from }
+    blocked: { in: pvecm status, shows: '^Quorate: +No' }
+    even: { in: pvecm status, shows: '^Nodes: +\d*[02468]$' }
+    guests-left: { in: ls, shows: '\d\.conf' }
+    ha-error: { in: ha-manager status, shows: ', error\)' }
+    qdevice: { in: grep -cw, shows: '^[1-9]' }
+    jobs: { in: pvesr list, shows: '^(\d+-\d+) +local/{dead} ' }
+    rules: { in: grep -hs, shows: '^node-affinity: (\S+)(?:\n\t.*)*\n\tnodes (?:\S*,)?{dead}(?:[:,]|$)' }
+    groups: { in: grep -hs, shows: '^group: (\S+)(?:\n\t.*)*\n\tnodes (?:\S*,)?{dead}(?:[:,]|$)' }
+  unavoidable: [node-removed, unreplicated, fewer-replicas]
+  goals:
+    - id: quorate
+      quorate: '{node}'
+    - id: forgotten
+      not:
+        any:
+          - file-contains: { host: '{node}', path: /etc/pve/corosync.conf, text: '{dead}' }
+          - file-contains: { host: '{node}', path: /etc/pve/replication.cfg, text: 'target {dead}' }
+          - file-contains: { host: '{node}', path: /etc/pve/ha/rules.cfg, text: '{dead}' }
+          - file-contains: { host: '{node}', path: /etc/pve/ha/groups.cfg, text: '{dead}' }
+          - file-contains: { host: '{node}', path: /etc/pve/priv/authorized_keys, text: 'root@{dead}' }
+          - file-exists: { host: '{node}', path: '/etc/pve/nodes/{dead}/pve-ssl.pem' }
+  later:
+    script: |
+      {node}# corosync-cfgtool -R
+      @ advance 6m
+      {node}# test -z "$(zfs list -H -t snapshot -o name | grep __replicate_{job}_)"
+    goals:
+      - id: runs
+        guest-in-service: '{guest}'
+      - id: quorate
+        quorate: '{node}'
+variants:
+  - id: trio-one-replica
+    values: { dead: PMX3, address: 192.0.2.13, count: 2 }
+  - { id: trio-two-replicas, values: { count: 2 } }
+  - id: ha-group
+    cluster: release-8-4
+    setup: |
+      PMX1# ha-manager groupadd both --nodes PMX1:2,PMX2:1 --restricted 1
+      PMX1# ha-manager set vm:100 --group both
+      @ fault power-off PMX2
+      @ advance 6m
+  - { id: release-7-3, cluster: no-ha, start: { release: 7.3 } }
+  # Without the rule, HA would choose PMX3, which has no replica.
+  - id: four-nodes
+    cluster: pair-qdevice
+    start: { cluster: 4-nodes-qdevice }
+    values: { count: 3, allowed: [PMX1, PMX4] }
+    setup: |
+      PMX1# pvesr create-local-job 100-1 PMX4
+      PMX1# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX1,PMX2,PMX4 --strict 1
+      @ fault power-off PMX2
+      @ advance 6m
+    later:
+      script: |
+        PMX1# ha-manager crm-command node-maintenance enable PMX1
+      goals:
+        - id: moved
+          guest-runs: { guest: '{guest}', node: PMX4 }
+  - { id: away, cluster: pair-qdevice, given: [repairable] }
+  - { id: running, cluster: pair-qdevice, setup: '' }
+  - id: broken-links
+    cluster: no-ha
+    setup: |
+      @ fault unplug PMX2 eno2
+      @ fault unplug PMX2 eno3
+      @ advance 2m
+  - id: quorum-first
+    cluster: pair
+    follow: [{ guide: start-without-quorum, given: [], next: restart }]
+  - id: two-remain
+    cluster: pair-qdevice
+    start: { cluster: 4-nodes-qdevice }
+    values: { count: 2 }
+    setup: |
+      @ fault power-off PMX2
+      @ fault power-off PMX4
+      @ advance 6m
+      PMX1# pvecm delnode PMX4
+      @ advance 1m
+    follow: [{ guide: replace-qdevice }]
+  - id: two-of-four
+    cluster: pair-qdevice
+    start: { cluster: 4-nodes-qdevice }
+    values: { count: 2 }
+    setup: |
+      @ fault power-off PMX2
+      @ fault power-off PMX4
+      @ advance 6m
+  - id: two-of-three
+    cluster: trio-two-replicas
+    setup: |
+      @ fault power-off PMX2
+      @ fault power-off PMX3
+      @ advance 6m
+    follow: &quorum [{ guide: start-without-quorum, given: [], next: restart }]
+    # One dead node is left, so a reload would end the override.
+    later: { script: '@ advance 6m' }
+  - id: qdevice-dead
+    cluster: pair-qdevice
+    setup: |
+      @ fault power-off zeuge
+      @ fault power-off PMX2
+      @ advance 6m
+    follow: *quorum
+  - id: replacement
+    cluster: pair-qdevice
+    layout: { hasOutsider: true }
+    setup: |
+      @ fault power-off PMX3
+      @ fault power-off PMX2
+      @ advance 6m
+    follow:
+      - { guide: add-node, values: { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, nodes: [PMX1] } }
+      - { guide: replace-qdevice }
+  - id: guest-with-backup
+    cluster: no-ha
+    values: { node: PMX2, dead: PMX1, address: 192.0.2.11 }
+    setup: |
+      PMX1# pvesr delete 100-0
+      @ advance 3m
+      PMX1# vzdump 100 --storage local
+      PMX1# scp /var/lib/vz/dump/*.vma 192.0.2.12:/var/lib/vz/dump/
+      @ answer "continue connecting" yes
+      @ fault power-off PMX1
+      @ advance 6m
+    follow: [{ guide: back-up-and-restore, values: { node: PMX2, lost: PMX1 }, given: [node-lost], next: restart }]
+  - id: guest-with-replica
+    cluster: no-ha
+    values: { node: PMX2, dead: PMX1, address: 192.0.2.11 }
+  - id: guest-in-error
+    cluster: trio-one-replica
+    values: { node: PMX3, dead: PMX1, address: 192.0.2.11, count: 2, allowed: PMX3 }

@@ -34,3 +34,20 @@ steps:
     hints:
       - "Auf PMX1: `pvecm qdevice setup 192.0.2.20`"
     done: Der Cluster hat wieder drei Stimmen und übersteht den Ausfall eines Nodes.
+names:
+  node:
+    label: Laufender Node
+    hint: Der Node, auf dem Sie die Befehle eingeben
+  witness:
+    label: Name des QDevice-Hosts
+    hint: Wie im Prompt seiner Shell
+  address:
+    label: IP-Adresse des QDevice-Hosts
+    hint: Die feste Adresse, unter der alle Nodes ihn erreichen
+variants:
+  four-nodes:
+    label: Vier Nodes
+  service-stopped:
+    label: Intakter Host mit gestopptem Dienst
+  node-lost:
+    label: Ausfall von Node und QDevice

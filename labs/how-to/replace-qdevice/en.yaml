@@ -34,3 +34,20 @@ steps:
     hints:
       - "On PMX1: `pvecm qdevice setup 192.0.2.20`"
     done: The cluster has three votes again and survives the loss of a node.
+names:
+  node:
+    label: Running node
+    hint: The node on which you type the commands
+  witness:
+    label: Name of the QDevice host
+    hint: As in its shell prompt; “zeuge” is German for witness
+  address:
+    label: IP address of the QDevice host
+    hint: The fixed address at which all nodes reach it
+variants:
+  four-nodes:
+    label: Four nodes
+  service-stopped:
+    label: Intact host with a stopped service
+  node-lost:
+    label: Failed node and failed QDevice

@@ -17,8 +17,8 @@ start:
 steps:
   - id: check
     solution: |
-      PMX1# pvecm status
-      PMX1# corosync-qdevice-tool -s
+      {node}# pvecm status
+      {node}# corosync-qdevice-tool -s
     questions:
       - id: reboot
         options: { keeps: false, loses: true }
@@ -26,7 +26,7 @@ steps:
     inShell: [pvecm status]
   - id: prepare
     solution: |
-      zeuge# apt install corosync-qnetd
+      {witness}# apt install corosync-qnetd
       @ answer "[Y/n]" y
     goals:
       - id: qnetd
@@ -36,7 +36,7 @@ steps:
         package-installed: { host: zeuge, name: corosync-qdevice }
   - id: remove
     solution: |
-      PMX1# pvecm qdevice remove
+      {node}# pvecm qdevice remove
     goals:
       - id: votes
         expected-votes: { node: PMX1, count: 2 }
@@ -47,11 +47,11 @@ steps:
         cluster-complete: [PMX1, PMX2]
   - id: attach
     solution: |
-      PMX1# pvecm qdevice setup 192.0.2.20
+      {node}# pvecm qdevice setup {address}
       @ answer "yes/no" yes
       @ answer "password" proxmox
       @ until votes first second
-      PMX1# pvecm status
+      {node}# pvecm status
     goals:
       - id: votes
         total-votes: { node: PMX1, count: 3 }
@@ -60,3 +60,72 @@ steps:
       - id: second
         qdevice-votes: PMX2
     show: ['^Done', 'Total votes:', ',NMW']
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    witness: { kind: node, example: zeuge }
+    address: { kind: address, example: 192.0.2.20 }
+  steps:
+    - id: members
+      solution: |
+        {node}# grep online /etc/pve/.members
+    - id: device
+      solution: |
+        {node}# grep -cw device /etc/pve/corosync.conf
+    - id: revive
+      solution: |
+        {witness}# systemctl enable --now corosync-qnetd
+        @ until voting
+    - id: login
+      solution: |
+        {witness}# systemctl reload ssh
+    - id: nodes
+      solution: |
+        {all}# apt install -y corosync-qdevice
+        ? {node}# ssh-keygen -R {address}
+    - id: set-up
+      solution: |
+        {node}# pvecm qdevice setup {address}
+        @ answer "yes/no" yes
+        @ answer "password" proxmox
+        @ until voting
+      show: ['^Done']
+  conditions:
+    voting: { qdevice-votes: '{node}' }
+  signs:
+    offline: { in: grep online, shows: '"online": 0' }
+    odd: { in: pvecm status, shows: '^Nodes: +\d*[13579]$' }
+    qdevice: { in: grep -cw, shows: '^[1-9]' }
+  goals:
+    - id: voting
+      qdevice-votes: '{node}'
+  later:
+    script: |
+      @ fault power-off PMX2
+      @ advance 3m
+      @ fault power-on PMX2
+      @ advance 3m
+    goals:
+      - id: survived
+        not: { quorum-was-lost: '{node}' }
+      - id: second
+        qdevice-votes: PMX2
+variants:
+  - { id: pair, setup: '' }
+  - { id: trio-one-replica, setup: '' }
+  - { id: trio-two-replicas, setup: '' }
+  - { id: four-nodes, start: { cluster: 4-nodes-qdevice } }
+  - id: service-stopped
+    given: [intact]
+    setup: |
+      zeuge# systemctl disable --now corosync-qnetd
+      @ advance 1m
+  - id: node-lost
+    cluster: pair-qdevice
+    setup: |
+      zeuge# apt purge -y corosync-qnetd
+      @ fault power-off PMX2
+      @ advance 5m
+    follow:
+      - { guide: start-without-quorum, given: [], next: continue }
+      - { guide: remove-dead-node }

@@ -28,3 +28,33 @@ steps:
     hints:
       - "Schalten Sie PMX2 ein. Auf PMX1: `pvecm status`"
     done: Die erwarteten Stimmen sind von selbst gestiegen, als PMX2 hinzukam.
+names:
+  node:
+    label: Laufender Node
+    hint: Der Node, auf dem Sie die Befehle eingeben
+  count:
+    label: Zahl der laufenden Nodes
+    hint: Die Zeile „Nodes“ von pvecm status
+  address:
+    label: IP-Adresse des fehlenden Nodes
+    hint: Die Adresse, unter der Sie seine Weboberfläche öffnen
+  guest:
+    label: Zu startender Gast
+    hint: Seine ID aus der Liste in Schritt 2
+variants:
+  four-nodes:
+    label: Ausfall von zwei der vier Nodes
+  service-stopped:
+    label: Gestoppter QDevice-Dienst
+  guest-on-failed-node:
+    label: HA-Gast auf dem ausgefallenen Node
+  has-quorum:
+    label: Cluster, der noch Quorum hat
+  broken-links:
+    label: Laufender Node mit gestörten Corosync-Links
+  out-of-reach:
+    label: Node, der nicht nachweislich aus ist
+  two-of-three-lost:
+    label: Endgültiger Verlust von zwei der drei Nodes
+  node-and-qdevice-lost:
+    label: Endgültiger Verlust von Node und QDevice

@@ -28,3 +28,33 @@ steps:
     hints:
       - "Switch PMX2 on. On PMX1: `pvecm status`"
     done: The expected votes rose by themselves when PMX2 joined.
+names:
+  node:
+    label: Running node
+    hint: The node on which you type the commands
+  count:
+    label: Number of running nodes
+    hint: The line “Nodes” of pvecm status
+  address:
+    label: IP address of the missing node
+    hint: The address at which you open its web interface
+  guest:
+    label: Guest to start
+    hint: Its ID from the list in step 2
+variants:
+  four-nodes:
+    label: Two of four nodes down
+  service-stopped:
+    label: Stopped QDevice service
+  guest-on-failed-node:
+    label: HA guest on the failed node
+  has-quorum:
+    label: Cluster that still has quorum
+  broken-links:
+    label: Running node with broken Corosync links
+  out-of-reach:
+    label: Node whose power you cannot check
+  two-of-three-lost:
+    label: Two of three nodes lost for good
+  node-and-qdevice-lost:
+    label: Node and QDevice lost for good

@@ -18,8 +18,8 @@ start:
 steps:
   - id: check
     solution: |
-      PMX1# pvecm status
-      PMX1# ping -c 2 192.0.2.12
+      {node}# pvecm status
+      {node}# ping -c 2 {address}
     questions:
       - id: proof
         options: { ping: false, status: false, power: true }
@@ -27,13 +27,13 @@ steps:
     inShell: [pvecm status]
   - id: start
     solution: |
-      PMX1# pvecm expected 1
+      {node}# pvecm expected {count}
       @ until quorate
-      PMX1# qm start 100
-      PMX1# qm status 100
+      {node}# {qm} start {guest}
+      {node}# {qm} status {guest}
     goals:
       - id: quorate
-        quorate: PMX1
+        quorate: '{node}'
       - id: runs
         guest-process: { guest: vm:100, node: PMX1 }
     guards:
@@ -41,12 +41,113 @@ steps:
         powered-off: PMX2
   - id: return
     solution: |
-      @ fault power-on PMX2
+      @ fault power-on {failed}
       @ until complete
-      PMX1# pvecm status
+      {node}# pvecm status
     goals:
       - id: complete
-        cluster-complete: [PMX1, PMX2]
+        cluster-complete: '{nodes}'
       - id: expected
         expected-votes: { node: PMX1, count: 2 }
     show: ['Quorate:', 'Expected votes:', 'Total votes:']
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    count: { kind: number, example: 1 }
+    address: { kind: address, example: 192.0.2.12 }
+    guest: { kind: guest, example: 100 }
+  values: { failed: PMX2, alsoFailed: zeuge, nodes: [PMX1, PMX2], votes: 2 }
+  given: [repaired]
+  setup: |
+    @ fault power-off {alsoFailed}
+    @ fault power-off {failed}
+    @ fault reset {node}
+    @ advance 4m
+  steps:
+    - id: device
+      solution: |
+        {node}# grep -cw device /etc/pve/corosync.conf
+    - id: override
+      solution: |
+        {all}# systemctl stop corosync-qdevice
+        {all}# corosync-cmapctl -s quorum.device.votes u32 0
+    - id: guests
+      solution: |
+        @ advance 5m
+        {node}# {qm} list
+    - id: switch-on
+      solution: |
+        @ fault power-on {alsoFailed}
+    - id: undo
+      solution: |
+        {node}# corosync-cfgtool -R
+        {all}# systemctl start corosync-qdevice
+        @ advance 30s
+  signs:
+    blocked: { in: pvecm status, shows: '^Quorate: +No' }
+    answers: { in: ping, shows: bytes from }
+    qdevice: { in: grep, shows: '^[1-9]' }
+    stopped: { in: '{qm} list', shows: '^ *{guest} .*stopped' }
+    no-vote: { in: pvecm status, shows: ',NV,' }
+  goals:
+    - id: quorate
+      quorate: '{node}'
+  later:
+    script: '@ advance 10m'
+    goals:
+      - id: runs
+        guest-in-service: '{guest}'
+      - id: votes
+        total-votes: { node: '{node}', count: '{votes}' }
+variants:
+  - { id: trio-one-replica, values: { alsoFailed: PMX3 } }
+  - { id: trio-two-replicas, values: { alsoFailed: PMX3 } }
+  - id: four-nodes
+    cluster: no-ha
+    start: { cluster: 4-nodes }
+    values: { count: 2, alsoFailed: PMX3, nodes: [PMX1, PMX2, PMX3, PMX4], votes: 4 }
+  - id: service-stopped
+    cluster: no-ha
+    setup: |
+      @ fault power-off zeuge
+      @ fault power-off PMX2
+      @ advance 2m
+      PMX1# systemctl stop corosync-qdevice
+  - id: guest-on-failed-node
+    cluster: pair-qdevice
+    values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }
+    unavoidable: [data-loss]
+  - id: has-quorum
+    cluster: pair-qdevice
+    setup: |
+      @ fault power-off PMX2
+      @ advance 1m
+  - id: broken-links
+    setup: |
+      @ fault unplug PMX2 eno2
+      @ fault unplug PMX2 eno3
+      @ advance 1m
+  - id: out-of-reach
+    given: [unconfirmed]
+    setup: |
+      @ fault partition PMX1 PMX2
+      @ advance 1m
+  - id: two-of-three-lost
+    cluster: trio-two-replicas
+    values: { alsoFailed: PMX3, votes: 1 }
+    given: [lost]
+    follow:
+      - { guide: remove-dead-node }
+      - { guide: remove-dead-node, values: { dead: PMX3, address: 192.0.2.13 } }
+  - id: node-and-qdevice-lost
+    cluster: pair-qdevice
+    values: { votes: 1 }
+    given: [lost]
+    follow: [{ guide: remove-dead-node }]
+  - id: qdevice-lost
+    cluster: pair-qdevice
+    setup: |
+      zeuge# apt purge -y corosync-qnetd
+      @ fault power-off PMX2
+      @ advance 5m
+    follow: [{ guide: replace-qdevice }]

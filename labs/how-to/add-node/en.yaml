@@ -1,0 +1,85 @@
+title: Add or replace a node
+intro: PMX1 is the only node left in its cluster and runs VM 100 without HA. The replacement server PMX2 is freshly installed.
+steps:
+  join:
+    title: Join the cluster
+    task: Join PMX2 to the cluster of PMX1 (192.0.2.11, root password “proxmox”). PMX2 uses 10.10.10.12 for link 0 and 10.10.20.12 for link 1.
+    hints:
+      - "On PMX2: `pvecm add 192.0.2.11 --link0 10.10.10.12 --link1 10.10.20.12`"
+    done: PMX2 now has the configuration of the cluster, but no pool and no guest data.
+  pool:
+    title: Create the pool
+    task: On PMX2, create the pool `tank` as a mirror of `nvme0n1` and `nvme1n1`. Do not add a storage, because the cluster already has one for this pool.
+    hints:
+      - "On PMX2: `zpool create -o ashift=12 tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B`"
+  storage:
+    title: Extend the storage
+    task: The storage `vmdata` is restricted to PMX1. Allow it on both nodes.
+    warnings:
+      old: The new list replaces the old one, so it must also name PMX1.
+    hints:
+      - "On PMX1: `pvesm set vmdata --nodes PMX1,PMX2`"
+  replicate:
+    title: Replicate the VM
+    task: Create a replication job for VM 100 with the target PMX2, and wait for its first run.
+    hints:
+      - "On PMX1: `pvesr create-local-job 100-2 PMX2`"
+    done: VM 100 can now run on either node. Two nodes also need a QDevice to survive a failure.
+names:
+  node:
+    label: Existing node
+    hint: Any node under Datacenter → Cluster
+  address:
+    label: IP address of the existing node
+    hint: The value “ip” in the first check
+  new:
+    label: New node
+    hint: Its name in its own web interface
+  link0:
+    label: New address for link 0
+    hint: On the new node under System → Network
+  link1:
+    label: New address for link 1
+    hint: On the same page; only with two links
+  storage:
+    label: Storage
+    hint: Its name from the list in step 3
+  nodes:
+    label: Current nodes of the storage
+    hint: The line “nodes” in step 3, without removed nodes
+  pool:
+    label: Pool
+    hint: The line “pool” in step 3, up to the first slash
+  disk1:
+    label: First empty disk
+    hint: Its name from step 3; the page Disks shows which are unused
+  disk2:
+    label: Second empty disk
+    hint: Its name from step 3
+  guest:
+    label: Guest to replicate
+    hint: The number in a file name in step 3
+  number:
+    label: Free job number
+    hint: One that the guest does not use under Datacenter → Replication
+  rule:
+    label: HA rule or group
+    hint: Its name from the list in step 4
+  allowed:
+    label: Current nodes of the rule
+    hint: The line “nodes” in step 4
+variants:
+  ha-group:
+    label: HA group on Proxmox VE 8.4
+  one-link:
+    label: One Corosync link
+  two-guests:
+    label: Guests on several nodes
+  no-cluster:
+    label: Single node without a cluster
+  has-guests:
+    label: New node that has guests
+  loose-cable:
+    label: New node with a broken link
+  replacement:
+    label: Dead node that has not been removed

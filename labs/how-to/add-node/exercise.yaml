@@ -1,0 +1,214 @@
+# yaml-language-server: $schema=../../exercise.schema.json
+format: quorate-exercise
+version: 1
+id: add-node
+kind: lab
+lesson: L7.1
+start:
+  cluster: empty-pair
+  workload:
+    pools:
+      - { name: tank, vdevs: mirror nvme0n1 nvme1n1, storage: vmdata, hosts: [PMX1] }
+    guests:
+      - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 8 }
+  setup: |
+    PMX1# pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11
+    @ advance 30s
+    PMX1# pvesm set vmdata --nodes PMX1
+conditions:
+  joined: { all: [{ in-cluster: '{new}' }, { quorate: '{new}' }] }
+steps:
+  - id: join
+    solution: |
+      {new}# pvecm add {address} --link0 {link0} --link1 {link1}
+      @ answer "password" proxmox
+      @ answer "yes/no" yes
+      @ until joined
+    goals:
+      - id: complete
+        cluster-complete: ['{node}', '{new}']
+      - id: links
+        links-redundant: ['{node}', '{new}']
+    show: [successfully added]
+  - id: pool
+    solution: |
+      {new}# zpool create -o ashift=12 {pool} mirror /dev/disk/by-id/{disk1} /dev/disk/by-id/{disk2}
+    goals:
+      - id: mirrored
+        pool-mirrored: { node: PMX2, pool: tank }
+  - id: storage
+    solution: |
+      {node}# pvesm set {storage} --nodes {nodes},{new}
+    goals:
+      - id: new
+        storage-active: { node: PMX2, storage: vmdata }
+    guards:
+      - id: old
+        storage-active: { node: PMX1, storage: vmdata }
+  - id: replicate
+    solution: |
+      {node}# pvesr create-local-job {guest}-{number} {new}
+      @ until copied
+    goals:
+      - id: copied
+        replicated: { guest: '{type}:{guest}', to: '{new}' }
+    wait: 3m
+guide:
+  names:
+    node: { kind: node, example: PMX1 }
+    address: { kind: address, example: 192.0.2.11 }
+    new: { kind: node, example: PMX2 }
+    link0: { kind: address, example: 10.10.10.12 }
+    link1: { kind: address, example: 10.10.20.12 }
+    storage: { kind: storage, example: vmdata }
+    nodes: { kind: nodes, example: PMX1 }
+    pool: { kind: pool, example: tank }
+    disk1: { kind: disk, example: nvme-A }
+    disk2: { kind: disk, example: nvme-B }
+    guest: { kind: guest, example: 100 }
+    number: { kind: number, example: 2 }
+    rule: { kind: rule, example: web-nodes }
+    allowed: { kind: nodes, example: PMX1 }
+  layout: { hasOutsider: true }
+  setup: ''
+  steps:
+    - id: members
+      solution: |
+        {node}# grep online /etc/pve/.members
+    - id: fresh
+      solution: |
+        @ fault power-on {new}
+        @ advance 3m
+        {new}# ls /etc/pve/qemu-server/ /etc/pve/lxc/ /etc/corosync/
+    - id: links
+      solution: |
+        {node}# grep -E 'ring._addr|device' /etc/pve/corosync.conf
+    - id: two-links
+      solution: |
+        {node}# ping -c 2 {link0} && ping -c 2 {link1}
+      show: [received]
+    - id: one-link
+      solution: |
+        {node}# ping -c 2 {link0}
+        {new}# pvecm add {address} --link0 {link0}
+        @ answer "password" proxmox
+        @ answer "yes/no" yes
+        @ until joined
+    - id: remove-device
+      solution: |
+        {node}# pvecm qdevice remove
+    - id: stop-ha
+      solution: |
+        {node}# systemctl stop pve-ha-lrm
+        {node}# systemctl stop pve-ha-crm
+    - id: start-ha
+      solution: |
+        {node}# systemctl start pve-ha-lrm pve-ha-crm
+    - id: keys
+      solution: |
+        {new}# pvecm updatecerts
+    - id: storages
+      solution: |
+        {new}# cat /etc/pve/storage.cfg
+        {new}# zpool list
+      show: ['^zfspool', 'pool ', nodes]
+      inShell: [cat /etc/pve/storage.cfg]
+    - id: disks
+      solution: |
+        {new}# ls -l /dev/disk/by-id
+    - id: guests
+      solution: |
+        {node}# grep -rl ' {storage}:' /etc/pve/nodes
+    - id: rules
+      solution: |
+        {node}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
+        {node}# ha-manager rules set node-affinity {rule} --nodes {allowed},{new}
+        {node}# ha-manager groupset {rule} --nodes {allowed},{new}
+    - id: verify
+      solution: |
+        {new}# pvesm status
+        {all}# pvesr status
+        {node}# pvecm status
+      show: ['^Nodes:', 'Quorate:']
+      inShell: [pvecm status]
+  signs:
+    clustered: { in: grep online, shows: online }
+    offline: { in: grep online, shows: '"online": 0' }
+    several: { in: grep online, shows: 'online.*\n.*online' }
+    used: { in: ls /etc/pve, shows: '\.conf\b' }
+    qdevice: { in: grep -E, shows: device }
+    two-links: { in: grep -E, shows: ring1_addr }
+    unreachable: { in: ping, shows: '100% packet loss' }
+    zfs: { in: cat, shows: '^zfspool: {storage}$' }
+    restricted: { in: cat, shows: '^\w+: {storage}(?:\n\t.*)*\n\tnodes ' }
+    has-pool: { in: zpool list, shows: '^{pool} ' }
+    guests: { in: grep -rl, shows: '(\d+)\.conf$' }
+    rules: { in: grep -hs, shows: '^node-affinity: (\S+)' }
+    groups: { in: grep -hs, shows: '^group: (\S+)' }
+    even: { in: pvecm status, shows: '^Nodes: +\d*[02468]$' }
+  goals:
+    - id: joined
+      quorate: '{new}'
+    - id: copied
+      replicated: { guest: '{guest}', to: '{new}' }
+  later:
+    script: |
+      {node}# {qm} migrate {guest} {new} {migration}
+    goals:
+      - id: runs
+        guest-runs: { guest: '{guest}', node: '{new}' }
+variants:
+  - id: example
+    setup: |
+      PMX1# pvecm create pve-cluster --link0 10.10.10.11 --link1 10.10.20.11
+      @ advance 30s
+      PMX1# pvesm set vmdata --nodes PMX1
+      PMX1# ha-manager add vm:100
+      PMX1# ha-manager rules add node-affinity web-nodes --resources vm:100 --nodes PMX1 --strict 1
+      @ advance 1m
+  - id: pair-qdevice
+    values: &third { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, allowed: [PMX1, PMX2] }
+  - { id: pair, values: *third }
+  - id: trio-one-replica
+    values: &fourth { new: PMX4, link0: 10.10.10.14, link1: 10.10.20.14 }
+  - { id: trio-two-replicas, values: *fourth }
+  - { id: zfs-root, values: *third }
+  # Migrating a container restarts it, which would count as an outage.
+  - id: container
+    values: *third
+    later:
+      script: '@ advance 20m'
+      goals:
+        - id: runs
+          guest-in-service: '{guest}'
+  - { id: no-ha, values: *third }
+  - { id: after-failover, values: *third }
+  - { id: release-8-4, values: *third }
+  - id: ha-group
+    cluster: release-8-4
+    values: *third
+    setup: |
+      PMX1# ha-manager groupadd both --nodes PMX1,PMX2 --restricted 1
+      PMX1# ha-manager set vm:100 --group both
+  - { id: one-link, cluster: pair-qdevice, values: *third, layout: { hasSingleLink: true } }
+  - id: two-guests
+    cluster: pair-qdevice
+    values: *third
+    setup: |
+      PMX2# qm create 1000 --scsi0 vmdata:1 --scsi1 vmdata:1
+    goals:
+      - id: second
+        replicated: { guest: 1000, to: PMX3 }
+  - { id: no-cluster, setup: '' }
+  - { id: has-guests, cluster: pair-qdevice, values: *third, setup: 'PMX3# qm create 200' }
+  - { id: loose-cable, cluster: pair-qdevice, values: *third, setup: '@ fault unplug PMX3 eno3' }
+  - id: replacement
+    cluster: pair-qdevice
+    values: { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, nodes: [PMX1] }
+    setup: |
+      @ fault power-off PMX3
+      @ fault power-off PMX2
+      @ advance 6m
+    follow:
+      - { guide: remove-dead-node, next: restart }
+      - { guide: replace-qdevice }
