@@ -67,6 +67,32 @@ test('a VM is started from its context menu with the keyboard', async ({ page })
   await expect(tasks).toBeFocused();
 });
 
+test('HA is disarmed and armed again with the keyboard', async ({ page }) => {
+  await openSandbox(page, '/');
+  await page.locator('.wb-controls select').selectOption('60');
+  await typeInShell(page, 'qm create 200; ha-manager add vm:200');
+  await control(page, 'tree:datacenter').click();
+  await control(page, 'page:ha').click();
+  const status = page.getByRole('grid', { name: 'Status' });
+  const confirm = page.getByRole('dialog').getByRole('button', { name: 'Ja', exact: true });
+  await expect(status).toContainText('armed (CRM watchdog active)', PATIENT);
+
+  await tabTo(page, page.getByRole('button', { name: 'HA entschärfen' }));
+  await page.keyboard.press('ArrowDown');
+  await expect(page.getByRole('menuitem', { name: 'Einfrieren' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toContainText('keine Services geschützt');
+  await expectNoViolations(page, { within: '.pve', state: 'the confirmation' });
+  await confirm.press('Enter');
+  await expect(status).toContainText('disarmed, resource mode: freeze', PATIENT);
+
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByRole('button', { name: 'HA scharf stellen' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await confirm.press('Enter');
+  await expect(status).toContainText('armed (CRM watchdog active)', PATIENT);
+});
+
 test("a powered-off node's tab stops responding, and the other tab shows the error", async ({ page }) => {
   await openSandbox(page, '/');
   await page.locator('.wb-controls select').selectOption('60');

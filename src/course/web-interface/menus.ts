@@ -34,6 +34,8 @@ export const MENUS: Readonly<Record<ResourceKind, readonly MenuEntry[]>> = {
     { id: 'sdn', since: '8.1' },
     ...top('acme', 'firewall', 'metrics'),
     { id: 'mappings', since: '8' },
+    { id: 'directories', since: '8.4' },
+    { id: 'cpu-models', since: '9.2' },
     { id: 'notifications', since: '8.1' },
     { id: 'support' },
   ],

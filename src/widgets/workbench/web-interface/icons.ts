@@ -88,6 +88,7 @@ const PAGE_ICONS: Partial<Readonly<Record<PageId, LucideIcon>>> = {
   firewall: Shield,
   metrics: ChartColumn,
   mappings: Folder,
+  directories: Folder,
   notifications: Bell,
   support: MessagesSquare,
   shell: Terminal,

@@ -47,7 +47,25 @@ describe('power buttons', () => {
   });
 });
 
+test('Include RAM is ticked, and the dialog says that the simulator omits it', async () => {
+  const { form } = dialog(await open(RUNNING), 'snapshot.take');
+  expect(form.fields[1]).toMatchObject({ label: 'Include RAM', initial: '1', isNotSimulated: true });
+  expect(form.notes[0].text).toMatch(/saves only the disks/);
+});
+
 describe('migration', () => {
+  test('takes the conntrack state of a running VM along, from Proxmox VE 9 on', async () => {
+    const option = 'with-conntrack-state';
+    const clicker = await open(RUNNING);
+    expect(dialog(clicker, 'guest.migrate', { [option]: '0' }).form.notes.at(-1).text).toMatch(
+      /might get dropped/,
+    );
+    clicker.clickThrough('PMX1# qm migrate 100 PMX2 --online');
+    expect(clicker.request()).toMatchObject({ line: expect.stringContaining(`--${option} 1`), exitCode: 0 });
+    for (const other of [await open(GUESTS), await openClicker({ cluster: 'pair', release: '8.4' }, RUNNING)])
+      expect(dialog(other, 'guest.migrate').values).not.toHaveProperty(option);
+  });
+
   test('moves a VM live and restarts a container', async () => {
     const clicker = await open(RUNNING);
     expect(dialog(clicker, 'guest.migrate').form.notes).toEqual([

@@ -12,6 +12,7 @@ import { usableStorage } from '../../../../simulator/storage/config.ts';
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import type { Action, Click, Context } from '../../action.ts';
 import { type ParsedCommand, readArguments } from '../../command-line.ts';
+import { hasFeature } from '../../features.ts';
 import type { Field, Note, Values } from '../../form.ts';
 import {
   flagOption,
@@ -26,6 +27,7 @@ import {
 } from './guest.ts';
 import { nodeChoice, onRight, storageChoice, toggle } from './selectors.ts';
 
+const CONNTRACK = 'with-conntrack-state';
 const ID = 'guest.migrate';
 
 export function hasOtherNodes({ resources }: Context): boolean {
@@ -113,12 +115,18 @@ function extraFields(context: Context, target: string): Field[] {
   ];
 }
 
-function optionsOf(context: Context, { target = '', targetstorage = '', force }: Values): Values {
+function conntrackFields(context: Context): Field[] {
+  const isOffered = migrationModeOf(context) === 'live' && hasFeature(context, 'conntrack');
+  return isOffered ? [toggle(CONNTRACK, context.text('conntrackState'), true)] : [];
+}
+
+function optionsOf(context: Context, values: Values): Values {
+  const { target = '', targetstorage = '', force, [CONNTRACK]: conntrack = '' } = values;
   const mode = migrationModeOf(context);
   if (mode === 'offline') return { force: flagOption(force) };
   if (mode === 'restart') return { restart: '1' };
   const hasDisks = localParts(context, target).disks.length > 0;
-  return { online: '1', 'with-local-disks': hasDisks ? '1' : '', targetstorage };
+  return { online: '1', 'with-local-disks': hasDisks ? '1' : '', targetstorage, [CONNTRACK]: conntrack };
 }
 
 /** Maps `ha-manager migrate` to the Migrate button, which for an HA resource passes the request to the HA manager. */
@@ -142,14 +150,18 @@ export const migrateGuest: Action = {
     const target = values.target || targets.initial;
     const modes = { live: text('online'), offline: text('offline'), restart: text('restartMode') };
     const isReachable = targets.validate?.(target) === undefined;
+    const notes = isReachable
+      ? preconditions(context, target, values.force === '1' && !isRunning(context))
+      : [];
     return {
       title: `${text('migrate')} ${selectedKind(context).noun} ${selectedId(context)}`,
       fields: [
         { kind: 'fact', name: 'source', label: text('sourceNode'), initial: node },
         { kind: 'fact', name: 'mode', label: text('mode'), initial: modes[migrationModeOf(context)] },
-        ...onRight(targets, ...extraFields(context, target)),
+        ...onRight(targets, ...extraFields(context, target), ...conntrackFields(context)),
       ],
-      notes: isReachable ? preconditions(context, target, values.force === '1' && !isRunning(context)) : [],
+      notes:
+        values[CONNTRACK] === '0' ? [...notes, { mark: 'warning', text: text('conntrackDisabled') }] : notes,
       submit: text('migrate'),
     };
   },
@@ -159,11 +171,12 @@ export const migrateGuest: Action = {
       ? { ...request, task: { type: 'hamigrate', id: selectedId(context) } }
       : request;
   },
-  recognize(command) {
+  recognize(command, world) {
+    const conntrack = hasFeature({ world, host: command.host }, 'conntrack') ? [CONNTRACK] : [];
     const given = readGuestCommand(command, 'migrate', {
       operands: 1,
       options: ['targetstorage'],
-      switches: ['online', 'restart', 'with-local-disks', 'force'],
+      switches: ['online', 'restart', 'with-local-disks', 'force', ...conntrack],
     });
     if (!given) return recognizeHa(command);
     // The dialog chooses the mode itself, and offers "Force" only for a stopped VM.

@@ -32,7 +32,9 @@ export const takeSnapshot: Action = {
   form(context) {
     const { text } = context;
     const { noun } = selectedKind(context);
-    const memory: Field = { ...toggle('vmstate', text('includeRam')), isNotSimulated: true };
+    const memory: Field = { ...toggle('vmstate', text('includeRam'), true), isNotSimulated: true };
+    const hasMemory = noun === 'VM' && isRunning(context);
+    const memoryNotes: Note[] = hasMemory ? [{ mark: 'info', text: text('ramNotSaved') }] : [];
     return {
       title: `${text('create')}: ${noun}${selectedId(context)} ${text('snapshot')}`,
       fields: [
@@ -44,10 +46,10 @@ export const takeSnapshot: Action = {
           isRequired: true,
           validate: (name) => (/^[a-z][\w-]+$/i.test(name) ? undefined : text('invalidSnapshotName')),
         },
-        ...(noun === 'VM' && isRunning(context) ? [memory] : []),
+        ...(hasMemory ? [memory] : []),
         { kind: 'lines', name: 'description', label: text('description'), initial: '' },
       ],
-      notes: snapshotWarnings(context),
+      notes: [...snapshotWarnings(context), ...memoryNotes],
       submit: text('takeSnapshot'),
     };
   },
