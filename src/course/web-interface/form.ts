@@ -88,6 +88,8 @@ export interface Form {
   /** Whether the dialog has Back and Next buttons and is submitted on its last tab. */
   readonly isWizard?: boolean;
   readonly fields: readonly Field[];
+  /** Widens the dialog and its label column. */
+  readonly hasLongLabels?: boolean;
   /** A table of settings and their values on the last tab. */
   readonly summary?: readonly (readonly [string, string])[];
   readonly notes?: readonly Note[];

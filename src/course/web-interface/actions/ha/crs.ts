@@ -62,7 +62,6 @@ function crsFields({ world, host, text }: Context, values: Values): Field[] {
       kind: 'choice',
       ...setting('ha', 'crs.mode'),
       ...byDefault('basic'),
-      column: 'wide',
       options: (['basic', 'static', 'dynamic'] as const).map((value) => ({
         value,
         label: text(`crs.${value}`),
@@ -91,6 +90,7 @@ export const editCrs: Action = {
   form: (context, values) => ({
     title: `${context.text('edit')}: ${context.text('crs.title')}`,
     fields: crsFields(context, values),
+    hasLongLabels: true,
     submit: context.text('ok'),
   }),
   request({ host }, values) {

@@ -19,7 +19,7 @@ interface Props {
 }
 
 export function DialogFooter({ text, formId, form, dialog, request, isSending, onGesture }: Props) {
-  const { fields, isWizard, tabs = [], copies, question, notes = [] } = form;
+  const { fields, isWizard, tabs = [], copies, notes = [] } = form;
   const [copyResult, setCopyResult] = useState('');
   const hasNextStep = isWizard && dialog.tab < tabs.length - 1;
   const copy = (content: string) =>
@@ -66,7 +66,7 @@ export function DialogFooter({ text, formId, form, dialog, request, isSending, o
       >
         {hasNextStep ? text('next') : form.submit}
       </button>
-      {question !== undefined && fields.length === 0 ? (
+      {form.submit === text('yes') ? (
         <button type="button" class="pve-button is-primary" onClick={() => onGesture({ kind: 'close' })}>
           {text('no')}
         </button>

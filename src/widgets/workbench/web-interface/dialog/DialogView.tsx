@@ -38,9 +38,9 @@ function blocksOf(fields: readonly Field[]): Field[][] {
   return blocks;
 }
 
-function sizeOf({ fields, tabs }: Form): 'narrow' | 'medium' | 'wide' {
+function sizeOf({ fields, tabs, hasLongLabels }: Form): 'narrow' | 'medium' | 'wide' {
   if (tabs || fields.some(({ kind }) => kind === 'grid')) return 'wide';
-  return fields.some(({ column }) => column !== undefined) ? 'medium' : 'narrow';
+  return hasLongLabels || fields.some(({ column }) => column !== undefined) ? 'medium' : 'narrow';
 }
 
 function Fields({ text, dialog, shown, onGesture, fields }: Props & { readonly fields: readonly Field[] }) {
@@ -188,6 +188,7 @@ export function DialogView(props: Props) {
         ref={element}
         class="pve-form"
         data-has-tabs={form.tabs !== undefined}
+        data-long-labels={form.hasLongLabels}
         noValidate
         onSubmit={onSubmit}
       >

@@ -91,7 +91,7 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
             }}
           >
             <Icon shape={pageIcon(id)} />
-            {text(`page.${id}`)}
+            <span class="pve-page-name">{text(`page.${id}`)}</span>
             {isGroup ? (
               <span class="pve-fold">
                 <Icon shape={ChevronDown} />
