@@ -67,7 +67,7 @@ guide:
         {node}# pvesr list
         {node}# {qm} delsnapshot {guest} {snapshot}
   signs:
-    of-guest: { in: zfs destroy -nv, shows: '/(vm|subvol|base|basevol)-\d+-|@__replicate_' }
+    of-guest: { in: zfs destroy -nv, shows: '(vm|subvol|base|basevol)-\d+-|@__replicate_' }
     of-replication: { in: zfs destroy -nv, shows: '@__replicate_' }
     in-use: { in: '{qm} config', shows: '^(?!unused)\w+: \S+[:/](?!base){disk}\b' }
     listed: { in: '{qm} listsnapshot', shows: '-> {snapshot} ' }
@@ -127,13 +127,19 @@ variants:
     cluster: pair-qdevice
     given: [snapshot]
     values: *replication
+    follow: [{ guide: repair-replication }]
+    later:
+      goals:
+        - id: replaced
+          not:
+            snapshot-exists: { node: PMX1, dataset: '{owner}', name: '{snapshot}' }
     setup: |
       PMX1# pvesr disable 100-0
       PMX1# zfs rename $(zfs list -H -t snapshot -o name {owner}) {owner}@{snapshot}
   - id: rescued-original
     cluster: pair-qdevice
     given: [snapshot]
-    values: { owner: tank/rescued-100, disk: rescued-100, snapshot: __replicate_100-0_1772438400__ }
+    values: { owner: tank/old-vm-100-disk-0, disk: old-vm-100-disk-0, snapshot: __replicate_100-0_1772438400__ }
     setup: |
       @ fault power-off PMX1
       @ advance 5m
