@@ -51,7 +51,7 @@ names:
     hint: Nur bei der Disk eines Gasts; die erste Zahl in ihrem Namen
   reserved:
     label: Dataset mit Reservierung
-    hint: Siehe USEDREFRESERV unter „Prüfen“
+    hint: Aus der ersten Liste unter „Prüfen“
 variants:
   guest-snapshot: { label: Snapshot eines Gasts }
   no-space: { label: Restlos voller Pool }

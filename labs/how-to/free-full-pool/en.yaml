@@ -51,7 +51,7 @@ names:
     hint: Only for a guest’s disk; the first number in its name
   reserved:
     label: Dataset with a reservation
-    hint: See USEDREFRESERV under “Checks”
+    hint: From the first list under “Checks”
 variants:
   guest-snapshot: { label: A guest’s own snapshot }
   no-space: { label: A completely full pool }

@@ -49,5 +49,6 @@ variants:
   single-disk: { label: Pool ohne Redundanz }
   single-disk-no-bay: { label: Weder Redundanz noch freier Schacht }
   raidz2-named-rpool: { label: RAIDZ2 aus ganzen Disks namens rpool }
+  reseated: { label: 'Disk, die nur locker saß' }
   hot-spare: { label: Eingesprungenes Hot Spare }
   suspended: { label: 'Pool, dem zu viele Disks fehlen' }

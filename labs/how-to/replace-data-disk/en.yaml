@@ -49,5 +49,6 @@ variants:
   single-disk: { label: A pool without redundancy }
   single-disk-no-bay: { label: No redundancy and no free bay }
   raidz2-named-rpool: { label: A RAIDZ2 of whole disks named rpool }
+  reseated: { label: A disk that was only loose }
   hot-spare: { label: A hot spare in use }
   suspended: { label: A pool that has lost too many disks }

@@ -66,6 +66,12 @@ guide:
         {node}# zpool offline {pool} {old}
         @ fault pull-disk {node} {oldDevice}
         @ fault plug-disk {node} {newDevice}
+    - id: online
+      solution: |
+        {node}# zpool online {pool} {old}
+        @ until resilvered
+  conditions:
+    resilvered: { pools-sound: { node: '{node}', pool: '{pool}' } }
   signs:
     stopped: { in: zpool status, shows: 'state: (SUSPENDED|UNAVAIL|FAULTED)' }
     partition: { in: zpool status, shows: '^\t +(?={old} ).*(-part|\b[sv]d[a-z]+|\dn\d+p)[2-9]\b' }
@@ -106,6 +112,13 @@ variants:
       workload:
         pools: [{ name: rpool, vdevs: raidz2 ata-SSD960-101 ata-SSD960-102 ata-SSD960-104 ata-SSD960-105, hosts: [PMX1] }]
     values: { pool: rpool }
+  - id: reseated
+    given: [reseated]
+    setup: |
+      PMX1# zpool offline tank ata-SSD960-102
+      @ fault pull-disk PMX1 sdb
+      @ advance 1m
+      @ fault plug-disk PMX1 sdb
   - id: hot-spare
     setup: |
       PMX1# zpool add tank spare ata-SSD960-104
