@@ -29,6 +29,7 @@ steps:
     task: Benennen Sie auf PMX1 `tank/vm-100-disk-0` mit `zfs rename` in `tank/old-vm-100-disk-0` um.
     warnings:
       paused: Der Job muss deaktiviert bleiben, sonst überschreibt er das Original. Setzen Sie den Schritt zurück.
+      live: Die VM läuft auf der Disk von PMX2, die ihren Namen behalten muss. Setzen Sie den Schritt zurück.
     hints:
       - Arbeiten Sie auf PMX1. Auf der gleichnamigen Disk von PMX2 läuft die VM.
       - "Auf PMX1: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`"
@@ -46,12 +47,24 @@ steps:
       - "Auf PMX2: `qm migrate 100 PMX1 --online --with-local-disks`, dann `ha-manager set vm:100 --state started`"
     done: Die VM läuft wieder auf PMX1, mit HA und Replikation.
 names:
-  failed: { label: Ausgefallener Node, hint: 'Dort lief der Gast zuvor; siehe Task-Log' }
-  replica: { label: Aktueller Node des Gasts, hint: 'Im Ressourcenbaum über dem Gast' }
-  guest: { label: ID des Gasts, hint: 'Die Zahl vor seinem Namen im Ressourcenbaum' }
-  job: { label: Replikationsjob, hint: 'JobID unter Prüfen, eine nach der anderen' }
-  dataset: { label: Dataset des Storage, hint: 'NAME in Schritt 3, vor dem letzten Schrägstrich' }
-  disk: { label: Disk des Gasts, hint: 'NAME in Schritt 3, nach dem letzten Schrägstrich' }
+  failed:
+    label: Ausgefallener Node
+    hint: Dort lief der Gast zuvor; siehe Task-Log
+  replica:
+    label: Aktueller Node des Gasts
+    hint: Im Ressourcenbaum über dem Gast
+  guest:
+    label: ID des Gasts
+    hint: Die Zahl vor seinem Namen im Ressourcenbaum
+  job:
+    label: Replikationsjob
+    hint: JobID unter Prüfen, eine nach der anderen
+  dataset:
+    label: Dataset des Storage
+    hint: NAME in Schritt 3, vor dem letzten Schrägstrich
+  disk:
+    label: Disk des Gasts
+    hint: NAME in Schritt 3, nach dem letzten Schrägstrich
 variants:
   failback-rule: { label: 'Eine HA-Regel mit Failback' }
   failback-group: { label: 'Eine HA-Gruppe mit Failback' }

@@ -29,6 +29,7 @@ steps:
     task: On PMX1, rename `tank/vm-100-disk-0` to `tank/old-vm-100-disk-0` with `zfs rename`.
     warnings:
       paused: The job must stay disabled, or it overwrites the original. Reset the step.
+      live: The VM runs on the disk on PMX2, which must keep its name. Reset the step.
     hints:
       - Work on PMX1. The VM runs on the disk of the same name on PMX2.
       - "On PMX1: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`"
@@ -46,12 +47,24 @@ steps:
       - "On PMX2: `qm migrate 100 PMX1 --online --with-local-disks`, then `ha-manager set vm:100 --state started`"
     done: The VM runs on PMX1 again, with HA and replication.
 names:
-  failed: { label: Failed node, hint: 'Where the guest ran before; see the task log' }
-  replica: { label: Current node of the guest, hint: 'Above the guest in the resource tree' }
-  guest: { label: Guest ID, hint: 'The number before its name in the resource tree' }
-  job: { label: Replication job, hint: 'JobID under Checks, one after the other' }
-  dataset: { label: Dataset of the storage, hint: 'NAME in step 3, before the last slash' }
-  disk: { label: Disk of the guest, hint: 'NAME in step 3, after the last slash' }
+  failed:
+    label: Failed node
+    hint: Where the guest ran before; see the task log
+  replica:
+    label: Current node of the guest
+    hint: Above the guest in the resource tree
+  guest:
+    label: Guest ID
+    hint: The number before its name in the resource tree
+  job:
+    label: Replication job
+    hint: JobID under Checks, one after the other
+  dataset:
+    label: Dataset of the storage
+    hint: NAME in step 3, before the last slash
+  disk:
+    label: Disk of the guest
+    hint: NAME in step 3, after the last slash
 variants:
   failback-rule: { label: 'An HA rule with failback' }
   failback-group: { label: 'An HA group with failback' }

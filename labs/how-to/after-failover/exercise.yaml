@@ -43,7 +43,9 @@ steps:
       {failed}# zfs rename {dataset}/{disk} {dataset}/old-{disk}
     goals:
       - { id: renamed, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0 } }
-    guards: [*paused]
+    guards:
+      - *paused
+      - { id: live, dataset-exists: { node: PMX2, dataset: tank/vm-100-disk-0 } }
   - id: resume
     solution: |
       {replica}# pvesr enable {job}
@@ -78,6 +80,8 @@ guide:
       show: ['^service']
     - id: reconnect
       solution: '@ fault heal'
+    - id: repair
+      solution: '@ advance 6m'
     - id: disks
       solution: '{failed}# zfs list -o name,used,avail | grep -e NAME -e /{prefix}-{guest}-'
     - id: mount
@@ -99,7 +103,7 @@ guide:
     error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
     managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|starting|migrate|relocate)' }
     not-moved: { in: ls, shows: '/nodes/{failed}/' }
-    unsynced: { in: pvesr status, shows: '^(\S+) +\w+ +local/\S+ +- ' }
+    no-sync: { in: pvesr status, shows: '^(\S+) +\w+ +local/\S+ +- ' }
     jobs: { in: pvesr status, shows: '^{guest}-\d+' }
     job-back: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} ' }
     overwritten: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} +\d' }

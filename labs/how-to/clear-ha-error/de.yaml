@@ -34,13 +34,27 @@ steps:
       - "Auf PMX1: `ha-manager set vm:100 --state started`"
     done: VM 100 läuft, und HA verwaltet sie wieder.
 names:
-  node: { label: Node des Gasts, hint: 'In der Zeile des Gasts im HA-Status' }
-  guest: { label: ID des Gasts, hint: 'Die Zahl vor seinem Namen im Ressourcenbaum' }
-  drive: { label: CD-Laufwerk, hint: 'Nur bei fehlendem ISO-Image; siehe Hardware der VM' }
-  replica: { label: Node mit der neuesten Kopie, hint: 'Nur bei fehlender Disk; siehe Prüfen' }
-  holders: { label: Alle Nodes mit einer Kopie, hint: 'Nur bei fehlender Disk; der ausgefallene Node und die mit Replikat' }
-  job: { label: Replikationsjob, hint: 'Nur bei fehlender Disk; JobID in Schritt 2' }
-  rule: { label: HA-Regel oder Gruppe, hint: 'Nur bei fehlender Disk; die Regel aus Schritt 2 oder ein freier Name' }
+  node:
+    label: Node des Gasts
+    hint: In der Zeile des Gasts im HA-Status
+  guest:
+    label: ID des Gasts
+    hint: Die Zahl vor seinem Namen im Ressourcenbaum
+  drive:
+    label: CD-Laufwerk
+    hint: Nur bei fehlendem ISO-Image; siehe Hardware der VM
+  replica:
+    label: Node mit der neuesten Kopie
+    hint: Nur bei fehlender Disk; siehe Prüfen
+  holders:
+    label: Alle Nodes mit einer Kopie
+    hint: Nur bei fehlender Disk; der ausgefallene Node und die mit Replikat
+  job:
+    label: Replikationsjob
+    hint: Nur bei fehlender Disk; JobID in Schritt 2
+  rule:
+    label: HA-Regel oder Gruppe
+    hint: Nur bei fehlender Disk; die Regel aus Schritt 2 oder ein freier Name
 variants:
   stranded-8-4: { label: 'Eine fehlende Disk unter Proxmox VE 8.4' }
   failback-rule: { label: 'Eine vorhandene HA-Regel' }

@@ -34,13 +34,27 @@ steps:
       - "On PMX1: `ha-manager set vm:100 --state started`"
     done: VM 100 runs, and HA manages it again.
 names:
-  node: { label: Node of the guest, hint: 'In the guest’s line of the HA status' }
-  guest: { label: Guest ID, hint: 'The number before its name in the resource tree' }
-  drive: { label: CD drive, hint: 'Only for a missing ISO image; see the VM’s Hardware page' }
-  replica: { label: Node with the newest copy, hint: 'Only for a missing disk; see Checks' }
-  holders: { label: All nodes with a copy, hint: 'Only for a missing disk; the failed node and those with a replica' }
-  job: { label: Replication job, hint: 'Only for a missing disk; JobID in step 2' }
-  rule: { label: HA rule or group, hint: 'Only for a missing disk; the rule from step 2, or an unused name' }
+  node:
+    label: Node of the guest
+    hint: In the guest’s line of the HA status
+  guest:
+    label: Guest ID
+    hint: The number before its name in the resource tree
+  drive:
+    label: CD drive
+    hint: Only for a missing ISO image; see the VM’s Hardware page
+  replica:
+    label: Node with the newest copy
+    hint: Only for a missing disk; see Checks
+  holders:
+    label: All nodes with a copy
+    hint: Only for a missing disk; the failed node and those with a replica
+  job:
+    label: Replication job
+    hint: Only for a missing disk; JobID in step 2
+  rule:
+    label: HA rule or group
+    hint: Only for a missing disk; the rule from step 2, or an unused name
 variants:
   stranded-8-4: { label: 'A missing disk on Proxmox VE 8.4' }
   failback-rule: { label: 'An existing HA rule' }

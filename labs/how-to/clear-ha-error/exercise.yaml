@@ -142,9 +142,14 @@ variants:
     setup: *failure
     unavoidable: *costs
     later: *returns
+  # PMX2 has a job but no replica. That job reverses, so both it and a failback would overwrite the original.
   - id: failback-rule
     cluster: trio-one-replica
-    start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1' }
+    start:
+      setup: |
+        PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1
+        PMX2# zfs set quota=100M tank
+        PMX1# pvesr create-local-job 100-1 PMX2
     values: { node: PMX2, holders: 'PMX1,PMX3', rule: home }
     setup: *failure
     unavoidable: *costs

@@ -39,13 +39,27 @@ steps:
         why: Der Status besagt nur, dass die Übertragung gelungen ist. Nach einem unbemerkten Failover enthielte die umbenannte Disk Daten, die es sonst nirgends gibt.
     done: Beide Nodes haben wieder denselben Snapshot. Der nächste Lauf sendet also nur die Änderungen.
 names:
-  node: { label: Node des Gasts, hint: 'Im Ressourcenbaum über dem Gast' }
-  replica: { label: Ziel-Node, hint: 'Target im Status, ohne local/' }
-  job: { label: Fehlschlagender Job, hint: 'JobID im Status' }
-  dataset: { label: Dataset des Storage, hint: 'ZFS-Pool unter Rechenzentrum → Storage → Bearbeiten' }
-  disk: { label: Disk des Gasts, hint: 'Im Log, hinter dem Storage und seinem Doppelpunkt' }
-  pool: { label: Pool auf dem Node des Gasts, hint: 'Nur bei abweichenden Namen; siehe Disks → ZFS' }
-  misnamed: { label: Pool auf dem Ziel, hint: 'Nur bei abweichenden Namen; siehe Disks → ZFS' }
+  node:
+    label: Node des Gasts
+    hint: Im Ressourcenbaum über dem Gast
+  replica:
+    label: Ziel-Node
+    hint: Target im Status, ohne local/
+  job:
+    label: Fehlschlagender Job
+    hint: JobID im Status
+  dataset:
+    label: Dataset des Storage
+    hint: ZFS-Pool unter Rechenzentrum → Storage → Bearbeiten
+  disk:
+    label: Disk des Gasts
+    hint: Im Log, hinter dem Storage und seinem Doppelpunkt
+  pool:
+    label: Pool auf dem Node des Gasts
+    hint: Nur bei abweichenden Namen; siehe Disks → ZFS
+  misnamed:
+    label: Pool auf dem Ziel
+    hint: Nur bei abweichenden Namen; siehe Disks → ZFS
 variants:
   two-disks: { label: 'Ein Gast mit zwei Disks' }
   quota: { label: 'Eine Quota auf dem Ziel' }

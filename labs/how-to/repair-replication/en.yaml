@@ -39,13 +39,27 @@ steps:
         why: The status says only that the transfer worked. After an unnoticed failover, the renamed disk would hold data that exists nowhere else.
     done: Both nodes have the same snapshot again, so the next run sends only the changes.
 names:
-  node: { label: Node of the guest, hint: 'Above the guest in the resource tree' }
-  replica: { label: Target node, hint: 'Target in the status, without local/' }
-  job: { label: Failing job, hint: 'JobID in the status' }
-  dataset: { label: Dataset of the storage, hint: 'ZFS Pool under Datacenter → Storage → Edit' }
-  disk: { label: Disk of the guest, hint: 'In the log, after the storage and its colon' }
-  pool: { label: Pool on the guest’s node, hint: 'Only if the names differ; see Disks → ZFS' }
-  misnamed: { label: Pool on the target, hint: 'Only if the names differ; see Disks → ZFS' }
+  node:
+    label: Node of the guest
+    hint: Above the guest in the resource tree
+  replica:
+    label: Target node
+    hint: Target in the status, without local/
+  job:
+    label: Failing job
+    hint: JobID in the status
+  dataset:
+    label: Dataset of the storage
+    hint: ZFS Pool under Datacenter → Storage → Edit
+  disk:
+    label: Disk of the guest
+    hint: In the log, after the storage and its colon
+  pool:
+    label: Pool on the guest’s node
+    hint: Only if the names differ; see Disks → ZFS
+  misnamed:
+    label: Pool on the target
+    hint: Only if the names differ; see Disks → ZFS
 variants:
   two-disks: { label: 'A guest with two disks' }
   quota: { label: 'A quota on the target' }

@@ -32,10 +32,18 @@ steps:
       - "Auf PMX2: `pvesr disable 100-0`, `qm start 100`, dann `qm status 100`"
     done: Die VM läuft von ihrem Replikat. Aktivieren Sie den Job wieder, sobald PMX1 zurück ist und Sie dort alles Nötige gerettet haben.
 names:
-  failed: { label: Ausgefallener Node, hint: 'Im Ressourcenbaum rot markiert' }
-  replica: { label: Node mit dem Replikat, hint: 'Das Ziel unter Rechenzentrum → Replizierung' }
-  guest: { label: ID des Gasts, hint: 'Die Zahl vor seinem Namen im Ressourcenbaum' }
-  job: { label: Replikationsjob, hint: 'JobID in Schritt 1, eine nach der anderen' }
+  failed:
+    label: Ausgefallener Node
+    hint: Im Ressourcenbaum rot markiert
+  replica:
+    label: Node mit dem Replikat
+    hint: Das Ziel unter Rechenzentrum → Replizierung
+  guest:
+    label: ID des Gasts
+    hint: Die Zahl vor seinem Namen im Ressourcenbaum
+  job:
+    label: Replikationsjob
+    hint: JobID in Schritt 1, eine nach der anderen
 variants:
   node-runs: { label: 'Ein Node, der noch läuft' }
   with-ha: { label: 'Ein Gast mit HA' }

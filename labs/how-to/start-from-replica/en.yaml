@@ -32,10 +32,18 @@ steps:
       - "On PMX2: `pvesr disable 100-0`, `qm start 100`, then `qm status 100`"
     done: The VM runs from its replica. Enable the job again once PMX1 is back and you have rescued what you need from it.
 names:
-  failed: { label: Failed node, hint: 'Marked red in the resource tree' }
-  replica: { label: Node with the replica, hint: 'The target under Datacenter → Replication' }
-  guest: { label: Guest ID, hint: 'The number before its name in the resource tree' }
-  job: { label: Replication job, hint: 'JobID in step 1, one after the other' }
+  failed:
+    label: Failed node
+    hint: Marked red in the resource tree
+  replica:
+    label: Node with the replica
+    hint: The target under Datacenter → Replication
+  guest:
+    label: Guest ID
+    hint: The number before its name in the resource tree
+  job:
+    label: Replication job
+    hint: JobID in step 1, one after the other
 variants:
   node-runs: { label: 'A node that is still running' }
   with-ha: { label: 'A guest with HA' }
