@@ -1,5 +1,11 @@
-apt install -y proxmox-auto-install-assistant xorriso
-proxmox-auto-install-assistant validate-answer answer-pmx1.toml
-proxmox-auto-install-assistant prepare-iso proxmox-ve_9.1-1.iso \
-  --fetch-from iso --answer-file answer-pmx1.toml \
-  --output /var/lib/vz/template/iso/pmx1.iso
+(
+  set -e
+  sed 's/PMX1/PMX2/; s/192.0.2.11/192.0.2.12/; s/bc2411000011/bc2411000012/' answer-pmx1.toml > answer-pmx2.toml
+  apt install -y proxmox-auto-install-assistant xorriso
+  for n in 1 2; do
+    proxmox-auto-install-assistant validate-answer answer-pmx$n.toml
+    proxmox-auto-install-assistant prepare-iso proxmox-ve_9.2-1.iso \
+      --fetch-from iso --answer-file answer-pmx$n.toml \
+      --output /var/lib/vz/template/iso/pmx$n.iso
+  done
+)

@@ -1,3 +1,9 @@
-for n in 1 2; do qm shutdown 900$n; done
-for n in 1 2; do qm snapshot 900$n fresh; done
-for n in 1 2; do qm rollback 900$n fresh; qm start 900$n; done
+(
+  set -e
+  for id in {pmx1} {pmx2}; do
+    qm config $id | grep '^tags:.*quorate-lab' || { echo "$id is not a lab VM"; exit 1; }
+  done
+  for id in {pmx1} {pmx2}; do qm shutdown $id; done
+  for id in {pmx1} {pmx2}; do qm snapshot $id fresh; done
+  for id in {pmx1} {pmx2}; do qm start $id; done
+)

@@ -1,19 +1,36 @@
-import { expect, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { EXAMPLE_NAME } from '../../src/course/how-to/names.ts';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 
 const GUIDES = CATALOG.flatMap((entry) => guideOf(entry) ?? []);
+/** Catches a broken print layout. Raise it rather than drop a check from a guide. */
+const MAX_PAGES = 4;
+const CONTROLS = ':is(.names, .own-command) :is(input, select, button):visible';
+const UNLOCK = '/en/how-to/unlock-guest/';
+
+const rowOf = (page: Page, hasText: string): Locator => page.locator('.own-command', { hasText }).first();
+const fieldOf = (page: Page, name: string): Locator => page.locator(`.names [name=${name}]`);
+const clipboardOf = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 for (const root of ['/', '/en/']) {
-  test(`every guide in ${root} prints on at most two pages and fits a phone`, async ({ page }) => {
+  test(`every guide in ${root} prints without controls and fits a phone`, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width: 320, height: 640 });
     for (const guide of GUIDES) {
       await page.goto(`${root}how-to/${guide}/`);
       await expectNoSidewaysScroll(page);
       const paper = (await page.pdf({ format: 'A4' })).toString('latin1');
-      expect.soft(paper.match(/\/Type\s*\/Page\b/g).length, guide).toBeLessThanOrEqual(2);
+      expect.soft(paper.match(/\/Type\s*\/Page\b/g).length, guide).toBeLessThanOrEqual(MAX_PAGES);
+      expect
+        .soft((await page.locator('.own-command').allTextContents()).join(), guide)
+        .not.toMatch(EXAMPLE_NAME);
+      await page.emulateMedia({ media: 'print' });
+      await expect(page.locator(CONTROLS)).toHaveCount(0);
+      await page.emulateMedia({ media: null });
     }
   });
 }
@@ -34,4 +51,94 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await expect(page.locator('.guide-task')).toContainText('rpool', { timeout: 30_000 });
   await follow('How-to guide');
   await expect(page).toHaveURL(/\/en\/how-to\/replace-boot-disk\/$/);
+});
+
+test('Copy asks for missing names at the command, and copies only valid ones @main', async ({ page }) => {
+  await page.goto(UNLOCK);
+  await page.evaluate(() => navigator.clipboard.writeText('untouched'));
+  const row = rowOf(page, 'delsnapshot');
+  const copy = row.getByRole('button', { name: 'Copy' });
+  const guest = row.locator('[name=guest]');
+  await copy.press('Enter');
+  await expect(row).toContainText('Nothing was copied. First enter or correct: Guest ID, ');
+  await expect(guest).toBeFocused();
+  expect(await clipboardOf(page)).toBe('untouched');
+  await page.keyboard.type(' CT 105\nold\n');
+  await expect(copy).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect.poll(() => clipboardOf(page)).toMatch(/^pct delsnapshot 105 old( --force)?$/);
+  await expect(rowOf(page, 'pct start').locator('.command-path')).toContainText('105 → Start');
+
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.type('\n-105\n');
+  await expect(guest).toBeFocused();
+  await expect(guest).toHaveAccessibleDescription(/leading hyphen/);
+  await expect(page.locator('var', { hasText: '105' })).toHaveCount(0);
+  await expectNoViolations(page);
+  await page.keyboard.press('Escape');
+  await expect(copy).toBeFocused();
+});
+
+test('names survive a reload, Back and the other language, and stay in their guide', async ({ page }) => {
+  const command = rowOf(page, ' unlock ').locator('.command-line');
+  await page.goto(UNLOCK);
+  await fieldOf(page, 'guest').fill('105');
+  await fieldOf(page, 'type').selectOption('ct');
+  await page.reload();
+  await expect(command).toHaveText('pct unlock 105');
+  await expect(page).toHaveURL(UNLOCK);
+  await page.goto('/en/cheat-sheet/');
+  await expect(fieldOf(page, 'guest')).toHaveValue('');
+  await page.goBack();
+  await expect(command).toHaveText('pct unlock 105');
+  await page.goto('/how-to/unlock-guest/');
+  await expect(command).toHaveText('pct unlock 105');
+  await page.getByRole('button', { name: 'Felder leeren' }).click();
+  await page.reload();
+  await expect(command).toHaveText('qm unlock {GUEST}');
+});
+
+test('a block for the nested lab refuses one id twice, and is the same copied or selected', async ({
+  page,
+}) => {
+  await page.goto('/en/nested-lab/');
+  const row = rowOf(page, 'qm rollback');
+  await fieldOf(page, 'pmx1').fill('701');
+  await fieldOf(page, 'pmx2').fill('701');
+  await row.getByRole('button', { name: 'Copy' }).click();
+  await expect(row).toContainText('The two must differ.');
+  await row.getByRole('textbox', { name: 'PMX2' }).fill('702');
+  await row.getByRole('button', { name: 'Copy' }).click();
+  await expect.poll(() => clipboardOf(page)).toMatch(/^\(\n {2}set -e\n {2}for id in 701 702;.*\)$/s);
+  await row.locator('.command-line').selectText();
+  expect(await page.evaluate(() => String(getSelection()))).toBe(await clipboardOf(page));
+});
+
+test('the cheat sheet copies without the Clipboard API, and selects the command if that fails too', async ({
+  page,
+}) => {
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
+  await page.goto('/en/cheat-sheet/');
+  const row = rowOf(page, 'zpool scrub');
+  await fieldOf(page, 'pool').fill('my pool');
+  await row.getByRole('button', { name: 'Copy' }).click();
+  await fieldOf(page, 'job').press('ControlOrMeta+v');
+  await expect(fieldOf(page, 'job')).toHaveValue("zpool scrub 'my pool'");
+  await page.evaluate(() => Reflect.set(document, 'execCommand', () => false));
+  await row.getByRole('button', { name: 'Copy' }).click();
+  await expect(row).toContainText('The browser refused');
+  expect(await page.evaluate(() => String(getSelection()))).toBe("zpool scrub 'my pool'");
+});
+
+test.describe('without scripts', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('a guide has placeholders, their legend and no controls', async ({ page }) => {
+    await page.goto(UNLOCK);
+    await expect(rowOf(page, ' unlock ')).toContainText('{NODE}# qm unlock {GUEST}');
+    await expect(page.locator('.names')).toContainText(/\{GUEST\} Guest ID.*pct instead of qm/s, {
+      useInnerText: true,
+    });
+    await expect(page.locator(CONTROLS)).toHaveCount(0);
+  });
 });

@@ -254,7 +254,7 @@ test('search excerpts separate the text of adjacent elements', async ({ page }) 
   await page.keyboard.press('Control+k');
   await page.keyboard.type('schedule-now');
   const sheet = page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'Cheat sheet' });
-  await expect(sheet).toContainText('pvesr schedule-now 100-0 Replicate now', { timeout: 15_000 });
+  await expect(sheet).toContainText('pvesr schedule-now {JOB} Replicate now', { timeout: 15_000 });
 });
 
 test('the skip link leads past the agenda', async ({ page }) => {

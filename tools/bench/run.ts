@@ -76,7 +76,7 @@ const GOALS = {
   deckLagP95Ms: 50,
   longRunFactor: 2,
   linkTaskMs: 300,
-  guideBytes: 80_000,
+  guideBytes: 90_000,
   firstHourWords: 2500,
   firstHourSteps: 25,
 };

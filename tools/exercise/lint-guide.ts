@@ -1,6 +1,6 @@
 /** Finds what would let a guide's page differ from what the matrix plays. */
 import { actionsOf, allInstructions, type Instruction } from '../../src/course/how-to/guide.ts';
-import { GUEST_WORDS } from '../../src/course/how-to/names.ts';
+import { EXAMPLE_NAME, GUEST_WORDS } from '../../src/course/how-to/names.ts';
 import { variantsOf } from '../../src/course/how-to/run-variant.ts';
 import { fillText, valuesOf } from '../../src/course/how-to/template.ts';
 import { type loadGuide, runContext } from '../../src/site/how-to/files.ts';
@@ -9,7 +9,6 @@ type Guide = ReturnType<typeof loadGuide>;
 
 const COMMAND =
   /^(qm\w*|pct|pve\w+|vzdump|ha-manager|zfs|zpool|systemctl|journalctl|corosync[\w-]*|proxmox-[\w-]+|ceph|apt|sgdisk|parted|wipefs|ifreload|ssh[\w-]*|shutdown|kill|lsblk|ls|cat|grep|sed|nano|mv|cp|rm|ip|ping) /;
-const EXAMPLE_NAME = /\b(PMX\d|zeuge|tank|vmdata|10[0-2]|SSD960|nvme-[AB]|192\.0\.2|10\.10\.\d+)\b/;
 
 function shownCommands(guide: Guide): readonly string[] {
   return allInstructions([...guide.instructions, ...guide.unplayed])

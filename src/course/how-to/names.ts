@@ -21,3 +21,19 @@ export const GUEST_WORDS = {
 
 /** As the host of a command: run it on each cluster node that is up, one after the other. */
 export const EVERY_NODE = '{all}';
+
+export type GuestType = keyof typeof GUEST_WORDS;
+
+export const isGuestWord = (name: string): name is keyof typeof GUEST_WORDS.vm =>
+  Object.hasOwn(GUEST_WORDS.vm, name);
+
+export interface NameRule {
+  readonly kind: NameKind;
+  /** The names that must not have the same value. Two of the kind `disk` never may. */
+  readonly differsFrom?: readonly string[] | undefined;
+}
+
+export type NameRules = Readonly<Record<string, NameRule>>;
+
+/** The names of the course's clusters, which no command or click path for the reader may contain. */
+export const EXAMPLE_NAME = /\b(PMX\d|zeuge|tank|vmdata|10[0-2]|SSD960|nvme-[AB]|192\.0\.2|10\.10\.\d+)\b/;

@@ -77,7 +77,10 @@ function readToEnd(reader: Reader, { guide }: Guide, variant: Variant): void {
 }
 
 /** The harms that would not have occurred if the reader had done nothing. */
-function harmsSince(start: World, { simulation, wording }: Journey): readonly PossibleHarm[] {
+export function harmsSince(
+  start: World,
+  { simulation, wording }: Pick<Journey, 'simulation' | 'wording'>,
+): readonly PossibleHarm[] {
   const baseline = stepBaseline({ steps: [], lang: wording.lang }, start, wording.sentences);
   return runSync(harmsOfFinished(baseline, { world: simulation.world, entries: simulation.journal.entries }));
 }

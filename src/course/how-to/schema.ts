@@ -53,9 +53,16 @@ const variant = fields({
   follow: z.optional(z.array(follow)),
 });
 
+export const nameSchema = fields({
+  kind: z.enum(NAME_KINDS),
+  example: word,
+  /** The names for which the form refuses the same value. It always does so for two of the kind `disk`. */
+  differsFrom: z.optional(z.array(placeholder)),
+});
+
 export const guideFields = {
   guide: fields({
-    names: z.record(placeholder, fields({ kind: z.enum(NAME_KINDS), example: word })),
+    names: z.record(placeholder, nameSchema),
     /** Commands that the page shows and the lab does not need. */
     steps: z.optional(listById(z.pick(step, { id: true, solution: true, show: true, inShell: true }))),
     /** What the reader looks for: a regular expression for the output of the command that begins with `in`. */

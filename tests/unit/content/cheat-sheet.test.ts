@@ -1,39 +1,90 @@
+/** Plays each line of the cheat sheet on each cluster of the guides' matrix. */
 import { describe, expect, it } from 'vitest';
 import sheet from '../../../content/cheat-sheet.json' with { type: 'json' };
-import { parseScriptLine, playLine } from '../../../src/course/script/play.ts';
-import { startSimulation } from '../../../src/shell/simulation.ts';
-import { linesUntil } from '../../../src/site/sessions/demo-stages.ts';
+import { openCluster } from '../../../src/course/how-to/clusters.ts';
+import { fillCommand, placeholdersIn } from '../../../src/course/how-to/fill-command.ts';
+import { EXAMPLE_NAME, isGuestWord } from '../../../src/course/how-to/names.ts';
+import { isReadOnly } from '../../../src/course/how-to/read-only.ts';
+import { harmsSince } from '../../../src/course/how-to/run-variant.ts';
+import type { MatrixCluster } from '../../../src/course/how-to/schema.ts';
+import { runFrom } from '../../../src/course/judge/baseline.ts';
+import { playLine } from '../../../src/course/script/play.ts';
+import { runContext } from '../../../src/site/how-to/files.ts';
 
-/** The cluster that the live demo has built, with guests, replication and HA. */
-const built = startSimulation('pair-qdevice');
-const view = { session: 'PMX1' };
-for (const line of linesUntil('ha')) {
-  const parsed = parseScriptLine(line);
-  if (parsed) playLine(built, parsed, view);
+const { matrix, wording } = runContext();
+const entries = sheet.sections.flatMap<{ line: string; notes?: string[] }>(({ lines }) => lines);
+const commands = entries.map(({ line }) => line);
+
+/** The clusters that a note on the sheet rules out. PMX2, the target here, has no replica in `trio-one-replica`. */
+const EXCLUDED: Readonly<Record<string, readonly string[]>> = {
+  qdevice: ['pair', 'trio-one-replica', 'trio-two-replicas'],
+  ha: ['no-ha'],
+  target: ['trio-one-replica'],
+  replicas: ['trio-one-replica'],
+};
+
+interface Result {
+  readonly output: string;
+  /** Whether the line or a task that it caused failed. */
+  readonly hasFailed: boolean;
+  readonly harms: readonly string[];
 }
 
-describe('the cheat sheet', () => {
-  for (const { title, lines } of sheet) {
-    it.each(lines)(`${title.en}: $line`, ({ on, line }) => {
-      const simulation = built.fork();
-      const shown = playLine(simulation, { kind: 'command', host: on, text: line }, view);
-      expect(simulation.world.shell.sessions[on]?.lastExit, shown).toBe(0);
-    });
-  }
+function typeOn({ start: cluster, values }: MatrixCluster, line: string): Result {
+  const names: Record<string, unknown> = {
+    ...values,
+    guest: 100,
+    job: '100-0',
+    node: 'PMX1',
+    target: 'PMX2',
+  };
+  const text = fillCommand(line, {
+    type: names.type === 'ct' ? 'ct' : 'vm',
+    valueFor: (name) => String(names[name]),
+  });
+  const start = openCluster(cluster).world;
+  const simulation = runFrom(start);
+  const type = (text: string): string =>
+    playLine(simulation, { kind: 'command', host: 'PMX1', text }, { session: 'PMX1' });
+  const errors = type('pvenode task list --errors');
+  const output = type(text);
+  const isRefused = simulation.world.shell.sessions.PMX1?.lastExit !== 0;
+  if (isReadOnly(text)) return { output, hasFailed: isRefused, harms: [] };
+  simulation.apply({ kind: 'advance', ms: 300_000 });
+  const hasFailed = isRefused || type('pvenode task list --errors') !== errors;
+  return { output, hasFailed, harms: harmsSince(start, { simulation, wording }).map(({ id }) => id) };
+}
 
-  const commands = sheet.flatMap(({ lines }) => lines.map(({ line }) => line));
+describe.each(matrix)('the cheat sheet on $id', (cluster) => {
+  it.each(entries)('$line', ({ line, notes = [] }) => {
+    const { output, hasFailed, harms } = typeOn(cluster, line);
+    expect(hasFailed, output).toBe(notes.some((note) => EXCLUDED[note]?.includes(cluster.id)));
+    const announcesOutage =
+      line.endsWith('--state stopped') || (notes.includes('restart') && cluster.values?.type === 'ct');
+    expect(harms.filter((harm) => !(announcesOutage && harm === 'outage'))).toEqual([]);
+  });
 
   it('takes no snapshot that Proxmox VE does not list', () => {
-    const simulation = built.fork();
-    const type = (text: string) => playLine(simulation, { kind: 'command', host: 'PMX1', text }, view);
-    for (const line of commands.filter((command) => command.includes('snapshot'))) type(line);
-    expect(type('zfs list -H -t snapshot -o name | grep -v __replicate_')).toBe(
-      'tank/vm-100-disk-0@before\n',
+    const taken = commands.filter((line) => line.includes('snapshot')).map((line) => `${line} >/dev/null`);
+    const lists = ['zfs list -H -t snapshot -o name | grep -v __replicate_', '{qm} listsnapshot {guest}'];
+    expect(typeOn(cluster, [...taken, ...lists].join('; ')).output).toMatch(
+      /^\S+-100-disk-0@before\n`-> before/,
     );
-    expect(type('qm listsnapshot 100')).toContain('before');
+  });
+});
+
+describe('the cheat sheet', () => {
+  it('has a field for each name, a text for each note and none of the example’s names', () => {
+    const used = commands.flatMap(placeholdersIn).filter((name) => !isGuestWord(name));
+    expect(new Set(used)).toEqual(new Set(Object.keys(sheet.names)));
+    expect(new Set(entries.flatMap(({ notes = [] }) => notes))).toEqual(new Set(Object.keys(sheet.notes)));
+    expect(commands.join()).not.toMatch(EXAMPLE_NAME);
   });
 
   it('shows how to leave maintenance mode', () => {
-    expect(commands.join('\n').match(/(?<=node-maintenance ).*/g)).toEqual(['enable PMX2', 'disable PMX2']);
+    expect(commands.join('\n').match(/(?<=node-maintenance ).*/g)).toEqual([
+      'enable {node}',
+      'disable {node}',
+    ]);
   });
 });

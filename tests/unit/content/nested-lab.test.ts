@@ -1,6 +1,11 @@
 /** Checks that the files for the reader's own hardware match the simulated cluster and use valid commands. */
-import { globSync, readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import names from '../../../content/nested-lab.json' with { type: 'json' };
+import { fillCommand, placeholdersIn } from '../../../src/course/how-to/fill-command.ts';
 import { presets } from '../../../src/simulator/scenarios/presets.ts';
 import { Console } from '../shell/programs/system/console.ts';
 
@@ -8,13 +13,103 @@ const FOLDER = 'content/nested-lab/';
 const read = (name: string) => readFileSync(`${FOLDER}${name}`, 'utf8');
 const [node, , witness] = presets['pair-qdevice'].hosts;
 
-/** A file's non-empty lines, with backslash continuations joined. */
-function linesOf(name: string): readonly string[] {
-  return read(name)
-    .replaceAll(/\\\n\s*/g, '')
-    .split('\n')
-    .filter((line) => line !== '');
+const OWN: Readonly<Record<string, string>> = {
+  pmx1: '701',
+  pmx2: '702',
+  witness: '720',
+  storage: 'fast',
+  lan: 'vmbr71',
+  link0: 'vmbr72',
+  link1: 'vmbr73',
+  uplink: 'vmbr1',
+};
+const filled = (name: string, values = OWN): string =>
+  fillCommand(read(name), { type: 'vm', valueFor: (key) => values[key] });
+
+/** Stands in for the host's programs, and logs their calls to descriptor 3. Only text filters are real. */
+const STUBS = `
+for filter in grep sed awk tail; do ln -s "$(command -v $filter)" .; done
+PATH=$PWD
+stub() {
+  echo "$*" >&3
+  case "$*" in
+    "$REFUSED" | *{[A-Z]* | "pvesh get /cluster/nextid --vmid $TAKEN") return 2 ;;
+    "qm config $TAKEN") echo 'name: PMX1' ;;
+    'qm config '*) echo 'tags: quorate-lab' ;;
+    'ip link show '*) [ "$4" = "$TAKEN" ] ;;
+    'pveam available'*) echo 'system debian-13-standard_13.6-1_amd64.tar.zst' ;;
+  esac
 }
+for name in qm pct pvesh pvesm pveam ip tc apt proxmox-auto-install-assistant; do eval "$name() { stub $name \\"\\$@\\"; }"; done
+`;
+
+/** Runs a block in bash, and checks that the shell survives it and a later error. */
+function paste(
+  block: string,
+  env: { REFUSED?: string; TAKEN?: string } = {},
+): { calls: string[]; output: string } {
+  const cwd = mkdtempSync(join(tmpdir(), 'nested-lab-'));
+  writeFileSync(join(cwd, 'answer-pmx1.toml'), read('answer-pmx1.toml'));
+  writeFileSync(join(cwd, 'interfaces'), 'iface vmbr710 inet manual\n');
+  const input = `${STUBS}${block.replace('/etc/network/', '')}\nfalse\necho alive`;
+  const { stdout, output } = spawnSync('bash', {
+    cwd,
+    input,
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+    stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
+  });
+  rmSync(cwd, { recursive: true });
+  expect(stdout).toMatch(/alive\n$/);
+  return { calls: output[3]?.trim().split('\n') ?? [], output: stdout };
+}
+
+const changesOf = (calls: readonly string[]): string[] =>
+  calls.filter((call) => !/^(pvesh get|qm config) /.test(call));
+const GUEST_BLOCKS = ['create-node.sh', 'create-witness.sh', 'snapshot.sh', 'rollback.sh'];
+
+describe('a block pasted on the host', () => {
+  it.each([...GUEST_BLOCKS, 'prepare-iso.sh'])('%s ends at whichever command is refused', (name) => {
+    const { calls } = paste(filled(name));
+    expect(calls.length).toBeGreaterThan(4);
+    for (const [index, call] of calls.entries())
+      expect(paste(filled(name), { REFUSED: call }).calls).toEqual(calls.slice(0, index + 1));
+  });
+
+  it.each([...GUEST_BLOCKS, ...globSync('fail-*', { cwd: FOLDER })])(
+    '%s changes nothing unedited or with the id of another guest',
+    (name) => {
+      expect(changesOf(paste(filled(name)).calls)).not.toEqual([]);
+      expect(changesOf(paste(filled(name, {})).calls)).toEqual([]);
+      for (const id of new Set(filled(name).match(/\b7\d\d\b/g)))
+        expect(changesOf(paste(filled(name), { TAKEN: id }).calls), id).toEqual([]);
+    },
+  );
+
+  it('says OK only if ids and bridges are free, and the uplink and storage exist', () => {
+    const check = filled('check-names.sh');
+    expect(paste(check).output).toContain('OK');
+    for (const name of ['701', '702', '720', 'vmbr71', 'vmbr72', 'vmbr73'])
+      expect(paste(check, { TAKEN: name }).output, name).not.toContain('OK');
+    for (const call of ['ip -br link show vmbr1', 'pvesm list fast'])
+      expect(paste(check, { REFUSED: call }).output, call).not.toContain('OK');
+    expect(paste(filled('check-names.sh', { ...OWN, lan: 'vmbr710' })).output).toBe(
+      'vmbr710 already exists\nalive\n',
+    );
+  });
+
+  it('derives the answers for PMX2', () => {
+    expect(paste(`${read('prepare-iso.sh')}grep . answer-pmx2.toml`).output).toMatch(
+      /"PMX2\..*192\.0\.2\.12\/.*bc2411000012/s,
+    );
+  });
+
+  it('has a field for each name, and none of the examples', () => {
+    const blocks = globSync('*', { cwd: FOLDER }).map(read).join();
+    expect(new Set(placeholdersIn(blocks))).toEqual(new Set(Object.keys(names)));
+    for (const { example } of Object.values(names)) expect(blocks).not.toContain(example);
+  });
+});
 
 describe('the lab on your own hardware', () => {
   it('has the addresses of the simulated one', () => {
@@ -27,19 +122,17 @@ describe('the lab on your own hardware', () => {
   it('creates, snapshots and rolls back its nodes with valid qm commands', () => {
     const host = new Console('pair');
     host.run('PMX1', 'zpool create tank mirror sda sdb');
-    host.run('PMX1', 'pvesm add zfspool local-lvm --pool tank --content images');
+    host.run('PMX1', 'pvesm add zfspool fast --pool tank --content images');
     host.run('PMX1', 'mkdir -p /var/lib/vz/template/iso; touch /var/lib/vz/template/iso/pmx{1,2}.iso');
-    for (const line of linesOf('interfaces-host')) {
+    for (const line of filled('interfaces-host').split('\n')) {
       host.run('PMX1', `echo '${line}' >> /etc/network/interfaces`);
     }
-    const create = linesOf('create-node.sh');
-    const lines = [
-      ...create,
-      ...create.map((line) => line.replace(/^n=1$/, 'n=2')),
-      ...linesOf('snapshot.sh'),
-    ];
+    const lines = ['create-node.sh', 'snapshot.sh', 'rollback.sh']
+      .flatMap((name) => changesOf(paste(filled(name)).calls))
+      .map((call) => call.replace(';', '\\;'));
     for (const line of lines) expect(host.run('PMX1', line), line).toMatchObject({ exitCode: 0 });
-    expect(host.run('PMX1', 'qm listsnapshot 9002').text).toContain('fresh');
+    expect(host.run('PMX1', 'qm listsnapshot 702').text).toContain('fresh');
+    expect(host.run('PMX1', 'qm config 702').text).toMatch(/^tags: quorate-lab$/m);
     expect(host.run('PMX1', 'qm list').text.match(/running/g)).toHaveLength(2);
   });
 

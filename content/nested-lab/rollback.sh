@@ -1,0 +1,8 @@
+(
+  set -e
+  for id in {pmx1} {pmx2}; do
+    qm config $id | grep '^tags:.*quorate-lab' || { echo "$id is not a lab VM"; exit 1; }
+  done
+  for id in {pmx1} {pmx2}; do qm rollback $id fresh; done
+  for id in {pmx1} {pmx2}; do qm start $id; done
+)

@@ -1,0 +1,146 @@
+/** Tidies and validates the names that a reader types or pastes. */
+import type { GuestType, NameKind, NameRules } from './names.ts';
+
+/** A kind as the problem means that the text breaks that kind's rule. */
+type Problem = NameKind | 'hyphen' | 'dots' | 'kernelName' | 'partition' | 'range' | 'reserved' | 'same';
+
+/** An empty field has neither a value nor a problem. */
+export interface Reading {
+  readonly value?: string;
+  readonly problem?: Problem;
+  /** The name that has the same value. */
+  readonly other?: string;
+}
+
+interface Format {
+  readonly tidy?: (text: string) => string;
+  readonly valid: Pick<RegExp, 'test'>;
+  readonly mistakes?: readonly (readonly [RegExp, Problem])[];
+}
+
+const NODE = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i;
+const IPV4 = /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/;
+const GUEST_PREFIX = /^(?:(vm|qemu)|ct|lxc|container)\s*[:/-]?\s*(?=\d)/i;
+const PARTITION = /-part\d+$/;
+const KERNEL_NAME = /^(\/dev\/)?((sd|vd|hd|xvd)[a-z]+\d*|nvme\d+(n\d+(p\d+)?)?|mmcblk\w+|dm-\d+)$/i;
+
+function isIpv6(text: string): boolean {
+  const halves = text.split('::');
+  const groups = halves.flatMap((half) => (half ? half.split(':') : []));
+  if (groups.length === 0 || !groups.every((group) => /^[\da-f]{1,4}$/i.test(group))) return false;
+  return halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
+}
+
+const withoutDirectory = (text: string): string => text.replace(/^\/dev\/disk\/by-id\/|\s+->\s.*$/g, '');
+
+const FORMATS: Readonly<Record<NameKind, Format>> = {
+  node: { tidy: (text) => text.replace(/^root@|\s*\(local\)$|:~#$/g, ''), valid: NODE },
+  nodes: {
+    tidy: (text) => [...new Set(text.match(/[^\s,;]+/g))].join(','),
+    valid: { test: (text) => text.split(',').every((node) => NODE.test(node)) },
+  },
+  guest: {
+    tidy: (text) => text.replace(GUEST_PREFIX, '').replace(/\s*\([^()]*\)$/, ''),
+    valid: /^[1-9]\d{2,8}$/,
+  },
+  pool: {
+    valid: /^[a-z][\w.: -]*$/i,
+    mistakes: [[/^(mirror|raidz\d?|draid\d?|spare|log)(-\d+)?$/, 'reserved']],
+  },
+  dataset: { tidy: (text) => text.replace(/^\/dev\/zvol\//, ''), valid: /^[a-z][\w.: -]*(\/[\w.: -]+)*$/i },
+  storage: { tidy: (text) => text.replace(/\s*\([^()]*\)$/, ''), valid: /^[a-z][\w.-]*[a-z\d]$/i },
+  disk: {
+    tidy: withoutDirectory,
+    valid: /^[a-z][a-z\d]*-[\w#+.:=@-]+$/,
+    mistakes: [
+      [KERNEL_NAME, 'kernelName'],
+      [PARTITION, 'partition'],
+    ],
+  },
+  vdev: { tidy: withoutDirectory, valid: /^(\/dev\/)?\w[\w#+.:=@-]*(\/[\w#+.:=@-]+)*$/ },
+  snapshot: {
+    tidy: (text) => text.replace(/^@|^`?->\s*|^\[(.*)\]$/, '$1'),
+    valid: /^[\w.: -]+$/,
+    mistakes: [[/[%,]/, 'range']],
+  },
+  job: { valid: /^[1-9]\d{2,8}-\d{1,9}$/ },
+  rule: { valid: /^[a-z][\w-]+$/i },
+  address: {
+    tidy: (text) => text.replace(/\/\d{1,3}$/, '').replace(/^\[(.*)\]$/, '$1'),
+    valid: { test: (text) => IPV4.test(text) || isIpv6(text) },
+  },
+  interface: { tidy: (text) => text.replace(/(@\w+)?:?$/, ''), valid: /^[a-z][\w.-]{1,14}$/i },
+  number: { tidy: (text) => text.replace(/^0+(?=\d)/, ''), valid: /^\d{1,15}$/ },
+  volume: { valid: /^[a-z][\w.-]*[a-z\d]:[^\s\p{C}][^\p{C}]*$/iu },
+  path: { valid: /^(\/[^/\p{C}]+)+\/?$/u },
+  word: { valid: /^\w[\w.:+-]*$/ },
+};
+
+/** Removes what copying from a ticket or a chat adds: invisible characters, spaces and quotes. */
+function unwrap(text: string): string {
+  const visible = text
+    .normalize('NFKC')
+    .replace(/\p{Cf}/gu, '')
+    .replaceAll('\u2010', '-');
+  return visible
+    .trim()
+    .replace(/^["'`“„‘](.*)["'`”“’]$/, '$1')
+    .trim();
+}
+
+export function readName(kind: NameKind, typed: string): Reading {
+  const text = unwrap(typed);
+  if (text === '') return {};
+  const { tidy, valid, mistakes = [] } = FORMATS[kind];
+  const value = tidy?.(text) ?? text;
+  if (value.startsWith('-')) return { problem: 'hyphen' };
+  if (/\.\.|(^|\/)\.(\/|$)/.test(value)) return { problem: 'dots' };
+  const mistake = mistakes.find(([pattern]) => pattern.test(value));
+  if (mistake) return { problem: mistake[1] };
+  return value.length <= 255 && valid.test(value) ? { value } : { problem: kind };
+}
+
+/** The type that a guest id such as `CT 105` names, if it names one. */
+export function guestTypeIn(typed: string): GuestType | undefined {
+  const match = GUEST_PREFIX.exec(unwrap(typed));
+  if (!match) return undefined;
+  return match[1] ? 'vm' : 'ct';
+}
+
+function mustDiffer(rules: NameRules, a: string, b: string): boolean {
+  if (a === b) return false;
+  if (rules[a]?.kind === 'disk' && rules[b]?.kind === 'disk') return true;
+  return Boolean(rules[a]?.differsFrom?.includes(b) || rules[b]?.differsFrom?.includes(a));
+}
+
+/** What a value stands for: each node of a list, and the disk of a partition. udev lists an NVMe disk also with `_1`. */
+function thingsIn({ value }: Reading): readonly string[] {
+  return (
+    value
+      ?.toLowerCase()
+      .replace(PARTITION, '')
+      .replace(/^(nvme-.*)_1$/, '$1')
+      .split(',') ?? []
+  );
+}
+
+/** Reads all fields. Of two that must differ and do not, neither has a value, because either could be the wrong one. */
+export function readNames(
+  rules: NameRules,
+  typed: Readonly<Record<string, string>>,
+): ReadonlyMap<string, Reading> {
+  const readings = Object.entries(rules).map(([name, { kind }]) => ({
+    name,
+    reading: readName(kind, typed[name] ?? ''),
+  }));
+  return new Map(
+    readings.map(({ name, reading }) => {
+      const things = thingsIn(reading);
+      const twin = readings.find(
+        (other) =>
+          mustDiffer(rules, name, other.name) && thingsIn(other.reading).some((one) => things.includes(one)),
+      );
+      return [name, twin ? { problem: 'same', other: twin.name } : reading];
+    }),
+  );
+}

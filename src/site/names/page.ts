@@ -1,0 +1,91 @@
+/** The script of a page with commands for the reader's own machines: fields, placeholders and Copy buttons. */
+import { fillCommand, placeholdersIn, wordFor } from '../../course/how-to/fill-command.ts';
+import { copyText } from '../../widgets/ui/frame/copy-text.ts';
+import { all, announce, CONTROLS, type Control, labelOf, NameForm, text } from './form.ts';
+import { closePanel, openPanel, showMessage } from './panel.ts';
+
+/** Most names are invalid while half typed, so their message waits for a pause. The commands never wait. */
+const PAUSE_MS = 700;
+const COPIED_MS = 2000;
+
+const form = new NameForm(JSON.parse(all('.names')[0]?.dataset.rules ?? '{}'));
+let pause: number | undefined;
+
+const isMissing = (name: string): boolean => wordFor(name, form) === undefined;
+
+async function copy(row: HTMLElement, button: HTMLElement): Promise<void> {
+  const [command = row] = all('[data-template]', row);
+  const { template = '' } = command.dataset;
+  const missing = [...new Set(placeholdersIn(template))].filter(isMissing);
+  form.showIssues();
+  if (missing.length > 0)
+    return openPanel(row, missing[0], text('copy.missing', { names: missing.map(labelOf).join(', ') }));
+  closePanel(row);
+  try {
+    await copyText(fillCommand(template, form));
+    button.textContent = text('copy.done');
+    announce(text('copy.done'));
+    setTimeout(() => button.replaceChildren(text('copy')), COPIED_MS);
+  } catch {
+    showMessage(row, text('copy.refused'));
+    announce(text('copy.refused'));
+    getSelection()?.selectAllChildren(command);
+  }
+}
+
+function returnToCommand(row: HTMLElement): void {
+  closePanel(row);
+  all('.own-copy', row)[0]?.focus();
+}
+
+/** Stays in an invalid field. Otherwise goes to the next one that lacks a name, or back to the command. */
+function confirmField(row: HTMLElement, control: Control): void {
+  form.showIssues();
+  const controls = all<Control>(CONTROLS, row);
+  const next = controls.slice(controls.indexOf(control) + 1).find(({ name }) => isMissing(name));
+  if (form.issueOf(control.name)) announce(form.issueOf(control.name));
+  else if (next) next.focus();
+  else returnToCommand(row);
+}
+
+function onClick(row: HTMLElement, { target }: Event): void {
+  if (!(target instanceof HTMLElement)) return;
+  if (target.matches('.own-copy')) void copy(row, target);
+  else if (target.matches('.names-done')) returnToCommand(row);
+  else if (target.matches('var')) openPanel(row, target.dataset.name);
+}
+
+function onKey(row: HTMLElement, event: KeyboardEvent): void {
+  const { target, key } = event;
+  if (!(target instanceof HTMLElement) || event.isComposing) return;
+  if (target.matches('var') && (key === 'Enter' || key === ' ')) openPanel(row, target.dataset.name);
+  else if (target instanceof HTMLInputElement && key === 'Enter') confirmField(row, target);
+  else if (target.closest('.names-panel') && key === 'Escape') returnToCommand(row);
+  else return;
+  event.preventDefault();
+}
+
+function onInput({ target }: Event): void {
+  const control = all<Control>(CONTROLS).find((one) => one === target);
+  if (!control) return;
+  form.enter(control);
+  clearTimeout(pause);
+  pause = window.setTimeout(() => {
+    form.showIssues();
+    if (document.activeElement === control) announce(form.issueOf(control.name));
+  }, PAUSE_MS);
+}
+
+for (const row of all('.own-command')) {
+  row.addEventListener('click', (event) => onClick(row, event));
+  row.addEventListener('keydown', (event) => onKey(row, event));
+  const slots = all('var', row);
+  for (const slot of slots) slot.title = text('names.edit', { name: labelOf(slot.dataset.name) });
+  // One tab stop per command is enough, because its panel has all of its fields.
+  const first = row.querySelector<HTMLElement>('[data-template] [data-open]') ?? slots[0];
+  first?.setAttribute('role', 'button');
+  first?.setAttribute('tabindex', '0');
+}
+document.addEventListener('input', onInput);
+all('.names-clear')[0]?.addEventListener('click', () => form.clear());
+form.restore();

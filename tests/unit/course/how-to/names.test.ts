@@ -1,0 +1,140 @@
+import { execFileSync } from 'node:child_process';
+import { describe, expect, it } from 'vitest';
+import { fillCommand, markOf, NO_NAMES, type OwnNames } from '../../../../src/course/how-to/fill-command.ts';
+import { NAME_KINDS, type NameKind, type NameRules } from '../../../../src/course/how-to/names.ts';
+import { guestTypeIn, readName, readNames } from '../../../../src/course/how-to/read-names.ts';
+
+const own = (values: Record<string, string>): OwnNames => ({ type: 'ct', valueFor: (name) => values[name] });
+/** With history expansion, as in the reader's shell, so that `!` is special. */
+const bash = (script: string): string =>
+  execFileSync('bash', { input: `HISTFILE=; set -H -o history\n${script}`, encoding: 'utf8' });
+
+describe('a typed name', () => {
+  it.each<[NameKind, string, string]>([
+    ['guest', ' 105\u200b ', '105'],
+    ['guest', 'vm:105', '105'],
+    ['guest', 'CT 105', '105'],
+    ['guest', '105 (mail)', '105'],
+    ['node', 'root@pve-01:~#', 'pve-01'],
+    ['node', '"pve1"', 'pve1'],
+    ['node', 'pve1 (local)', 'pve1'],
+    ['nodes', 'a, b c, a,', 'a,b,c'],
+    ['disk', '/dev/disk/by-id/nvme-eui.0025', 'nvme-eui.0025'],
+    ['disk', 'usb-X_1-0:0 -> ../../sdb', 'usb-X_1-0:0'],
+    ['vdev', 'sdb3', 'sdb3'],
+    ['vdev', '12345678901234567890', '12345678901234567890'],
+    ['dataset', 'rpool/old files', 'rpool/old files'],
+    ['snapshot', '@auto_12:00', 'auto_12:00'],
+    ['snapshot', '[old]', 'old'],
+    ['storage', 'local-zfs (pve1)', 'local-zfs'],
+    ['address', '10.0.0.1/24', '10.0.0.1'],
+    ['address', '[fd00::1]', 'fd00::1'],
+    ['interface', 'eno1.20@eno1:', 'eno1.20'],
+    ['number', '08', '8'],
+    ['volume', 'pbs:backup/vm/105/2026-01-01T10:00:00Z', 'pbs:backup/vm/105/2026-01-01T10:00:00Z'],
+  ])('%s: reads %j as %j', (kind, typed, value) => {
+    expect(readName(kind, typed)).toEqual({ value });
+  });
+
+  it.each<[NameKind, string, string]>([
+    ['guest', '99', 'guest'],
+    ['guest', '105 106', 'guest'],
+    ['guest', '105 (a) 106 (b)', 'guest'],
+    ['node', 'pve1.example.org', 'node'],
+    ['nodes', 'a, -b', 'nodes'],
+    ['disk', 'sdb', 'kernelName'],
+    ['disk', '/dev/nvme0n1', 'kernelName'],
+    ['disk', 'ata-X-part3', 'partition'],
+    ['disk', '/dev/disk/by-id/', 'disk'],
+    ['snapshot', 'a%b', 'range'],
+    ['snapshot', 'a,b', 'range'],
+    ['snapshot', '@', 'snapshot'],
+    ['dataset', 'tank/../x', 'dots'],
+    ['dataset', 'tank@a', 'dataset'],
+    ['pool', 'mirror-0', 'reserved'],
+    ['pool', 'rpool/data', 'pool'],
+    ['job', '105', 'job'],
+    ['path', '/', 'path'],
+    ['address', '10.0.0.256', 'address'],
+    ['address', '10.0.0', 'address'],
+    ['address', '1::2::3', 'address'],
+  ])('%s: refuses %j (%s)', (kind, typed, problem) => {
+    expect(readName(kind, typed)).toEqual({ problem });
+  });
+
+  it.each(NAME_KINDS)('%s: is never an option, a pattern, a command or its own mark', (kind) => {
+    for (const typed of ['-f', '..', '.', '*', '$(id)', 'a|b', markOf(kind)])
+      expect(readName(kind, typed), typed).toEqual({ problem: expect.any(String) });
+    expect(readName(kind, '  ')).toEqual({});
+  });
+
+  it('can name the type of its guest', () => {
+    expect(['CT 105', 'lxc/105', 'vm:105', '105'].map(guestTypeIn)).toEqual(['ct', 'ct', 'vm', undefined]);
+  });
+
+  const rules: NameRules = {
+    good: { kind: 'disk' },
+    fresh: { kind: 'disk' },
+    old: { kind: 'vdev', differsFrom: ['good'] },
+    node: { kind: 'node' },
+    nodes: { kind: 'nodes' },
+    dead: { kind: 'node', differsFrom: ['node', 'nodes'] },
+  };
+  it.each<[Record<string, string>, string[]]>([
+    [{ good: 'nvme-A', fresh: '/dev/disk/by-id/nvme-A_1' }, []],
+    [{ good: 'ata-A', old: 'ata-A-part3' }, []],
+    [{ node: 'pve1', dead: 'PVE1' }, []],
+    [{ nodes: 'a, b', dead: 'b' }, []],
+    [{ node: 'pve1', nodes: 'pve1', dead: 'pve10' }, ['node', 'nodes', 'dead']],
+  ])('of %j, only %j have a value', (typed, valid) => {
+    expect([...readNames(rules, typed)].flatMap(([name, { value }]) => (value ? name : []))).toEqual(valid);
+  });
+});
+
+describe('a filled command', () => {
+  const values = [
+    'plain',
+    'two  words',
+    "it's",
+    'a"b',
+    '$HOME',
+    '`echo x`',
+    'a\\',
+    'a!b',
+    '*',
+    '#a',
+    'a;b',
+    '{x}',
+    '$&',
+  ];
+
+  it.each([
+    ['{x}', ''],
+    ["'a {x}'", 'a '],
+    ['"a {x}"', 'a '],
+    [`"it's {x}"`, "it's "],
+    [`'"{x}'`, '"'],
+    ["\\'{x}", "'"],
+    ['"$(printf %s {x})"', ''],
+  ])('gives bash each value unchanged in %s', (word, before) => {
+    const lines = values.map((x) => fillCommand(`printf '[%s]\\n' ${word}\n`, own({ x })));
+    expect(bash(lines.join(''))).toBe(values.map((x) => `[${before}${x}]\n`).join(''));
+  });
+
+  it('has marks that bash neither expands nor reads as redirections', () => {
+    expect(bash(fillCommand('echo /nodes/{dead} {a},{newDisk} "{a}"\n', NO_NAMES))).toBe(
+      '/nodes/{DEAD} {A},{NEW_DISK} {A}\n',
+    );
+  });
+
+  it('quotes neither plain names nor the words for a guest', () => {
+    expect(fillCommand('{qm} migrate {guest} {to} {migration}', own({ guest: '105' }))).toBe(
+      'pct migrate 105 {TO} --restart',
+    );
+    expect(fillCommand('{migration}', NO_NAMES)).toBe('--online --with-local-disks');
+  });
+
+  it('never fills half of a substitution', () => {
+    expect(fillCommand("sed 's/{old}/{new}/'", own({ old: '10.0.0.1' }))).toBe("sed 's/{OLD}/{NEW}/'");
+  });
+});
