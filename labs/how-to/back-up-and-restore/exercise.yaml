@@ -61,7 +61,7 @@ guide:
     backups: { kind: storage, example: local }
     archive: { kind: volume, example: 'local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst' }
     storage: { kind: storage, example: vmdata }
-    lost: { kind: node, example: PMX2 }
+    lost: { kind: node, example: PMX2, differsFrom: [node] }
   steps:
     - id: check
       solution: |

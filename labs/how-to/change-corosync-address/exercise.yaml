@@ -83,7 +83,7 @@ guide:
   names:
     node: { kind: node, example: PMX2 }
     old: { kind: address, example: 10.10.20.12 }
-    new: { kind: address, example: 10.10.20.22 }
+    new: { kind: address, example: 10.10.20.22, differsFrom: [old] }
   values: { nodes: [PMX1, PMX2], votes: 3, nextVersion: 4 }
   steps:
     - id: votes

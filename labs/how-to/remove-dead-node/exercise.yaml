@@ -81,7 +81,7 @@ steps:
 guide:
   names:
     node: { kind: node, example: PMX1 }
-    dead: { kind: node, example: PMX2 }
+    dead: { kind: node, example: PMX2, differsFrom: [node, allowed] }
     address: { kind: address, example: 192.0.2.12 }
     count: { kind: number, example: 1 }
     job: { kind: job, example: 100-0 }

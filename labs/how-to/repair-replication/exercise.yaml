@@ -47,12 +47,12 @@ steps:
 guide:
   names:
     node: { kind: node, example: PMX1 }
-    replica: { kind: node, example: PMX2 }
+    replica: { kind: node, example: PMX2, differsFrom: [node] }
     job: { kind: job, example: 100-0 }
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, example: vm-100-disk-0 }
     pool: { kind: pool, example: tank }
-    misnamed: { kind: pool, example: tank2 }
+    misnamed: { kind: pool, example: tank2, differsFrom: [pool] }
   values: { guest: 100 }
   conditions:
     synced: { replicated: { guest: '{guest}', to: '{replica}' } }

@@ -54,7 +54,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     pool: { kind: pool, example: rpool }
-    old: { kind: vdev, example: ata-SSD960-102-part3 }
+    old: { kind: vdev, example: ata-SSD960-102-part3, differsFrom: [healthy] }
     healthy: { kind: disk, example: ata-SSD960-101 }
     new: { kind: disk, example: ata-SSD960-103 }
   values: { oldDevice: sdb, newDevice: sdc }

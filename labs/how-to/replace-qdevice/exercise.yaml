@@ -63,7 +63,7 @@ steps:
 guide:
   names:
     node: { kind: node, example: PMX1 }
-    witness: { kind: node, example: zeuge }
+    witness: { kind: node, example: zeuge, differsFrom: [node] }
     address: { kind: address, example: 192.0.2.20 }
   steps:
     - id: members

@@ -49,7 +49,7 @@ steps:
 guide:
   names:
     failed: { kind: node, example: PMX1 }
-    replica: { kind: node, example: PMX2 }
+    replica: { kind: node, example: PMX2, differsFrom: [failed] }
     guest: { kind: guest, example: 100 }
     job: { kind: job, example: 100-0 }
   values: { dataset: tank }

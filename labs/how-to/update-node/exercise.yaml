@@ -82,7 +82,7 @@ steps:
 guide:
   names:
     node: { kind: node, example: PMX1 }
-    replica: { kind: node, example: PMX2 }
+    replica: { kind: node, example: PMX2, differsFrom: [node] }
     guest: { kind: guest, example: 100 }
     ct: { kind: guest, example: 101 }
     copies: { kind: nodes, example: 'PMX1,PMX2' }

@@ -21,6 +21,8 @@ interface Format {
 const NODE = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i;
 const IPV4 = /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/;
 const GUEST_PREFIX = /^(?:(vm|qemu)|ct|lxc|container)\s*[:/-]?\s*(?=\d)/i;
+/** An HA rule can give each of its nodes a priority. */
+const PRIORITY = /:\d+$/;
 const PARTITION = /-part\d+$/;
 const KERNEL_NAME = /^(\/dev\/)?((sd|vd|hd|xvd)[a-z]+\d*|nvme\d+(n\d+(p\d+)?)?|mmcblk\w+|dm-\d+)$/i;
 
@@ -34,10 +36,10 @@ function isIpv6(text: string): boolean {
 const withoutDirectory = (text: string): string => text.replace(/^\/dev\/disk\/by-id\/|\s+->\s.*$/g, '');
 
 const FORMATS: Readonly<Record<NameKind, Format>> = {
-  node: { tidy: (text) => text.replace(/^root@|\s*\(local\)$|:~#$/g, ''), valid: NODE },
+  node: { tidy: (text) => text.replace(/^root@|^local\/|\s*\(local\)$|:~#$/g, ''), valid: NODE },
   nodes: {
-    tidy: (text) => [...new Set(text.match(/[^\s,;]+/g))].join(','),
-    valid: { test: (text) => text.split(',').every((node) => NODE.test(node)) },
+    tidy: (text) => [...new Set(text.replace(/^nodes\s+/, '').match(/[^\s,;]+/g))].join(','),
+    valid: { test: (text) => text.split(',').every((node) => NODE.test(node.replace(PRIORITY, ''))) },
   },
   guest: {
     tidy: (text) => text.replace(GUEST_PREFIX, '').replace(/\s*\([^()]*\)$/, ''),
@@ -114,14 +116,12 @@ function mustDiffer(rules: NameRules, a: string, b: string): boolean {
 }
 
 /** What a value stands for: each node of a list, and the disk of a partition. udev lists an NVMe disk also with `_1`. */
-function thingsIn({ value }: Reading): readonly string[] {
-  return (
-    value
-      ?.toLowerCase()
-      .replace(PARTITION, '')
-      .replace(/^(nvme-.*)_1$/, '$1')
-      .split(',') ?? []
-  );
+function thingsIn(kind: NameKind, { value }: Reading): readonly string[] {
+  if (value === undefined) return [];
+  if (kind === 'disk' || kind === 'vdev')
+    return [value.replace(PARTITION, '').replace(/^(nvme-.*)_1$/, '$1')];
+  if (kind !== 'node' && kind !== 'nodes') return [value];
+  return value.split(',').map((node) => node.replace(PRIORITY, '').toLowerCase());
 }
 
 /** Reads all fields. Of two that must differ and do not, neither has a value, because either could be the wrong one. */
@@ -129,16 +129,14 @@ export function readNames(
   rules: NameRules,
   typed: Readonly<Record<string, string>>,
 ): ReadonlyMap<string, Reading> {
-  const readings = Object.entries(rules).map(([name, { kind }]) => ({
-    name,
-    reading: readName(kind, typed[name] ?? ''),
-  }));
+  const fields = Object.entries(rules).map(([name, { kind }]) => {
+    const reading = readName(kind, typed[name] ?? '');
+    return { name, reading, things: thingsIn(kind, reading) };
+  });
   return new Map(
-    readings.map(({ name, reading }) => {
-      const things = thingsIn(reading);
-      const twin = readings.find(
-        (other) =>
-          mustDiffer(rules, name, other.name) && thingsIn(other.reading).some((one) => things.includes(one)),
+    fields.map(({ name, reading, things }) => {
+      const twin = fields.find(
+        (other) => mustDiffer(rules, name, other.name) && other.things.some((one) => things.includes(one)),
       );
       return [name, twin ? { problem: 'same', other: twin.name } : reading];
     }),

@@ -130,7 +130,11 @@ describe('the lab on your own hardware', () => {
     const lines = ['create-node.sh', 'snapshot.sh', 'rollback.sh']
       .flatMap((name) => changesOf(paste(filled(name)).calls))
       .map((call) => call.replace(';', '\\;'));
-    for (const line of lines) expect(host.run('PMX1', line), line).toMatchObject({ exitCode: 0 });
+    for (const line of lines) {
+      expect(host.run('PMX1', line), line).toMatchObject({ exitCode: 0 });
+      // A VM ignores a shutdown while it boots.
+      if (line.startsWith('qm start')) host.advance(60_000);
+    }
     expect(host.run('PMX1', 'qm listsnapshot 702').text).toContain('fresh');
     expect(host.run('PMX1', 'qm config 702').text).toMatch(/^tags: quorate-lab$/m);
     expect(host.run('PMX1', 'qm list').text.match(/running/g)).toHaveLength(2);

@@ -21,6 +21,8 @@ describe('a typed name', () => {
     ['nodes', 'a, b c, a,', 'a,b,c'],
     ['disk', '/dev/disk/by-id/nvme-eui.0025', 'nvme-eui.0025'],
     ['disk', 'usb-X_1-0:0 -> ../../sdb', 'usb-X_1-0:0'],
+    ['nodes', 'nodes a:2, b:1', 'a:2,b:1'],
+    ['node', 'local/pve2', 'pve2'],
     ['vdev', 'sdb3', 'sdb3'],
     ['vdev', '12345678901234567890', '12345678901234567890'],
     ['dataset', 'rpool/old files', 'rpool/old files'],
@@ -84,7 +86,7 @@ describe('a typed name', () => {
     [{ good: 'nvme-A', fresh: '/dev/disk/by-id/nvme-A_1' }, []],
     [{ good: 'ata-A', old: 'ata-A-part3' }, []],
     [{ node: 'pve1', dead: 'PVE1' }, []],
-    [{ nodes: 'a, b', dead: 'b' }, []],
+    [{ nodes: 'a, b:2', dead: 'b' }, []],
     [{ node: 'pve1', nodes: 'pve1', dead: 'pve10' }, ['node', 'nodes', 'dead']],
   ])('of %j, only %j have a value', (typed, valid) => {
     expect([...readNames(rules, typed)].flatMap(([name, { value }]) => (value ? name : []))).toEqual(valid);

@@ -8,7 +8,17 @@ import { clickTemplate, isVmOnly } from '../../../../src/site/names/click-templa
 import { clickLines } from '../../../../src/site/sessions/click-lines.ts';
 
 const { matrix } = runContext();
-const EXAMPLE = { node: 'PMX1', target: 'PMX2', guest: 100, job: '100-0', pool: 'tank', twin: 'tank' };
+const EXAMPLE = {
+  node: 'PMX1',
+  target: 'PMX2',
+  guest: 100,
+  job: '100-0',
+  pool: 'tank',
+  twin: 'tank',
+  disk: 'nvme-A',
+  nodes: 'PMX1',
+  storage: 'vmdata',
+};
 
 function pathOf(text: string, lang: Lang = 'en', type: GuestType = 'vm', host = '{node}'): string {
   const values = { ...EXAMPLE, ...GUEST_WORDS[type] };
@@ -32,6 +42,8 @@ describe('a click path for the reader', () => {
     ['ha-manager set {type}:{guest} --state disabled', 'HA → {type}:{guest} → Edit'],
     ['pvesr schedule-now {job}', '{node} → Replication → Job {job} →'],
     ['pvesr schedule-now {guest}-0', 'Job {guest}-0 →'],
+    ['zpool create -o ashift=12 fresh /dev/disk/by-id/{disk}', 'Devices: {disk})'],
+    ['pvesm set {storage} --nodes {nodes}', '(Nodes: {nodes})'],
     ['zpool status {pool}', 'ZFS → {pool} →'],
   ])('has the placeholders of %s', (command, part) => {
     expect(pathOf(command)).toContain(part);
@@ -49,6 +61,7 @@ describe('a click path for the reader', () => {
 
   it.each([
     'start {guest}',
+    'list',
     'stop {guest}',
     'shutdown {guest}',
     'status {guest}',
