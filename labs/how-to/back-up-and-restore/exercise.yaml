@@ -103,7 +103,23 @@ guide:
     - id: runs
       guest-runs: { guest: '{guest}', node: '{node}' }
   unavoidable: [outage, data-loss]
+  later:
+    script: '@ advance 6m'
+    goals:
+      - id: replicating
+        not: { replication-fails: '{guest}' }
 variants:
+  - { id: pair-qdevice, follow: [{ guide: repair-replication }] }
+  - { id: pair, follow: [{ guide: repair-replication }] }
+  - { id: trio-one-replica, follow: [{ guide: repair-replication }] }
+  - { id: zfs-root, follow: [{ guide: repair-replication }] }
+  - { id: no-ha, follow: [{ guide: repair-replication }] }
+  - { id: after-failover, follow: [{ guide: repair-replication }] }
+  - { id: release-8-4, follow: [{ guide: repair-replication }] }
+  - id: trio-two-replicas
+    follow:
+      - { guide: repair-replication, values: { replica: PMX2 }, goals: [{ id: again, guest-runs: '{guest}' }] }
+      - { guide: repair-replication, values: { job: 100-1 } }
   - id: deleted
     setup: |
       @ advance 1m
