@@ -50,7 +50,15 @@ synonyms:
   - vmware esxi esx vsphere vcenter hyperv
 
 # Words that say nothing about what is wanted, beside each language's usual stop words.
-ignored: a proxmox pve ve please help get need want way tun geht gehts gibt bitte warum wann mehr passiert happens
+ignored: >-
+  a proxmox pve ve please help get getting got need want way happens vs versus via
+  hi hello thanks solved urgent problem problems issue issues howto tutorial best practice recommended possible
+  today yesterday since suddenly still always anymore constantly just really also actually accidentally
+  ok okay proper properly correctly safely anything something anyone seems trying tried make much
+  tun geht gehts gibt bitte warum wieso weshalb wann mehr passiert lässt
+  hallo danke hilfe gelöst dringend frage probleme vorgehen vorgehensweise empfehlung möglich
+  heute gestern seit plötzlich immer ständig schon mal einfach eigentlich leider versehentlich trotz obwohl
+  richtig korrekt besten jemand möchte brauche braucht darf beim ab
 
 # Stop words that do have a meaning here.
 kept: down off

@@ -19,9 +19,10 @@ for (const [lang, root] of [
     const queries = QUERIES.filter(([language]) => language === lang);
     expect(queries.length).toBeGreaterThanOrEqual(40);
     const missed = queries.flatMap(([, query, answers]) => {
-      const first = search(query)
-        .slice(0, answers.startsWith('!') ? 1 : 3)
-        .map(({ page }) => page.path);
+      const hits = search(query);
+      if (answers === '-')
+        return hits.filter(({ isWeak }) => !isWeak).map(({ page }) => `${query}: ${page.path}`);
+      const first = hits.slice(0, answers.startsWith('!') ? 1 : 3).map(({ page }) => page.path);
       const wanted = answers.replace('!', '').split(' ');
       const isAnswered = first.some(
         (path) => wanted.includes(path) || wanted.includes(path.replace(/\/$/, '')),
@@ -39,6 +40,16 @@ for (const [lang, root] of [
     }
   });
 }
+
+test('the search says when nothing fits, and labels what it shows instead', async ({ page }) => {
+  await page.goto('/en/');
+  await page.keyboard.press('Control+k');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('searchbox').fill('Kubernetes snapshots');
+  await expect(dialog.getByRole('status')).toContainText('No good match', { timeout: 15_000 });
+  await expect(dialog.getByRole('listitem').first()).toContainText('partial match');
+  await expect(dialog.getByRole('listitem').filter({ hasNotText: 'partial match' })).toHaveCount(0);
+});
 
 test('a pasted error message leads to its guide, and markup stays text', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });

@@ -8,11 +8,15 @@ import type { PageKind, SearchIndex } from '../search/index-file.ts';
 
 /** The maximum number of results shown. Refining the query works better than scrolling. */
 const MAX_HITS = 12;
+const MAX_WEAK_HITS = 5;
 
 /** The delay before searching, which keeps a screen reader from announcing a count for every letter. */
 const DEBOUNCE_MS = 200;
 
-type KindLabels = Readonly<Partial<Record<PageKind, string>>>;
+/** The status repeats no more of the query than this, because a screen reader reads it out. */
+const ECHO_LENGTH_MAX = 80;
+
+type Labels = Readonly<Partial<Record<PageKind | 'partial', string>>>;
 
 function element<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...children: (Node | string)[]) {
   const created = document.createElement(tag);
@@ -20,12 +24,13 @@ function element<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...children:
   return created;
 }
 
-function hitElement({ page, passage }: Hit, indexUrl: URL, labels: KindLabels): HTMLLIElement {
+function hitElement({ page, passage, isWeak }: Hit, indexUrl: URL, labels: Labels): HTMLLIElement {
   const { anchor, heading, pieces } = passage();
   const link = element('a', heading === '' ? page.title : `${page.title} › ${heading}`);
   link.href = new URL(anchor === '' ? page.path : `${page.path}#${anchor}`, new URL('./', indexUrl)).href;
   const excerpt = pieces.map(({ text, isFound }) => (isFound ? element('mark', text) : text));
-  return element('li', link, ' ', element('small', labels[page.kind] ?? ''), element('p', ...excerpt));
+  const label = [labels[page.kind], isWeak && labels.partial].filter(Boolean).join(', ');
+  return element('li', link, ' ', element('small', label), element('p', ...excerpt));
 }
 
 async function fetchSearch(indexUrl: URL): Promise<(query: string) => readonly Hit[]> {
@@ -35,23 +40,28 @@ async function fetchSearch(indexUrl: URL): Promise<(query: string) => readonly H
   return createSearch(index);
 }
 
-function countSentence(
-  { none = '', one = '', other = '' }: DOMStringMap,
-  count: number,
-  words: string,
+function statusSentence(
+  { none = '', weak = '', one = '', other = '' }: DOMStringMap,
+  hits: readonly Hit[],
+  query: string,
 ): string {
+  const words = query.length > ECHO_LENGTH_MAX ? `${query.slice(0, ECHO_LENGTH_MAX)}…` : query;
+  if (hits[0]?.isWeak) return fillPlaceholders(weak, { words });
+  const count = hits.length;
   const sentence = count === 0 ? none : plural(toLang(document.documentElement.lang), count, { one, other });
   return fillPlaceholders(sentence, { count, words });
 }
 
 export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): void {
   const indexUrl = new URL(host.dataset.index ?? '', location.href);
-  const labels: KindLabels = JSON.parse(host.dataset.kinds ?? '{}');
+  const labels: Labels = JSON.parse(host.dataset.kinds ?? '{}');
   let loading: ReturnType<typeof fetchSearch> | undefined;
   let timer: number | undefined;
 
   function show(hits: readonly Hit[], sentence: string): void {
-    const items = hits.slice(0, MAX_HITS).map((hit) => hitElement(hit, indexUrl, labels));
+    const items = hits
+      .slice(0, hits[0]?.isWeak ? MAX_WEAK_HITS : MAX_HITS)
+      .map((hit) => hitElement(hit, indexUrl, labels));
     host.querySelector('.search-results')?.replaceChildren(...items);
     host.querySelector('.search-status')?.replaceChildren(sentence);
   }
@@ -65,7 +75,7 @@ export function handleSearchInput(host: HTMLElement, field: HTMLInputElement): v
     }
     const words = field.value.trim();
     const hits = search(words);
-    show(hits, words === '' ? '' : countSentence(host.dataset, hits.length, words));
+    show(hits, words === '' ? '' : statusSentence(host.dataset, hits, words));
   }
 
   field.addEventListener('input', () => {

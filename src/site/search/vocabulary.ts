@@ -26,6 +26,8 @@ export interface Word {
   readonly isStopWord: boolean;
 }
 
+export const isMeaningful = ({ isStopWord, plain }: Word): boolean => !isStopWord && !/^\d+$/.test(plain);
+
 export interface Vocabulary {
   readonly word: (written: string) => Word;
   readonly words: (text: string) => readonly Word[];
@@ -33,7 +35,14 @@ export interface Vocabulary {
   readonly similarTo: (word: Word) => readonly Word[];
 }
 
-const allowedTypos = ({ length }: string): number => (length < 5 ? 0 : length < 6 ? 1 : 2);
+const sortedLetters = (word: string): string => [...word].sort().join('');
+
+/** Swapped letters count as one typo. More tolerance would turn words that the course lacks into words that it has. */
+function isTypo(typed: string, word: string, distance: number): boolean {
+  if (typed[0] !== word[0] || typed.length < 4) return false;
+  if (sortedLetters(typed) === sortedLetters(word)) return true;
+  return distance === 1 ? word.length >= 6 : typed.length >= 10;
+}
 
 export function createVocabulary({ lang, synonyms, stopWords }: SearchIndex): Vocabulary {
   const stemOf = STEMMERS[lang];
@@ -57,8 +66,8 @@ export function createVocabulary({ lang, synonyms, stopWords }: SearchIndex): Vo
     return found;
   };
   const similarTo = ({ plain: typed }: Word): readonly Word[] =>
-    [...spellings.fuzzyGet(typed, allowedTypos(typed)).values()]
-      .filter(([other]) => other.plain[0] === typed[0] && !other.isStopWord)
+    [...spellings.fuzzyGet(typed, 2).values()]
+      .filter(([other, distance]) => isTypo(typed, other.plain, distance) && !other.isStopWord)
       .sort(([, one], [, other]) => one - other)
       .map(([other]) => other);
   return { word, similarTo, words: (text) => (text.normalize().match(WORD) ?? []).map(word) };

@@ -1,0 +1,91 @@
+import { describe, expect, it } from 'vitest';
+import { createSearch } from '../../../../src/site/search/engine.ts';
+import type { PageKind, SearchPage } from '../../../../src/site/search/index-file.ts';
+
+function page(path: string, kind: PageKind, title: string, text: string, terms: string[] = []): SearchPage {
+  return { path, kind, title, description: '', terms, sections: [{ anchor: '', heading: '', text }] };
+}
+
+const search = createSearch({
+  lang: 'en',
+  synonyms: [
+    ['node', 'host'],
+    ['remove', 'delete'],
+    ['failed', 'dead'],
+  ],
+  stopWords: 'a all be from is no not of on out the this to with'.split(' '),
+  pages: [
+    page('remove', 'guide', 'Remove a dead node', 'The failed node keeps its disk.', [
+      'pvecm delnode',
+      'delete a failed node from the cluster',
+      'All nodes must be online! Node PMX2 is offline, aborting.',
+    ]),
+    page('unlock', 'guide', 'Unlock virtual guests', 'The host already contains a lock. Mind the watchdog.', [
+      'guests on a host',
+    ]),
+    page('disk', 'guide', 'Replace a failed disk', 'Remove it from the node.', [
+      "volume 'tank/vm-100-disk-0' already exists",
+      'out of space',
+    ]),
+    page(
+      'join',
+      'lesson',
+      'Joining',
+      'It fails with this host already contains virtual guests. Never replace a disk meanwhile.',
+    ),
+    page(
+      'fencing',
+      'lesson',
+      'Fencing',
+      'The cluster fences a failed node. Mind the watchdog. It stops guests.',
+    ),
+    page('snapshots', 'lesson', 'Create a snapshot', 'A snapshot of a volume needs space.'),
+  ],
+});
+const paths = (query: string): string[] => search(query).map((hit) => hit.page.path);
+
+describe('the ranking', () => {
+  it.each([
+    ['this host already contains virtual guests', 'join'],
+    ['TASK ERROR: detected the following: this host already contains virtual guests', 'join'],
+    ['"contains virtual"', 'join'],
+    ['„contains virtual“', 'join'],
+    ["Mar 04 11:02:13 fencing pvesr[81]: volume 'snapshot' already exists", 'disk'],
+    ['All nodes must be online! Node big-berta is offline, aborting.', 'remove'],
+    ["cannot create snapshot 'fast/data@daily': out of space", 'disk'],
+    [`${'2026-01-02 03:15:07 sending data '.repeat(20)}error: out of space`, 'disk'],
+  ])('puts the page with the phrase first (%#)', (query, path) => {
+    expect(search(query)[0]).toMatchObject({ page: { path }, isWeak: false });
+  });
+
+  it('prefers the guide to a task to a page that mentions it in the same words', () => {
+    expect(paths('replace a disk').slice(0, 2)).toEqual(['disk', 'join']);
+  });
+
+  it('does not favour a guide that only mentions a word', () => {
+    expect(paths('watchdog')).toEqual(['fencing', 'unlock']);
+  });
+
+  it.each([
+    'node',
+    'node failed',
+    'cluster node failed',
+    'remove failed disk from node',
+    'delete a failed disk from the cluster',
+  ])('does not lead with a destructive guide for "%s"', (query) => {
+    expect(paths(query).indexOf('remove')).toBeGreaterThan(0);
+  });
+
+  it.each(['delete host', 'delnode'])('leads with a destructive guide for "%s"', (query) => {
+    expect(paths(query)[0]).toBe('remove');
+  });
+
+  it('calls every hit weak if no page has the subject of the query', () => {
+    expect(new Set(search('kubernetes guests').map(({ isWeak }) => isWeak))).toEqual(new Set([true]));
+  });
+
+  it('corrects swapped letters, but does not turn one word into another', () => {
+    expect(paths('fecning')).toEqual(['fencing']);
+    expect(paths('spice')).toEqual([]);
+  });
+});
