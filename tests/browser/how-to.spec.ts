@@ -30,6 +30,7 @@ for (const root of ['/', '/en/']) {
         .not.toMatch(EXAMPLE_NAME);
       await page.emulateMedia({ media: 'print' });
       await expect(page.locator(CONTROLS)).toHaveCount(0);
+      await expect(page.locator('.guide-start .button')).toBeHidden();
       await page.emulateMedia({ media: null });
     }
   });
@@ -57,7 +58,7 @@ test('Copy asks for missing names at the command, and copies only valid ones @ma
   await page.goto(UNLOCK);
   await page.evaluate(() => navigator.clipboard.writeText('untouched'));
   const row = rowOf(page, 'delsnapshot');
-  const copy = row.getByRole('button', { name: 'Copy' });
+  const copy = row.getByRole('button', { name: /^Cop(y|ied)$/ });
   const guest = row.locator('[name=guest]');
   await copy.press('Enter');
   await expect(row).toContainText('Nothing was copied. First enter or correct: Guest ID, ');

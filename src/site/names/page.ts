@@ -21,6 +21,7 @@ async function copy(row: HTMLElement, button: HTMLElement): Promise<void> {
   if (missing.length > 0)
     return openPanel(row, missing[0], text('copy.missing', { names: missing.map(labelOf).join(', ') }));
   closePanel(row);
+  announce('');
   try {
     await copyText(fillCommand(template, form));
     button.textContent = text('copy.done');
@@ -76,7 +77,9 @@ function onInput({ target }: Event): void {
   }, PAUSE_MS);
 }
 
-for (const row of all('.own-command')) {
+for (const [index, row] of all('.own-command').entries()) {
+  row.querySelector('[data-template]')?.setAttribute('id', `own-command-${index}`);
+  row.querySelector('.own-copy')?.setAttribute('aria-describedby', `own-command-${index}`);
   row.addEventListener('click', (event) => onClick(row, event));
   row.addEventListener('keydown', (event) => onKey(row, event));
   const slots = all('var', row);
