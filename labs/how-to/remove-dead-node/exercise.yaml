@@ -256,6 +256,9 @@ variants:
   - id: guest-with-replica
     cluster: no-ha
     values: { node: PMX2, dead: PMX1, address: 192.0.2.11 }
+    follow: [{ guide: start-from-replica, next: restart }]
   - id: guest-in-error
     cluster: trio-one-replica
     values: { node: PMX3, dead: PMX1, address: 192.0.2.11, count: 2, allowed: PMX3 }
+    unavoidable: [data-loss]
+    follow: [{ guide: clear-ha-error, values: { node: PMX2, holders: 'PMX1,PMX3' }, next: restart }]

@@ -151,3 +151,7 @@ variants:
       @ fault power-off PMX2
       @ advance 5m
     follow: [{ guide: replace-qdevice }]
+  - id: from-replica
+    cluster: no-ha
+    values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }
+    follow: [{ guide: start-from-replica }]
