@@ -14,6 +14,7 @@ steps:
 variants:
   - id: has-guests
     lesson: L8.1
+    howTo: add-node
     layout: { hasOutsider: true, secondGuestOn: c }
     clues:
       - run: |

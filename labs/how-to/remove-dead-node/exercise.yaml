@@ -109,6 +109,9 @@ guide:
       solution: |
         @ advance 2m
         {node}# pvesr list
+    - id: resume
+      solution: |
+        {node}# pvesr enable {job}
     - id: rules
       solution: |
         {node}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
@@ -132,6 +135,7 @@ guide:
     ha-error: { in: ha-manager status, shows: ', error\)' }
     qdevice: { in: grep -cw, shows: '^[1-9]' }
     jobs: { in: pvesr list, shows: '^(\d+-\d+) +local/{dead} ' }
+    paused: { in: pvesr list, shows: '^(\d+-\d+) .* no *$' }
     rules: { in: grep -hs, shows: '^node-affinity: (\S+)(?:\n\t.*)*\n\tnodes (?:\S*,)?{dead}(?:[:,]|$)' }
     groups: { in: grep -hs, shows: '^group: (\S+)(?:\n\t.*)*\n\tnodes (?:\S*,)?{dead}(?:[:,]|$)' }
   unavoidable: [node-removed, unreplicated, fewer-replicas]
@@ -261,4 +265,8 @@ variants:
     cluster: trio-one-replica
     values: { node: PMX3, dead: PMX1, address: 192.0.2.11, count: 2, allowed: PMX3 }
     unavoidable: [data-loss]
+    # The job stays, because it now targets PMX2.
+    later:
+      script: '@ advance 6m'
+      goals: [{ id: copied, replicated: { guest: 100, to: PMX2 } }]
     follow: [{ guide: clear-ha-error, values: { node: PMX2, holders: 'PMX1,PMX3' }, next: restart }]
