@@ -1,5 +1,5 @@
 title: Einen zweiten Corosync-Link ergänzen
-intro: Corosync verbindet PMX1 und PMX2 über nur ein Netz. Ihre Karten eno3 stehen mit den Adressen 10.10.20.11 und 10.10.20.12 für einen zweiten Link bereit.
+intro: Corosync verbindet PMX1 und PMX2 über nur ein Netz. Ihre Karten `eno3` stehen mit den Adressen 10.10.20.11 und 10.10.20.12 für einen zweiten Link bereit.
 steps:
   disarm:
     title: Den Link prüfen und HA aussetzen
@@ -19,7 +19,9 @@ steps:
     done: Corosync hat den neuen Link ohne Neustart verbunden.
   test:
     title: Den neuen Link testen
-    task: Ziehen Sie an PMX1 das Kabel von eno2, der Karte von Link 0.
+    task: Ziehen Sie an PMX1 das Kabel von `eno2`, der Karte von Link 0.
+    warnings:
+      other-cable: Sie haben das Kabel von PMX2 gezogen. Setzen Sie den Schritt zurück und ziehen Sie nur das von PMX1.
     predict:
       question: Was wird mit dem Cluster geschehen?
       options:
@@ -36,8 +38,12 @@ steps:
       - "Auf PMX1: `ha-manager crm-command arm-ha`"
     done: HA schützt VM 100 wieder, und einer der beiden Links darf jetzt ausfallen.
 names:
-  node: { label: Node für die Befehle, hint: Ein beliebiger Node aus dem Baum der Weboberfläche }
-  address: { label: Adresse für den Ping, hint: Die Adresse eines Nodes im zweiten Netz (siehe „Prüfen“) }
+  node:
+    label: Node für die Befehle
+    hint: Ein beliebiger Node aus dem Baum der Weboberfläche
+  address:
+    label: Adresse für den Ping
+    hint: Die Adresse eines Nodes im zweiten Netz (siehe „Prüfen“)
 variants:
   higher-version: { label: Eine oft geänderte Konfiguration }
   no-second-network: { label: Kein funktionierendes zweites Netz }

@@ -1,5 +1,5 @@
 title: Add a second Corosync link
-intro: Corosync connects PMX1 and PMX2 over only one network. Their cards eno3 are ready for a second link, with the addresses 10.10.20.11 and 10.10.20.12.
+intro: Corosync connects PMX1 and PMX2 over only one network. Their cards `eno3` are ready for a second link, with the addresses 10.10.20.11 and 10.10.20.12.
 steps:
   disarm:
     title: Check the link and disarm HA
@@ -19,7 +19,9 @@ steps:
     done: Corosync has connected the new link without a restart.
   test:
     title: Test the new link
-    task: Unplug eno2 on PMX1, the card of link 0.
+    task: Unplug `eno2` on PMX1, the card of link 0.
+    warnings:
+      other-cable: You unplugged the cable of PMX2. Reset the step and unplug only that of PMX1.
     predict:
       question: What will happen to the cluster?
       options:
@@ -36,8 +38,12 @@ steps:
       - "On PMX1: `ha-manager crm-command arm-ha`"
     done: HA protects VM 100 again, and either link may now fail.
 names:
-  node: { label: Node to work on, hint: Any node in the tree of the web interface }
-  address: { label: Address to ping, hint: A node’s address in the second network (see “Checks”) }
+  node:
+    label: Node to work on
+    hint: Any node in the tree of the web interface
+  address:
+    label: Address to ping
+    hint: A node’s address in the second network (see “Checks”)
 variants:
   higher-version: { label: A configuration that was often changed }
   no-second-network: { label: No working second network }

@@ -47,8 +47,13 @@ steps:
     solution: |
       @ fault unplug PMX1 eno2
     goals:
+      - id: unplugged
+        not: { cable-seated: { host: PMX1, nic: eno2 } }
       - id: one-link
         links-connected: { node: PMX1, count: 1 }
+    guards:
+      - id: other-cable
+        cable-seated: { host: PMX2, nic: eno2 }
   - id: arm
     solution: |
       @ fault plug PMX1 eno2
@@ -193,3 +198,12 @@ variants:
     setup: |
       @ fault power-off PMX3
       @ advance 3m
+    follow:
+      - guide: remove-dead-node
+        values: { dead: PMX3, address: 192.0.2.13, count: 2 }
+  - id: qdevice-lost
+    cluster: pair-qdevice
+    setup: |
+      zeuge# apt purge -y corosync-qnetd
+      @ advance 1m
+    follow: [{ guide: replace-qdevice }]

@@ -29,9 +29,15 @@ steps:
       - "Auf PMX2: `systemctl restart corosync`. Dann auf PMX1: `systemctl restart corosync`, `corosync-cfgtool -n`, `ha-manager crm-command arm-ha` und `ha-manager status`"
     done: Link 1 verwendet die neue Adresse, und HA schützt VM 100 wieder.
 names:
-  node: { label: Node mit der neuen Adresse, hint: Sein Name im Baum der Weboberfläche }
-  old: { label: Alte Adresse, hint: Die Zeile addr des Links unter „Prüfen“ }
-  new: { label: Neue Adresse, hint: Eine freie Adresse ohne Präfixlänge }
+  node:
+    label: Node mit der neuen Adresse
+    hint: Sein Name im Baum der Weboberfläche
+  old:
+    label: Alte Adresse
+    hint: Die Zeile addr des Links unter „Prüfen“
+  new:
+    label: Neue Adresse
+    hint: Eine freie Adresse ohne Netzmaske
 variants:
   higher-version: { label: Eine oft geänderte Konfiguration }
   management-address: { label: Ein Link auf der Verwaltungsadresse }

@@ -29,9 +29,15 @@ steps:
       - "On PMX2: `systemctl restart corosync`. Then on PMX1: `systemctl restart corosync`, `corosync-cfgtool -n`, `ha-manager crm-command arm-ha` and `ha-manager status`"
     done: Link 1 uses the new address, and HA protects VM 100 again.
 names:
-  node: { label: Node whose address changes, hint: Its name in the tree of the web interface }
-  old: { label: Old address, hint: The link’s addr under “Checks” }
-  new: { label: New address, hint: An unused address without the prefix length }
+  node:
+    label: Node whose address changes
+    hint: Its name in the tree of the web interface
+  old:
+    label: Old address
+    hint: The link’s addr under “Checks”
+  new:
+    label: New address
+    hint: An unused address without the prefix length
 variants:
   higher-version: { label: A configuration that was often changed }
   management-address: { label: A link on the management address }

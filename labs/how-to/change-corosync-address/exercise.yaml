@@ -238,3 +238,12 @@ variants:
     setup: |
       @ fault power-off PMX3
       @ advance 3m
+    follow:
+      - guide: remove-dead-node
+        values: { dead: PMX3, address: 192.0.2.13, count: 2 }
+  - id: qdevice-lost
+    cluster: pair-qdevice
+    setup: |
+      zeuge# apt purge -y corosync-qnetd
+      @ advance 1m
+    follow: [{ guide: replace-qdevice }]

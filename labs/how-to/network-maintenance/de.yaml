@@ -49,7 +49,9 @@ wayBack:
   task: Verbinden Sie die Hosts wieder und warten Sie, bis HA VM 100 gestartet hat.
   done: Die VM ist wie nach einem Stromausfall neu gestartet.
 names:
-  node: { label: Node für die Befehle, hint: Ein beliebiger Node aus dem Baum der Weboberfläche }
+  node:
+    label: Node für die Befehle
+    hint: Ein beliebiger Node aus dem Baum der Weboberfläche
 variants:
   one-link: { label: Ein Corosync-Link }
   all-networks: { label: Arbeit an allen Netzen }

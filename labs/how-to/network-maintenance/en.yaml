@@ -49,7 +49,9 @@ wayBack:
   task: Reconnect the hosts and wait until HA has started VM 100.
   done: The VM has booted as it would after a power cut.
 names:
-  node: { label: Node to work on, hint: Any node in the tree of the web interface }
+  node:
+    label: Node to work on
+    hint: Any node in the tree of the web interface
 variants:
   one-link: { label: One Corosync link }
   all-networks: { label: Work on all networks }

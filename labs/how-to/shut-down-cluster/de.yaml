@@ -26,8 +26,15 @@ steps:
       - "Auf PMX1: `qm start 100`"
     done: Die HA-Dienste sind beim Booten gestartet, und die VM läuft wieder auf ihrem eigenen Node.
 names:
-  node: { label: Node des Gasts, hint: Aus Ihrer Liste unter „Prüfen“; für die übrigen Befehle ein beliebiger Node }
-  guest: { label: Gast-ID, hint: Nacheinander jede VMID aus dieser Liste }
+  node:
+    label: Node des Gasts
+    hint: Aus Ihrer Liste unter „Prüfen“; für die übrigen Befehle ein beliebiger Node
+  guest:
+    label: Gast-ID
+    hint: Nacheinander jede VMID aus dieser Liste
+  other:
+    label: Laufender Node
+    hint: Nur falls in Schritt 4 ein Node ausbleibt
 variants:
   policy-migrate: { label: Die Shutdown-Policy „migrate“ }
   more-guests: { label: Mehrere laufende und gestoppte Gäste }

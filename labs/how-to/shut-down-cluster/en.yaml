@@ -26,8 +26,15 @@ steps:
       - "On PMX1: `qm start 100`"
     done: The HA services started at boot, and the VM runs on its own node again.
 names:
-  node: { label: Node of the guest, hint: From your list under “Checks”; any node for the other commands }
-  guest: { label: Guest ID, hint: Each VMID from that list in turn }
+  node:
+    label: Node of the guest
+    hint: From your list under “Checks”; any node for the other commands
+  guest:
+    label: Guest ID
+    hint: Each VMID from that list in turn
+  other:
+    label: Running node
+    hint: Only if a node stays off in step 4
 variants:
   policy-migrate: { label: The shutdown policy “migrate” }
   more-guests: { label: Several running and stopped guests }

@@ -72,6 +72,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     guest: { kind: guest, example: 100 }
+    other: { kind: node, example: PMX2 }
   # `early` is the host that starts first: the QDevice host, or a node where there is none.
   values: { nodes: [PMX1, PMX2], votes: 3, early: zeuge }
   unavoidable: [outage]
@@ -117,6 +118,12 @@ guide:
         @ fault power-on {early}
         @ fault power-on PMX2
         @ advance 10m
+    - id: ignore
+      solution: |
+        {other}# ha-manager set {type}:{guest} --state ignored
+        @ advance 20s
+    - id: complete
+      solution: |
         @ fault power-on PMX1
         @ until up complete
         {node}# pvecm status
@@ -191,6 +198,18 @@ variants:
     setup: |
       @ fault power-off zeuge
       @ advance 1m
+  - id: node-lost
+    given: [node-lost]
+    follow: [{ guide: start-from-replica, next: end }]
+    later:
+      script: |
+        {other}# ha-manager set {type}:{guest} --state started
+        @ until protected
+        @ fault power-on PMX1
+        @ advance 20m
+      goals:
+        - id: protected
+          ha-started: { guest: '{guest}', node: '{other}' }
   - id: no-quorum
     cluster: no-ha
     setup: |

@@ -1,5 +1,5 @@
 title: Einen Node aktualisieren und neu starten
-intro: PMX1 braucht Updates und einen Neustart. Auf dem Node laufen VM 100 und Container 101. Beide werden auf PMX2 repliziert.
+intro: PMX1 braucht Updates und einen Neustart. Auf dem Node laufen VM 100 und Container 101. Eine strikte Affinitätsregel lässt HA nur Nodes wählen, die eine Kopie der Disk haben.
 steps:
   check:
     title: Den Cluster prüfen
@@ -38,11 +38,21 @@ steps:
       - "Auf PMX1: `ha-manager crm-command node-maintenance disable PMX1`. Dann auf PMX2: `pct migrate 101 PMX1 --restart`"
     done: HA hat die VM von selbst zurückgeholt. Jetzt wäre PMX2 an der Reihe.
 names:
-  node: { label: Node für das Update, hint: Sein Name im Baum der Weboberfläche }
-  replica: { label: Ziel-Node, hint: Übernimmt den Gast; mit Replikation das Target unter „Prüfen“ }
-  guest: { label: Gast-ID, hint: Ein HA-Gast in Schritt 1 oder eine VM aus der Liste in Schritt 2 }
-  ct: { label: Container ohne HA, hint: Seine ID aus der Liste in Schritt 2 }
-  copies: { label: Nodes mit einer Kopie, hint: Der Node des Gasts und jedes seiner Ziele unter „Prüfen“ }
+  node:
+    label: Node für das Update
+    hint: Sein Name im Baum der Weboberfläche
+  replica:
+    label: Ziel-Node
+    hint: Übernimmt den Gast; mit Replikation das Target unter „Prüfen“
+  guest:
+    label: Gast-ID
+    hint: Ein HA-Gast in Schritt 1 oder eine VM aus der Liste in Schritt 2
+  ct:
+    label: Container ohne HA
+    hint: Seine ID aus der Liste in Schritt 2
+  copies:
+    label: Nodes mit einer Kopie
+    hint: Der Node des Gasts und jedes seiner Ziele unter „Prüfen“
 variants:
   trio-8-4: { label: Drei Nodes mit Proxmox VE 8.4 }
   pair-8-4: { label: Proxmox VE 8.4 auf zwei Nodes ohne QDevice }

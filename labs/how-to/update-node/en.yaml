@@ -1,5 +1,5 @@
 title: Update and reboot a node
-intro: PMX1 is due for updates and a reboot. VM 100 and container 101 run on it. Both are replicated to PMX2.
+intro: PMX1 is due for updates and a reboot. VM 100 and container 101 run on it. A strict node affinity rule lets HA choose only nodes that have a copy of the disk.
 steps:
   check:
     title: Check the cluster
@@ -38,11 +38,21 @@ steps:
       - "On PMX1: `ha-manager crm-command node-maintenance disable PMX1`. Then on PMX2: `pct migrate 101 PMX1 --restart`"
     done: HA has moved the VM back by itself. Now it is the turn of PMX2.
 names:
-  node: { label: Node to update, hint: Its name in the tree of the web interface }
-  replica: { label: Target node, hint: Takes over the guest; with replication the Target under “Checks” }
-  guest: { label: Guest ID, hint: An HA guest in step 1 or a VM from the list in step 2 }
-  ct: { label: Container without HA, hint: Its ID from the list in step 2 }
-  copies: { label: Nodes with a copy, hint: The guest’s node and each of its targets under “Checks” }
+  node:
+    label: Node to update
+    hint: Its name in the tree of the web interface
+  replica:
+    label: Target node
+    hint: Takes over the guest; with replication the Target under “Checks”
+  guest:
+    label: Guest ID
+    hint: An HA guest in step 1 or a VM from the list in step 2
+  ct:
+    label: Container without HA
+    hint: Its ID from the list in step 2
+  copies:
+    label: Nodes with a copy
+    hint: The guest’s node and each of its targets under “Checks”
 variants:
   trio-8-4: { label: Three nodes with Proxmox VE 8.4 }
   pair-8-4: { label: Proxmox VE 8.4 on two nodes without a QDevice }

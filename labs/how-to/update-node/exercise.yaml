@@ -2,7 +2,7 @@
 format: quorate-exercise
 version: 1
 id: update-node
-revision: 3
+revision: 2
 kind: lab
 lesson: L1.2
 needsNewest: true
@@ -14,6 +14,8 @@ start:
     guests:
       - { id: 100, type: vm, name: web, memoryMib: 2048, storage: vmdata, diskGib: 32, replication: { schedule: '*/5' }, ha: true }
       - { id: 101, type: ct, name: wiki, memoryMib: 512, storage: vmdata, diskGib: 8, replication: { schedule: '*/5' } }
+  setup: |
+    {node}# ha-manager rules add node-affinity replicas --resources vm:100 --nodes PMX1,PMX2 --strict 1
 steps:
   - id: check
     solution: |
@@ -87,6 +89,8 @@ guide:
     ct: { kind: guest, example: 101 }
     copies: { kind: nodes, example: 'PMX1,PMX2' }
   values: { nodes: [PMX1, PMX2], votes: 3 }
+  # No run begins with the lab's HA rule: the page has to create one where it is needed.
+  setup: ''
   steps:
     - id: votes
       solution: |
@@ -131,8 +135,13 @@ guide:
       solution: |
         {replica}# systemctl stop pve-ha-lrm
         {replica}# systemctl stop pve-ha-crm
+    # A real server takes minutes to reboot. The simulated one would be back before a watchdog expires.
     - id: back
       solution: |
+        @ until left
+        @ fault power-off {node}
+        @ advance 4m
+        @ fault power-on {node}
         @ until rebooted complete
         {node}# pvecm status
       show: ['Expected votes:', 'Total votes:']
@@ -173,6 +182,8 @@ guide:
       all:
         - ha-started: '{guest}'
         - not: { ha-started: { guest: '{guest}', node: '{node}' } }
+    left:
+      node-missing: { node: '{replica}', peer: '{node}' }
     rebooted:
       rebooted: '{node}'
     returned:
@@ -198,6 +209,7 @@ guide:
       service-runs: { host: '{replica}', unit: pve-ha-lrm }
 variants:
   - id: example
+    setup: ''
     unavoidable: [outage]
     goals:
       - id: container
@@ -256,8 +268,18 @@ variants:
     setup: |
       PMX2# zfs destroy tank/vm-100-disk-0@%
       @ advance 6m
+    follow: [{ guide: repair-replication, next: restart }]
   - id: node-down
     cluster: trio-two-replicas
     setup: |
       @ fault power-off PMX3
       @ advance 3m
+    follow:
+      - guide: remove-dead-node
+        values: { dead: PMX3, address: 192.0.2.13, count: 2 }
+  - id: qdevice-lost
+    cluster: pair-qdevice
+    setup: |
+      zeuge# apt purge -y corosync-qnetd
+      @ advance 1m
+    follow: [{ guide: replace-qdevice }]
