@@ -54,7 +54,7 @@ const ON_NODES: readonly Rule[] = [
   [/^proxmox-boot-tool\b/, 'boot-loader'],
   [/^(sgdisk|mkfs\.\w+|mount|umount)\b/, 'partitions'],
   [
-    /^(cat|cd|cmp|cp|dd|df|diff|du|echo|grep|head|ls|mkdir|mv|nano|rm|scp|sed|sha256sum|sync|tail|touch|truncate|wc|yes)\b/,
+    /^(awk|cat|cd|cmp|corosync -t|cp|dd|df|diff|du|echo|grep|head|ls|mkdir|mv|nano|rm|scp|sed|sha256sum|sync|tail|touch|truncate|wc|yes)\b/,
     'files',
   ],
 ];
