@@ -30,7 +30,7 @@ const ON_NODES: readonly Rule[] = [
   [/^corosync-cfgtool\b/, 'links'],
   [/^(ping\b|ssh .* true$)/, 'ping'],
   [/^ip\b/, 'interfaces'],
-  [/^(vzdump|qmrestore)\b/, 'backup'],
+  [/^(vzdump|qmrestore|pct restore|pvesm list .*--content backup)\b/, 'backup'],
   [/^pvecm updatecerts\b/, 'keys'],
   [/^(killall )?pmxcfs\b/, 'local-mode'],
   [/^(timedatectl|chronyc)\b/, 'time'],
