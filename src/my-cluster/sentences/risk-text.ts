@@ -3,7 +3,7 @@
 import { durationText } from '../../i18n/duration.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Pool } from '../inventory.ts';
-import { RISK_KINDS } from '../risks/codes.ts';
+import { RISK_KINDS, type RiskCode } from '../risks/codes.ts';
 import { distinct } from '../risks/finding.ts';
 import { failedDisks, isLoneDisk, replacedDisks } from '../risks/pools.ts';
 import { PLACEHOLDER } from '../risks/remedies/plan.ts';
@@ -31,6 +31,20 @@ interface RiskText {
 
 /** The maximum number of locations to list. It equals the node limit, so that every node can be named. */
 const PLACES_MAX = 32;
+
+/** The risks whose fix says to disarm HA, for which only Proxmox VE 9.2 and later have a command. */
+const FIXED_WHILE_DISARMED: readonly RiskCode[] = [
+  'longToken',
+  'decisiveVotes',
+  'oneLink',
+  'sharedPort',
+  'sharedBond',
+  'sharedSwitch',
+  'storageNetwork',
+  'twoNode',
+  'missingBridge',
+  'clientNetwork',
+];
 
 function ageText(text: ClusterTexts, seconds: number): string {
   if (seconds >= 2 * 86_400) return timeText(text, seconds);
@@ -113,6 +127,9 @@ export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): Risk
   const { commands, leftOut } = remedyOf(cluster, risk);
   const hasPlaceholder = commands.some(({ line }) => line.search(PLACEHOLDER) >= 0);
   const needsBootDisk = commands.some(({ line }) => line.includes('<NEW-PARTITION-'));
+  const needsDisarming =
+    FIXED_WHILE_DISARMED.includes(code) ||
+    commands.some(({ conditions }) => conditions?.includes('configChecked'));
   const skipped = guests.filter(({ id }) => leftOut.has(id)).map(guestLabel);
   const title = text(`risk.${code}`);
   return {
@@ -120,6 +137,7 @@ export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): Risk
     why: text(`why.${code}`, values),
     fix: [
       text(`fix.${code}`, values),
+      ...(needsDisarming ? [text('fix.disarm')] : []),
       ...(needsBootDisk ? [text('fix.bootDisk')] : []),
       ...(skipped.length > 0 ? [text('fix.leftOut', { guests: nameList(text, skipped) })] : []),
       ...(hasPlaceholder ? [text('fix.placeholder')] : []),
