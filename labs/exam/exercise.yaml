@@ -6,7 +6,7 @@ id: exam
 kind: exam
 start:
   cluster: empty-pair
-  release: '9.1'
+  release: '9.2'
 conditions:
   vm-on-pmx2: { guest-runs: { guest: 'vm:{vmid}', node: PMX2 } }
   pmx1-back: { quorate: PMX1 }

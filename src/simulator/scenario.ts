@@ -142,7 +142,7 @@ function buildHost(spec: ClusterSpec, host: HostSpec, hostIndex: number): Host {
 const ZFS_VERSIONS: Readonly<Record<PveRelease, OpenZfsVersion>> = {
   '7.3': '2.1',
   '8.4': '2.2',
-  '9.2': '2.3',
+  '9.2': '2.4',
 };
 /** Host ids of a scenario's machines count up from here. */
 const FIRST_HOST_ID = 0xa8c00b00;

@@ -22,8 +22,17 @@ export function markableLines(
   return [...new Set(lines)];
 }
 
-/** Builds a pattern that matches a stored line in full, or only its beginning if it was truncated. */
+/** A version such as `9.2.11/f6997e698c7933ea` or `7.0.14-14-pve`, but no part of an IP address. */
+const VERSION = /(?<![\d.])\d+\.\d+\.\d+(?![\d.])(?:-\d+)?(?:-pve\d*|\/[\da-f]{16})?/;
+
+/**
+ * Builds a pattern that matches a stored line in full, or only its beginning if it was truncated. Versions may differ,
+ * because a deck outlives the release that it was recorded on.
+ */
 export function highlightPattern(line: string): RegExp {
-  const literal = line.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+');
+  const literal = line
+    .split(VERSION)
+    .map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+'))
+    .join(VERSION.source);
   return new RegExp(`^\\s*${literal}${line.length < HIGHLIGHT_LENGTH_MAX ? '\\s*$' : ''}`);
 }

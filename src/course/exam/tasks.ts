@@ -105,7 +105,10 @@ export function mergeWithEarlierResult(result: PracticalResult, earlier: Practic
 }
 
 /** The version of Proxmox VE that the practical part simulates. */
-export const EXAM_RELEASE = '9.2';
+const EXAM_RELEASE = '9.2';
+
+/** The version on the certificate. Attempts do not store their release, and earlier ones ran on 9.1. */
+export const EXAM_MAJOR_VERSION = Number.parseInt(EXAM_RELEASE, 10);
 
 /** Returns the Start of the practical part: two standalone nodes and a Debian host. */
 export const practicalStart = (seed: number): Start => ({

@@ -41,8 +41,6 @@ export const SUBSTITUTES: Readonly<Record<string, string>> = {
   'pveversion -v': 'pvereport',
   arc_summary: 'zarcsummary',
   arcstat: 'zarcstat',
-  zarcsummary: 'arc_summary',
-  zarcstat: 'arcstat',
   pvs: 'pvscan',
   vgs: 'vgscan',
   lvs: 'lvscan',

@@ -1,7 +1,6 @@
 /**
  * The releases of Proxmox VE that a host can run, with their packages, kernel and Debian base. 7.3 and 8.4 are as
- * first released. 9.1 has the later pve-ha-manager (April 2026) and pve-cluster (May 2026) that the recordings were
- * made with, and qemu-server 9.1.4, the first that refuses to rename a cloud-init drive during a migration.
+ * first released. 9.2 is as of August 2026.
  */
 
 export type PveRelease = '7.3' | '8.4' | '9.2';
@@ -17,7 +16,7 @@ export interface Debian {
   /** The major version, such as `13`. */
   readonly number: number;
   readonly codename: string;
-  /** The full version, such as `13.2`. */
+  /** The full version, such as `13.6`. */
   readonly pointRelease: string;
   readonly packages: Readonly<Record<string, string>>;
 }
@@ -38,12 +37,12 @@ const KERNEL_BUILDER = 'build@proxmox';
 export const trixie: Debian = {
   number: 13,
   codename: 'trixie',
-  pointRelease: '13.2',
+  pointRelease: '13.6',
   packages: {
     bash: '5.2.37-2+b5',
     'openssh-server': '1:10.0p1-7',
     chrony: '4.6.1-3',
-    systemd: '257.9-1~deb13u1',
+    systemd: '257.13-1~deb13u1',
     coreutils: '9.7-3',
     'man-db': '2.13.1-1',
   },
@@ -131,24 +130,24 @@ export const pveReleases: Readonly<Record<PveRelease, ReleaseFacts>> = {
   '9.2': {
     pveVersion: '9.2.11/f6997e698c7933ea',
     kernel: {
-      release: '6.17.2-1-pve',
-      version: '#1 SMP PREEMPT_DYNAMIC PMX 6.17.2-1 (2025-10-21T11:55Z)',
+      release: '7.0.14-14-pve',
+      version: '#1 SMP PREEMPT_DYNAMIC PMX 7.0.14-14 (2026-08-22T15:01Z)',
       builder: KERNEL_BUILDER,
     },
-    qemu: '10.1.2',
+    qemu: '11.0.3',
     packages: {
-      corosync: '3.1.9-pve2',
-      libknet1: '1.30-pve2',
+      corosync: '3.1.10-pve3',
+      libknet1: '1.35-pve1',
       libqb: '2.0.8-1',
       'proxmox-ve': '9.2.0',
       'pve-manager': '9.2.11',
       'pve-cluster': '9.1.6',
-      'pve-ha-manager': '5.2.0',
-      'pve-qemu-kvm': '10.1.2-4',
-      'qemu-server': '9.1.4',
-      'pve-container': '6.0.18',
-      'libpve-storage-perl': '9.1.0',
-      'zfsutils-linux': '2.3.4-pve1',
+      'pve-ha-manager': '5.2.5',
+      'pve-qemu-kvm': '11.0.3-2',
+      'qemu-server': '9.2.6',
+      'pve-container': '6.1.13',
+      'libpve-storage-perl': '9.1.8',
+      'zfsutils-linux': '2.4.3-pve1',
       openssl: '3.5.4-1',
     },
     debian: trixie,

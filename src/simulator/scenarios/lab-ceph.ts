@@ -2,8 +2,8 @@
 import type { CephSpec } from '../ceph/spec.ts';
 import type { HostSpec } from '../scenario.ts';
 
-/** The versions that `pveceph install` installs: Pacific on Proxmox VE 7.3, Squid on 9.1. */
-export const CEPH_VERSIONS = { '7.3': '16.2.9-pve1', '9.2': '19.2.3-pve2' } as const;
+/** The versions that `pveceph install` installs by default: Pacific on Proxmox VE 7.3, Tentacle on 9.2. */
+export const CEPH_VERSIONS = { '7.3': '16.2.9-pve1', '9.2': '20.2.2-pve1' } as const;
 
 export function cephPackages(release: keyof typeof CEPH_VERSIONS): Readonly<Record<string, string>> {
   const names = ['ceph', 'ceph-mds', 'ceph-mgr', 'ceph-mon', 'ceph-osd'];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import { isObject } from '../../course/base/json.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
+import { migrateRelease } from '../../simulator/scenarios/releases.ts';
 import { type ExerciseSource, LABS_FOLDER } from './files.ts';
 
 export const RELEASED_FOLDER = join(LABS_FOLDER, 'released');
@@ -34,6 +35,7 @@ function rulesFingerprint(file: ExerciseFile): string {
   const rules = {
     ...withoutPresentation(file),
     revision: revisionOf(file),
+    start: file.start && { ...file.start, release: file.start.release && migrateRelease(file.start.release) },
     steps: file.steps.map(withoutPresentation),
     variants: file.variants?.map(withoutPresentation),
   };

@@ -26,7 +26,7 @@ const ENDLESS_COMMANDS = [
   /\b(journalctl|tail|zpool events)\b[^;|]*\s(-[a-zA-Z]*[fF]|--follow)/,
   /\b(ceph|dmesg)\s+-w\b/,
   /\bping\b(?![^;|]*\s-[a-z]*[cw])/,
-  /\b(iostat|arcstat|zpool status)(\s+[^\s\d;|][^\s;|]*)*\s+\d+\s*$/,
+  /\b(iostat|z?arcstat|zpool status)(\s+[^\s\d;|][^\s;|]*)*\s+\d+\s*$/,
 ];
 
 export function isEndlessCommand(line: string): boolean {

@@ -112,7 +112,7 @@ describe('what OpenZFS 2.4 changed', () => {
 
   it('is missing in 2.3', () => {
     play(
-      'pair',
+      startSimulation(zfsSandboxSpec(presets.pair, { version: '2.3', disks: [2 ** 33] })),
       POOL,
       `PMX1# zfs rewrite -P /tank/a
       => invalid option 'P'
@@ -141,8 +141,8 @@ describe('what OpenZFS 2.4 changed', () => {
       PMX1# zpool scrub -a; zpool status
       => scan: scrub
       PMX1# arcstat; zarcsummary
-      => arcstat: command not found
-      => Use "zarcstat" instead.
+      => renamed this program to "zarcstat"
+      => dmh%
       => ZFS Subsystem Report`,
     );
   });

@@ -4,7 +4,7 @@ import { TestShell } from './small-world.ts';
 describe('a session', () => {
   it('shows the login banner and prompt of a real node', () => {
     const screen = new TestShell().screen();
-    expect(screen).toContain('Linux PMX1 6.17.2-1-pve');
+    expect(screen).toContain('Linux PMX1 7.0.14-14-pve');
     expect(screen).toContain('The programs included with the Debian GNU/Linux system are free software;');
     expect(screen.endsWith('root@PMX1:~# ')).toBe(true);
   });

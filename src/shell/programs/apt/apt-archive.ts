@@ -4,7 +4,13 @@ import type { World } from '../../../simulator/cluster.ts';
 import { isOnLink } from '../../../simulator/hardware/ipv4.ts';
 import { hasCarrier } from '../../../simulator/hardware/reachability.ts';
 import { configLines, localText } from '../../../simulator/os/files/config-files.ts';
-import type { PackageFacts, PackageOrigin } from './package-catalogue.ts';
+import type { Process } from '../../types.ts';
+import {
+  CEPH_RELEASES,
+  type PackageFacts,
+  type PackageOrigin,
+  packageCatalogue,
+} from './package-catalogue.ts';
 
 const PRIVATE_ADDRESS = /^(?:10|127|172\.(?:1[6-9]|2\d|3[01])|192\.168|192\.0\.2)\./;
 
@@ -49,6 +55,14 @@ export function archiveOf(world: World, host: string, facts: PackageFacts): Arch
   return archivesOf(world, host).find(
     (archive) => archive.origin === facts.origin && !needsSubscription(archive),
   );
+}
+
+/** The package that the host would install. Ceph's version depends on the configured repository. */
+export function candidateOf({ ctx, host }: Process, name: string): PackageFacts | undefined {
+  const facts = packageCatalogue[name];
+  const uri = facts && archiveOf(ctx.world, host, facts)?.uri;
+  const ceph = CEPH_RELEASES.find((release) => uri?.endsWith(`/ceph-${release.name}`));
+  return facts && ceph ? { ...facts, version: ceph.version } : facts;
 }
 
 /** Whether an archive requires a subscription. Simulated nodes have none, so it rejects them. */

@@ -1,10 +1,10 @@
 /** Package downloads, which take simulated time and need internet access. */
 import { ARCHIVE_BYTES_PER_MS, ARCHIVE_REQUEST_MS } from '../../../simulator/os/durations.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { type Archive, archiveOf, isArchiveReachable, serverName } from './apt-archive.ts';
+import { type Archive, archiveOf, candidateOf, isArchiveReachable, serverName } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { aptSize } from './apt-text.ts';
-import { type PackageFacts, packageCatalogue } from './package-catalogue.ts';
+import type { PackageFacts } from './package-catalogue.ts';
 
 const RESOLVER_TIMEOUT_MS = 10_000;
 
@@ -22,13 +22,13 @@ function* failAll(process: Process, style: AptStyle, names: readonly string[], a
   yield { for: 'time', ms: RESOLVER_TIMEOUT_MS };
   const reason = `Temporary failure resolving '${serverName(archive)}'`;
   for (const [index, name] of names.entries()) {
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     if (!facts) continue;
     const source = `${archive.uri} ${archive.suite}/${archive.component} amd64 ${name} ${facts.architecture} ${facts.version}`;
     process.out(`Err:${index + 1} ${source}\n  ${reason}\n`);
   }
   for (const name of names) {
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     if (facts)
       process.err(`${style.error} Failed to fetch ${archive.uri}/${poolPath(name, facts)}  ${reason}\n`);
   }
@@ -44,7 +44,7 @@ export function* downloadAll(process: Process, style: AptStyle, names: readonly 
   const startMs = process.ctx.nowMs;
   let bytes = 0;
   for (const [index, name] of names.entries()) {
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     const archive = facts && archiveOf(world, process.host, facts);
     if (!facts || !archive) continue;
     if (!isArchiveReachable(world, process.host)) {

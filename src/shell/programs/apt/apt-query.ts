@@ -4,7 +4,7 @@ import type { OsHost } from '../../../simulator/os/types.ts';
 import { matchesGlob } from '../../language/patterns.ts';
 import { NotSimulated, partialNote, rejectIfListed, unlistedNote } from '../../not-simulated.ts';
 import type { Process } from '../../types.ts';
-import { archiveOf } from './apt-archive.ts';
+import { archiveOf, candidateOf } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { aptSize } from './apt-text.ts';
 import { packageCatalogue } from './package-catalogue.ts';
@@ -30,7 +30,7 @@ export function aptList(process: Process, patterns: readonly string[], options: 
   for (const name of matching(os, patterns)) {
     const installed = installedPackages(os)[name];
     if (options.has('upgradable') || (options.has('installed') && installed === undefined)) continue;
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     const version = installed ?? facts?.version ?? '';
     const architecture = facts?.architecture ?? 'amd64';
     const state = installed === undefined ? '' : facts?.isLibrary ? ' [installed,automatic]' : ' [installed]';
@@ -48,7 +48,7 @@ export function aptPolicy(process: Process, names: readonly string[]): number {
   const os = world.os[process.host];
   if (!os) return 100;
   for (const name of names) {
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     const installed = installedPackages(os)[name];
     const candidate = facts?.version ?? installed;
     if (candidate === undefined) {
@@ -77,7 +77,9 @@ export function aptSearch(process: Process, style: AptStyle, words: readonly str
     return 100;
   }
   const os = process.ctx.world.os[process.host];
-  for (const [name, facts] of Object.entries(packageCatalogue).sort(([a], [b]) => (a < b ? -1 : 1))) {
+  for (const name of Object.keys(packageCatalogue).sort()) {
+    const facts = candidateOf(process, name);
+    if (!facts) continue;
     const text = `${name} ${facts.description}`.toLowerCase();
     if (!words.every((word) => text.includes(word.toLowerCase()))) continue;
     const state = !os || installedPackages(os)[name] === undefined ? '' : ' [installed]';
@@ -91,7 +93,7 @@ export function aptSearch(process: Process, style: AptStyle, words: readonly str
 export function aptShow(process: Process, style: AptStyle, names: readonly string[]): number {
   let exitCode = 0;
   for (const name of names) {
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     if (!facts) {
       if (process.ctx.world.os[process.host]?.packages[name]) throw new NotSimulated(`show ${name}`);
       rejectIfListed(UNSIMULATED_PACKAGES, name);

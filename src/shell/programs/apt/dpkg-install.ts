@@ -5,8 +5,9 @@ import { unitTable } from '../../../simulator/os/unit-table.ts';
 import { createQnetdStore } from '../../../simulator/quorum/qnetd-store.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { symlinkCreatedMessage } from '../systemd/unit-files.ts';
+import { candidateOf } from './apt-archive.ts';
 import { fileVersion } from './apt-download.ts';
-import { type PackageFacts, packageCatalogue } from './package-catalogue.ts';
+import type { PackageFacts } from './package-catalogue.ts';
 
 /** From this many packages on, apt numbers the files it hands to dpkg. */
 const NUMBERED_FROM = 5;
@@ -26,7 +27,7 @@ export function databaseSize(packageCount: number): number {
 
 function* unpack(process: Process, names: readonly string[]): ProgramRun {
   for (const [index, name] of names.entries()) {
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     if (!facts) continue;
     process.out(`Selecting previously unselected package ${displayName(name, facts)}.\n`);
     if (index === 0) {
@@ -60,7 +61,7 @@ function announceUnits(process: Process, packageName: string): void {
 export function* installAll(process: Process, names: readonly string[]): ProgramRun {
   yield* unpack(process, names);
   for (const name of names) {
-    const facts = packageCatalogue[name];
+    const facts = candidateOf(process, name);
     if (!facts) continue;
     process.out(`Setting up ${displayName(name, facts)} (${facts.version}) ...\n`);
     yield { for: 'time', ms: SET_UP_MS };

@@ -18,6 +18,12 @@ export interface PackageFacts {
   readonly isPartOfPve?: boolean;
 }
 
+/** The Ceph releases that Proxmox VE 9.2 offers. Each has a repository of its own. */
+export const CEPH_RELEASES = [
+  { name: 'squid', title: '19.2 Squid', version: '19.2.3-pve2' },
+  { name: 'tentacle', title: '20.2 Tentacle', version: CEPH_VERSIONS['9.2'] },
+] as const;
+
 const KIB = 1024;
 
 /** A package of Proxmox's Ceph repository. The sizes are estimates. */

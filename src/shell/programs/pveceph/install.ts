@@ -8,9 +8,10 @@ import type { Process, ProgramRun } from '../../types.ts';
 import { aptChange } from '../apt/apt-change.ts';
 import type { AptStyle } from '../apt/apt-style.ts';
 import { aptUpdate } from '../apt/apt-update.ts';
+import { CEPH_RELEASES } from '../apt/package-catalogue.ts';
 import type { Values } from './preconditions.ts';
 
-const RELEASE = '19.2 Squid';
+const [, DEFAULT_RELEASE] = CEPH_RELEASES;
 const SOURCES = '/etc/apt/sources.list.d/ceph.sources';
 const APT_GET: AptStyle = { name: 'apt-get', error: 'E:', isClassic: true };
 
@@ -22,11 +23,11 @@ const NOTICES: Readonly<Record<string, string>> = {
   test: 'WARN: The test repository should only be used for test setups or after consulting the official Proxmox support!\n',
 };
 
-function sourcesOf(repository: string): string {
+function sourcesOf(repository: string, release: string): string {
   const server =
     repository === 'enterprise' ? 'https://enterprise.proxmox.com' : 'http://download.proxmox.com';
   return `Types: deb
-URIs: ${server}/debian/ceph-squid
+URIs: ${server}/debian/ceph-${release}
 Suites: trixie
 Components: ${repository}
 Signed-By: /usr/share/keyrings/proxmox-archive-keyring.gpg
@@ -36,15 +37,16 @@ Signed-By: /usr/share/keyrings/proxmox-archive-keyring.gpg
 function* install(process: Process, { repository = 'enterprise', version }: Values): ProgramRun {
   const { ctx, host, out, err } = process;
   if (!isPveAtLeast(ctx.world.os[host], '9')) throw new NotSimulated('install before Proxmox VE 9');
-  if (version === 'tentacle') throw new NotSimulated('install --version tentacle');
+  const release = CEPH_RELEASES.find(({ name }) => name === version) ?? DEFAULT_RELEASE;
   const notice = NOTICES[repository];
   if (notice === undefined) throw new NotSimulated(`install --repository ${repository}`);
   err(`\n${notice}\n`);
   if (process.isTty && version === undefined) {
-    const answer = yield* process.ask(`This will install Ceph ${RELEASE} - continue (y/N)? `);
+    const answer = yield* process.ask(`This will install Ceph ${release.title} - continue (y/N)? `);
     if (!/^\s*y(?:es)?\s*$/i.test(answer ?? '')) fail('Aborting installation as requested');
   }
-  if (!writeFile(process, SOURCES, sourcesOf(repository)).ok) fail(`unable to write '${SOURCES}'`);
+  if (!writeFile(process, SOURCES, sourcesOf(repository, release.name)).ok)
+    fail(`unable to write '${SOURCES}'`);
   out('update available package list\n');
   yield* aptUpdate({ ...process, out: () => undefined }, APT_GET);
   out('start installation\n');
@@ -54,7 +56,7 @@ function* install(process: Process, { repository = 'enterprise', version }: Valu
   });
   // Perl prints the wait status, whose upper byte is the exit code.
   if (exitCode !== 0) fail(`apt failed during ceph installation (${exitCode * 256})`);
-  out(`\ninstalled Ceph ${RELEASE} successfully!\n\nreloading API to load new Ceph RADOS library...\n`);
+  out(`\ninstalled Ceph ${release.title} successfully!\n\nreloading API to load new Ceph RADOS library...\n`);
   return 0;
 }
 
@@ -73,8 +75,8 @@ export const installCommand: CommandDeclaration = {
     {
       name: 'version',
       type: 'string',
-      refuse: enumValidator(['squid', 'tentacle']),
-      description: 'Release of Ceph. The default is squid.',
+      refuse: enumValidator(CEPH_RELEASES.map(({ name }) => name)),
+      description: `Release of Ceph. The default is ${DEFAULT_RELEASE.name}.`,
     },
   ],
   description: 'Install the Ceph packages on this node.',

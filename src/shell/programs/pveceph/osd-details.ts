@@ -17,7 +17,13 @@ import { unitUsage } from '../systemd/unit-usage.ts';
 import { requireCeph, requireMonitors } from './preconditions.ts';
 
 /** Ceph release names by major version. */
-const RELEASES: Readonly<Record<string, string>> = { 16: 'pacific', 17: 'quincy', 18: 'reef', 19: 'squid' };
+const RELEASES: Readonly<Record<string, string>> = {
+  16: 'pacific',
+  17: 'quincy',
+  18: 'reef',
+  19: 'squid',
+  20: 'tentacle',
+};
 const FIRST_PORT = 6800;
 /** The field names of the four addresses on which an OSD listens, each with both protocol versions (v1 and v2). */
 const ADDRESSES = ['back_addr', 'front_addr', 'hb_back_addr', 'hb_front_addr'] as const;

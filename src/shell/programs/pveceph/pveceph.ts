@@ -89,7 +89,7 @@ export const pveceph: Program = toolProgram(
        pveceph - Ceph on the nodes of Proxmox VE
 
 SYNOPSIS
-       pveceph install [--repository enterprise|no-subscription|test] [--version squid]
+       pveceph install [--repository enterprise|no-subscription|test] [--version squid|tentacle]
        pveceph init [--network CIDR] [--size N] [--min_size N]
        pveceph mon create [--mon-address ADDRESS]
        pveceph osd create DISK

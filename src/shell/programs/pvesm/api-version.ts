@@ -5,6 +5,7 @@ import { syncProgram } from '../../sync-program.ts';
 
 /** Each Proxmox VE release with the API version that it introduced, newest first. */
 const VERSIONS = [
+  ['9.2', 15],
   ['9.1', 13],
   ['9', 12],
   ['8.4', 11],

@@ -41,7 +41,7 @@ function systemBlock(process: Process): string {
   const when = `${systemdTimestamp(wallTime(ctx.world, host, since))}; ${agoText(ctx.nowMs - since)}`;
   return (
     `● ${os?.hostname ?? host}\n    State: ${systemState(process)}\n    Units: ${Object.keys(os?.units ?? {}).length} loaded (incl. loaded aliases)\n` +
-    `     Jobs: 0 queued\n   Failed: ${failed} units\n    Since: ${when}\n  systemd: 257.9-1~deb13u1\n`
+    `     Jobs: 0 queued\n   Failed: ${failed} units\n    Since: ${when}\n  systemd: 257.13-1~deb13u1\n`
   );
 }
 

@@ -150,7 +150,7 @@ function* runSystemctl(process: Process): ProgramRun {
     return 0;
   }
   if (options.has('version')) {
-    process.out('systemd 257 (257.9-1~deb13u1)\n');
+    process.out('systemd 257 (257.13-1~deb13u1)\n');
     return 0;
   }
   const [verb = 'list-units', ...names] = options.operands;

@@ -42,7 +42,7 @@ interface StatusView {
   readonly isQuorate: boolean;
   readonly nowS: number;
   readonly schedulers: string;
-  /** Whether the status includes fencing and watchdogs, as it does since Proxmox VE 9.1. */
+  /** Whether the status includes fencing and watchdogs, as it does since Proxmox VE 9.2. */
   readonly showsWatchdogs: boolean;
 }
 
@@ -161,7 +161,7 @@ export function haStatus(world: HaWorld, host: string, nowMs: number, scheduler?
     isQuorate,
     nowS: epochSecondsOf(world, nowMs),
     schedulers: scheduler === 'static' || scheduler === 'dynamic' ? ` - ${scheduler} load CRS` : '',
-    showsWatchdogs: isPveAtLeast(world.os[host], '9.1'),
+    showsWatchdogs: isPveAtLeast(world.os[host], '9.2'),
   };
   const nodes = Object.keys(status.node_status).sort();
   return [

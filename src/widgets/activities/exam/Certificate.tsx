@@ -6,7 +6,13 @@ import type { ComponentChildren } from 'preact';
 import { type Attempt, gradeOf, repeatsOf } from '../../../course/exam/attempt.ts';
 import type { WrittenScore } from '../../../course/exam/blueprint.ts';
 import { hasIncidents, passedIncidents } from '../../../course/exam/incidents.ts';
-import { EXAM_RELEASE, metTasks, type PracticalResult, REPORTS, TASKS } from '../../../course/exam/tasks.ts';
+import {
+  EXAM_MAJOR_VERSION,
+  metTasks,
+  type PracticalResult,
+  REPORTS,
+  TASKS,
+} from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { changeAttempt } from './actions.ts';
 import './certificate.css';
@@ -152,7 +158,7 @@ export function Certificate(props: Props) {
         <div class="certificate-foot">
           <List rows={facts} />
           <p class="certificate-note">
-            {text('certificate.software', { release: EXAM_RELEASE })} {text('certificate.note')}
+            {text('certificate.software', { release: EXAM_MAJOR_VERSION })} {text('certificate.note')}
           </p>
         </div>
       </div>

@@ -27,7 +27,6 @@ interface BeginProps {
 }
 
 interface FieldProps {
-  readonly lang: Lang;
   readonly text: Texts<BeginText>;
   readonly start: Choices;
   readonly change: (part: Partial<Choices>) => void;
@@ -35,7 +34,7 @@ interface FieldProps {
 
 const NODE_COUNTS = Array.from({ length: NODES_MAX }, (_, at) => String(at + 1));
 
-function ClusterFields({ lang, text, start, change }: FieldProps) {
+function ClusterFields({ text, start, change }: FieldProps) {
   const id = useId();
   const { nodes, topology, release, ceph } = start;
   const topologies = topologiesOf(nodes);
@@ -136,7 +135,7 @@ function Begin({ lang, scene: name, scenario }: BeginProps) {
     });
   };
   const change = (part: Partial<Choices>) => setDraft(normaliseChoices({ ...start, ...part }));
-  const fields = { lang, text, start, change };
+  const fields = { text, start, change };
   return (
     <details class="widget begin not-content" data-pagefind-ignore>
       <summary>

@@ -51,12 +51,12 @@ describe('a report of a difference', () => {
       run,
       link: 'https://x/#run',
       host: 'PMX1',
-      version: '9.1.1',
+      version: '9.2.11',
       lines,
       expected: ' 42 ',
     });
     expect(report).toContain('\n42\n');
-    expect(report).toContain('PMX1 (9.1.1)');
+    expect(report).toContain('PMX1 (9.2.11)');
     expect(report).toContain('line 99');
     expect(report).not.toContain('line 5\n');
     expect(report).toContain('Done in pair, seed 1');

@@ -7,7 +7,7 @@ describe('pveversion', () => {
   it('prints manager and kernel', () => {
     expect(type('PMX1', 'pveversion')).toMatchObject({
       stdout: expect.stringMatching(
-        /^pve-manager\/9\.1\.1\/[0-9a-f]{16} \(running kernel: 6\.17\.2-1-pve\)\n$/,
+        /^pve-manager\/9\.2\.11\/[0-9a-f]{16} \(running kernel: 7\.0\.14-14-pve\)\n$/,
       ),
       exit: 0,
     });
@@ -15,8 +15,8 @@ describe('pveversion', () => {
 
   it('lists the packages in detail, by name', () => {
     const lines = type('PMX1', 'pveversion -v').stdout.trimEnd().split('\n');
-    expect(lines[0]).toBe('proxmox-ve: 9.1.0 (running kernel: 6.17.2-1-pve)');
-    expect(lines[1]).toMatch(/^pve-manager: 9\.1\.1 \(running version: 9\.1\.1\/[0-9a-f]{16}\)$/);
+    expect(lines[0]).toBe('proxmox-ve: 9.2.0 (running kernel: 7.0.14-14-pve)');
+    expect(lines[1]).toMatch(/^pve-manager: 9\.2\.11 \(running version: 9\.2\.11\/[0-9a-f]{16}\)$/);
     expect(lines.slice(2)).toEqual(lines.slice(2).toSorted());
     expect(lines).toContainEqual(expect.stringMatching(/^pve-cluster: 9\.1\.6$/));
   });

@@ -10,10 +10,10 @@ describe('pveceph install', () => {
     for (const node of nodes) {
       const { text, exit } = type(node, INSTALL, 'y', '');
       expect(text).toMatch(
-        /HINT: The no-subscription[\s\S]*This will install Ceph 19\.2 Squid - continue \(y\/N\)\? /,
+        /HINT: The no-subscription[\s\S]*This will install Ceph 20\.2 Tentacle - continue \(y\/N\)\? /,
       );
       expect(text).toMatch(
-        /Do you want to continue[\s\S]*ceph-squid[\s\S]*installed Ceph 19\.2 Squid successfully!/,
+        /Do you want to continue[\s\S]*ceph-tentacle[\s\S]*installed Ceph 20\.2 Tentacle successfully!/,
       );
       expect(exit).toBe(0);
     }
@@ -40,6 +40,17 @@ describe('pveceph install', () => {
     expect(type('PMX1', 'apt update').exit).toBe(0);
   });
 
+  it.each([
+    ['squid', '19.2.3-pve2'],
+    ['tentacle', '20.2.2-pve1'],
+  ])('installs %s on request', (name, version) => {
+    const { type } = terminalOf('trio');
+    expect(type('PMX1', `${INSTALL} --version ${name}`, 'y').text).toContain(`/ceph-${name} `);
+    expect(type('PMX1', 'apt policy ceph-mon').stdout).toContain(
+      `Installed: ${version}\n  Candidate: ${version}`,
+    );
+  });
+
   it('installs nothing when either question is declined', () => {
     const { type, world } = terminalOf('trio');
     expect(type('PMX1', INSTALL, '').stderr).toContain('Aborting installation as requested');
@@ -50,6 +61,6 @@ describe('pveceph install', () => {
   it('distinguishes an invalid option from one that is not simulated', () => {
     const { type } = terminalOf('trio');
     expect(type('PMX1', 'pveceph install --repository free').stderr).toContain('enumeration');
-    expect(type('PMX1', 'pveceph install --version tentacle').stderr).toContain('not simulated');
+    expect(type('PMX1', 'pveceph install --repository manual').stderr).toContain('not simulated');
   });
 });

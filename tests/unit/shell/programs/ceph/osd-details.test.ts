@@ -7,7 +7,7 @@ describe('a query for one OSD or pool', () => {
     const lab = new Console('trio-ceph');
     const run = (line: string) => lab.run('PMX1', line);
     const osd = () => JSON.parse(run('pveceph osd details 0 --output-format json').text).osd;
-    expect(osd()).toMatchObject({ hostname: 'PMX1', version: '19.2.3 (squid)' });
+    expect(osd()).toMatchObject({ hostname: 'PMX1', version: '20.2.2 (tentacle)' });
     expect(run(`ps -p ${osd().pid} -o comm=`).text).toBe('ceph-osd\n');
     run('systemctl stop ceph-osd@0');
     expect(osd()).toMatchObject({ pid: 0, mem_usage: 0 });

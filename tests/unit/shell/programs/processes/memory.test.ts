@@ -114,22 +114,22 @@ describe('the ZFS ARC', () => {
       .map(Number);
     expect(Math.abs(total - available - used * 1024)).toBeLessThan(1024);
     const size = `${(arc(on, 'size') / MIB).toFixed(1)} MiB`;
-    expect(on.run('PMX1', 'arc_summary -s arc | grep "Current size"').text).toContain(size);
-    expect(on.run('PMX1', 'arcstat -f size').text).toBe(' size\n 701M\n');
+    expect(on.run('PMX1', 'zarcsummary -s arc | grep "Current size"').text).toContain(size);
+    expect(on.run('PMX1', 'zarcstat -f size').text).toBe(' size\n 701M\n');
   });
 
-  it('arcstat reports the reads since its previous line', () => {
+  it('zarcstat reports the reads since its previous line', () => {
     const on = withFiles({ film: 128 });
     restart(on);
     on.run('PMX1', '(sleep 1; cat /tank/film > /dev/null) &');
-    const lines = on.run('PMX1', 'arcstat -f read,miss,hit% 2 3').text.split('\n').slice(0, 4);
+    const lines = on.run('PMX1', 'zarcstat -f read,miss,hit% 2 3').text.split('\n').slice(0, 4);
     expect(lines.map((line) => line.trim().split(/\s+/))).toEqual([
       ['read', 'miss', 'hit%'],
       ['0', '0', '0'],
       ['512', '512', '0'],
       ['0', '0', '0'],
     ]);
-    expect(on.run('PMX1', 'arcstat -f nosuch')).toMatchObject({ exitCode: 1 });
+    expect(on.run('PMX1', 'zarcstat -f nosuch')).toMatchObject({ exitCode: 1 });
   });
 
   it('does not exist without ZFS', () => {

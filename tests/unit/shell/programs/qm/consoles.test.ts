@@ -51,7 +51,7 @@ describe('qm monitor', () => {
 VM status: running
 VM status: paused
 web1
-10.1.2pve-qemu-kvm_10.1.2-4
+11.0.3pve-qemu-kvm_11.0.3-2
 unknown command: 'wrong'
 ERROR: info block: not simulated yet
 `);

@@ -16,9 +16,9 @@ describe('the kernel log', () => {
       @ advance 1m
       @ fault plug-disk PMX1 sdb
       PMX1# dmesg | head -n -2
-      => Command line: BOOT_IMAGE=/boot/vmlinuz-6.17.2-1-pve root=/dev/mapper/pve-root
+      => Command line: BOOT_IMAGE=/boot/vmlinuz-7.0.14-14-pve root=/dev/mapper/pve-root
       => [sda] Attached SCSI disk
-      => ZFS: Loaded module v2.3.4-pve1
+      => ZFS: Loaded module v2.4.3-pve1
       => ixgbe 0000:03:00.1 eno2: NIC Link is Up 10 Gbps, Flow Control: RX/TX
       !> [sdb]
       !> eno3: NIC Link

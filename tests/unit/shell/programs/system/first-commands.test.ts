@@ -20,10 +20,10 @@ describe('last', () => {
       'pair',
       HISTORY,
       `PMX1# last -x
-      => reboot   system boot  6.17.2-1-pve     Mon Mar  2 08:57 - crash
+      => reboot   system boot  7.0.14-14-pve    Mon Mar  2 08:57 - crash
       => root     pts/0                         Mon Mar  2 09:00 - crash
-      => reboot   system boot  6.17.2-1-pve     Mon Mar  2 09:00 - 09:02  (00:02)
-      => shutdown system down  6.17.2-1-pve     Mon Mar  2 09:02 - 09:02  (00:00)
+      => reboot   system boot  7.0.14-14-pve    Mon Mar  2 09:00 - 09:02  (00:02)
+      => shutdown system down  7.0.14-14-pve    Mon Mar  2 09:02 - 09:02  (00:00)
       => root     pts/0        192.0.2.12       Mon Mar  2 09:05 - 09:05  (00:00)
       => wtmpdb begins Mon Mar  2 08:57:00 2026
       PMX1# last -F -1 reboot
@@ -139,8 +139,8 @@ describe('the terminal', () => {
     'zpool iostat': 'zpool create tank sda && zpool iostat',
   };
 
-  // The two `zarc*` programs need OpenZFS 2.4: see `incomplete-lists.test.ts`.
-  const offered = Object.entries(SUBSTITUTES).filter(([substitute]) => !substitute.startsWith('zarc'));
+  // The two `zarc*` programs are missing only before OpenZFS 2.4: see `incomplete-lists.test.ts`.
+  const offered = Object.entries(SUBSTITUTES).filter(([substitute]) => !substitute.startsWith('arc'));
 
   it.each(offered)('offers `%s`, which works, for %s', (substitute, names) => {
     for (const name of expandNames(names).filter((each) => !each.includes('*')))

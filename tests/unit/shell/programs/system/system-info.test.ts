@@ -38,7 +38,7 @@ describe('dmesg', () => {
     on.fault({ kind: 'unplug', host: 'PMX1', nic: 'eno2' });
     on.advance(5_000);
     const lines = on.run('PMX1', 'dmesg').text.trim().split('\n');
-    expect(lines[0]).toMatch(/^\[ {4}0\.000000\] Linux version 6\.17/);
+    expect(lines[0]).toMatch(/^\[ {4}0\.000000\] Linux version 7\.0/);
     expect(lines.at(-1)).toMatch(/^\[ {2}1\d\d\.\d{6}\] ixgbe 0000:03:00\.1 eno2: NIC Link is Down$/);
     expect(on.run('PMX1', 'dmesg -t | wc -l').text).toBe(on.run('PMX1', 'journalctl -k | wc -l').text);
     expect(on.run('PMX1', 'dmesg -T | head -1').text).toMatch(/^\[Mon Mar {2}2 08:57:00 2026\] Linux/);
@@ -53,7 +53,7 @@ describe('hostnamectl', () => {
     const on = new Console('pair');
     const { text } = on.run('PMX1', 'hostnamectl');
     expect(text).toMatch(/^ Static hostname: PMX1\n/);
-    expect(text).toContain('\nOperating System: Debian GNU/Linux 13 (trixie)\n          Kernel: Linux 6.17');
+    expect(text).toContain('\nOperating System: Debian GNU/Linux 13 (trixie)\n          Kernel: Linux 7.0');
     expect(text).toContain(`Machine ID: ${on.run('PMX1', 'cat /etc/machine-id').text}`);
     on.run('PMX1', 'hostname other');
     expect(on.run('PMX1', 'hostnamectl').text).toContain('\nTransient hostname: other\n');
