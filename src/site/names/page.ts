@@ -16,7 +16,10 @@ const isMissing = (name: string): boolean => wordFor(name, form) === undefined;
 async function copy(row: HTMLElement, button: HTMLElement): Promise<void> {
   const [command = row] = all('[data-template]', row);
   const { template = '' } = command.dataset;
-  const missing = [...new Set(placeholdersIn(template))].filter(isMissing);
+  const order = all<Control>(CONTROLS).map(({ name }) => name);
+  const missing = [...new Set(placeholdersIn(template))]
+    .filter(isMissing)
+    .sort((a, b) => order.indexOf(a) - order.indexOf(b));
   form.showIssues();
   if (missing.length > 0)
     return openPanel(row, missing[0], text('copy.missing', { names: missing.map(labelOf).join(', ') }));
