@@ -56,12 +56,9 @@ names:
   disk2:
     label: Zweite leere Disk
     hint: Ihr Name aus Schritt 3
-  guest:
-    label: Zu replizierender Gast
-    hint: Die Zahl in einem Dateinamen in Schritt 3
-  number:
-    label: Freie Jobnummer
-    hint: Eine, die der Gast unter Rechenzentrum → Replizierung noch nicht hat
+  job:
+    label: Neuer Replikationsjob
+    hint: Die ID des Gasts aus Schritt 3, ein Bindestrich und eine noch freie Jobnummer
   rule:
     label: HA-Regel oder -Gruppe
     hint: Ihr Name aus der Liste in Schritt 4

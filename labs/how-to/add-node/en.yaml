@@ -56,12 +56,9 @@ names:
   disk2:
     label: Second empty disk
     hint: Its name from step 3
-  guest:
-    label: Guest to replicate
-    hint: The number in a file name in step 3
-  number:
-    label: Free job number
-    hint: One that the guest does not use under Datacenter → Replication
+  job:
+    label: New replication job
+    hint: The guest’s ID from step 3, a hyphen and a number that none of its jobs has
   rule:
     label: HA rule or group
     hint: Its name from the list in step 4

@@ -47,7 +47,7 @@ steps:
         storage-active: { node: PMX1, storage: vmdata }
   - id: replicate
     solution: |
-      {node}# pvesr create-local-job {guest}-{number} {new}
+      {node}# pvesr create-local-job {job} {new}
       @ until copied
     goals:
       - id: copied
@@ -65,10 +65,10 @@ guide:
     pool: { kind: pool, example: tank }
     disk1: { kind: disk, example: nvme-A }
     disk2: { kind: disk, example: nvme-B }
-    guest: { kind: guest, example: 100 }
-    number: { kind: number, example: 2 }
+    job: { kind: job, example: 100-2 }
     rule: { kind: rule, example: web-nodes }
     allowed: { kind: nodes, example: PMX1 }
+  values: { guest: 100, job: '{guest}-2' }
   layout: { hasOutsider: true }
   setup: ''
   steps:

@@ -15,12 +15,12 @@ steps:
     done: Link 1 ist unterbrochen. Link 0 hält den Cluster zusammen.
   edit:
     title: Die corosync.conf bearbeiten
-    task: Kopieren Sie `/etc/pve/corosync.conf` nach `/etc/pve/corosync.conf.new`. Ändern Sie in der Kopie `ring1_addr` von PMX2 und erhöhen Sie `config_version` um eins. Ersetzen Sie dann das Original durch die Kopie.
+    task: Kopieren Sie `/etc/pve/corosync.conf` nach `/etc/pve/corosync.conf.new`. Ändern Sie in der Kopie `ring1_addr` von PMX2 und erhöhen Sie `config_version` um eins. Hier steht sie auf 3; im eigenen Cluster gehen Sie von der Zahl in Ihrer Datei aus. Ersetzen Sie dann das Original durch die Kopie.
     warnings:
       local-copy: Sie haben `/etc/corosync/corosync.conf` geändert. Diese Datei erreicht keinen anderen Node. Setzen Sie den Schritt zurück und arbeiten Sie in `/etc/pve`.
     hints:
       - Sie können die Kopie mit `nano` bearbeiten.
-      - "Auf PMX2: `cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new`, `sed -i -e 's/10.10.20.12\\b/10.10.20.22/' -e 's/config_version: 3/config_version: 4/' /etc/pve/corosync.conf.new` und `mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf`"
+      - "Auf PMX2: `cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new`, `sed -i -e 's/10.10.20.12\\b/10.10.20.22/' -e 's/config_version: 3/config_version: 4/' /etc/pve/corosync.conf.new` und `mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf`. In einem anderen Cluster ersetzen Sie 3 und 4 durch Ihre Zahlen, sonst bleibt die Version unverändert."
     done: Beide Nodes haben die neue Datei, aber ein laufendes Corosync behält die alte Adresse eines Links.
   restart:
     title: Corosync neu starten und HA aktivieren

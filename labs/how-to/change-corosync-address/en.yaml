@@ -15,12 +15,12 @@ steps:
     done: Link 1 is down. Link 0 holds the cluster together.
   edit:
     title: Edit corosync.conf
-    task: Copy `/etc/pve/corosync.conf` to `/etc/pve/corosync.conf.new`. In the copy, change `ring1_addr` of PMX2 and raise `config_version` by one. Then move the copy over the original.
+    task: Copy `/etc/pve/corosync.conf` to `/etc/pve/corosync.conf.new`. In the copy, change `ring1_addr` of PMX2 and raise `config_version` by one. Here it is 3; on your own cluster, start from the number in your file. Then move the copy over the original.
     warnings:
       local-copy: You changed `/etc/corosync/corosync.conf`, which reaches no other node. Reset the step and work in `/etc/pve`.
     hints:
       - You can edit the copy with `nano`.
-      - "On PMX2: `cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new`, `sed -i -e 's/10.10.20.12\\b/10.10.20.22/' -e 's/config_version: 3/config_version: 4/' /etc/pve/corosync.conf.new` and `mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf`"
+      - "On PMX2: `cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new`, `sed -i -e 's/10.10.20.12\\b/10.10.20.22/' -e 's/config_version: 3/config_version: 4/' /etc/pve/corosync.conf.new` and `mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf`. On another cluster, replace 3 and 4 with your own numbers, or the version stays unchanged."
     done: Both nodes have the new file, but a running Corosync keeps the old address of a link.
   restart:
     title: Restart Corosync and arm HA

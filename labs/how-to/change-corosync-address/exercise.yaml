@@ -84,7 +84,7 @@ guide:
     node: { kind: node, example: PMX2 }
     old: { kind: address, example: 10.10.20.12 }
     new: { kind: address, example: 10.10.20.22, differsFrom: [old] }
-  values: { nodes: [PMX1, PMX2], votes: 3, nextVersion: 4 }
+  values: { nodes: [PMX1, PMX2], votes: 3, link: 1, nextVersion: 4 }
   steps:
     - id: votes
       solution: |
@@ -119,7 +119,7 @@ guide:
         {node}# cp /etc/pve/corosync.conf /root/corosync.conf.bak
         {node}# cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new
         {node}# nano /etc/pve/corosync.conf.new
-        @ type {node} "\u0017{old}\r\u000b    ring1_addr: {new}\r"
+        @ type {node} "\u0017{old}\r\u000b    ring{link}_addr: {new}\r"
         @ type {node} "\u0017config_version:\r\u000b  config_version: {nextVersion}\r\u0018y\r"
     - id: activate
       solution: |
@@ -185,7 +185,7 @@ guide:
         - not: { ha-resource: 100 }
         - all: [{ ha-started: 100 }, { watchdog-armed: PMX1 }]
     - id: address
-      link-address: { node: '{node}', link: 1, address: '{new}' }
+      link-address: { node: '{node}', link: '{link}', address: '{new}' }
     - id: version
       file-contains: { host: PMX1, path: /etc/corosync/corosync.conf, text: 'config_version: {nextVersion}' }
   # Link 1 must carry the cluster alone.
@@ -221,7 +221,7 @@ variants:
           replicated: 100
   - id: one-link
     layout: { hasSingleLink: true }
-    values: { nextVersion: 5 }
+    values: { old: 10.10.10.12, new: 10.10.10.22, link: 0, nextVersion: 5 }
     follow: [{ guide: add-corosync-link, next: restart }]
   - id: other-link-down
     setup: |

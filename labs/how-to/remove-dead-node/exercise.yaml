@@ -118,10 +118,19 @@ guide:
     - id: group
       solution: |
         {node}# ha-manager groupset {rule} --nodes {allowed}
+    - id: stop-ha
+      solution: |
+        {all}# systemctl stop pve-ha-lrm
+        {all}# systemctl stop pve-ha-crm
+    - id: start-ha
+      solution: |
+        {all}# systemctl start pve-ha-crm pve-ha-lrm
+    # The reader hesitates for longer than a watchdog would wait.
     - id: override
       solution: |
         {all}# systemctl stop corosync-qdevice
         {all}# corosync-cmapctl -s quorum.device.votes u32 0
+        @ advance 2m
         {node}# pvecm expected {count}
     - id: remove-device
       solution: |
@@ -142,6 +151,10 @@ guide:
   goals:
     - id: quorate
       quorate: '{node}'
+    - id: protected
+      any:
+        - not: { ha-resource: '{guest}' }
+        - ha-started: '{guest}'
     - id: forgotten
       not:
         any:

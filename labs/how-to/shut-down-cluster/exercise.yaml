@@ -201,7 +201,7 @@ variants:
   - id: node-lost
     given: [node-lost]
     follow: [{ guide: start-from-replica, next: end }]
-    later:
+    later: &taken-over
       script: |
         {other}# ha-manager set {type}:{guest} --state started
         @ until protected
@@ -210,6 +210,14 @@ variants:
       goals:
         - id: protected
           ha-started: { guest: '{guest}', node: '{other}' }
+  - id: node-and-quorum-lost
+    cluster: pair
+    values: { early: PMX2 }
+    given: [node-lost]
+    follow:
+      - { guide: start-without-quorum, values: { node: PMX2, address: 192.0.2.11 }, given: [] }
+      - { guide: start-from-replica, skip: 1, next: end }
+    later: *taken-over
   - id: no-quorum
     cluster: no-ha
     setup: |

@@ -75,6 +75,7 @@ guide:
       solution: |
         @ advance 5m
         {node}# {qm} list
+        {node}# ha-manager status
     - id: switch-on
       solution: |
         @ fault power-on {alsoFailed}
@@ -88,6 +89,7 @@ guide:
     answers: { in: ping, shows: bytes from }
     qdevice: { in: grep, shows: '^[1-9]' }
     stopped: { in: '{qm} list', shows: '^ *{guest} .*stopped' }
+    error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
     no-vote: { in: pvecm status, shows: ',NV,' }
   goals:
     - id: quorate
@@ -117,6 +119,19 @@ variants:
     cluster: pair-qdevice
     values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }
     unavoidable: [data-loss]
+    # The rule would move the guest back. The snapshot marks the writes since the last replication.
+    setup: |
+      PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off zeuge
+      @ fault power-off PMX1
+      @ advance 4m
+    follow: [{ guide: after-failover }]
+    later:
+      goals:
+        - id: original
+          snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated }
   - id: has-quorum
     cluster: pair-qdevice
     setup: |
@@ -154,4 +169,9 @@ variants:
   - id: from-replica
     cluster: no-ha
     values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }
-    follow: [{ guide: start-from-replica }]
+    follow: [{ guide: start-from-replica }, { guide: after-failover }]
+  - id: survivor-without-replica
+    cluster: trio-one-replica
+    values: { node: PMX2, failed: PMX1, alsoFailed: PMX3, address: 192.0.2.11 }
+    follow:
+      - { guide: clear-ha-error, values: { node: PMX2, replica: PMX1, holders: 'PMX1,PMX3' }, given: [back] }

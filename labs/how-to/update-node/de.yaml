@@ -63,3 +63,4 @@ variants:
   ceph-degraded: { label: Ceph mit einer ausgefallenen Disk }
   failing-job: { label: Ein fehlschlagender Replikationsjob }
   node-down: { label: Ein ausgefallener Node }
+  no-cluster: { label: Ein einzelner Node ohne Cluster }

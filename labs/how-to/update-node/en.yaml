@@ -63,3 +63,4 @@ variants:
   ceph-degraded: { label: Ceph with a failed disk }
   failing-job: { label: A failing replication job }
   node-down: { label: A node that is offline }
+  no-cluster: { label: A single node without a cluster }

@@ -94,7 +94,7 @@ guide:
   steps:
     - id: votes
       solution: |
-        {node}# pvecm status
+        ? {node}# pvecm status
       show: ['Expected votes:', 'Total votes:']
       inShell: [pvecm status]
     - id: ceph
@@ -161,6 +161,7 @@ guide:
         {node}# ha-manager status
       show: ['^lrm {node}', '^service']
   signs:
+    alone: { in: pvecm status, shows: 'Expected votes: +1$|part of a cluster\?' }
     all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
     two-votes: { in: pvecm status, shows: 'Expected votes: +2$' }
     three-nodes: { in: pvecm status, shows: '^Nodes: +(?![12]$)\d' }
@@ -283,3 +284,6 @@ variants:
       zeuge# apt purge -y corosync-qnetd
       @ advance 1m
     follow: [{ guide: replace-qdevice }]
+  - id: no-cluster
+    start: { cluster: empty-pair, workload: {} }
+    setup: ''
