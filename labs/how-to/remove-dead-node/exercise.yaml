@@ -129,8 +129,8 @@ guide:
     - id: override
       solution: |
         {all}# systemctl stop corosync-qdevice
-        {all}# corosync-cmapctl -s quorum.device.votes u32 0
         @ advance 2m
+        {all}# corosync-cmapctl -s quorum.device.votes u32 0
         {node}# pvecm expected {count}
     - id: remove-device
       solution: |

@@ -13,10 +13,10 @@ it.each(guideIds())(
   },
 );
 
-/** Removes the elements of one kind that begin with a sign. A loop then runs once, on the example's name. */
+/** Removes the elements of one kind that have this sign or step. A loop then runs once, on the example's name. */
 const without = (instructions, safeguard: string) =>
   instructions.flatMap((one) => {
-    if (`${one.kind} ${one.condition?.split(' ')[0]}` === safeguard) return [];
+    if (`${one.kind} ${one.condition?.split(' ')[0] ?? one.step}` === safeguard) return [];
     if (`each ${one.sign}` === safeguard) return one.body;
     return one.body ? { ...one, body: without(one.body, safeguard) } : one;
   });
@@ -25,7 +25,8 @@ describe('without its safeguard', () => {
   it.each([
     ['grow-pool', 'zfs-root', 'stop boot-pool', /Harm 'no-boot-loader'/],
     ['replace-data-disk', 'zfs-root', 'stop partition', /Harm 'no-boot-loader'/],
-    ['remove-dead-node', 'two-of-three', 'if blocked', /Harm 'fenced'/],
+    ['remove-dead-node', 'two-of-three', 'if blocked', /Harm 'fewer-votes'/],
+    ['remove-dead-node', 'qdevice-dead', 'play stop-ha', /Harm 'fenced'/],
     ['repair-replication', 'no-ssh-before-failover', 'stop never-synced', /@unreplicated/],
     ['start-from-replica', 'trio-two-replicas', 'each jobs', /@unreplicated/],
     ['update-node', 'trio-one-replica', 'if three-nodes', /Timed out/],
