@@ -75,3 +75,5 @@ variants:
   ceph: { label: 'Ein Gast auf Ceph' }
   gone: { label: 'Ein endgültig verlorener Node' }
   stopped: { label: Ein gestoppter Gast }
+  pair: { label: '2 Nodes mit erzwungenem Quorum' }
+  no-ha: { label: 'von Hand verschobener Gast' }

@@ -75,3 +75,5 @@ variants:
   ceph: { label: 'A guest on Ceph' }
   gone: { label: 'A node that is lost for good' }
   stopped: { label: A stopped guest }
+  pair: { label: '2 nodes with forced quorum' }
+  no-ha: { label: 'guest moved by hand' }

@@ -83,11 +83,13 @@ guide:
     - id: repair
       solution: '@ advance 6m'
     - id: disks
-      solution: '{failed}# zfs list -o name,used,avail | grep -e NAME -e /{prefix}-{guest}-'
+      solution: '{failed}# zfs list -o name,used | grep -e NAME -e /{prefix}-{guest}-'
     - id: mount
       solution: |
-        {failed}# lsblk -f /dev/zvol/{dataset}/old-{disk}
-        {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{disk}-part1 /mnt/rescue
+        {failed}# zfs snapshot {dataset}/old-{disk}@rescue
+        {failed}# zfs clone {dataset}/old-{disk}@rescue {dataset}/old-{disk}-clone
+        {failed}# lsblk -f /dev/zvol/{dataset}/old-{disk}-clone
+        {failed}# mkdir -p /mnt/rescue && mount -o ro /dev/zvol/{dataset}/old-{disk}-clone-part1 /mnt/rescue
     - id: add-job
       solution: "{replica}# pvesr create-local-job {guest}-9 {failed} --schedule '*/15'"
     - id: synced

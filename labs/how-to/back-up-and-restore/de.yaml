@@ -33,6 +33,7 @@ names:
   archive: { label: Backup, hint: "`Volid` in Schritt 2" }
   storage: { label: Storage für die Disks, hint: Nur zum Wiederherstellen }
   lost: { label: Ausgefallener Node, hint: Nur wenn der Gast noch dort liegt }
+  job: { label: Replikationsjob, hint: Nur nach einem Ausfall; JobID in Schritt 3 }
 variants:
   deleted: { label: gelöschter Gast }
   keep-last: { label: Storage mit nur einem aufbewahrten Backup }
@@ -41,3 +42,8 @@ variants:
   other-node: { label: Gast auf anderem Node }
   excluded-volume: { label: Volume ohne Backup }
   locked: { label: gesperrter Gast }
+  backup-only: { label: 'Backup ohne Wiederherstellung' }
+  pair-qdevice: { label: 'Wiederherstellung auf 2 Nodes mit QDevice' }
+  failed-over: { label: 'noch nicht gerettetes Original' }
+  lost-container: { label: 'Container eines verlorenen Nodes' }
+  ceph: { label: 'Ceph' }

@@ -33,6 +33,7 @@ names:
   archive: { label: Backup to restore, hint: "`Volid` in step 2" }
   storage: { label: Storage for the disks, hint: Only for a restore }
   lost: { label: Failed node, hint: Only if the guest is still on it }
+  job: { label: Replication job, hint: Only after a failure; JobID in step 3 }
 variants:
   deleted: { label: deleted guest }
   keep-last: { label: storage that keeps one backup }
@@ -41,3 +42,8 @@ variants:
   other-node: { label: guest on another node }
   excluded-volume: { label: volume without backup }
   locked: { label: locked guest }
+  backup-only: { label: 'backup without a restore' }
+  pair-qdevice: { label: 'restore on 2 nodes with QDevice' }
+  failed-over: { label: 'original not yet rescued' }
+  lost-container: { label: 'container of a lost node' }
+  ceph: { label: 'Ceph' }

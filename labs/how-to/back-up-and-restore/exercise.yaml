@@ -62,6 +62,7 @@ guide:
     archive: { kind: volume, example: 'local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst' }
     storage: { kind: storage, example: vmdata }
     lost: { kind: node, example: PMX2, differsFrom: [node] }
+    job: { kind: job, example: 100-0 }
   steps:
     - id: check
       solution: |
@@ -72,7 +73,25 @@ guide:
     - id: take-over
       solution: |
         {node}# pvecm nodes
-        {node}# mv /etc/pve/nodes/{lost}/{configs}/{guest}.conf /etc/pve/nodes/{node}/{configs}/
+        {node}# pvecm status | grep Quorate
+        {node}# mv /etc/pve/nodes/{lost}/{configs}/{guest}.conf /root/
+    - id: save
+      solution: |
+        ? {node}# vzdump {guest} --storage {backups} --mode snapshot --compress zstd --prune-backups keep-all=1
+      show: [creating vzdump archive, Backup job finished]
+    # `pct restore` creates the new volumes before it deletes those of the old configuration.
+    # If the old ones are missing, the names are the same, and it deletes the new ones.
+    - id: set-aside
+      solution: |
+        {node}# cp /etc/pve/{configs}/{guest}.conf /root/ && echo 'memory: 128' > /etc/pve/{configs}/{guest}.conf
+    - id: pause
+      solution: |
+        {node}# pvesr list
+        {node}# pvesr disable {job}
+    - id: ignore
+      solution: |
+        {node}# ha-manager set {type}:{guest} --state ignored
+        @ advance 30s
     - id: disable
       solution: |
         {node}# ha-manager status
@@ -93,8 +112,12 @@ guide:
     elsewhere: { in: grep, shows: '"node": "(?!{node}")' }
     member: { in: pvecm nodes, shows: ' {lost}( \(local\))?$' }
     locked: { in: '{qm} config', shows: '^lock:' }
-    excluded: { in: '{qm} config', shows: 'backup=(0|no)|^mp\d+: (?!/|.*backup=1)' }
+    excluded: { in: '{qm} config', shows: '^unused|backup=(0|no)|^mp\d+: (?!/|.*backup=1)' }
     in-error: { in: ha-manager status, shows: ':{guest} \(.*error\)' }
+    held: { in: ha-manager status, shows: ':{guest} \({lost},' }
+    quorate: { in: pvecm status, shows: 'Quorate: +Yes' }
+    saved: { in: vzdump, shows: finished successfully }
+    jobs: { in: pvesr list, shows: '^{guest}-\d+' }
     oldest: { in: pvesm list, shows: '^Volid.*\n(\S+)' }
     job-fails: { in: pvesr status, shows: '^{guest}-\d+ (?!.* (OK|SYNCING)\s*$)' }
   goals:
@@ -176,3 +199,56 @@ variants:
       {node}# vzdump {guest} --storage {backups}
       {node}# qm set {guest} --lock backup
     follow: [{ guide: unlock-guest, next: restart }]
+  - id: backup-only
+    cluster: pair-qdevice
+    given: [backup-only]
+    goals:
+      - { id: restored, has-backups: { guest: 100, node: PMX1, count: 2 } }
+  # The snapshot marks the writes that only the failed node has.
+  - id: failed-over
+    unavoidable: [unreplicated]
+    cluster: container
+    values: &survivor { node: PMX2, lost: PMX1 }
+    given: [node-lost]
+    setup: &failure |
+      @ advance 2m
+      PMX1# vzdump 100 --storage local
+      PMX1# scp /var/lib/vz/dump/vzdump-* 192.0.2.12:/var/lib/vz/dump/
+      @ answer "continue connecting" yes
+      PMX1# zfs snapshot tank/{prefix}-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 10m
+    later: &returns
+      script: |
+        @ fault power-on PMX1
+        @ advance 20m
+      goals:
+        - id: replicating
+          snapshot-exists: { node: PMX1, dataset: 'tank/{prefix}-100-disk-0', name: unreplicated }
+  - id: lost-container
+    cluster: container
+    start: { setup: 'PMX1# pvesr delete 100-0' }
+    values: *survivor
+    given: [node-lost]
+    setup: *failure
+    later: *returns
+  - id: no-quorum
+    unavoidable: [unprotected, unreplicated]
+    cluster: pair
+    start: { setup: 'PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1' }
+    values: *survivor
+    given: [node-lost]
+    setup: *failure
+    later: *returns
+    follow:
+      - { guide: start-without-quorum, values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }, given: [], next: restart }
+  - id: way-back
+    cluster: no-ha
+    values: *survivor
+    given: [node-lost]
+    setup: *failure
+    follow: [{ guide: after-failover }]
+    goals:
+      - { id: runs, guest-runs: { guest: 100, node: PMX1 } }
+      - { id: original, snapshot-exists: { node: PMX1, dataset: tank/old-vm-100-disk-0, name: unreplicated } }
+  - { id: ceph, start: { cluster: trio-ceph, workload: {} }, values: { storage: vm_nvme } }

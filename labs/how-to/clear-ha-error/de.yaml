@@ -60,3 +60,4 @@ variants:
   failback-rule: { label: 'Eine vorhandene HA-Regel' }
   node-back: { label: 'Ein zurückgekehrter Node' }
   no-copy: { label: 'Keine erreichbare Kopie der Disk' }
+  skipped-disk: { label: 'zweite Disk ohne Replikat' }

@@ -60,3 +60,4 @@ variants:
   failback-rule: { label: 'An existing HA rule' }
   node-back: { label: 'A failed node that is back' }
   no-copy: { label: 'No reachable copy of the disk' }
+  skipped-disk: { label: 'second disk without a replica' }

@@ -77,7 +77,9 @@ guide:
         {node}# journalctl -u pve-ha-lrm -o cat | grep 'end task' | grep :{guest}: | tail -n 1
         {node}# {qm} status {guest}
     - id: copies
-      solution: '? {all}# zfs list -t snapshot -o name,creation | grep /{prefix}-{guest}-'
+      solution: |
+        {node}# {qm} config {guest} | grep {prefix}-{guest}-disk | grep -v ^unused
+        ? {all}# zfs list -t snapshot -o name,creation | grep /{prefix}-{guest}-
     - id: jobs
       solution: |
         {node}# pvesr list
@@ -99,7 +101,8 @@ guide:
     error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
     no-iso: { in: journalctl, shows: ':iso/' }
     no-disk: { in: journalctl, shows: 'no zvol device link|-disk-.*does not exist|no such logical volume|no such pool|not available on node' }
-    copy: { in: zfs list, shows: '@__replicate_' }
+    disks: { in: '{qm} config', shows: '{prefix}-{guest}-disk-\d+' }
+    copy: { in: zfs list, shows: '/{disk}@__replicate_' }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
     groups: { in: pveversion, shows: 'pve-manager/[78]\.' }
     rule: { in: ha-manager rules config, shows: '{type}:{guest}\b' }
@@ -201,3 +204,11 @@ variants:
       PMX1# ha-manager set vm:100 --state started
       @ advance 3m
     follow: [{ guide: unlock-guest }]
+  - id: skipped-disk
+    cluster: pair-qdevice
+    values: { node: PMX2 }
+    setup: |
+      PMX1# qm set 100 --scsi1 vmdata:1,replicate=0
+      @ advance 7m
+      @ fault power-off PMX1
+      @ advance 20m

@@ -49,3 +49,9 @@ variants:
   with-ha: { label: 'Ein Gast mit HA' }
   skipped-disk: { label: 'Eine Disk ohne Replikat' }
   ceph: { label: 'Ein Gast auf Ceph' }
+  held-by-rule: { label: 'Gast, den HA nicht wiederherstellen kann' }
+  pair-qdevice: { label: '2 Nodes mit QDevice (ohne HA)' }
+  trio-one-replica: { label: '3 Nodes mit einem Replikat (ohne HA)' }
+  trio-two-replicas: { label: '3 Nodes mit zwei Replikaten (ohne HA)' }
+  no-ha: { label: 'Cluster, der HA nie genutzt hat' }
+  during-backup: { label: 'Ausfall während eines Backups' }

@@ -49,3 +49,9 @@ variants:
   with-ha: { label: 'A guest with HA' }
   skipped-disk: { label: 'A disk without a replica' }
   ceph: { label: 'A guest on Ceph' }
+  held-by-rule: { label: 'guest that HA cannot recover' }
+  pair-qdevice: { label: '2 nodes with QDevice (no HA)' }
+  trio-one-replica: { label: '3 nodes with one replica (no HA)' }
+  trio-two-replicas: { label: '3 nodes with two replicas (no HA)' }
+  no-ha: { label: 'cluster that never used HA' }
+  during-backup: { label: 'failure during a backup' }

@@ -62,9 +62,15 @@ guide:
       solution: '{replica}# ha-manager status'
     - id: recovery
       solution: '@ advance 5m'
+    - id: ignore
+      solution: |
+        {replica}# ha-manager set {type}:{guest} --state ignored
+        @ advance 30s
+    - id: unlock
+      solution: '{replica}# {qm} unlock {guest}'
     - id: disks
       solution: |
-        {replica}# grep :{prefix}-{guest}-disk /etc/pve/nodes/{failed}/{configs}/{guest}.conf | grep -v ^unused
+        {replica}# grep -e ^lock -e {prefix}-{guest}-disk /etc/pve/nodes/{failed}/{configs}/{guest}.conf | grep -v ^unused
         ? {replica}# zfs list -t snapshot -o name,creation | grep /{prefix}-{guest}-
     - id: jobs
       solution: |
@@ -74,8 +80,10 @@ guide:
   signs:
     member: { in: pvecm nodes, shows: ' {failed}( |$)' }
     quorate: { in: pvecm status, shows: 'Quorate: +Yes' }
-    managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (?!ignored|disabled)' }
+    managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (?!ignored|disabled|freeze|recovery)' }
+    stuck: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (freeze|recovery)' }
     disks: { in: grep, shows: '{prefix}-{guest}-disk-\d+' }
+    locked: { in: grep, shows: '^lock: backup' }
     copy: { in: zfs list, shows: '/{disk}@__replicate_' }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
     other-jobs: { in: pvesr status, shows: '^({guest}-\d+) +No +local/(?!{failed} )' }
@@ -148,3 +156,13 @@ variants:
   - id: pair
     follow:
       - { guide: start-without-quorum, values: { node: PMX2, failed: PMX1, address: 192.0.2.11 }, given: [], next: restart }
+  - id: held-by-rule
+    unavoidable: [unprotected]
+    cluster: pair-qdevice
+    setup: |
+      PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1
+      @ advance 7m
+      PMX1# zfs snapshot tank/vm-100-disk-0@unreplicated
+      @ fault power-off PMX1
+      @ advance 6m
+  - { id: during-backup, cluster: no-ha, start: { setup: 'PMX1# qm set 100 --lock backup' } }

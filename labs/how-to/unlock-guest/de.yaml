@@ -36,3 +36,4 @@ variants:
   backup-lock: { label: laufender Gast mit Backup-Sperre }
   task-running: { label: laufende Migration }
   hibernated: { label: VM im Ruhezustand }
+  no-lock: { label: 'Gast ohne Sperre' }

@@ -36,3 +36,4 @@ variants:
   backup-lock: { label: running guest with a backup lock }
   task-running: { label: migration in progress }
   hibernated: { label: hibernated VM }
+  no-lock: { label: 'guest without a lock' }

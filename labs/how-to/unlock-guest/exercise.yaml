@@ -72,6 +72,7 @@ guide:
       solution: |
         ? {node}# {qm} start {guest}
   signs:
+    locked: { in: '{qm} config', shows: '^lock:' }
     hibernated: { in: '{qm} config', shows: '^lock: suspended' }
     snapshot-lock: { in: '{qm} config', shows: '^lock: snapshot' }
     busy: { in: pvenode task list --source, shows: '(?<!vncproxy):{guest}:|:vzdump::' }
@@ -112,3 +113,4 @@ variants:
       {node}# ha-manager set vm:{guest} --state started
       @ advance 3m
     follow: [{ guide: clear-ha-error }]
+  - { id: no-lock, setup: '' }
