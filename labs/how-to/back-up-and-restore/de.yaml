@@ -28,12 +28,22 @@ steps:
     done: Was die VM zwischen den beiden Backups geschrieben hat, steht jetzt nur noch im jüngeren.
 names:
   guest: { label: Gast-ID }
-  node: { label: Ihr Node, hint: Auf ihm liegt der Gast oder soll er laufen }
+  node:
+    label: Ihr Node
+    hint: Auf ihm liegt der Gast oder soll er laufen
   backups: { label: Backup-Storage }
-  archive: { label: Backup, hint: "`Volid` in Schritt 2" }
-  storage: { label: Storage für die Disks, hint: Nur zum Wiederherstellen }
-  lost: { label: Ausgefallener Node, hint: Nur wenn der Gast noch dort liegt }
-  job: { label: Replikationsjob, hint: Nur nach einem Ausfall; JobID in Schritt 3 }
+  archive:
+    label: Backup
+    hint: "`Volid` in Schritt 2"
+  storage:
+    label: Storage für die Disks
+    hint: Nur zum Wiederherstellen
+  lost:
+    label: Ausgefallener Node
+    hint: Nur wenn der Gast noch dort liegt
+  job:
+    label: Replikationsjob
+    hint: Nur nach einem Ausfall; JobID in Schritt 3
 variants:
   deleted: { label: gelöschter Gast }
   keep-last: { label: Storage mit nur einem aufbewahrten Backup }

@@ -28,12 +28,22 @@ steps:
     done: What the VM wrote between the two backups is now only in the newer one.
 names:
   guest: { label: Guest ID }
-  node: { label: Your node, hint: Where the guest is or will run }
+  node:
+    label: Your node
+    hint: Where the guest is or will run
   backups: { label: Backup storage }
-  archive: { label: Backup to restore, hint: "`Volid` in step 2" }
-  storage: { label: Storage for the disks, hint: Only for a restore }
-  lost: { label: Failed node, hint: Only if the guest is still on it }
-  job: { label: Replication job, hint: Only after a failure; JobID in step 3 }
+  archive:
+    label: Backup to restore
+    hint: "`Volid` in step 2"
+  storage:
+    label: Storage for the disks
+    hint: Only for a restore
+  lost:
+    label: Failed node
+    hint: Only if the guest is still on it
+  job:
+    label: Replication job
+    hint: Only after a failure; JobID in step 3
 variants:
   deleted: { label: deleted guest }
   keep-last: { label: storage that keeps one backup }

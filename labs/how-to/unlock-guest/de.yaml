@@ -31,7 +31,9 @@ steps:
 names:
   node: { label: Node des Gastes }
   guest: { label: Gast-ID }
-  snapshot: { label: Defekter Snapshot, hint: Nur für Schritt 2 }
+  snapshot:
+    label: Defekter Snapshot
+    hint: Nur für Schritt 2
 variants:
   backup-lock: { label: laufender Gast mit Backup-Sperre }
   task-running: { label: laufende Migration }

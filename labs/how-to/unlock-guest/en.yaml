@@ -31,7 +31,9 @@ steps:
 names:
   node: { label: Node of the guest }
   guest: { label: Guest ID }
-  snapshot: { label: Broken snapshot, hint: Only for step 2 }
+  snapshot:
+    label: Broken snapshot
+    hint: Only for step 2
 variants:
   backup-lock: { label: running guest with a backup lock }
   task-running: { label: migration in progress }
