@@ -32,9 +32,6 @@ names:
   guest:
     label: Gast-ID
     hint: Nacheinander jede VMID aus dieser Liste
-  other:
-    label: Laufender Node
-    hint: Nur falls in Schritt 4 ein Node ausbleibt
 variants:
   policy-migrate: { label: Die Shutdown-Policy „migrate“ }
   more-guests: { label: Mehrere laufende und gestoppte Gäste }

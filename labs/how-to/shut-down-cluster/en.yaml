@@ -32,9 +32,6 @@ names:
   guest:
     label: Guest ID
     hint: Each VMID from that list in turn
-  other:
-    label: Running node
-    hint: Only if a node stays off in step 4
 variants:
   policy-migrate: { label: The shutdown policy “migrate” }
   more-guests: { label: Several running and stopped guests }

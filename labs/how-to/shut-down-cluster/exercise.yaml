@@ -72,7 +72,6 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     guest: { kind: guest, example: 100 }
-    other: { kind: node, example: PMX2 }
   # `early` is the host that starts first: the QDevice host, or a node where there is none.
   values: { nodes: [PMX1, PMX2], votes: 3, early: zeuge }
   unavoidable: [outage]
@@ -118,10 +117,6 @@ guide:
         @ fault power-on {early}
         @ fault power-on PMX2
         @ advance 10m
-    - id: ignore
-      solution: |
-        {other}# ha-manager set {type}:{guest} --state ignored
-        @ advance 20s
     - id: complete
       solution: |
         @ fault power-on PMX1
@@ -203,13 +198,13 @@ variants:
     follow: [{ guide: start-from-replica, next: end }]
     later: &taken-over
       script: |
-        {other}# ha-manager set {type}:{guest} --state started
+        PMX2# ha-manager set {type}:{guest} --state started
         @ until protected
         @ fault power-on PMX1
         @ advance 20m
       goals:
         - id: protected
-          ha-started: { guest: '{guest}', node: '{other}' }
+          ha-started: { guest: '{guest}', node: PMX2 }
   - id: node-and-quorum-lost
     cluster: pair
     values: { early: PMX2 }
