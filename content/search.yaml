@@ -21,20 +21,26 @@ synonyms:
   - bond bonding lacp
   - address ip adresse
   - replace replacement swap exchange tauschen tausch austauschen austausch ersetzen ersatz wechseln
-  - remove removal delete decommission delnode evict kick entfernen löschen rausnehmen herausnehmen
+  - remove removal delete decommission delnode evict kick rid entfernen löschen rausnehmen herausnehmen
   - grow expand expansion extend enlarge increase vergrößern erweitern erweiterung
   - shrink reduce verkleinern schrumpfen
   - add hinzufügen ergänzen
   - join beitreten beitritt
   - create setup build anlegen erstellen einrichten aufbauen aufsetzen
-  - change modify renumber ändern änderung umstellen
+  - change modify renumber ändern änderung änderbar umstellen
+  - install installieren einspielen aufspielen
+  - config configuration konfiguration konfig
+  - shutdown shuttingdown powerdown poweroff herunterfahren runterfahren
+  - abort aborted abbruch abbrechen abgebrochen bricht
+  - gui webgui webui weboberfläche webinterface
+  - usage utilisation utilization auslastung füllstand belegung
   - repair fix reparieren beheben
   - update upgrade patch patching aktualisieren aktualisierung updaten patchen
   - reboot restart neustart neustarten rebooten
   - maintenance wartung wartungsmodus wartungsarbeiten
   - migration migrate migrieren umziehen verschieben move
   - lock locked unlock sperre gesperrt entsperren
-  - failed failure dead died broken faulty defective crashed ausgefallen ausfall defekt kaputt tot abgestürzt fehlgeschlagen
+  - failed failure dead died broken faulty defective crashed dying down ausgefallen ausfall defekt kaputt tot abgestürzt fehlgeschlagen
   - degraded beeinträchtigt
   - error fehler fehlermeldung fehlerzustand
   - hang stuck frozen freeze hängt hängen eingefroren
@@ -42,7 +48,7 @@ synonyms:
   - lost lose loss verloren verlust
   - downtime outage ausfallzeit
   - checksum cksum prüfsumme
-  - corruption corrupt corrupted bitrot korrupt beschädigt
+  - corruption corrupt corrupted bitrot korruption korrupt beschädigt
   - resilver resilvering rebuild
   - ram memory arbeitsspeicher
   - permission privilege berechtigung rechte
@@ -55,10 +61,11 @@ ignored: >-
   hi hello thanks solved urgent problem problems issue issues howto tutorial best practice recommended possible
   today yesterday since suddenly still always anymore constantly just really also actually accidentally
   ok okay proper properly correctly safely anything something anyone seems trying tried make much
+  gets use using
   tun geht gehts gibt bitte warum wieso weshalb wann mehr passiert lässt
   hallo danke hilfe gelöst dringend frage probleme vorgehen vorgehensweise empfehlung möglich
   heute gestern seit plötzlich immer ständig schon mal einfach eigentlich leider versehentlich trotz obwohl
-  richtig korrekt besten jemand möchte brauche braucht darf beim ab
+  richtig korrekt besten jemand möchte brauche braucht darf beim ab nutzen benutzen verwenden
 
 # Stop words that do have a meaning here.
 kept: down off

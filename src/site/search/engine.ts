@@ -1,5 +1,5 @@
 /** Ranks pages for a query, which may be a word, a question or a pasted error message. */
-import { type Contents, contentsOf, createFit } from './fit.ts';
+import { contentsOf, createFit } from './fit.ts';
 import type { SearchIndex, SearchPage } from './index-file.ts';
 import { bestPassage, type Passage } from './passage.ts';
 import { containsPhrase, createPhraseMatcher, labelsOf, textsOf, wordingOf } from './phrase.ts';
@@ -20,13 +20,15 @@ const CLAUSE_END = /[:,.!?]\s|\s-\s/;
 export function createSearch(index: SearchIndex): (query: string) => readonly Hit[] {
   const vocabulary = createVocabulary(index);
   const wordIndex = createWordIndex(index, vocabulary);
-  const saysRemove = (words: readonly Word[]): boolean =>
-    words.some(({ meaning }) => meaning === vocabulary.word('remove').meaning);
+  const means =
+    (written: string) =>
+    ({ meaning }: Word): boolean =>
+      meaning === vocabulary.word(written).meaning;
   const pages = index.pages.map((page) => ({
     page,
     wording: wordingOf(page, vocabulary),
     contents: contentsOf(page, vocabulary, wordIndex),
-    isDestructive: page.kind === 'guide' && saysRemove(vocabulary.words(page.title)),
+    isDestructive: page.kind === 'guide' && vocabulary.words(page.title).some(means('remove')),
   }));
   const guideSubjects = new Set(
     pages.flatMap(({ page, contents }) =>
@@ -34,11 +36,11 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
     ),
   );
 
-  /** "Remove a failed disk from a node" has every word of "Remove a dead node", but is about a disk. */
-  function removalOf(words: readonly Word[], { topic }: Contents): Evidence['removal'] {
-    if (!saysRemove(words)) return 'not-asked';
-    const hasOtherSubject = words.some(({ meaning }) => guideSubjects.has(meaning) && !topic.has(meaning));
-    return hasOtherSubject ? 'other-subject' : 'asked';
+  /** "Node in the cluster" says no more than "node". */
+  function withoutImplied(words: readonly Word[]): readonly Word[] {
+    return words.length > 2 && words.some(means('node'))
+      ? words.filter((word) => !means('cluster')(word))
+      : words;
   }
 
   /** Keeps unknown words, which show that the course lacks the topic, unless they are part of an id or a path. */
@@ -57,7 +59,7 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
   return (input) => {
     const { text, quotations } = parseQuery(input);
     const quoted = quotations.map(vocabulary.words).filter(({ length }) => length > 0);
-    const words = searchWords(text);
+    const words = withoutImplied(searchWords(text));
     const matches = [...new Map(words.map((word) => [word.meaning, word])).values()].map(wordIndex.match);
     const scored = [...matches, ...wordIndex.matchPairs(words).map((scores) => ({ scores, weight: 1 }))];
     const fitOf = createFit(matches);
@@ -67,11 +69,26 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
       const wordScore = scored.reduce((sum, { scores, weight }) => sum + weight * (scores.get(id) ?? 0), 0);
       if (wordScore === 0) return [];
       const isQuoted = quoted.length > 0 && quoted.every((phrase) => quotes(page, phrase));
-      const removal = isDestructive ? removalOf(words, contents) : undefined;
-      return [{ page, wordScore, isQuoted, removal, fit: fitOf(contents, id), phrase: phraseIn(wording) }];
+      const hasOtherSubject = words.some(
+        ({ meaning }) => guideSubjects.has(meaning) && !contents.topic.has(meaning),
+      );
+      return [
+        {
+          page,
+          wordScore,
+          isQuoted,
+          isDestructive,
+          hasOtherSubject,
+          fit: fitOf(contents, id),
+          phrase: phraseIn(wording),
+        },
+      ];
     });
     const found = matches.map(({ forms }) => forms);
-    const ranked = rank(evidence);
+    const ranked = rank(evidence, {
+      isSingleWord: matches.length === 1,
+      asksToRemove: words.some(means('remove')),
+    });
     return ranked.map(({ page, isWeak }) => ({
       page,
       isWeak: isWeak || ranked[0]?.isWeak === true,

@@ -1,14 +1,20 @@
 /** Measures how much of a query a page answers. All results are shares, so they do not depend on the course's size. */
 import type { SearchPage } from './index-file.ts';
-import { labelsOf, textsOf } from './phrase.ts';
+import { labelsOf, sentencesOf, summaryOf, textsOf } from './phrase.ts';
 import { isMeaningful, type Vocabulary, type Word } from './vocabulary.ts';
 import type { WordIndex, WordMatch } from './word-index.ts';
 
 type Forms = ReadonlySet<string>;
+type WeightedWords = readonly (Word & { readonly weight: number })[];
 
 /** The stems and synonym keys in each part of a page. */
 export interface Contents {
-  readonly title: readonly (Word & { readonly weight: number })[];
+  readonly title: WeightedWords;
+  /** The labels, split where one lists several phrases. */
+  readonly phrases: readonly WeightedWords[];
+  /** The title together with one label or the description. */
+  readonly statements: readonly Forms[];
+  readonly summary: Forms;
   readonly labels: readonly Forms[];
   /** What the page says it is about: its labels and description. */
   readonly topic: Forms;
@@ -20,13 +26,21 @@ export interface Fit {
   readonly title: number;
   /** The share of the query in the best single title, term or message. */
   readonly label: number;
-  /** The share of the query in all labels and the description. */
+  /** How nearly the query and one phrase of a label say the same: the product of the shares they have of each other. */
+  readonly likeness: number;
+  /** The share of the query in the title and one label or the summary. Different labels do not add up. */
   readonly topic: number;
-  /** The share of the query in the topic and the best sentence. Words elsewhere on the page count in part. */
+  /** The most words of the query in the title and one label or the description. */
+  readonly topicWords: number;
+  /** The share of the query in the best single sentence. */
+  readonly sentence: number;
+  /** The share of the query in all labels and the best sentence. Words elsewhere on the page count in part. */
   readonly page: number;
 }
 
 const SCATTERED_WORD_CREDIT = 0.4;
+/** Fewer words may be in a guide's opening by chance. */
+const SUMMARY_WORDS_MIN = 3;
 
 export function contentsOf(page: SearchPage, vocabulary: Vocabulary, { weightOf }: WordIndex): Contents {
   function formsOf(text: string): Forms {
@@ -34,16 +48,23 @@ export function contentsOf(page: SearchPage, vocabulary: Vocabulary, { weightOf 
     for (const { stem, meaning } of vocabulary.words(text)) forms.add(stem).add(meaning);
     return forms;
   }
+  const weighted = (text: string): WeightedWords =>
+    [
+      ...new Map(
+        vocabulary
+          .words(text)
+          .filter(isMeaningful)
+          .map((word) => [word.meaning, word]),
+      ).values(),
+    ].map((word) => ({ ...word, weight: weightOf(word) }));
   return {
-    title: vocabulary
-      .words(page.title)
-      .filter(isMeaningful)
-      .map((word) => ({ ...word, weight: weightOf(word) })),
+    title: weighted(page.title),
+    phrases: [page.title, ...page.terms.flatMap((term) => term.split(', '))].map(weighted),
+    statements: [...page.terms, page.description].map((text) => formsOf(`${page.title} ${text}`)),
+    summary: formsOf(`${page.title} ${summaryOf(page)}`),
     labels: labelsOf(page).map(formsOf),
     topic: formsOf([...labelsOf(page), page.description].join(' ')),
-    sentences: textsOf(page)
-      .flatMap((text) => text.split(/[.?!] /))
-      .map(formsOf),
+    sentences: textsOf(page).flatMap(sentencesOf).map(formsOf),
   };
 }
 
@@ -55,18 +76,35 @@ export function createFit(matches: readonly WordMatch[]): (contents: Contents, i
   const total = totalWeight(words);
   const isAsked = ({ stem, meaning }: Word): boolean =>
     matches.some(({ forms }) => forms.has(stem) || forms.has(meaning));
-  return ({ title, labels, topic, sentences }, id) => {
+  const askedShare = (phrase: WeightedWords): number =>
+    totalWeight(phrase.filter(isAsked)) / (totalWeight(phrase) || 1);
+  return ({ title, phrases, statements, summary, labels, topic, sentences }, id) => {
     const present = words.filter(({ scores }) => scores.has(id));
     const share = (parts: readonly Forms[], otherwise = 0): number =>
       present.reduce((sum, { forms, weight }) => {
         const isThere = parts.some((part) => forms.some((form) => part.has(form)));
         return sum + weight * (isThere ? 1 : otherwise);
       }, 0) / total;
+    const countIn = (part: Forms): number =>
+      present.filter(({ forms }) => forms.some((form) => part.has(form))).length;
+    const topics = countIn(summary) >= SUMMARY_WORDS_MIN ? [...statements, summary] : statements;
     return {
-      title: totalWeight(title.filter(isAsked)) / (totalWeight(title) || 1),
+      title: askedShare(title),
+      likeness: Math.max(
+        // A summary with every word of a longer query describes the same case.
+        Number(words.length > SUMMARY_WORDS_MIN && share([summary]) === 1),
+        ...phrases.map(
+          (phrase) =>
+            askedShare(phrase) * share([new Set(phrase.flatMap(({ stem, meaning }) => [stem, meaning]))]),
+        ),
+      ),
       label: Math.max(...labels.map((label) => share([label]))),
-      topic: share([topic]),
-      page: Math.max(...sentences.map((sentence) => share([topic, sentence], SCATTERED_WORD_CREDIT))),
+      topic: Math.max(...topics.map((statement) => share([statement]))),
+      topicWords: Math.max(...statements.map(countIn)),
+      sentence: Math.max(...sentences.map((sentence) => share([sentence]))),
+      page: Math.max(
+        ...[summary, ...sentences].map((sentence) => share([topic, sentence], SCATTERED_WORD_CREDIT)),
+      ),
     };
   };
 }

@@ -44,7 +44,7 @@ export function bestPassage(
   const { section, start, end } = best;
   const text = `${start ? '… ' : ''}${section.text.slice(start, end)}${end ? '…' : ''}`;
   const pieces = text
-    .split(new RegExp(`(${WORD.source})`, 'u'))
+    .split(new RegExp(`(${WORD.source})`, WORD.flags))
     .map((piece, index) => ({ text: piece, isFound: index % 2 === 1 && queryWordOf(piece) >= 0 }));
   return { anchor: section.anchor, heading: section.heading, pieces };
 }

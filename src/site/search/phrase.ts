@@ -24,6 +24,16 @@ const OUTPUT_CLAUSES_MIN = 5;
 
 export const labelsOf = ({ title, terms }: SearchPage): readonly string[] => [title, ...terms];
 
+const SYMPTOM_SENTENCES = 2;
+
+export const sentencesOf = (text: string): readonly string[] => text.split(/[.?!] /);
+
+/** The description, and for a guide also its opening, which names the symptoms. */
+export function summaryOf({ kind, description, sections }: SearchPage): string {
+  const opening = kind === 'guide' ? sentencesOf(sections[0]?.text ?? '').slice(0, SYMPTOM_SENTENCES) : [];
+  return [description, ...opening].join(' ');
+}
+
 export const textsOf = ({ description, sections }: SearchPage): readonly string[] => [
   description,
   ...sections.flatMap(({ heading, text }) => [heading, text]),

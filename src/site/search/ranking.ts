@@ -10,8 +10,15 @@ export interface Evidence {
   readonly phrase: PhraseMatch;
   /** Whether the page has everything that the query puts in quotation marks. */
   readonly isQuoted: boolean;
-  /** For a guide to removing something: whether the query asks to remove that, something else, or nothing. */
-  readonly removal: 'asked' | 'other-subject' | 'not-asked' | undefined;
+  /** Whether the page is a guide to removing something. */
+  readonly isDestructive: boolean;
+  /** "Remove a failed disk from a node" has every word of "Remove a dead node", but names another guide's subject. */
+  readonly hasOtherSubject: boolean;
+}
+
+export interface Intent {
+  readonly isSingleWord: boolean;
+  readonly asksToRemove: boolean;
 }
 
 interface Ranked extends Evidence {
@@ -30,30 +37,34 @@ const KIND_WEIGHTS: Readonly<Record<PageKind, number>> = {
 };
 /** Replaces the kind's weight for a guide that is about the query. */
 const MATCHING_GUIDE_WEIGHT = 1.3;
-/** A page is about a query if its title, terms, messages and description have this share of it. */
+/** A page is about a query if its title and one label have this share of it. */
 const TOPIC_FIT_MIN = 0.75;
-/** A smaller share is enough if the query in turn names this share of the title. */
-const MUTUAL_FIT_MIN = 0.4;
+/** With this share, the page is on a related topic, and one more sign makes it fit. */
+const RELATED_FIT_MIN = 0.3;
+/** So many shared words are no coincidence, however much else the query says. */
+const TOPIC_WORDS_MIN = 3;
+const LABEL_FIT_MIN = 0.5;
 /** A page on a related topic fits if its text has this share of the query. */
 const PAGE_FIT_MIN = 0.8;
 /** Below this share, a page is not even a weak hit. */
 const WEAK_FIT_MIN = 0.2;
 /** Pages that score below this share of the best score are dropped, because they only mention the words in passing. */
-const SCORE_SHARE_MIN = 0.04;
+const SCORE_SHARE_MIN = 0.02;
 const LABEL_PHRASE_WEIGHT = 2;
 /** Up to this length, a phrase may be a common way to name a task, such as "replace a disk". */
 const COMMON_PHRASE_WORDS = 4;
 
 const phraseLengthOf = ({ phrase }: Evidence): number => Math.max(phrase.inLabel, phrase.inText);
 
-function isAbout({ phrase, fit: { title, topic, page } }: Evidence): boolean {
-  const isMutual = Math.min(title, topic) >= MUTUAL_FIT_MIN && title + page >= 1;
-  return phrase.inLabel > 0 || topic >= TOPIC_FIT_MIN || isMutual;
+function isAbout({ phrase, fit, hasOtherSubject }: Evidence): boolean {
+  if (phrase.inLabel > 0 || fit.topic >= TOPIC_FIT_MIN) return true;
+  if ((hasOtherSubject && fit.title < 1) || fit.topic < RELATED_FIT_MIN) return false;
+  return fit.topicWords >= TOPIC_WORDS_MIN || fit.label > LABEL_FIT_MIN;
 }
 
-/** Guides share most of their everyday words, so a guide's text must have the whole query. */
-function textFits({ page, fit }: Evidence): boolean {
-  return fit.page >= (page.kind === 'guide' || fit.topic === 0 ? 1 : PAGE_FIT_MIN);
+function textFits({ fit }: Evidence): boolean {
+  const isRelated = fit.title > 0 && fit.topic >= RELATED_FIT_MIN;
+  return (isRelated ? fit.page : fit.sentence) >= PAGE_FIT_MIN;
 }
 
 function judge(evidence: Evidence, longestPhrase: number): Ranked {
@@ -65,7 +76,7 @@ function judge(evidence: Evidence, longestPhrase: number): Ranked {
   const isWeak = phraseLength === 0 && !isAbout(evidence) && !textFits(evidence);
   const weight = page.kind === 'guide' && isAbout(evidence) ? MATCHING_GUIDE_WEIGHT : KIND_WEIGHTS[page.kind];
   const labelBonus =
-    (1 + fit.label) * (1 + (fit.title * fit.topic) / 2) * (phrase.inLabel > 0 ? LABEL_PHRASE_WEIGHT : 1);
+    (1 + fit.topic) ** 2 * (1 + fit.likeness) * (phrase.inLabel > 0 ? LABEL_PHRASE_WEIGHT : 1);
   const score = wordScore * fit.page * weight * labelBonus;
   return { ...evidence, isWeak, phraseLength, score };
 }
@@ -73,28 +84,44 @@ function judge(evidence: Evidence, longestPhrase: number): Ranked {
 const byRank = (a: Ranked, b: Ranked): number =>
   b.phraseLength - a.phraseLength || Number(b.isQuoted) - Number(a.isQuoted) || b.score - a.score;
 
-/** Moves a destructive guide from first to third place, unless the query can only mean that guide. */
-function withSafeLead(ranked: readonly Ranked[]): readonly Ranked[] {
-  const [first, ...others] = ranked;
-  if (!first?.removal) return ranked;
-  if (first.removal !== 'other-subject' && phraseLengthOf(first) > COMMON_PHRASE_WORDS) return ranked;
-  const hasRival = others.some(
-    ({ fit }) => fit.label >= first.fit.label || (first.phrase.inLabel === 0 && fit.page >= first.fit.page),
+/** Whether the query can only mean this destructive guide. */
+function isMeant(guide: Ranked, ranked: readonly Ranked[], { asksToRemove }: Intent): boolean {
+  if (asksToRemove && guide.hasOtherSubject) return false;
+  if (phraseLengthOf(guide) > COMMON_PHRASE_WORDS) return true;
+  if (asksToRemove) return isAbout(guide);
+  const isListed = guide.phrase.inLabel > 0;
+  const hasRival = ranked.some(
+    ({ page, fit }) =>
+      page !== guide.page && (fit.label >= guide.fit.label || (!isListed && fit.page >= guide.fit.page)),
   );
-  const isMeant =
-    isAbout(first) &&
-    (first.removal === 'asked' ||
-      (first.removal === 'not-asked' && (first.phrase.inLabel > 0 || first.fit.label === 1) && !hasRival));
-  return isMeant ? ranked : others.toSpliced(2, 0, first);
+  return (isListed || guide.fit.label === 1) && !hasRival;
 }
 
-export function rank(pages: readonly Evidence[]): readonly Ranked[] {
+/** Readers follow the first guide that they see, so a guide leads only if the query asks for its task. */
+function withSafeLead(ranked: readonly Ranked[], intent: Intent): readonly Ranked[] {
+  const isConcept =
+    intent.isSingleWord &&
+    ranked.some(({ page, fit }) => page.kind === 'term' && fit.title === 1) &&
+    ranked.some(({ page, fit }) => page.kind === 'lesson' && fit.topic === 1);
+  const isRelated = ({ isWeak, fit }: Ranked): boolean =>
+    !isWeak || (fit.label >= RELATED_FIT_MIN && fit.page >= PAGE_FIT_MIN);
+  const mayLead = (one: Ranked): boolean =>
+    one.page.kind !== 'guide' ||
+    (isRelated(one) && !isConcept && (!one.isDestructive || isMeant(one, ranked, intent)));
+  const lead = ranked.find(mayLead);
+  if (!lead) return ranked;
+  const [second, ...others] = ranked.filter((one) => one !== lead);
+  if (!second) return ranked;
+  return [lead, ...others.toSpliced(second.isDestructive && !intent.asksToRemove ? 1 : 0, 0, second)];
+}
+
+export function rank(pages: readonly Evidence[], intent: Intent): readonly Ranked[] {
   const longestPhrase = Math.max(0, ...pages.map(phraseLengthOf));
   const ranked = pages
     .filter((one) => one.fit.page >= WEAK_FIT_MIN || phraseLengthOf(one) > 0)
     .map((one) => judge(one, longestPhrase))
     .sort(byRank);
-  const safe = withSafeLead(ranked);
+  const safe = withSafeLead(ranked, intent);
   const scoreMin = SCORE_SHARE_MIN * (safe[0]?.score ?? 0);
   return safe.filter(
     ({ score, phraseLength, isQuoted }) => score >= scoreMin || phraseLength > 0 || isQuoted,

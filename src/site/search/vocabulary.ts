@@ -7,7 +7,8 @@ import type { SearchIndex } from './index-file.ts';
 
 const STEMMERS: Readonly<Record<Lang, (word: string) => string>> = { de: german, en: english };
 
-export const WORD = /[\p{L}\p{N}]+(?:['’]\p{L}+)?/gu;
+/** "Shut down" and "back up" count as one word each, because their parts mean something else. */
+export const WORD = /(?:shut|shutting|power) down\b|back up\b|[\p{L}\p{N}]+(?:['’]\p{L}+)?/giu;
 
 /** Normalises a word to lower case without accents or punctuation, so that ä, ae and a all match. */
 const plain = (word: string): string =>

@@ -29,6 +29,7 @@ const PAIR_WEIGHT = 1.5;
 const PART_LENGTH_MIN = 4;
 /** Words on a smaller share of the pages weigh nearly the same. */
 const RARE_SHARE = 0.03;
+const LONG_WORD_LENGTH = 10;
 const WORD_LENGTH_MAX = 40;
 
 /**
@@ -41,11 +42,12 @@ function pairsOf(words: readonly Word[]): readonly string[] {
 }
 
 export function createWordIndex(index: SearchIndex, vocabulary: Vocabulary): WordIndex {
-  const tokens = (...texts: readonly string[]) =>
-    vocabulary
-      .words(texts.join(' '))
-      .flatMap(({ stem, meaning }) => (stem === meaning ? [stem] : [stem, meaning]))
-      .join(' ');
+  const spellings = new Set<string>();
+  function tokens(...texts: readonly string[]): string {
+    const words = vocabulary.words(texts.join(' '));
+    for (const { plain } of words) spellings.add(plain);
+    return words.flatMap(({ stem, meaning }) => (stem === meaning ? [stem] : [stem, meaning])).join(' ');
+  }
   const engine = new MiniSearch({
     fields: [...Object.keys(FIELD_WEIGHTS), 'pairs'],
     tokenize: (text) => text.split(' '),
@@ -88,15 +90,26 @@ export function createWordIndex(index: SearchIndex, vocabulary: Vocabulary): Wor
     if (isTopic(word)) return [word];
     if (word.plain.length > WORD_LENGTH_MAX) return [];
     const splits = splitsOf(word);
-    // One page may write "Replikationsjob" where the page about it writes "Replikations-Job".
-    if (matchesOf(word).length > 0) return splits.find((parts) => parts.every(isTopic)) ?? [word];
-    const corrected = vocabulary.similarTo(word).filter(isKnown).slice(0, 1);
+    const corrected = spellings.has(word.plain)
+      ? []
+      : vocabulary
+          .similarTo(word)
+          .filter(({ plain }) => spellings.has(plain))
+          .slice(0, 1);
+    if (matchesOf(word).length > 0) {
+      // A typo can have another word's stem, as "maintainance" has.
+      if (word.plain.length >= LONG_WORD_LENGTH && corrected.some(isTopic)) return corrected;
+      // One page may write "Replikationsjob" where the page about it writes "Replikations-Job".
+      return splits.find((parts) => parts.every(isTopic)) ?? [word];
+    }
     return corrected.some(isTopic) ? corrected : (splits[0] ?? corrected);
   }
 
   function matchesOf(word: Word): readonly SearchResult[] {
     const exact = [...find(word.stem), ...find(word.meaning, SYNONYM_WEIGHT)];
-    const canBePart = word.stem.length >= PART_LENGTH_MIN || exact.length === 0;
+    // "Failed" is not the beginning of "failover", although its stem is.
+    const isLongEnough = word.stem.length >= PART_LENGTH_MIN + Number(word.stem !== word.plain);
+    const canBePart = isLongEnough || exact.length === 0;
     return [...exact, ...(canBePart ? find(word.stem, PREFIX_WEIGHT, { prefix: true }) : [])];
   }
 

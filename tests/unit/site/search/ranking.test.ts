@@ -89,3 +89,58 @@ describe('the ranking', () => {
     expect(paths('spice')).toEqual([]);
   });
 });
+
+describe('the first hit', () => {
+  const find = createSearch({
+    lang: 'en',
+    synonyms: [['failed', 'down']],
+    stopWords: 'a and are is my of the with'.split(' '),
+    pages: [
+      page('stop', 'guide', 'Shut down the cluster', 'Plan ahead.', ['shut down a node']),
+      page('recover', 'guide', 'Recover guests', 'Act soon.', ['node failed']),
+      page('patch', 'guide', 'Install patches', 'Plan ahead.', [
+        'maintenance',
+        'old kernel',
+        'slow mirror',
+        'stale cache',
+      ]),
+      page('votes', 'guide', 'Force quorum', 'The settings are frozen. A peer is offline. Count the votes.', [
+        'quorum',
+      ]),
+      page('space', 'guide', 'Free a pool', 'Look first.', [
+        'writes paused, storage full',
+        'offline trim',
+        'pool settings',
+      ]),
+      page('majority', 'lesson', 'Votes and quorum', 'Maintain a majority. A kernel cannot vote.'),
+      page('entry', 'term', 'quorum', 'A majority.'),
+      page('failover', 'lesson', 'Failover', 'It takes minutes.'),
+    ],
+  });
+
+  it.each([
+    ['a term among unknown words', 'writes paused with yellow triangle, storage', 'space'],
+    ["a typo that has another word's stem", 'maintainance', 'patch'],
+    ['"down" without "shut"', 'cluster node down', 'recover'],
+    ['"shut down"', 'Shut down my node', 'stop'],
+    ['the symptoms that a guide opens with', 'peer offline and settings frozen', 'votes'],
+    ['a task', 'force quorum', 'votes'],
+  ])('is a good match for %s', (_, query, path) => {
+    expect(find(query)[0]).toMatchObject({ page: { path }, isWeak: false });
+  });
+
+  it('is weak if each word comes from another term', () => {
+    expect(find('old slow cache')[0]).toMatchObject({ page: { path: 'patch' }, isWeak: true });
+  });
+
+  it.each([
+    ['a bare concept', 'quorum', 'votes'],
+    ['a subject that the course lacks', 'kernel panic', 'patch'],
+  ])('is no guide for %s', (_, query, guide) => {
+    expect(find(query).findIndex((hit) => hit.page.path === guide)).toBeGreaterThan(0);
+  });
+
+  it('does not take a short stem for the beginning of another word', () => {
+    expect(find('failed').map((hit) => hit.page.path)).toEqual(['recover']);
+  });
+});
