@@ -9,7 +9,8 @@ import { bootWorld, type ClusterSpec, createWorld } from '../simulator/scenario.
 import { customClusterSpec } from '../simulator/scenarios/custom-cluster.ts';
 import { parseCustomClusterName } from '../simulator/scenarios/custom-cluster-name.ts';
 import { presets } from '../simulator/scenarios/presets.ts';
-import { atRelease, NEWEST_RELEASE, splitRelease } from '../simulator/scenarios/releases.ts';
+import { NEWEST_RELEASE } from '../simulator/scenarios/release-name.ts';
+import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
 import { zfsSandboxSpec } from '../simulator/scenarios/zfs-sandbox.ts';
 import { readZfsSandbox, splitSandboxName } from '../simulator/scenarios/zfs-sandbox-name.ts';
 import { registry } from './programs/registry.ts';

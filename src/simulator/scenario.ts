@@ -23,7 +23,7 @@ import { AUTHKEY_PATH, authkeyText, CONFIG_PATH } from './quorum/config-check.ts
 import { CERTIFICATES } from './quorum/qdevice-requirements.ts';
 import { emptyQuorumState } from './quorum/state.ts';
 import type { CorosyncConfig } from './quorum/types.ts';
-import { migrateRelease, type ReleaseName } from './scenarios/releases.ts';
+import { migrateRelease, type ReleaseName } from './scenarios/release-name.ts';
 import { ROOT_PASSWORD } from './scenarios/root-password.ts';
 import { emptyZfsHost } from './zfs/subsystem.ts';
 import type { OpenZfsVersion, ZfsHost } from './zfs/types.ts';

@@ -3,13 +3,8 @@
  * schema.
  */
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import {
-  migrateRelease,
-  NEWEST_RELEASE,
-  type ReleaseName,
-  splitRelease,
-  withRelease,
-} from '../../simulator/scenarios/releases.ts';
+import { migrateRelease, NEWEST_RELEASE, type ReleaseName } from '../../simulator/scenarios/release-name.ts';
+import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
 import { splitSandboxName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
 import type { SetupLine } from '../script/script.ts';

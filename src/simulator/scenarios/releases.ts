@@ -1,25 +1,14 @@
 /** Variants of a lab with an older Proxmox VE: `pair-qdevice-8.4` is `pair-qdevice` with release 8.4. */
 import type { PveRelease } from '../os/pve-releases.ts';
 import type { ClusterSpec } from '../scenario.ts';
-
-export const NEWEST_RELEASE = '9.2';
+import { migrateRelease, NEWEST_RELEASE, type ReleaseName } from './release-name.ts';
 
 type OlderRelease = Exclude<PveRelease, typeof NEWEST_RELEASE>;
 
 /** The simulated Proxmox VE releases, newest first. */
 export const RELEASES = [NEWEST_RELEASE, '8.4', '7.3'] as const satisfies readonly PveRelease[];
 
-/** What a file or link may call a release. `9.1` is the former name of the newest. */
-export const RELEASE_NAMES = [...RELEASES, '9.1'] as const;
-export type ReleaseName = (typeof RELEASE_NAMES)[number];
-
-/**
- * The release that runs for a name, by default the newest. Call it when a cluster is built, not when a file is read:
- * the ids of assignments and shared exercises are hashes over the name as written.
- */
-export function migrateRelease(name: ReleaseName = NEWEST_RELEASE): PveRelease {
-  return name === '9.1' ? '9.2' : name;
-}
+export const RELEASE_NAMES = [...RELEASES, '9.1'] as const satisfies readonly ReleaseName[];
 
 /** The version of the QDevice packages in each release's Debian base. */
 const QDEVICE_VERSIONS: Readonly<Record<OlderRelease, string>> = { '8.4': '3.0.3-1', '7.3': '3.0.1-1' };

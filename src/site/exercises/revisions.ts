@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fingerprintOf } from '../../course/base/fingerprint.ts';
 import { isObject } from '../../course/base/json.ts';
 import type { ExerciseFile } from '../../course/exercise/schema.ts';
-import { migrateRelease } from '../../simulator/scenarios/releases.ts';
+import { migrateRelease } from '../../simulator/scenarios/release-name.ts';
 import { type ExerciseSource, LABS_FOLDER } from './files.ts';
 
 export const RELEASED_FOLDER = join(LABS_FOLDER, 'released');

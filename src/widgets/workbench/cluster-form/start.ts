@@ -12,7 +12,7 @@ import {
   parseCustomClusterName,
   topologiesOf,
 } from '../../../simulator/scenarios/custom-cluster-name.ts';
-import { migrateRelease, NEWEST_RELEASE } from '../../../simulator/scenarios/releases.ts';
+import { migrateRelease, NEWEST_RELEASE } from '../../../simulator/scenarios/release-name.ts';
 
 /** Vdevs of the pool `tank` that every node gets, on its SATA disks. */
 const LAYOUTS = [
