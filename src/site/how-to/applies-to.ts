@@ -40,7 +40,9 @@ export function groupRuns(
     const label =
       texts[lang]?.variants?.[id]?.label ?? (isTextKey(key) ? appliesTexts(lang)(key) : undefined);
     const anchor = outcome.stoppedBy && stopAnchor(outcome.stoppedBy);
-    return label ? [{ label, anchor, group: groupOf(outcome) }] : [];
+    return label
+      ? [{ label: label.charAt(0).toUpperCase() + label.slice(1), anchor, group: groupOf(outcome) }]
+      : [];
   });
   return GROUPS.map((id) => ({ id, runs: runs.filter(({ group }) => group === id) })).filter(
     (group) => group.runs.length > 0,

@@ -12,7 +12,7 @@ import { type GuidePage, readPage } from './read-page.ts';
 
 export const GUIDES_FOLDER = join(LABS_FOLDER, 'how-to');
 
-export const pageFile = (id: string, lang: Lang): string =>
+const pageFile = (id: string, lang: Lang): string =>
   join('content/docs', lang === 'de' ? '' : lang, 'how-to', `${id}.mdx`);
 
 export const outcomesFile = (id: string): string => join(GUIDES_FOLDER, id, 'outcomes.json');

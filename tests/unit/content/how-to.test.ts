@@ -47,9 +47,9 @@ describe('"Applies to"', () => {
       lost: { costs: ['data-loss', 'outage'] },
     };
     expect(groupRuns(outcomes, { en: { variants: { lost: { label: 'lost node' } } } }, 'en')).toMatchObject([
-      { id: 'done', runs: [{ label: 'no HA' }] },
-      { id: 'downtime', runs: [{ label: 'containers' }] },
-      { id: 'loss', runs: [{ label: 'lost node' }] },
+      { id: 'done', runs: [{ label: 'No HA' }] },
+      { id: 'downtime', runs: [{ label: 'Containers' }] },
+      { id: 'loss', runs: [{ label: 'Lost node' }] },
       { id: 'stopped', runs: [{ label: 'ZFS root', anchor: 'stop-boot-not-mirror' }] },
     ]);
   });
