@@ -57,7 +57,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     address: { kind: address, example: 192.0.2.11 }
-    new: { kind: node, example: PMX2, differsFrom: [node] }
+    new: { kind: node, example: PMX2, differsFrom: [node, nodes, allowed] }
     link0: { kind: address, example: 10.10.10.12, differsFrom: [address] }
     link1: { kind: address, example: 10.10.20.12, differsFrom: [address, link0] }
     storage: { kind: storage, example: vmdata }

@@ -54,7 +54,7 @@ names:
     label: Aktueller Node des Gasts
     hint: Im Ressourcenbaum über dem Gast
   guest:
-    label: ID des Gasts
+    label: Gast-ID
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   job:
     label: Replikationsjob
@@ -66,6 +66,8 @@ names:
     label: Disk des Gasts
     hint: NAME in Schritt 3, nach dem letzten Schrägstrich
 variants:
+  trio-one-replica: { label: '3 Nodes, wenn HA den ohne Replikat gewählt hat' }
+  after-failover: { label: Ein zweites Failover }
   failback-rule: { label: 'Eine HA-Regel mit Failback' }
   failback-group: { label: 'Eine HA-Gruppe mit Failback' }
   fenced: { label: 'Ein nach Fencing eben zurückgekehrter Node' }

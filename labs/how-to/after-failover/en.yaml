@@ -66,6 +66,8 @@ names:
     label: Disk of the guest
     hint: NAME in step 3, after the last slash
 variants:
+  trio-one-replica: { label: '3 nodes, if HA chose the one without a replica' }
+  after-failover: { label: A second failover }
   failback-rule: { label: 'An HA rule with failback' }
   failback-group: { label: 'An HA group with failback' }
   fenced: { label: 'A fenced node that has just rejoined' }

@@ -68,9 +68,9 @@ guide:
     failed: { kind: node, example: PMX1 }
     replica: { kind: node, example: PMX2, differsFrom: [failed] }
     guest: { kind: guest, example: 100 }
-    job: { kind: job, example: 100-0 }
+    job: { kind: job, example: 100-0, ofGuest: true }
     dataset: { kind: dataset, example: tank }
-    disk: { kind: word, example: vm-100-disk-0 }
+    disk: { kind: word, example: vm-100-disk-0, ofGuest: true }
   steps:
     - id: check
       solution: |
@@ -105,7 +105,8 @@ guide:
     error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
     managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (started|starting|migrate|relocate)' }
     not-moved: { in: ls, shows: '/nodes/{failed}/' }
-    no-sync: { in: pvesr status, shows: '^(\S+) +\w+ +local/\S+ +- ' }
+    moved: { in: pvesr status, shows: '^(\d+)-\d+ +\w+ +local/\S+ +- ' }
+    no-sync: { in: pvesr status, shows: '^({guest}-\d+) +\w+ +local/\S+ +- ' }
     jobs: { in: pvesr status, shows: '^{guest}-\d+' }
     job-back: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} ' }
     overwritten: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} +\d' }

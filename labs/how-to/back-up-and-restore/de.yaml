@@ -45,7 +45,7 @@ names:
     label: Replikationsjob
     hint: Nur nach einem Ausfall; JobID in Schritt 3
 variants:
-  deleted: { label: gelöschter Gast }
+  deleted: { label: gelöschter Gast (Stand des Backups) }
   keep-last: { label: Storage mit nur einem aufbewahrten Backup }
   lost-node: { label: verlorener Node }
   lost-node-ha: { label: verlorener Node mit HA }

@@ -45,7 +45,7 @@ names:
     label: Replication job
     hint: Only after a failure; JobID in step 3
 variants:
-  deleted: { label: deleted guest }
+  deleted: { label: deleted guest (as of its backup) }
   keep-last: { label: storage that keeps one backup }
   lost-node: { label: lost node }
   lost-node-ha: { label: lost node with HA }

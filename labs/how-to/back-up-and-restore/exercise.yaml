@@ -59,10 +59,10 @@ guide:
     guest: { kind: guest, example: 100 }
     node: { kind: node, example: PMX1 }
     backups: { kind: storage, example: local }
-    archive: { kind: volume, example: 'local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst' }
+    archive: { kind: volume, example: 'local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst', ofGuest: true }
     storage: { kind: storage, example: vmdata }
     lost: { kind: node, example: PMX2, differsFrom: [node] }
-    job: { kind: job, example: 100-0 }
+    job: { kind: job, example: 100-0, ofGuest: true }
   steps:
     - id: check
       solution: |

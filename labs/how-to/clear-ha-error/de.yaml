@@ -38,7 +38,7 @@ names:
     label: Node des Gasts
     hint: In der Zeile des Gasts im HA-Status
   guest:
-    label: ID des Gasts
+    label: Gast-ID
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   drive:
     label: CD-Laufwerk

@@ -69,7 +69,7 @@ guide:
     drive: { kind: word, example: ide2 }
     replica: { kind: node, example: PMX2 }
     holders: { kind: nodes, example: 'PMX1,PMX2' }
-    job: { kind: job, example: 100-0 }
+    job: { kind: job, example: 100-0, ofGuest: true }
     rule: { kind: rule, example: has-copy }
   steps:
     - id: cause

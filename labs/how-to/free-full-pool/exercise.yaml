@@ -52,7 +52,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     pool: { kind: pool, example: tank }
-    owner: { kind: dataset, example: tank/archive }
+    owner: { kind: dataset, example: tank/archive, ofGuest: true }
     snapshot: { kind: snapshot, example: before-cleanup }
     guest: { kind: guest, example: 100 }
     reserved: { kind: dataset, example: tank/import }

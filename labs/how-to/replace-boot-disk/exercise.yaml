@@ -54,7 +54,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     pool: { kind: pool, example: rpool }
-    old: { kind: vdev, example: ata-SSD960-102-part3, differsFrom: [healthy] }
+    old: { kind: vdev, example: ata-SSD960-102-part3, differsFrom: [new] }
     healthy: { kind: disk, example: ata-SSD960-101 }
     new: { kind: disk, example: ata-SSD960-103 }
   values: { oldDevice: sdb, newDevice: sdc }
@@ -168,7 +168,7 @@ variants:
       PMX1# proxmox-boot-tool format /dev/sdd2; proxmox-boot-tool init /dev/sdd2
       PMX1# zpool replace -w rpool ata-SSD960-101-part3 ata-SSD960-104-part3
   - { id: swapped-disks, values: { healthy: ata-SSD960-103, new: ata-SSD960-101 } }
-  - { id: used-disk, values: { new: ata-SSD960-101 } }
+  - { id: used-disk, setup: '{node}# zpool create other {new}' }
   - { id: lvm-root, start: { cluster: pair-qdevice }, setup: '' }
   - id: raidz2-named-rpool
     start:

@@ -52,7 +52,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     pool: { kind: pool, example: tank }
-    old: { kind: vdev, example: ata-SSD960-102 }
+    old: { kind: vdev, example: ata-SSD960-102, differsFrom: [new] }
     new: { kind: disk, example: ata-SSD960-103 }
   values: { oldDevice: sdb, newDevice: sdc }
   steps:

@@ -91,6 +91,7 @@ guide:
     - id: list
       solution: |
         {all}# qm list; pct list
+      inShell: [qm list; pct list]
     - id: stop-guest
       solution: |
         {node}# {qm} shutdown {guest}

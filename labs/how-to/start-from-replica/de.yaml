@@ -39,7 +39,7 @@ names:
     label: Node mit dem Replikat
     hint: Das Ziel unter Rechenzentrum → Replizierung
   guest:
-    label: ID des Gasts
+    label: Gast-ID
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   job:
     label: Replikationsjob

@@ -51,7 +51,7 @@ guide:
     failed: { kind: node, example: PMX1 }
     replica: { kind: node, example: PMX2, differsFrom: [failed] }
     guest: { kind: guest, example: 100 }
-    job: { kind: job, example: 100-0 }
+    job: { kind: job, example: 100-0, ofGuest: true }
   values: { dataset: tank }
   steps:
     - id: members

@@ -29,7 +29,7 @@ steps:
       - "Auf PMX1: `qm delsnapshot 100 before-update --force`, dann `qm start 100`"
     done: Die VM läuft, und die Ursache der Sperre ist beseitigt.
 names:
-  node: { label: Node des Gastes }
+  node: { label: Node des Gasts }
   guest: { label: Gast-ID }
   snapshot:
     label: Defekter Snapshot

@@ -31,6 +31,8 @@ export interface NameRule {
   readonly kind: NameKind;
   /** The names that must not have the same value. Two of the kind `disk` never may. */
   readonly differsFrom?: readonly string[] | undefined;
+  /** Whether a job, disk or backup is refused if its name has another id than the field `guest`. */
+  readonly ofGuest?: boolean | undefined;
 }
 
 export type NameRules = Readonly<Record<string, NameRule>>;

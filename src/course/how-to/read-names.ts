@@ -2,13 +2,22 @@
 import type { GuestType, NameKind, NameRules } from './names.ts';
 
 /** A kind as the problem means that the text breaks that kind's rule. */
-type Problem = NameKind | 'hyphen' | 'dots' | 'kernelName' | 'partition' | 'range' | 'reserved' | 'same';
+type Problem =
+  | NameKind
+  | 'hyphen'
+  | 'dots'
+  | 'kernelName'
+  | 'partition'
+  | 'range'
+  | 'reserved'
+  | 'same'
+  | 'otherGuest';
 
 /** An empty field has neither a value nor a problem. */
 export interface Reading {
   readonly value?: string;
   readonly problem?: Problem;
-  /** The name that has the same value. */
+  /** The name that this one conflicts with. */
   readonly other?: string;
 }
 
@@ -23,6 +32,8 @@ const IPV4 = /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/;
 const GUEST_PREFIX = /^(?:(vm|qemu)|ct|lxc|container)\s*[:/-]?\s*(?=\d)/i;
 /** An HA rule can give each of its nodes a priority. */
 const PRIORITY = /:\d+$/;
+/** The guest's id in the name of a replication job, a disk or a backup. */
+const OWNER = /(?:^|\b(?:vm|ct|subvol|qemu|lxc)[-/])(\d{3,})[-/]/;
 const PARTITION = /-part\d+$/;
 const KERNEL_NAME = /^(\/dev\/)?((sd|vd|hd|xvd)[a-z]+\d*|nvme\d+(n\d+(p\d+)?)?|mmcblk\w+|dm-\d+)$/i;
 
@@ -109,6 +120,12 @@ export function guestTypeIn(typed: string): GuestType | undefined {
   return match[1] ? 'vm' : 'ct';
 }
 
+/** The type of guest that a disk or backup belongs to. `vm-` names the disks of both types on LVM and Ceph. */
+export function ownerTypeIn(typed: string): GuestType | undefined {
+  if (/\b(subvol-|vzdump-lxc-|backup\/ct\/)\d/.test(typed)) return 'ct';
+  return /\b(vzdump-qemu-|backup\/vm\/)\d/.test(typed) ? 'vm' : undefined;
+}
+
 function mustDiffer(rules: NameRules, a: string, b: string): boolean {
   if (a === b) return false;
   if (rules[a]?.kind === 'disk' && rules[b]?.kind === 'disk') return true;
@@ -133,8 +150,11 @@ export function readNames(
     const reading = readName(kind, typed[name] ?? '');
     return { name, reading, things: thingsIn(kind, reading) };
   });
-  return new Map(
+  const guest = fields.find(({ name }) => name === 'guest')?.reading.value;
+  return new Map<string, Reading>(
     fields.map(({ name, reading, things }) => {
+      const owner = rules[name]?.ofGuest && OWNER.exec(reading.value ?? '')?.[1];
+      if (guest && owner && owner !== guest) return [name, { problem: 'otherGuest', other: 'guest' }];
       const twin = fields.find(
         (other) => mustDiffer(rules, name, other.name) && other.things.some((one) => things.includes(one)),
       );

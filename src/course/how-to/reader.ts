@@ -1,8 +1,10 @@
 /** Follows a guide's page from top to bottom, and decides each branch from the output that a reader would see. */
 import { nodesOf } from '../exercise/facts/since-start.ts';
 import { type Command, commandsOf } from '../script/script.ts';
+import { placeholdersIn } from './fill-command.ts';
 import { type Action, actionsOf, beginsWith, type Guide, type Instruction } from './guide.ts';
 import { EVERY_NODE } from './names.ts';
+import { readNames } from './read-names.ts';
 import { isReadOnly } from './read-only.ts';
 import type { Follow, GuideValues } from './schema.ts';
 import { mergeGoals, parseScript, play, type Stage } from './stage.ts';
@@ -38,6 +40,8 @@ export class Reader {
   readonly #guide: Guide;
   readonly #own: Pick<Follow, 'values' | 'given' | 'goals'>;
   readonly #seen: { readonly command: string; readonly output: string }[] = [];
+  /** The fields that the reader has needed so far. */
+  readonly #entered = new Set<string>();
   #loopValues: GuideValues = {};
   #firstChange: string | undefined;
 
@@ -148,8 +152,19 @@ export class Reader {
     return [...new Set([...seen.output.matchAll(pattern)].map(([whole, group]) => group ?? whole))];
   }
 
+  /** Fills in the fields that a command needs, which must accept the cluster's names. */
+  #enter({ command }: Action, { values }: Stage): void {
+    const needed = placeholdersIn(`${command?.host} ${command?.text}`);
+    for (const name of needed) this.#entered.add(name);
+    const typed = Object.fromEntries([...this.#entered].map((name) => [name, String(values[name])]));
+    for (const [name, { problem }] of readNames(this.#guide.guide.names, typed))
+      if (problem && needed.includes(name))
+        throw new Error(`The field '${name}' refuses '${typed[name]}' (${problem}).`);
+  }
+
   #act(action: Action): void {
     const { stage } = this;
+    this.#enter(action, stage);
     const { world } = stage.simulation;
     const isMember = (node: string): boolean =>
       world.hardware.hosts[node]?.power === 'on' &&

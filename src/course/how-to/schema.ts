@@ -58,6 +58,7 @@ export const nameSchema = fields({
   example: word,
   /** The names for which the form refuses the same value. It always does so for two of the kind `disk`. */
   differsFrom: z.optional(z.array(placeholder)),
+  ofGuest: z.optional(z.boolean()),
 });
 
 export const guideFields = {

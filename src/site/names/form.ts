@@ -1,7 +1,7 @@
 /** Holds what the reader has typed, and shows it in the fields and placeholders of the page. */
 import { markOf, type OwnNames, shellWords, wordFor } from '../../course/how-to/fill-command.ts';
 import { isGuestWord, type NameRules } from '../../course/how-to/names.ts';
-import { guestTypeIn, type Reading, readNames } from '../../course/how-to/read-names.ts';
+import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '../../course/how-to/read-names.ts';
 import { toLang } from '../../i18n/language.ts';
 import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
 import { inRootLanguage } from '../../widgets/ui/frame/page-path.ts';
@@ -85,7 +85,8 @@ export class NameForm implements OwnNames {
 
   #take({ name, value }: Control): void {
     this.#typed[name] = value;
-    const type = this.#rules[name]?.kind === 'guest' && guestTypeIn(value);
+    const { kind, ofGuest } = this.#rules[name] ?? {};
+    const type = kind === 'guest' ? guestTypeIn(value) : ofGuest && ownerTypeIn(value);
     if (type && document.getElementById('name-type')) this.#typed.type = type;
   }
 
@@ -108,6 +109,6 @@ export class NameForm implements OwnNames {
       const words = shellWords(command.dataset.template ?? '', this);
       for (const [index, slot] of all('var', command).entries()) showWord(slot, words[index]);
     }
-    for (const path of all('[data-vm-only]')) path.hidden = this.type === 'ct';
+    for (const part of all('[data-vm-only], [data-if~="!container"]')) part.hidden = this.type === 'ct';
   }
 }

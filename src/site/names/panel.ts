@@ -34,7 +34,10 @@ export function showMessage(row: HTMLElement, message: string): HTMLElement {
 /** Shows the fields of a command and focuses the one for `name`. */
 export function openPanel(row: HTMLElement, name: string | undefined, message = ''): void {
   const used = all('var', row).map((slot) => fieldNameOf(slot.dataset.name));
-  const fields = all('.names .name-field').filter(({ dataset }) => used.includes(dataset.field ?? ''));
+  const fieldsNamed = (names: readonly (string | undefined)[]): HTMLElement[] =>
+    all('.names .name-field').filter(({ dataset }) => names.includes(dataset.field));
+  // A job, disk or backup must match the guest, so that field comes along.
+  const fields = fieldsNamed([...used, ...fieldsNamed(used).map(({ dataset }) => dataset.with)]);
   const panel = showMessage(row, message);
   panel.append(
     create('div', 'name-fields', ...fields.map(cloneField)),

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { fillCommand, markOf, NO_NAMES, type OwnNames } from '../../../../src/course/how-to/fill-command.ts';
 import { NAME_KINDS, type NameKind, type NameRules } from '../../../../src/course/how-to/names.ts';
-import { guestTypeIn, readName, readNames } from '../../../../src/course/how-to/read-names.ts';
+import { guestTypeIn, ownerTypeIn, readName, readNames } from '../../../../src/course/how-to/read-names.ts';
 
 const own = (values: Record<string, string>): OwnNames => ({ type: 'ct', valueFor: (name) => values[name] });
 /** With history expansion, as in the reader's shell, so that `!` is special. */
@@ -139,4 +139,17 @@ describe('a filled command', () => {
   it('never fills half of a substitution', () => {
     expect(fillCommand("sed 's/{old}/{new}/'", own({ old: '10.0.0.1' }))).toBe("sed 's/{OLD}/{NEW}/'");
   });
+});
+
+it.each([
+  ['job', '205-0', undefined],
+  ['word', 'vm-205-disk-0', undefined],
+  ['dataset', 'data/subvol-205-disk-1', 'ct'],
+  ['volume', 'nas:backup/vzdump-lxc-205-2026_03_02-09_01_41.tar.zst', 'ct'],
+  ['volume', 'pbs:backup/vm/205/2026-03-02T08:01:41Z', 'vm'],
+])('accepts the %s %s only for its own guest', (kind, part, type) => {
+  const rules = { guest: { kind: 'guest' }, part: { kind, ofGuest: true } };
+  const problems = ['205', '', '2050'].map((guest) => readNames(rules, { guest, part }).get('part').problem);
+  expect(problems).toEqual([undefined, undefined, 'otherGuest']);
+  expect(ownerTypeIn(part)).toBe(type);
 });

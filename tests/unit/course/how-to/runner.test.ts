@@ -66,6 +66,12 @@ describe('a run', () => {
     expect(run(parts).problems).toEqual([expect.stringMatching(problem)]);
   });
 
+  it('fails if the form would refuse a name', () => {
+    expect(run(['tag'], { values: { guest: 7 } }).problems).toEqual([
+      "The field 'guest' refuses '7' (guest).",
+    ]);
+  });
+
   it('records a harm that the guide announces', () => {
     expect(run(['tag', 'halt'], { unavoidable: ['outage', 'fenced'] })).toEqual({
       costs: ['outage'],
