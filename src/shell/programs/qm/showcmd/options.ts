@@ -49,7 +49,8 @@ function processorOf({ cpu = 'kvm64' }: GuestConfig, isWindows: boolean): string
 }
 
 function machineOf({ machine = 'pc', ostype = '' }: GuestConfig, isWindows: boolean): string {
-  if (!/^pc(?:-i440fx-10\.1)?$/.test(machine)) fail(`qm showcmd with machine ${machine}: not simulated yet`);
+  if (!/^pc(?:-i440fx-(?:10\.1|11\.0))?$/.test(machine))
+    fail(`qm showcmd with machine ${machine}: not simulated yet`);
   const timer = isWindows || ostype === 'l26' ? 'hpet=off,' : '';
   return `${timer}type=${machine}+pve0`;
 }

@@ -97,7 +97,7 @@ ${DEVICES}  -chardev 'socket,path=/var/run/qemu-server/8006.qga,server=on,wait=o
 ${BALLOON}  -device 'virtio-scsi-pci,id=virtioscsi0,bus=pci.3,addr=0x1,iothread=iothread-virtioscsi0' \\
 ${blockdev('on', 'ignore')}  -device 'scsi-hd,bus=virtioscsi0.0,channel=0,scsi-id=0,lun=0,drive=drive-scsi0,id=scsi0,device_id=drive-scsi0,bootindex=100,write-cache=on' \\
 ${card(101)}  -rtc 'driftfix=slew,base=localtime' \\
-  -machine 'hpet=off,type=pc-i440fx-10.1+pve0'
+  -machine 'hpet=off,type=pc-i440fx-11.0+pve0'
 `,
     );
   });
