@@ -61,7 +61,10 @@ test('Copy asks for missing names at the command, and copies only valid ones @ma
   const copy = row.getByRole('button', { name: /^Cop(y|ied)$/ });
   const guest = row.locator('[name=guest]');
   await copy.press('Enter');
-  await expect(row).toContainText('Nothing was copied. First enter or correct: Guest ID, ');
+  await expect(row).toContainText('Nothing was copied. First enter or correct: Guest type, Guest ID, ');
+  await expect(row.getByRole('combobox')).toBeFocused();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
   await expect(guest).toBeFocused();
   expect(await clipboardOf(page)).toBe('untouched');
   await page.keyboard.type(' CT 105\nold\n');

@@ -34,6 +34,19 @@ function* commandProblems(guide: Guide): Generator<string> {
       yield `Line ${line}: the command '${text}' stands only in prose. Show it with <Played>.`;
 }
 
+/** A line of the script has one output, that of its first use. */
+function* repeatProblems(guide: Guide): Generator<string> {
+  const used = new Set<string>();
+  for (const one of allInstructions(guide.instructions)) {
+    if (one.kind !== 'play') continue;
+    for (const { key, command } of actionsOf(guide, one.step, one.prefixes)) {
+      if (command && used.has(key) && !one.isQuiet)
+        yield `Line ${one.line}: '${command.text}' would show its earlier output. Repeat it in the script, or add 'quiet'.`;
+      used.add(key);
+    }
+  }
+}
+
 function* conditionProblems(guide: Guide): Generator<string> {
   const sources = [guide.guide, ...runContext().matrix, ...(guide.variants ?? [])];
   const known = [...Object.keys(guide.guide.signs ?? {}), ...sources.flatMap(({ given = [] }) => given)];
@@ -57,9 +70,12 @@ const outline = (instructions: readonly Instruction[]): string =>
 
 export function lintGuide(pages: Readonly<Record<'de' | 'en', Guide>>): readonly string[] {
   const problems = Object.entries(pages).flatMap(([lang, guide]) =>
-    [...commandProblems(guide), ...conditionProblems(guide), ...labelProblems(guide, lang)].map(
-      (problem) => `${lang}: ${problem}`,
-    ),
+    [
+      ...commandProblems(guide),
+      ...repeatProblems(guide),
+      ...conditionProblems(guide),
+      ...labelProblems(guide, lang),
+    ].map((problem) => `${lang}: ${problem}`),
   );
   const [de, en] = [pages.de, pages.en].map((page) => outline([...page.instructions, ...page.unplayed]));
   return de === en ? problems : [...problems, 'The languages differ in their commands, checks or links.'];

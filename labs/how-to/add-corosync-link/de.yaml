@@ -19,7 +19,7 @@ steps:
     done: Corosync hat den neuen Link ohne Neustart verbunden.
   test:
     title: Den neuen Link testen
-    task: Ziehen Sie an PMX1 das Kabel von `eno2`, der Karte von Link 0.
+    task: Ziehen Sie an PMX1 das Kabel von `eno2`, der Karte von Link 0 (im Bild „Corosync 1“).
     warnings:
       other-cable: Sie haben das Kabel von PMX2 gezogen. Setzen Sie den Schritt zurück und ziehen Sie nur das von PMX1.
     predict:

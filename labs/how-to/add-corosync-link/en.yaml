@@ -19,7 +19,7 @@ steps:
     done: Corosync has connected the new link without a restart.
   test:
     title: Test the new link
-    task: Unplug `eno2` on PMX1, the card of link 0.
+    task: Unplug `eno2` on PMX1, the card of link 0 (“Corosync 1” in the picture).
     warnings:
       other-cable: You unplugged the cable of PMX2. Reset the step and unplug only that of PMX1.
     predict:

@@ -52,16 +52,16 @@ names:
     hint: Die Zeile „pool“ in Schritt 3, bis zum ersten Schrägstrich
   disk1:
     label: Erste leere Disk
-    hint: Ihr Name aus Schritt 3; die Seite „Disks“ zeigt die unbenutzten
+    hint: Der Name aus Schritt 3; die Seite „Disks“ zeigt die unbenutzten
   disk2:
     label: Zweite leere Disk
-    hint: Ihr Name aus Schritt 3
+    hint: Der Name aus Schritt 3
   job:
     label: Neuer Replikationsjob
     hint: Die ID des Gasts aus Schritt 3, ein Bindestrich und eine noch freie Jobnummer
   rule:
     label: HA-Regel oder -Gruppe
-    hint: Ihr Name aus der Liste in Schritt 4
+    hint: Der Name aus der Liste in Schritt 4
   allowed:
     label: Bisherige Nodes der Regel
     hint: Die Zeile „nodes“ in Schritt 4

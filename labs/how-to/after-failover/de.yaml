@@ -58,7 +58,7 @@ names:
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   job:
     label: Replikationsjob
-    hint: JobID unter Prüfen, eine nach der anderen
+    hint: Die JobID aus `pvesr status`; mehrere tragen Sie nacheinander ein
   dataset:
     label: Dataset des Storage
     hint: NAME in Schritt 3, vor dem letzten Schrägstrich

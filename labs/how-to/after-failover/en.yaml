@@ -58,7 +58,7 @@ names:
     hint: The number before its name in the resource tree
   job:
     label: Replication job
-    hint: JobID under Checks, one after the other
+    hint: Its JobID in `pvesr status`; enter one at a time
   dataset:
     label: Dataset of the storage
     hint: NAME in step 3, before the last slash

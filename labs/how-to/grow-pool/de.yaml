@@ -40,7 +40,7 @@ names:
     hint: Auf der Seite Disks → ZFS des Nodes
   new:
     label: Neue Disk
-    hint: Ihr Name in /dev/disk/by-id; siehe „Prüfen“
+    hint: Der Name in /dev/disk/by-id; siehe „Prüfen“
   second:
     label: Zweite neue Disk
     hint: Nur für einen Spiegel; ihr Name in /dev/disk/by-id
@@ -48,6 +48,7 @@ names:
     label: RAIDZ-vdev
     hint: Nur für ein RAIDZ; sein Name im Status des Pools
 variants:
+  zfs-root: { label: Der Boot-Pool bei Root auf ZFS }
   raidz: { label: RAIDZ }
   older-raidz: { label: RAIDZ aus einer älteren Version }
   raidz-8-4: { label: Verbreitern eines RAIDZ unter 8.4 }

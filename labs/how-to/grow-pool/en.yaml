@@ -48,6 +48,7 @@ names:
     label: RAIDZ vdev
     hint: Only for a RAIDZ; its name in the pool’s status
 variants:
+  zfs-root: { label: The boot pool of a ZFS root }
   raidz: { label: A RAIDZ }
   older-raidz: { label: A RAIDZ from an older release }
   raidz-8-4: { label: Widening a RAIDZ on 8.4 }

@@ -55,7 +55,7 @@ names:
     hint: Die Spalte „JobID“ in Schritt 1
   rule:
     label: HA-Regel oder -Gruppe
-    hint: Ihr Name aus der Liste in Schritt 2
+    hint: Der Name aus der Liste in Schritt 2
   allowed:
     label: Übrige Nodes der Regel
     hint: Die Zeile „nodes“ in Schritt 2, ohne den defekten Node

@@ -43,13 +43,13 @@ names:
     hint: Der Installer nennt ihn rpool
   old:
     label: Alte Partition
-    hint: Ihr Name oder ihre Nummer, genau wie im Status des Pools
+    hint: Name oder Nummer, genau wie im Status des Pools
   healthy:
     label: Intakte Disk
-    hint: Ihr Name in /dev/disk/by-id, ohne -part3; siehe „Prüfen“
+    hint: Der Name in /dev/disk/by-id, ohne -part3; siehe „Prüfen“
   new:
     label: Neue Disk
-    hint: Ihr Name in /dev/disk/by-id; siehe „Prüfen“
+    hint: Der Name in /dev/disk/by-id; siehe „Prüfen“
 variants:
   no-bay: { label: Kein freier Schacht }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }

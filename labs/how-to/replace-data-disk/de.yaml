@@ -39,11 +39,12 @@ names:
     hint: Auf der Seite Disks → ZFS des Nodes
   old:
     label: Alte Disk
-    hint: Ihr Name oder ihre Nummer, genau wie im Status des Pools
+    hint: Name oder Nummer, genau wie im Status des Pools
   new:
     label: Neue Disk
-    hint: Ihr Name in /dev/disk/by-id; siehe „Prüfen“
+    hint: Der Name in /dev/disk/by-id; siehe „Prüfen“
 variants:
+  zfs-root: { label: Der Boot-Pool bei Root auf ZFS }
   no-bay: { label: Kein freier Schacht }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }
   single-disk: { label: Pool ohne Redundanz }

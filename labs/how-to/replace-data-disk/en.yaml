@@ -44,6 +44,7 @@ names:
     label: New disk
     hint: Its name in /dev/disk/by-id; see “Checks”
 variants:
+  zfs-root: { label: The boot pool of a ZFS root }
   no-bay: { label: No free disk bay }
   used-disk: { label: A new disk that is not empty }
   single-disk: { label: A pool without redundancy }

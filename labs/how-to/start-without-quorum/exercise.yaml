@@ -23,7 +23,7 @@ steps:
     questions:
       - id: proof
         options: { ping: false, status: false, power: true }
-    show: ['Quorate:', 'Expected votes:', 'Total votes:', 'Flags:', received]
+    show: ['^Nodes:', 'Quorate:', 'Expected votes:', 'Total votes:', 'Flags:', received]
     inShell: [pvecm status]
   - id: start
     solution: |
@@ -64,6 +64,10 @@ guide:
     @ fault reset {node}
     @ advance 4m
   steps:
+    - id: verify
+      solution: '{node}# pvecm status'
+      show: ['Quorate:', 'Total votes:']
+      inShell: [pvecm status]
     - id: device
       solution: |
         {node}# grep -cw device /etc/pve/corosync.conf

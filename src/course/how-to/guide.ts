@@ -3,7 +3,12 @@ import type { ExerciseFile, StepFile } from '../exercise/schema.ts';
 import { fillText, type GuideTemplate, valuesOf } from './template.ts';
 
 export type Instruction = { readonly line: number } & (
-  | { readonly kind: 'play'; readonly step: string; readonly prefixes?: readonly string[] | undefined }
+  | {
+      readonly kind: 'play';
+      readonly step: string;
+      readonly prefixes?: readonly string[] | undefined;
+      readonly isQuiet?: boolean;
+    }
   | { readonly kind: 'link'; readonly guide: string }
   /** `condition` lists signs and given facts that must all hold, or with `!` must not. */
   | { readonly kind: 'if' | 'stop'; readonly condition: string; readonly body: readonly Instruction[] }

@@ -21,9 +21,11 @@ const descendantsOf = (node: MdastNode): readonly MdastNode[] => [
 const lineOf = (node: MdastNode): number => node.position?.start.line ?? 0;
 const componentOf = (node: MdastNode): string => ('name' in node && node.name) || '';
 
+/** An attribute's text: empty if it is absent, and its own name if it has no value. */
 function attribute(node: MdastNode, name: string): string {
   if (node.type !== 'mdxJsxFlowElement' && node.type !== 'mdxJsxTextElement') return '';
   const { value } = node.attributes.find((one) => 'name' in one && one.name === name) ?? {};
+  if (value === null) return name;
   return typeof value === 'string' ? value : (value?.value ?? '');
 }
 
@@ -41,7 +43,15 @@ function instructionsOf(node: MdastNode): readonly Instruction[] {
   const body = childrenOf(node).flatMap(instructionsOf);
   switch (componentOf(node)) {
     case 'Played':
-      return [{ kind: 'play', line, step: attribute(node, 'step'), prefixes: prefixesOf(node) }];
+      return [
+        {
+          kind: 'play',
+          line,
+          step: attribute(node, 'step'),
+          prefixes: prefixesOf(node),
+          isQuiet: attribute(node, 'quiet') !== '',
+        },
+      ];
     case 'If':
       return [{ kind: 'if', line, condition: attribute(node, 'is'), body }];
     case 'Stop':

@@ -50,6 +50,11 @@ export class NameForm implements OwnNames {
     return this.#readings.get(name)?.value;
   }
 
+  /** Commands show a VM's words until the type is chosen, but they are not copied. */
+  isMissing(name: string): boolean {
+    return isGuestWord(name) ? !this.#typed.type : this.valueFor(name) === undefined;
+  }
+
   /** Empty if the field is valid or empty. */
   issueOf(name: string): string {
     const { problem, other } = this.#readings.get(name) ?? {};
@@ -58,7 +63,7 @@ export class NameForm implements OwnNames {
 
   /** Loads the saved names. What was typed before the script arrived takes precedence. */
   restore(): void {
-    const early = all<Control>(CONTROLS).filter(({ name, value }) => value !== (name === 'type' ? 'vm' : ''));
+    const early = all<Control>(CONTROLS).filter(({ value }) => value !== '');
     this.#typed = Object.fromEntries(new URLSearchParams(readSessionStorage(this.#key) ?? ''));
     for (const control of early) this.#take(control);
     this.#update();
@@ -95,7 +100,7 @@ export class NameForm implements OwnNames {
     writeSessionStorage(this.#key, String(new URLSearchParams(this.#typed)) || undefined);
     const controls = all<Control>(CONTROLS);
     for (const control of controls) {
-      const value = control.name === 'type' ? this.type : (this.#typed[control.name] ?? '');
+      const value = this.#typed[control.name] ?? '';
       if (control.value !== value) control.value = value;
     }
     this.showIssues(controls.filter(({ name }) => !this.issueOf(name)));

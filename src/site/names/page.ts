@@ -1,7 +1,7 @@
 /** The script of a page with commands for the reader's own machines: fields, placeholders and Copy buttons. */
-import { fillCommand, placeholdersIn, wordFor } from '../../course/how-to/fill-command.ts';
+import { fillCommand, placeholdersIn } from '../../course/how-to/fill-command.ts';
 import { copyText } from '../../widgets/ui/frame/copy-text.ts';
-import { all, announce, CONTROLS, type Control, labelOf, NameForm, text } from './form.ts';
+import { all, announce, CONTROLS, type Control, fieldNameOf, labelOf, NameForm, text } from './form.ts';
 import { closePanel, openPanel, showMessage } from './panel.ts';
 
 /** Most names are invalid while half typed, so their message waits for a pause. The commands never wait. */
@@ -11,13 +11,13 @@ const COPIED_MS = 2000;
 const form = new NameForm(JSON.parse(all('.names')[0]?.dataset.rules ?? '{}'));
 let pause: number | undefined;
 
-const isMissing = (name: string): boolean => wordFor(name, form) === undefined;
+const isMissing = (name: string): boolean => form.isMissing(name);
 
 async function copy(row: HTMLElement, button: HTMLElement): Promise<void> {
   const [command = row] = all('[data-template]', row);
   const { template = '' } = command.dataset;
   const order = all<Control>(CONTROLS).map(({ name }) => name);
-  const missing = [...new Set(placeholdersIn(template))]
+  const missing = [...new Set(placeholdersIn(template).map(fieldNameOf))]
     .filter(isMissing)
     .sort((a, b) => order.indexOf(a) - order.indexOf(b));
   form.showIssues();

@@ -104,6 +104,7 @@ it.each([
   ['literal', "the example's '100'"],
   ['Run `qm migrate --online`.', 'stands only in prose'],
   ['<If is="raining">Wait.</If>', 'neither a sign nor given'],
+  ['tag', 'its earlier output'],
   ['halt', 'The languages differ'],
 ])('lints a page with %s', (part, problem) => {
   expect(lintGuide({ de: guideWith('tag'), en: guideWith('tag', part) }).join()).toContain(problem);
