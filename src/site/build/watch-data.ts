@@ -12,6 +12,7 @@ const WATCHED = [
   // Glossary terms are marked when a lesson is compiled.
   { data: 'content/{course,glossary}.yaml', readers: 'content/docs/**/*.mdx' },
   { data: 'labs/**/*.yaml', readers: 'src/site/exercises/index.ts' },
+  { data: '{labs,content/docs,content/docs/*}/how-to/**', readers: 'src/site/how-to/files.ts' },
 ];
 
 /** Adds a file's readers to its update. Astro then invalidates them and their importers, and reloads the page. */

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readYaml } from '../../course/exercise/read.ts';
+import { decodeFile } from '../../course/files/decode-file.ts';
 import { type Guide, guideOfLab } from '../../course/how-to/guide.ts';
 import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
 import { matrixSchema } from '../../course/how-to/schema.ts';
@@ -32,7 +33,7 @@ export function loadGuide(id: string, lang: Lang = 'en'): Guide & GuidePage {
 }
 
 export function runContext(): RunContext {
-  const { data } = readYaml(readFileSync(join(GUIDES_FOLDER, 'matrix.yaml'), 'utf8'));
+  const { data } = readYaml(decodeFile(readFileSync(join(GUIDES_FOLDER, 'matrix.yaml'))));
   return {
     matrix: matrixSchema.parse(data),
     loadGuide,
