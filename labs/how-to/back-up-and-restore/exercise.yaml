@@ -4,7 +4,6 @@ version: 1
 id: back-up-and-restore
 kind: lab
 lesson: L5.3
-needsNewest: true
 start:
   cluster: pair-qdevice
   workload:
