@@ -28,7 +28,7 @@ it.each(globSync('*/exercise.yaml', { cwd: GUIDES_FOLDER }).map(dirname))(
 
 it.each([
   ['replace-boot-disk', 'healthy', 'new'],
-  ['replace-boot-disk', 'healthy', 'old'],
+  ['replace-boot-disk', 'new', 'old'],
   ['remove-dead-node', 'node', 'dead'],
   ['repair-replication', 'node', 'replica'],
   ['after-failover', 'failed', 'replica'],
