@@ -221,6 +221,8 @@ test('a demo at the bottom edge of the window starts when the reader scrolls to 
 test('a click on a demo that is still loading takes effect afterwards', async ({ page, network }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
+  // On a busy machine the network falls idle before the page's own script has been requested.
+  await page.waitForLoadState('load');
   const release = await network.hold('**/*.js');
   await page.locator('.demo-play').click();
   release();
