@@ -25,6 +25,7 @@ const address = z.string().check(z.regex(/^[\w.:%-]{1,100}$/));
 /** Free text from the paste. It is shown, but never becomes part of a command. */
 const excerpt = z.string().check(z.maxLength(120));
 const mebibytes = integer(0, 2 ** 26);
+const gibibytes = integer(0, 2 ** 40);
 
 /** A physical port or a bond, with everything that runs over it, including its VLANs and bridges. */
 const uplink = z.object({
@@ -52,6 +53,7 @@ const node = z.object({
   read: z.optional(list(z.enum(NODE_TOPICS), NODE_TOPICS.length)),
   /** Major version of Proxmox VE. */
   version: z.optional(integer(1, 99)),
+  minorVersion: z.optional(integer(0, 99)),
   /**
    * The state of the node's local resource manager. `stopped`: it has an old timestamp, or is in restart or shutdown
    * mode.
@@ -135,6 +137,10 @@ const storage = z.object({
   inactiveOn: z.optional(list(name, LIMITS.nodes)),
   /** The nodes on which `pvesm status` shows it as active. */
   activeOn: z.optional(list(name, LIMITS.nodes)),
+  /** Size and free space, as each node reports them. */
+  usage: z.optional(
+    list(z.object({ node: name, totalMib: integer(1, 2 ** 50), freeMib: integer(0, 2 ** 50) }), LIMITS.nodes),
+  ),
 });
 
 const replica = z.object({
@@ -178,6 +184,8 @@ const guest = z.object({
   /** The storages of the guest's disks, starting with that of the system disk; empty if unknown. */
   storages: list(name, 16),
   isStorageAssumed: flag,
+  /** The summed size of the guest's disks on each storage; absent unless every size is known. */
+  diskSizes: z.optional(list(z.object({ storage: name, gib: gibibytes }), 16)),
   replicas: list(replica, LIMITS.nodes),
   isHa: flag,
   isStopped: flag,
@@ -250,6 +258,8 @@ const ceph = z.object({
       class: z.optional(name),
       isDown: flag,
       isOut: flag,
+      /** The OSD's size according to its CRUSH weight. */
+      sizeGib: z.optional(gibibytes),
     }),
     2000,
   ),
@@ -272,6 +282,9 @@ const ceph = z.object({
   ),
   /** `ceph.conf` sets defaults other than size 3 and min_size 2. */
   hasOtherDefaults: flag,
+  /** The capacity of all OSDs, and the part in use, counting every copy. */
+  rawGib: z.optional(gibibytes),
+  usedGib: z.optional(gibibytes),
   /** A monitor is down, even if the pasted output does not say which. */
   lacksMonitor: flag,
   /** Some placement groups have fewer copies than they should. */
@@ -306,10 +319,13 @@ export const inventorySchema = z.object({
   qdeviceAddress: z.optional(address),
   /** The node that has the QDevice's address. */
   qdeviceNode: z.optional(name),
+  /** The guest on `qdeviceNode` that runs the QDevice. */
+  qdeviceGuest: z.optional(guestId),
   isLms: flag,
   isQdeviceSilent: flag,
   tokenMs: z.optional(integer(200, 120_000)),
   tokenCoefficientMs: z.optional(integer(0, 5000)),
+  consensusMs: z.optional(integer(1, 600_000)),
   twoNode: flag,
   autoTieBreaker: flag,
   master: z.optional(name),

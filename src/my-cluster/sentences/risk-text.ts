@@ -3,48 +3,21 @@
 import { durationText } from '../../i18n/duration.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Pool } from '../inventory.ts';
-import { RISK_KINDS, type RiskCode } from '../risks/codes.ts';
 import { distinct } from '../risks/finding.ts';
 import { failedDisks, isLoneDisk, replacedDisks } from '../risks/pools.ts';
-import { PLACEHOLDER } from '../risks/remedies/plan.ts';
-import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
 import { guestLabel, nameList } from './names.ts';
+import { type RemedyText, remedyText } from './remedy-text.ts';
 import type { ClusterTexts } from './texts.ts';
 import { timeText } from './time-text.ts';
 
-interface CommandText {
-  readonly node: string;
-  readonly line: string;
-  /** The condition to check or wait for before this command and the following ones. */
-  readonly condition?: string;
-}
-
-interface RiskText {
+interface RiskText extends RemedyText {
   readonly title: string;
   readonly why: string;
-  readonly fix: string;
-  readonly commands: readonly CommandText[];
-  /** The guide or lesson, as a site path without the language. */
-  readonly page: string;
 }
 
 /** The maximum number of locations to list. It equals the node limit, so that every node can be named. */
 const PLACES_MAX = 32;
-
-/** The risks whose fix says to disarm HA, for which only Proxmox VE 9.2 and later have a command. */
-const FIXED_WHILE_DISARMED: readonly RiskCode[] = [
-  'longToken',
-  'decisiveVotes',
-  'oneLink',
-  'sharedPort',
-  'sharedBond',
-  'sharedSwitch',
-  'storageNetwork',
-  'twoNode',
-  'missingBridge',
-  'clientNetwork',
-];
 
 function ageText(text: ClusterTexts, seconds: number): string {
   if (seconds >= 2 * 86_400) return timeText(text, seconds);
@@ -110,11 +83,6 @@ function valuesOf(
   };
 }
 
-function pageOf({ code, findings }: Risk): string {
-  const isQdevice = code === 'missingVotes' && findings.every(({ name }) => name === 'QDevice');
-  return isQdevice ? 'how-to/replace-qdevice' : RISK_KINDS[code].page;
-}
-
 export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): RiskText {
   const { inventory } = cluster;
   const { code, findings, isAssumed } = risk;
@@ -124,30 +92,10 @@ export function riskText(text: ClusterTexts, cluster: Cluster, risk: Risk): Risk
     findings.some(({ node, name }) => node === pool.node && name === pool.name),
   );
   const values = valuesOf(text, cluster, risk, guests, pools);
-  const { commands, leftOut } = remedyOf(cluster, risk);
-  const hasPlaceholder = commands.some(({ line }) => line.search(PLACEHOLDER) >= 0);
-  const needsBootDisk = commands.some(({ line }) => line.includes('<NEW-PARTITION-'));
-  const needsDisarming =
-    FIXED_WHILE_DISARMED.includes(code) ||
-    commands.some(({ conditions }) => conditions?.includes('configChecked'));
-  const skipped = guests.filter(({ id }) => leftOut.has(id)).map(guestLabel);
   const title = text(`risk.${code}`);
   return {
     title: isAssumed ? text('risk.assumed', { title }) : title,
     why: text(`why.${code}`, values),
-    fix: [
-      text(`fix.${code}`, values),
-      ...(needsDisarming ? [text('fix.disarm')] : []),
-      ...(needsBootDisk ? [text('fix.bootDisk')] : []),
-      ...(skipped.length > 0 ? [text('fix.leftOut', { guests: nameList(text, skipped) })] : []),
-      ...(hasPlaceholder ? [text('fix.placeholder')] : []),
-      ...(inventory.isAnonymised && commands.length > 0 ? [text('fix.anonymised')] : []),
-    ].join(' '),
-    commands: commands.map(({ node, line, conditions }) => ({
-      node,
-      line,
-      condition: conditions?.map((each) => text(`fix.when.${each}`)).join(' '),
-    })),
-    page: needsBootDisk ? 'how-to/replace-boot-disk' : pageOf(risk),
+    ...remedyText(text, cluster, risk),
   };
 }
