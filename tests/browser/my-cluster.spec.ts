@@ -52,7 +52,10 @@ test('a pasted cluster gets a verdict and a fix, fails over in the workbench and
       .first()
       .getByRole('cell'),
   ).toContainText(['SUSPENDED', 'DEGRADED']);
-  await expect(page.locator('#mc-risk-noReplica').getByRole('button')).toHaveText(['How to fix it']);
+  await expect(page.locator('#mc-risk-noReplica').getByRole('button')).toHaveText([
+    'How to fix it',
+    'Try this fix',
+  ]);
   await expect(page.getByRole('row', { name: /^Node atlas/ })).toContainText('Back on boreas');
   await expectNoViolations(page);
 

@@ -1,7 +1,9 @@
 /** How to fix a risk: advice, commands and the guide. */
 import type { Cluster } from '../assumptions.ts';
 import { RISK_KINDS, type RiskCode } from '../risks/codes.ts';
-import { PLACEHOLDER } from '../risks/remedies/plan.ts';
+import { distinct } from '../risks/finding.ts';
+import { FILL_LIMIT_PERCENT, type Note, PLACEHOLDER, type Plan } from '../risks/remedies/plan.ts';
+import { hasDisarmCommand } from '../risks/remedies/release.ts';
 import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
 import { guestLabel, nameList } from './names.ts';
@@ -35,27 +37,55 @@ const FIXED_WHILE_DISARMED: readonly RiskCode[] = [
   'clientNetwork',
 ];
 
-function pageOf({ code, findings }: Risk): string {
-  const isQdevice = code === 'missingVotes' && findings.every(({ name }) => name === 'QDevice');
-  return isQdevice ? 'how-to/replace-qdevice' : RISK_KINDS[code].page;
+/** The guides that take the place of a risk's usual page. */
+const NOTE_PAGES: Partial<Record<Note['code'], string>> = {
+  bootDisk: 'how-to/replace-boot-disk',
+  bootMirror: 'how-to/replace-boot-disk',
+  failedOver: 'how-to/after-failover',
+  hostsService: 'how-to/replace-qdevice',
+};
+
+function pageOf({ code, findings }: Risk, { notes, commands }: Plan): string {
+  const isQdevice =
+    (code === 'missingVotes' && findings.every(({ name }) => name === 'QDevice')) ||
+    commands.some(({ conditions }) => conditions?.includes('rootLogin'));
+  if (isQdevice) return 'how-to/replace-qdevice';
+  if (code === 'noReplica' && notes.some((note) => note.code === 'noRoom')) return 'how-to/grow-pool';
+  const [page] = code === 'noQuorum' ? [] : distinct(notes.map((note) => NOTE_PAGES[note.code]));
+  return page ?? RISK_KINDS[code].page;
+}
+
+/** One text for each kind of note and each ZFS pool, with the figures of the worst case. */
+function noteTexts(text: ClusterTexts, { inventory }: Cluster, notes: readonly Note[]): string[] {
+  const keyOf = ({ code, values }: Note): string => `${code} ${values?.node} ${values?.pool}`;
+  const percentOf = ({ values }: Note): number => Number(values?.percent ?? 0);
+  return distinct(notes.map(keyOf)).map((key) => {
+    const group = notes.filter((note) => keyOf(note) === key);
+    const { code, values } = group.reduce((worst, note) =>
+      percentOf(note) > percentOf(worst) ? note : worst,
+    );
+    const ids = new Set(group.map(({ guest }) => guest));
+    return text(`fix.note.${code}`, {
+      ...values,
+      limit: FILL_LIMIT_PERCENT,
+      guests: nameList(text, inventory.guests.filter(({ id }) => ids.has(id)).map(guestLabel)),
+      names: nameList(text, distinct(group.map(({ name }) => name))),
+    });
+  });
 }
 
 export function remedyText(text: ClusterTexts, cluster: Cluster, risk: Risk): RemedyText {
   const { inventory } = cluster;
   const { code } = risk;
-  const { commands, leftOut } = remedyOf(cluster, risk);
+  const plan = remedyOf(cluster, risk);
+  const { commands, notes } = plan;
   const hasPlaceholder = commands.some(({ line }) => line.search(PLACEHOLDER) >= 0);
-  const needsBootDisk = commands.some(({ line }) => line.includes('<NEW-PARTITION-'));
-  const needsDisarming =
-    FIXED_WHILE_DISARMED.includes(code) ||
-    commands.some(({ conditions }) => conditions?.includes('configChecked'));
-  const skipped = inventory.guests.filter(({ id }) => leftOut.has(id)).map(guestLabel);
+  const needsDisarming = FIXED_WHILE_DISARMED.includes(code) && commands.length === 0;
   return {
     fix: [
       text(`fix.${code}`),
-      ...(needsDisarming ? [text('fix.disarm')] : []),
-      ...(needsBootDisk ? [text('fix.bootDisk')] : []),
-      ...(skipped.length > 0 ? [text('fix.leftOut', { guests: nameList(text, skipped) })] : []),
+      ...(needsDisarming ? [text(hasDisarmCommand(inventory) ? 'fix.disarmCommand' : 'fix.disarm')] : []),
+      ...noteTexts(text, cluster, notes),
       ...(hasPlaceholder ? [text('fix.placeholder')] : []),
       ...(inventory.isAnonymised && commands.length > 0 ? [text('fix.anonymised')] : []),
     ].join(' '),
@@ -64,6 +94,6 @@ export function remedyText(text: ClusterTexts, cluster: Cluster, risk: Risk): Re
       line,
       condition: conditions?.map((each) => text(`fix.when.${each}`)).join(' '),
     })),
-    page: needsBootDisk ? 'how-to/replace-boot-disk' : pageOf(risk),
+    page: pageOf(risk, plan),
   };
 }

@@ -44,12 +44,12 @@ it('prints every row with every running guest with --json', async () => {
   expect(risks.find(({ id }) => id === 'noReplica')).toMatchObject({
     text: expect.stringContaining('mail (102)'),
     fix: expect.stringMatching(/room.*Replication → Add/),
-    commands: [],
+    commands: [{ node: 'boreas', line: expect.stringContaining('pvesr create-local-job 102-0') }],
     link: '/en/dual-node/replication/',
   });
   expect(risks.find(({ id }) => id === 'oneLink').commands[0]).toMatchObject({
     node: 'atlas',
-    line: expect.stringContaining('corosync.conf'),
+    line: 'systemctl stop pve-ha-lrm',
   });
   expect(failures.filter(({ kind }) => kind === 'disk')).toHaveLength(5);
   const boreas = failures.find(({ kind, node }) => kind === 'node' && node === 'boreas');

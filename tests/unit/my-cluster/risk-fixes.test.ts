@@ -58,6 +58,8 @@ const CASES: readonly Case[] = [
     broken: corosyncEdit('/name: PMX4/,/}/s/votes: 1/votes: 2/'),
   },
   { code: 'oneLink', broken: corosyncEdit('/ring1_addr/d; /linknumber: 1/d'), ...table },
+  { code: 'oneLink', release: '8.4', broken: corosyncEdit('/ring1_addr/d; /linknumber: 1/d'), ...table },
+  { code: 'twoNode', shape: 'pair', release: '8.4', broken: corosyncEdit('/provider:/a\\  two_node: 1') },
   { code: 'missingVotes', broken: ['zeuge# systemctl stop corosync-qnetd'] },
   {
     code: 'noQuorum',
@@ -92,6 +94,14 @@ const CASES: readonly Case[] = [
   },
   { code: 'notHa', broken: ['PMX1# ha-manager remove vm:101'], ...table },
   { code: 'notHa', shape: 'trio', broken: ['PMX1# ha-manager remove vm:101', ...NO_JOB], ...table },
+  { code: 'noReplica', broken: NO_JOB, ...table },
+  {
+    code: 'noReplica',
+    shape: 'trio',
+    release: '8.4',
+    broken: ['PMX1# pvesr delete 101-1', ...NO_JOB],
+    ...table,
+  },
   { code: 'partialReplica', shape: 'trio', broken: NO_JOB, ...table },
   {
     code: 'rule',
@@ -151,6 +161,7 @@ const CASES: readonly Case[] = [
   },
   { code: 'osdDown', shape: 'ceph', broken: ['PMX3# systemctl stop ceph-osd@2', 'PMX1# ceph osd out 2'] },
   { code: 'cephMonitors', shape: 'ceph', broken: ['PMX3# pveceph mon destroy PMX3'], ...table },
+  { code: 'cephSize', shape: 'ceph', broken: ['PMX1# ceph osd pool set vm_nvme size 2'] },
   { code: 'cephMinSize', shape: 'ceph', broken: ['PMX1# ceph osd pool set vm_nvme min_size 1'] },
 ];
 

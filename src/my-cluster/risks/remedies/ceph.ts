@@ -2,11 +2,14 @@
  * Fixes for the cluster report's Ceph risks. Each adds commands to a plan and applies their effect to its inventory.
  */
 import type { Ceph } from '../../inventory.ts';
+import { isRead } from '../../topics.ts';
 import { DAEMON_MESSAGES } from '../ceph.ts';
 import { distinct } from '../finding.ts';
+import { type CephPool, COPIES, cephShortageOf } from './ceph-room.ts';
 import {
   addCommands,
   changeCluster,
+  type Note,
   nameOrPlaceholder,
   namesOf,
   nodesOf,
@@ -17,7 +20,6 @@ import {
   sh,
 } from './plan.ts';
 
-const SIZE = 3;
 const MONITORS = 3;
 
 function forCeph(repair: (plan: Plan, ceph: Ceph) => Partial<Ceph>): Remedy {
@@ -32,10 +34,15 @@ function withoutMessages({ messages, health }: Ceph, pattern: RegExp): Partial<C
   return { messages: left, health: health && left.length === 0 ? 'OK' : health };
 }
 
+/** systemd refuses to start a daemon that has crashed repeatedly until its failures are reset. */
+function restart(unit: string): string[] {
+  return [`systemctl reset-failed ${unit}`, `systemctl restart ${unit}`];
+}
+
 export const startOsds = forCeph((plan, ceph) => {
   const known = ceph.osds.filter(({ node }) => node !== undefined);
   for (const { id, node, isDown } of known)
-    if (isDown) addCommands(plan, node, sh`systemctl restart ceph-osd@${id}`);
+    if (isDown) addCommands(plan, node, ...restart(sh`ceph-osd@${id}`));
   addCommands(plan, undefined, 'ceph osd tree');
   onlyWhen(plan, 'osdUp', () => {
     for (const { id, isOut } of known) if (isOut) addCommands(plan, undefined, sh`ceph osd in ${id}`);
@@ -51,7 +58,7 @@ export const startOsds = forCeph((plan, ceph) => {
 
 export const startMonitors = forCeph((plan, ceph) => {
   for (const node of nodesOf(plan))
-    addCommands(plan, node, sh`systemctl restart ${`ceph-mon@${nameOrPlaceholder(plan, node)}`}`);
+    addCommands(plan, node, ...restart(sh`${`ceph-mon@${nameOrPlaceholder(plan, node)}`}`));
   const monitors = ceph.monitors.map(({ node }) => ({ node }));
   return { monitors, ...withoutMessages(ceph, DAEMON_MESSAGES.monitorDown) };
 });
@@ -68,6 +75,59 @@ export const addMonitors = forCeph((plan, { monitors, osds }) => {
   return { monitors: [...monitors, ...added.map((node) => ({ node }))] };
 });
 
+function setPool(plan: Plan, { name }: CephPool, setting: string): string {
+  return `${sh`ceph osd pool set ${nameOrPlaceholder(plan, name)}`} ${setting}`;
+}
+
+function requireTwoCopies(plan: Plan, pools: readonly CephPool[]): void {
+  onlyWhen(plan, 'cephClean', () =>
+    addCommands(plan, undefined, ...pools.map((pool) => setPool(plan, pool, 'min_size 2'))),
+  );
+}
+
+/** Returns the affected replicated pools that have room for three copies, and notes why the others have not. */
+function poolsWithRoom(plan: Plan, ceph: Ceph): CephPool[] {
+  const names = namesOf(plan);
+  return ceph.pools.filter((pool) => {
+    if (!names.includes(pool.name) || pool.isErasure) return false;
+    const shortage: Note | undefined = isRead(plan.fixed.inventory, 'ceph')
+      ? cephShortageOf(ceph, pool)
+      : { code: 'cephRoomUnknown' };
+    if (shortage) plan.notes.push({ ...shortage, name: pool.name });
+    return !shortage;
+  });
+}
+
+export const raiseSize = forCeph((plan, ceph) => {
+  const chosen = poolsWithRoom(plan, ceph);
+  const lines = chosen.map((pool) => {
+    const grow = setPool(plan, pool, `size ${COPIES}`);
+    // A new size also resets `min_size`, which would stop I/O until a second copy exists.
+    return pool.size === 1 ? `${grow} && ${setPool(plan, pool, 'min_size 1')}` : grow;
+  });
+  onlyWhen(plan, 'cephClean', () => addCommands(plan, undefined, ...lines));
+  requireTwoCopies(plan, chosen);
+  return {
+    pools: ceph.pools.map((pool) => (chosen.includes(pool) ? { ...pool, size: COPIES, minSize: 2 } : pool)),
+  };
+});
+
+export const spreadOverHosts = forCeph((plan, ceph) => {
+  const chosen = poolsWithRoom(plan, ceph);
+  const lines = chosen.flatMap((pool) => {
+    const rule = pool.class ? `by-host-${pool.class}` : 'by-host';
+    const create = sh`ceph osd crush rule create-replicated ${rule} default host`;
+    return [
+      pool.class ? create + sh` ${nameOrPlaceholder(plan, pool.class)}` : create,
+      setPool(plan, pool, sh`crush_rule ${rule}`),
+    ];
+  });
+  onlyWhen(plan, 'cephClean', () =>
+    onlyWhen(plan, 'oneRoot', () => addCommands(plan, undefined, ...distinct(lines))),
+  );
+  return { pools: ceph.pools.map((pool) => (chosen.includes(pool) ? { ...pool, domain: 'host' } : pool)) };
+});
+
 /**
  * Sets `min_size` to 2 on the affected replicated pools. Skips pools with OSDs on fewer than three nodes: they cannot
  * hold three copies, and I/O stops below `min_size` copies.
@@ -80,14 +140,8 @@ export const raiseMinSize = forCeph((plan, { pools, osds }) => {
     return distinct(usable.map(({ node }) => node)).length;
   };
   const chosen = pools.filter(
-    (pool) => names.includes(pool.name) && !pool.isErasure && hostsOf(pool.class) >= SIZE,
+    (pool) => names.includes(pool.name) && !pool.isErasure && hostsOf(pool.class) >= COPIES,
   );
-  onlyWhen(plan, 'cephClean', () =>
-    addCommands(
-      plan,
-      undefined,
-      ...chosen.map(({ name }) => sh`ceph osd pool set ${nameOrPlaceholder(plan, name)} min_size 2`),
-    ),
-  );
+  requireTwoCopies(plan, chosen);
   return { pools: pools.map((pool) => (chosen.includes(pool) ? { ...pool, minSize: 2 } : pool)) };
 });

@@ -1,7 +1,9 @@
 /** Fixes for the cluster report's risks about quorum votes and corosync links. */
+import { hasData } from '../../report/running.ts';
 import { uniqueName } from '../../resolve/names.ts';
 import {
   addCommands,
+  addOnEveryNode,
   changeCluster,
   changeNodes,
   nameOrPlaceholder,
@@ -12,6 +14,7 @@ import {
   type Plan,
   sh,
 } from './plan.ts';
+import { whileDisarmed } from './release.ts';
 
 const CONFIG = '/etc/pve/corosync.conf';
 const COPY = `${CONFIG}.new`;
@@ -39,24 +42,16 @@ function editConfig(plan: Plan, scripts: readonly string[], guard?: string): voi
   );
 }
 
-export function addQdevice(plan: Plan): void {
-  const { twoNode, autoTieBreaker, nodes } = plan.fixed.inventory;
-  // Corosync refuses to combine these options with a QDevice.
-  const removeOptions = () => editConfig(plan, ['/two_node:/d; /auto_tie_breaker/d; /last_man_standing/d']);
-  // `pvecm` refuses an odd number of nodes, whatever their votes.
-  if (nodes.length % 2 === 1) {
-    if (twoNode) removeOptions();
-    changeCluster(plan, { twoNode: undefined });
-    return;
-  }
+function installQdevice(plan: Plan): void {
   addCommands(plan, 'QDevice', 'apt install corosync-qnetd');
-  for (const node of onlineNodes(plan)) addCommands(plan, node, 'apt install corosync-qdevice');
-  if (twoNode || autoTieBreaker) removeOptions();
-  // Unlike two_node, auto_tie_breaker is read only when corosync starts.
-  for (const node of autoTieBreaker ? onlineNodes(plan) : [])
-    onlyWhen(plan, 'votesBack', () => addCommands(plan, node, 'systemctl restart corosync'));
+  addOnEveryNode(plan, 'apt install corosync-qdevice');
+}
+
+function setUpQdevice(plan: Plan): void {
   onlyWhen(plan, 'allOnline', () =>
-    addCommands(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`),
+    onlyWhen(plan, 'rootLogin', () =>
+      addCommands(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`),
+    ),
   );
   changeCluster(
     plan,
@@ -65,18 +60,46 @@ export function addQdevice(plan: Plan): void {
   );
 }
 
+/** Whether one node has a majority of the node votes, so that it would decide the quorum alone without a QDevice. */
+function hasDominantNode({ fixed: { inventory } }: Plan): boolean {
+  const total = inventory.nodes.reduce((sum, { votes }) => sum + votes, 0);
+  return inventory.nodes.some(({ votes }) => 2 * votes > total);
+}
+
+export function addQdevice(plan: Plan): void {
+  const { twoNode, autoTieBreaker, nodes } = plan.fixed.inventory;
+  // Corosync refuses to combine these options with a QDevice.
+  const removeOptions = () => editConfig(plan, ['/two_node:/d; /auto_tie_breaker/d; /last_man_standing/d']);
+  // `pvecm` refuses an odd number of nodes, whatever their votes.
+  if (nodes.length % 2 === 1) {
+    if (twoNode) whileDisarmed(plan, removeOptions);
+    changeCluster(plan, { twoNode: undefined });
+    return;
+  }
+  installQdevice(plan);
+  if (!twoNode && !autoTieBreaker) {
+    setUpQdevice(plan);
+    return;
+  }
+  whileDisarmed(plan, () => {
+    removeOptions();
+    // Unlike two_node, auto_tie_breaker is read only when corosync starts.
+    for (const { name } of autoTieBreaker ? nodes : [])
+      onlyWhen(plan, 'votesBack', () => addCommands(plan, name, 'systemctl restart corosync'));
+    setUpQdevice(plan);
+  });
+}
+
 export function removeQdevice(plan: Plan): void {
   const { missingVotes, isQdeviceSilent, nodes } = plan.fixed.inventory;
-  const total = nodes.reduce((sum, { votes }) => sum + votes, 0);
-  // Keep the QDevice if one node has a majority of the node votes, because that node would then decide the quorum
-  // alone.
-  if (nodes.some(({ votes }) => 2 * votes > total)) return;
+  if (hasDominantNode(plan)) return;
   onlyWhen(plan, 'allOnline', () => addCommands(plan, undefined, 'pvecm qdevice remove'));
   const isComplete = isQdeviceSilent && !nodes.some(({ isOffline }) => isOffline);
   const device = {
     hasQdevice: false,
     qdeviceAddress: undefined,
     qdeviceNode: undefined,
+    qdeviceGuest: undefined,
     isLms: undefined,
     isQdeviceSilent: undefined,
   };
@@ -87,17 +110,28 @@ export function removeQdevice(plan: Plan): void {
   );
 }
 
+/** Prepares the new host first, to keep the time without its vote short. */
 export function moveQdevice(plan: Plan): void {
+  if (hasDominantNode(plan)) return;
+  const isNeeded = plan.fixed.inventory.nodes.length % 2 === 0;
+  if (isNeeded) installQdevice(plan);
   removeQdevice(plan);
-  addQdevice(plan);
+  if (isNeeded) setUpQdevice(plan);
 }
 
+/** Also removes `consensus`, which follows the token timeout only while it is not set. */
 export function resetToken(plan: Plan): void {
-  editConfig(plan, [
-    '/ token:/d; /token_coefficient:/d',
-    `/^totem {/a\\  token_coefficient: ${SHORT_COEFFICIENT_MS}`,
-  ]);
-  changeCluster(plan, { tokenMs: undefined, tokenCoefficientMs: SHORT_COEFFICIENT_MS });
+  whileDisarmed(plan, () =>
+    editConfig(plan, [
+      '/^\\s*token:/d; /token_coefficient:/d; /consensus:/d',
+      `/^totem\\s*{/a\\  token_coefficient: ${SHORT_COEFFICIENT_MS}`,
+    ]),
+  );
+  changeCluster(plan, {
+    tokenMs: undefined,
+    consensusMs: undefined,
+    tokenCoefficientMs: SHORT_COEFFICIENT_MS,
+  });
 }
 
 export function addLink(plan: Plan): void {
@@ -105,19 +139,15 @@ export function addLink(plan: Plan): void {
   const link = assumptions.links;
   if (link === LINKS_MAX) return;
   const names = inventory.nodes.map(({ name }) => name);
-  editConfig(
-    plan,
-    [
-      ...names.map(
-        (name) =>
-          `/ name: ${nameOrPlaceholder(plan, name)}$/a\\    ring${link}_addr: <NEW-ADDRESS-OF-${name}>`,
-      ),
-      `/^totem {/a\\  interface {\\n    linknumber: ${link}\\n  }`,
-    ],
-    // Check that the link number is unused, because the inventory counts the links but does not keep their numbers.
-    `! grep -q ring${link}_addr ${CONFIG}`,
-  );
-  onlyWhen(plan, 'linksChecked', () => addCommands(plan, undefined, 'corosync-cfgtool -s'));
+  const scripts = [
+    ...names.map(
+      (name) =>
+        `/^\\s*name:\\s*${nameOrPlaceholder(plan, name)}\\s*$/a\\    ring${link}_addr: <NEW-ADDRESS-OF-${name}>`,
+    ),
+    `/^totem\\s*{/a\\  interface {\\n    linknumber: ${link}\\n  }`,
+  ];
+  // Check that the link number is unused, because the inventory counts the links but does not keep their numbers.
+  whileDisarmed(plan, () => editConfig(plan, scripts, `! grep -q ring${link}_addr ${CONFIG}`));
   changeNodes(plan, names, ({ id, addresses, uplinks }) => {
     const name = uniqueName('new-port', new Set(uplinks?.map((uplink) => uplink.name)));
     return {
@@ -137,6 +167,11 @@ export function reconnectLinks(plan: Plan): void {
 }
 
 export function restoreVotes(plan: Plan): void {
+  const absent = nodesOf(plan);
+  // After a failover, the job points at the failed node and has no last run.
+  for (const { id, replicas } of plan.fixed.inventory.guests)
+    if (replicas.some((each) => absent.includes(each.node) && (!each.state || !hasData(each))))
+      plan.notes.push({ code: 'failedOver', guest: id });
   for (const node of nodesOf(plan)) addCommands(plan, node, 'systemctl start corosync');
   if (namesOf(plan).length > 0) {
     addCommands(plan, 'QDevice', 'systemctl start corosync-qnetd');

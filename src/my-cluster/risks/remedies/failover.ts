@@ -1,15 +1,21 @@
 /** Fixes that let a guest start on another node: HA resources and rules. */
-import type { Guest } from '../../inventory.ts';
+import { LEFTOVER_LOCKS } from '../../../simulator/ha/leftover-locks.ts';
+import type { Guest, Node } from '../../inventory.ts';
+import { hasData, isPoolDown } from '../../report/running.ts';
 import { uniqueName } from '../../resolve/names.ts';
 import { isRead } from '../../topics.ts';
+import type { RiskCode } from '../codes.ts';
 import { type ClusterIndex, diskStorages, distinct, indexCluster } from '../finding.ts';
-import { failoverNodes, hasReplicaOn, missingResourceFindings, needsReplica } from '../targets.ts';
+import { replicaFindings } from '../present.ts';
+import { failoverNodes, missingResourceFindings, needsReplica } from '../targets.ts';
+import { voteFindings } from '../votes.ts';
 import {
   addCommands,
   addResourceCommands,
   changeCluster,
   changeGuests,
   guestsOf,
+  type Note,
   nameListOf,
   nameOrPlaceholder,
   namesOf,
@@ -17,13 +23,29 @@ import {
   type Plan,
   sh,
 } from './plan.ts';
+import { placementOf } from './release.ts';
 
-/** The first release with HA rules in place of groups. */
-const RULES_VERSION = 9;
+/** With these risks, HA turns one failure into a reset of the healthy nodes, or starts a guest twice. */
+const UNSAFE_VOTES: readonly RiskCode[] = ['twoVotes', 'twoNode', 'noQuorum', 'missingVotes'];
 
 interface FailoverScope {
   /** The nodes that HA has to be limited to. */
   readonly only?: readonly string[];
+}
+
+/** Whether the node has what the guest needs, apart from a replica. */
+export function canRunOn(lookup: ClusterIndex, guest: Guest, node: Node): boolean {
+  const downPools = lookup.inventory.pools.filter((pool) => pool.node === node.name && isPoolDown(pool));
+  const isUnusable = diskStorages(lookup, guest).some(
+    ({ kind, pool, isDisabled }) =>
+      isDisabled || (kind === 'zfs' && downPools.some(({ name }) => name === pool)),
+  );
+  return !isUnusable && missingResourceFindings(lookup, guest, node).length === 0;
+}
+
+/** A guest can have only one node rule, and a new one can contradict its resource affinity rules. */
+export function canAddRule({ inventory }: ClusterIndex, { id, rule, isGroupUnknown }: Guest): boolean {
+  return !rule && !isGroupUnknown && !inventory.affinities?.some(({ guests }) => guests.includes(id));
 }
 
 /**
@@ -34,20 +56,30 @@ function failoverScopeOf(lookup: ClusterIndex, guest: Guest): FailoverScope | un
   if (diskStorages(lookup, guest).some(({ kind }) => kind === 'local')) return undefined;
   const possible = failoverNodes(lookup, guest);
   const ready = possible
-    .filter((node) => missingResourceFindings(lookup, guest, node).length === 0)
-    .map(({ name }) => name)
-    .filter((node) => !needsReplica(lookup, guest) || hasReplicaOn(guest, node));
+    .filter(
+      ({ name }) =>
+        !needsReplica(lookup, guest) || guest.replicas.some((each) => each.node === name && hasData(each)),
+    )
+    .filter((node) => canRunOn(lookup, guest, node))
+    .map(({ name }) => name);
   if (ready.length === 0) return undefined;
   if (ready.length === possible.length) return {};
-  return guest.rule || guest.isGroupUnknown ? undefined : { only: [guest.node, ...ready].sort() };
+  return canAddRule(lookup, guest) ? { only: [guest.node, ...ready].sort() } : undefined;
 }
 
-function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[]): void {
+export function resourceList(guests: readonly Guest[]): string {
+  return guests.map(({ type, id }) => `${type}:${id}`).join(',');
+}
+
+function addRule(
+  plan: Plan,
+  guests: readonly Guest[],
+  nodes: readonly string[],
+  placement: ReturnType<typeof placementOf>,
+): void {
   const { inventory } = plan.fixed;
   const rules = inventory.guests.flatMap(({ rule }) => rule ?? []);
-  const versions = distinct(inventory.nodes.map(({ version }) => version));
-  const isGroup =
-    versions.length > 0 ? Math.min(...versions) < RULES_VERSION : rules.some((rule) => rule.isGroup);
+  const isGroup = placement === 'groups';
   const taken = distinct([...rules, ...(inventory.affinities ?? [])].map(({ id }) => id));
   const id = uniqueName(`failover-${guests[0]?.id}`, new Set(taken));
   const list = nameListOf(plan, nodes);
@@ -55,9 +87,10 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
     addCommands(plan, undefined, sh`ha-manager groupadd ${id} --nodes ${list} --restricted 1`);
     addResourceCommands(plan, guests, (resource) => [sh`ha-manager set ${resource} --group ${id}`]);
   } else {
-    const resources = guests.map((guest) => `${guest.type}:${guest.id}`).join(',');
-    const line = sh`ha-manager rules add node-affinity ${id} --resources ${resources} --nodes ${list} --strict 1`;
-    onlyWhen(plan, versions.length === 0 ? 'hasRules' : undefined, () => addCommands(plan, undefined, line));
+    const line = sh`ha-manager rules add node-affinity ${id} --resources ${resourceList(guests)} --nodes ${list} --strict 1`;
+    onlyWhen(plan, placement === 'unknown' ? 'hasRules' : undefined, () =>
+      addCommands(plan, undefined, line),
+    );
   }
   const rule = {
     id,
@@ -68,34 +101,77 @@ function addRule(plan: Plan, guests: readonly Guest[], nodes: readonly string[])
   changeGuests(plan, guests, () => ({ rule }));
 }
 
-/**
- * Whether HA can safely fail the guest over. False for a guest with a local device or an unknown storage, which HA
- * could move to a node where it does not start.
- */
+/** Whether the guest is known to start on another node, and from current data. */
 export function canFailOver(lookup: ClusterIndex, guest: Guest): boolean {
-  const { storages, ties = [] } = guest;
-  const isMovable = storages.length > 0 && ties.every(({ kind }) => kind === 'iso');
-  return isMovable && failoverScopeOf(lookup, guest) !== undefined;
+  const { isConfigRead, isStorageAssumed, ties = [], lock } = guest;
+  if (!isConfigRead || isStorageAssumed || ties.length > 0) return false;
+  if (lock !== undefined && !LEFTOVER_LOCKS.includes(lock)) return false;
+  return replicaFindings(guest).length === 0 && failoverScopeOf(lookup, guest) !== undefined;
 }
 
 /** Limits HA to the nodes on which the guests can start. */
 export function restrictToViableNodes(plan: Plan, guests: readonly Guest[]): void {
   const lookup = indexCluster(plan.fixed);
   const scopes = new Map(guests.map((guest) => [guest.id, failoverScopeOf(lookup, guest)]));
-  for (const [id, scope] of scopes) if (!scope) plan.leftOut.add(id);
+  for (const [id, scope] of scopes) if (!scope) plan.notes.push({ code: 'leftOut', guest: id });
+  const placement = placementOf(lookup.inventory);
   // Only an HA resource can be in a rule.
   const limitOf = ({ id, isHa }: Guest) => (isHa ? scopes.get(id)?.only?.join() : undefined);
   const all = plan.fixed.inventory.guests;
   for (const limit of distinct(all.map(limitOf))) {
     const limited = all.filter((guest) => limitOf(guest) === limit);
-    addRule(plan, limited, limit.split(','));
+    if (placement === 'upgrading') plan.notes.push({ code: 'upgrading' });
+    else addRule(plan, limited, limit.split(','), placement);
   }
 }
 
-export function addToHa(plan: Plan): void {
+/** Whether the VM's targets have the RAM for it, besides the `bookedMib` of the HA VMs that fail with it. */
+function fitsInMemory(
+  lookup: ClusterIndex,
+  guest: Guest,
+  { only }: FailoverScope,
+  bookedMib: number,
+): boolean {
+  const freeOn = ({ memoryMib = Infinity, usedMemoryMib = 0 }: Node): number => memoryMib - usedMemoryMib;
+  const others = failoverNodes(lookup, guest);
+  return (
+    others.some((node) => (only?.includes(node.name) ?? true) && freeOn(node) >= guest.memoryMib) &&
+    others.reduce((sum, node) => sum + freeOn(node), 0) >= bookedMib + guest.memoryMib
+  );
+}
+
+/** Returns the affected guests that HA can protect, and notes why it cannot protect the others. */
+function protectableGuests(plan: Plan): Guest[] {
   const lookup = indexCluster(plan.fixed);
-  for (const guest of guestsOf(plan)) if (!canFailOver(lookup, guest)) plan.leftOut.add(guest.id);
-  const guests = guestsOf(plan).filter(({ id }) => !plan.leftOut.has(id));
+  const { inventory } = lookup;
+  const isQuorumUnsafe =
+    inventory.qdeviceNode !== undefined ||
+    voteFindings(lookup).some(({ code }) => UNSAFE_VOTES.includes(code));
+  const isUpgrading = placementOf(inventory) === 'upgrading';
+  const bookedMib = new Map<string, number>();
+  const book = ({ type, node, memoryMib }: Guest): void => {
+    if (type === 'vm') bookedMib.set(node, (bookedMib.get(node) ?? 0) + memoryMib);
+  };
+  const objectionTo = (guest: Guest): Note['code'] | undefined => {
+    if (guest.id === inventory.qdeviceGuest) return 'hostsService';
+    if (isQuorumUnsafe) return 'quorumFirst';
+    const scope = canFailOver(lookup, guest) && failoverScopeOf(lookup, guest);
+    if (!scope) return 'leftOut';
+    if (guest.type === 'vm' && !fitsInMemory(lookup, guest, scope, bookedMib.get(guest.node) ?? 0))
+      return 'leftOut';
+    return scope.only && isUpgrading ? 'upgrading' : undefined;
+  };
+  for (const guest of inventory.guests) if (guest.isHa && !guest.isStopped) book(guest);
+  return guestsOf(plan).filter((guest) => {
+    const code = objectionTo(guest);
+    if (code) plan.notes.push({ code, guest: guest.id });
+    else book(guest);
+    return !code;
+  });
+}
+
+export function addToHa(plan: Plan): void {
+  const guests = protectableGuests(plan);
   onlyWhen(plan, 'quorumSafe', () =>
     addResourceCommands(plan, guests, (resource, { haState }) => [
       sh`ha-manager ${{ syntax: haState === 'ignored' ? 'set' : 'add' }} ${resource} --state started`,
@@ -119,7 +195,7 @@ export function extendStorage(plan: Plan): void {
     const all = inventory.nodes.map(({ name }) => name);
     const extended = all.filter((node) => nodes.includes(node) || kind !== 'zfs' || hasPool(node));
     if (extended.length === nodes.length) return storage;
-    onlyWhen(plan, kind === 'zfs' ? undefined : 'reachable', () =>
+    onlyWhen(plan, 'reachable', () =>
       addCommands(
         plan,
         undefined,

@@ -1,7 +1,8 @@
 /** Fixes for the HA services, the state of resources, and rules. */
 import type { Guest } from '../../inventory.ts';
+import { isRead } from '../../topics.ts';
 import { distinct, indexCluster } from '../finding.ts';
-import { canFailOver, restrictToViableNodes } from './failover.ts';
+import { canFailOver, resourceList, restrictToViableNodes } from './failover.ts';
 import {
   addCommands,
   addResourceCommands,
@@ -17,6 +18,7 @@ import {
   type Plan,
   sh,
 } from './plan.ts';
+import { isBefore, placementOf } from './release.ts';
 
 function resume(plan: Plan, guests: readonly Guest[]): void {
   const waiting = guests.filter(({ haState }) => haState === 'freeze' || haState === 'queued');
@@ -24,7 +26,7 @@ function resume(plan: Plan, guests: readonly Guest[]): void {
 }
 
 export function armHa(plan: Plan): void {
-  addCommands(plan, undefined, 'ha-manager crm-command arm-ha');
+  onlyWhen(plan, 'linksChecked', () => addCommands(plan, undefined, 'ha-manager crm-command arm-ha'));
   changeCluster(plan, { haFault: undefined });
   resume(plan, plan.fixed.inventory.guests);
 }
@@ -45,12 +47,11 @@ export function startLrm(plan: Plan): void {
 }
 
 export function endMaintenance(plan: Plan): void {
-  for (const node of nodesOf(plan))
-    addCommands(
-      plan,
-      node,
-      sh`ha-manager crm-command node-maintenance disable ${nameOrPlaceholder(plan, node)}`,
-    );
+  for (const node of plan.fixed.inventory.nodes.filter(({ name }) => nodesOf(plan).includes(name))) {
+    const line = sh`ha-manager crm-command node-maintenance disable ${nameOrPlaceholder(plan, node.name)}`;
+    if (isBefore(node, 7, 4)) plan.notes.push({ code: 'maintenanceByBoot', name: node.name });
+    else addCommands(plan, node.name, line);
+  }
   changeNodes(plan, nodesOf(plan), () => ({ lrm: 'active' }));
 }
 
@@ -79,34 +80,44 @@ export function relaxRules(plan: Plan): void {
   const lookup = indexCluster(plan.fixed);
   const { guests, affinities } = lookup.inventory;
   const names = namesOf(plan);
+  const placement = placementOf(lookup.inventory);
+  // pve-ha-manager 5.1.2 and 5.1.3 refuse `rules set` without `--resources`. It replaces the list, so all must be known.
+  if (placement === 'upgrading' || (placement === 'rules' && !isRead(lookup.inventory, 'haResources'))) {
+    plan.notes.push({ code: placement === 'upgrading' ? 'upgrading' : 'ruleUnread' });
+    return;
+  }
+  const leftOut = new Set<number>();
   for (const guest of guestsOf(plan))
-    if (!canFailOver(lookup, withNonStrictRule(guest))) plan.leftOut.add(guest.id);
+    if (!canFailOver(lookup, withNonStrictRule(guest))) leftOut.add(guest.id);
   const helpsGuest = (rule: string) =>
-    plan.findings.some(({ name, guest }) => name === rule && guest !== undefined && !plan.leftOut.has(guest));
+    plan.findings.some(({ name, guest }) => name === rule && guest !== undefined && !leftOut.has(guest));
   const apart = affinities?.filter(({ id }) => helpsGuest(id)) ?? [];
   const strict = guests.filter(({ rule }) => rule?.isStrict && names.includes(rule.id ?? ''));
   const kept = new Set(
     strict.filter((guest) => !canFailOver(lookup, withNonStrictRule(guest))).map(({ rule }) => rule?.id),
   );
   const confined = strict.filter(({ rule }) => !kept.has(rule?.id));
-  for (const { id, rule } of strict) if (kept.has(rule?.id)) plan.leftOut.add(id);
+  for (const { id, rule } of strict) if (kept.has(rule?.id)) leftOut.add(id);
+  for (const guest of leftOut) plan.notes.push({ code: 'leftOut', guest });
   const lines = [
-    ...apart.map(
-      ({ id }) => sh`ha-manager rules set resource-affinity ${nameOrPlaceholder(plan, id)} --disable 1`,
-    ),
-    ...confined.map(({ rule }) => {
-      const id = nameOrPlaceholder(plan, rule?.id ?? '');
-      return rule?.isGroup
+    ...apart.map((rule) => {
+      const resources = resourceList(guests.filter(({ id }) => rule.guests.includes(id)));
+      return sh`ha-manager rules set resource-affinity ${nameOrPlaceholder(plan, rule.id)} --resources ${resources} --disable 1`;
+    }),
+    ...distinct(confined.map(({ rule }) => rule?.id)).map((name) => {
+      const id = nameOrPlaceholder(plan, name);
+      const resources = resourceList(confined.filter(({ rule }) => rule?.id === name));
+      return placement === 'groups'
         ? sh`ha-manager groupset ${id} --restricted 0`
-        : sh`ha-manager rules set node-affinity ${id} --strict 0`;
+        : sh`ha-manager rules set node-affinity ${id} --resources ${resources} --strict 0`;
     }),
   ];
-  addCommands(plan, undefined, ...distinct(lines));
+  addCommands(plan, undefined, ...lines);
   changeCluster(plan, { affinities: affinities?.filter((rule) => !apart.includes(rule)) });
   changeGuests(plan, confined, withNonStrictRule);
   const freed = new Set([...confined, ...guestsOf(plan)].map(({ id }) => id));
   restrictToViableNodes(
     plan,
-    plan.fixed.inventory.guests.filter(({ id }) => freed.has(id) && !plan.leftOut.has(id)),
+    plan.fixed.inventory.guests.filter(({ id }) => freed.has(id) && !leftOut.has(id)),
   );
 }

@@ -13,6 +13,16 @@ export type Condition =
   | 'linksChecked'
   | 'votesBack'
   | 'allOnline'
+  | 'allVotes'
+  | 'nodeOnline'
+  | 'quorate'
+  | 'disarmed'
+  | 'lrmsStopped'
+  | 'rootLogin'
+  | 'noExtraData'
+  | 'replicated'
+  | 'newDisk'
+  | 'oneRoot'
   | 'mayStop'
   | 'causeRemoved'
   | 'disabled'
@@ -25,6 +35,38 @@ export type Condition =
   | 'osdUp'
   | 'monitorsUp'
   | 'cephClean';
+
+/** Why a command is withheld, or what else the pasted output shows that the admin must know first. */
+export interface Note {
+  readonly code:
+    | 'leftOut'
+    | 'hostsService'
+    | 'quorumFirst'
+    | 'upgrading'
+    | 'ruleUnread'
+    | 'oldRelease'
+    | 'maintenanceByBoot'
+    | 'noRoom'
+    | 'targetFull'
+    | 'roomUnknown'
+    | 'noTarget'
+    | 'targetOffline'
+    | 'mayHoldOriginal'
+    | 'failedOver'
+    | 'cephNoRoom'
+    | 'cephRoomUnknown'
+    | 'cephHosts'
+    | 'cephUnhealthy'
+    | 'bootDisk'
+    | 'bootMirror';
+  readonly guest?: number;
+  /** The pool, disk, rule or node concerned. */
+  readonly name?: string;
+  readonly values?: Readonly<Record<string, string | number>>;
+}
+
+/** A command may copy data only if the storage stays below this fill level. */
+export const FILL_LIMIT_PERCENT = 80;
 
 export interface Command {
   /** The node on which to run the command. */
@@ -41,8 +83,7 @@ export interface Command {
 export interface Plan {
   readonly findings: readonly Finding[];
   readonly commands: Command[];
-  /** The guests for which there is no safe command. */
-  readonly leftOut: Set<number>;
+  readonly notes: Note[];
   /** The cluster after the fix. Replaced with each change; the original is never modified. */
   fixed: Cluster;
 }
@@ -89,6 +130,11 @@ export function onlineNodes({ fixed }: Plan): string[] {
 /** Adds commands to the plan. Without a node, they go to the first online one. */
 export function addCommands(plan: Plan, node: string | undefined, ...lines: readonly string[]): void {
   for (const line of lines) plan.commands.push({ node: node ?? onlineNodes(plan)[0] ?? '', line });
+}
+
+/** Includes the nodes that are offline, because the step is incomplete without them. */
+export function addOnEveryNode(plan: Plan, line: string): void {
+  for (const { name } of plan.fixed.inventory.nodes) addCommands(plan, name, line);
 }
 
 /** Puts a condition before the commands that `write` adds, if it adds any. */

@@ -5,6 +5,7 @@ import {
   addCommands,
   type Condition,
   changeCluster,
+  type Note,
   nameOrPlaceholder,
   onlyWhen,
   type Plan,
@@ -13,7 +14,8 @@ import {
 } from './plan.ts';
 
 interface PoolRepair {
-  readonly lines: string[];
+  readonly lines?: string[];
+  readonly notes?: Note[];
   /** Commands to run only after the admin has checked a condition. */
   readonly later?: { readonly condition: Condition; readonly lines: string[] };
   readonly changed?: Partial<Pool>;
@@ -24,7 +26,8 @@ function forPools(repair: (pool: Pool, name: string) => PoolRepair): Remedy {
   return (plan: Plan) => {
     const pools = plan.fixed.inventory.pools.map((pool) => {
       if (!plan.findings.some(({ node, name }) => node === pool.node && name === pool.name)) return pool;
-      const { lines, later, changed } = repair(pool, nameOrPlaceholder(plan, pool.name));
+      const { lines = [], notes = [], later, changed } = repair(pool, nameOrPlaceholder(plan, pool.name));
+      plan.notes.push(...notes);
       // Other nodes may have a pool and disks with the same names.
       const node = pool.isNodeAssumed ? `<NODE-OF-${pool.name}>` : pool.node;
       // The disks of an assumed layout have invented names.
@@ -38,8 +41,32 @@ function forPools(repair: (pool: Pool, name: string) => PoolRepair): Remedy {
   };
 }
 
-function newDevice({ isRoot }: Pool, disk: string): string {
-  return `/dev/disk/by-id/<NEW-${isRoot ? 'PARTITION' : 'DISK'}-FOR-${disk}>`;
+function newDevice(disk: string): string {
+  return `/dev/disk/by-id/<NEW-DISK-FOR-${disk}>`;
+}
+
+/** A partition other than the first, which is the one that ZFS creates on a whole disk. */
+const LATER_PARTITION = /(?:-part|^(?:[shv]|xv)d[a-z]+|^(?:nvme\d+n|mmcblk)\d+p)(?!1$)\d+$/;
+
+/** Whether the node may boot from this vdev. A missing disk can appear as a number, so its neighbours count too. */
+function mayBoot({ isRoot }: Pool, vdev: Vdev): boolean {
+  return (
+    vdev.class === 'data' &&
+    (isRoot || vdev.disks.some(({ name, replaces = name }) => LATER_PARTITION.test(replaces)))
+  );
+}
+
+/** Collects the commands for each vdev. Boot disks get a note instead, because `zpool` alone leaves them unbootable. */
+function exceptBootDisks(
+  pool: Pool,
+  code: Note['code'],
+  linesOf: (vdev: Vdev) => string[],
+): { lines: string[]; notes: Note[] } {
+  const isWithheld = pool.vdevs.some((vdev) => mayBoot(pool, vdev) && linesOf(vdev).length > 0);
+  return {
+    lines: pool.vdevs.filter((vdev) => !mayBoot(pool, vdev)).flatMap(linesOf),
+    notes: isWithheld ? [{ code, name: pool.name }] : [],
+  };
 }
 
 function healthyPoolState({ vdevs }: Pool): Partial<Pool> {
@@ -58,30 +85,33 @@ function toMirror(vdev: Vdev): Vdev {
   return { ...vdev, type: 'mirror', disks: [...vdev.disks, ...added] };
 }
 
-export const attachMirrors = forPools((pool, name) => ({
-  lines: pool.vdevs
-    .filter(isLoneDisk)
-    .flatMap(({ disks }) =>
-      disks.map((disk) => sh`zpool attach ${name} ${disk.name} ${newDevice(pool, disk.name)}`),
+export const attachMirrors = forPools((pool, name) => {
+  const { lines, notes } = exceptBootDisks(pool, 'bootMirror', (vdev) =>
+    (isLoneDisk(vdev) ? vdev.disks : []).map(
+      (disk) => sh`zpool attach ${name} ${disk.name} ${newDevice(disk.name)}`,
     ),
-  changed: { vdevs: pool.vdevs.map((vdev) => (isLoneDisk(vdev) ? toMirror(vdev) : vdev)) },
-}));
+  );
+  const vdevs = pool.vdevs.map((vdev) => (isLoneDisk(vdev) ? toMirror(vdev) : vdev));
+  return { notes, later: { condition: 'newDisk', lines }, changed: { vdevs } };
+});
 
-export const replaceDisks = forPools((pool, name) => ({
-  lines: pool.vdevs.flatMap((vdev) =>
+export const replaceDisks = forPools((pool, name) => {
+  const { lines, notes } = exceptBootDisks(pool, 'bootDisk', (vdev) =>
     failedDisks({ ...pool, vdevs: [vdev] }).flatMap((disk) => {
-      const device = newDevice(pool, disk);
+      const device = newDevice(disk);
       if (vdev.class !== 'cache' && vdev.class !== 'spare')
         return [sh`zpool replace ${name} ${disk} ${device}`];
       return [sh`zpool remove ${name} ${disk}`, sh`zpool add ${name} ${{ syntax: vdev.class }} ${device}`];
     }),
-  ),
-  changed: healthyPoolState(pool),
-}));
+  );
+  return { notes, later: { condition: 'newDisk', lines }, changed: healthyPoolState(pool) };
+});
 
 /** Detaches the failed disks, which makes the hot spares that replaced them permanent. */
 export const keepSpares = forPools((pool, name) => ({
-  lines: replacedDisks(pool).map((disk) => sh`zpool detach ${name} ${disk}`),
+  ...exceptBootDisks(pool, 'bootDisk', (vdev) =>
+    replacedDisks({ ...pool, vdevs: [vdev] }).map((disk) => sh`zpool detach ${name} ${disk}`),
+  ),
   changed: healthyPoolState(pool),
 }));
 

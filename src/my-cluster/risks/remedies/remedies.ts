@@ -1,11 +1,11 @@
 /**
  * Maps each risk to its fix. Risks without an entry have only a description: they need hardware or a decision, or
- * would copy data that may not fit.
+ * would move disks or write backups.
  */
 import type { Cluster } from '../../assumptions.ts';
 import type { RiskCode } from '../codes.ts';
 import type { Risk } from '../risks.ts';
-import { addMonitors, raiseMinSize, startMonitors, startOsds } from './ceph.ts';
+import { addMonitors, raiseMinSize, raiseSize, spreadOverHosts, startMonitors, startOsds } from './ceph.ts';
 import {
   addLink,
   addQdevice,
@@ -16,18 +16,17 @@ import {
   restoreVotes,
 } from './corosync.ts';
 import { addToHa, extendStorage, restrictToViableNodes } from './failover.ts';
-import {
-  activateStorages,
-  addBridges,
-  ejectIso,
-  enableJobs,
-  removeLocalResources,
-  retryJobs,
-  startScheduler,
-  unlock,
-} from './guests.ts';
+import { activateStorages, addBridges, ejectIso, removeLocalResources, unlock } from './guests.ts';
 import { armHa, clearError, endMaintenance, relaxRules, startLrm, startManagers } from './ha.ts';
-import { addCommands, changeCluster, guestsOf, type Plan, type Remedy } from './plan.ts';
+import {
+  addCommands,
+  type Command,
+  type Condition,
+  changeCluster,
+  guestsOf,
+  type Plan,
+  type Remedy,
+} from './plan.ts';
 import {
   attachMirrors,
   awaitResilver,
@@ -38,6 +37,8 @@ import {
   showPool,
   showSpace,
 } from './pools.ts';
+import { isBefore } from './release.ts';
+import { addReplicas, enableJobs, retryJobs, startScheduler } from './replication.ts';
 
 const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   noQuorum: restoreVotes,
@@ -62,6 +63,7 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   maintenance: endMaintenance,
   rule: relaxRules,
   notHa: addToHa,
+  noReplica: addReplicas,
   partialReplica: (plan) => restrictToViableNodes(plan, guestsOf(plan)),
   missingStorage: extendStorage,
   missingBridge: addBridges,
@@ -86,11 +88,33 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   osdDown: startOsds,
   monitorDown: startMonitors,
   cephMonitors: addMonitors,
+  cephSize: raiseSize,
+  cephDomain: spreadOverHosts,
   cephMinSize: raiseMinSize,
 };
 
+/** The commands that write to `/etc/pve` or start a service that does. */
+const NEEDS_QUORUM = /(?:^|; do )(?:ha-manager|qm|pct|pvesr|pveceph|pvesm set|systemctl enable) /;
+
+/** Puts a condition before the first command that needs the lost quorum, and before the first on each offline node. */
+function withPreconditions({ inventory }: Cluster, commands: readonly Command[]): Command[] {
+  const offline = new Set(inventory.nodes.filter(({ isOffline }) => isOffline).map(({ name }) => name));
+  const firstWrite = inventory.lacksQuorum && commands.find(({ line }) => NEEDS_QUORUM.test(line));
+  let isComplete = false;
+  return commands.map((command) => {
+    const { node, conditions = [] } = command;
+    isComplete ||= conditions.includes('allVotes');
+    const added: Condition[] = [];
+    if (offline.delete(node)) added.push('nodeOnline');
+    if (command === firstWrite) added.push('quorate');
+    return isComplete || added.length === 0 ? command : { ...command, conditions: [...added, ...conditions] };
+  });
+}
+
 export function remedyOf(cluster: Cluster, { code, findings }: Risk): Plan {
-  const plan: Plan = { findings, commands: [], leftOut: new Set(), fixed: cluster };
+  const plan: Plan = { findings, commands: [], notes: [], fixed: cluster };
   REMEDIES[code]?.(plan);
-  return plan;
+  if (plan.commands.length > 0 && cluster.inventory.nodes.some((node) => isBefore(node, 7)))
+    return { ...plan, commands: [], notes: [...plan.notes, { code: 'oldRelease' }] };
+  return { ...plan, commands: withPreconditions(cluster, plan.commands) };
 }
