@@ -78,6 +78,7 @@ function anonymousNode(names: Names, node: Node): Node {
     deadPorts: node.deadPorts?.map(names.port),
     unplacedStorages: node.unplacedStorages?.map(names.storage),
     bridges: node.bridges?.map(names.bridge),
+    vlans: node.vlans?.map((each) => ({ ...each, bridge: names.bridge(each.bridge) })),
   };
 }
 
@@ -108,6 +109,7 @@ function anonymousStorage(names: Names, storage: Storage): Storage {
     serverNode: storage.serverNode && names.node(storage.serverNode),
     activeOn: storage.activeOn?.map(names.node),
     inactiveOn: storage.inactiveOn?.map(names.node),
+    usage: storage.usage?.map((each) => ({ ...each, node: names.node(each.node) })),
   };
 }
 
@@ -121,6 +123,8 @@ function anonymousGuest(names: Names, guest: Guest): Guest {
     ties: guest.ties?.map((tie) => ({ ...tie, value: tie.value && names.tie(tie.value) })),
     fileStorages: guest.fileStorages?.map(names.storage),
     bridges: guest.bridges?.map(names.bridge),
+    vlans: guest.vlans?.map((each) => ({ ...each, bridge: names.bridge(each.bridge) })),
+    diskSizes: guest.diskSizes?.map((each) => ({ ...each, storage: names.storage(each.storage) })),
     lock: guest.lock && (BUILT_IN_LOCK.test(guest.lock) ? guest.lock : 'other'),
     rule: guest.rule && {
       ...guest.rule,

@@ -18,6 +18,8 @@ export const assumptionsSchema = z.object({
   hasSharedSwitch: z.boolean(),
   /** Whether to assume bonded ports on nodes whose network configuration the pasted output does not show. */
   hasBonds: z.boolean(),
+  /** Whether external storage systems survive the loss of a controller, power supply or path. */
+  hasRedundantStorage: z.optional(z.boolean()),
   /** The storage assumed for guests whose storage the pasted output does not show. */
   storage: z.enum(STORAGE_GUESSES),
 });
@@ -35,7 +37,8 @@ function subnetOf(address: string | undefined): string | undefined {
 
 export function defaultAssumptions({
   nodes,
-  links = 1,
+  seenLinks = 1,
+  links = seenLinks,
   hasQdevice = false,
   hasBonds = false,
   qdeviceAddress,
@@ -53,6 +56,7 @@ export function defaultAssumptions({
     clientLink,
     hasSharedSwitch: false,
     hasBonds,
+    hasRedundantStorage: false,
     storage: 'unknown',
   };
 }

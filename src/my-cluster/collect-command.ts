@@ -7,7 +7,7 @@
  */
 
 const COROSYNC_KEYS = [
-  String.raw`name|nodeid|\w*votes|ring._addr|cluster_name|token|token_coefficient|provider|two_node|wait_for_all`,
+  String.raw`name|nodeid|\w*votes|ring._addr|cluster_name|token|token_coefficient|consensus|provider|two_node|wait_for_all`,
   String.raw`last_man_standing|allow_downscale|\w*tie_breaker\w*|model|algorithm|host|mode`,
 ].join('|');
 
@@ -18,12 +18,12 @@ const SECTION_KEYS = [
 ].join('|');
 
 const GUEST_KEYS = [
-  'name|hostname|memory|balloon|onboot|template|lock|hookscript|cicustom|vmstate|rootfs|rng0|delete',
-  '(scsi|virtio|sata|ide|efidisk|tpmstate|mp|hostpci|usb|dev|serial|parallel|virtiofs|net)[0-9]+',
+  'name|hostname|memory|cores|sockets|balloon|onboot|template|lock|hookscript|cicustom|vmstate|rootfs|rng0|delete',
+  '(scsi|virtio|sata|ide|efidisk|tpmstate|mp|hostpci|usb|dev|serial|parallel|virtiofs|net|ipconfig)[0-9]+',
 ].join('|');
 
 const INTERFACE_KEYS = [
-  'auto|allow-[a-z0-9]+|iface|address|netmask|gateway|bridge[-_]ports|bond[-_](slaves|mode|master|miimon|arp.interval)|slaves',
+  'auto|allow-[a-z0-9]+|iface|address|netmask|gateway|bridge[-_](ports|vids)|bond[-_](slaves|mode|master|miimon|arp.interval)|slaves',
   'vlan[-_](raw[-_]device|id)|ovs_(type|bridge|ports|bonds)|pointopoint|link-type|veth-peer-name|vxlan[-_][a-z-]+',
 ].join('|');
 

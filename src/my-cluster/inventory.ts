@@ -2,13 +2,27 @@
  * The user's cluster as parsed from pasted output, with gaps filled and names sanitised. Share links hold this, never
  * the pasted text.
  */
+
 import * as z from 'zod/mini';
 import { integer, list, name } from '../course/start/cluster-schema.ts';
-import { LIMITS, VDEV_CLASSES, VDEV_TYPES } from './limits.ts';
+import { ceph } from './inventory/ceph.ts';
+import { node, type uplink } from './inventory/node.ts';
+import {
+  address,
+  cpus,
+  excerpt,
+  flag,
+  gibibytes,
+  guestId,
+  mebibytes,
+  POOLS_MAX,
+  percent,
+  vlan,
+} from './inventory/values.ts';
+import { AMBIGUITIES, LIMITS, VDEV_CLASSES, VDEV_TYPES } from './limits.ts';
 import { CLUSTER_TOPICS, NODE_TOPICS } from './topics.ts';
 
 export const DISKS_PER_NODE_MAX = 99;
-export const POOLS_MAX = 256;
 export const UNHEALTHY_STATES = [
   'DEGRADED',
   'FAULTED',
@@ -17,67 +31,9 @@ export const UNHEALTHY_STATES = [
   'REMOVED',
   'SUSPENDED',
 ] as const;
+export const CRASHED_STATES = ['io-error', 'internal-error', 'guest-panicked', 'watchdog'] as const;
+export const HALTED_STATES = [...CRASHED_STATES, 'paused', 'suspended', 'prelaunch', 'shutdown'] as const;
 export const SCHEDULE = /^[\w */:.,-]{1,100}$/;
-
-const flag = z.optional(z.boolean());
-const address = z.string().check(z.regex(/^[\w.:%-]{1,100}$/));
-
-/** Free text from the paste. It is shown, but never becomes part of a command. */
-const excerpt = z.string().check(z.maxLength(120));
-const mebibytes = integer(0, 2 ** 26);
-const gibibytes = integer(0, 2 ** 40);
-
-/** A physical port or a bond, with everything that runs over it, including its VLANs and bridges. */
-const uplink = z.object({
-  name,
-  /** The physical ports: one, or several for a bond. */
-  ports: list(name, 16),
-  /** Corosync links, as indices into the node's `addresses`. */
-  links: list(integer(0, 7), 8),
-  bridges: list(name, 256),
-  /** The Ceph and external storages that the node reaches through this uplink. */
-  storages: list(name, LIMITS.guests),
-  reachesQdevice: flag,
-});
-
-const node = z.object({
-  name,
-  id: integer(1, 2 ** 32 - 1),
-  votes: integer(0, 1000),
-  addresses: list(address, 8),
-  isAssumed: flag,
-  isOffline: flag,
-  /** The node gets no vote from the QDevice, although another node does. */
-  lacksQdevice: flag,
-  /** The topics that the pasted text covers completely for this node. */
-  read: z.optional(list(z.enum(NODE_TOPICS), NODE_TOPICS.length)),
-  /** Major version of Proxmox VE. */
-  version: z.optional(integer(1, 99)),
-  minorVersion: z.optional(integer(0, 99)),
-  /**
-   * The state of the node's local resource manager. `stopped`: it has an old timestamp, or is in restart or shutdown
-   * mode.
-   */
-  lrm: z.optional(z.enum(['active', 'idle', 'maintenance', 'stopped', 'unknown'])),
-  memoryMib: z.optional(mebibytes),
-  usedMemoryMib: z.optional(mebibytes),
-  /**
-   * The node's network uplinks. Absent if its network configuration was not read or does not show all corosync links.
-   */
-  uplinks: z.optional(list(uplink, 64)),
-  /** Disconnected corosync links, as indices into `addresses`. */
-  deadLinks: z.optional(list(integer(0, 7), 8)),
-  /**
-   * The number of links to the other node that `corosync-cfgtool` shows as connected. Set only in a two-node cluster.
-   */
-  connectedLinks: z.optional(integer(0, 8)),
-  /** Ports of bonds and corosync links that have no carrier. */
-  deadPorts: z.optional(list(name, 64)),
-  /** Guest storages for which the pasted output does not show the uplink, such as Ceph without `ceph.conf`. */
-  unplacedStorages: z.optional(list(name, LIMITS.guests)),
-  /** All bridges, including those without a port. */
-  bridges: z.optional(list(name, 256)),
-});
 
 const diskName = z.string().check(z.regex(/^[a-z\d][\w.:-]{0,119}$/i));
 
@@ -132,6 +88,8 @@ const storage = z.object({
   server: z.optional(address),
   /** The cluster node that acts as the server, if one does. */
   serverNode: z.optional(name),
+  /** The guest on `serverNode` that runs the server. */
+  serverGuest: z.optional(guestId),
   isDisabled: flag,
   /** The nodes on which `pvesm status` shows it as inactive. */
   inactiveOn: z.optional(list(name, LIMITS.nodes)),
@@ -139,7 +97,15 @@ const storage = z.object({
   activeOn: z.optional(list(name, LIMITS.nodes)),
   /** Size and free space, as each node reports them. */
   usage: z.optional(
-    list(z.object({ node: name, totalMib: integer(1, 2 ** 50), freeMib: integer(0, 2 ** 50) }), LIMITS.nodes),
+    list(
+      z.object({
+        node: name,
+        totalMib: integer(1, 2 ** 50),
+        freeMib: integer(0, 2 ** 50),
+        usedPercent: z.optional(percent),
+      }),
+      LIMITS.nodes,
+    ),
   ),
 });
 
@@ -181,6 +147,14 @@ const guest = z.object({
   isNodeAssumed: flag,
   memoryMib: integer(16, 2 ** 24),
   diskGib: integer(1, 2 ** 20),
+  /** A VM's virtual CPUs. */
+  cpus,
+  /** The RAM and the share of its root disk that a running container uses. */
+  usedMemoryMib: z.optional(mebibytes),
+  rootUsedPercent: z.optional(percent),
+  /** The state of a VM that has a process but does not execute. */
+  halted: z.optional(z.enum(HALTED_STATES)),
+  vlans: z.optional(list(z.object({ bridge: name, tag: vlan }), 32)),
   /** The storages of the guest's disks, starting with that of the system disk; empty if unknown. */
   storages: list(name, 16),
   isStorageAssumed: flag,
@@ -240,66 +214,15 @@ const guest = z.object({
   unsavedDisks: z.optional(list(z.object({ key: localResource.shape.key, isSystem: flag }), 32)),
 });
 
-const guestId = integer(100, 999_999_999);
-
-const ceph = z.object({
-  health: z.optional(z.enum(['OK', 'WARN', 'ERR'])),
-  /** The health messages, such as `1 osds down`. */
-  messages: list(excerpt, 32),
-  /** The cluster's flags, such as `noout` or `pauserd`. Includes `full` if an OSD or a pool is full. */
-  flags: z.optional(list(name, 32)),
-  /** The monitors; empty if unknown. A tiebreaker's `node` is a host outside the cluster. */
-  monitors: list(z.object({ node: name, isDown: flag }), LIMITS.nodes),
-  /** The OSDs; empty if unknown. `node` is absent if the pasted output shows only the number of OSDs. */
-  osds: list(
-    z.object({
-      id: integer(0, 99_999),
-      node: z.optional(name),
-      class: z.optional(name),
-      isDown: flag,
-      isOut: flag,
-      /** The OSD's size according to its CRUSH weight. */
-      sizeGib: z.optional(gibibytes),
-    }),
-    2000,
-  ),
-  /** The Ceph pools; empty if unknown. */
-  pools: list(
-    z.object({
-      name,
-      size: integer(1, 32),
-      minSize: integer(1, 32),
-      /** The failure domain; absent if the CRUSH rule was not read. `other`: rack, room and the like. */
-      domain: z.optional(z.enum(['host', 'osd', 'other'])),
-      /** The device class that its CRUSH rule takes. */
-      class: z.optional(name),
-      /** The pool is erasure-coded, so `size` counts chunks instead of copies. */
-      isErasure: flag,
-      /** Another pool that its storage needs: erasure-coded data, or the metadata of a CephFS. */
-      needs: z.optional(name),
-    }),
-    POOLS_MAX,
-  ),
-  /** `ceph.conf` sets defaults other than size 3 and min_size 2. */
-  hasOtherDefaults: flag,
-  /** The capacity of all OSDs, and the part in use, counting every copy. */
-  rawGib: z.optional(gibibytes),
-  usedGib: z.optional(gibibytes),
-  /** A monitor is down, even if the pasted output does not say which. */
-  lacksMonitor: flag,
-  /** Some placement groups have fewer copies than they should. */
-  isDegraded: flag,
-  /** Some placement groups serve no I/O. */
-  isInactive: flag,
-});
-
 /** A problem in the pasted text that leaves a topic or a guest incompletely read. */
 const inputIssue = z.object({
   /**
    * The kind of problem. `unclear`: a line was not understood. `failed`: a command failed. `unreachable`: a node
    * could not be reached. `cutOff`: the output ends early. `flat`: a pool's listing has lost its indentation.
+   * `state`: a value is not listed as healthy, and no risk describes it. `fillLevel`: a size is missing.
+   * `unknownNode`: a line refers to a node outside the cluster.
    */
-  kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff', 'flat']),
+  kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff', 'flat', 'state', 'fillLevel', 'unknownNode']),
   topic: z.optional(z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS])),
   node: z.optional(name),
   guest: z.optional(guestId),
@@ -315,6 +238,8 @@ export const inventorySchema = z.object({
   nodes: list(node, LIMITS.nodes).check(z.minLength(1)),
   /** The number of corosync links; absent if the pasted output does not show it. */
   links: z.optional(integer(1, 8)),
+  /** The number of links in `corosync-cfgtool`, if `links` is absent. */
+  seenLinks: z.optional(integer(1, 8)),
   hasQdevice: flag,
   qdeviceAddress: z.optional(address),
   /** The node that has the QDevice's address. */
@@ -341,6 +266,8 @@ export const inventorySchema = z.object({
   renamed: z.optional(list(name, LIMITS.guests)),
   /** The numbers of pasted lines that contradict others or were skipped. */
   ambiguousLines: z.optional(list(integer(1, 2 ** 32), 100)),
+  /** What is wrong with these lines. */
+  ambiguities: z.optional(list(z.enum(AMBIGUITIES), AMBIGUITIES.length)),
   /** The day of the newest timestamp in the pasted output. */
   date: z.optional(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/))),
   /**

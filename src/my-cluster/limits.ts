@@ -13,3 +13,21 @@ export const VDEV_TYPES = [
   'draid2',
   'draid3',
 ] as const;
+
+/** The ways in which pasted lines can leave a fact in doubt. */
+export const AMBIGUITIES = [
+  'conflict',
+  'layoutConflict',
+  'flatPool',
+  'cutOff',
+  'noPoolName',
+  'noGuestId',
+  'pairedByOrder',
+  'voteSum',
+  'badSchedule',
+  'poolSkipped',
+] as const;
+
+/** The fill levels from which a pool or storage gets a warning, and a critical risk. */
+export const FULL_PERCENT = 80;
+export const CRITICAL_PERCENT = 95;

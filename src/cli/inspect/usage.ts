@@ -6,5 +6,5 @@ export const INSPECT_OPTIONS = `  FILE                 output of pvecm status, z
   --lang de|en         language of the report (default: en)
   --assume NAME=VALUE  change an assumption; may be repeated:
                          bootSeconds=N, diskGb=N, links=N, clientLink=N (-1: separate LAN),
-                         hasQdevice, hasSharedSwitch, hasBonds (=true or =false),
+                         hasQdevice, hasSharedSwitch, hasBonds, hasRedundantStorage (=true or =false),
                          storage=unknown|local|replicated|ceph`;

@@ -20,6 +20,7 @@ export function addBackupJob(context: Context, section: Pick<Section, 'line' | '
       storage: values.get('storage') ?? 'local',
       node: values.get('node'),
       pool: values.get('pool'),
+      schedule: values.get('schedule'),
       ids: ids?.map(Number),
       isAll: isSet(section, 'all') || excluded !== undefined,
       excluded: excluded?.map(Number) ?? [],

@@ -5,6 +5,7 @@ export interface PastedOsd {
   class?: string;
   isDown?: boolean;
   isOut?: boolean;
+  sizeGib?: number;
 }
 
 export interface PastedCephPool {
@@ -42,6 +43,8 @@ export interface PastedCeph {
   /** The words in the states of placement groups, such as `undersized`. */
   readonly groupStates: Set<string>;
   hasOtherDefaults?: boolean;
+  rawGib?: number;
+  usedGib?: number;
   publicNetworks?: string[];
   clusterNetworks?: string[];
   monitorAddresses?: string[];

@@ -2,6 +2,7 @@
  * Parses Ceph's JSON output: `ceph osd crush rule dump`, `ceph status`, and
  * `pvesh get /nodes/NODE/ceph/{status,osd,pool}`.
  */
+
 import * as z from 'zod/mini';
 import {
   addGroupState,
@@ -12,7 +13,8 @@ import {
   type PastedCeph,
   setHealth,
 } from './ceph-facts.ts';
-import { addFlaw, type Reader } from './context.ts';
+import { addFlaw, type Context, type Reader } from './context.ts';
+import { checkHealth } from './health.ts';
 import type { Line } from './lines.ts';
 
 const count = z.int().check(z.gte(0));
@@ -42,6 +44,8 @@ const status = z.object({
   osdmap: z.object({ num_osds: count, num_up_osds: count, num_in_osds: count }),
   pgmap: z.object({
     num_pools: count,
+    bytes_total: z.optional(z.number()),
+    bytes_used: z.optional(z.number()),
     pgs_by_state: z.optional(z.array(z.object({ state_name: z.string() }))),
   }),
 });
@@ -84,7 +88,7 @@ function addPools(ceph: PastedCeph, json: unknown): void {
   }
 }
 
-function addStatus(ceph: PastedCeph, json: unknown): void {
+function addStatus(ceph: PastedCeph, json: unknown, context: Context, line: number): void {
   const { health, quorum_names: quorum, monmap, osdmap, pgmap } = status.parse(json);
   setHealth(ceph, health.status.replace('HEALTH_', ''));
   for (const { summary } of Object.values(health.checks)) addMessage(ceph, summary.message);
@@ -93,7 +97,13 @@ function addStatus(ceph: PastedCeph, json: unknown): void {
   for (const name of quorum) ceph.monitors.set(name, false);
   ceph.counts = { osds: osdmap.num_osds, up: osdmap.num_up_osds, in: osdmap.num_in_osds };
   ceph.poolCount = pgmap.num_pools;
-  for (const { state_name: state } of pgmap.pgs_by_state ?? []) addGroupState(ceph, state);
+  for (const { state_name: state } of pgmap.pgs_by_state ?? []) {
+    addGroupState(ceph, state);
+    checkHealth(context, 'cephGroups', state, { number: line, text: state });
+  }
+  [ceph.rawGib, ceph.usedGib] = [pgmap.bytes_total, pgmap.bytes_used].map(
+    (bytes) => bytes && Math.round(bytes / 2 ** 30),
+  );
 }
 
 function addTree(ceph: PastedCeph, json: unknown): void {
@@ -104,7 +114,13 @@ function addTree(ceph: PastedCeph, json: unknown): void {
     for (const child of children) queue.push({ item: child, host: type === 'host' ? name : host });
     if (type !== 'osd' || !/^\d{1,5}$/.test(String(id))) continue;
     const isOut = osd.in === 0 || osd.crush_weight === 0;
-    addOsd(ceph, Number(id), { host, class: osd.device_class, isDown: osd.status !== 'up', isOut });
+    addOsd(ceph, Number(id), {
+      host,
+      class: osd.device_class,
+      isDown: osd.status !== 'up',
+      isOut,
+      sizeGib: Math.round((osd.crush_weight ?? 0) * 1024) || undefined,
+    });
   }
 }
 
@@ -148,7 +164,7 @@ export const readCephJson: Reader = (context, first, at) => {
   if (!output) return undefined;
   const lines = jsonLines(context.lines, at);
   try {
-    output.add(cephOf(context, first.number), JSON.parse(lines.join('\n')));
+    output.add(cephOf(context, first.number), JSON.parse(lines.join('\n')), context, first.number);
   } catch (error) {
     const kind = error instanceof SyntaxError ? 'cutOff' : 'unclear';
     addFlaw(context, { kind, topic: 'ceph', line: first.number, text: output.format });

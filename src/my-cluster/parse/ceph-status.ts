@@ -1,6 +1,8 @@
 /** Parses the text output of `ceph status`, which `pveceph status` prints too, and of `ceph health detail`. */
+
 import { addGroupState, addMessage, addOsd, cephOf, type PastedCeph, setHealth } from './ceph-facts.ts';
-import { addFlaw, type Reader } from './context.ts';
+import { addFlaw, type Context, parseSize, type Reader } from './context.ts';
+import { checkHealth } from './health.ts';
 import type { Line } from './lines.ts';
 
 const HEALTH = /^(health:? )?HEALTH_(OK|WARN|ERR)\b ?(.*)$/;
@@ -8,7 +10,7 @@ const SECTION = /^(?:cluster|services|task status|data|io|progress):$/;
 const MONITORS = /^mon: (\d+) daemons?, quorum ([\w.,-]+?),?(?: |$)(?:.*out of quorum: ([\w., -]+))?/;
 const OSDS = /^(?:osd: )?(\d+) osds: (\d+) up\b[^,]*, (\d+) in\b/;
 const GROUP_STATE = /^(?:pgs: )?\d+ ([a-z_]+(?:\+[a-z_]+)*)$/;
-/** The remaining status lines, which do not affect the analysis. */
+/** The remaining status lines, which `checkStatusLine` judges or which do not affect the analysis. */
 const DETAIL =
   /^(?:(?:id|mgr|mds|rgw|rbd-mirror|cephfs-mirror|volumes|objects|usage|client|recovery|cache):(?: |$)|pgs:$|(?:pgs: )?[\d./]+%? (?:pgs|objects) )/;
 
@@ -27,6 +29,30 @@ function addStatusLine(ceph: PastedCeph, text: string): boolean {
   else if (state) addGroupState(ceph, state);
   else return SECTION.test(text) || DETAIL.test(text);
   return true;
+}
+
+/** Reads `1.6 TiB used, 3.7 TiB / 5.2 TiB avail`. */
+function addUsage(context: Context, { text, number: line }: Line): void {
+  const [used, free, raw] = [...text.matchAll(/([\d.]+) ?([KMGTP]?)i?B/g)].map(([, figure, unit]) =>
+    Math.round((parseSize(`${figure}${unit}`) ?? 0) / 2 ** 30),
+  );
+  if (used === undefined || free === undefined || !raw)
+    addFlaw(context, { kind: 'fillLevel', line, text: 'Ceph' });
+  else Object.assign(cephOf(context, line), { rawGib: raw, usedGib: Math.max(used, raw - free) });
+}
+
+function checkStatusLine(context: Context, line: Line): void {
+  const [, label, value = ''] = /^(\S+) (.*)/.exec(line.text) ?? [];
+  const groups =
+    GROUP_STATE.exec(line.text)?.[1] ??
+    /^(?:pgs: )?[\d./]+%? ((?:pgs|objects) (?!misplaced).*)/.exec(line.text)?.[1];
+  if (groups !== undefined) checkHealth(context, 'cephGroups', groups, line);
+  else if (label === 'mgr:') checkHealth(context, 'cephManager', value, line);
+  else if (label === 'mds:') checkHealth(context, 'cephMetadata', value, line);
+  else if (label === 'volumes:') checkHealth(context, 'cephVolumes', value, line);
+  else if (label === 'usage:') addUsage(context, line);
+  else if (label === 'flags')
+    for (const flag of value.split(',')) checkHealth(context, 'cephFlag', flag, line);
 }
 
 const endsOutput = ({ command, text }: Line) => command !== undefined || text.startsWith('#');
@@ -51,7 +77,8 @@ export const readCephStatus: Reader = (context, first, at) => {
     else if (section === 'health' && isAttached && !MONITORS.test(text) && !OSDS.test(text))
       addMessage(ceph, text);
     else if (/^(?:progress|task status):$/.test(section) && isAttached) continue;
-    else if (!addStatusLine(ceph, text)) {
+    else if (addStatusLine(ceph, text)) checkStatusLine(context, line);
+    else {
       if (!/^(?:mon|osd|pgs|pools):/.test(text) && !(isAttached && line.indent > first.indent)) break;
       if (/^(?:mon|osd|pgs|pools):/.test(text))
         addFlaw(context, { kind: 'unclear', topic: 'ceph', line: line.number, text });

@@ -1,6 +1,8 @@
 /** Parses Ceph's OSD and pool listings, and `ceph.conf`. */
+
 import { addOsd, cephOf, type PastedCeph } from './ceph-facts.ts';
 import { addFlaw, type Context, type Reader, wholeNumber } from './context.ts';
+import { checkHealth } from './health.ts';
 import type { Line } from './lines.ts';
 
 const DEFAULT_SIZE = 3;
@@ -35,7 +37,13 @@ export const readOsdTree: Reader = (context, head, at) => {
     else if (osd && /^(?:up|down|destroyed)$/.test(osd.status ?? '')) {
       // An OSD with no CRUSH weight gets no data, so treat it as out.
       const isOut = Number(osd.reweight) === 0 || Number(osd.weight) === 0;
-      addOsd(ceph, Number(osd.id), { host, class: osd.type, isDown: osd.status !== 'up', isOut });
+      addOsd(ceph, Number(osd.id), {
+        host,
+        class: osd.type,
+        isDown: osd.status !== 'up',
+        isOut,
+        sizeGib: Math.round(Number(osd.weight) * 1024) || undefined,
+      });
     } else if (/^-?\d+ .*\b(?:osd\.|host )/.test(line.text)) addUnclear(context, line);
     else if (!/^(?:TOTAL|MIN\/MAX VAR:) /.test(line.text)) break;
   }
@@ -78,6 +86,8 @@ export const readPoolDetail: Reader = (context, line, at) => {
   const [, size, minSize, rule] = /\bsize (\d+) min_size (\d+) crush_rule(?:set)? (\d+)/.exec(rest) ?? [];
   const { pools } = cephOf(context, line.number);
   const isErasure = type === 'erasure' || undefined;
+  for (const flag of / flags (\S+)/.exec(rest)?.[1]?.split(',') ?? [])
+    checkHealth(context, 'cephPoolFlag', flag, { number: line.number, text: `pool '${name}': ${flag}` });
   if (rule === undefined) addUnclear(context, line);
   else pools.set(name, { size: Number(size), minSize: Number(minSize), rule: Number(rule), isErasure });
   let count = 1;

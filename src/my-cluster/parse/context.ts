@@ -90,7 +90,8 @@ export function addFlaw(context: Context, issue: PastedInputIssue): void {
 }
 
 export function addHost({ paste }: Context, name: string | undefined, host: PastedHost): void {
-  paste.hosts.set(name ?? '', { ...paste.hosts.get(name ?? ''), ...host });
+  const shown = Object.entries(host).filter(([, value]) => value !== undefined);
+  paste.hosts.set(name ?? '', { ...paste.hosts.get(name ?? ''), ...Object.fromEntries(shown) });
 }
 
 export function wholeNumber(text: string | undefined): number | undefined {

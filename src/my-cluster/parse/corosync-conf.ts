@@ -94,6 +94,7 @@ function close(context: Context, section: Section, isWhole: boolean): void {
     addSettings(context, line, {
       clusterName: values.get('cluster_name'),
       tokenMs: wholeNumber(values.get('token')),
+      consensusMs: wholeNumber(values.get('consensus')),
       tokenCoefficientMs: wholeNumber(values.get('token_coefficient')),
     });
 }

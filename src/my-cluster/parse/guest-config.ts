@@ -1,5 +1,7 @@
 /** Parses guest configurations from `qm config`, `pct config`, the files themselves, or `grep` over them. */
 
+import { readProperties } from '../../simulator/settings/property-string.ts';
+import { parseBoolean, splitList } from '../../simulator/settings/values.ts';
 import {
   addFlaw,
   addGuest,
@@ -50,6 +52,8 @@ function mergeNeeds(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
     disks: join(known.disks, added.disks),
     files: join(known.files, added.files),
     ties: join(known.ties, added.ties),
+    vlans: [...known.vlans, ...added.vlans].slice(0, SETTINGS_MAX),
+    addresses: [...known.addresses, ...added.addresses].slice(0, SETTINGS_MAX),
     bridges: [...new Set([...known.bridges, ...added.bridges])].slice(0, SETTINGS_MAX),
   };
 }
@@ -71,13 +75,21 @@ export function addGuestConfig(
   const bytes = parseSize(needs.disks[0]?.size);
   // An excerpt says nothing about the keys that it leaves out.
   const absent = isConfigWhole ? false : undefined;
+  const cards = settings.filter(([key]) => /^net\d+$/.test(key));
+  const [cores, sockets] = [wholeNumber(values.get('cores')), wholeNumber(values.get('sockets'))];
   addGuest(context, {
     ...identity,
+    cpus: (cores ?? sockets) && (cores ?? 1) * (sockets ?? 1),
+    isDisconnected:
+      (isConfigWhole &&
+        cards.length > 0 &&
+        cards.every(([, card]) => parseBoolean(readProperties(card).link_down))) ||
+      absent,
     name: values.get('name') ?? values.get('hostname'),
     memoryMib: wholeNumber(values.get('memory')?.replace('current=', '')),
     diskGib: bytes && Math.ceil(bytes / 2 ** 30),
-    startsOnBoot: values.has('onboot') ? values.get('onboot') === '1' : absent,
-    isTemplate: values.get('template') === '1' || absent,
+    startsOnBoot: parseBoolean(values.get('onboot')) ?? absent,
+    isTemplate: parseBoolean(values.get('template')) || absent,
     lock: values.get('lock'),
     needs: known && !isConfigWhole ? mergeNeeds(known, needs) : needs,
     isConfigWhole: isConfigWhole || undefined,
@@ -90,7 +102,7 @@ export function addGuestConfig(
  */
 function withPending(current: readonly Setting[], pending: readonly Setting[]): Setting[] {
   const changes = new Map(pending);
-  const deleted = new Set(changes.get('delete')?.replaceAll('!', '').split(/[,; ]/));
+  const deleted = new Set(splitList(changes.get('delete')?.replaceAll('!', '')));
   return [...current.filter(([key]) => !changes.has(key) && !deleted.has(key)), ...pending];
 }
 

@@ -1,4 +1,5 @@
 /** Extracts the node resources that a guest's settings depend on: disks, files, devices and bridges. */
+import { readProperties } from '../../simulator/settings/property-string.ts';
 import type { LocalResource } from '../inventory.ts';
 import type { GuestNeeds } from './paste.ts';
 
@@ -83,11 +84,17 @@ function deviceKind(key: string, value: string): LocalResource['kind'] | 'none' 
   return value.startsWith('/dev/') ? 'device' : 'path';
 }
 
+function addNetwork(needs: GuestNeeds, value: string): void {
+  const { bridge, tag, ip, ip6 } = readProperties(value);
+  if (bridge) needs.bridges.push(bridge);
+  if (bridge && tag) needs.vlans.push({ bridge, tag: Number(tag) });
+  needs.addresses.push(...[ip, ip6].filter((address) => address !== undefined));
+}
+
 function addSetting(needs: GuestNeeds, key: string, value: string): boolean {
   if (DISK_KEY.test(key)) return addDrive(needs, key, value);
   if (key === 'hookscript' || key === 'cicustom') return addSnippets(needs, key, value);
-  const bridge = /^net\d+$/.test(key) ? /\bbridge=([^,]+)/.exec(value)?.[1] : undefined;
-  if (bridge) needs.bridges.push(bridge);
+  if (/^(?:net|ipconfig)\d+$/.test(key)) addNetwork(needs, value);
   const kind = deviceKind(key, value);
   if (kind === undefined)
     return !isDeviceLike(key) && (UNUSED_AT_START.test(key) || !UNKNOWN_RESOURCE.test(value));
@@ -104,7 +111,7 @@ export function needsOf(settings: readonly (readonly [string, string])[]): {
   needs: GuestNeeds;
   unclear: string[];
 } {
-  const needs: GuestNeeds = { disks: [], files: [], ties: [], bridges: [] };
+  const needs: GuestNeeds = { disks: [], files: [], ties: [], bridges: [], vlans: [], addresses: [] };
   const unclear = settings
     .toSorted((one, other) => rank(one) - rank(other))
     .flatMap(([key, value]) => (addSetting(needs, key, value) ? [] : [key]));

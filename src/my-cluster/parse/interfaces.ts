@@ -10,7 +10,7 @@ const OPTION = /^([a-z][\w-]*)(?: (.*))?$/;
 const HOOK = /^(?:pre-|post-)?up$/;
 /** Options that say how interfaces are stacked and addressed. */
 const STRUCTURE =
-  /^(?:address6?|netmask6?|gateway6?|pointopoint|bridge-ports|(?:bond-)?slaves|bond-(?:master|mode|miimon|arp-interval)|vlan-raw-device|ovs-(?:type|bridge|ports|bonds)|link-type|veth-peer-name|vxlan-[\w-]+)$/;
+  /^(?:address6?|netmask6?|gateway6?|pointopoint|bridge-(?:ports|vids)|(?:bond-)?slaves|bond-(?:master|mode|miimon|arp-interval)|vlan-raw-device|ovs-(?:type|bridge|ports|bonds)|link-type|veth-peer-name|vxlan-[\w-]+)$/;
 const HARMLESS =
   /^(?:(?:bridge|bond|vlan|ovs|mstpctl|dns|link|offload|hardware|ethernet|wpa|wireless|ip6?|mpls|accept|arp)-[\w-]+|\w+-offload|(?:pre-|post-)?down|mtu|hwaddress|alias|network|broadcast|metric|scope|autoconf|privext|dad-\w+|dhcp6?(?:-\w+)?|hostname|vrf(?:-table)?|address-(?:virtual|purge)|uplink-id)$/;
 /** The maximum number of interfaces read per host. Real hosts have a few dozen, or a few hundred with SDN. */
@@ -48,7 +48,7 @@ function isRepeated({ interfaces, sources }: PastedNetwork, { text }: Line): boo
 }
 
 function addNetwork({ paste, host }: Context, line: Line): PastedNetwork {
-  const network = { line: line.number, host, interfaces: new Map() };
+  const network = { line: line.number, host, interfaces: new Map(), startedAtBoot: new Set<string>() };
   paste.networks ??= [];
   if (paste.networks.length < NETWORKS_MAX) paste.networks.push(network);
   return network;
@@ -104,6 +104,7 @@ export const readInterfaces: Reader = (context, first, at) => {
     if (/^#version: ?\d/.test(text)) network.sources = 'shown';
     if (isComment(line)) continue;
     if (isRepeated(network, line)) network = addNetwork(context, line);
+    for (const each of AUTO.exec(text)?.[1]?.trim().split(' ') ?? []) network.startedAtBoot.add(each);
     const [, name, method] = STANZA.exec(text) ?? [];
     if (name !== undefined) [stanza, stanzaIndent] = [addStanza(network, line, name, method), line.indent];
     else if (SOURCE.test(text)) network.sources ??= 'hidden';

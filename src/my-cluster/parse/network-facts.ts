@@ -19,6 +19,8 @@ export interface PastedNetwork {
   readonly line: number;
   readonly host?: string;
   readonly interfaces: Map<string, PastedInterface>;
+  /** The interfaces on `auto` and `allow-` lines. */
+  readonly startedAtBoot: Set<string>;
   /** Whether the files included by a `source` line are in the pasted output (`shown`) or not (`hidden`). */
   sources?: 'hidden' | 'shown';
   /** The first line that could matter and was not understood. */

@@ -40,10 +40,15 @@ const readMemory: Reader = (context, { text }, at) => {
   return read;
 };
 
+export function versionIn(text: string): { version: number; minorVersion: number } | undefined {
+  const [, major, minor] = /^pve-manager(?:\/|: )(\d{1,2})\.(\d{1,2})/.exec(text) ?? [];
+  return major === undefined ? undefined : { version: Number(major), minorVersion: Number(minor) };
+}
+
 export const readNodeStatus: Reader = (context, line, at) => {
-  const version = /^pve-manager(?:\/|: )(\d{1,2})\.\d/.exec(line.text)?.[1];
-  if (version !== undefined) {
-    addHost(context, context.host, { version: Number(version) });
+  const version = versionIn(line.text);
+  if (version) {
+    addHost(context, context.host, version);
     return { format: 'pveversion', count: 1 };
   }
   const isDate = /^date(?: -[IR]\w*)?$/.test(context.lines[at - 1]?.command ?? '');

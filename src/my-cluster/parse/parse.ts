@@ -42,7 +42,8 @@ import {
   trackIgnoredLine,
   trackOutput,
 } from './sections.ts';
-import { readGuestList, readReplicationStatus, readStorageStatus } from './status-rows.ts';
+import { readGuestList, readReplicationStatus } from './status-rows.ts';
+import { readStorageStatus } from './storage-status.ts';
 import { readZpoolList, readZpoolStatus } from './zpool.ts';
 
 export type ParseResult =
@@ -153,6 +154,8 @@ function parseLines(lines: readonly Line[]): ParseResult {
   const paste: Paste = {
     topics: [],
     flaws: [],
+    unhealthy: new Map(),
+    stoppedAt: new Map(),
     hosts: new Map(),
     settings: {},
     nodes: [],

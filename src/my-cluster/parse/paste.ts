@@ -1,10 +1,12 @@
 /** The facts parsed from pasted command output, before any assumptions are applied. All strings are untrusted. */
 
-import type { LocalResource, Node } from '../inventory.ts';
-import { LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
+import type { InputIssue, LocalResource, Node } from '../inventory.ts';
+import { type AMBIGUITIES, LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
 import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
+import type { UnhealthyValue } from './health.ts';
 import type { LinkView, PastedNetwork } from './network-facts.ts';
+import type { StorageState } from './storage-status.ts';
 
 /** The recognised kinds of output. `pvecm nodes` and `corosync-quorumtool` print the same tables as `pvecm status`. */
 export type Format =
@@ -73,6 +75,9 @@ export interface PastedNode {
 /** Facts from a host's own output. The host need not be a cluster node. */
 export interface PastedHost {
   version?: number;
+  minorVersion?: number;
+  cpus?: number;
+  rootUsedPercent?: number;
   memoryBytes?: number;
   usedMemoryBytes?: number;
 }
@@ -118,6 +123,8 @@ export interface PastedStorage {
   /** The iSCSI storage below a shared LVM. */
   base?: string;
   holdsGuests: boolean;
+  path?: string;
+  content?: string[];
 }
 
 /** The resources that a guest depends on, from its configuration. */
@@ -135,6 +142,9 @@ export interface GuestNeeds {
   files: (LocalResource & { storage: string })[];
   ties: LocalResource[];
   bridges: string[];
+  vlans: { bridge: string; tag: number }[];
+  /** The guest's static IP addresses. */
+  addresses: string[];
 }
 
 export interface PastedGuest {
@@ -159,6 +169,12 @@ export interface PastedGuest {
   startsOnBoot?: boolean;
   memoryMib?: number;
   diskGib?: number;
+  cpus?: number;
+  /** The RAM and the share of its root disk that a running container uses. */
+  usedMemoryMib?: number;
+  rootUsedPercent?: number;
+  /** The guest has network cards, and all are set to "Disconnect". */
+  isDisconnected?: boolean;
   lock?: string;
   needs?: GuestNeeds;
   /** The guest's complete configuration was pasted. */
@@ -199,6 +215,7 @@ export interface PastedBackupJob {
   readonly node?: string;
   readonly pool?: string;
   readonly ids?: readonly number[];
+  readonly schedule?: string;
   readonly isAll: boolean;
   readonly excluded: readonly number[];
 }
@@ -235,6 +252,7 @@ export interface PastedSettings {
   links?: number;
   tokenMs?: number;
   tokenCoefficientMs?: number;
+  consensusMs?: number;
   twoNode?: boolean;
   autoTieBreaker?: boolean;
   master?: string;
@@ -246,19 +264,7 @@ export interface PastedSettings {
   hasRules?: boolean;
 }
 
-export type NoteCode =
-  | 'conflict'
-  | 'layoutConflict'
-  | 'flatPool'
-  | 'cutOff'
-  | 'noPoolName'
-  | 'noGuestId'
-  | 'pairedByOrder'
-  | 'unknownNode'
-  | 'voteSum'
-  | 'badSchedule'
-  | 'poolSkipped'
-  | 'renamed';
+export type NoteCode = (typeof AMBIGUITIES)[number] | 'unknownNode' | 'renamed';
 
 /** A contradiction or an ambiguity. */
 export interface Note {
@@ -283,7 +289,7 @@ export interface PastedTopic {
 
 /** A problem in the pasted text. It overrides a `PastedTopic`, or affects only `guest` if that is set. */
 export interface PastedInputIssue {
-  readonly kind: 'unclear' | 'failed' | 'unreachable' | 'cutOff' | 'flat';
+  readonly kind: InputIssue['kind'];
   readonly line: number;
   readonly topic?: Topic;
   readonly host?: string;
@@ -296,6 +302,9 @@ export interface PastedInputIssue {
 export interface Paste {
   readonly topics: PastedTopic[];
   flaws: PastedInputIssue[];
+  readonly unhealthy: Map<string, UnhealthyValue>;
+  /** The line on which a list last showed each guest as stopped. */
+  readonly stoppedAt: Map<number, number>;
   /** Facts about each host, by name. Output without a prompt is filed under the empty name. */
   readonly hosts: Map<string, PastedHost>;
   readonly settings: PastedSettings;
@@ -313,7 +322,7 @@ export interface Paste {
   hostAddresses?: Map<string, string>;
   /** The state of each node's corosync links, by node id. */
   linkViews?: Map<number, LinkView>;
-  deadPorts?: { readonly host?: string; readonly port: string }[];
+  deadPorts?: { readonly line: number; readonly host?: string; readonly port: string }[];
   ceph?: PastedCeph;
   /** The state of each local resource manager, by node name. */
   readonly lrms: Map<string, Node['lrm']>;
@@ -322,15 +331,7 @@ export interface Paste {
   /** The ids of the guests that `ha-manager rules config` lists in an enabled rule. */
   readonly guestsWithRules: Set<number>;
   readonly backupJobs: PastedBackupJob[];
-  /** The nodes on which each storage is active or inactive, from `pvesm status`. */
-  readonly storageStates: Map<
-    string,
-    {
-      readonly type: string;
-      readonly activeOn: Set<string | undefined>;
-      readonly inactiveOn: Set<string | undefined>;
-    }
-  >;
+  readonly storageStates: Map<string, StorageState>;
   /** Readings of the current time, in seconds on a node's wall clock. */
   readonly clocks: { readonly line: number; readonly host?: string; readonly seconds: number }[];
   /** The ids of the known commands whose output is complete. */

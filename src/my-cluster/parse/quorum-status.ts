@@ -10,6 +10,7 @@ import {
   type Reader,
   wholeNumber,
 } from './context.ts';
+import { checkHealth } from './health.ts';
 import type { Line } from './lines.ts';
 import { noteDate } from './node-status.ts';
 import type { Format } from './paste.ts';
@@ -38,6 +39,7 @@ function readMember(context: Context, { text, number }: Line): boolean {
     addSettings(context, number, { isQdeviceSilent: votes === '0', qdeviceVotes: wholeNumber(configured) });
     return true;
   }
+  if (qdeviceState !== undefined) checkHealth(context, 'qdevice', qdeviceState, { number, text });
   if (qdeviceState?.includes(',')) {
     settings.qdevice = true;
     if (local && qdeviceState.includes('NV')) settings.isQdeviceSilent = true;
@@ -81,6 +83,7 @@ function readFlags(context: Context, { text, number }: Line): void {
     addFlaw(context, { kind: 'unclear', topic: 'quorum', line: number, text });
   const { settings } = context.paste;
   settings.quorate ??= flags.includes('Quorate');
+  checkHealth(context, 'quorum', /Quorate/.exec(flags)?.[0] ?? '', { number, text });
   // The flag is also absent while the daemon is stopped, so its absence contradicts only an earlier status.
   const hadFlag = settings.lacksQdeviceFlag === false;
   settings.lacksQdeviceFlag = !flags.includes('Qdevice');
@@ -113,6 +116,8 @@ function readLine(context: Context, line: Line, at: number, isInside: boolean): 
   if (readCman(context, line, context.lines[at - 1])) return true;
   if (isInside && DETAIL.test(text)) {
     if (text.startsWith('Date:')) noteDate(context, text);
+    const remark = /^Quorum: ?\d+ ([a-z].*)/i.exec(text)?.[1];
+    if (remark !== undefined) checkHealth(context, 'quorum', remark, line);
     if (text.includes('Activity blocked')) context.paste.settings.quorate ??= false;
     return true;
   }

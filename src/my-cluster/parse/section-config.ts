@@ -39,6 +39,8 @@ function addStorage({ paste }: Context, section: Section): Format {
     monitors: listOf(values.get('monhost')),
     server: values.get('server') ?? values.get('portal'),
     base: values.get('base')?.split(':')[0],
+    path: values.get('path'),
+    content: listOf(values.get('content')),
     holdsGuests:
       !isSet(section, 'disable') &&
       /images|rootdir/.test(values.get('content') ?? (type === 'zfspool' ? 'images' : '')),

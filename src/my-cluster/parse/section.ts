@@ -1,4 +1,5 @@
 /** One `type: id` section of a configuration file. */
+import { parseBoolean, splitList } from '../../simulator/settings/values.ts';
 
 export interface Section {
   readonly line: number;
@@ -8,10 +9,10 @@ export interface Section {
 }
 
 export function listOf(text: string | undefined): string[] | undefined {
-  return text?.split(/[,; ]+/).filter(Boolean);
+  return text === undefined ? undefined : splitList(text);
 }
 
 /** Whether a boolean property is enabled. A key without a value counts as true. */
 export function isSet({ values }: Pick<Section, 'values'>, key: string): boolean {
-  return /^(?:|1|yes|on|true)$/i.test(values.get(key) ?? '0');
+  return values.get(key) === '' || parseBoolean(values.get(key)) === true;
 }

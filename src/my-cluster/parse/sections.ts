@@ -139,6 +139,10 @@ export function finishSections(context: Context): void {
   const last = lines.at(-1);
   if (last && context.startedAt !== undefined) addCut(context, last, 'cutOff');
   closeSection(context);
+  // A complete run of `COLLECT_COMMAND` replaces the states that were pasted before it.
+  for (const [key, { line }] of paste.unhealthy) if (line < completeFrom) paste.unhealthy.delete(key);
+  for (const [id, line] of paste.stoppedAt) if (line < completeFrom) paste.stoppedAt.delete(id);
+  paste.deadPorts = paste.deadPorts?.filter(({ line }) => line >= completeFrom);
   paste.flaws = paste.flaws.filter(({ kind, source, topic, host, line, guest }) => {
     // A complete run of `COLLECT_COMMAND` resolves the issues of an earlier, incomplete one.
     if (line < completeFrom && kind !== 'unclear' && (topic === undefined || host === '*')) return false;

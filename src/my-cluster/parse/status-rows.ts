@@ -1,7 +1,7 @@
-/** Parses outputs whose rows are self-contained: `pvesr status`, `pvesm status`, `qm list` and `pct list`. */
+/** Parses outputs whose rows are self-contained: `pvesr status`,  `qm list` and `pct list`. */
 
-import { LIMITS } from '../limits.ts';
 import { addFlaw, addGuest, addJob, type Reader } from './context.ts';
+import { readGuestStatus } from './guest-status.ts';
 import { localSeconds } from './local-time.ts';
 
 const JOB_ROW = /^(\d{3,9}-\d{1,9}) (?:(Yes|No) )?local\/(\S+)(?: (.*))?$/;
@@ -43,23 +43,8 @@ export const readReplicationStatus: Reader = (context, { text, number: line }) =
   return read;
 };
 
-export const readStorageStatus: Reader = ({ paste: { storageStates }, host }, { text }) => {
-  const read = { format: 'pvesm status', count: 1 } as const;
-  if (text.startsWith('Name Type Status Total')) return read;
-  const [, id, type = '', status] =
-    /^([a-z][\w.-]*) ([a-z][\w-]*) (active|inactive|disabled) \d+ \d+ \d+ /i.exec(text) ?? [];
-  if (id === undefined || storageStates.size > LIMITS.guests) return undefined;
-  const state = storageStates.get(id) ?? { type, activeOn: new Set(), inactiveOn: new Set() };
-  storageStates.set(id, state);
-  if (status === 'inactive') state.inactiveOn.add(host);
-  else state.inactiveOn.delete(host);
-  if (status === 'active') state.activeOn.add(host);
-  else state.activeOn.delete(host);
-  return read;
-};
-
 const VM_ROW =
-  /^(\d{3,9}) (\S+(?: \S+){0,3}?) (running|stopped|paused|suspended|prelaunch|io-error|internal-error|unknown) (\d+)(?: (\d+)[.,]\d+)?/;
+  /^(\d{3,9}) (\S+(?: \S+){0,3}?) (running|stopped|[a-z][a-z-]+(?= \d+ \d+[.,]\d\d\b)) (\d+)(?: (\d+)[.,]\d+)?/;
 const CONTAINER_ROW =
   /^(\d{3,9}) (running|stopped|unknown)(?: (backup|create|destroyed|disk|fstrim|migrate|mounted|rollback|snapshot|snapshot-delete)(?= ))?(?: (\S+))?/;
 
@@ -68,22 +53,20 @@ export const readGuestList: Reader = (context, { text, number: line }) => {
   if (text.startsWith('VMID Status')) return { format: 'pct list', count: 1 };
   const vm = VM_ROW.exec(text);
   if (vm) {
-    const [, id, name, status, memory, disk] = vm;
-    // The VM has halted for a reason that the list does not show.
-    if (status?.endsWith('-error')) addFlaw(context, { kind: 'unclear', guest: Number(id), line, text });
+    const [, id, name, status = '', memory, disk] = vm;
     const sizes = { memoryMib: Number(memory) || undefined, diskGib: Number(disk) || undefined };
     addGuest(context, {
       line,
       id: Number(id),
       type: 'vm',
       name,
-      isRunning: status !== 'stopped',
+      isRunning: readGuestStatus(context, Number(id), status, line),
       seenOn: context.host,
       ...sizes,
     });
     return { format: 'qm list', count: 1 };
   }
-  const [, id, status, lock, name] = CONTAINER_ROW.exec(text) ?? [];
+  const [, id, status = '', lock, name] = CONTAINER_ROW.exec(text) ?? [];
   if (id === undefined) return undefined;
   addGuest(context, {
     line,
@@ -91,7 +74,7 @@ export const readGuestList: Reader = (context, { text, number: line }) => {
     type: 'ct',
     lock,
     name,
-    isRunning: status !== 'stopped',
+    isRunning: readGuestStatus(context, Number(id), status, line),
     seenOn: context.host,
   });
   return { format: 'pct list', count: 1 };

@@ -1,5 +1,7 @@
 /** Parses `zpool status` and `zpool list`, with or without their headings. */
+
 import { addFlaw, addNote, type Context, parseSize, type Reader } from './context.ts';
+import { checkHealth } from './health.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import type { PastedPool, PastedVdev } from './paste.ts';
 import { buildVdevs, CLASS_HEADINGS, isGroupName, type Row } from './vdev-tree.ts';
@@ -17,6 +19,8 @@ const DEVICE_NAME =
   /^(?:(?:ata|scsi|wwn|usb)-\w|nvme-(?:eui\.|\w+_)|(?:sd[a-z]|nvme\d+n\d+p?|a?da\d+p?|c\d+t\w+d\d+s?)\d*$|(?:replacing|spare)-\d+$|\d+$)|\//;
 /** The maximum number of lines of scan, status and action text between `pool:` and the device table. */
 const HEAD_LINES_MAX = 40;
+/** The position of HEALTH among the columns after ALLOC in a complete row of `zpool list`. */
+const HEALTH_COLUMN = 7;
 
 function layoutOf(vdevs: readonly PastedVdev[]): string {
   return vdevs
@@ -30,6 +34,13 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
   const { vdevs, flatLine } = buildVdevs(rows);
   const key = `${host ?? ''} ${head.name}`;
   const known = paste.pools.get(key);
+  for (const { name, state, line } of [head, ...rows])
+    if (state !== undefined)
+      checkHealth(context, 'zfsDevice', state, {
+        number: line,
+        text: `${name} ${state}`,
+        subject: head.name,
+      });
   if (flatLine !== undefined) {
     addNote(paste, { code: 'flatPool', line: flatLine, values: { pool: head.name } });
     // Without indentation, only `zpool list -v` distinguishes a single-disk vdev from a member of the vdev above it.
@@ -134,6 +145,19 @@ function isRoot({ name }: Row, poolName: string | undefined, hasHeader: boolean)
   return hasHeader || name === poolName || !DEVICE_NAME.test(name);
 }
 
+/** Checks the pool's own row and the messages around its table. */
+function checkMessages(context: Context, subject: string, lines: readonly Line[]): void {
+  for (const line of lines) {
+    const [, label, message = ''] = /^(\S+) (.*)/.exec(line.text) ?? [];
+    const source = { ...line, subject };
+    if (label === 'status:') checkHealth(context, 'zfsStatus', message, source);
+    else if (label === 'scan:') checkHealth(context, 'zfsScan', message, source);
+    else if (label === 'errors:') checkHealth(context, 'zfsErrors', message, source);
+    else if (label === subject && COUNTED_ROW.test(line.text))
+      checkHealth(context, 'zfsDevice', message.split(' ')[0] ?? '', source);
+  }
+}
+
 export const readZpoolStatus: Reader = (context, line, at) => {
   const head = line.text.startsWith('pool: ') ? readHead(context, at) : undefined;
   if (!head && !STATUS_HEADER.test(line.text) && !COUNTED_ROW.test(line.text)) return undefined;
@@ -153,6 +177,7 @@ export const readZpoolStatus: Reader = (context, line, at) => {
     if (first) addNote(context.paste, { code: 'noPoolName', line: first.line });
     return { count };
   }
+  checkMessages(context, name, context.lines.slice(at, at + count));
   const isResilvering =
     rows.some((row) => row.isResilvering) ||
     context.lines.slice(at, from).some(({ text }) => RESILVER_SCAN.test(text));
@@ -173,7 +198,9 @@ function isPoolRow(text: string): boolean {
 function listRow({ text, indent, number }: Line): Row | undefined {
   if (!LIST_ROW.test(text) && !CLASS_HEADINGS.has(text)) return undefined;
   const [name = '', size, allocated = '-', ...rest] = text.split(' ');
-  const state = rest.find((word) => STATE_WORD.test(word));
+  const state =
+    rest.find((word) => STATE_WORD.test(word)) ??
+    (rest.length >= HEALTH_COLUMN ? rest.find((word) => /^[a-z]/i.test(word)) : undefined);
   return { line: number, indent, name, state, sizeBytes: parseSize(size), isTopLevel: allocated !== '-' };
 }
 
@@ -209,10 +236,9 @@ export const readZpoolList: Reader = (context, line, at) => {
   const root = isInList || isPoolRow(line.text) ? listRow(line) : undefined;
   if (root?.state === undefined) return undefined;
   const { rows, end } = readRows(context, at + 1, vdevRowsOf(line));
-  addPool(
-    context,
-    { line: line.number, name: root.name, state: root.state, usedPercent: usedPercentOf(line.text) },
-    rows,
-  );
+  const usedPercent = usedPercentOf(line.text);
+  if (usedPercent === undefined && root.state === 'ONLINE')
+    addFlaw(context, { kind: 'fillLevel', line: line.number, text: root.name });
+  addPool(context, { line: line.number, name: root.name, state: root.state, usedPercent }, rows);
   return { format: 'zpool list -v', count: end - at };
 };

@@ -29,7 +29,7 @@ const cableId = ({ node, name }: Cable) => `cable:${node}:${name}`;
 
 /** The cables that stop working in a failure. A bond is assumed to use two switches, unless there is only one. */
 export function cablesDown(cables: readonly Cable[], { id, kind }: Pick<Failure, 'id' | 'kind'>): Cable[] {
-  if (kind === 'sharedSwitch') return [...cables];
+  if (kind === 'sharedSwitch') return cables.filter(({ isMesh }) => !isMesh);
   if (kind === 'cable') return cables.filter((cable) => !cable.isBonded && cableId(cable) === id);
   const failed =
     kind === 'switch' ? switchesOf(cables).find(({ name }) => `switch:${name}` === id) : undefined;
@@ -47,7 +47,7 @@ function carriedBy(cables: readonly Cable[]) {
 
 function networkFailures(cluster: Cluster): Failure[] {
   if (cluster.inventory.nodes.length === 1) return [];
-  const all = cablesOf(cluster);
+  const all = cablesOf(cluster).filter(({ isMesh }) => !isMesh);
   const switches = switchesOf(all);
   const cables = [...new Set(switches.flatMap((each) => each.cables))].map(
     (cable): Failure => ({
@@ -122,8 +122,15 @@ function usedStorages({ guests, storages }: Inventory, kind: Storage['kind'], no
   return storages.filter((storage) => storage.kind === kind && used.has(storage.id));
 }
 
-function serverFailures(inventory: Inventory): Failure[] {
-  const servers = Map.groupBy(usedStorages(inventory, 'external'), ({ id, server }) => server ?? `/${id}`);
+/** The storage systems outside the cluster that running guests need. No output shows whether they are redundant. */
+export function storageSystems(inventory: Inventory): Storage[] {
+  return usedStorages(inventory, 'external').filter(({ serverNode }) => serverNode === undefined);
+}
+
+function serverFailures({ inventory, assumptions }: Cluster): Failure[] {
+  const redundant = assumptions.hasRedundantStorage ? storageSystems(inventory) : [];
+  const fallible = usedStorages(inventory, 'external').filter((storage) => !redundant.includes(storage));
+  const servers = Map.groupBy(fallible, ({ id, server }) => server ?? `/${id}`);
   return [...servers.values()].map((storages) => ({
     id: `storage:${storages[0]?.id}`,
     kind: 'storage',
@@ -149,7 +156,7 @@ export function failuresOf(cluster: Cluster): Failure[] {
   return [
     ...hostFailures(cluster),
     ...networkFailures(cluster),
-    ...serverFailures(inventory),
+    ...serverFailures(cluster),
     ...names.flatMap((name) => diskFailures(inventory, name)),
     ...names.flatMap((name) => osdFailures(inventory, name)),
     ...names.flatMap((name) => localFailures(inventory, name)),

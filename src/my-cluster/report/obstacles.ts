@@ -1,9 +1,11 @@
 /** Finds the obstacles that keep a guest from starting or being reachable on another node. */
+
 import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';
 import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';
+import { deadUplinks, lacksCpus, unconnectedNetwork, unpluggedBridge } from './suitability.ts';
 import type { Impact, Outcome } from './types.ts';
 
 export type Obstacle = Extract<Outcome, { kind: 'down' | 'unknown' }>;
@@ -64,9 +66,13 @@ function diskObstacle(
       return { kind: 'unknown', doubt: 'replication' };
     if (!replica || !hasData(replica)) return missing;
   }
-  return isUnavailable(context, storage, node)
-    ? { kind: 'down', reason: 'noStorage', storage: storage.id }
-    : undefined;
+  if (isUnavailable(context, storage, node))
+    return { kind: 'down', reason: 'noStorage', storage: storage.id };
+  // LVM allocates whole disks in advance, so guests do not need its free space.
+  const isFull =
+    storage.type !== 'lvm' && storage.usage?.some((each) => each.freeMib === 0 && each.node === node.name);
+  const isUnplugged = deadUplinks(node).some(({ storages }) => storages.includes(storage.id));
+  return isFull || isUnplugged ? { kind: 'unknown', doubt: 'storageState', storage: storage.id } : undefined;
 }
 
 function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obstacle | false)[] {
@@ -76,6 +82,7 @@ function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obs
   const bridge = guest.bridges?.find(
     (each) => home?.bridges?.includes(each) && node.bridges?.includes(each) === false,
   );
+  const cutOff = unpluggedBridge(guest, node) ?? unconnectedNetwork(guest, node, context.inventory.nodes);
   return [
     ...storagesIn(context, guest.fileStorages)
       .filter((storage) => isUnavailable(context, storage, node))
@@ -90,6 +97,8 @@ function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obs
     bridge !== undefined && { kind: 'down', reason: 'noBridge', bridge },
     guest.type === 'vm' &&
       guest.memoryMib > (node.memoryMib ?? guest.memoryMib) && { kind: 'down', reason: 'noMemory' },
+    lacksCpus(guest, node) && { kind: 'down', reason: 'noCpu' },
+    cutOff !== undefined && { kind: 'down', reason: 'unreachable', bridge: cutOff },
     context.unclear.has(guest.id) && { kind: 'unknown', doubt: 'config' },
   ];
 }

@@ -1,4 +1,5 @@
 /** Computes the outcome for the guests of nodes that fail or are fenced. */
+
 import { startToAnswerMs } from '../../simulator/guests/lifecycle.ts';
 import type { Guest } from '../inventory.ts';
 import { isRead } from '../topics.ts';
@@ -7,6 +8,7 @@ import { type Obstacle, obstacleOn, worstOf } from './obstacles.ts';
 import { type Placement, placeGuests } from './placement.ts';
 import { hasData } from './running.ts';
 import { longestGap } from './schedule-gap.ts';
+import { neededMemoryMib } from './suitability.ts';
 import type { Failure, Impact, Outcome } from './types.ts';
 
 /** The extra downtime for two failed starts and a relocation, with HA's default `max_restart` and `max_relocate`. */
@@ -53,6 +55,7 @@ function restart(
   placement: Placement,
 ): Outcome {
   const { target, fallback, candidates } = placement;
+  const neededMib = neededMemoryMib(guest);
   const obstacles = new Map(candidates.map((node) => [node, obstacleOn(context, impact, guest, node)]));
   const badTargets = candidates.filter((node) => obstacles.get(node)?.kind === 'down');
   const first = target === undefined ? undefined : obstacles.get(target);
@@ -61,10 +64,10 @@ function restart(
     return { kind: 'unknown', doubt: 'group' };
   if (target === undefined) return { kind: 'down', reason: 'rule' };
   if (!isTargetKnown(context) && badTargets.length > 0 && badTargets.length < candidates.length) {
-    const fits = candidates.some((node) => guest.memoryMib <= (freeMib.get(node) ?? guest.memoryMib));
+    const fits = candidates.some((node) => neededMib <= (freeMib.get(node) ?? neededMib));
     return fits ? { kind: 'unknown', doubt: 'target' } : { kind: 'unknown', doubt: 'memory', node: target };
   }
-  const isMovable = first?.kind === 'down' && (first.reason === 'noBridge' || first.reason === 'noMemory');
+  const isMovable = first?.kind === 'down' && ['noBridge', 'noMemory', 'noCpu'].includes(first.reason);
   const node = isMovable && !guest.isNeverRelocated && fallback !== undefined ? fallback : target;
   const obstacle = obstacles.get(node);
   if (obstacle?.kind === 'down') return obstacle;
@@ -76,8 +79,8 @@ function restart(
     (impact.failoverS ?? 0) + bootMs / 1000 + (node === target ? 0 : RELOCATION_S),
   );
   const free = freeMib.get(node) ?? Number.POSITIVE_INFINITY;
-  freeMib.set(node, free - guest.memoryMib);
-  if (guest.memoryMib > free) return { kind: 'unknown', doubt: 'memory', node, downtimeS };
+  freeMib.set(node, free - neededMib);
+  if (neededMib > free) return { kind: 'unknown', doubt: 'memory', node, downtimeS };
   if (obstacle) return { ...obstacle, downtimeS };
   return {
     kind: 'back',

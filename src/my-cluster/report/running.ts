@@ -19,7 +19,7 @@ export function isPoolDown({ state }: Pool): boolean {
 }
 
 /**
- * Returns the running guests: those that are neither stopped nor already down because of their node, their storage or
+ * Returns the running guests: those that are neither stopped, halted nor already down because of their node, their storage or
  * their HA state.
  */
 export function runningGuests(inventory: Inventory): Guest[] {
@@ -32,6 +32,7 @@ export function runningGuests(inventory: Inventory): Guest[] {
   return inventory.guests.filter(
     (guest) =>
       !guest.isStopped &&
+      !guest.halted &&
       guest.haState !== 'error' &&
       guest.haState !== 'recovery' &&
       !offline.has(guest.node) &&

@@ -33,3 +33,11 @@ export function longestGap(schedule: string): number | undefined {
   if (!gaps.has(schedule)) gaps.set(schedule, measure(schedule));
   return gaps.get(schedule);
 }
+
+/** Whether a schedule runs more than once from the given day on; undefined if it is invalid. */
+export function isRecurring(schedule: string, day?: string): boolean | undefined {
+  const event = readCalendarEvent(schedule);
+  if ('problem' in event) return undefined;
+  const next = nextEvent(event, day === undefined ? START_S : Date.parse(day) / 1000);
+  return next !== undefined && nextEvent(event, next + 86_400) !== undefined;
+}

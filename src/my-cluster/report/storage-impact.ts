@@ -58,13 +58,32 @@ function servedImpacts(
     const hasFailed = kind === 'node' && node === serverNode;
     if (serverNode === undefined || !(hasFailed || fenced.includes(serverNode))) return [];
     if (!networkStorages(inventory).includes(storage)) return [];
-    return [{ id, nodes: clientsOf(inventory, storage), state: hasFailed ? 'stalled' : 'unknown' }];
+    // HA may restart a server in a guest, but not necessarily before it gives up on that server's clients.
+    const mayReturn = inventory.guests.some((guest) => guest.id === storage.serverGuest && guest.isHa);
+    return [
+      { id, nodes: clientsOf(inventory, storage), state: hasFailed && !mayReturn ? 'stalled' : 'unknown' },
+    ];
   });
 }
 
-function cableImpacts(inventory: Inventory, down: readonly Cable[]): StorageImpact[] {
+/**
+ * Like `cutOffFrom`, but settles the paths to a SAN that is assumed to be redundant: a node keeps its access if it has a
+ * port for a second path, or if the storage has no address, as with Fibre Channel.
+ */
+function cutOffWithMultipath({ inventory, assumptions }: Cluster, storage: Storage, down: readonly Cable[]) {
+  const cut = cutOffFrom(storage, down);
+  const isPlaced = !down.some(({ unplaced }) => unplaced?.includes(storage.id));
+  if (!assumptions.hasRedundantStorage || !MULTIPATH_TYPES.includes(storage.type) || !isPlaced) return cut;
+  const hasOnePath = (name: string) =>
+    storage.server !== undefined &&
+    inventory.nodes.some((node) => node.name === name && node.uplinks && !node.hasSparePath);
+  return { certain: cut.possible.filter(hasOnePath), possible: [] };
+}
+
+function cableImpacts(cluster: Cluster, down: readonly Cable[]): StorageImpact[] {
+  const { inventory } = cluster;
   return (down.length > 0 ? networkStorages(inventory) : []).flatMap((storage): StorageImpact[] => {
-    const { certain, possible } = cutOffFrom(storage, down);
+    const { certain, possible } = cutOffWithMultipath(cluster, storage, down);
     // A node that serves the storage still reaches it, but the others do not.
     const { id, serverNode = '' } = storage;
     const withClients = (nodes: string[]) =>
@@ -133,7 +152,7 @@ export function storageImpact(
   const impacts = [
     ...failedStorages(cluster, failure),
     ...servedImpacts(cluster.inventory, failure, fenced),
-    ...cableImpacts(cluster.inventory, down),
+    ...cableImpacts(cluster, down),
     ...cephImpacts(cluster, failure, down, fenced),
   ].filter(({ nodes }) => nodes.length > 0);
   return [...Map.groupBy(impacts, ({ id, state }) => `${id} ${state}`).values()].flatMap(

@@ -76,6 +76,7 @@ export type DownReason =
   | 'noStorage'
   | 'noBridge'
   | 'noMemory'
+  | 'noCpu'
   /** A strict rule, a restricted group or resource affinity leaves no node. */
   | 'rule'
   | 'tie'

@@ -1,6 +1,8 @@
 /** Determines which backup jobs cover a guest. */
+
 import type { Guest } from '../inventory.ts';
 import type { Paste, PastedBackupJob, PastedGuest } from '../parse/paste.ts';
+import { isRecurring } from '../report/schedule-gap.ts';
 import type { Topic } from '../topics.ts';
 import type { Nodes } from './nodes.ts';
 
@@ -25,27 +27,40 @@ function covers(job: PastedBackupJob, guest: PastedGuest, home: Home, nodes: Nod
   return home.isNodeAssumed ? undefined : nodes.find(job.node) === home.node && isSelected;
 }
 
-/** Whether the job can write to its storage, which must exist, be enabled and be available on the guest's node. */
+/** Whether the job can write to its storage, which must exist, be enabled, accept backups and be available on the guest's node. */
 function canWrite(paste: Paste, job: PastedBackupJob, home: Home, nodes: Nodes): boolean {
   const { storages } = paste;
   const isListed = isTopicComplete(paste, 'storages');
   // `local` exists even if `storage.cfg` does not list it.
   if (isListed && job.storage !== 'local' && !storages.has(job.storage)) return false;
-  const { isDisabled, nodes: allowed } = storages.get(job.storage) ?? {};
-  return !isDisabled && (allowed?.some((name) => nodes.find(name) === home.node) ?? true);
+  const { isDisabled, content, nodes: allowed } = storages.get(job.storage) ?? {};
+  return (
+    !isDisabled &&
+    (content?.includes('backup') ?? true) &&
+    (allowed?.some((name) => nodes.find(name) === home.node) ?? true)
+  );
+}
+
+/** Returns the jobs that will keep running, and reports the schedules that cannot be read. */
+export function recurringJobs({ backupJobs, settings, flaws }: Paste): PastedBackupJob[] {
+  return backupJobs.filter(({ schedule, line }) => {
+    const recurs = schedule === undefined || isRecurring(schedule, settings.date);
+    if (recurs === undefined)
+      flaws.push({ kind: 'unclear', topic: 'backups', line, text: `schedule ${schedule}` });
+    return recurs;
+  });
 }
 
 /** Returns the jobs that back up a guest. Undefined if none was found but the pasted output cannot rule one out. */
 export function backupJobsOf(
   paste: Paste,
+  all: readonly PastedBackupJob[],
   nodes: Nodes,
   guest: PastedGuest,
   home: Home,
 ): PastedBackupJob[] | undefined {
-  const answers = paste.backupJobs.map(
-    (job) => canWrite(paste, job, home, nodes) && covers(job, guest, home, nodes),
-  );
-  const jobs = paste.backupJobs.filter((_, at) => answers[at]);
+  const answers = all.map((job) => canWrite(paste, job, home, nodes) && covers(job, guest, home, nodes));
+  const jobs = all.filter((_, at) => answers[at]);
   const isListed = isTopicComplete(paste, 'backups');
   return jobs.length > 0 || (isListed && !answers.includes(undefined)) ? jobs : undefined;
 }

@@ -1,5 +1,7 @@
 /** Builds the inventory's description of the cluster's own Ceph from the pasted output. */
-import { type Ceph, POOLS_MAX } from '../inventory.ts';
+
+import { POOLS_MAX } from '../inventory/values.ts';
+import type { Ceph } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import {
   cephHosts,
@@ -80,6 +82,7 @@ function osdsOf(ceph: PastedCeph, nodes: Nodes): Ceph['osds'] {
       class: osd.class && safeName('host', osd.class),
       isDown: osd.isDown || undefined,
       isOut: osd.isOut || undefined,
+      sizeGib: osd.sizeGib,
     }));
 }
 
@@ -132,6 +135,8 @@ export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
     osds: osdsOf(pasted, nodes),
     pools: [...pasted.pools].slice(0, POOLS_MAX).map(([name, pool]) => poolOf(pasted, name, pool)),
     hasOtherDefaults: pasted.hasOtherDefaults || undefined,
+    rawGib: pasted.rawGib,
+    usedGib: pasted.usedGib,
     lacksMonitor: inQuorum < (pasted.monitorCount ?? 0) || undefined,
     isDegraded: DEGRADED.some((state) => groupStates.has(state)) || undefined,
     isInactive: groupStates.has('inactive') || undefined,

@@ -2,7 +2,9 @@
  * Determines which topics the paste covers completely, for the cluster and for each node, and collects the input
  * issues of the others.
  */
+
 import type { InputIssue, Inventory, Node } from '../inventory.ts';
+import { AMBIGUITIES } from '../limits.ts';
 import type { Paste, PastedInputIssue, PastedTopic } from '../parse/paste.ts';
 import { CLUSTER_TOPICS, type ClusterTopic, NODE_TOPICS, type NodeTopic } from '../topics.ts';
 import type { Nodes } from './nodes.ts';
@@ -54,20 +56,27 @@ function toInputIssue({ kind, topic, host, guest, line, text }: PastedInputIssue
 function distinct(flaws: readonly InputIssue[]): InputIssue[] {
   const bySubject = new Map<string, InputIssue>();
   for (const flaw of flaws) {
-    const subject = [flaw.topic ?? flaw.kind, flaw.node, flaw.guest].join();
+    const subject = [
+      flaw.topic ?? flaw.kind,
+      flaw.node,
+      flaw.guest,
+      /^(?:state|unknownNode)$/.test(flaw.kind) && flaw.text,
+    ].join();
     if (!bySubject.has(subject)) bySubject.set(subject, flaw);
   }
   const rank = ({ guest }: InputIssue) => Number(guest !== undefined);
   return [...bySubject.values()].sort((one, other) => rank(one) - rank(other));
 }
 
-/**
- * Returns the numbers of the pasted lines that left a fact in doubt: those with any parser note other than a
- * renaming.
- */
-export function ambiguousLines({ notes }: Paste): number[] | undefined {
-  const lines = notes.flatMap(({ code, line }) => (code === 'renamed' ? [] : Math.max(line, 1)));
-  return lines.length > 0 ? [...new Set(lines)].sort((one, other) => one - other) : undefined;
+/** Returns the pasted lines that left a fact in doubt, and the causes. */
+export function ambiguitiesOf({ notes }: Paste): Pick<Inventory, 'ambiguousLines' | 'ambiguities'> {
+  const ambiguities = AMBIGUITIES.filter((code) => notes.some((note) => note.code === code));
+  const lines = notes.flatMap(({ code, line }) =>
+    ambiguities.some((each) => each === code) ? Math.max(line, 1) : [],
+  );
+  return lines.length > 0
+    ? { ambiguities, ambiguousLines: [...new Set(lines)].sort((one, other) => one - other) }
+    : {};
 }
 
 /** Returns the inventory with its completely read topics and its input issues filled in. */

@@ -2,14 +2,24 @@
  * Resolves a guest's requirements for starting: its storages, its bridges and the local resources that pin it to its
  * node.
  */
+
 import type { Guest, LocalResource, Storage } from '../inventory.ts';
-import type { Paste, PastedGuest } from '../parse/paste.ts';
+import { parseSize } from '../parse/context.ts';
+import type { GuestNeeds, Paste, PastedGuest } from '../parse/paste.ts';
 import { safeName } from './names.ts';
 import type { Storages } from './storages.ts';
 
 type Needs = Pick<
   Guest,
-  'storages' | 'isStorageAssumed' | 'isConfigRead' | 'ties' | 'fileStorages' | 'bridges' | 'unsavedDisks'
+  | 'storages'
+  | 'isStorageAssumed'
+  | 'isConfigRead'
+  | 'ties'
+  | 'fileStorages'
+  | 'bridges'
+  | 'unsavedDisks'
+  | 'diskSizes'
+  | 'vlans'
 >;
 
 const STORAGES_MAX = 16;
@@ -33,6 +43,22 @@ function nonEmpty<T>(list: T[]): T[] | undefined {
   return list.length > 0 ? list : undefined;
 }
 
+function diskSizesOf(disks: GuestNeeds['disks'], storages: Storages, line: number): Needs['diskSizes'] {
+  const sizes = [...Map.groupBy(disks, ({ storage }) => storage)].map(([storage, own]) => {
+    // Firmware and cloud-init disks take a few megabytes, and often state no size.
+    const bytes = own.map(
+      ({ key, value, size }) =>
+        parseSize(size) ||
+        (/^(?:efidisk|tpmstate)/.test(key) || value.includes('cloudinit') ? 0 : Number.NaN),
+    );
+    return {
+      storage: storages.nameOf(storage, line),
+      gib: Math.ceil(bytes.reduce((sum, each) => sum + each, 0) / 2 ** 30),
+    };
+  });
+  return sizes.every(({ gib }) => Number.isFinite(gib)) ? nonEmpty(sizes) : undefined;
+}
+
 export function guestNeeds(
   paste: Paste,
   storages: Storages,
@@ -40,7 +66,7 @@ export function guestNeeds(
   isReplicated: boolean,
 ): Needs {
   const { id, line, isConfigWhole, needs } = guest;
-  const { disks = [], files = [], ties = [], bridges = [] } = needs ?? {};
+  const { disks = [], files = [], ties = [], bridges = [], vlans = [] } = needs ?? {};
   // A missing cloud-init drive is created when the guest starts, so a local storage that every node has is enough for
   // it.
   const requiredDisks = disks.filter(
@@ -62,6 +88,17 @@ export function guestNeeds(
   if (unclear !== undefined)
     paste.flaws.push({ kind: 'unclear', guest: id, line, text: unclear.slice(0, 120) });
 
+  // Proxmox VE does not start a guest from a storage that lacks its content type.
+  const content = guest.type === 'ct' ? 'rootdir' : 'images';
+  const unsuitable = shown
+    .map((each) => paste.storages.get(each))
+    .find((storage) => storage?.content?.includes(content) === false);
+  if (unsuitable)
+    paste.flaws.push({
+      kind: 'state',
+      line: unsuitable.line,
+      text: `${unsuitable.id}: content ${unsuitable.content}`,
+    });
   const skipped = disks.filter(
     ({ storage, skipsReplication }) =>
       isReplicated && skipsReplication && !isShared(storages.register(storage, line)),
@@ -84,6 +121,10 @@ export function guestNeeds(
   const isFlawed = paste.flaws.some((flaw) => flaw.guest === id && flaw.topic === undefined);
   return {
     storages: names,
+    diskSizes: isConfigWhole && areDisksKnown ? diskSizesOf(requiredDisks, storages, line) : undefined,
+    vlans: nonEmpty(
+      vlans.slice(0, BRIDGES_MAX).map(({ bridge, tag }) => ({ bridge: safeName('storage', bridge), tag })),
+    ),
     isStorageAssumed: (isImplied && names.length > 0) || undefined,
     isConfigRead: (isConfigWhole && areDisksKnown && !onFiles.includes(undefined) && !isFlawed) || undefined,
     ties: nonEmpty(

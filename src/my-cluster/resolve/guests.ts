@@ -2,7 +2,7 @@
 import type { Guest } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import { LimitError, type Paste, type PastedGuest, type PastedJob } from '../parse/paste.ts';
-import { backupJobsOf } from './backups.ts';
+import { backupJobsOf, recurringJobs } from './backups.ts';
 import { guestNeeds } from './guest-needs.ts';
 import { guestHa } from './ha.ts';
 import { clamp, safeName } from './names.ts';
@@ -31,6 +31,7 @@ function isGuest({ id, isTemplate, haState }: PastedGuest): boolean {
  */
 export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): Guest[] {
   const pasted = new Map(paste.guests);
+  const backupJobs = recurringJobs(paste);
   const jobs = new Map<number, PastedJob[]>();
   for (const job of paste.jobs.values()) {
     if (job.isRemoved) continue;
@@ -46,7 +47,7 @@ export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): G
       const { id, type = 'vm', lock } = guest;
       const home = homeOf(nodes, guest, jobs.get(id) ?? []);
       const replicas = replicasOf(paste, nodes, home.node, jobs.get(id) ?? []);
-      const backups = backupJobsOf(paste, nodes, guest, home)?.map(({ storage, line }) =>
+      const backups = backupJobsOf(paste, backupJobs, nodes, guest, home)?.map(({ storage, line }) =>
         storages.nameOf(storage, line),
       );
       return {
@@ -57,6 +58,9 @@ export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): G
         memoryMib: clamp(guest.memoryMib ?? (type === 'vm' ? 2048 : 512), 16, 2 ** 24),
         diskGib: clamp(guest.diskGib ?? 32, 1, 2 ** 20),
         ...guestNeeds(paste, storages, guest, replicas.length > 0),
+        cpus: type === 'vm' && guest.cpus ? clamp(Math.ceil(guest.cpus), 1, 100_000) : undefined,
+        usedMemoryMib: guest.usedMemoryMib,
+        rootUsedPercent: guest.rootUsedPercent,
         replicas,
         ...guestHa(paste, nodes, guest),
         isSeenRunning: guest.isRunning || undefined,

@@ -7,6 +7,7 @@ export interface Carrier {
   readonly ports: readonly string[];
   /** A broadcast bond, whose cables usually lead to one other node each. */
   readonly isMesh: boolean;
+  readonly isBalancing?: boolean;
 }
 
 /** Names that are never a physical port. */
@@ -15,6 +16,16 @@ const PORT_NAME = /^[a-z\d][\w-]{0,39}$/i;
 /** Open vSwitch's type for a host interface on a bridge. */
 const INTERNAL_PORT = 'OVSIntPort';
 const PORTS_MAX = 16;
+/** The modes of a Linux bond, in the order of their numbers. The first is the default. */
+const BOND_MODES = [
+  'balance-rr',
+  'active-backup',
+  'balance-xor',
+  'broadcast',
+  '802.3ad',
+  'balance-tlb',
+  'balance-alb',
+];
 
 export function optionValues(stanza: PastedInterface | undefined, ...keys: string[]): string[] {
   return keys.flatMap((key) => stanza?.options.get(key) ?? []);
@@ -99,8 +110,12 @@ export function carrierFinder(
     const stanza = network.interfaces.get(name);
     const ports = ends([name], true) ?? [];
     if (ports.length === 0 || ports.length > PORTS_MAX || !isMonitored(stanza)) return undefined;
-    const isBroadcast = /^(?:broadcast|3)$/.test(optionValues(stanza, 'bond-mode')[0] ?? '');
-    return { name, ports, isMesh: isBroadcast && ports.length > 1 };
+    if (ports.length === 1 || stanza?.options.has('ovs-bonds')) return { name, ports, isMesh: false };
+    const [written = '0'] = optionValues(stanza, 'bond-mode');
+    const mode = BOND_MODES.find((each, number) => written === each || written === String(number));
+    return mode === undefined
+      ? undefined
+      : { name, ports, isMesh: mode === 'broadcast', isBalancing: mode.startsWith('balance-') };
   }
 
   const known = new Map<string, Carrier[] | undefined>();

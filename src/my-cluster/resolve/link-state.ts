@@ -20,15 +20,38 @@ function deadLinksIn({ nodeId, links }: LinkView): { id: number; place: number }
   });
 }
 
-/** Returns the node's unplugged ports that are in a bond or carry a corosync link. Other ports do not matter. */
-function deadPortsOf({ deadPorts = [] }: Paste, nodes: Nodes, { name, uplinks = [] }: Node): string[] {
-  return uplinks
-    .filter(({ ports, links }) => ports.length > 1 || links.length > 0)
-    .flatMap(({ ports }) => ports)
-    .filter((port) => deadPorts.some((dead) => dead.port === port && nodes.find(dead.host) === name));
+/** The number of links that `corosync-cfgtool` shows. */
+export function seenLinks({ linkViews }: Paste): number | undefined {
+  const numbers = [...(linkViews?.values() ?? [])].flatMap(({ links }) => links.map(({ link }) => link));
+  return Math.min(new Set(numbers).size, 8) || undefined;
 }
 
-/** Sets each node's `connectedLinks`, `deadPorts` and `deadLinks`. The nodes' uplinks must already be resolved. */
+/** Returns those of the used ports that have no carrier, or whose bond or bridge has none. */
+export function deadPortsOf(
+  paste: Paste,
+  nodes: Nodes,
+  { name, uplinks = [] }: Node,
+  used: readonly string[],
+): string[] | undefined {
+  const dead = (paste.deadPorts ?? []).filter(({ host }) => nodes.find(host) === name);
+  const ports = dead.flatMap(
+    ({ port }) => uplinks.find((uplink) => !uplink.isMesh && uplink.name === port)?.ports ?? port,
+  );
+  // A bridge also lacks a carrier while it only routes for stopped guests, and any port may belong to a routed mesh.
+  const hasRoutedMesh = uplinks.some((uplink) => uplink.isMesh && uplink.ports.length === 0);
+  const isUnexplained = (port: string) =>
+    (hasRoutedMesh && !used.includes(port)) ||
+    uplinks.some(
+      (uplink) => uplink.bridges.includes(port) && !uplink.ports.some((each) => ports.includes(each)),
+    );
+  for (const { line, port } of dead)
+    if (isUnexplained(port))
+      paste.flaws.push({ kind: 'state', line, host: name, text: `${port}: NO-CARRIER` });
+  const found = [...new Set(ports)].filter((port) => used.includes(port));
+  return found.length > 0 ? found : undefined;
+}
+
+/** Sets each node's `connectedLinks` and `deadLinks`. The nodes' uplinks and dead ports must already be resolved. */
 export function addLinkStates(paste: Paste, nodes: Nodes): void {
   const views = [...(paste.linkViews?.values() ?? [])];
   const reported = views.flatMap(deadLinksIn);
@@ -37,14 +60,14 @@ export function addLinkStates(paste: Paste, nodes: Nodes): void {
   const connected = pair && new Set(pair.filter(({ isUp }) => isUp).map(({ link }) => link)).size;
   for (const node of nodes.list) node.connectedLinks = connected;
   for (const node of nodes.list.filter(({ isOffline }) => !isOffline)) {
-    const deadPorts = deadPortsOf(paste, nodes, node);
+    const { deadPorts = [] } = node;
     const deadLinks = new Set([
       ...reported.filter(({ id }) => id === node.id).map(({ place }) => place),
       ...(node.uplinks ?? []).flatMap(({ ports, links }) =>
         ports.every((port) => deadPorts.includes(port)) ? links : [],
       ),
     ]);
-    if (deadPorts.length > 0) node.deadPorts = deadPorts;
+
     if (deadLinks.size > 0) node.deadLinks = [...deadLinks].sort();
   }
 }

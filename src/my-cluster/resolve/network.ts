@@ -1,9 +1,11 @@
 /** Gives each node the uplinks and bridges of its network configuration. */
+
 import { name as nameSchema } from '../../course/start/cluster-schema.ts';
 import type { Node } from '../inventory.ts';
 import type { PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
 import { isBridge, optionValues } from './interface-stack.ts';
+import { deadPortsOf } from './link-state.ts';
 import type { Nodes } from './nodes.ts';
 import { routingOf } from './routes.ts';
 import { isSameAddress } from './subnets.ts';
@@ -71,6 +73,33 @@ function hiddenBridge(paste: Paste, { guests }: NetworkFacts, node: Node, networ
   return undefined;
 }
 
+/** The VLAN ranges of the bridges that have `bridge-vids`. VLAN 1 is the untagged one, which every bridge has. */
+function vlansOf(network: PastedNetwork): Node['vlans'] {
+  const vlans = bridgesOf(network)
+    .filter(({ options }) => options.has('bridge-vids'))
+    .map((stanza) => ({
+      bridge: stanza.name,
+      ranges: [...`1 ${optionValues(stanza, 'bridge-vids')}`.matchAll(/(\d+)(?:-(\d+))?/g)].map(
+        ([, from, to = from]): [number, number] => [Number(from), Number(to)],
+      ),
+    }));
+  return vlans.length > 0 ? vlans : undefined;
+}
+
+/** Reports the guests' bridges that nothing brings up at boot. A file without `auto` lines is taken as an excerpt. */
+function reportManualBridges(paste: Paste, { guests }: NetworkFacts, network: PastedNetwork): void {
+  const { startedAtBoot, interfaces, host } = network;
+  if (startedAtBoot.size < 2) return;
+  const withLower = [...startedAtBoot].flatMap((name) => [
+    name,
+    ...optionValues(interfaces.get(name), 'vlan-raw-device', 'ovs-bridge', 'bridge-ports'),
+  ]);
+  const started = new Set(withLower.flatMap((name) => [name, name.split('.')[0]]));
+  for (const { name, line } of bridgesOf(network))
+    if (!started.has(name) && guests.some(({ bridges }) => bridges?.includes(name)))
+      paste.flaws.push({ kind: 'state', line, host, text: `${name}: autostart 0` });
+}
+
 /** Sets the nodes' network fields, and records in `paste` whether each node's configuration was fully understood. */
 export function addNetworks(paste: Paste, nodes: Nodes, facts: NetworkFacts): void {
   const latest = new Map((paste.networks ?? []).map((network) => [ownerOf(paste, nodes, network), network]));
@@ -78,11 +107,15 @@ export function addNetworks(paste: Paste, nodes: Nodes, facts: NetworkFacts): vo
     if (node === undefined) continue;
     const host = nodes.find(network.host) === node.name ? network.host : node.name;
     const bridges = bridgesOf(network).map(({ name }) => name);
-    const { unclear, ...cabling } = cablingOf(paste, facts, node, network);
+    const { unclear, usedPorts = [], ...cabling } = cablingOf(paste, facts, node, network);
     const names = [...bridges, ...(cabling.uplinks ?? []).flatMap(({ name, ports }) => [name, ...ports])];
     const unusable = names.find((name) => !isName(name)) ?? bridges[BRIDGES_MAX];
     const missing = unusable ?? hiddenBridge(paste, facts, node, network);
-    if (unusable === undefined) Object.assign(node, cabling);
+    if (unusable === undefined) {
+      Object.assign(node, cabling, { vlans: vlansOf(network) });
+      if (!node.isOffline) node.deadPorts = deadPortsOf(paste, nodes, node, usedPorts);
+    }
+    reportManualBridges(paste, facts, network);
     if (missing === undefined && network.unclear === undefined) node.bridges = bridges;
     const flaw = unclear ?? (missing === undefined ? undefined : { text: `iface ${missing}` });
     if (flaw) {

@@ -112,8 +112,10 @@ function completeNodes(paste: Paste): PastedNode[] {
       unnamed.name = name;
       if (nodes.some((node) => node.name === undefined))
         addNote(paste, { code: 'pairedByOrder', line: unnamed.line });
-    } else if (isComplete(name)) addNote(paste, { code: 'unknownNode', line, values: { node: name } });
-    else if (nodes.push({ name, line }) > LIMITS.nodes) throw new LimitError('nodes');
+    } else if (isComplete(name)) {
+      addNote(paste, { code: 'unknownNode', line, values: { node: name } });
+      paste.flaws.push({ kind: 'unknownNode', line, text: name });
+    } else if (nodes.push({ name, line }) > LIMITS.nodes) throw new LimitError('nodes');
   }
   if (!isComplete() && nodes.length < LIMITS.nodes && lacksSource(paste, nodes))
     nodes.push({ name: undefined, line: 0 });
@@ -156,11 +158,21 @@ function offlineNodes(paste: Paste, nodes: readonly PastedNode[]): Set<PastedNod
   return offline;
 }
 
-function hostFacts({ version, memoryBytes, usedMemoryBytes }: PastedHost = {}) {
+function hostFacts({
+  version,
+  minorVersion,
+  cpus,
+  rootUsedPercent,
+  memoryBytes,
+  usedMemoryBytes,
+}: PastedHost = {}) {
   const mebibytes = (bytes?: number) =>
     bytes === undefined ? undefined : clamp(Math.round(bytes / 2 ** 20), 0, 2 ** 26);
   return {
     version: version || undefined,
+    minorVersion,
+    cpus: cpus || undefined,
+    rootUsedPercent,
     memoryMib: mebibytes(memoryBytes),
     usedMemoryMib: mebibytes(usedMemoryBytes),
   };

@@ -1,8 +1,8 @@
 /** Resolves each node's ZFS pools. A node whose pools were not pasted gets copies of those that its guests need. */
+import { POOLS_MAX } from '../inventory/values.ts';
 import {
   DISKS_PER_NODE_MAX,
   type Guest,
-  POOLS_MAX,
   type Pool,
   type Storage,
   UNHEALTHY_STATES,

@@ -1,9 +1,9 @@
 /** A guest's replicas, and how current they are. */
-import { readCalendarEvent } from '../../simulator/replication/calendar.ts';
+
 import { type Replica, SCHEDULE } from '../inventory.ts';
 import { addNote } from '../parse/context.ts';
 import type { Paste, PastedJob, PastedSync } from '../parse/paste.ts';
-import { longestGap } from '../report/schedule-gap.ts';
+import { isRecurring, longestGap } from '../report/schedule-gap.ts';
 import { clamp } from './names.ts';
 import type { Nodes } from './nodes.ts';
 
@@ -21,7 +21,9 @@ const WEEK_S = 7 * DAY_S;
 function scheduleOf(paste: Paste, { schedule, isConfigured, line }: PastedJob) {
   if (schedule === undefined)
     return { schedule: DEFAULT_SCHEDULE, isScheduleAssumed: !isConfigured || undefined };
-  if (SCHEDULE.test(schedule) && !('problem' in readCalendarEvent(schedule))) return { schedule };
+  const recurs = SCHEDULE.test(schedule) ? isRecurring(schedule, paste.settings.date) : undefined;
+  if (recurs === false) paste.flaws.push({ kind: 'state', line, text: `schedule ${schedule}` });
+  if (recurs !== undefined) return { schedule };
   addNote(paste, { code: 'badSchedule', line, values: { schedule: schedule.slice(0, 80) } });
   return { schedule: DEFAULT_SCHEDULE, isScheduleAssumed: true };
 }

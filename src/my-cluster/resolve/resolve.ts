@@ -1,18 +1,21 @@
 /** Converts pasted text to a cluster inventory. */
-import { hasOneServer, type Inventory, UNNAMED_CLUSTER } from '../inventory.ts';
+
+import { type Inventory, UNNAMED_CLUSTER } from '../inventory.ts';
 import { parsePaste } from '../parse/parse.ts';
 import { LimitError, type Paste, type Refusal } from '../parse/paste.ts';
 import { resolveCeph } from './ceph.ts';
 import { conformToSchema } from './conform.ts';
-import { ambiguousLines, withCoverage } from './coverage.ts';
+import { ambiguitiesOf, withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { resolveHa } from './ha.ts';
-import { addLinkStates } from './link-state.ts';
+import { hostFinder, withHost } from './hosting.ts';
+import { addLinkStates, seenLinks } from './link-state.ts';
 import { changedNames, clamp, renamer, safeName } from './names.ts';
-import { addNetworks, hasBonds, nodeFinder } from './network.ts';
+import { addNetworks, hasBonds } from './network.ts';
 import { hasQdevice, resolveNodes } from './nodes.ts';
 import { resolvePools, withNeededPools } from './pools.ts';
 import { storageResolver } from './storages.ts';
+import { resolveUnhealthyValues } from './unhealthy.ts';
 
 export type ImportResult =
   | { readonly ok: true; readonly paste: Paste; readonly inventory: Inventory }
@@ -32,12 +35,11 @@ function inventoryOf(paste: Paste): Inventory {
   const pools = resolvePools(paste, nodes, renamePool);
   const resolver = storageResolver(paste, nodes, pools, renamePool);
   const guests = resolveGuests(paste, nodes, resolver);
-  const nodeAt = nodeFinder(paste, nodes);
-  const storages = resolver
-    .list()
-    .map((storage) => (hasOneServer(storage) ? { ...storage, serverNode: nodeAt(storage.server) } : storage));
+  const hostOf = hostFinder(paste, nodes, guests);
+  const storages = resolver.list().map((storage) => withHost(paste, hostOf, storage));
   const ha = resolveHa(paste, nodes, guests);
   const qdevice = hasQdevice(paste);
+  const qdevicePlace = hostOf(qdevice ? settings.qdeviceHost : undefined);
   const votesForSome = nodes.list.some(({ lacksQdevice }) => lacksQdevice);
   const isQdeviceSilent = qdevice && !votesForSome ? settings.isQdeviceSilent : undefined;
   const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);
@@ -47,14 +49,17 @@ function inventoryOf(paste: Paste): Inventory {
     name: safeName('host', (settings.clusterName ?? UNNAMED_CLUSTER).slice(0, 15)),
     nodes: nodes.list,
     links: settings.links,
+    seenLinks: settings.links === undefined ? seenLinks(paste) : undefined,
     hasQdevice: qdevice,
     qdeviceAddress: /^[\w.:%-]{1,100}$/.test(qdeviceHost) ? qdeviceHost : undefined,
-    qdeviceNode: qdevice ? nodeAt(settings.qdeviceHost) : undefined,
+    qdeviceNode: qdevicePlace.node,
+    qdeviceGuest: qdevicePlace.guest,
     // Only `lms` gives a QDevice more than one vote.
     isLms: (settings.qdeviceVotes ?? 0) > 1 || settings.isLms,
     isQdeviceSilent,
     tokenMs: tokenMs === undefined ? undefined : clamp(tokenMs, 200, 120_000),
     tokenCoefficientMs: tokenCoefficientMs && clamp(tokenCoefficientMs, 0, 5000),
+    consensusMs: settings.consensusMs ? clamp(settings.consensusMs, 100, 600_000) : undefined,
     twoNode: settings.twoNode,
     autoTieBreaker: settings.autoTieBreaker,
     hasBonds: hasBonds(paste),
@@ -68,7 +73,8 @@ function inventoryOf(paste: Paste): Inventory {
   };
   addNetworks(paste, nodes, inventory);
   addLinkStates(paste, nodes);
-  return conformToSchema({ ...withCoverage(inventory, paste, nodes), ambiguousLines: ambiguousLines(paste) });
+  resolveUnhealthyValues(paste, nodes, inventory);
+  return conformToSchema({ ...withCoverage(inventory, paste, nodes), ...ambiguitiesOf(paste) });
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Resolves the storages that guests depend on and classifies them by how they can fail. */
 import type { Pool, Storage } from '../inventory.ts';
-import { LIMITS } from '../limits.ts';
+import { FULL_PERCENT, LIMITS } from '../limits.ts';
 import type { Paste, PastedStorage } from '../parse/paste.ts';
 import { runsCeph } from './ceph.ts';
 import { renamer, safeName } from './names.ts';
@@ -58,8 +58,49 @@ function isUnderstood(paste: Paste, storage: Known, nodes: Nodes): boolean {
   return SERVER_TYPE.test(type) || (isShared && !DISTRIBUTED_TYPE.test(type));
 }
 
-function serverOf({ storages }: Paste, { server, base, monitors }: Known): string | undefined {
-  const text = server ?? storages.get(base ?? '')?.server ?? monitors?.toSorted()[0];
+/** The portal of the only iSCSI server. A shared LVM on a multipath device does not name its base storage. */
+function onlyPortal({ storages }: Paste): string | undefined {
+  const [portal, other] = new Set(
+    [...storages.values()]
+      .filter(({ type, isDisabled }) => type === 'iscsi' && !isDisabled)
+      .map(({ server }) => server),
+  );
+  return other === undefined ? portal : undefined;
+}
+
+/** A directory below another storage's mount point fails with that storage, and one on a ZFS pool is never shared. */
+function withBackend({ storages }: Paste, pools: readonly Pool[], storage: Known): Known {
+  if (storage.type !== 'dir') return storage;
+  const isBelow = (path: string) => `${storage.path}/`.startsWith(`${path}/`);
+  const mount = [...storages.values()].find(
+    ({ id, type, path = `/mnt/pve/${id}` }) => /^(?:nfs|cifs|cephfs|glusterfs)$/.test(type) && isBelow(path),
+  );
+  if (mount && (storage.isShared || !storage.holdsGuests))
+    return { ...mount, nodes: storage.nodes, isDisabled: storage.isDisabled };
+  return pools.some(({ name }) => isBelow(`/${name}`)) ? { ...storage, isShared: false } : storage;
+}
+
+/** The fill level on each node. Of two outputs, the one with less free space counts. */
+function usageOf({ storageStates }: Paste, nodes: Nodes, id: string): Storage['usage'] {
+  const readings = [...(storageStates.get(id)?.usage.values() ?? [])].sort(
+    (one, other) => other.usedPercent - one.usedPercent || one.freeMib - other.freeMib,
+  );
+  const usage = nodes.list.flatMap(({ name: node }, at) => {
+    // Like a pool, output without a prompt is attributed to the first node.
+    const worst = readings.find(({ host }) => (host === undefined ? at === 0 : nodes.find(host) === node));
+    return worst
+      ? { node, totalMib: worst.totalMib, freeMib: worst.freeMib, usedPercent: worst.usedPercent }
+      : [];
+  });
+  return usage.length > 0 ? usage : undefined;
+}
+
+function serverOf(paste: Paste, { type, server, base, monitors }: Known): string | undefined {
+  const text =
+    server ??
+    paste.storages.get(base ?? '')?.server ??
+    monitors?.toSorted()[0] ??
+    (type === 'lvm' ? onlyPortal(paste) : undefined);
   const host = text?.replace(/^\[(.*)\].*$|^([^:]*):\d+$/, '$1$2');
   return host !== undefined && /^[\w.:%-]{1,100}$/.test(host) ? host : undefined;
 }
@@ -111,8 +152,9 @@ export function storageResolver(
 
   const register: Storages['register'] = (pastedId, line, isZfs = false) => {
     if (used.has(pastedId)) return used.get(pastedId);
-    const pasted = paste.storages.get(pastedId) ?? guess(pastedId, isZfs);
-    if (!pasted || used.size >= LIMITS.guests) return undefined;
+    const known = paste.storages.get(pastedId) ?? guess(pastedId, isZfs);
+    if (!known || used.size >= LIMITS.guests) return undefined;
+    const pasted = withBackend(paste, pools, known);
     const kind = kindOf(paste, pasted, nodes);
     const activeOn = nodeNames(paste.storageStates.get(pastedId)?.activeOn ?? []);
     const inactiveOn = nodeNames(paste.storageStates.get(pastedId)?.inactiveOn ?? []);
@@ -126,6 +168,7 @@ export function storageResolver(
       isDisabled: pasted.isDisabled || undefined,
       activeOn: activeOn.length > 0 ? activeOn : undefined,
       inactiveOn: inactiveOn.length > 0 ? inactiveOn : undefined,
+      usage: usageOf(paste, nodes, pastedId),
     };
     used.set(pastedId, storage);
     return storage;
@@ -138,6 +181,12 @@ export function storageResolver(
       for (const { id, line } of candidates) register(id, line);
       for (const { id, line, type } of paste.storages.values()) if (type === 'zfspool') register(id, line);
       for (const { storage, line } of paste.backupJobs) register(storage, line);
+      for (const [id, { inactiveOn, usage }] of paste.storageStates) {
+        const fullest = Math.max(0, ...[...usage.values()].map(({ usedPercent }) => usedPercent));
+        if (inactiveOn.size > 0) register(id, 1);
+        if (fullest >= FULL_PERCENT && !register(id, 1))
+          paste.flaws.push({ kind: 'state', line: 0, text: `${id}: ${fullest}%` });
+      }
       return [...used.values()];
     },
     assumedStorageIds: (isReplicated) =>

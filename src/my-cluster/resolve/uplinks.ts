@@ -14,7 +14,9 @@ export type NetworkFacts = Pick<
   'nodes' | 'links' | 'hasQdevice' | 'qdeviceAddress' | 'storages' | 'guests'
 >;
 
-export interface Cabling extends Pick<Node, 'uplinks' | 'unplacedStorages'> {
+export interface Cabling extends Pick<Node, 'uplinks' | 'unplacedStorages' | 'hasSparePath'> {
+  /** The ports that carry an address or a guest's bridge. */
+  readonly usedPorts?: readonly string[];
   /** The first item whose route could not be determined. */
   readonly unclear?: { readonly number?: number; readonly text: string };
 }
@@ -45,7 +47,8 @@ function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
     const [first, ...others] = found.flatMap((each) => each ?? []);
     if (found.includes(undefined) || others.some(({ name }) => name !== first?.name)) return undefined;
     // Between two nodes, every cable of a mesh leads to the same peer.
-    return first?.isMesh && nodeCount > 2 ? undefined : first;
+    if (!first?.isMesh) return first;
+    return nodeCount > 2 ? undefined : { ...first, isMesh: false };
   };
   // If all addresses are on one uplink, even an unknown destination is reached through it.
   const sole = only(addressed);
@@ -53,6 +56,17 @@ function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
   return {
     unclear,
     carriersOf,
+    addressedPorts: addressed.flatMap((name) => carriersOf(name) ?? []).flatMap(({ ports }) => ports),
+    /** The full mesh that holds the node's address in a subnet: routed, bridged, broadcast, or run by a routing daemon. */
+    mesh(text: string): Carrier | undefined {
+      const subnet = addressOf(paste, text);
+      const owners = subnet ? ownersIn(subnet) : [];
+      const carriers = owners.flatMap((name) => carriersOf(name) ?? []);
+      const ports = [...new Set(carriers.flatMap((carrier) => carrier.ports))].sort();
+      const loopback = owners.find((name) => /^(?:lo\b|dummy)/.test(name));
+      const name = ports.length > 1 ? carriers[0]?.name : loopback?.split(':')[0];
+      return name === undefined || only(owners) ? undefined : { name, ports, isMesh: true };
+    },
     server(text = ''): Carrier | undefined {
       const address = addressOf(paste, text);
       return address ? only(routeTo(address)) : sole;
@@ -90,12 +104,13 @@ function storageCarriers({ ceph }: Paste, paths: Paths, { kind, server }: Storag
   if (kind !== 'ceph') return [];
   const { publicNetworks = [], clusterNetworks = [], monitorAddresses = [] } = ceph ?? {};
   const own = publicNetworks.filter(paths.hasAddressIn);
+  const carrierIn = (subnet: string) => paths.subnet(subnet) ?? paths.mesh(subnet);
   const front =
     own.length > 0
-      ? own.map(paths.subnet)
+      ? own.map(carrierIn)
       : [...monitorAddresses.map(paths.server), ...publicNetworks.map(paths.subnet)];
   const isSplit = front.some((carrier) => carrier?.name !== front[0]?.name);
-  const back = clusterNetworks.filter(paths.hasAddressIn).map(paths.subnet);
+  const back = clusterNetworks.filter(paths.hasAddressIn).map(carrierIn);
   return [isSplit ? undefined : front.length > 0 ? front[0] : paths.server(), ...back];
 }
 
@@ -117,8 +132,16 @@ export function cablingOf(paste: Paste, facts: NetworkFacts, node: Node, network
   const fatal = network.unclear ?? paths.unclear;
   if (fatal) return { unclear: fatal };
   const uplinks = new Map<string, Uplink>();
-  const uplinkOf = ({ name, ports }: Carrier): Uplink => {
-    const uplink = uplinks.get(name) ?? { name, ports: [...ports], links: [], bridges: [], storages: [] };
+  const uplinkOf = ({ name, ports, isMesh, isBalancing }: Carrier): Uplink => {
+    const uplink = uplinks.get(name) ?? {
+      name,
+      ports: [...ports],
+      links: [],
+      bridges: [],
+      storages: [],
+      isMesh: isMesh || undefined,
+      isBalancing: isBalancing || undefined,
+    };
     uplinks.set(name, uplink);
     return uplink;
   };
@@ -127,7 +150,10 @@ export function cablingOf(paste: Paste, facts: NetworkFacts, node: Node, network
   for (let link = 0; link < linkCount; link++) {
     const own = node.addresses[link] ?? '';
     const peers = facts.nodes.flatMap((other) => (other === node ? [] : (other.addresses[link] ?? [])));
-    const carrier = paths.link(own, peers);
+    // A mesh's cables are not simulated, so Corosync needs one link that does not depend on them.
+    const hasPlainLink = node.addresses.some((address) => !paths.mesh(address));
+    const mesh = hasPlainLink ? paths.mesh(own) : undefined;
+    const carrier = paths.link(own, peers) ?? (mesh?.ports.length ? mesh : undefined);
     if (!carrier) return { unclear: { text: `ring${link}_addr: ${own}`.trim() } };
     uplinkOf(carrier).links.push(link);
   }
@@ -163,6 +189,13 @@ export function cablingOf(paste: Paste, facts: NetworkFacts, node: Node, network
     return { unclear: { number: network.interfaces.get(shared)?.line, text: `iface ${shared}` } };
   return {
     uplinks: [...uplinks.values()].sort((one, other) => one.name.localeCompare(other.name, 'en')),
+    hasSparePath: paths.addressedPorts.some((port) => !ports.includes(port)) || undefined,
+    usedPorts: [
+      ...paths.addressedPorts,
+      ...[...uplinks.values()]
+        .filter((uplink) => uplink.ports.length > 1 || uplink.bridges.some((name) => usedBridges.has(name)))
+        .flatMap((uplink) => uplink.ports),
+    ],
     unplacedStorages: unplaced.length > 0 ? unplaced : undefined,
     unclear,
   };

@@ -24,14 +24,16 @@ function daemonFindings({ osds, monitors }: Ceph): Finding[] {
 }
 
 function healthFindings(ceph: Ceph, daemons: readonly Finding[]): Finding[] {
-  const { health, messages, isDegraded, isInactive } = ceph;
+  const { health, messages, isDegraded, isInactive, lacksMonitor } = ceph;
   if (health === 'ERR' || isInactive) return [{ code: 'cephHealth', severity: 'critical' }];
   const isExplained = (message: string) =>
     Object.entries(DAEMON_MESSAGES).some(
       ([code, pattern]) => pattern.test(message) && daemons.some((daemon) => daemon.code === code),
     );
   const hasOtherCause = daemons.length === 0 || !messages.every(isExplained);
-  return (health === 'WARN' || isDegraded) && hasOtherCause ? [{ code: 'cephHealth' }] : [];
+  return (health === 'WARN' || isDegraded || lacksMonitor || messages.length > 0) && hasOtherCause
+    ? [{ code: 'cephHealth' }]
+    : [];
 }
 
 export function cephFindings({ inventory: { ceph } }: Cluster): Finding[] {

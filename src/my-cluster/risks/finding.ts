@@ -13,6 +13,7 @@ export interface Finding {
   readonly node?: string;
   /** The pool, storage, port, bridge, rule, OSD or setting concerned. */
   readonly name?: string;
+  readonly usedPercent?: number;
   /** The finding depends on an assumption, not only on the pasted text. */
   readonly isAssumed?: boolean;
 }

@@ -1,10 +1,7 @@
-/** Finds risks in the health, usage and redundancy of ZFS pools for the cluster report. */
+/** Finds risks in the health and redundancy of ZFS pools for the cluster report. */
 import type { Pool, Vdev } from '../inventory.ts';
 import type { RiskCode } from './codes.ts';
 import type { Finding } from './finding.ts';
-
-const FULL_PERCENT = 80;
-const CRITICAL_PERCENT = 95;
 
 /** Whether losing this vdev loses the pool. */
 function isVital(vdev: Vdev): boolean {
@@ -35,17 +32,14 @@ function healthCode(pool: Pool): RiskCode | undefined {
 }
 
 export function poolFindings(pool: Pool): Finding[] {
-  const { node, name, usedPercent = 0 } = pool;
+  const { node, name } = pool;
   const code = healthCode(pool);
   // A failed cache, log or spare does not endanger the stored data.
   const isIntact =
     code === 'failedDisk' && failedDisks({ ...pool, vdevs: pool.vdevs.filter(isVital) }).length === 0;
   const findings: Finding[] = code ? [{ code, node, name, severity: isIntact ? 'warning' : undefined }] : [];
   if (pool.hasErrors && code !== 'poolDown') findings.push({ code: 'diskErrors', node, name });
-  if (usedPercent >= FULL_PERCENT) {
-    const severity = usedPercent >= CRITICAL_PERCENT ? 'critical' : 'warning';
-    findings.push({ code: 'fullPool', node, name, severity });
-  }
+
   return findings;
 }
 

@@ -1,8 +1,11 @@
 /** Findings about the cluster's present state, before any further failure. */
-import type { Guest, Replica } from '../inventory.ts';
+
+import { CRASHED_STATES, type Guest, type Replica, type Storage } from '../inventory.ts';
 import { cephFindings } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
-import type { ClusterIndex, Finding } from './finding.ts';
+import { fillLevelFindings } from './fill-levels.ts';
+import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
+import { networkFindings } from './network.ts';
 import { poolFindings } from './pools.ts';
 import { voteFindings } from './votes.ts';
 
@@ -63,11 +66,48 @@ function inactiveStorageFindings({ inventory: { storages, guests } }: ClusterInd
   );
 }
 
-export function backupFindings({ storages }: ClusterIndex, { id: guest, backups }: Guest): Finding[] {
+/** Whether the storage is lost together with the guest's node. */
+export function isOnNodeOf({ node }: Guest, { kind, server = '', serverNode }: Storage): boolean {
+  return (
+    kind === 'local' || kind === 'zfs' || serverNode === node || /^(?:localhost$|127\.|::1$)/.test(server)
+  );
+}
+
+/** Whether a backup storage is inside the cluster, or on the server that holds the guest's disks. */
+function sharesFate(lookup: ClusterIndex, guest: Guest, target: Storage | undefined): boolean {
+  if (!target) return false;
+  if (isOnNodeOf(guest, target) || target.kind === 'ceph' || target.serverNode !== undefined) return true;
+  return diskStorages(lookup, guest).some(
+    ({ id, server }) => id === target.id || (server !== undefined && server === target.server),
+  );
+}
+
+export function backupFindings(lookup: ClusterIndex, guest: Guest): Finding[] {
+  const { id, backups } = guest;
   if (!backups) return [];
-  if (backups.length === 0) return [{ code: 'noBackup', guest }];
-  const isLocal = backups.every((id) => /local|zfs/.test(storages.get(id)?.kind ?? ''));
-  return isLocal ? backups.map((name) => ({ code: 'localBackup', guest, name })) : [];
+  if (backups.length === 0) return [{ code: 'noBackup', guest: id }];
+  const isUnsafe = backups.every((name) => sharesFate(lookup, guest, lookup.storages.get(name)));
+  return isUnsafe ? backups.map((name) => ({ code: 'localBackup', guest: id, name })) : [];
+}
+
+function haltFindings({ id: guest, halted: name }: Guest): Finding[] {
+  if (!name) return [];
+  return [
+    { code: CRASHED_STATES.some((state) => state === name) ? 'guestHalted' : 'guestPaused', guest, name },
+  ];
+}
+
+/** Findings for disks on a storage that another guest serves. The failure table cannot tell whether that one returns in time. */
+function guestServerFindings(lookup: ClusterIndex, guest: Guest): Finding[] {
+  return diskStorages(lookup, guest)
+    .filter(({ serverGuest }) => serverGuest !== undefined)
+    .map(({ id: name, serverNode: node }) => ({
+      code: 'servedStorage',
+      severity: 'warning',
+      guest: guest.id,
+      node,
+      name,
+    }));
 }
 
 /** Findings for disks excluded from backups. Data disks are often excluded on purpose, so they get only a note. */
@@ -88,10 +128,14 @@ export function currentStateFindings(lookup: ClusterIndex): Finding[] {
     ...voteFindings(lookup),
     ...pools.flatMap(poolFindings),
     ...cephFindings(lookup),
+    ...networkFindings(lookup),
+    ...fillLevelFindings(lookup.inventory),
     ...inactiveStorageFindings(lookup),
     ...guests.flatMap((guest) => [
       ...haStateFindings(lookup, guest),
       ...replicaFindings(guest),
+      ...haltFindings(guest),
+      ...guestServerFindings(lookup, guest),
       ...backupFindings(lookup, guest),
       ...excludedDiskFindings(guest),
     ]),

@@ -44,7 +44,7 @@ export function risksOf(cluster: Cluster, rows: readonly Row[] = []): Risk[] {
   const lookup = indexCluster(cluster);
   const groups = new Map<RiskCode, Group>();
   const add = (finding: Finding, row?: string) => {
-    const { code, guest, node, name } = finding;
+    const { code, guest, node, name, usedPercent } = finding;
     const group = groups.get(code) ?? {
       findings: new Map(),
       rows: new Set(),
@@ -52,7 +52,7 @@ export function risksOf(cluster: Cluster, rows: readonly Row[] = []): Risk[] {
       isAssumed: true,
     };
     groups.set(code, group);
-    group.findings.set(`${guest} ${node} ${name}`, { code, guest, node, name });
+    group.findings.set(`${guest} ${node} ${name}`, { code, guest, node, name, usedPercent });
     group.rank = Math.min(group.rank, rankOf(finding));
     group.isAssumed &&= finding.isAssumed === true;
     if (row !== undefined) group.rows.add(row);

@@ -7,7 +7,7 @@ import { cephStopCauses } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
 import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
 import { poolLossCause } from './pools.ts';
-import { backupFindings, haFaultFindings, haStateFindings, replicaFindings } from './present.ts';
+import { backupFindings, haFaultFindings, haStateFindings, isOnNodeOf, replicaFindings } from './present.ts';
 import { failoverNodes, hasReplicaOn, missingResourceFindings, needsReplica } from './targets.ts';
 import { quorumCauses } from './votes.ts';
 
@@ -121,9 +121,7 @@ function storageCauses(lookup: ClusterIndex, row: Row, id: string | undefined, g
     return [
       { code: 'servedStorage', ...place, node: storage.serverNode, severity: guest ? undefined : 'note' },
     ];
-  if (!guest) return [{ code: 'externalStorage', ...place, severity: 'note' }];
-  const stopsAll = row.guests.length >= lookup.inventory.guests.filter(({ isStopped }) => !isStopped).length;
-  return [{ code: 'externalStorage', ...place, severity: stopsAll ? 'critical' : 'warning' }];
+  return [{ code: 'externalStorage', ...place, severity: guest ? 'warning' : 'note', isAssumed: true }];
 }
 
 function isStopping({ state }: StorageImpact): boolean {
@@ -162,14 +160,24 @@ const DOWN_CAUSES: Record<DownReason, (each: Case) => Finding[]> = {
   noBridge: ({ guest, outcome }) => [
     { code: 'missingBridge', guest: guest.id, node: outcome.node, name: outcome.bridge },
   ],
-  noMemory: ({ guest, outcome }) => [{ code: 'memory', guest: guest.id, node: outcome.node }],
+  noMemory: ({ guest, outcome: { node } }) => {
+    // Without its present use, only a container's limit is known.
+    const isAssumed = (guest.type === 'ct' && guest.usedMemoryMib === undefined) || undefined;
+    return [{ code: 'memory', guest: guest.id, node, isAssumed, severity: isAssumed && 'note' }];
+  },
+  noCpu: ({ guest, outcome }) => [{ code: 'cpu', guest: guest.id, node: outcome.node }],
   rule: ruleCauses,
   tie: localResourceCauses,
   locked: ({ guest }) => [{ code: 'locked', guest: guest.id, name: guest.lock }],
   haOff: ({ lookup }) => haFaultFindings(lookup),
   haState: ({ lookup, guest }) => haStateFindings(lookup, guest),
   noLrm: ({ guest, outcome: { node } }) => [{ code: 'lrmStopped', guest: guest.id, node }],
-  unreachable: ({ guest }) => [{ code: 'clientNetwork', node: guest.node }],
+  unreachable: ({ lookup, guest, outcome }) => {
+    const target = outcome.bridge && lookup.inventory.nodes.find(({ name }) => name === outcome.node);
+    return target
+      ? missingResourceFindings(lookup, guest, target)
+      : [{ code: 'clientNetwork', node: guest.node }];
+  },
   poolLost: ({ lookup, row }) => lostPoolCauses(lookup, row),
   storage: ({ lookup, row, guest, outcome }) =>
     storageCauses(lookup, row, outcome.storage ?? row.impact.storages.find(isStopping)?.id, guest),
@@ -187,7 +195,11 @@ function guestCauses(lookup: ClusterIndex, row: Row, guest: Guest, outcome: Outc
   }
   const each = { lookup, row, guest, outcome };
   if (outcome.kind === 'down') {
-    const unsaved = outcome.isOnlyCopy ? backupFindings(lookup, guest) : [];
+    const targets = (guest.backups ?? []).flatMap((id) => lookup.storages.get(id) ?? []);
+    const unsaved =
+      outcome.isOnlyCopy && targets.every((target) => isOnNodeOf(guest, target))
+        ? backupFindings(lookup, guest)
+        : [];
     return [
       ...orOutage(DOWN_CAUSES[outcome.reason](each), guest, row),
       ...failoverObstacles(each),
@@ -216,6 +228,10 @@ export function rowFindings(lookup: ClusterIndex, row: Row): Finding[] {
       return guest ? guestCauses(lookup, row, guest, outcome) : [];
     }),
   ];
+  // That there is only one link is a mere guess without corosync.conf, which "Not checked" asks for.
+  const knowsLinks = (lookup.inventory.links ?? lookup.inventory.seenLinks) !== undefined;
   // A finding's own `isAssumed`, such as for the number of links, takes precedence over the row's.
-  return findings.map((finding) => ({ ...finding, isAssumed: finding.isAssumed ?? failure.isAssumed }));
+  return findings
+    .filter(({ code }) => knowsLinks || code !== 'oneLink')
+    .map((finding) => ({ ...finding, isAssumed: finding.isAssumed ?? failure.isAssumed }));
 }

@@ -1,7 +1,10 @@
 /** Finds a guest's failover targets, and the resources that it would lack on them. */
+
 import type { Guest, Node } from '../inventory.ts';
+import { lacksCpus, unconnectedNetwork, unpluggedBridge } from '../report/suitability.ts';
 import { isRead } from '../topics.ts';
 import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
+import { deadLinkFindings } from './network.ts';
 
 /** The other nodes among which HA chooses when the guest's own node fails. */
 export function failoverNodes({ inventory }: ClusterIndex, { node, rule }: Guest): Node[] {
@@ -16,7 +19,7 @@ export function failoverNodes({ inventory }: ClusterIndex, { node, rule }: Guest
 
 /**
  * Returns a finding for each storage or bridge that the guest needs and the target node lacks, and one if the node
- * has too little RAM.
+ * has too little RAM, too few CPUs or no connection for the guest.
  */
 export function missingResourceFindings(lookup: ClusterIndex, guest: Guest, target: Node): Finding[] {
   const place = { guest: guest.id, node: target.name };
@@ -39,9 +42,15 @@ export function missingResourceFindings(lookup: ClusterIndex, guest: Guest, targ
   const bridges = (guest.bridges ?? []).filter(
     (bridge) => home?.bridges?.includes(bridge) && target.bridges?.includes(bridge) === false,
   );
+  const unconnected = unconnectedNetwork(guest, target, lookup.inventory.nodes);
   return [
     ...storages.map(({ id }): Finding => ({ code: 'missingStorage', name: id, ...place })),
     ...bridges.map((name): Finding => ({ code: 'missingBridge', name, ...place })),
+    ...(unconnected ? [{ code: 'unconnectedBridge', name: unconnected, ...place } as const] : []),
+    ...(unpluggedBridge(guest, target)
+      ? deadLinkFindings(target).map((finding) => ({ ...finding, ...place }))
+      : []),
+    ...(lacksCpus(guest, target) ? [{ code: 'cpu', ...place } as const] : []),
     ...(isTooLarge ? [{ code: 'memory', ...place } as const] : []),
   ];
 }

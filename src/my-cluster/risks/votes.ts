@@ -1,7 +1,10 @@
 /** Finds risks in the quorum votes and corosync links for the cluster report. */
+
 import type { Cluster } from '../assumptions.ts';
+import type { Node } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
 import type { Finding } from './finding.ts';
+import { deadLinkFindings } from './network.ts';
 
 function nodeVotes({ inventory }: Cluster): number {
   return inventory.nodes.reduce((sum, { votes }) => sum + votes, 0);
@@ -18,19 +21,11 @@ function absentVotes({ inventory }: Cluster): Finding[] {
   return absent.length === 0 && (lacksQuorum || missingVotes) ? [{ code }] : absent;
 }
 
-function deadLinkFindings({ inventory }: Cluster): Finding[] {
-  return inventory.nodes.flatMap(({ name: node, deadLinks = [], deadPorts = [] }) =>
-    [...deadLinks.map((link) => `Link ${link}`), ...deadPorts].map(
-      (name): Finding => ({ code: 'linkDown', node, name }),
-    ),
-  );
-}
-
-function bondFindings({ inventory, assumptions }: Cluster): Finding[] {
-  return inventory.nodes.flatMap(({ name: node, uplinks = [] }) =>
-    uplinks
-      .filter(({ ports, links }) => ports.length > 1 && links.length >= assumptions.links)
-      .map(({ name }): Finding => ({ code: 'sharedBond', node, name })),
+/** Whether something that carries a Corosync link is already down on the node. */
+function hasWeakenedLink({ deadLinks, deadPorts = [], uplinks = [] }: Node): boolean {
+  return (
+    !!deadLinks ||
+    uplinks.some(({ links, ports }) => links.length > 0 && ports.some((port) => deadPorts.includes(port)))
   );
 }
 
@@ -41,12 +36,19 @@ export function voteFindings(cluster: Cluster): Finding[] {
   const votes = nodeVotes(cluster);
   if (assumptions.hasQdevice) {
     if (votes % 2 === 1) findings.push({ code: 'oddQdevice', isAssumed: !inventory.hasQdevice });
+    if (inventory.qdeviceNode !== undefined)
+      findings.push({
+        code: 'qdeviceOnNode',
+        severity: 'warning',
+        node: inventory.qdeviceNode,
+        guest: inventory.qdeviceGuest,
+      });
   } else if (inventory.twoNode) {
     findings.push({ code: 'twoNode' });
   } else if (inventory.hasQdevice !== undefined && !inventory.autoTieBreaker && votes % 2 === 0) {
     findings.push({ code: votes === 2 ? 'twoVotes' : 'evenVotes', isAssumed: inventory.hasQdevice });
   }
-  return [...findings, ...deadLinkFindings(cluster), ...bondFindings(cluster)];
+  return findings;
 }
 
 /** Returns the findings that explain why a single failure takes down all corosync links. Empty if a link survives. */
@@ -56,11 +58,9 @@ function linkCauses({ inventory, assumptions }: Cluster, { failure, impact }: Ro
     kind === 'sharedSwitch' || (/cable|switch/.test(kind) && links.length >= assumptions.links);
   if (!takesAll) return [];
   const severity = impact.quorum === 'lost' ? 'critical' : 'warning';
-  // The single link is only assumed, so report just a note. The missing corosync.conf already prevents the verdict
-  // `ok`.
-  if (assumptions.links === 1 && inventory.links === undefined)
-    return [{ code: 'oneLink', severity: 'note', isAssumed: true }];
-  if (assumptions.links === 1) return [{ code: 'oneLink', severity, isAssumed: inventory.links !== 1 }];
+
+  if (assumptions.links === 1)
+    return [{ code: 'oneLink', severity, isAssumed: (inventory.links ?? inventory.seenLinks) !== 1 }];
   if (kind === 'cable') return [{ code: 'sharedPort', severity, node, name: port }];
   const shared = inventory.nodes.flatMap(({ name, uplinks = [] }) =>
     uplinks
@@ -73,7 +73,9 @@ function linkCauses({ inventory, assumptions }: Cluster, { failure, impact }: Ro
 /** Returns at least one finding that explains why nodes lose quorum in this row of the failure table. */
 export function quorumCauses(cluster: Cluster, row: Row): Finding[] {
   const { inventory, assumptions } = cluster;
-  const dead = /cable|switch/.test(row.failure.kind) ? deadLinkFindings(cluster) : [];
+  const dead = /cable|switch/.test(row.failure.kind)
+    ? inventory.nodes.filter(hasWeakenedLink).flatMap(deadLinkFindings)
+    : [];
   if (dead.length > 0) return dead.map((finding) => ({ ...finding, severity: 'critical' }));
   const links = linkCauses(cluster, row);
   if (links.length > 0) return links;
@@ -83,7 +85,7 @@ export function quorumCauses(cluster: Cluster, row: Row): Finding[] {
   const absent = absentVotes(cluster);
   if (absent.length > 0) return absent;
   if (assumptions.hasQdevice && node !== undefined && node === inventory.qdeviceNode)
-    return [{ code: 'qdeviceOnNode', node }];
+    return [{ code: 'qdeviceOnNode', node, guest: inventory.qdeviceGuest }];
   if (inventory.nodes.length === 1) return [{ code: 'singleNode', node: inventory.nodes[0]?.name }];
   if (row.impact.quorum !== 'lost') return [{ code: 'outage', node: row.failure.node }];
   if (nodeVotes(cluster) === 2 && !assumptions.hasQdevice)

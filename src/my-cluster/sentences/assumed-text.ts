@@ -1,8 +1,10 @@
 /** Everything that the report assumes, as sentences. */
 
 import type { Cluster } from '../assumptions.ts';
-import type { Guest, Node, Pool } from '../inventory.ts';
+import type { Guest, Node, Pool, Storage } from '../inventory.ts';
+import { storageSystems } from '../report/failures.ts';
 import { hasUnknownStorage, runningGuests } from '../report/running.ts';
+import { writtenStorages } from '../risks/fill-levels.ts';
 import { isRead } from '../topics.ts';
 import { withAssumedStorage } from '../twin/guests.ts';
 import { guestLabel, nameList } from './names.ts';
@@ -24,13 +26,19 @@ function networkSentences(text: ClusterTexts, { inventory, assumptions }: Cluste
   const isBonded = isGuessed
     ? hasBonds
     : inventory.nodes.some(({ uplinks }) => uplinks?.some(({ ports }) => ports.length > 1));
+  const outside = [
+    ...(hasQdevice && inventory.qdeviceNode === undefined ? ['QDevice'] : []),
+    ...inventory.storages
+      .filter(({ kind, serverNode }) => kind === 'external' && serverNode === undefined)
+      .map(({ id }) => id),
+  ];
   const cabling = hasBonds ? 'assumed.bonds' : 'assumed.noBonds';
   return [
     !isRead(inventory, 'quorum') && text('assumed.allOnline'),
     !isRead(inventory, 'quorum') && aboutNodes(text, 'assumed.offline', silent),
-    links !== inventory.links && text('assumed.links', { count: links }),
+    links !== (inventory.links ?? inventory.seenLinks) && text('assumed.links', { count: links }),
     hasQdevice !== inventory.hasQdevice && text(hasQdevice ? 'assumed.qdevice' : 'assumed.noQdevice'),
-    (hasQdevice || inventory.storages.some(({ kind }) => kind === 'external')) && text('assumed.outside'),
+    outside.length > 0 && text('assumed.outside', { names: nameList(text, outside) }),
     isGuessed && (clientLink < 0 ? text('assumed.ownLan') : text('assumed.sharedLan', { link: clientLink })),
     isGuessed &&
       inventory.storages.some(({ kind }) => kind === 'ceph' || kind === 'external') &&
@@ -52,7 +60,28 @@ function storageSentences(text: ClusterTexts, { inventory, assumptions }: Cluste
     const names = pools.filter(isMeant).map(({ name, node }) => text('poolOn', { pool: name, node }));
     return names.length > 0 && text(key, { names: nameList(text, names) });
   };
+  const aboutStorages = (key: Parameters<ClusterTexts>[0], meant: readonly Storage[]) =>
+    meant.length > 0 &&
+    text(key, {
+      names: nameList(
+        text,
+        meant.map(({ id }) => id),
+      ),
+    });
+  const systems = storageSystems(inventory);
   return [
+    aboutStorages(
+      assumptions.hasRedundantStorage ? 'assumed.redundantStorage' : 'assumed.singleStorage',
+      systems,
+    ),
+    aboutStorages(
+      'assumed.storagePaths',
+      systems.filter(({ server }) => server === undefined),
+    ),
+    aboutStorages(
+      'assumed.room',
+      writtenStorages(inventory).filter(({ usage }) => !usage),
+    ),
     about('assumed.poolNode', ({ isNodeAssumed }) => isNodeAssumed),
     about('assumed.poolCopy', ({ assumed }) => assumed === 'copy'),
     about('assumed.poolMirror', ({ assumed }) => assumed === 'mirror'),

@@ -4,6 +4,7 @@ import type { Cluster } from '../assumptions.ts';
 import type { Guest, InputIssue, Inventory } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import type { Gap } from '../report/gaps.ts';
+import type { Doubt } from '../report/types.ts';
 import type { ClusterTopic, NodeTopic, Topic } from '../topics.ts';
 import { guestLabel, nameList } from './names.ts';
 import type { ClusterTexts } from './texts.ts';
@@ -65,7 +66,10 @@ function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
       return text('gap.nodes', { nodes: nodeList(gap.nodes), topics });
     }
     case 'ambiguous':
-      return text('gap.ambiguous', { lines: nameList(text, gap.lines.map(String)) });
+      return [
+        text('gap.ambiguous', { lines: nameList(text, gap.lines.map(String)) }),
+        ...(cluster.inventory.ambiguities ?? []).map((cause) => text(`gap.cause.${cause}`)),
+      ].join(' ');
     case 'flaw':
       return inputIssueText(text, cluster, gap.flaw);
     case 'config':
@@ -87,6 +91,45 @@ function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
   }
 }
 
+/** From this many missing outputs on, one sentence points to the collecting command. */
+const EXCERPT_GAPS_MIN = 3;
+/** The doubts that only repeat that output is missing. */
+const MISSING_OUTPUT_DOUBTS: readonly Doubt[] = [
+  'quorum',
+  'ha',
+  'storage',
+  'replication',
+  'node',
+  'layout',
+  'group',
+];
+
+/** A short name for output that was not pasted; undefined for any other gap. */
+function missingOutput(text: ClusterTexts, { inventory }: Cluster, gap: Gap): string | undefined {
+  if (gap.kind === 'config')
+    return text('gap.missing.config', { guests: nameList(text, gap.guests.map(guestLabel)) });
+  if (gap.kind === 'nodes') {
+    const topics = gap.topics.map((topic) => nodeTopicText(text, inventory, topic, gap.nodes)).join(', ');
+    return text('gap.missing.nodes', { nodes: nameList(text, gap.nodes, LIMITS.nodes), topics });
+  }
+  if (
+    gap.kind !== 'cluster' ||
+    hasInputIssue(inventory, gap.topic) ||
+    inventory.partlyRead?.includes(gap.topic)
+  )
+    return undefined;
+  return text(`gap.missing.${gap.topic}`);
+}
+
 export function gapTexts(text: ClusterTexts, cluster: Cluster, gaps: readonly Gap[]): string[] {
-  return [...new Set(gaps.map((gap) => gapText(text, cluster, gap)))];
+  const sentencesOf = (some: readonly Gap[]) => [...new Set(some.map((gap) => gapText(text, cluster, gap)))];
+  const names = gaps.map((gap) => missingOutput(text, cluster, gap));
+  const missing = names.filter((name) => name !== undefined);
+  if (missing.length < EXCERPT_GAPS_MIN) return sentencesOf(gaps);
+  const isConsequence = (gap: Gap) =>
+    gap.kind === 'rows' || (gap.kind === 'doubt' && MISSING_OUTPUT_DOUBTS.includes(gap.doubt));
+  return [
+    ...sentencesOf(gaps.filter((gap, at) => !names[at] && !isConsequence(gap))),
+    text('gap.excerpt', { missing: missing.join('; ') }),
+  ];
 }

@@ -12,6 +12,7 @@ import { riskText } from './risk-text.ts';
 import { groupRows, groupText, mergeKey, type RowGroup, type RowText } from './row-text.ts';
 import type { ClusterTexts } from './texts.ts';
 import { verdictText } from './verdict-text.ts';
+import { worstCaseText } from './worst-case-text.ts';
 
 export type Finding = ReturnType<typeof riskText> & { readonly risk: Risk };
 
@@ -39,7 +40,12 @@ export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row
   const findings = risks.map((risk) => ({ ...riskText(text, cluster, risk), risk }));
   return {
     verdict: rows ? verdictOf(risks, gaps) : 'provisional',
-    summary: verdictText(text, { findings, gaps, isFinished: rows !== undefined }),
+    summary: [
+      verdictText(text, { findings, gaps, isFinished: rows !== undefined }),
+      rows && worstCaseText(text, cluster.inventory, rows),
+    ]
+      .filter(Boolean)
+      .join(' '),
     findings,
     notChecked: gapTexts(text, cluster, gaps),
   };

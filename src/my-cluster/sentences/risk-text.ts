@@ -2,7 +2,7 @@
 
 import { durationText } from '../../i18n/duration.ts';
 import type { Cluster } from '../assumptions.ts';
-import type { Guest, Pool } from '../inventory.ts';
+import type { Guest, Inventory, Pool } from '../inventory.ts';
 import { distinct } from '../risks/finding.ts';
 import { failedDisks, isLoneDisk, replacedDisks } from '../risks/pools.ts';
 import type { Risk } from '../risks/risks.ts';
@@ -30,7 +30,7 @@ function poolLabel(text: ClusterTexts, { code }: Risk, pool: Pool): string {
   const lone = pool.vdevs.filter(isLoneDisk).flatMap(({ disks }) => disks.map(({ name }) => name));
   let details = [...(pool.state ? [pool.state] : []), ...failedDisks(pool)];
   if (code === 'spareInUse') details = replacedDisks(pool);
-  if (code === 'fullPool') details = [text('used', { percent: pool.usedPercent ?? 0 })];
+
   if (code === 'loneDisk' || code === 'noRedundancy') details = pool.assumed ? [] : lone;
   const label = text('why.on', { name: pool.name, nodes: pool.node });
   return details.length > 0 ? `${label} (${nameList(text, details)})` : label;
@@ -44,6 +44,33 @@ function placesText(text: ClusterTexts, { findings }: Risk): string {
     return name && nodes ? text('why.on', { name, nodes }) : name || nodes;
   });
   return nameList(text, places.filter(Boolean), PLACES_MAX);
+}
+
+/** Lists fill levels, the highest first, such as `tank on pve1 (99% full)`. */
+function levelsText(text: ClusterTexts, { findings }: Risk, guests: readonly Guest[]): string {
+  const labels = findings
+    .toSorted((one, other) => (other.usedPercent ?? 0) - (one.usedPercent ?? 0))
+    .map(({ name = '', node, guest, usedPercent: percent = 0 }) => {
+      const owner = guests.find(({ id }) => id === guest);
+      const place = node === undefined ? name : text('why.on', { name, nodes: node });
+      return `${owner ? text('why.rootDisk', { guest: guestLabel(owner) }) : place} (${text('used', { percent })})`;
+    });
+  return nameList(text, labels, PLACES_MAX);
+}
+
+/** Names the guests in which the risk's QDevice or storages run, with a leading space. */
+function hostsText(
+  text: ClusterTexts,
+  { guests, storages, qdeviceGuest }: Inventory,
+  { code, findings }: Risk,
+): string {
+  const names = new Set(findings.map(({ name }) => name));
+  const ids =
+    code === 'qdeviceOnNode'
+      ? [qdeviceGuest]
+      : storages.filter(({ id }) => names.has(id)).map(({ serverGuest }) => serverGuest);
+  const hosts = guests.filter(({ id }) => ids.includes(id)).map(guestLabel);
+  return hosts.length > 0 ? ` ${text('why.hosts', { guests: nameList(text, hosts) })}` : '';
 }
 
 function valuesOf(
@@ -77,7 +104,8 @@ function valuesOf(
     placesDetail: detail(places),
     cephDetail: detail(nameList(text, [...(health ? [`HEALTH_${health}`] : []), ...messages])),
     age: ages.length > 0 ? ` ${text('why.age', { age: ageText(text, Math.max(...ages)) })}` : '',
-    rating: risk.severity === 'note' ? '' : ` ${text('why.rating')}`,
+    levels: risk.code === 'fullPool' ? levelsText(text, risk, guests) : '',
+    hosts: hostsText(text, inventory, risk),
     affected:
       guests.length > 0 ? ` ${text('why.affected', { guests: nameList(text, guests.map(guestLabel)) })}` : '',
   };

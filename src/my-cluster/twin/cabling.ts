@@ -7,7 +7,7 @@ import type { Cluster } from '../assumptions.ts';
 import type { Inventory, Node, Uplink } from '../inventory.ts';
 
 /** A port or a bond. */
-export interface Cable extends Pick<Uplink, 'name' | 'links' | 'bridges' | 'storages'> {
+export interface Cable extends Pick<Uplink, 'name' | 'links' | 'bridges' | 'storages' | 'isMesh'> {
   readonly node: string;
   readonly isBonded: boolean;
   /** Whether clients reach most of the node's guests through this cable. Each node has exactly one such cable. */
@@ -51,6 +51,7 @@ function shownCables(cluster: Cluster, node: Node): Cable[] {
     storages: uplink.storages,
     isBonded: uplink.ports.filter((port) => !node.deadPorts?.includes(port)).length > 1,
     isLan: uplink === lan,
+    isMesh: uplink.isMesh,
     reachesQdevice: uplink.reachesQdevice ?? false,
     isAssumed: source !== node,
     unplaced: source?.unplacedStorages,
@@ -127,11 +128,12 @@ interface Switch {
  * Groups cables into switches. Each network is assumed to have its own switch, unless it runs over the cables of
  * another network.
  */
-export function switchesOf(cables: readonly Cable[]): Switch[] {
+export function switchesOf(all: readonly Cable[]): Switch[] {
+  const cables = all.filter(({ isMesh }) => !isMesh);
   const switches: Switch[] = [];
   const add = (name: string, own: readonly Cable[]) => {
     const isCovered = switches.some((other) => own.every((cable) => other.cables.includes(cable)));
-    if (!isCovered) switches.push({ name, cables: own });
+    if (!isCovered && own.length > 0) switches.push({ name, cables: own });
   };
   add(
     'lan',

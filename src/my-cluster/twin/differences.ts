@@ -14,7 +14,7 @@ type GuestCode = (typeof GUEST_CODES)[number];
 /**
  * One deviation of the simulation from the report, with the guests concerned. The less obvious codes are:
  * - `omitted`: the guests are not simulated.
- * - `tie`: they depend on a local resource, lock or bridge.
+ * - `tie`: they depend on a local resource, lock, bridge or number of CPUs.
  * - `bond`, `noFault`: the failure has no simulated fault.
  * - `external`: NFS stands in for another storage type.
  * - `crush`: custom CRUSH rules are not simulated.
@@ -33,7 +33,14 @@ function codeOf(cluster: Cluster, guest: Guest, outcome: Outcome): GuestCode | u
   if (outcome.kind === 'unknown')
     return outcome.doubt === 'memory' ? 'memory' : outcome.doubt === 'tie' ? 'tie' : 'unknown';
   const reason = outcome.kind === 'down' ? outcome.reason : undefined;
-  if (reason === 'tie' || reason === 'locked' || reason === 'noBridge') return 'tie';
+  if (
+    reason === 'tie' ||
+    reason === 'locked' ||
+    reason === 'noCpu' ||
+    (outcome.kind === 'down' && outcome.bridge) ||
+    reason === 'noBridge'
+  )
+    return 'tie';
   if (reason === 'noMemory') return 'memory';
   const storage = simulatedStorage(cluster, guest);
   const cause = outcome.kind === 'down' ? outcome.storage : undefined;

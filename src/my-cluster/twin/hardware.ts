@@ -98,7 +98,7 @@ function corosyncOf(
   links: readonly (readonly string[])[],
   host: string,
 ): CorosyncConfig {
-  const { name, nodes, isLms, tokenMs, tokenCoefficientMs, twoNode, autoTieBreaker } = inventory;
+  const { name, nodes, isLms, tokenMs, consensusMs, tokenCoefficientMs, twoNode, autoTieBreaker } = inventory;
   const device = isLms
     ? ({ host, algorithm: 'lms', tls: 'on' } as const)
     : ({ host, algorithm: 'ffsplit', tls: 'on', votes: 1 } as const);
@@ -114,6 +114,7 @@ function corosyncOf(
     })),
     tokenMs,
     tokenCoefficientMs,
+    consensusMs,
     // Corosync refuses to combine these options with a QDevice.
     ...(assumptions.hasQdevice
       ? { device }

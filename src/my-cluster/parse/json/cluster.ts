@@ -1,95 +1,12 @@
-/** Parses API responses about nodes and guest lists. */
+/** Parses API responses about the cluster's membership and single nodes. */
 
-import { LIMITS } from '../../limits.ts';
-import { addGuest, addHost, addNode, addSettings, markRead, wholeNumber } from '../context.ts';
+import { addHost, addNode, addSettings, wholeNumber } from '../context.ts';
 import { readInterfaces } from '../interfaces.ts';
 import { splitLines } from '../lines.ts';
+import { versionIn } from '../node-status.ts';
 import type { Row } from './document.ts';
+import { addMemory } from './resources.ts';
 import { type ApiResponse, numberIn } from './response.ts';
-
-function addMemory({ context }: ApiResponse, node: string | undefined, total?: number, used?: number): void {
-  if (!total || used === undefined) return;
-  addHost(context, node, { memoryBytes: total, usedMemoryBytes: used });
-  markRead(context, 'memory', node);
-}
-
-/** Records the guest in a row. Returns whether the row was understood. */
-function addGuestRow(
-  { context, line }: ApiResponse,
-  row: Row,
-  type: string | undefined,
-  node?: string,
-): boolean {
-  const id = wholeNumber(row.get('vmid'));
-  if (id === undefined || (type !== 'qemu' && type !== 'lxc')) return false;
-  const known = context.paste.guests.get(id);
-  const status = row.get('status') ?? 'unknown';
-  addGuest(context, {
-    line,
-    id,
-    type: type === 'lxc' ? 'ct' : 'vm',
-    name: row.get('name'),
-    seenOn: node,
-    isRunning: status === 'unknown' ? undefined : status !== 'stopped',
-    isTemplate: row.get('template') === '1' || undefined,
-    lock: row.get('lock'),
-    haState: known?.haState ?? row.get('hastate'),
-    memoryMib: Math.round((numberIn(row, 'maxmem') ?? 0) / 2 ** 20) || undefined,
-    diskGib: known?.diskGib ?? (Math.ceil((numberIn(row, 'maxdisk') ?? 0) / 2 ** 30) || undefined),
-  });
-  return true;
-}
-
-/** Marks a storage as inactive on each node that is online but reports the storage's status as unknown. */
-function addInactiveStorages({ context: { paste }, rows }: ApiResponse): void {
-  const having = (type: string, status: string) =>
-    rows.filter((row) => row.get('type') === type && row.get('status') === status);
-  const online = new Set(having('node', 'online').map((row) => row.get('node')));
-  for (const row of having('storage', 'unknown')) {
-    const [id, type, node] = [row.get('storage'), row.get('plugintype'), row.get('node')];
-    if (!id || !type || !online.has(node) || paste.storageStates.size > LIMITS.guests) continue;
-    const state = paste.storageStates.get(id) ?? { type, activeOn: new Set(), inactiveOn: new Set() };
-    paste.storageStates.set(id, state);
-    if (!state.activeOn.has(node)) state.inactiveOn.add(node);
-  }
-}
-
-/** Reads `/cluster/resources` and `/nodes`. */
-export function readResources(response: ApiResponse): boolean {
-  const { context, line, rows, path, type, isWhole } = response;
-  let isClear = true;
-  for (const row of rows) {
-    const [kind = '', name] = [row.get('type'), row.get('node')];
-    if (kind === 'node' && name) {
-      addNode(context, { line, name, isDead: row.get('status') === 'offline' || undefined });
-      addMemory(response, name, numberIn(row, 'maxmem'), numberIn(row, 'mem'));
-    } else if (name && addGuestRow(response, row, kind, name))
-      addGuest(context, {
-        line,
-        id: Number(row.get('vmid')),
-        node: name,
-        resourcePool: row.get('pool') ?? '',
-      });
-    else isClear &&= /^(?:storage|pool|sdn|network)$/.test(kind);
-  }
-  addInactiveStorages(response);
-  // If the command was not pasted, only a list with both nodes and storages is known not to be filtered by type.
-  const hasGuests =
-    path === ''
-      ? ['node', 'storage'].every((kind) => rows.some((row) => row.get('type') === kind))
-      : path === '/cluster/resources' && (type ?? 'vm') === 'vm';
-  if (isWhole && hasGuests && isClear) {
-    markRead(context, 'guests', '*');
-    markRead(context, 'haResources');
-  }
-  return isClear;
-}
-
-/** Reads `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Only the rows of containers have a `type`. */
-export function readGuestRows(response: ApiResponse): boolean {
-  const { rows, node, path } = response;
-  return rows.every((row) => addGuestRow(response, row, row.get('type') ?? (path.slice(1) || 'qemu'), node));
-}
 
 /** Reads `/cluster/status`, which does not show the votes. */
 export function readClusterStatus({ context, line, rows }: ApiResponse): boolean {
@@ -126,15 +43,17 @@ export function readConfiguredNodes({ context, line, rows }: ApiResponse): boole
 export function readNodeSummary(response: ApiResponse): boolean {
   const { context, node, rows } = response;
   return rows.every((row) => {
-    const version = wholeNumber(/^pve-manager\/(\d\d?)\./.exec(row.get('pveversion') ?? '')?.[1]);
-    if (version) addHost(context, node, { version });
+    addHost(context, node, {
+      ...versionIn(row.get('pveversion') ?? ''),
+      cpus: numberIn(row, 'cpuinfo.cpus'),
+    });
     addMemory(response, node, numberIn(row, 'memory.total'), numberIn(row, 'memory.used'));
     return row.has('memory.total');
   });
 }
 
 const INTERFACE_OPTION =
-  /^(?:gateway6?|bridge_ports|slaves|bond[-_](?:mode|miimon)|vlan-raw-device|ovs_(?:type|bridge|ports|bonds)|vxlan-[\w-]+)$/;
+  /^(?:gateway6?|bridge_(?:ports|vids)|slaves|bond[-_](?:mode|miimon)|vlan-raw-device|ovs_(?:type|bridge|ports|bonds)|vxlan-[\w-]+)$/;
 
 function stanzaOf(row: Row): string[] {
   const addresses = [row.get('cidr') ?? row.get('address'), row.get('cidr6') ?? row.get('address6')];

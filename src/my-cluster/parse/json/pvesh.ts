@@ -3,15 +3,9 @@ import type { Topic } from '../../topics.ts';
 import { plainCommand } from '../commands.ts';
 import { addFlaw, type Context, markRead, type Reader } from '../context.ts';
 import { markOutputComplete } from '../sections.ts';
-import {
-  readClusterStatus,
-  readConfiguredNodes,
-  readGuestRows,
-  readNetwork,
-  readNodeSummary,
-  readResources,
-} from './cluster.ts';
+import { readClusterStatus, readConfiguredNodes, readNetwork, readNodeSummary } from './cluster.ts';
 import { type Document, documentAt, type Row } from './document.ts';
+import { readGuestRows, readResources } from './resources.ts';
 import type { ApiResponse } from './response.ts';
 import { readConfig, readHaRows, readReplicationRows, sectionReader } from './settings.ts';
 

@@ -2,8 +2,10 @@
  * The form for the assumptions that "My cluster" makes about a pasted cluster. The Corosync links and the QDevice can
  * also override the pasted output, to try an improvement.
  */
+
 import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
 import { ASSUMPTION_RANGES, STORAGE_GUESSES } from '../../../my-cluster/assumptions.ts';
+import { storageSystems } from '../../../my-cluster/report/failures.ts';
 import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import '../../ui/controls/fields.css';
@@ -57,6 +59,15 @@ export function AssumptionFields({ lang, cluster, onChange }: Props) {
           value={assumptions.storage}
           onChange={(storage) => change({ storage })}
         />
+      ) : null}
+      {storageSystems(inventory).length > 0 ? (
+        <div class="mc-actions">
+          <Checkbox
+            label={text('field.hasRedundantStorage')}
+            value={assumptions.hasRedundantStorage ?? false}
+            onChange={(hasRedundantStorage) => change({ hasRedundantStorage })}
+          />
+        </div>
       ) : null}
       {isCluster ? (
         <>

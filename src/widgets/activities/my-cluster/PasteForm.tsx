@@ -104,7 +104,9 @@ export function PasteForm(props: Props) {
         <p>
           <b>{text('command.title')}</b>
         </p>
-        <p class="mc-muted">{text('command.hint')}</p>
+        <p class="mc-muted">
+          {text('command.hint')} {text('command.save')}
+        </p>
         <div class="mc-actions">
           <CopyButton
             label={text('command.copy')}
