@@ -55,11 +55,9 @@ export function canAddRule({ inventory }: ClusterIndex, { id, rule, isGroupUnkno
 function failoverScopeOf(lookup: ClusterIndex, guest: Guest): FailoverScope | undefined {
   if (diskStorages(lookup, guest).some(({ kind }) => kind === 'local')) return undefined;
   const possible = failoverNodes(lookup, guest);
+  const isReplicated = needsReplica(lookup, guest);
   const ready = possible
-    .filter(
-      ({ name }) =>
-        !needsReplica(lookup, guest) || guest.replicas.some((each) => each.node === name && hasData(each)),
-    )
+    .filter(({ name }) => !isReplicated || guest.replicas.some((each) => each.node === name && hasData(each)))
     .filter((node) => canRunOn(lookup, guest, node))
     .map(({ name }) => name);
   if (ready.length === 0) return undefined;
@@ -118,8 +116,9 @@ export function restrictToViableNodes(plan: Plan, guests: readonly Guest[]): voi
   // Only an HA resource can be in a rule.
   const limitOf = ({ id, isHa }: Guest) => (isHa ? scopes.get(id)?.only?.join() : undefined);
   const all = plan.fixed.inventory.guests;
-  for (const limit of distinct(all.map(limitOf))) {
-    const limited = all.filter((guest) => limitOf(guest) === limit);
+  const limits = all.map(limitOf);
+  for (const limit of distinct(limits)) {
+    const limited = all.filter((_, at) => limits[at] === limit);
     if (placement === 'upgrading') plan.notes.push({ code: 'upgrading' });
     else addRule(plan, limited, limit.split(','), placement);
   }

@@ -1,5 +1,5 @@
 /** Fixes that create replication jobs or run them again, where the data fits. */
-import type { Guest, Replica } from '../../inventory.ts';
+import type { Guest, Node, Replica } from '../../inventory.ts';
 import { hasData } from '../../report/running.ts';
 import { DEFAULT_SCHEDULE } from '../../resolve/replicas.ts';
 import { isRead } from '../../topics.ts';
@@ -21,8 +21,11 @@ import {
 import { isBefore, placementOf } from './release.ts';
 import { book, demandOf, jobShortageOf, type Ledger, openLedger, percentOn, shortageOf } from './zfs-room.ts';
 
-/** The targets of the guest's new jobs, or the reason why it gets none. One is enough if HA can be limited to it. */
-function chooseTargets(ledger: Ledger, guest: Guest, canLimit: boolean): string[] | Note {
+/**
+ * The targets of the guest's new jobs, or the reason why it gets none. One is enough if HA can be limited to it: the
+ * `partner` that its node already uses, which keeps the rules few, or else the emptiest.
+ */
+function chooseTargets(ledger: Ledger, guest: Guest, canLimit: boolean, partner?: string): string[] | Note {
   const { lookup } = ledger;
   if (!guest.diskSizes || !guest.isConfigRead || !isRead(lookup.inventory, 'replication'))
     return { code: 'roomUnknown' };
@@ -30,9 +33,11 @@ function chooseTargets(ledger: Ledger, guest: Guest, canLimit: boolean): string[
     guest.ties?.some(({ kind }) => kind === 'path') ||
     diskStorages(lookup, guest).some(({ kind }) => kind === 'local');
   const possible = failoverNodes(lookup, guest);
-  const ready = possible.filter((node) => !node.isOffline && canRunOn(lookup, guest, node));
-  if (isBlocked || ready.length === 0 || (!canLimit && ready.length < possible.length))
-    return { code: 'noTarget' };
+  const isReady = (node: Node): boolean => !isBlocked && !node.isOffline && canRunOn(lookup, guest, node);
+  const usual = canLimit && possible.find(({ name }) => name === partner);
+  if (usual && isReady(usual) && !shortageOf(demandOf(ledger, guest, [usual.name]))) return [usual.name];
+  const ready = possible.filter(isReady);
+  if (ready.length === 0 || (!canLimit && ready.length < possible.length)) return { code: 'noTarget' };
   const targets = ready
     .map(({ name }) => ({ name, percent: percentOn(name, demandOf(ledger, guest, [name])) }))
     .sort((one, other) => one.percent - other.percent)
@@ -45,13 +50,16 @@ export function addReplicas(plan: Plan): void {
   const ledger = openLedger(indexCluster(plan.fixed));
   const isUpgrading = placementOf(plan.fixed.inventory) === 'upgrading';
   const jobs = new Map<number, Replica[]>();
+  const partners = new Map<string, string | undefined>();
   // HA guests get the space first, because HA would start them without their disks.
   for (const guest of guestsOf(plan).sort((one, other) => Number(!one.isHa) - Number(!other.isHa))) {
-    const targets = chooseTargets(ledger, guest, !isUpgrading && canAddRule(ledger.lookup, guest));
+    const canLimit = !isUpgrading && canAddRule(ledger.lookup, guest);
+    const targets = chooseTargets(ledger, guest, canLimit, partners.get(guest.node));
     if (!Array.isArray(targets)) {
       plan.notes.push({ ...targets, guest: guest.id });
       continue;
     }
+    partners.set(guest.node, targets[0]);
     book(demandOf(ledger, guest, targets));
     jobs.set(
       guest.id,

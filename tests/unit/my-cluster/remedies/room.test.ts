@@ -83,6 +83,14 @@ describe('a new replica', () => {
     expect(commands[2]?.condition).toContain('LastSync');
   });
 
+  it('shares its target and rule with its neighbours while they fit', () => {
+    expect(fixOf('noReplica', { guests: [guestOf(100), guestOf(101)] }, BOTH).lines).toEqual([
+      create('100-0', 'b'),
+      create('101-0', 'b'),
+      expect.stringContaining("'vm:100,vm:101' --nodes 'a,b'"),
+    ]);
+  });
+
   it('goes to every node that an existing rule allows, or to none', () => {
     const guests = [guestOf(100, { rule: { id: 'home', nodes: [{ name: 'a', priority: 1 }] } })];
     expect(fixOf('noReplica', { guests }).lines).toEqual([create('100-0', 'b'), create('100-1', 'c')]);
