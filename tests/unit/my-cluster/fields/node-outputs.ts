@@ -57,7 +57,7 @@ function interfaces({ storagePorts }: Design, number: number): string {
       address('192.0.2'),
       'gateway 192.0.2.1',
       'bridge-ports bond0',
-      'bridge-vlan-aware yes',
+
       'bridge-vids 2-4094',
     ),
   ].join('\n');

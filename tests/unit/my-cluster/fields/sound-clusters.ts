@@ -15,7 +15,7 @@ export interface Output {
   readonly text: string;
 }
 
-export function soundOutputs(name: ClusterName): Output[] {
+function outputsOf(name: ClusterName): Output[] {
   const design = DESIGNS[name];
   const on = (node: string, texts: Record<string, string>): Output[] =>
     Object.entries(texts).map(([command, text]) => ({ node, command, text: text && `${text}\n` }));
@@ -34,8 +34,8 @@ export function pasteOf(outputs: readonly Output[]): string {
 export type Edit = readonly [where: string, from: string | RegExp, to: string];
 
 /** Returns a sound cluster's output after the edits. Throws if an edit changes nothing. */
-export function soundText(name: ClusterName, ...edits: readonly Edit[]): string {
-  let outputs = soundOutputs(name);
+export function soundOutputs(name: ClusterName, ...edits: readonly Edit[]): Output[] {
+  let outputs = outputsOf(name);
   for (const [where, from, to] of edits) {
     const before = pasteOf(outputs);
     outputs = outputs.map((output) =>
@@ -45,7 +45,11 @@ export function soundText(name: ClusterName, ...edits: readonly Edit[]): string 
     );
     if (pasteOf(outputs) === before) throw new Error(`The cluster "${name}" has no ${from} in ${where}`);
   }
-  return pasteOf(outputs);
+  return outputs;
+}
+
+export function soundText(name: ClusterName, ...edits: readonly Edit[]): string {
+  return pasteOf(soundOutputs(name, ...edits));
 }
 
 export function reportOf(text: string): { verdict: Verdict; risks: Risk[]; gaps: Gap[]; rows: Row[] } {
@@ -54,4 +58,11 @@ export function reportOf(text: string): { verdict: Verdict; risks: Risk[]; gaps:
   const risks = risksOf(cluster, rows);
   const gaps = gapsOf(cluster, rows);
   return { verdict: verdictOf(risks, gaps), risks, gaps, rows };
+}
+
+/** Names what rules out "ok", so that a failing test shows the cause. Empty if the verdict is "ok". */
+export function objectionsTo(text: string): string {
+  const { verdict, risks, gaps } = reportOf(text);
+  const codes = risks.filter(({ severity }) => severity !== 'note').map(({ code }) => code);
+  return verdict === 'ok' ? '' : `${verdict}: ${[...codes, ...gaps.map(({ kind }) => kind)].join(', ')}`;
 }
