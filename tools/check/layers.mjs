@@ -21,6 +21,7 @@ const project = '^(src|labs|content|tools|tests)/';
 
 /** The subsystems of the simulator, each with those that it may import. */
 const SUBSYSTEMS = {
+  settings: '',
   kernel: '',
   hardware: 'kernel',
   os: 'kernel|hardware',
@@ -97,7 +98,7 @@ const LAYERS = [
   ...Object.entries(SUBSYSTEMS).map(([name, lower]) => ({
     name,
     from: `${simulator}${name}/`,
-    to: [`${simulator}(${lower})/`],
+    to: [`${simulator}(settings|${lower})/`],
   })),
   {
     name: 'simulator',

@@ -14,15 +14,18 @@ const UNKNOWN = 'property is not defined in schema and the schema does not allow
 export function propertyStringError(format: PropertyFormat, text: string, path = ''): string | undefined {
   const { properties, syntaxError } = parsePropertyString(text, format);
   if (syntaxError !== undefined) return syntaxError;
+  const prefix = path && `${path}.`;
   const errorOf = (key: string) => {
     const [schema, value] = [ownEntry(format.properties, key), ownEntry(properties, key)];
     if (schema === undefined) return UNKNOWN;
     if (value !== undefined) return valueError(schema, value);
+    const dependent = Object.keys(properties).find((other) => format.properties?.[other]?.requires === key);
+    if (dependent) return `missing property - '${prefix}${dependent}' requires this property`;
     return schema.isRequired ? 'property is missing and it is not optional' : undefined;
   };
   const lines = Object.keys({ ...format.properties, ...properties }).flatMap((key) => {
     const error = errorOf(key);
-    return error === undefined ? [] : `${path && `${path}.`}${key}: ${error}`;
+    return error === undefined ? [] : `${prefix}${key}: ${error}`;
   });
   return lines.length === 0 ? undefined : ['format error', ...lines].join('\n');
 }

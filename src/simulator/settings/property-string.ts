@@ -7,6 +7,8 @@ export interface Schema {
   /** The value that applies if none is set. */
   readonly default?: string;
   readonly isRequired?: boolean;
+  /** Another property that must be set together with this one. */
+  readonly requires?: string;
   readonly minimum?: number;
   readonly maximum?: number;
   readonly maxLength?: number;

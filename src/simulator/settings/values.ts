@@ -9,6 +9,11 @@ export function parseBoolean(text: string | undefined): boolean | undefined {
   return /^(?:0|off|no|false)$/i.test(text) ? false : undefined;
 }
 
+/** Whether a switch is on. A container's file keeps a value that is no boolean, and Perl takes that as true. */
+export function isOn(text: string | undefined): boolean {
+  return parseBoolean(text) ?? Boolean(text);
+}
+
 /** Rewrites a boolean as `1` or `0`. Other text is returned unchanged, so that a check can quote it. */
 export function normaliseBoolean(text: string): string {
   const value = parseBoolean(text);
