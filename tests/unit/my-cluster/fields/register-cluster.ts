@@ -32,7 +32,8 @@ export const CLUSTER_REGISTER: Register = {
     'Local node ID, LINK ID, addr': 'They identify the node and the link, which corosync.conf defines.',
     'status, nodeid': [
       state(/\t(connected)/, 'disconnected'),
-      judged(/^(Local[\s\S]*)\n/, 'Could not initialize corosync configuration API error 2'),
+      // The script drops this command's error message and exit status, so a failure prints nothing.
+      judged(/^(Local[\s\S]*)\n/, ' '),
     ],
   },
   'ha-manager status': {
