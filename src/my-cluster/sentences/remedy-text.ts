@@ -34,6 +34,9 @@ const FIXED_WHILE_DISARMED: readonly RiskCode[] = [
   'storageNetwork',
   'twoNode',
   'missingBridge',
+  'unconnectedBridge',
+  'corosyncOnStorage',
+  'corosyncBondMode',
   'clientNetwork',
 ];
 
@@ -83,9 +86,10 @@ export function remedyText(text: ClusterTexts, cluster: Cluster, risk: Risk): Re
   const needsDisarming = FIXED_WHILE_DISARMED.includes(code) && commands.length === 0;
   return {
     fix: [
+      // The notes come first, because they also apply to the steps in the web interface.
+      ...noteTexts(text, cluster, notes),
       text(`fix.${code}`),
       ...(needsDisarming ? [text(hasDisarmCommand(inventory) ? 'fix.disarmCommand' : 'fix.disarm')] : []),
-      ...noteTexts(text, cluster, notes),
       ...(hasPlaceholder ? [text('fix.placeholder')] : []),
       ...(inventory.isAnonymised && commands.length > 0 ? [text('fix.anonymised')] : []),
     ].join(' '),

@@ -206,6 +206,8 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.2' as con
     const script = commands.flatMap((command) => [
       ...(command.condition?.startsWith('Wait') ? [SETTLE] : []),
       ...scriptOf(command),
+      // Ceph needs this long for the third copy.
+      ...(command.line.endsWith(' size 3') ? ['@ advance 20m'] : []),
     ]);
     play([...prepared, ...script, SETTLE]);
     const after = read();

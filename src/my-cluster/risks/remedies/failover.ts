@@ -2,6 +2,7 @@
 import { LEFTOVER_LOCKS } from '../../../simulator/ha/leftover-locks.ts';
 import type { Guest, Node } from '../../inventory.ts';
 import { hasData, isPoolDown } from '../../report/running.ts';
+import { deadUplinks } from '../../report/suitability.ts';
 import { uniqueName } from '../../resolve/names.ts';
 import { isRead } from '../../topics.ts';
 import type { RiskCode } from '../codes.ts';
@@ -33,12 +34,16 @@ interface FailoverScope {
   readonly only?: readonly string[];
 }
 
-/** Whether the node has what the guest needs, apart from a replica. */
+/** Whether the node has what the guest needs once its own node has failed, apart from a replica. */
 export function canRunOn(lookup: ClusterIndex, guest: Guest, node: Node): boolean {
   const downPools = lookup.inventory.pools.filter((pool) => pool.node === node.name && isPoolDown(pool));
+  const unplugged = deadUplinks(node).flatMap(({ storages }) => storages);
   const isUnusable = diskStorages(lookup, guest).some(
-    ({ kind, pool, isDisabled }) =>
-      isDisabled || (kind === 'zfs' && downPools.some(({ name }) => name === pool)),
+    ({ id, kind, pool, isDisabled, serverNode }) =>
+      isDisabled ||
+      serverNode === guest.node ||
+      unplugged.includes(id) ||
+      (kind === 'zfs' && downPools.some(({ name }) => name === pool)),
   );
   return !isUnusable && missingResourceFindings(lookup, guest, node).length === 0;
 }

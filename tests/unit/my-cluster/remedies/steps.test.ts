@@ -71,6 +71,11 @@ describe('HA', () => {
       { nodes: nodesOf({}, tight, tight), guests: [...one({ memoryMib: 2500 }).guests, guestOf(101)] },
     ],
     ['a local ISO image', one({ ties: [{ kind: 'iso', key: 'ide2', value: 'local:iso/a.iso' }] })],
+    [
+      'a storage that its own node serves',
+      { storages: [{ id: 'nas', kind: 'external', type: 'nfs', serverNode: 'a' }] },
+    ],
+    ['too few CPUs', { ...one({ cpus: 24 }), nodes: nodesOf({ cpus: 32 }, { cpus: 16 }, { cpus: 8 }) }],
     ['a lock', one({ lock: 'create' })],
     ['an unread configuration', one({ isConfigRead: false })],
     [

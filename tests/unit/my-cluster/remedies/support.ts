@@ -15,6 +15,9 @@ import { type RemedyText, remedyText } from '../../../../src/my-cluster/sentence
 import { myClusterTexts } from '../../../../src/my-cluster/sentences/texts.ts';
 import { CLUSTER_TOPICS } from '../../../../src/my-cluster/topics.ts';
 
+const english = myClusterTexts('en');
+const german = myClusterTexts('de');
+
 /** Nodes named a, b, c and so on. A string is a node's release, or empty if that is unknown. */
 export function nodesOf(...all: (string | Partial<Node>)[]): Node[] {
   return all.map((each, at) => {
@@ -79,9 +82,9 @@ export function fixOf(
   const cluster = { inventory, assumptions: defaultAssumptions(inventory) };
   const findings = places.map((place) => ({ code, ...place }));
   const risk: Risk = { id: code, code, severity: 'warning', rows: [], findings, isAssumed: false };
-  const words = remedyText(myClusterTexts('en'), cluster, risk);
+  const words = remedyText(english, cluster, risk);
   const trial = withFix(cluster, risk)?.inventory;
-  expect(words.fix + remedyText(myClusterTexts('de'), cluster, risk).fix).not.toMatch(/[{}]|NaN|undefined/);
+  expect(words.fix + remedyText(german, cluster, risk).fix).not.toMatch(/[{}]|NaN|undefined/);
   expect(inventorySchema.safeParse(trial ?? inventory).error).toBeUndefined();
   return { ...words, trial, lines: words.commands.map(({ node, line }) => `${node}# ${line}`) };
 }
