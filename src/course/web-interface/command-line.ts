@@ -1,6 +1,7 @@
 /** Builds the command line for a dialog, and parses a typed one into arguments and options. */
 import { type Token, tokenize } from '../../shell/language/lexer.ts';
 import { shellQuoted } from '../../shell/programs/core/shell-quote.ts';
+import { normaliseBoolean, parseBoolean, splitList } from '../../simulator/settings/values.ts';
 import type { Values } from './form.ts';
 
 export interface ParsedCommand {
@@ -44,11 +45,9 @@ interface Syntax {
   readonly switches?: readonly string[];
 }
 
-const SWITCH_VALUES: Values = { 1: '1', on: '1', yes: '1', true: '1', 0: '0', off: '0', no: '0', false: '0' };
-
 /**
  * Parses the arguments after `command` (such as `'pvesr update'`) as Proxmox VE's tools do. Returns undefined for
- * another command or an unlisted option.
+ * another command, an unlisted option or an invalid switch.
  */
 export function readArguments(
   words: readonly string[],
@@ -64,13 +63,14 @@ export function readArguments(
     const [, name, assigned] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     if (name === undefined) positional.push(word);
     else if (switches.includes(name)) {
-      const follows = Object.hasOwn(SWITCH_VALUES, queue[0] ?? '');
-      options[name] = SWITCH_VALUES[assigned ?? (follows ? queue.shift() : undefined) ?? '1'] ?? '1';
+      const follows = parseBoolean(queue[0]) !== undefined;
+      options[name] = normaliseBoolean(assigned ?? (follows ? queue.shift() : undefined) ?? '1');
     } else if (named.includes(name)) options[name] = assigned ?? queue.shift() ?? '';
     else return undefined;
   }
   const { delete: deleted = '', ...kept } = options;
-  const emptied = deleted.split(/[,; ]+/).filter((name) => name !== '');
+  const emptied = splitList(deleted);
+  if (switches.some((name) => parseBoolean(options[name] ?? '1') === undefined)) return undefined;
   if (emptied.some((name) => !named.includes(name) && !switches.includes(name))) return undefined;
   return { positional, options: { ...kept, ...Object.fromEntries(emptied.map((name) => [name, ''])) } };
 }

@@ -2,6 +2,8 @@
  * Form and field definitions for dialogs. All values are strings: `1` or `0` for a switch, comma-separated items for
  * a list.
  */
+
+import { splitList } from '../../simulator/settings/values.ts';
 import type { LabelText } from './labels.ts';
 
 export type Values = Readonly<Record<string, string>>;
@@ -103,10 +105,6 @@ export function isEditable({ kind, isDisabled, isNotSimulated }: Field): boolean
   return kind !== 'fact' && !isDisabled && !isNotSimulated;
 }
 
-export function itemsOf(list: string | undefined): string[] {
-  return (list ?? '').split(',').filter((item) => item !== '');
-}
-
 export function optionsFor(names: readonly string[]): Option[] {
   return names.map((name) => ({ value: name, label: name }));
 }
@@ -125,7 +123,7 @@ export function fieldValue(field: Field, entered: Values): string {
   if (field.kind === 'choice' || field.kind === 'radio')
     return value === '' || isOffered(value) ? value : field.initial;
   const hasNumbers = field.kind === 'grid' && field.numberColumn !== undefined;
-  return itemsOf(value)
+  return splitList(value)
     .filter((item) => isOffered(hasNumbers ? item.replace(/:[^:]*$/, '') : item))
     .join(',');
 }

@@ -1,9 +1,10 @@
 /** Finds the next gesture needed to get from the browser's current state to a given click. */
 import type { ShellWorld } from '../../shell/types.ts';
+import { splitList } from '../../simulator/settings/values.ts';
 import { type Action, type Click, COPIED, type FilledForm } from './action.ts';
 import { findAction } from './actions/index.ts';
 import { type Browser, type Gesture, type NodeTab, type OpenDialog, tabOf } from './browser.ts';
-import { type Field, fieldValue, isEditable, itemsOf } from './form.ts';
+import { type Field, fieldValue, isEditable } from './form.ts';
 import type { LabelText } from './labels.ts';
 import { kindOf } from './menus.ts';
 import { readDialog } from './press.ts';
@@ -24,7 +25,7 @@ function navigation(
 
 function hasValue(field: Field, value: string, wanted: string): boolean {
   if (field.kind === 'list' || field.kind === 'grid')
-    return itemsOf(value).sort().join() === itemsOf(wanted).sort().join();
+    return splitList(value).sort().join() === splitList(wanted).sort().join();
   return value === ('options' in field ? wanted : fieldValue(field, { [field.name]: wanted }));
 }
 

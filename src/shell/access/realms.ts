@@ -2,6 +2,7 @@
 import type { World } from '../../simulator/cluster.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { readSections, type Section } from '../../simulator/pmxcfs/section-config.ts';
+import { readProperties } from '../../simulator/settings/property-string.ts';
 import type { ApiObject } from '../api/schema.ts';
 
 export const REALMS_CFG = 'domains.cfg';
@@ -31,7 +32,7 @@ export function realmRows(world: World, host: string): readonly ApiObject[] {
       realm: id,
       type,
       ...(comment ? { comment } : {}),
-      ...(tfa ? { tfa: /type=(\w+)/.exec(tfa)?.[1] ?? tfa } : {}),
+      ...(tfa ? { tfa: readProperties(tfa).type ?? tfa } : {}),
     }))
     .sort((a, b) => (a.realm < b.realm ? -1 : 1));
 }

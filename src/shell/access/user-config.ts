@@ -1,6 +1,6 @@
 /** Parses and formats `/etc/pve/user.cfg`: users, tokens, groups, pools, roles and ACLs. */
 import { decodeText, encodeText } from '../../simulator/os/files/encoded-text.ts';
-import { readList } from '../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../simulator/settings/values.ts';
 
 /** Path relative to `/etc/pve`. */
 export const USER_CFG = 'user.cfg';
@@ -69,19 +69,24 @@ export const NEW_USER: User = {
   keys: '',
 };
 
+/** This file knows no words for booleans: anything but `0` and nothing is true, even `no`. */
+function isSet(field = ''): boolean {
+  return field !== '' && field !== '0';
+}
+
 function typeOf(id: string): Permission['type'] {
   if (id.startsWith('@')) return 'group';
   return id.includes('!') ? 'token' : 'user';
 }
 
 function permissionsOf([propagate, path = '', ids, roles]: readonly string[]): readonly Permission[] {
-  return readList(ids).flatMap((id) =>
-    readList(roles).map((role) => ({
+  return splitList(ids).flatMap((id) =>
+    splitList(roles).map((role) => ({
       path,
       type: typeOf(id),
       id: id.replace(/^@/, ''),
       role,
-      isInherited: propagate === '1',
+      isInherited: isSet(propagate),
     })),
   );
 }
@@ -111,7 +116,7 @@ export function readUserConfig(text: string): UserConfig {
         lines,
         'user',
         ([enable, expire, first = '', last = '', email = '', comment = '', keys = '']) => ({
-          isEnabled: enable === '1',
+          isEnabled: isSet(enable),
           expire: Number(expire) || 0,
           firstname: decodeText(first),
           lastname: decodeText(last),
@@ -123,19 +128,19 @@ export function readUserConfig(text: string): UserConfig {
     },
     tokens: parseEntries(lines, 'token', ([expire, separate, comment = '']) => ({
       expire: Number(expire) || 0,
-      isSeparate: separate === '1',
+      isSeparate: isSet(separate),
       comment: decodeText(comment),
     })),
     groups: parseEntries(lines, 'group', ([users, comment = '']) => ({
-      users: readList(users),
+      users: splitList(users),
       comment: decodeText(comment),
     })),
     pools: parseEntries(lines, 'pool', ([comment = '', vmids, storages]) => ({
       comment: decodeText(comment),
-      vmids: readList(vmids),
-      storages: readList(storages),
+      vmids: splitList(vmids),
+      storages: splitList(storages),
     })),
-    roles: parseEntries(lines, 'role', ([privileges]) => readList(privileges)),
+    roles: parseEntries(lines, 'role', ([privileges]) => splitList(privileges)),
     permissions: lines.filter(([kind]) => kind === 'acl').flatMap(([, ...data]) => permissionsOf(data)),
   };
 }

@@ -1,6 +1,5 @@
 /** API responses below `/cluster`: options, log, backup jobs and Corosync configuration. */
 import type { World } from '../../simulator/cluster.ts';
-import { parseDeviceOptions } from '../../simulator/guests/disks.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
@@ -8,29 +7,17 @@ import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import { renderGeneratedFile } from '../../simulator/pmxcfs/generated-files.ts';
 import { readSections } from '../../simulator/pmxcfs/section-config.ts';
 import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
+import { DATACENTER_OPTIONS } from '../../simulator/settings/datacenter-options.ts';
+import { ownEntry, readProperties, type Schema } from '../../simulator/settings/property-string.ts';
 import { configuredNodes } from './cluster-config.ts';
 import type { ApiObject, ApiValue } from './schema.ts';
 
-/** Options that are property strings, each with its default key, whose name may be omitted. */
-const DEFAULT_KEYS: Readonly<Record<string, string>> = {
-  bwlimit: '',
-  crs: '',
-  ha: '',
-  migration: 'type',
-  'next-id': '',
-  notify: '',
-  replication: 'type',
-  'tag-style': '',
-  u2f: '',
-  'user-tag-access': '',
-  webauthn: '',
-};
+/** Property strings that are not simulated, but that the API still returns as objects. */
+const OTHER_PROPERTY_STRINGS = ['notify', 'tag-style', 'u2f', 'user-tag-access', 'webauthn'];
 
 function optionValue(key: string, text: string): ApiValue {
-  const short = DEFAULT_KEYS[key];
-  if (short === undefined) return text;
-  const parts = Object.entries(parseDeviceOptions(text));
-  return Object.fromEntries(parts.map(([name, value]) => (value === '' ? [short, name] : [name, value])));
+  const format = ownEntry<Schema>(DATACENTER_OPTIONS, key)?.format;
+  return format || OTHER_PROPERTY_STRINGS.includes(key) ? readProperties(text, format) : text;
 }
 
 /** `/cluster/options`: `datacenter.cfg` merged with the defaults. */

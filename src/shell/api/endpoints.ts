@@ -1,10 +1,10 @@
 /** The simulated GET endpoints of the API, shared by the CLI tools and the web interface. */
 import type { World } from '../../simulator/cluster.ts';
 import { findGuest, guestConfig, guestDigest } from '../../simulator/guests/config.ts';
-import { parseDeviceOptions } from '../../simulator/guests/disks.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 import { readNodeConfig } from '../../simulator/pmxcfs/node-config.ts';
+import { readProperties } from '../../simulator/settings/property-string.ts';
 import { realmRows } from '../access/realms.ts';
 import { groupOf, groupRows, permissionRows, roleOf, roleRows, userOf, userRows } from '../access/rows.ts';
 import * as access from '../access/schemas.ts';
@@ -90,7 +90,7 @@ function statusOf(type: GuestFile['type']): Endpoint['get'] {
 
 function nextId(world: World, host: string, { vmid }: ApiParameters): number {
   if (vmid === undefined) {
-    const { lower = '100', upper = '1000000' } = parseDeviceOptions(
+    const { lower = '100', upper = '1000000' } = readProperties(
       datacenterConfig(world, host)['next-id'] ?? '',
     );
     const next = nextFreeVmid(world, host);

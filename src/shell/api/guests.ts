@@ -6,10 +6,12 @@ import {
   guestCores,
   guestMemoryBytes,
 } from '../../simulator/guests/config.ts';
-import { parseDeviceOptions, systemVolume } from '../../simulator/guests/disks.ts';
+import { systemVolume } from '../../simulator/guests/disks.ts';
 import { guestUsage } from '../../simulator/guests/usage.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
+import { readProperties } from '../../simulator/settings/property-string.ts';
+import { isOn } from '../../simulator/settings/values.ts';
 
 /** A guest as listed by `/nodes/NODE/qemu` and `/nodes/NODE/lxc`. Sizes are in bytes, times in seconds. */
 export type GuestRow = {
@@ -55,7 +57,7 @@ export function guestRow(world: World, guest: GuestFile): GuestRow {
     uptime: usage?.uptimeS ?? 0,
     pid: running?.pid,
     lock: config.lock,
-    template: config.template === '1' ? 1 : undefined,
+    template: isOn(config.template) ? 1 : undefined,
     tags: config.tags,
   };
 }
@@ -70,7 +72,7 @@ export function guestsOfNode(world: World, node: string, type: GuestFile['type']
 /** The lowest unused VMID from the configured lower bound. */
 export function nextFreeVmid(world: World, host: string): number {
   const taken = new Set(clusterGuests(world, host).map(({ vmid }) => Number(vmid)));
-  let vmid = Number(parseDeviceOptions(datacenterConfig(world, host)['next-id'] ?? '').lower) || 100;
+  let vmid = Number(readProperties(datacenterConfig(world, host)['next-id'] ?? '').lower) || 100;
   while (taken.has(vmid)) vmid += 1;
   return vmid;
 }

@@ -1,5 +1,6 @@
 /** Filter options of `/nodes/{node}/tasks`. */
 import type { World } from '../../simulator/cluster.ts';
+import { splitList } from '../../simulator/settings/values.ts';
 import { enumValidator, type OptionDeclaration } from '../pve-cli/declaration.ts';
 import { type TaskRow, tasksOfNode } from './tasks.ts';
 
@@ -65,7 +66,7 @@ function isWanted(task: TaskRow, filter: Filter): boolean {
   if (task.type !== typefilter || task.id !== vmid) return false;
   if (task.starttime < Number(since ?? 0) || task.starttime > Number(until ?? Infinity)) return false;
   if (filter.errors === '1') return stateOf(task) !== 'ok';
-  return statusfilter === undefined || statusfilter.split(/[,;\s]+/).includes(stateOf(task));
+  return statusfilter === undefined || splitList(statusfilter).includes(stateOf(task));
 }
 
 /** A node's tasks that match the filter, newest first. By default only finished ones are listed. */

@@ -3,6 +3,8 @@
  * them.
  */
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
+import { valueError } from '../../simulator/settings/check.ts';
+import type { Schema } from '../../simulator/settings/property-string.ts';
 import type { Completion, Process, ProgramRun } from '../types.ts';
 
 /** The Proxmox VE releases that have a command or parameter. */
@@ -13,14 +15,8 @@ interface ReleaseRange {
   readonly until?: string;
 }
 
-export interface ParameterDeclaration extends ReleaseRange {
+export interface ParameterDeclaration extends ReleaseRange, Schema {
   readonly name: string;
-  readonly type: 'string' | 'integer' | 'boolean';
-  /** The range of an integer. */
-  readonly minimum?: number;
-  readonly maximum?: number;
-  /** The maximum length of a string, in characters. */
-  readonly maxLength?: number;
   /**
    * Whether the value is a list. Items are separated by commas and validated separately, and the option may be
    * repeated.
@@ -45,7 +41,6 @@ interface ArgumentDeclaration extends ParameterDeclaration {
 }
 
 export interface OptionDeclaration extends ParameterDeclaration {
-  readonly isRequired?: boolean;
   /** The option is rejected as not simulated, with or without a value. */
   readonly isUnsimulated?: boolean;
   /** The highest index of a numbered option: with 7, `link[n]` expands to `link0` to `link7`. */
@@ -92,10 +87,7 @@ export function withAliases(
 
 /** Creates a validator for an enumeration, with the upstream schema's error message. */
 export function enumValidator(words: readonly string[]): (value: string) => string | undefined {
-  return (value) =>
-    words.includes(value)
-      ? undefined
-      : `value '${value}' does not have a value in the enumeration '${words.join(', ')}'`;
+  return (value) => valueError({ type: 'string', choices: words }, value);
 }
 
 const FORMATS = ['json', 'json-pretty', 'text', 'yaml'];

@@ -1,4 +1,7 @@
 /** Parses and validates the arguments of a Proxmox VE command, with the error messages of the real tools. */
+
+import { valueError } from '../../simulator/settings/check.ts';
+import { normaliseBoolean, parseBoolean, splitList } from '../../simulator/settings/values.ts';
 import {
   type CommandDeclaration,
   findOption,
@@ -12,15 +15,6 @@ export type ParseResult =
   | { readonly ok: true; readonly parameters: Parameters }
   /** Lines for standard error, without the usage line that follows. */
   | { readonly ok: false; readonly lines: readonly string[] };
-
-const TRUE_WORDS = ['1', 'on', 'yes', 'true'];
-const FALSE_WORDS = ['0', 'off', 'no', 'false'];
-
-function booleanOf(value: string): string | undefined {
-  const word = value.toLowerCase();
-  if (TRUE_WORDS.includes(word)) return '1';
-  return FALSE_WORDS.includes(word) ? '0' : undefined;
-}
 
 /**
  * Resolves a typed option to its full name, or returns an error message as `complaint`. Options may be abbreviated if
@@ -82,38 +76,22 @@ function splitArguments(command: CommandDeclaration, args: readonly string[]): S
   return sorted;
 }
 
-/** Splits a list at commas, semicolons and white space, as PVE::Tools does. */
-export function splitList(text: string): string[] {
-  return text.split(/[,;\s]+/).filter((item) => item !== '');
-}
-
 /** Validates one value. Returns the API schema's error message, or undefined if it is valid. */
 function validateValue(parameter: ParameterDeclaration, name: string, value: string): string | undefined {
-  if (parameter.type === 'integer') {
-    if (!/^[+-]?\d+$/.test(value)) return `type check ('integer') failed - got '${value}'`;
-    const { minimum, maximum } = parameter;
-    if (minimum !== undefined && Number(value) < minimum)
-      return `value must have a minimum value of ${minimum}`;
-    if (maximum !== undefined && Number(value) > maximum)
-      return `value must have a maximum value of ${maximum}`;
-  }
-  const items = parameter.isList ? splitList(value) : [value];
-  for (const item of items) {
-    const refusal = parameter.refuse?.(item, name);
-    if (refusal !== undefined) return refusal;
-  }
-  const { maxLength } = parameter;
-  return maxLength !== undefined && value.length > maxLength
-    ? `value may only be ${maxLength} characters long`
-    : undefined;
+  const { isList, refuse, maxLength, ...schema } = parameter;
+  return (
+    valueError(schema, value, name) ??
+    (isList ? splitList(value) : [value]).map((item) => refuse?.(item, name)).find(Boolean) ??
+    valueError({ type: 'string', maxLength }, value)
+  );
 }
 
 function verify(command: CommandDeclaration, { positionals, options }: SplitArguments): ParseResult {
   const text: Record<string, string> = {};
   const problems: string[] = [];
   const check = (name: string, parameter: ParameterDeclaration, value: string) => {
-    text[name] = parameter.type === 'boolean' ? (booleanOf(value) ?? value) : value;
-    const problem = validateValue(parameter, name, value);
+    text[name] = parameter.type === 'boolean' ? normaliseBoolean(value) : value;
+    const problem = validateValue(parameter, name, text[name]);
     if (problem !== undefined) problems.push(`${name}: ${problem}`);
   };
   command.arguments.forEach((argument, index) => {
@@ -151,7 +129,7 @@ export function parseParameters(command: CommandDeclaration, args: readonly stri
     return { ok: false, lines: ['400 too many arguments'] };
   }
   const isBadBoolean = sorted.options.some(
-    ([name, value]) => findOption(command, name)?.type === 'boolean' && booleanOf(value) === undefined,
+    ([name, value]) => findOption(command, name)?.type === 'boolean' && parseBoolean(value) === undefined,
   );
   if (isBadBoolean) return { ok: false, lines: ['400 unable to parse boolean option'] };
   return verify(command, sorted);

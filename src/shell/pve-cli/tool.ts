@@ -14,6 +14,7 @@ import {
   toolForHost,
 } from './declaration.ts';
 import { PveParameterError } from './errors.ts';
+import { fileWarnings } from './file-warnings.ts';
 import { parseParameters } from './parameters.ts';
 import { findCommand } from './subcommand.ts';
 import { rejectUnsimulatedOptions } from './unsimulated-options.ts';
@@ -75,6 +76,7 @@ function* parseAndRun(
     process.err(`${parsed.lines.join('\n')}\n${synopsis(tool, command)}\n`);
     return USAGE_EXIT;
   }
+  for (const warning of fileWarnings(process, tool.name, parsed.parameters)) process.err(`${warning}\n`);
   return yield* runCommand(process, synopsis(tool, command), command, parsed.parameters);
 }
 

@@ -4,29 +4,25 @@
  */
 
 import type { World } from '../../simulator/cluster.ts';
+import { GUEST_PARSERS } from '../../simulator/guests/config.ts';
 import { readText } from '../../simulator/ha/live/files.ts';
 import { memoize } from '../../simulator/kernel/memoize.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
+import { type GuestType, guestOption } from '../../simulator/settings/guest-options.ts';
+import { readProperties } from '../../simulator/settings/property-string.ts';
 import { parameterNames } from '../../simulator/zfs/parameters.ts';
 import { expandNames, ignoredNote } from '../not-simulated.ts';
 import { ignoredDamage } from './ignored-damage.ts';
 import { ignoredProperties } from './ignored-properties.ts';
 import type { Shell } from './shell.ts';
 
-/** Matches the settings in a guest's configuration file that the simulator ignores. */
-const IGNORED_GUEST_SETTINGS = new RegExp(
-  [
-    '^(?:amd-sev|args|cicustom|hookscript|hugepages|intel-tdx|smp|startdate|vcpus|watchdog|entrypoint|timezone):.*',
-    '^(?:dev|hostpci|numa|parallel|usb|virtiofs)\\d+:.*',
-    // The simulated node's Xeon lacks features of these CPU models, which would affect the start of a real VM.
-    '^cpu: *(?:cputype=)?(?:EPYC|Opteron|athlon|phenom|custom-|Knights|Cooperlake|\\w+(?:Rapids|Forest)).*',
-    '^lxc\\..*',
-    '^(?:(?:autostart|freeze): *1|(?:kvm|reboot): *0|(?:balloon|cpulimit): *(?!0$)\\S+)$',
-    '(?<=,)(?:(?:link_down|ro|shared|snapshot)=1|(?:rate|tag|trunks|[rw]error|(?:m?bps|iops)\\w*)=[^,\\n]*)',
-  ].join('|'),
-  'gm',
-);
+/** The simulated node's Xeon lacks features of these CPU models, which would affect the start of a real VM. */
+const IGNORED_CPUS =
+  /^(?:cputype=)?(?:EPYC|Opteron|athlon|phenom|custom-|Knights|Cooperlake|\w+(?:Rapids|Forest))/;
+/** Matches the normalised properties of disks and network cards that the simulator ignores. */
+const IGNORED_PROPERTIES =
+  /^(?:(?:link_down|ro|shared|snapshot)=1|(?:rate|tag|trunks|[rw]error|(?:m?bps|iops)\w*)=)/;
 
 /** Patterns for the ignored settings in cluster-wide files, keyed by the file's path below `/etc/pve`. */
 const CLUSTER_FILES = new Map([
@@ -50,13 +46,33 @@ const LOCAL_FILES = expandNames(
   /var/lib/pve-cluster/config.db`,
 );
 
-const guestSettings = memoize((text) => text.replace(/^#.*/gm, '').match(IGNORED_GUEST_SETTINGS) ?? [], 1024);
+function ignoredIn(type: GuestType, key: string, value: string): string[] {
+  const option = guestOption(key, type);
+  const isIgnored =
+    key === 'cpu' ? IGNORED_CPUS.test(value) : option?.isIgnored && value !== (option.default ?? '0');
+  if (isIgnored) return [`${key}: ${value}`];
+  const properties = option?.device ? Object.entries(readProperties(value, option.format)) : [];
+  return properties.map((pair) => pair.join('=')).filter((text) => IGNORED_PROPERTIES.test(text));
+}
+
+function ignoredSettingsOf(type: GuestType): (text: string) => readonly string[] {
+  return memoize((text) => {
+    const { config, pending } = GUEST_PARSERS[type](text).file;
+    const settings = Object.entries({ ...config, ...pending });
+    return [
+      ...settings.flatMap(([key, value]) => ignoredIn(type, key, value)),
+      ...(text.match(/^lxc\..*/gm) ?? []),
+    ];
+  }, 1024);
+}
+
+const vmSettings = ignoredSettingsOf('qemu');
+const containerSettings = ignoredSettingsOf('lxc');
 
 const NOTES_PER_FILE = 50;
 const PARSED_FILES = expandNames('{datacenter,replication,storage}.cfg ha/{groups,resources,rules}.cfg');
-/** A line without a key, or a count that is not a number. */
-const INVALID_LINE =
-  /^(?![\s#[]|[\w.-]+:|lxc\.).+|^(?:cores|memory|sockets):(?![ \t]*(?:current=)?\d+[ \t]*$).*/m;
+/** A line without a key. */
+const INVALID_LINE = /^(?![\s#[]|[\w.-]+:).+/m;
 const invalidLine = memoize((text): readonly string[] => INVALID_LINE.exec(text) ?? [], 1024);
 
 function haWorkers(world: World, host: string): string[] {
@@ -69,8 +85,9 @@ function clusterSettings(world: World, host: string): string[] {
     ([path, { content }]) => {
       const guestFile = /\/(\d+\.conf)$/.exec(path)?.[1];
       const pattern = CLUSTER_FILES.get(path);
+      const guestSettings = path.includes('/lxc/') ? containerSettings : vmSettings;
       const found = guestFile ? guestSettings(content) : pattern && content.match(pattern);
-      const invalid = guestFile || PARSED_FILES.includes(path) ? invalidLine(content) : [];
+      const invalid = PARSED_FILES.includes(path) ? invalidLine(content) : [];
       return [
         ...(found ?? []).slice(0, NOTES_PER_FILE).map((setting) => `'${setting.trim()}'`),
         ...invalid.map((line) => `parse error at '${line.slice(0, 60)}'`),

@@ -1,14 +1,15 @@
 /** Looks up the network bridges that guests' network cards are attached to. */
 import type { OsWorld } from '../os/types.ts';
+import { isNetworkCard } from '../settings/guest-options.ts';
+import { readProperties } from '../settings/property-string.ts';
 import type { GuestConfig } from './config-text.ts';
-import { parseDeviceOptions } from './disks.ts';
 
 /** The first bridge in a guest's configuration that does not exist on this host. */
 export function missingBridge({ os }: OsWorld, host: string, config: GuestConfig): string | undefined {
   const text = os[host]?.files['/etc/network/interfaces']?.content ?? '';
   const known = [...text.matchAll(/^\s*iface\s+(\S+)/gm)].map(([, name]) => name);
   const named = Object.entries(config).flatMap(([key, card]) =>
-    /^net\d+$/.test(key) ? (parseDeviceOptions(card).bridge ?? []) : [],
+    isNetworkCard(key) ? (readProperties(card).bridge ?? []) : [],
   );
   return named.find((bridge) => !known.includes(bridge));
 }

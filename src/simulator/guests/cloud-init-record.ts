@@ -3,8 +3,9 @@
  * ones at the next start, or when the drive is regenerated. The record is the `[special:cloudinit]` section of the
  * VM's configuration file.
  */
-import { readList } from '../pmxcfs/section-config.ts';
-import { CLOUD_INIT_SETTINGS } from './cloud-init.ts';
+
+import { guestOption } from '../settings/guest-options.ts';
+import { splitList } from '../settings/values.ts';
 import type { GuestConfig } from './config-text.ts';
 
 interface Change {
@@ -14,7 +15,7 @@ interface Change {
 }
 
 function affectsCloudInit(key: string): boolean {
-  return CLOUD_INIT_SETTINGS.test(key) || /^(?:name|net\d+)$/.test(key);
+  return guestOption(key)?.isCloudInit || /^(?:name|net\d+)$/.test(key);
 }
 
 /** Returns the record with one more change. Its key `added` lists the settings that had no previous value. */
@@ -22,7 +23,7 @@ export function withRecordedChange(record: GuestConfig, { key, before, after }: 
   if (!affectsCloudInit(key) || before === after) return record;
   const { added, ...old } = record;
   const { [key]: recorded, ...others } = old;
-  const names = readList(added);
+  const names = splitList(added);
   const write = (settings: GuestConfig, list: readonly string[]): GuestConfig =>
     list.length > 0 ? { ...settings, added: [...list].sort().join() } : settings;
   if (recorded !== undefined) return after === recorded ? write(others, names) : record;

@@ -1,13 +1,11 @@
 /** Generates cloud-init data from the settings of a VM and its host (`PVE::QemuServer::Cloudinit`). */
 import { contentSha1 } from '../os/hashes/sha1.ts';
 import type { OsHost } from '../os/types.ts';
+import { isNetworkCard } from '../settings/guest-options.ts';
+import { readProperties } from '../settings/property-string.ts';
 import type { GuestConfig } from './config-text.ts';
-import { type GuestDisk, guestDisks, parseDeviceOptions } from './disks.ts';
+import { type GuestDisk, guestDisks } from './disks.ts';
 import type { Vmid } from './types.ts';
-
-/** Matches the configuration keys that are passed to cloud-init. */
-export const CLOUD_INIT_SETTINGS =
-  /^(?:cicustom|cipassword|citype|ciupgrade|ciuser|nameserver|searchdomain|sshkeys|ipconfig\d+)$/;
 
 /** The VM's cloud-init drive, if it has one. */
 export function cloudInitDrive(config: GuestConfig): GuestDisk | undefined {
@@ -45,7 +43,7 @@ function maskOf(bits: number): string {
 /** The YAML lines for one network card, with its IPv4 and IPv6 subnets. */
 function cardLines(number: string, card: string, settings: string): readonly string[] {
   const [, mac = ''] = /=([0-9A-F:]{17})/i.exec(card) ?? [];
-  const { ip, gw, ip6, gw6 } = parseDeviceOptions(settings);
+  const { ip, gw, ip6, gw6 } = readProperties(settings);
   const [address, bits] = (ip ?? '').split('/');
   const gateway = (to: string | undefined) => (to === undefined ? [] : [`        gateway: '${to}'`]);
   const four =
@@ -79,9 +77,7 @@ function networkData(os: OsHost | undefined, config: GuestConfig): string {
   const domains = (config.searchdomain ?? /^search\s+(.*)$/m.exec(text)?.[1] ?? '').split(/\s+/);
   const items = (title: string, values: readonly (string | undefined)[]) =>
     values.some(Boolean) ? [`      ${title}:`, ...values.map((value) => `      - '${value}'`)] : [];
-  const cards = Object.keys(config)
-    .filter((key) => /^net\d+$/.test(key))
-    .sort();
+  const cards = Object.keys(config).filter(isNetworkCard).sort();
   return [
     'version: 1',
     'config:',

@@ -3,7 +3,10 @@
  * (`PVE::AbstractConfig`, `write_vm_config`).
  */
 import { decodeText, encodeText } from '../os/files/encoded-text.ts';
-import type { GuestFile } from '../pmxcfs/guests.ts';
+import { formatError, valueError } from '../settings/check.ts';
+import { type GuestType, guestOption, optionProperties } from '../settings/guest-options.ts';
+import { formatProperties, readProperties } from '../settings/property-string.ts';
+import { isOn, normaliseBoolean } from '../settings/values.ts';
 
 /** A guest's settings, by key. */
 export type GuestConfig = Readonly<Record<string, string>>;
@@ -25,8 +28,8 @@ export function withLock(text: GuestConfigFile, lock: string | undefined): Guest
 }
 
 /** Whether the QEMU guest agent is enabled. */
-export function hasAgent({ agent = '' }: GuestConfig): boolean {
-  return /^(?:enabled=)?1\b/.test(agent);
+export function hasAgent({ agent }: GuestConfig): boolean {
+  return isOn(optionProperties('agent', agent).enabled);
 }
 
 /** The title of the pending section, by guest type. */
@@ -34,19 +37,45 @@ const PENDING_TITLES = { qemu: 'PENDING', lxc: 'pve:pending', openvz: 'pve:pendi
 
 const CLOUD_INIT_TITLE = '[special:cloudinit]';
 
-/** Parses one section. Lines that begin with `#` are the guest's notes. */
-function readLines(text: string): GuestConfig {
+/** Reads a value as `check_type` does, which checks types and formats but neither ranges nor choices. */
+function readValue(type: GuestType, key: string, text: string): { value: string; error?: string } {
+  const option = guestOption(key, type);
+  if (!option) return { value: text, error: `unknown setting '${key}'` };
+  const value = option.type === 'boolean' ? normaliseBoolean(text) : text;
+  const error = valueError({ type: option.type }, value) ?? formatError(option, value);
+  if (error !== undefined || type !== 'qemu' || option.device !== 'disk') return { value, error };
+  const { file = '', ...properties } = readProperties(value, option.format);
+  return { value: formatProperties(properties, file) };
+}
+
+/**
+ * Parses one section. Lines that begin with `#` are the guest's notes. An invalid setting adds to `warnings`: a VM then
+ * loses it, while a container keeps it. Without `type`, nothing is checked.
+ */
+function readLines(text: string, type?: GuestType, warnings: string[] = []): GuestConfig {
   const pairs = text.split('\n').flatMap((line) => {
-    const [, key, value] = /^([a-z][a-z_0-9]*):\s*(.*)$/.exec(line.trimEnd()) ?? [];
-    return key === undefined ? [] : [[key, value ?? '']];
+    const [, key, written = ''] = /^([a-z][a-z_0-9-]*):\s*(.*)$/.exec(line.trimEnd()) ?? [];
+    if (key === undefined) {
+      if (!/^(?:[#[]|lxc\.|\s*$)/.test(line)) warnings.push(`unable to parse config: ${line}`);
+      return [];
+    }
+    if (type === undefined || key === 'delete') return [[key, written]];
+    const { value, error } = readValue(type, key, written);
+    if (error !== undefined) warnings.push(`unable to parse value of '${key}' - ${error}`);
+    return error !== undefined && type === 'qemu' ? [] : [[key, value]];
   });
   const notes = text.match(/^#.*$/gm)?.map((line) => `${decodeText(line.slice(1))}\n`);
   return { ...Object.fromEntries(pairs), ...(notes ? { description: notes.join('') } : {}) };
 }
 
-/** Parses a whole configuration file. */
-export function parseGuestConfigFile(text: string): GuestConfigFile {
+/** Parses a whole configuration file. Valid booleans come out as `1` or `0`. */
+export function parseGuestConfigFile(
+  type: GuestType,
+  text: string,
+): { readonly file: GuestConfigFile; readonly warnings: readonly string[] } {
+  const warnings: string[] = [];
   const [head = '', ...all] = text.split(/^(?=\[)/m);
+  const config = readLines(head, type, warnings);
   const isPending = (section: string) => /^\[(?:PENDING|pve:pending)\]/i.test(section);
   const isCloudInit = (section: string) => section.startsWith(CLOUD_INIT_TITLE);
   const pendingSection = all.find(isPending);
@@ -54,14 +83,15 @@ export function parseGuestConfigFile(text: string): GuestConfigFile {
   const sections = all.filter((section) => !isPending(section));
   const snapshots = sections.flatMap((section) => {
     const [, name] = /^\[([\w-]+)\]/.exec(section) ?? [];
-    return name === undefined ? [] : [[name, readLines(section)]];
+    return name === undefined ? [] : [[name, readLines(section, type, warnings)]];
   });
-  return {
-    config: readLines(head),
+  const file = {
+    config,
     snapshots: Object.fromEntries(snapshots),
-    ...(pendingSection === undefined ? {} : { pending: readLines(pendingSection) }),
+    ...(pendingSection === undefined ? {} : { pending: readLines(pendingSection, type, warnings) }),
     ...(cloudInitSection === undefined ? {} : { cloudInit: readLines(cloudInitSection) }),
   };
+  return { file, warnings };
 }
 
 function formatLines({ description, ...config }: GuestConfig): string {
@@ -74,7 +104,7 @@ function formatLines({ description, ...config }: GuestConfig): string {
 
 /** Formats a whole configuration file, with keys and snapshots sorted by name. */
 export function formatGuestConfigFile(
-  type: GuestFile['type'],
+  type: GuestType,
   { config, snapshots, pending, cloudInit = {} }: GuestConfigFile,
 ): string {
   const section = (title: string, of: GuestConfig) => `\n[${title}]\n${formatLines(of)}`;

@@ -4,6 +4,8 @@ import { contentSha1 } from '../os/hashes/sha1.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { type GuestFile, guestsOf } from '../pmxcfs/guests.ts';
+import { VM_OPTIONS } from '../settings/guest-options.ts';
+import { readProperties } from '../settings/property-string.ts';
 import { type GuestConfig, type GuestConfigFile, parseGuestConfigFile } from './config-text.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
@@ -11,15 +13,15 @@ export type { GuestConfig } from './config-text.ts';
 
 const DIRECTORIES = { qemu: 'qemu-server', lxc: 'lxc', openvz: 'openvz' } as const;
 const MIB = 2 ** 20;
-/** The default memory of a guest (qm.conf(5)). */
-const DEFAULT_MEMORY_MIB = 512;
 
 /** The path of a guest's configuration file, relative to `/etc/pve`. */
 export function guestPath(node: string, type: GuestFile['type'], vmid: Vmid): string {
   return `nodes/${node}/${DIRECTORIES[type]}/${vmid}.conf`;
 }
 
-const parseCached = memoize(parseGuestConfigFile, 4096);
+const parseVm = memoize((text) => parseGuestConfigFile('qemu', text), 4096);
+const parseContainer = memoize((text) => parseGuestConfigFile('lxc', text), 4096);
+export const GUEST_PARSERS = { qemu: parseVm, lxc: parseContainer, openvz: parseContainer } as const;
 
 /** All guests in this host's `/etc/pve`, ordered by VMID. Empty while it is not mounted. */
 export function clusterGuests(world: GuestsWorld, host: string): readonly GuestFile[] {
@@ -64,7 +66,18 @@ export function guestConfigFile(
   node = host,
 ): GuestConfigFile | undefined {
   const content = fileOf(world, host, type, vmid, node);
-  return content === undefined ? undefined : parseCached(content);
+  return content === undefined ? undefined : GUEST_PARSERS[type](content).file;
+}
+
+/** What Proxmox VE prints about the invalid lines in a local guest's file. */
+export function guestWarnings(
+  world: GuestsWorld,
+  host: string,
+  type: GuestFile['type'],
+  vmid: Vmid,
+): string[] {
+  const { warnings } = GUEST_PARSERS[type](fileOf(world, host, type, vmid, host) ?? '');
+  return warnings.map((warning) => `vm ${vmid} - ${warning}`);
 }
 
 /** The SHA-1 of a local guest's configuration file, which Proxmox VE uses to detect concurrent changes. */
@@ -83,9 +96,9 @@ export function guestConfig(
   return guestConfigFile(world, host, type, vmid, node)?.config;
 }
 
-export function guestMemoryBytes(config: GuestConfig): number {
-  const mib = Number(config.memory ?? DEFAULT_MEMORY_MIB);
-  return (Number.isFinite(mib) ? mib : DEFAULT_MEMORY_MIB) * MIB;
+export function guestMemoryBytes({ memory }: GuestConfig): number {
+  const mib = Number(memory) || Number(readProperties(memory).current) || Number(VM_OPTIONS.memory.default);
+  return mib * MIB;
 }
 
 /** The guest's total number of CPU cores, across all sockets. */

@@ -3,9 +3,9 @@ import { randomContent } from '../os/files/content.ts';
 import { freshTree } from '../os/files/fresh-tree.ts';
 import { debianByMajorVersion } from '../os/pve-releases.ts';
 import type { FileNode } from '../os/types.ts';
+import { readProperties } from '../settings/property-string.ts';
 import type { FilesToUnpack } from '../zfs/dataset/unpack.ts';
 import type { GuestConfig } from './config-text.ts';
-import { parseDeviceOptions } from './disks.ts';
 
 /** The size of the template's packages, whose files are not simulated individually. */
 const PACKAGES_BYTES = 527 * 2 ** 20;
@@ -16,7 +16,7 @@ function withPveMarkers(text: string): string {
 }
 
 function cardStanza(text: string): string {
-  const { name = 'eth0', ip = 'manual', gw } = parseDeviceOptions(text);
+  const { name = 'eth0', ip = 'manual', gw } = readProperties(text);
   const isStatic = ip.includes('/');
   const lines = isStatic ? [`\taddress ${ip}`, ...(gw === undefined ? [] : [`\tgateway ${gw}`])] : [];
   return [`auto ${name}`, `iface ${name} inet ${isStatic ? 'static' : ip}`, ...lines, ''].join('\n');

@@ -1,5 +1,10 @@
 /** Parses the disk entries of a guest's configuration and resolves them to volumes on a host. */
 
+import { memoize } from '../kernel/memoize.ts';
+import { ANY_DISK } from '../settings/guest-devices.ts';
+import { deviceKeys } from '../settings/guest-options.ts';
+import { formatProperties, readProperties } from '../settings/property-string.ts';
+import { isOn } from '../settings/values.ts';
 import { activateVolume } from '../storage/activate.ts';
 import { usableStorage } from '../storage/config.ts';
 import { isShared } from '../storage/plugins.ts';
@@ -9,64 +14,47 @@ import { findVolume } from '../storage/volumes.ts';
 import { type GuestConfig, guestConfig } from './config.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
-/** Configuration keys for VM disks, container volumes and unused volumes. */
-const DISK_KEY = /^(?:(?:scsi|virtio|ide|sata|unused|mp)\d+|efidisk0|tpmstate0|rootfs)$/;
+const VOLUME_KEYS = new Set([
+  ...deviceKeys('qemu', 'disk'),
+  ...deviceKeys('lxc', 'disk'),
+  ...deviceKeys('qemu', 'unused'),
+]);
 
 export interface GuestDisk {
   /** The configuration key, such as `scsi0` or `rootfs`. */
   readonly key: string;
   /** The volume id, such as `vmdata:vm-100-disk-0`; `none` or `cdrom` for an empty drive; a path for a bind mount. */
   readonly volume: VolumeId;
+  /** The other properties, with booleans as `1` or `0`. */
   readonly options: Readonly<Record<string, string>>;
   readonly isCdrom: boolean;
   /** Whether storage replication includes the disk. False for CD-ROM drives and with `replicate=0`. */
   readonly isReplicated: boolean;
 }
 
-/** Parses a property string such as `name=eth0,bridge=vmbr0`. */
-export function parseDeviceOptions(text: string): Readonly<Record<string, string>> {
-  const options = text.split(',').filter(Boolean);
-  return Object.fromEntries(
-    options.map((option) => {
-      const at = option.indexOf('=');
-      return at < 0 ? [option, ''] : [option.slice(0, at), option.slice(at + 1)];
-    }),
-  );
-}
+export { readProperties as parseDeviceOptions };
+
+const readDisk = memoize((text) => {
+  const { file: volume = '', ...options } = readProperties(text, ANY_DISK.format);
+  return { volume, options };
+}, 4096);
 
 /** Parses a disk entry such as `vmdata:vm-100-disk-0,discard=on,size=32G`. */
 export function parseDiskEntry(key: string, text: string): GuestDisk {
-  const [first = '', ...rest] = text.split(',');
-  const named = /^(?:file|volume)=(.*)$/.exec(first)?.[1];
-  const options = parseDeviceOptions(rest.join(','));
-  const isCdrom = options.media === 'cdrom' || first === 'none';
-  return {
-    key,
-    volume: named ?? first,
-    options,
-    isCdrom,
-    isReplicated: options.replicate !== '0' && !isCdrom,
-  };
+  const { volume, options } = readDisk(text);
+  const isCdrom = options.media === 'cdrom' || volume === 'none';
+  return { key, volume, options, isCdrom, isReplicated: isOn(options.replicate ?? '1') && !isCdrom };
 }
 
 /** Formats a disk entry: the volume, then its options sorted by name. */
 export function formatDiskEntry({ volume, options }: Pick<GuestDisk, 'volume' | 'options'>): string {
-  const names = Object.keys(options).sort();
-  return [volume, ...names.map((word) => `${word}=${options[word]}`)].join(',');
-}
-
-/** Formats a size for the `size` option: `32G`, `4100M`. */
-export function diskSizeText(bytes: number): string {
-  const units = ['', 'K', 'M', 'G', 'T'];
-  let [size, unit] = [bytes, 0];
-  for (; size > 0 && size % 1024 === 0 && unit < units.length - 1; unit++) size /= 1024;
-  return `${size}${units[unit]}`;
+  return formatProperties(options, volume);
 }
 
 /** All disks of a configuration, sorted by key. */
 export function guestDisks(config: GuestConfig): readonly GuestDisk[] {
   return Object.entries(config)
-    .filter(([key]) => DISK_KEY.test(key))
+    .filter(([key]) => VOLUME_KEYS.has(key))
     .map(([key, text]) => parseDiskEntry(key, text))
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }

@@ -1,9 +1,10 @@
 /** The names and IP addresses of network interfaces, as seen inside a guest. */
 
+import { isNetworkCard } from '../settings/guest-options.ts';
+import { readProperties } from '../settings/property-string.ts';
 import { cloudInitDrive } from './cloud-init.ts';
 import { guestConfig } from './config.ts';
 import type { GuestConfig } from './config-text.ts';
-import { parseDeviceOptions } from './disks.ts';
 import type { GuestsWorld, RunningGuest } from './types.ts';
 
 export interface GuestCard {
@@ -44,10 +45,8 @@ function addressOf(
 
 /** The IP settings of a network card. A VM without `ipconfigN` uses DHCP. */
 function settingsOf(config: GuestConfig, key: string): Readonly<Record<string, string>> {
-  const own = parseDeviceOptions(config[key] ?? '');
-  return config.rootfs === undefined
-    ? parseDeviceOptions(config[`ipconfig${key.slice(3)}`] ?? 'ip=dhcp')
-    : own;
+  const own = readProperties(config[key]);
+  return config.rootfs === undefined ? readProperties(config[`ipconfig${key.slice(3)}`] ?? 'ip=dhcp') : own;
 }
 
 /** The network cards of a guest that runs on this host, sorted by number. */
@@ -57,7 +56,7 @@ export function guestCards(
   { type, vmid }: Pick<RunningGuest, 'type' | 'vmid'>,
 ): readonly GuestCard[] {
   const config = guestConfig(world, host, type, vmid) ?? {};
-  const keys = Object.keys(config).filter((key) => /^net\d+$/.test(key));
+  const keys = Object.keys(config).filter(isNetworkCard);
   return keys
     .sort((a, b) => Number(a.slice(3)) - Number(b.slice(3)))
     .map((key) => {
@@ -65,7 +64,7 @@ export function guestCards(
       const usual = type === 'qemu' && !cloudInitDrive(config) ? `ens${FIRST_SLOT + number}` : `eth${number}`;
       const [mac = ''] = /(?:[0-9a-f]{2}:){5}[0-9a-f]{2}/i.exec(config[key] ?? '') ?? [];
       return {
-        name: parseDeviceOptions(config[key] ?? '').name ?? usual,
+        name: readProperties(config[key]).name ?? usual,
         mac: mac.toLowerCase(),
         prefixLength: 24,
         ...addressOf(world, host, vmid, settingsOf(config, key)),

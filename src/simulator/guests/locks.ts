@@ -1,6 +1,7 @@
 /** Handles the `lock` setting of a guest's configuration when the guest is started. */
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
+import { isOn } from '../settings/values.ts';
 import { clusterGuests, findGuest, guestConfig, guestConfigFile, guestPath } from './config.ts';
 import { formatGuestConfigFile, withLock } from './config-text.ts';
 import { type GuestResult, startGuest } from './lifecycle.ts';
@@ -25,7 +26,7 @@ export function startUnlockedGuest<W extends GuestsWorld>(
 export function removeBackupLocks<W extends GuestsWorld>(ctx: Context<W>, host: string): readonly string[] {
   return clusterGuests(ctx.world, host).flatMap(({ vmid, type }) => {
     const found = guestConfigFile(ctx.world, host, type, vmid);
-    if (found?.config.lock !== 'backup' || found.config.template === '1') return [];
+    if (found?.config.lock !== 'backup' || isOn(found.config.template)) return [];
     const text = formatGuestConfigFile(type, withLock(found, undefined));
     commitFile(ctx, host, guestPath(host, type, vmid), text, text);
     return [`removed left over backup lock from '${vmid}'!`];

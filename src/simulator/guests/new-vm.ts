@@ -4,6 +4,7 @@ import { drawInts } from '../kernel/random.ts';
 import type { Context } from '../kernel/types.ts';
 import { releaseOf } from '../os/pve-releases.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
+import { formatProperties, readProperties } from '../settings/property-string.ts';
 import type { GuestConfig } from './config-text.ts';
 import type { GuestsWorld } from './types.ts';
 import { defaultBootOrder, writeBootOrder } from './vm-boot.ts';
@@ -29,10 +30,10 @@ function machineOf({ machine, ostype = '' }: GuestConfig, qemu: string): string 
 /** Gives a clone a new SMBIOS UUID and `vmgenid`, so that its operating system sees a different machine. */
 export function withNewIds<W extends GuestsWorld>(ctx: Context<W>, config: GuestConfig): GuestConfig {
   const { smbios1 = '', vmgenid } = config;
-  const others = smbios1.split(',').filter((part) => part !== '' && !part.startsWith('uuid='));
+  const { uuid: _, ...others } = readProperties(smbios1);
   return {
     ...config,
-    smbios1: [`uuid=${newUuid(ctx)}`, ...others].join(','),
+    smbios1: formatProperties(others, `uuid=${newUuid(ctx)}`),
     ...(vmgenid === undefined ? {} : { vmgenid: newUuid(ctx) }),
   };
 }

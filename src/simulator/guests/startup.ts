@@ -1,4 +1,6 @@
 /** Parses `startup: order=1,up=30,down=60`: a guest's start order, startup delay and shutdown timeout. */
+
+import { readProperties } from '../settings/property-string.ts';
 import type { GuestConfig } from './config-text.ts';
 
 export interface Startup {
@@ -10,11 +12,8 @@ export interface Startup {
   readonly downS?: number;
 }
 
-export function startupOf({ startup = '' }: GuestConfig): Startup {
-  const value = (key: string) => {
-    const text = new RegExp(`(?:^|,)${key}=(\\d+)`).exec(startup)?.[1];
-    return text === undefined ? undefined : Number(text);
-  };
-  const order = value('order') ?? /^\d+/.exec(startup)?.[0];
-  return { order: Number(order ?? Number.MAX_SAFE_INTEGER), upS: value('up'), downS: value('down') };
+export function startupOf({ startup }: GuestConfig): Startup {
+  const { order, up, down } = readProperties(startup, { defaultKey: 'order' });
+  const number = (text = '') => (/^\d+$/.test(text) ? Number(text) : undefined);
+  return { order: number(order) ?? Number.MAX_SAFE_INTEGER, upS: number(up), downS: number(down) };
 }

@@ -1,29 +1,13 @@
 /** The boot order of a VM's drives and network cards. */
+
+import { deviceKeys } from '../settings/guest-options.ts';
+import { readProperties } from '../settings/property-string.ts';
+import { splitList } from '../settings/values.ts';
 import type { GuestConfig } from './config-text.ts';
-import { type GuestDisk, parseDeviceOptions, parseDiskEntry } from './disks.ts';
-
-/**
- * The buses and their numbers of drives, in the order in which they are searched for a boot drive
- * (`valid_drive_names`).
- */
-const BUSES: readonly (readonly [bus: string, drives: number])[] = [
-  ['ide', 4],
-  ['scsi', 31],
-  ['virtio', 16],
-  ['sata', 6],
-];
-const CARDS = 32;
-
-function numbered(stem: string, count: number): string[] {
-  return Array.from({ length: count }, (_, number) => `${stem}${number}`);
-}
+import { type GuestDisk, parseDiskEntry } from './disks.ts';
 
 /** All valid drive names, the bootable ones first. */
-export const DRIVE_NAMES: readonly string[] = [
-  ...BUSES.flatMap(([bus, drives]) => numbered(bus, drives)),
-  'efidisk0',
-  'tpmstate0',
-];
+export const DRIVE_NAMES: readonly string[] = deviceKeys('qemu', 'disk');
 
 /** The boot order of a new VM: its first disk, first CD drive and first network card. */
 export function defaultBootOrder(config: GuestConfig): readonly string[] {
@@ -32,7 +16,7 @@ export function defaultBootOrder(config: GuestConfig): readonly string[] {
   );
   const disk = drives.find(({ isCdrom }) => !isCdrom)?.key;
   const cdrom = drives.find(({ isCdrom, volume }) => isCdrom && !volume.includes('-cloudinit'))?.key;
-  const card = numbered('net', CARDS).find((name) => config[name] !== undefined);
+  const card = deviceKeys('qemu', 'net').find((name) => config[name] !== undefined);
   return [disk, cdrom, card].filter((name) => name !== undefined);
 }
 
@@ -43,8 +27,7 @@ export function writeBootOrder(devices: readonly string[]): string {
 
 /** Parses the `boot` setting into a list of devices. */
 export function bootOrder(config: GuestConfig): readonly string[] {
-  const { order } = parseDeviceOptions(config.boot ?? '');
-  return order?.split(/[;\s]+/).filter(Boolean) ?? [];
+  return splitList(readProperties(config.boot).order);
 }
 
 /** The first disk in the boot order, ignoring CD drives. */

@@ -2,20 +2,17 @@
  * Changes to a VM's configuration: hotplugs those that a running VM allows and keeps the rest pending until its next
  * start.
  */
-import { readList } from '../pmxcfs/section-config.ts';
+
+import { deviceKeys, guestOption, VM_OPTIONS } from '../settings/guest-options.ts';
+import { splitList } from '../settings/values.ts';
 import type { VolumeId } from '../storage/types.ts';
-import { CLOUD_INIT_SETTINGS, cloudInitDrive } from './cloud-init.ts';
+import { cloudInitDrive } from './cloud-init.ts';
 import { withRecordedChange } from './cloud-init-record.ts';
 import type { GuestConfig, GuestConfigFile } from './config-text.ts';
 import { attachedDisks, parseDiskEntry } from './disks.ts';
 import type { Vmid } from './types.ts';
 import { bootOrder, DRIVE_NAMES } from './vm-boot.ts';
 
-/** Settings that can always be changed while the VM is running (`$fast_plug_option`). */
-const FAST_PLUG_KEYS =
-  /^(?:balloon|description|hookscript|lock|migrate_(?:downtime|speed)|name|onboot|protection|shares|startup|tags|vmstatestorage|unused\d+)$/;
-const DEFAULT_HOTPLUG = 'network,disk,usb';
-const UNUSED_MAX = 256;
 /** A prefix in the pending `delete` list: the disk's volume is destroyed too. */
 const WITH_VOLUME = '!';
 
@@ -23,7 +20,7 @@ const WITH_VOLUME = '!';
 const LIVE_OPTIONS = /^(?:backup|replicate|(?:m?bps|iops).*|size)$/;
 
 function hasFeature({ hotplug = '1' }: GuestConfig, feature: string): boolean {
-  return readList(hotplug === '1' ? DEFAULT_HOTPLUG : hotplug).includes(feature);
+  return splitList(hotplug === '1' ? VM_OPTIONS.hotplug.default : hotplug).includes(feature);
 }
 
 /** Whether an attached disk can be changed while the VM is running. A volume in the boot order cannot be replaced. */
@@ -40,15 +37,16 @@ function canChangeDiskLive(config: GuestConfig, key: string, value: string | und
  * except on IDE and SATA.
  */
 function canHotplug(config: GuestConfig, key: string, value: string | undefined): boolean {
-  if (FAST_PLUG_KEYS.test(key) || CLOUD_INIT_SETTINGS.test(key)) return true;
-  if (/^net\d+$/.test(key)) return hasFeature(config, 'network');
+  const hotplug = guestOption(key, 'qemu')?.hotplug;
+  if (hotplug === 'always') return true;
+  if (hotplug === 'network') return hasFeature(config, hotplug);
   // The medium of a CD drive can be changed on any bus.
   if (
     DRIVE_NAMES.includes(key) &&
     [config[key], value].every((text = '') => parseDiskEntry(key, text).isCdrom)
   )
     return true;
-  if (!/^(?:scsi|virtio)\d+$/.test(key) || !hasFeature(config, 'disk')) return false;
+  if (hotplug !== 'disk' || !hasFeature(config, 'disk')) return false;
   return config[key] === undefined || canChangeDiskLive(config, key, value);
 }
 
@@ -62,7 +60,7 @@ export function withUnused(
   config: GuestConfig,
   volume: VolumeId,
 ): { readonly key: string; readonly config: GuestConfig } {
-  const names = Array.from({ length: UNUSED_MAX }, (_, number) => `unused${number}`);
+  const names = deviceKeys('qemu', 'unused');
   const key =
     names.find((name) => config[name] === volume) ?? names.find((name) => config[name] === undefined) ?? '';
   return { key, config: { ...config, [key]: volume } };
@@ -130,7 +128,7 @@ export function withPending(
   const { delete: before, ...pending } = text.pending ?? {};
   const isNamed = (key: string) => gone.includes(key) || settings[key] !== undefined;
   const deletions = [
-    ...readList(before).filter((entry) => !isNamed(keyOf(entry))),
+    ...splitList(before).filter((entry) => !isNamed(keyOf(entry))),
     ...gone.map((key) => (freesVolumes ? `${WITH_VOLUME}${key}` : key)),
   ];
   const config = DRIVE_NAMES.filter((key) => pending[key] !== undefined && isNamed(key))
@@ -156,7 +154,7 @@ export function applyPending(
 ): { readonly text: GuestConfigFile; readonly freed: readonly VolumeId[] } {
   const { delete: list, ...settings } = text.pending ?? {};
   const canApply = (key: string, value?: string) => !isRunning || canHotplug(text.config, key, value);
-  const deletions = readList(list).filter((entry) => text.config[keyOf(entry)] !== undefined);
+  const deletions = splitList(list).filter((entry) => text.config[keyOf(entry)] !== undefined);
   const afterDeletions = deletions
     .filter((entry) => canApply(keyOf(entry)))
     .reduce<ChangedSettings>((state, entry) => withoutSetting(state, vmid, entry), {

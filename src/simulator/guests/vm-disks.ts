@@ -1,10 +1,11 @@
 /** Resolves the disk arguments of a VM: a new volume with a size in GiB, an existing volume or an empty drive. */
 import type { Context } from '../kernel/types.ts';
+import { formatSize } from '../settings/values.ts';
 import { allocateVolume } from '../storage/allocate.ts';
 import type { StorageResult, VolumeId } from '../storage/types.ts';
 import { findVolume } from '../storage/volumes.ts';
 import { CLOUD_INIT_BYTES } from './cloud-init-drive.ts';
-import { diskSizeText, formatDiskEntry, parseDiskEntry } from './disks.ts';
+import { formatDiskEntry, parseDiskEntry } from './disks.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
 
 const MIB = 2 ** 20;
@@ -63,7 +64,7 @@ export function makeVmDisk<W extends GuestsWorld>(
   if (!asked) {
     const found = findVolume(ctx.world, host, volume);
     if (!found.ok) return found;
-    const size = diskSizeText(found.value.sizeBytes);
+    const size = formatSize(found.value.sizeBytes);
     return { ok: true, value: { text: formatDiskEntry({ volume, options: { ...kept, size } }) } };
   }
   const sizeBytes = FIXED_BYTES[key] ?? asked.sizeBytes;
@@ -72,7 +73,7 @@ export function makeVmDisk<W extends GuestsWorld>(
   if (!made.ok) return made;
   const written = formatDiskEntry({
     volume: made.value,
-    options: { ...kept, size: diskSizeText(sizeBytes) },
+    options: { ...kept, size: formatSize(sizeBytes) },
   });
   return { ok: true, value: { text: written, made: made.value } };
 }

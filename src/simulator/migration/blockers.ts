@@ -6,6 +6,7 @@ import type { GuestKind } from '../guests/kinds.ts';
 import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { jobsOf } from '../replication/jobs.ts';
 import { isReplicating } from '../replication/run.ts';
+import { isOn } from '../settings/values.ts';
 import { usableStorage } from '../storage/config.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import type { MigrationRequest, MigrationWorld } from './types.ts';
@@ -79,7 +80,7 @@ export function migrationBlocker(
     return keys.length > 0 ? { rule: 'migration.device', keys } : undefined;
   }
   const mount = guestDisks(config).find(
-    ({ volume, options }) => !volume.includes(':') && options.shared !== '1',
+    ({ volume, options }) => !volume.includes(':') && !isOn(options.shared),
   );
   return mount && { rule: 'migration.bind-mount', key: mount.key, path: mount.volume };
 }

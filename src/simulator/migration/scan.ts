@@ -4,6 +4,7 @@ import type { GuestKind } from '../guests/kinds.ts';
 import { type GuestVolume, guestVolumes } from '../guests/volumes.ts';
 import { jobsOf } from '../replication/jobs.ts';
 import { replicatedVolumes } from '../replication/volumes.ts';
+import { isOn } from '../settings/values.ts';
 import { usableStorage } from '../storage/config.ts';
 import { openDisk } from '../storage/open-disk.ts';
 import { isShared } from '../storage/plugins.ts';
@@ -37,7 +38,7 @@ export function isCloudInitVolume(volume: VolumeId): boolean {
 }
 
 function isLocal(world: MigrationWorld, host: string, { volume, options }: GuestVolume): boolean {
-  if (!volume.includes(':')) return volume.startsWith('/') && options.shared !== '1';
+  if (!volume.includes(':')) return volume.startsWith('/') && !isOn(options.shared);
   const storage = usableStorage(world, host, storageOf(volume));
   return !storage.ok || !isShared(storage.value);
 }

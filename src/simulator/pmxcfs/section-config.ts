@@ -1,5 +1,10 @@
 /** Section configs, the form of `storage.cfg`, `replication.cfg` and the files below `ha/` (PVE::SectionConfig). */
 
+import { memoize } from '../kernel/memoize.ts';
+import { valueError } from '../settings/check.ts';
+import { ownEntry, type Schema } from '../settings/property-string.ts';
+import { each, integer, NUMBER } from '../settings/schemas.ts';
+
 /** One section: a type, an id and tab-indented properties. */
 export interface Section {
   readonly type: string;
@@ -10,22 +15,51 @@ export interface Section {
 const HEADING = /^([a-z][a-z-]*):\s*(\S+)\s*$/;
 const PROPERTY = /^\s+(\S+)\s*(.*)$/;
 
-function readProperties(lines: readonly string[]): Record<string, string> {
-  const pairs = lines.flatMap((line) => {
-    const [, key, value] = PROPERTY.exec(line.trimEnd()) ?? [];
-    return key === undefined ? [] : [[key, value ?? '']];
+/** The typed properties of storages, jobs, HA and realms. A name has the same type in every file. */
+const TYPES: Readonly<Record<string, Schema>> = {
+  ...each<Schema>(
+    `all create-base-path create-subdirs default disable enabled failback fuse krbd mkdir nofailback repeat-missed
+    restricted shared snapshot-as-volume-chain sparse strict`,
+    { type: 'boolean' },
+  ),
+  ...each('max_relocate max_restart', integer(0)),
+  rate: NUMBER,
+};
+
+/**
+ * Parses the sections of a file, and skips lines outside any section. Unlike elsewhere, a boolean must be `1`, `0` or
+ * its bare name, which is read as `1`. An invalid value is dropped and added to `warnings` (`check_value`).
+ */
+export function readSections(text: string, warnings: string[] = []): Section[] {
+  let lineCount = 0;
+  return text.split(/\n(?=\S)/).flatMap((block) => {
+    const [heading = '', ...lines] = block.split('\n');
+    const firstLine = lineCount + 2;
+    lineCount += lines.length + 1;
+    const [, type, id] = HEADING.exec(heading) ?? [];
+    if (type === undefined || id === undefined) return [];
+    const pairs = lines.flatMap((line, index) => {
+      const [, key, written = ''] = PROPERTY.exec(line.trimEnd()) ?? [];
+      if (key === undefined) return [];
+      const schema = ownEntry(TYPES, key);
+      const value = schema?.type === 'boolean' ? written || '1' : written;
+      const error = schema && valueError(schema, value);
+      if (error === undefined) return [[key, value]];
+      const name = type === 'vm' || type === 'ct' ? `${type}:${id}` : id;
+      warnings.push(
+        `line ${firstLine + index} (section '${name}') - unable to parse value of '${key}': ${error}`,
+      );
+      return [];
+    });
+    return [{ type, id, properties: Object.fromEntries(pairs) }];
   });
-  return Object.fromEntries(pairs);
 }
 
-/** Parses the sections of a file. Lines outside any section are skipped, as Proxmox VE does (with a warning). */
-export function readSections(text: string): Section[] {
-  const blocks = text.split(/\n(?=\S)/).map((block) => block.split('\n'));
-  return blocks.flatMap(([heading = '', ...lines]) => {
-    const [, type, id] = HEADING.exec(heading) ?? [];
-    return type === undefined || id === undefined ? [] : [{ type, id, properties: readProperties(lines) }];
-  });
-}
+export const sectionWarnings = memoize((text): readonly string[] => {
+  const warnings: string[] = [];
+  readSections(text, warnings);
+  return warnings;
+});
 
 /** Formats sections, keeping the order of their properties. An empty value prints only the name. */
 export function formatSections(sections: readonly Section[]): string {
@@ -37,12 +71,4 @@ export function formatSections(sections: readonly Section[]): string {
     .join('');
 }
 
-/** Splits a list at commas, semicolons or white space. */
-export function readList(text: string | undefined): string[] {
-  return (text ?? '').split(/[,;\s]+/).filter((word) => word !== '');
-}
-
-/** Parses a boolean property. A name without a value means true. */
-export function isTrueValue(value: string | undefined): boolean {
-  return value !== undefined && ['', '1', 'yes', 'on', 'true'].includes(value);
-}
+export { splitList as readList } from '../settings/values.ts';

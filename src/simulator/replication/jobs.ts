@@ -5,7 +5,8 @@ import type { Context } from '../kernel/types.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
-import { formatSections, isTrueValue, readSections } from '../pmxcfs/section-config.ts';
+import { formatSections, readSections } from '../pmxcfs/section-config.ts';
+import { isOn } from '../settings/values.ts';
 import type { ReplicationJob, ReplicationWorld } from './types.ts';
 
 /** The file's path, relative to `/etc/pve`. */
@@ -32,7 +33,7 @@ const readJobs = memoize((text): readonly ReplicationJob[] =>
           id,
           guest,
           target,
-          isDisabled: isTrueValue(properties.disable),
+          isDisabled: isOn(properties.disable),
           ...optional('source', source),
           ...optional('schedule', schedule),
           ...optional('rate', rate),

@@ -3,13 +3,15 @@
  * request overrides it.
  */
 
-import { parseDeviceOptions } from '../guests/disks.ts';
 import { canReachAddress } from '../hardware/reachability.ts';
 import { isPveAtLeast } from '../os/version-order.ts';
 import { type Connection, connectTo } from '../pmxcfs/connection.ts';
 import { datacenterConfig } from '../pmxcfs/datacenter.ts';
 import { nodeAddress } from '../pmxcfs/host-address.ts';
 import type { PmxcfsWorld } from '../pmxcfs/types.ts';
+import { DATACENTER_OPTIONS } from '../settings/datacenter-options.ts';
+import { readProperties } from '../settings/property-string.ts';
+import { isOn } from '../settings/values.ts';
 import type { ReplicationRun } from './types.ts';
 
 /** The network settings for a transfer to another node. */
@@ -57,8 +59,9 @@ export function trafficOf(
 ): Traffic {
   const config = datacenterConfig(world, host);
   const own = isPveAtLeast(world.os[host], '9') ? config[purpose] : undefined;
-  const options = parseDeviceOptions(
-    own ?? config.migration ?? (config.migration_unsecure === '1' ? 'insecure' : ''),
+  const options = readProperties(
+    own ?? config.migration ?? (isOn(config.migration_unsecure) ? 'insecure' : ''),
+    DATACENTER_OPTIONS.migration.format,
   );
   const wanted = network ?? options.network;
   const dedicated = wanted === undefined ? undefined : addressIn(world, target, wanted);
@@ -67,7 +70,7 @@ export function trafficOf(
     isDedicated: dedicated !== undefined,
     ...(wanted === undefined ? {} : { network: wanted }),
     ...(wanted !== undefined && dedicated === undefined ? { unknownNetwork: wanted } : {}),
-    isInsecure: isInsecure ?? (options.type === 'insecure' || 'insecure' in options),
+    isInsecure: isInsecure ?? options.type === 'insecure',
   };
 }
 

@@ -70,8 +70,14 @@ const MOUNT = { ...VOLUME, backup: OFF, keepattrs: OFF, mp: REQUIRED_TEXT };
 export const ROOT_DISK = propertyString({ ...VOLUME, volume: REQUIRED_TEXT }, 'volume');
 export const MOUNT_POINT = propertyString({ ...MOUNT, volume: REQUIRED_TEXT }, 'volume');
 
-/** Reads a disk of any kind, with its volume as `file`. Not for validation or defaults. */
-export const ANY_DISK = image({ ...MOUNT, ...SCSI.format.properties, ...EFI_DISK.format.properties }).format;
+/** A disk of any kind, with its volume as `file`. For defaults, ask the option itself. */
+export const ANY_DISK = image({
+  ...MOUNT,
+  ...SCSI.format.properties,
+  ...EFI_DISK.format.properties,
+  ...TPM_STATE.format.properties,
+  mp: TEXT,
+});
 
 const BYTE = '(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)';
 const IPV4 = `${BYTE}(?:\\.${BYTE}){3}`;

@@ -190,9 +190,13 @@ export function guestOption(key: string, type?: GuestType): Entry | undefined {
   return Number(number) <= (numbered?.highestNumber ?? -1) ? numbered : undefined;
 }
 
-/** All keys of a VM's devices of one kind, in the table's order. */
-export function vmDeviceKeys(kind: GuestOption['device']): string[] {
-  return Object.entries(guestOptions('qemu'))
+export function isNetworkCard(key: string): boolean {
+  return guestOption(key)?.device === 'net';
+}
+
+/** All keys of the devices of one kind, in the table's order. */
+export function deviceKeys(type: GuestType, kind: GuestOption['device']): string[] {
+  return Object.entries(guestOptions(type))
     .filter(([, { device }]) => device === kind)
     .flatMap(([name, { highestNumber = 0 }]) =>
       Array.from({ length: highestNumber + 1 }, (_, number) => name.replace('[n]', String(number))),

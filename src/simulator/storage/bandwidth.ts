@@ -1,5 +1,6 @@
 /** Bandwidth limits of `datacenter.cfg`, `storage.cfg` and `--bwlimit` (`PVE::Storage::get_bandwidth_limit`). */
 import { datacenterConfig } from '../pmxcfs/datacenter.ts';
+import { readProperties } from '../settings/property-string.ts';
 import { storagesOf } from './config.ts';
 import type { StorageWorld } from './types.ts';
 
@@ -11,12 +12,8 @@ export function parseLimit(kib: string | undefined): number {
 }
 
 function limitIn(setting: string | undefined, operation: LimitedOperation): string | undefined {
-  const value = (key: string) =>
-    setting
-      ?.split(',')
-      .find((part) => part.startsWith(`${key}=`))
-      ?.slice(key.length + 1);
-  return value(operation) ?? value('default');
+  const limits = readProperties(setting);
+  return limits[operation] ?? limits.default;
 }
 
 /**

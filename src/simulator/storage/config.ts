@@ -2,7 +2,8 @@
 import { memoize } from '../kernel/memoize.ts';
 import { runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { entryAt } from '../pmxcfs/database.ts';
-import { isTrueValue, readList, readSections, type Section } from '../pmxcfs/section-config.ts';
+import { readSections, type Section } from '../pmxcfs/section-config.ts';
+import { isOn, splitList } from '../settings/values.ts';
 import type { Storage, StorageResult, StorageWorld } from './types.ts';
 
 /** The path relative to `/etc/pve`. */
@@ -16,13 +17,13 @@ const DEFAULT_CONTENT: Readonly<Record<string, readonly string[]>> = {
 };
 
 function storageOf({ type, id, properties }: Section): Storage {
-  const nodes = readList(properties.nodes);
+  const nodes = splitList(properties.nodes);
   return {
     id,
     type,
-    content: readList(properties.content),
+    content: splitList(properties.content),
     ...(nodes.length > 0 ? { nodes } : {}),
-    isDisabled: isTrueValue(properties.disable),
+    isDisabled: isOn(properties.disable),
     properties,
   };
 }

@@ -1,5 +1,6 @@
 /** Formats `/etc/pve/storage.cfg` and defines its valid options (`PVE::SectionConfig`, the plugins of pve-storage). */
-import { formatSections, isTrueValue, readList, type Section } from '../pmxcfs/section-config.ts';
+import { formatSections, type Section } from '../pmxcfs/section-config.ts';
+import { isOn, splitList } from '../settings/values.ts';
 
 function words(text: string): readonly string[] {
   return text.trim().split(/\s+/);
@@ -37,16 +38,6 @@ const OPTIONS: Readonly<Record<string, TypeOptions>> = {
     optional: words('blocksize bwlimit content disable mountpoint nodes sparse'),
   },
 };
-const FLAGS = [
-  'create-base-path',
-  'create-subdirs',
-  'fuse',
-  'krbd',
-  'mkdir',
-  'shared',
-  'snapshot-as-volume-chain',
-  'sparse',
-];
 /** The content types that each storage type supports. */
 const CONTENT: Readonly<Record<string, readonly string[]>> = {
   cephfs: ['vztmpl', 'iso', 'backup', 'snippets', 'import'],
@@ -65,13 +56,10 @@ export function storageOptions(type: string): TypeOptions | undefined {
 
 /** The content types of a list that a storage of this type cannot hold. */
 export function unsupportedContent(type: string, content: string | undefined): readonly string[] {
-  return readList(content).filter((word) => !CONTENT[type]?.includes(word));
+  return splitList(content).filter((word) => !CONTENT[type]?.includes(word));
 }
 
-/**
- * Normalises a section: required options first, the rest alphabetically, flags as 0 or 1, and `disable` without a
- * value.
- */
+/** Normalises a section: required options first, the rest alphabetically, and `disable` without a value. */
 function writtenSection({ type, id, properties }: Section): Section {
   const { disable, ...all } = properties;
   const required = type === 'nfs' ? ['export', 'path', 'server'] : [OPTIONS[type]?.required];
@@ -79,13 +67,11 @@ function writtenSection({ type, id, properties }: Section): Section {
     if (required.includes(a) !== required.includes(b)) return required.includes(a) ? -1 : 1;
     return a < b ? -1 : 1;
   });
-  const textOf = (name: string) =>
-    FLAGS.includes(name) ? String(Number(isTrueValue(all[name]))) : (all[name] ?? '');
-  const lines = names.map((name) => [name, textOf(name)]);
+  const lines = names.map((name) => [name, all[name] ?? '']);
   return {
     type,
     id,
-    properties: { ...(isTrueValue(disable) ? { disable: '' } : {}), ...Object.fromEntries(lines) },
+    properties: { ...(isOn(disable) ? { disable: '' } : {}), ...Object.fromEntries(lines) },
   };
 }
 

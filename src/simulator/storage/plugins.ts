@@ -1,5 +1,6 @@
 /** The types of storages that are simulated. */
-import { isTrueValue } from '../pmxcfs/section-config.ts';
+
+import { isOn } from '../settings/values.ts';
 import { cephfs } from './directory/cephfs.ts';
 import { directoryDisks } from './directory/disks.ts';
 import { directoryPlugin } from './directory/volumes.ts';
@@ -28,5 +29,5 @@ export function pluginOf({ type }: Pick<Storage, 'type'>): StoragePlugin | undef
 
 /** Whether all nodes see the same content, by the storage's type or its `shared` option. */
 export function isShared(storage: Storage): boolean {
-  return pluginOf(storage)?.isShared === true || isTrueValue(storage.properties.shared);
+  return pluginOf(storage)?.isShared === true || isOn(storage.properties.shared);
 }

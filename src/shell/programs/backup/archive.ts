@@ -3,6 +3,7 @@ import { type Backup, readBackup } from '../../../simulator/guests/backup.ts';
 import { clusterGuests, type GuestConfig } from '../../../simulator/guests/config.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { newMacAddress } from '../../../simulator/guests/network-card.ts';
+import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume, volumesOf } from '../../../simulator/storage/volumes.ts';
@@ -56,7 +57,7 @@ export function restoredSettings({ ctx, host }: Process, { config }: Backup, isU
   const settings = Object.entries(kept)
     .filter(([key]) => !/^unused\d+$/.test(key))
     .map(([key, value]) => {
-      if (!isUnique || !/^net\d+$/.test(key)) return [key, value];
+      if (!isUnique || !isNetworkCard(key)) return [key, value];
       return [key, value.replace(/(?:[0-9A-F]{2}:){5}[0-9A-F]{2}/i, newMacAddress(ctx, host))];
     });
   return Object.fromEntries(settings);

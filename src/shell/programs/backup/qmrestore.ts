@@ -9,7 +9,7 @@ import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { bwlimitOption } from '../guest/bandwidth.ts';
-import { requireQuorum, vmidArgument } from '../guest/guest-helpers.ts';
+import { requireGuest, requireQuorum, requireUnprotected, vmidArgument } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { storageArgument } from '../pvesm/arguments.ts';
 import { archivesOf, checkOverwrite, openArchive } from './archive.ts';
@@ -21,6 +21,8 @@ function* run(process: Process, parameters: Parameters): ProgramRun {
   requireQuorum(process);
   const archive = openArchive(process, VM, name);
   const isOverwriting = checkOverwrite(process, VM, vmid, force === '1');
+  // The real message has two dashes.
+  if (isOverwriting) requireUnprotected(requireGuest(process, VM, vmid), `unable to restore VM ${vmid} -`);
   return yield* runAsTask(process, { tool: 'qmrestore', type: 'qmrestore', id: vmid }, (worker) =>
     restoreVm(worker, archive, parameters, isOverwriting),
   );

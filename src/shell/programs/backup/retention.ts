@@ -1,4 +1,8 @@
 /** Backup retention (`prune-backups`): parses the policy and selects the backups to keep. */
+
+import { valueError } from '../../../simulator/settings/check.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { each, integer, OFF, propertyString } from '../../../simulator/settings/schemas.ts';
 import type { Storage, VolumeId } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import type { Process } from '../../types.ts';
@@ -32,14 +36,12 @@ const SPANS = {
 
 export const RETENTION_NAMES: readonly string[] = ['keep-all', ...Object.keys(SPANS)];
 
-function pairsOf(text: string): readonly (readonly [name: string, count: string])[] {
-  const parts = text.split(',').filter((part) => part.trim() !== '');
-  return parts.map((part) => [part.replace(/=.*/, ''), part.replace(/^[^=]*=?/, '')]);
-}
+const POLICY = propertyString({ ...each(RETENTION_NAMES.join(' '), integer(0)), 'keep-all': OFF });
 
 /** Parses a policy such as `keep-last=3,keep-daily=7`. */
 export function readRetention(text: string): Retention {
-  return Object.fromEntries(pairsOf(text).map(([name, count]) => [name, Number(count)]));
+  const pairs = Object.entries(readProperties(text, POLICY.format));
+  return Object.fromEntries(pairs.map(([name, count]) => [name, Number(count)]));
 }
 
 /** Formats a policy for the log, e.g. `keep-daily=7, keep-last=3`. */
@@ -52,16 +54,8 @@ export function retentionText(retention: Retention): string {
 
 /** Returns Proxmox VE's error message for an invalid policy; undefined for a valid one. */
 export function validateRetention(text: string): string | undefined {
-  const pairs = pairsOf(text);
-  if (pairs.some(([, count]) => count === ''))
-    return 'invalid format - value without key, but schema does not define a default key';
-  const unknownKey = pairs.find(([name]) => !RETENTION_NAMES.includes(name));
-  if (unknownKey) return `invalid format - invalid key in comma-separated list property: ${unknownKey[0]}`;
-  const bad = pairs.filter(([, count]) => !/^\d+$/.test(count));
-  if (bad.length > 0) {
-    const problems = bad.map(([name, count]) => `${name}: type check ('integer') failed - got '${count}'`);
-    return ['invalid format - format error', ...problems].join('\n');
-  }
+  const error = valueError(POLICY, text, 'prune-backups');
+  if (error !== undefined) return error;
   const retention = readRetention(text);
   return retention['keep-all'] && !keepsAll({ ...retention, 'keep-all': 0 })
     ? 'invalid format - keep-all cannot be set together with other options.'

@@ -3,12 +3,13 @@ import { dataBytes, type SavedVolume } from '../../../simulator/guests/backup.ts
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { formatGuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
+import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { withNewIds } from '../../../simulator/guests/new-vm.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
 import { allocatePid } from '../../../simulator/os/units.ts';
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { formatSize } from '../../../simulator/settings/values.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { deleteVolumeSnapshot } from '../../../simulator/storage/snapshots.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -22,7 +23,7 @@ import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
 import { requireConfigFile, requireUnlocked, writeConfigFile } from '../guest/guest-helpers.ts';
 import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
-import { printVolumeCreated } from '../pvesm/arguments.ts';
+import { printVolumeCreated, requireStorage } from '../pvesm/arguments.ts';
 import { rescan } from '../qm/rescan.ts';
 import { type Archive, restoredSettings } from './archive.ts';
 
@@ -148,7 +149,7 @@ function* restoreDisks(
     if (!isDone) abandon(worker, vmid, made);
   }
   const settings = volumes.map(({ key, options, sizeBytes }, index) => {
-    const disk = { volume: made[index] ?? '', options: { ...options, size: diskSizeText(sizeBytes) } };
+    const disk = { volume: made[index] ?? '', options: { ...options, size: formatSize(sizeBytes) } };
     return [key, formatDiskEntry(disk)] as const;
   });
   return Object.fromEntries(settings);
@@ -186,6 +187,11 @@ export function* restoreVm(
   isOverwriting: boolean,
 ): ProgramRun {
   const { vmid = '', unique, start } = text;
+  // Check every target before anything is deleted.
+  for (const { volume } of archive.backup.volumes) {
+    const { id, content } = requireStorage(worker, text.storage ?? storageOf(volume));
+    if (!content.includes('images')) fail(`Content type 'images' is not available on storage '${id}'`);
+  }
   if (isOverwriting) clearOld(worker, vmid, archive);
   describe(worker, archive);
   const disks = yield* restoreDisks(worker, archive, text);

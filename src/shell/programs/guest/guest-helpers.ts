@@ -13,6 +13,7 @@ import { type Resource, resourcesOf } from '../../../simulator/ha/live/resources
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { commitFile, commitRemoval } from '../../../simulator/pmxcfs/replicate.ts';
+import { isOn } from '../../../simulator/settings/values.ts';
 import { removeGuestAccess } from '../../access/remove-guest.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
@@ -66,6 +67,11 @@ export function requireGuest(where: HostContext, kind: GuestKind, vmid: string):
 export function requireUnlocked(where: HostContext, kind: GuestKind, vmid: string): GuestConfig {
   const config = requireGuest(where, kind, vmid);
   return config.lock === undefined ? config : fail(`${kind.noun} is locked (${config.lock})`);
+}
+
+/** Throws a `PveError` that begins with `refusal` if the guest is protected. */
+export function requireUnprotected({ protection }: GuestConfig, refusal: string): void {
+  if (isOn(protection)) fail(`${refusal} - protection mode enabled`);
 }
 
 const DIGEST_MISMATCH_MESSAGES = {

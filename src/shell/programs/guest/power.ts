@@ -1,5 +1,6 @@
 /** `start`, `stop`, `shutdown` and `reboot` of `qm` and `pct`, executed locally or delegated to HA. */
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { isOn } from '../../../simulator/settings/values.ts';
 import { endTask } from '../../../simulator/tasks/tasks.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
@@ -104,7 +105,7 @@ function start(subject: PowerRequest): ProgramRun {
   if (isHaManaged(process, kind, vmid))
     return requestFromHa(subject, 'start', `set ${kind.service}:${vmid} --state started`);
   return runPowerTask(subject, 'start', (inTask) => {
-    const isTemplate = requireGuest(inTask.process, kind, vmid).template === '1';
+    const isTemplate = isOn(requireGuest(inTask.process, kind, vmid).template);
     if (isTemplate) fail(`you can't start a ${kind.type === 'qemu' ? 'vm' : 'CT'} if it's a template`);
     return startLocalGuest(inTask.process, kind, vmid);
   });

@@ -4,11 +4,12 @@
  */
 
 import { clusterGuests } from '../../../simulator/guests/config.ts';
-import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { runningPmxcfs } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { entryAt } from '../../../simulator/pmxcfs/database.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { INTEGER, propertyString, REQUIRED_TEXT, TEXT } from '../../../simulator/settings/schemas.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -19,23 +20,12 @@ import { webFingerprint } from '../pvecm/certificate.ts';
 import { vmidArgument } from './guest-helpers.ts';
 
 const PORT = '8006';
-const KEYS = ['apitoken', 'fingerprint', 'host', 'port'];
-
-/** Validates `host=…,apitoken=…`. Returns an error message with one line per invalid property. */
-function validateEndpoint(text: string, name: string): string | undefined {
-  const given = parseDeviceOptions(text);
-  const unknownKeys = Object.keys(given).filter((key) => !KEYS.includes(key));
-  const lines = [
-    ...['apitoken', 'host'].flatMap((key) =>
-      given[key] === undefined ? [`${name}.${key}: property is missing and it is not optional`] : [],
-    ),
-    ...unknownKeys.map(
-      (key) =>
-        `${name}.${key}: property is not defined in schema and the schema does not allow additional properties`,
-    ),
-  ];
-  return lines.length === 0 ? undefined : ['invalid format - format error', ...lines].join('\n');
-}
+const ENDPOINT = propertyString({
+  apitoken: REQUIRED_TEXT,
+  host: REQUIRED_TEXT,
+  fingerprint: TEXT,
+  port: INTEGER,
+});
 
 /**
  * Resolves a server name to a host of this cluster. Returns undefined if it is unreachable or not a Proxmox VE node.
@@ -62,7 +52,7 @@ function requireToken({ ctx }: Process, host: string, apitoken: string): void {
 
 function* migrate(process: Process, kind: GuestKind, { text }: Parameters): ProgramRun {
   const { vmid = '', 'target-vmid': target = vmid, 'target-endpoint': endpoint = '' } = text;
-  const { host: server = '', port = PORT, fingerprint, apitoken = '' } = parseDeviceOptions(endpoint);
+  const { host: server = '', port = PORT, fingerprint, apitoken = '' } = readProperties(endpoint);
   const host = port === PORT ? webHost(process, server) : undefined;
   if (host === undefined) return fail(yield* webFailure(process, server, port));
   if (fingerprint?.toUpperCase() !== webFingerprint(process.ctx.world, host)) {
@@ -102,7 +92,7 @@ export function remoteMigrateCommand(kind: GuestKind): CommandDeclaration {
           'target-endpoint',
           'The other side: host=…,apitoken=USER!TOKEN=SECRET,fingerprint=….',
         ),
-        refuse: validateEndpoint,
+        format: ENDPOINT.format,
       },
     ],
     options: [

@@ -2,6 +2,7 @@
 
 import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { isOn } from '../../../simulator/settings/values.ts';
 import { makeBase } from '../../../simulator/storage/base-volume.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
@@ -32,7 +33,7 @@ function template(process: Process, kind: GuestKind, vmid: string): ProgramRun {
   requireUnlocked(process, kind, vmid);
   if (Object.keys(snapshots).length > 0)
     fail(`unable to create template, because ${kind.noun} contains snapshots`);
-  if (config.template === '1') fail("you can't convert a template to a template");
+  if (isOn(config.template)) fail("you can't convert a template to a template");
   if (isRunning(process, vmid))
     fail(`you can't convert a ${kind.noun} to template if the ${kind.noun} is running`);
   return runAsTask(process, { tool: kind.tool, type: `${kind.task}template`, id: vmid }, (worker) =>

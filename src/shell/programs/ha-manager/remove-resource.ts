@@ -1,5 +1,6 @@
 /** Removes a resource from HA management. */
-import { splitList } from '../../pve-cli/parameters.ts';
+
+import { splitList } from '../../../simulator/settings/values.ts';
 import type { Process } from '../../types.ts';
 import { readHaResources, writeHaResources } from './resource-config.ts';
 import { ruleSections, writeRules } from './rule-config.ts';
@@ -11,7 +12,7 @@ function purgeRules(process: Process, sid: string): void {
   if (!sections.some(({ properties }) => isIn(properties.resources))) return;
   const purged = sections.flatMap((section) => {
     if (!isIn(section.properties.resources)) return [section];
-    const others = splitList(section.properties.resources ?? '').filter((one) => one !== sid);
+    const others = splitList(section.properties.resources).filter((one) => one !== sid);
     const properties = { ...section.properties, resources: others.join(',') };
     return others.length === 0 ? [] : [{ ...section, properties }];
   });

@@ -2,11 +2,11 @@
 import { clusterGuests, findGuest } from '../../../simulator/guests/config.ts';
 import type { Resource } from '../../../simulator/ha/live/resources.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { areGroupsMigrated } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { withHaLock } from './ha-lock.ts';

@@ -4,6 +4,7 @@ import { guestDisks, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { StorageResult } from '../../../simulator/storage/types.ts';
@@ -11,7 +12,6 @@ import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -19,9 +19,11 @@ import {
   digestOption,
   removeGuestConfig,
   requireConfigFile,
+  requireGuest,
   requireQuorum,
   requireUnchanged,
   requireUnlocked,
+  requireUnprotected,
   requireWritable,
   vmidArgument,
   writeGuest,
@@ -31,13 +33,7 @@ import { isRunning, stopLocalGuest } from '../guest/start-stop.ts';
 import { unlockCommand } from '../guest/unlock.ts';
 import { volumesWithVmid } from '../qm/destroy.ts';
 import { allocateMounts, makeMountDirectories } from './mounts.ts';
-import {
-  normaliseSettings,
-  rejectUnsimulatedSettings,
-  SETTINGS,
-  unsimulatedSettings,
-  validateDevices,
-} from './settings.ts';
+import { containerOptions, normaliseSettings } from './settings.ts';
 
 const REQUIRED = ['memory', 'ostype', 'rootfs'];
 
@@ -54,7 +50,6 @@ function unwrap<T>(result: StorageResult<T>): T {
  * needs it.
  */
 function deleteSetting(process: Process, { config, snapshots }: GuestConfigFile, gone: string): GuestConfig {
-  if (REQUIRED.includes(gone)) fail(`unable to delete required option '${gone}'`);
   const { [gone]: text = '', ...kept } = config;
   const { volume } = parseDiskEntry(gone, text);
   const isRemoved = /^unused\d+$/.test(gone) && text !== '' && !isInSnapshot({ snapshots }, volume);
@@ -65,14 +60,21 @@ function deleteSetting(process: Process, { config, snapshots }: GuestConfigFile,
 function* set(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', delete: gone = '', digest, ...settings } = text;
   yield* waitForDelivery(process.ctx, process.host);
-  rejectUnsimulatedSettings(settings);
   if (Object.keys(text).length < 2) fail('no options specified');
   const { snapshots } = requireConfigFile(process, CT, vmid);
   requireUnchanged(process, CT, vmid, digest);
   requireWritable(process, CT, vmid);
+  const before = requireUnlocked(process, CT, vmid);
+  for (const key of splitList(gone)) {
+    if (REQUIRED.includes(key)) fail(`unable to delete required option '${key}'`);
+    if (guestDisks(before).some((disk) => disk.key === key))
+      requireUnprotected(before, `can't remove CT ${vmid} drive '${key}'`);
+  }
+  for (const { key } of guestDisks(settings))
+    requireUnprotected(before, `can't update CT ${vmid} drive '${key}'`);
   const kept = splitList(gone).reduce(
     (config, key) => deleteSetting(process, { config, snapshots }, key),
-    requireUnlocked(process, CT, vmid),
+    before,
   );
   const all = { ...kept, ...allocateMounts(process, vmid, normaliseSettings(process, settings)).config };
   writeGuest(process, CT, vmid, all);
@@ -109,8 +111,8 @@ function* runDestroyTask(
 
 function destroy(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', purge, force } = text;
-  const { protection } = requireUnlocked(process, CT, vmid);
-  if (protection === '1') fail(`can't remove CT ${vmid} - protection mode enabled`);
+  requireUnprotected(requireGuest(process, CT, vmid), `can't remove CT ${vmid}`);
+  requireUnlocked(process, CT, vmid);
   if (purge !== '1') requireUnreferenced(process, CT, vmid);
   if (force !== '1' && isRunning(process, vmid)) {
     fail(`unable to destroy CT ${vmid} - container is running`);
@@ -145,22 +147,17 @@ function command(
 const flag = (name: string, description: string) => ({ name, type: 'boolean', description }) as const;
 
 export const changeCommands: readonly CommandDeclaration[] = [
-  {
-    ...command(
-      'set',
-      'PVE::API2::LXC::Config',
-      'Change settings of a container.',
-      [
-        ...SETTINGS,
-        { name: 'delete', type: 'string', description: 'Settings to take away.' },
-        digestOption,
-        ...unsimulatedSettings,
-        ...['lock', 'revert', 'rootfs', 'template', 'unprivileged'].map((name) => unsimulatedOption(name)),
-      ],
-      set,
-    ),
-    verifyTogether: validateDevices,
-  },
+  command(
+    'set',
+    'PVE::API2::LXC::Config',
+    'Change settings of a container.',
+    containerOptions('set', [
+      { name: 'delete', type: 'string', description: 'Settings to take away.' },
+      digestOption,
+      unsimulatedOption('revert'),
+    ]),
+    set,
+  ),
   unlockCommand(CT),
   command(
     'destroy',

@@ -4,6 +4,9 @@ import { filesOfDisk } from '../../../simulator/guests/container-disk.ts';
 import { attachedDisks, formatDiskEntry, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { newMacAddress } from '../../../simulator/guests/network-card.ts';
+import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
+import { DNS_NAME } from '../../../simulator/settings/schemas.ts';
+import { isOn } from '../../../simulator/settings/values.ts';
 import { cloneBase } from '../../../simulator/storage/base-volume.ts';
 import { openDisk } from '../../../simulator/storage/open-disk.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -37,7 +40,7 @@ function copiedSettings({ ctx, host }: Process, config: GuestConfig): GuestConfi
   const settings = Object.entries(kept)
     .filter(([key]) => !/^unused\d+$/.test(key))
     .map(([key, value]) =>
-      /^net\d+$/.test(key)
+      isNetworkCard(key)
         ? [key, value.replace(/hwaddr=[^,]*/, `hwaddr=${newMacAddress(ctx, host)}`)]
         : [key, value],
     );
@@ -113,7 +116,7 @@ function requireCopyable(process: Process, from: string, source: GuestConfig, co
   if (copy.isLinked) {
     if (copy.storage !== undefined) fail("parameter 'storage' not allowed for linked clones");
     const [disk] = attachedDisks(source);
-    if (source.template !== '1') fail(`Linked clone feature for '${disk?.volume}' is not available`);
+    if (!isOn(source.template)) fail(`Linked clone feature for '${disk?.volume}' is not available`);
   } else if (copy.snapshot === undefined && isRunning(process, from)) {
     fail('Cannot do full clones on a running container without snapshots');
   }
@@ -128,7 +131,7 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
   const { snapshots } = requireConfigFile(process, CT, from);
   const source = snapshot === undefined ? config : snapshots[snapshot];
   if (!source) return fail(`snapshot '${snapshot}' does not exist`);
-  const isLinked = (text.full ?? (source.template === '1' ? '0' : '1')) === '0';
+  const isLinked = (text.full ?? (isOn(source.template) ? '0' : '1')) === '0';
   const hostname = text.hostname ?? source.hostname ?? `CT${vmid}`;
   const copy = { vmid, hostname, snapshot, storage, isLinked, bwlimit: text.bwlimit };
   requireCopyable(process, from, source, copy);
@@ -149,7 +152,7 @@ export const cloneCommand: CommandDeclaration = {
   options: [
     stringOption('description', 'Notes.'),
     { name: 'full', type: 'boolean', description: 'Copy everything; a template is cloned otherwise.' },
-    stringOption('hostname', 'Name of the copy.'),
+    { ...stringOption('hostname', 'Name of the copy.'), ...DNS_NAME },
     bwlimitOption,
     poolOption,
     unsimulatedOption('target'),

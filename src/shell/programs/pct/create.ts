@@ -1,12 +1,13 @@
 /** `pct create`: creates a container from a template. */
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
 import { containerFiles } from '../../../simulator/guests/container-files.ts';
-import { diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
+import { formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
 import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
 import { shadowLine } from '../../../simulator/os/shadow.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { formatSize } from '../../../simulator/settings/values.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
@@ -32,13 +33,7 @@ import { createInPool, poolOption } from '../guest/pool.ts';
 import { startLocalGuest } from '../guest/start-stop.ts';
 import { allocateMounts, freeAllocatedVolumes, makeMountDirectories } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
-import {
-  normaliseSettings,
-  rejectUnsimulatedSettings,
-  SETTINGS,
-  unsimulatedSettings,
-  validateDevices,
-} from './settings.ts';
+import { containerOptions, normaliseSettings } from './settings.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -56,9 +51,10 @@ const DEFAULT_GIB = '4';
  * @throws PveError for any other form, which is not simulated
  */
 function rootDisk({ rootfs = DEFAULT_GIB, storage = 'local' }: Settings) {
-  const [volume = '', ...options] = rootfs.split(',');
+  const { volume, options } = parseDiskEntry('rootfs', rootfs);
   const asked = parseVolumeRequest(volume);
-  if (!asked || options.length > 0) return fail(`pct create --rootfs ${rootfs}: not simulated yet`);
+  if (!asked || Object.keys(options).length > 0)
+    return fail(`pct create --rootfs ${rootfs}: not simulated yet`);
   return { sizeBytes: asked.sizeBytes, storage: asked.storage ?? storage };
 }
 
@@ -152,7 +148,7 @@ function* buildContainer(
     writeGuest(worker, CT, vmid, { ...config, lock: 'create' });
     yield* unpack(worker, archive, files, copyLimit(worker, 'restore', [storageOf(root)], bwlimit));
     yield* makeKeys(worker, config.hostname);
-    const rootfs = formatDiskEntry({ volume: root, options: { size: diskSizeText(disk.sizeBytes) } });
+    const rootfs = formatDiskEntry({ volume: root, options: { size: formatSize(disk.sizeBytes) } });
     writeGuest(worker, CT, vmid, { ...mounted, rootfs });
     makeMountDirectories(worker, vmid, { ...mounted, rootfs });
     isDone = true;
@@ -196,7 +192,6 @@ function* create(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', ostemplate = '', pool: _, ...all } = text;
   const unused = Object.keys(all).filter((key) => /^unused\d+$/.test(key));
   const given = Object.fromEntries(Object.entries(all).filter(([key]) => !unused.includes(key)));
-  rejectUnsimulatedSettings(given);
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   requireFreeVmid(process, CT, vmid);
@@ -216,13 +211,12 @@ const CREATE_ONLY_OPTIONS: readonly OptionDeclaration[] = [
   { name: 'password', type: 'string', description: "Root's password." },
   bwlimitOption,
   ignoredOption('ignore-unpack-errors'),
-  ...['force', 'ha-managed', 'lock', 'restore', 'template', 'unique'].map((name) => unsimulatedOption(name)),
+  ...['force', 'ha-managed', 'restore', 'unique'].map((name) => unsimulatedOption(name)),
   poolOption,
   { name: 'ssh-public-keys', type: 'string', description: 'File with keys that root logs in with.' },
-  { name: 'rootfs', type: 'string', description: 'Where its files lie, and how many GiB they may take.' },
   { name: 'start', type: 'boolean', description: 'Start it then.' },
   { name: 'storage', type: 'string', description: 'Where its files lie when --rootfs does not say.' },
-  { name: 'unprivileged', type: 'boolean', description: 'Its root is nobody on the host.' },
+  { ...ignoredOption('unused[n]', 'string'), highestNumber: 255 },
 ];
 
 export const createCommand: CommandDeclaration = {
@@ -232,8 +226,7 @@ export const createCommand: CommandDeclaration = {
     { ...vmidArgument(CT), candidates: () => [], description: 'Number of the new CT.' },
     { name: 'ostemplate', type: 'string', candidates: templates, description: 'Template it is made from.' },
   ],
-  options: [...SETTINGS, ...CREATE_ONLY_OPTIONS, ...unsimulatedSettings],
-  verifyTogether: validateDevices,
+  options: containerOptions('create', CREATE_ONLY_OPTIONS),
   description: 'Make a container.',
   run: (process, parameters) =>
     catchPveError(process, () => {

@@ -3,6 +3,7 @@ import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
 import { bind, unbind } from '../../../simulator/os/files/binds.ts';
 import type { BindMount } from '../../../simulator/os/types.ts';
+import { optionProperties } from '../../../simulator/settings/guest-options.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
@@ -18,7 +19,8 @@ const LOCK = 'mounted';
  */
 function bindMountsOf(process: Process, vmid: string, config: GuestConfig): readonly BindMount[] {
   const { root, mounts } =
-    openContainer(process, vmid, config) ?? fail(`no such volume '${config.rootfs?.split(',')[0]}'`);
+    openContainer(process, vmid, config) ??
+    fail(`no such volume '${optionProperties('rootfs', config.rootfs).volume}'`);
   const at = `/var/lib/lxc/${vmid}/rootfs`;
   return [{ at, source: root }, ...mounts.map((mount) => ({ ...mount, at: at + mount.at }))];
 }

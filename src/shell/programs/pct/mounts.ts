@@ -2,13 +2,13 @@
 
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import {
-  diskSizeText,
   formatDiskEntry,
   type GuestDisk,
   guestDisks,
   parseDiskEntry,
 } from '../../../simulator/guests/disks.ts';
 import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
+import { formatSize } from '../../../simulator/settings/values.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { usableStorage } from '../../../simulator/storage/config.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
@@ -79,7 +79,7 @@ function allocateMount(
   const { storage, sizeBytes } = asked;
   const disk = newContainerDisk(process, { storage, vmid, sizeBytes }, {});
   made.push(disk);
-  return formatDiskEntry({ volume: disk, options: { ...options, size: diskSizeText(sizeBytes) } });
+  return formatDiskEntry({ volume: disk, options: { ...options, size: formatSize(sizeBytes) } });
 }
 
 /**

@@ -1,7 +1,8 @@
 /** `pct rescan`: reconciles container configurations with the volumes on the storages. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
+import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { formatSize } from '../../../simulator/settings/values.ts';
 import type { Volume } from '../../../simulator/storage/types.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';
@@ -15,7 +16,7 @@ function update(config: GuestConfig, volumes: readonly Volume[], log: (line: str
   );
   for (const disk of attachedDisks(config)) {
     const volume = volumes.find(({ id }) => id === disk.volume);
-    const size = diskSizeText(volume?.sizeBytes ?? 0);
+    const size = formatSize(volume?.sizeBytes ?? 0);
     if (size === disk.options.size) continue;
     log(`updated volume size of '${disk.volume}' in config.`);
     next = { ...next, [disk.key]: formatDiskEntry({ ...disk, options: { ...disk.options, size } }) };

@@ -1,12 +1,12 @@
 /** `pct resize`: grows a container's disk and its file system. */
 import { imageTreeOn } from '../../../simulator/guests/container-disk.ts';
-import { diskSizeText, formatDiskEntry, guestDisks } from '../../../simulator/guests/disks.ts';
+import { formatDiskEntry, guestDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { formatSize, parseSize } from '../../../simulator/settings/values.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { StorageResult, Volume } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
-import { readSize } from '../../../simulator/zfs/parse-size.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
@@ -61,8 +61,7 @@ function growFileSystem(
  * @throws PveError if it is invalid or not larger than the current size
  */
 function newSize(text: string, bytes: number): number {
-  const read = readSize(text.replace(/^\+/, ''));
-  const asked = read.ok ? Number(read.value) : fail('invalid size string');
+  const asked = parseSize(text.replace(/^\+/, '')) ?? fail('invalid size string');
   const next = text.startsWith('+') ? bytes + asked : asked;
   if (next < bytes) fail('unable to shrink disk size');
   return next === bytes ? fail('disk is already at specified size') : next;
@@ -80,7 +79,7 @@ function resize(process: Process, { text }: Parameters): ProgramRun {
   return runAsTask(process, { tool: CT.tool, type: 'resize', id: vmid }, function* (worker) {
     yield* waitForDelivery(ctx, host);
     const now = requireUnlocked(worker, CT, vmid);
-    const grown = { ...options, size: diskSizeText(unwrap(resizeVolume(ctx, host, found, bytes))) };
+    const grown = { ...options, size: formatSize(unwrap(resizeVolume(ctx, host, found, bytes))) };
     growFileSystem(worker, vmid, found, bytes);
     writeGuest(worker, CT, vmid, { ...now, [key]: formatDiskEntry({ volume, options: grown }) });
     return 0;

@@ -1,13 +1,14 @@
 /** `pct restore`: restores a container from a backup. */
 import type { SavedVolume } from '../../../simulator/guests/backup.ts';
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
-import { diskSizeText, formatDiskEntry, guestDisks } from '../../../simulator/guests/disks.ts';
+import { formatDiskEntry, guestDisks, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { formatSize } from '../../../simulator/settings/values.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/errors.ts';
 import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -22,23 +23,19 @@ import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
 import {
   removeGuestConfig,
   requireConfigFile,
+  requireGuest,
   requireQuorum,
   requireUnlocked,
+  requireUnprotected,
   vmidArgument,
   writeConfigFile,
 } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
-import { storageArgument } from '../pvesm/arguments.ts';
+import { requireStorage, storageArgument } from '../pvesm/arguments.ts';
 import { freeAllocatedVolumes } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
-import {
-  normaliseSettings,
-  rejectUnsimulatedSettings,
-  SETTINGS,
-  unsimulatedSettings,
-  validateDevices,
-} from './settings.ts';
+import { containerOptions, normaliseSettings } from './settings.ts';
 
 const MIB = 2 ** 20;
 /** Extraction speed of an archive, in bytes per second. */
@@ -102,7 +99,7 @@ function* restoreContents(
     for (const disk of backup.volumes) {
       const volume = restoreVolume(worker, vmid, storage, disk);
       made.push(volume);
-      const options = { ...disk.options, size: diskSizeText(disk.sizeBytes) };
+      const options = { ...disk.options, size: formatSize(disk.sizeBytes) };
       disks[disk.key] = formatDiskEntry({ volume, options });
     }
     for (const volume of old) freeVolume(worker.ctx, worker.host, volume);
@@ -118,7 +115,7 @@ function* restoreContents(
   out('merging backed-up and given configuration..\n');
   // Drop mount points whose volumes were not in the backup.
   const settings = Object.entries(restoredSettings(worker, backup, unique === '1')).filter(
-    ([key, value]) => !/^mp\d+$/.test(key) || value.startsWith('/'),
+    ([key, value]) => !/^mp\d+$/.test(key) || parseDiskEntry(key, value).volume.startsWith('/'),
   );
   const config = { ...Object.fromEntries(settings), ...normaliseSettings(worker, given), ...disks };
   writeConfigFile(worker, CT, vmid, { config, snapshots: {} });
@@ -126,12 +123,14 @@ function* restoreContents(
 }
 
 function* restore(process: Process, parameters: Parameters): ProgramRun {
-  const { vmid = '', ostemplate: name = '', force, start } = parameters.text;
-  rejectUnsimulatedSettings(parameters.text);
+  const { vmid = '', ostemplate: name = '', storage = 'local', force, start } = parameters.text;
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   const archive = openArchive(process, CT, name);
   const isOverwrite = checkOverwrite(process, CT, vmid, force === '1');
+  if (isOverwrite) requireUnprotected(requireGuest(process, CT, vmid), `unable to restore CT ${vmid}`);
+  if (!requireStorage(process, storage).content.includes('rootdir'))
+    failParameter('storage', `storage '${storage}' does not support container directories`);
   return yield* runAsTask(process, { tool: CT.tool, type: 'vzrestore', id: vmid }, function* (worker) {
     try {
       const old = isOverwrite ? oldVolumes(worker, vmid) : new Set<VolumeId>();
@@ -145,15 +144,7 @@ function* restore(process: Process, parameters: Parameters): ProgramRun {
   });
 }
 
-const UNSIMULATED_OPTIONS = [
-  'ha-managed',
-  'lock',
-  'mp[n]',
-  'password',
-  'rootfs',
-  'ssh-public-keys',
-  'template',
-];
+const UNSIMULATED_OPTIONS = ['ha-managed', 'password', 'rootfs', 'ssh-public-keys'];
 
 export const restoreCommand: CommandDeclaration = {
   words: ['restore'],
@@ -167,20 +158,17 @@ export const restoreCommand: CommandDeclaration = {
       description: 'The backup: its path, or local:backup/…',
     },
   ],
-  options: [
-    ...SETTINGS.filter(({ name: setting }) => setting !== 'mp[n]'),
-    ...unsimulatedSettings,
+  options: containerOptions('create', [
+    { ...unsimulatedOption('mp[n]'), highestNumber: 255 },
     ...UNSIMULATED_OPTIONS.map((name) => unsimulatedOption(name)),
     bwlimitOption,
     ignoredOption('ignore-unpack-errors'),
-    { name: 'unprivileged', type: 'boolean', description: 'Its root is nobody on the host.' },
     { name: 'force', type: 'boolean', description: 'Write over a CT of this number.' },
     poolOption,
     { name: 'start', type: 'boolean', description: 'Start it then.' },
     { ...storageArgument, description: 'Where its files go: to local if not given.' },
     { name: 'unique', type: 'boolean', description: 'Give its cards other addresses.' },
-  ],
-  verifyTogether: validateDevices,
+  ]),
   description: 'Make a container of a backup.',
   run: (process, parameters) =>
     catchPveError(process, () => {

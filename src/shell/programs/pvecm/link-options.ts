@@ -1,41 +1,28 @@
 /** The options `create` and `add` share: links, node id, votes. */
 import { parseIpv4 } from '../../../simulator/hardware/ipv4.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { integer, propertyString, REQUIRED_TEXT } from '../../../simulator/settings/schemas.ts';
 import type { OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import type { Links } from './cluster-config.ts';
 
 const HOST_NAME = /^[a-zA-Z0-9]([a-zA-Z0-9-]*[a-zA-Z0-9])?(\.[a-zA-Z0-9-]+)*$/;
 
-/** Parses `10.10.10.11`, `address=10.10.10.11` or `10.10.10.11,priority=5`. */
-function linkParts(value: string): { address: string; priority?: string; unknown?: string } {
-  const parts: { address: string; priority?: string; unknown?: string } = { address: '' };
-  for (const part of value.split(',')) {
-    const [, key = 'address', text = ''] = /^(?:(\w+)=)?(.*)$/.exec(part) ?? [];
-    if (key === 'address') parts.address = text;
-    else if (key === 'priority') parts.priority = text;
-    else parts.unknown = key;
-  }
-  return parts;
+function verifyAddress(text: string): string | undefined {
+  const isValid = parseIpv4(text) !== undefined || (HOST_NAME.test(text) && !/^[\d.]+$/.test(text));
+  return isValid ? undefined : `value does not look like a valid address: ${text}`;
 }
 
-function validateLink(value: string): string | undefined {
-  const { address, priority, unknown } = linkParts(value);
-  if (unknown !== undefined)
-    return `invalid format - format error\n${unknown}: property is not defined in schema`;
-  if (parseIpv4(address) === undefined && (!HOST_NAME.test(address) || /^[\d.]+$/.test(address))) {
-    return 'invalid format - format error\naddress: value does not look like a valid address';
-  }
-  const isPriority = priority === undefined || (/^\d+$/.test(priority) && Number(priority) <= 255);
-  return isPriority
-    ? undefined
-    : 'invalid format - format error\npriority: value must have a maximum value of 255';
-}
+const LINK = propertyString(
+  { address: { ...REQUIRED_TEXT, verify: verifyAddress }, priority: integer(0, 255) },
+  'address',
+);
 
 export const LINK_OPTION: OptionDeclaration = {
   name: 'link[n]',
   type: 'string',
   highestNumber: 7,
   valueText: '[address=]<IP> [,priority=<integer>]',
-  refuse: validateLink,
+  format: LINK.format,
   candidates: ({ ctx, host }) => ctx.world.hardware.hosts[host]?.nics.map((nic) => nic.address) ?? [],
   description: 'Address and priority of one corosync link of this node (n from 0 to 7).',
 };
@@ -53,7 +40,7 @@ export function linksOf({ text }: Parameters): Links {
   for (let number = 0; number <= 7; number++) {
     const value = text[`link${number}`];
     if (value === undefined) continue;
-    const { address, priority } = linkParts(value);
+    const { address = '', priority } = readProperties(value, LINK.format);
     links[number] = { address, ...(priority === undefined ? {} : { priority: Number(priority) }) };
   }
   return links;

@@ -1,5 +1,6 @@
 /** `pvenode acme account`: accounts with certificate authorities such as Let's Encrypt. */
 import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
@@ -66,7 +67,7 @@ function* chooseDirectory(process: Process): Generator<Wait, string, Resume> {
 }
 
 function mailOf(contact: string): readonly string[] {
-  return contact.split(/[,;\s]+/).flatMap((mail) => (mail === '' ? [] : [`mailto:${mail}`]));
+  return splitList(contact).map((mail) => `mailto:${mail}`);
 }
 
 function* register(process: Process, { text, rest }: Parameters): ProgramRun {

@@ -2,9 +2,10 @@
  * `pvenode acme cert`: orders ACME certificates. The authority must reach the node by name from the internet, which
  * is impossible for a simulated node, so every order fails at validation.
  */
-import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
 import { readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -16,11 +17,11 @@ const SLEEP_MS = 5000;
 /** The ACME account and domains from the node's configuration. */
 function orderOf({ ctx, host }: Process): { readonly account: string; readonly domains: readonly string[] } {
   const config = readNodeConfig(ctx.world, host);
-  const { account = 'default', domains = '' } = parseDeviceOptions(config.acme ?? '');
+  const { account = 'default', domains = '' } = readProperties(config.acme);
   const others = Object.entries(config).flatMap(([key, value]) =>
-    /^acmedomain\d$/.test(key) ? [parseDeviceOptions(value).domain ?? value.split(',')[0] ?? ''] : [],
+    /^acmedomain\d$/.test(key) ? (readProperties(value, { defaultKey: 'domain' }).domain ?? []) : [],
   );
-  const names = [...domains.split(/[;\s]+/), ...others].filter((name) => name !== '');
+  const names = [...splitList(domains), ...others];
   return { account, domains: names.map((name) => name.toLowerCase()).sort() };
 }
 

@@ -1,6 +1,7 @@
 /** `pvenode acme plugin`: manages the challenge plugins that prove ownership of a domain. */
 import { utf8Bytes } from '../../../simulator/os/files/utf8.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { flag, optional, type Properties, text as textProperty } from '../../api/schema.ts';
 import { readFile } from '../../files.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
@@ -11,7 +12,6 @@ import {
   type Parameters,
 } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';

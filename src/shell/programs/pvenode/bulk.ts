@@ -4,6 +4,7 @@ import { BACKUP_BUSY_MESSAGE, isBackupRunning, removeBackupLocks } from '../../.
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
+import { isOn } from '../../../simulator/settings/values.ts';
 import { tasksOf } from '../../../simulator/tasks/tasks.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { runConcurrently } from '../../pve-cli/concurrent.ts';
@@ -59,7 +60,7 @@ function* startAll(worker: Process, { text }: Parameters): ProgramRun {
   const warnings = isBackupRunning(ctx.world, host) ? [BACKUP_BUSY_MESSAGE] : removeBackupLocks(ctx, host);
   for (const warning of warnings) out(`${warning}\n`);
   for (const guest of guestsInStartupOrder(worker, text.vms)) {
-    if (text.force !== '1' && guest.config.onboot !== '1') continue;
+    if (text.force !== '1' && !isOn(guest.config.onboot)) continue;
     requireQuorum(worker);
     if (!guest.isRunning) yield* startOne(worker, guest);
   }

@@ -1,5 +1,6 @@
 /** `pvenode config`. */
 import { formatNodeConfig, readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import {
   type CommandDeclaration,
   enumValidator,
@@ -8,7 +9,6 @@ import {
   type Parameters,
 } from '../../pve-cli/declaration.ts';
 import { catchPveError, failParameter } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { macOf, writeNodeConfig } from './node-config.ts';

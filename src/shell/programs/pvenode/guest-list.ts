@@ -2,8 +2,8 @@
 import { type GuestConfig, guestConfig } from '../../../simulator/guests/config.ts';
 import { CT, type GuestKind, VM } from '../../../simulator/guests/kinds.ts';
 import { type Startup, startupOf } from '../../../simulator/guests/startup.ts';
+import { isOn, splitList } from '../../../simulator/settings/values.ts';
 import { guestsOfNode } from '../../api/guests.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process } from '../../types.ts';
 import { isHaManaged } from '../guest/guest-helpers.ts';
 
@@ -32,6 +32,6 @@ export function listedGuests({ ctx, host }: Process, vms: string | undefined): L
 /** Like `listedGuests`, but in startup order and without templates or HA-managed guests. */
 export function guestsInStartupOrder(process: Process, vms: string | undefined): ListedGuest[] {
   return listedGuests(process, vms)
-    .filter(({ vmid, kind, config }) => config.template !== '1' && !isHaManaged(process, kind, vmid))
+    .filter(({ vmid, kind, config }) => !isOn(config.template) && !isHaManaged(process, kind, vmid))
     .sort((a, b) => a.order - b.order);
 }

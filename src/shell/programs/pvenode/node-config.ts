@@ -2,6 +2,7 @@
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { formatNodeConfig, type NodeConfig, nodeConfigPath } from '../../../simulator/pmxcfs/node-config.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process } from '../../types.ts';
 
@@ -18,6 +19,5 @@ export function writeNodeConfig({ ctx, host }: Pick<Process, 'ctx' | 'host'>, co
 
 /** Extracts the MAC address from `mac=…,broadcast-address=…`. The `mac=` prefix is optional. */
 export function macOf({ wakeonlan }: NodeConfig): string | undefined {
-  const parts = (wakeonlan ?? '').split(',').filter((part) => part !== '');
-  return parts.map((part) => /^(?:mac=)?([^=]+)$/.exec(part)?.[1]).find((mac) => mac !== undefined);
+  return readProperties(wakeonlan, { defaultKey: 'mac' }).mac;
 }

@@ -2,6 +2,8 @@
  * Maps `pvesh set`, `create` and `delete` on each API path to the command of another tool that calls the same API
  * function with the same parameters.
  */
+
+import { splitList } from '../../../simulator/settings/values.ts';
 import type { FoundPath } from '../../api/find-path.ts';
 import {
   type CommandDeclaration,
@@ -11,7 +13,6 @@ import {
   type ToolDeclaration,
   toolForHost,
 } from '../../pve-cli/declaration.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import type { ToolProgram } from '../../pve-cli/tool.ts';
 import type { Process } from '../../types.ts';
 import { vzdump } from '../backup/vzdump.ts';

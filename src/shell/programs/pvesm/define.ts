@@ -2,6 +2,7 @@
 
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { STORAGE_CFG, storageSections, storageText } from '../../../simulator/storage/config.ts';
 import {
   formatStorages,
@@ -16,7 +17,6 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireStorage, storageArgument } from './arguments.ts';

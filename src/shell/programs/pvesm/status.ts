@@ -1,7 +1,7 @@
 /** `pvesm status`: the state and usage of each storage on this node. */
 
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { readList } from '../../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { activateStorage } from '../../../simulator/storage/activate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { isShared } from '../../../simulator/storage/plugins.ts';
@@ -57,7 +57,7 @@ function isWanted(
   { content, enabled, target, ...wanted }: StatusFilter,
 ): boolean {
   if (wanted.storage !== undefined && storage.id !== wanted.storage) return false;
-  const types = readList(content);
+  const types = splitList(content);
   if (types.length > 0 && !types.some((type) => storage.content.includes(type))) return false;
   const includesDisabled = enabled !== '1' && types.length === 0 && target === undefined;
   if (state === 'disabled' && !includesDisabled) return false;

@@ -3,6 +3,7 @@ import { findGuest } from '../../../simulator/guests/config.ts';
 import { findJob, jobsOf, writeJobs } from '../../../simulator/replication/jobs.ts';
 import type { ReplicationJob } from '../../../simulator/replication/types.ts';
 import { replicatedVolumes } from '../../../simulator/replication/volumes.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
@@ -77,7 +78,7 @@ function replace({ ctx, host }: Process, id: string, change: (job: ReplicationJo
 }
 
 function update(process: Process, id: string, settings: Settings): void {
-  const names = (settings.delete ?? '').split(',').filter(Boolean);
+  const names = splitList(settings.delete);
   replace(process, id, (job) => withSettings(without(job, names), settings));
 }
 

@@ -1,10 +1,11 @@
 /** `pveum acl`: grants and revokes roles on paths. */
+
+import { splitList } from '../../../simulator/settings/values.ts';
 import { permissionRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { Permission, UserConfig } from '../../access/user-config.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveParameterError } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { allRoles, changeUserConfig, declareListCommand, groupsOption, userArgument } from './common.ts';
 
@@ -54,7 +55,7 @@ function change(process: Process, given: Parameters['text'], isGrant: boolean): 
     failParameters({ groups: missing, tokens: missing, users: missing });
   if (isGrant && !PATHS.test(path)) failParameters({ path: `invalid ACL path '${given.path}'` });
   return changeUserConfig(process, 'ACL update failed', (config) => {
-    const roles = splitList(given.roles ?? '');
+    const roles = splitList(given.roles);
     const unknownRole = roles.find((role) => allRoles(process)[role] === undefined);
     if (unknownRole !== undefined) fail(`role '${unknownRole}' does not exist`);
     const wanted = subjectsOf(config, given).flatMap((who) => roles.map((role) => ({ ...who, path, role })));

@@ -1,12 +1,12 @@
 /** `pveum group`, `pveum role` and `pveum realm`. */
 
+import { splitList } from '../../../simulator/settings/values.ts';
 import { realmRows } from '../../access/realms.ts';
 import { allPrivileges, specialRoles } from '../../access/roles.ts';
 import { groupRows, roleRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
   allRoles,
@@ -126,7 +126,7 @@ const privileges: OptionDeclaration = {
 function withKnownPrivileges(run: (process: Process, given: Text) => ProgramRun) {
   return (process: Process, given: Text): ProgramRun => {
     const known = allPrivileges(process.ctx.world.os[process.host]);
-    const unknownPrivilege = splitList(given.privs ?? '').find((name) => !known.includes(name));
+    const unknownPrivilege = splitList(given.privs).find((name) => !known.includes(name));
     if (unknownPrivilege !== undefined)
       failParameter('privs', `invalid format - invalid privilege '${unknownPrivilege}'`);
     return run(process, given);

@@ -1,10 +1,11 @@
 /** `pveum pool`: manages resource pools of guests and storages. */
+
+import { splitList } from '../../../simulator/settings/values.ts';
 import { userConfigOf } from '../../access/rows.ts';
 import type { UserConfig } from '../../access/user-config.ts';
 import { optional, type Properties, text } from '../../api/schema.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
   changeUserConfig,

@@ -2,6 +2,8 @@
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { formatSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { isBuiltIn, REALMS_CFG, realmsOf } from '../../access/realms.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
@@ -12,7 +14,6 @@ import {
   type Parameters,
 } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { connectTo } from '../network/connecting.ts';
@@ -115,7 +116,7 @@ function sync(process: Process, { realm: id = '', scope, 'dry-run': dryRun }: Te
   const { type, properties } = realm ?? failParameter('realm', 'Realm does not exist.');
   if (type !== 'ldap' && type !== 'ad')
     fail(`Cannot sync realm type '${type}'! Only LDAP/AD realms can be synced.`);
-  if ((scope ?? /scope=(\w+)/.exec(properties['sync-defaults-options'] ?? '')?.[1]) === undefined)
+  if ((scope ?? readProperties(properties['sync-defaults-options']).scope) === undefined)
     failParameter('scope', 'Not passed as parameter and not defined in realm default sync options.');
   const isTest = dryRun === '1';
   const task = { tool: 'pveum', type: isTest ? 'auth-realm-sync-test' : 'auth-realm-sync', id };

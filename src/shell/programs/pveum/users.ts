@@ -1,4 +1,6 @@
 /** `pveum user` and `pveum passwd`. */
+
+import { splitList } from '../../../simulator/settings/values.ts';
 import { setPassword } from '../../access/passwords.ts';
 import { allPrivilegesOf, privilegesAt } from '../../access/permissions.ts';
 import { userRows } from '../../access/rows.ts';
@@ -8,7 +10,6 @@ import { type Properties, text, titled } from '../../api/schema.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { askNewPassword } from '../../pve-cli/new-password.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';

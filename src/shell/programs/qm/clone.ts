@@ -7,6 +7,9 @@ import { VM } from '../../../simulator/guests/kinds.ts';
 import { withNewIds } from '../../../simulator/guests/new-vm.ts';
 import { withNewMacAddress } from '../../../simulator/guests/vm-card.ts';
 import { makeVmDisk } from '../../../simulator/guests/vm-disks.ts';
+import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
+import { DNS_NAME } from '../../../simulator/settings/schemas.ts';
+import { isOn } from '../../../simulator/settings/values.ts';
 import { cloneBase } from '../../../simulator/storage/base-volume.ts';
 import { mirrorLagBytes, mirrorVolume } from '../../../simulator/storage/mirror-volume.ts';
 import { openDisk } from '../../../simulator/storage/open-disk.ts';
@@ -41,7 +44,7 @@ function copiedSettings({ ctx, host }: Process, source: GuestConfig): GuestConfi
   const { parent: _, template: __, lock: ___, ...kept } = source;
   const settings = Object.entries(kept)
     .filter(([key]) => !/^unused\d+$/.test(key))
-    .map(([key, value]) => [key, /^net\d+$/.test(key) ? withNewMacAddress(ctx, host, value) : value]);
+    .map(([key, value]) => [key, isNetworkCard(key) ? withNewMacAddress(ctx, host, value) : value]);
   return withNewIds(ctx, Object.fromEntries(settings));
 }
 
@@ -109,7 +112,7 @@ function requireCopyable(process: Process, source: GuestConfig, { storage, isLin
   if (!isLinked) return;
   if (storage !== undefined) fail("parameter 'storage' not allowed for linked clones");
   const [disk] = attachedDisks(source);
-  if (source.template !== '1' && disk) fail(`Linked clone feature is not supported for drive '${disk.key}'`);
+  if (!isOn(source.template) && disk) fail(`Linked clone feature is not supported for drive '${disk.key}'`);
 }
 
 function* clone(process: Process, { text }: Parameters): ProgramRun {
@@ -118,7 +121,7 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
   requireQuorum(process);
   const source = requireUnlocked(process, VM, from);
   requireFreeVmid(process, VM, vmid);
-  const isLinked = (text.full ?? (source.template === '1' ? '0' : '1')) === '0';
+  const isLinked = (text.full ?? (isOn(source.template) ? '0' : '1')) === '0';
   const copy = { from, vmid, storage, isLinked, bwlimit: text.bwlimit };
   requireCopyable(process, source, copy);
   const notes = {
@@ -144,7 +147,7 @@ export const cloneCommand: CommandDeclaration = {
     stringOption('description', 'Notes.'),
     unsimulatedOption('format'),
     { name: 'full', type: 'boolean', description: 'Copy everything; a template is cloned otherwise.' },
-    stringOption('name', 'Name of the copy.'),
+    { ...stringOption('name', 'Name of the copy.'), ...DNS_NAME },
     poolOption,
     unsimulatedOption('snapname'),
     stringOption('storage', 'Where its disks lie.'),

@@ -1,13 +1,9 @@
 /** `qm cloudinit`: shows and regenerates a VM's cloud-init data. */
-import {
-  CLOUD_INIT_SETTINGS,
-  cloudInitData,
-  cloudInitDrive,
-  cloudInitFormat,
-} from '../../../simulator/guests/cloud-init.ts';
+import { cloudInitData, cloudInitDrive, cloudInitFormat } from '../../../simulator/guests/cloud-init.ts';
 import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
-import { readList } from '../../../simulator/pmxcfs/section-config.ts';
+import { guestOption } from '../../../simulator/settings/guest-options.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
@@ -31,8 +27,8 @@ function dump({ ctx, host, out }: Process, vmid: string, type: string): number {
 function showPending(process: Process, vmid: string): number {
   const { config, cloudInit = {} } = requireConfigFile(process, VM, vmid);
   const { added, ...applied } = cloudInit;
-  const isAdded = (key: string) => readList(added).includes(key);
-  const keys = Object.keys(config).filter((key) => CLOUD_INIT_SETTINGS.test(key) || isAdded(key));
+  const isAdded = (key: string) => splitList(added).includes(key);
+  const keys = Object.keys(config).filter((key) => guestOption(key)?.isCloudInit || isAdded(key));
   const shown = (key: string, value = '') => (key === 'cipassword' ? '**********' : value);
   for (const key of keys.sort()) {
     const now = shown(key, config[key]);

@@ -1,4 +1,6 @@
 /** Checks the processor type in `--cpu`. */
+
+import { readProperties } from '../../../simulator/settings/property-string.ts';
 import { isListed } from '../../not-simulated.ts';
 
 /** Built-in types. Named models are listed by family, since each release adds variants. */
@@ -8,7 +10,7 @@ const TYPES = `host max kvm{32,64} qemu{32,64} x86-64-v{2,2-AES,3,4} 486 pentium
   {Sapphire,Granite,Diamond}Rapids* {Sierra,Clearwater}Forest*`;
 
 export function validateCpuType(text: string): string | undefined {
-  const type = /(?:^|,)(?:cputype=)?([^,=]+)(?:,|$)/.exec(text)?.[1];
+  const type = readProperties(text, { defaultKey: 'cputype' }).cputype;
   if (type === undefined) return 'invalid format - CPU is missing cputype';
   if (type.startsWith('custom-')) return 'custom CPU models: not simulated yet';
   return isListed(TYPES, type)

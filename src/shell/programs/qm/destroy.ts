@@ -15,7 +15,12 @@ import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { removeGuestConfig, requireConfigFile, requireUnlocked } from '../guest/guest-helpers.ts';
+import {
+  removeGuestConfig,
+  requireConfigFile,
+  requireUnlocked,
+  requireUnprotected,
+} from '../guest/guest-helpers.ts';
 import { purgeReferences, requireUnreferenced } from '../guest/references.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { requireQuorum, requireVm, vmidArgument } from './vm-helpers.ts';
@@ -25,7 +30,7 @@ import { requireQuorum, requireVm, vmidArgument } from './vm-helpers.ts';
  * @throws PveError if it is protected, running or, without purging, referenced by HA or replication
  */
 function requireDestroyable(process: Process, vmid: string, hasToPurge: boolean): void {
-  if (requireVm(process, vmid).protection === '1') fail(`can't remove VM ${vmid} - protection mode enabled`);
+  requireUnprotected(requireVm(process, vmid), `can't remove VM ${vmid}`);
   if (!hasToPurge) requireUnreferenced(process, VM, vmid);
   if (isRunning(process, vmid)) fail(`VM ${vmid} is running - destroy failed`);
 }

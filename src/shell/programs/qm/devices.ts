@@ -4,6 +4,8 @@ import { parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { DRIVE_NAMES } from '../../../simulator/guests/vm-boot.ts';
 import { completeCard } from '../../../simulator/guests/vm-card.ts';
 import { cloudInitStorage, makeVmDisk, parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
+import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -22,7 +24,7 @@ interface DiskRequest {
 /** Replaces the `cdrom` setting with the drive `ide2`, for which it is an alias. */
 export function expandCdromAlias({ cdrom, ...settings }: GuestConfig): GuestConfig {
   if (cdrom === undefined) return settings;
-  return { ...settings, ide2: /media=/.test(cdrom) ? cdrom : `${cdrom},media=cdrom` };
+  return { ...settings, ide2: readProperties(cdrom).media ? cdrom : `${cdrom},media=cdrom` };
 }
 
 function drivesOf(settings: GuestConfig): readonly string[] {
@@ -58,7 +60,7 @@ export function completeCards(process: Process, settings: GuestConfig): GuestCon
   return Object.fromEntries(
     Object.entries(settings).map(([key, value]) => [
       key,
-      /^net\d+$/.test(key) ? completeCard(process.ctx, process.host, value) : value,
+      isNetworkCard(key) ? completeCard(process.ctx, process.host, value) : value,
     ]),
   );
 }

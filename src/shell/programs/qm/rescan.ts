@@ -1,7 +1,8 @@
 /** `qm disk rescan`: reconciles VM configurations with the volumes on the storages. */
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
-import { attachedDisks, diskSizeText, formatDiskEntry } from '../../../simulator/guests/disks.ts';
+import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { formatSize } from '../../../simulator/settings/values.ts';
 import type { Volume } from '../../../simulator/storage/types.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -12,7 +13,7 @@ function update(config: GuestConfig, volumes: readonly Volume[], log: (line: str
   let next = config;
   for (const disk of attachedDisks(config)) {
     const volume = volumes.find(({ id }) => id === disk.volume);
-    const size = volume && diskSizeText(volume.sizeBytes);
+    const size = volume && formatSize(volume.sizeBytes);
     const before = disk.options.size;
     if (size === undefined || size === before) continue;
     log(`(${disk.key}): size of disk '${disk.volume}' updated from ${before ?? 0} to ${size}`);

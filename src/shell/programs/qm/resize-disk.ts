@@ -1,10 +1,10 @@
 /** `qm disk resize`: grows a VM's disk. */
-import { diskSizeText, formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
+import { formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { formatSize, parseSize } from '../../../simulator/settings/values.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
-import { readSize } from '../../../simulator/zfs/parse-size.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
@@ -25,15 +25,14 @@ function* resize(worker: Process, { text }: Parameters): ProgramRun {
   const found = findVolume(ctx.world, host, disk.volume);
   if (!found.ok) return fail(storageRefusalText(found.refusal));
   const { sizeBytes } = found.value;
-  const read = readSize(size.replace('+', ''));
-  const asked = read.ok ? Number(read.value) : 0;
+  const asked = parseSize(size.replace('+', '')) ?? 0;
   const wanted = size.startsWith('+') ? sizeBytes + asked : asked;
   if (wanted < sizeBytes) fail('shrinking disks is not supported');
   if (wanted === sizeBytes) return 0;
   const resized = resizeVolume(ctx, host, found.value, wanted);
   if (!resized.ok) return fail(storageRefusalText(resized.refusal));
   if (!isRunning(worker, vmid)) printVolumeResized(worker, disk.volume);
-  const written = formatDiskEntry({ ...disk, options: { ...disk.options, size: diskSizeText(wanted) } });
+  const written = formatDiskEntry({ ...disk, options: { ...disk.options, size: formatSize(wanted) } });
   writeVm(ctx, host, vmid, { ...config, [key]: written });
   return 0;
 }

@@ -4,14 +4,15 @@ import { missingBridge } from '../../../simulator/guests/bridges.ts';
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/guests/cloud-init-drive.ts';
 import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
-import { parseDeviceOptions, parseDiskEntry } from '../../../simulator/guests/disks.ts';
+import { parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { bootOrder, DRIVE_NAMES, writeBootOrder } from '../../../simulator/guests/vm-boot.ts';
 import { applyPending, type VmChange, withPending } from '../../../simulator/guests/vm-changes.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
-import { splitList } from '../../pve-cli/parameters.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
@@ -19,6 +20,7 @@ import {
   requireConfigFile,
   requireUnchanged,
   requireUnlocked,
+  requireUnprotected,
   requireWritable,
   writeConfigFile,
 } from '../guest/guest-helpers.ts';
@@ -41,15 +43,14 @@ function rejectSetAndDelete({ settings, gone }: Change): void {
 }
 
 /** Throws a `PveError` if a disk would be removed from a protected VM. */
-function rejectProtectedRemoval({ config }: GuestConfigFile, gone: readonly string[]): void {
-  if (config.protection !== '1') return;
+function rejectProtectedRemoval({ config, pending }: GuestConfigFile, gone: readonly string[]): void {
   for (const key of gone) {
-    const text = config[key];
+    const text = config[key] ?? pending?.[key];
     if (text === undefined) continue;
     const what = key.startsWith('unused')
       ? `unused disk '${parseDiskEntry(key, text).volume}'`
       : DRIVE_NAMES.includes(key) && `drive '${key}'`;
-    if (what) fail(`can't remove ${what} - protection mode enabled`);
+    if (what) requireUnprotected(config, `can't remove ${what}`);
   }
 }
 
@@ -74,16 +75,13 @@ function nextBoot({ config, pending }: GuestConfigFile, { settings, gone }: Chan
   if (before.length === 0 || gone.includes('boot')) return undefined;
   const kept = before.filter((key) => !gone.includes(key));
   const drives = Object.keys(settings).filter((key) => DRIVE_NAMES.includes(key) && !kept.includes(key));
-  const order = [
-    ...kept,
-    ...drives.filter((key) => parseDeviceOptions(settings[key] ?? '').media === 'cdrom'),
-  ];
+  const order = [...kept, ...drives.filter((key) => readProperties(settings[key]).media === 'cdrom')];
   return order.join() === before.join() ? undefined : writeBootOrder(order);
 }
 
 /** Throws a `PveError` if the change would unplug a running VM's boot disk, which stays attached until the VM stops. */
 function rejectBootDiskUnplug({ config, pending = {} }: GuestConfigFile, { settings, gone }: Change): void {
-  const waiting = splitList(pending.delete ?? '').map((word) => word.replace('!', ''));
+  const waiting = splitList(pending.delete).map((word) => word.replace('!', ''));
   const isWaiting = (key: string) => (gone.includes(key) ? waiting.includes(key) : isSwapped(key));
   const isSwapped = (key: string) =>
     settings[key] !== undefined &&
@@ -109,7 +107,8 @@ export function changeVm(process: Process, change: Change): void {
   }
   const bridge = isRunning(process, vmid) && missingBridge(process.ctx.world, process.host, settings);
   if (bridge) {
-    const card = Object.keys(settings).find((key) => settings[key]?.includes(`bridge=${bridge}`)) ?? 'net0';
+    const card =
+      Object.keys(settings).find((key) => readProperties(settings[key]).bridge === bridge) ?? 'net0';
     failParameter(card, `hotplug problem - bridge '${bridge}' does not exist`);
   }
   const boot = nextBoot(before, change);

@@ -1,24 +1,15 @@
 /** The options of `/etc/pve/datacenter.cfg` that concern HA. */
 import { memoize } from '../../kernel/memoize.ts';
 import { isPveAtLeast } from '../../os/version-order.ts';
+import { parseDatacenterConfig } from '../../pmxcfs/datacenter.ts';
+import { readProperties } from '../../settings/property-string.ts';
+import { isOn } from '../../settings/values.ts';
 import type { HaOptions } from '../environment.ts';
 import { readText } from './files.ts';
 import type { HaWorld } from './types.ts';
 
-const TRUE = /^(?:1|on|true|yes)$/i;
-
-function property(text: string, key: string): Record<string, string> {
-  const line = text.split('\n').find((one) => one.startsWith(`${key}:`)) ?? '';
-  const pairs = line
-    .slice(key.length + 1)
-    .trim()
-    .split(',')
-    .map((part) => part.split('='));
-  return Object.fromEntries(pairs.flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])));
-}
-
 function number(value: string | undefined): number | undefined {
-  return value === undefined || Number.isNaN(Number(value)) ? undefined : Number(value);
+  return value === undefined ? undefined : Number(value);
 }
 
 function fractionOf(percent: string | undefined): number | undefined {
@@ -27,13 +18,14 @@ function fractionOf(percent: string | undefined): number | undefined {
 }
 
 const readOptions = memoize((text): HaOptions => {
-  const ha = property(text, 'ha');
-  const crs = property(text, 'crs');
+  const { settings } = parseDatacenterConfig(text);
+  const ha = readProperties(settings.ha);
+  const crs = readProperties(settings.crs);
   return {
     shutdownPolicy: ha.shutdown_policy,
     scheduler: crs.ha,
-    rebalanceOnStart: TRUE.test(crs['ha-rebalance-on-start'] ?? ''),
-    autoRebalance: TRUE.test(crs['ha-auto-rebalance'] ?? ''),
+    rebalanceOnStart: isOn(crs['ha-rebalance-on-start']),
+    autoRebalance: isOn(crs['ha-auto-rebalance']),
     rebalanceThreshold: fractionOf(crs['ha-auto-rebalance-threshold']),
     rebalanceHoldRounds: number(crs['ha-auto-rebalance-hold-duration']),
     rebalanceMargin: fractionOf(crs['ha-auto-rebalance-margin']),

@@ -3,6 +3,7 @@ import { clusterGuests } from '../../guests/config.ts';
 import { memoize } from '../../kernel/memoize.ts';
 import type { GuestFile } from '../../pmxcfs/guests.ts';
 import { readSections, type Section } from '../../pmxcfs/section-config.ts';
+import { isOn } from '../../settings/values.ts';
 import type { RequestedState, ServiceConfig, ServiceConfigs, Sid } from '../types.ts';
 import { RESOURCES, readText } from './files.ts';
 import type { HaWorld } from './types.ts';
@@ -62,7 +63,7 @@ function configOf({ properties }: Resource, node: string): ServiceConfig {
   return {
     node,
     state: requestedStateOf(state),
-    failback: failback !== '0',
+    failback: isOn(failback ?? '1'),
     max_restart: Number(max_restart ?? 1),
     max_relocate: Number(max_relocate ?? 1),
     ...(group === undefined ? {} : { group }),

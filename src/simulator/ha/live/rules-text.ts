@@ -1,5 +1,6 @@
 /** Formats HA rules as the text of `/etc/pve/ha/rules.cfg`. */
 import type { Section } from '../../pmxcfs/section-config.ts';
+import { isOn, splitList } from '../../settings/values.ts';
 import type { Rule } from '../rules/types.ts';
 
 /** The required properties of each rule type. */
@@ -15,15 +16,11 @@ function nodeList(nodes: Readonly<Record<string, number>>): string {
     .join(',');
 }
 
-function items(text: string): string[] {
-  return text.split(/[,;\s]+/).filter((item) => item !== '');
-}
-
 /** Normalises a value: sorts and deduplicates lists and omits priorities of 0. */
 function normalizeValue(key: string, value: string): string {
-  if (key === 'resources') return [...new Set(items(value))].sort().join(',');
+  if (key === 'resources') return [...new Set(splitList(value))].sort().join(',');
   if (key !== 'nodes') return value;
-  const priorities = items(value).map((item) => {
+  const priorities = splitList(value).map((item) => {
     const [node = '', priority = '0'] = item.split(':');
     return [node, Number(priority)];
   });
@@ -62,7 +59,7 @@ function linesOf({ type, properties }: Section): string[] {
     .sort();
   return [
     ...(comment === undefined ? [] : [`comment ${comment}`]),
-    ...(disable === undefined || disable === '0' ? [] : ['disable']),
+    ...(isOn(disable) ? ['disable'] : []),
     ...[...required, ...rest].flatMap((key) => {
       const value = others[key];
       return value === undefined ? [] : [`${key} ${normalizeValue(key, value)}`];

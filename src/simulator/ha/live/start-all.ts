@@ -16,6 +16,7 @@ import type { Context } from '../../kernel/types.ts';
 import { completeStart, holdStart } from '../../os/units.ts';
 import { isWritable } from '../../pmxcfs/cluster-status.ts';
 import { readNodeConfig } from '../../pmxcfs/node-config.ts';
+import { isOn } from '../../settings/values.ts';
 import { endTask, logTask } from '../../tasks/tasks.ts';
 import { parseUpid } from '../../tasks/upid.ts';
 import {
@@ -101,7 +102,7 @@ function prepare<W extends HaWorld>(ctx: Context<W>, host: string, task: BulkTas
     }
   }
   return nodeGuests(ctx.world, host)
-    .filter(({ config }) => config.onboot === '1' && config.template !== '1')
+    .filter(({ config }) => isOn(config.onboot) && !isOn(config.template))
     .map(({ vmid }) => vmid);
 }
 

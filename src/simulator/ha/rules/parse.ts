@@ -1,11 +1,12 @@
 /** Reads `rules.cfg` and `groups.cfg`. */
 import { memoize } from '../../kernel/memoize.ts';
-import { isTrueValue, readList, readSections, type Section } from '../../pmxcfs/section-config.ts';
+import { readSections, type Section } from '../../pmxcfs/section-config.ts';
+import { isOn, splitList } from '../../settings/values.ts';
 import type { Group, NodeAffinityRule, ResourceAffinityRule, Rule } from './types.ts';
 
 function readNodes(text: string | undefined): Record<string, number> {
   return Object.fromEntries(
-    readList(text).map((word) => {
+    splitList(text).map((word) => {
       const [node = '', priority = '0'] = word.split(':');
       return [node, Number(priority)];
     }),
@@ -14,8 +15,8 @@ function readNodes(text: string | undefined): Record<string, number> {
 
 function common({ id, properties }: Section): Pick<Rule, 'id' | 'resources' | 'isDisabled' | 'comment'> {
   const { comment } = properties;
-  const resources = readList(properties.resources).sort();
-  const isDisabled = isTrueValue(properties.disable);
+  const resources = splitList(properties.resources).sort();
+  const isDisabled = isOn(properties.disable);
   return comment === undefined ? { id, resources, isDisabled } : { id, resources, isDisabled, comment };
 }
 
@@ -25,7 +26,7 @@ function nodeAffinity(section: Section): NodeAffinityRule {
     ...common(section),
     type: 'node-affinity',
     nodes: readNodes(properties.nodes),
-    isStrict: isTrueValue(properties.strict),
+    isStrict: isOn(properties.strict),
   };
 }
 
@@ -49,7 +50,7 @@ export const readGroups = memoize((text): readonly Group[] =>
     .map(({ id, properties }) => ({
       id,
       nodes: readNodes(properties.nodes),
-      isRestricted: isTrueValue(properties.restricted),
-      hasNoFailback: isTrueValue(properties.nofailback),
+      isRestricted: isOn(properties.restricted),
+      hasNoFailback: isOn(properties.nofailback),
     })),
 );

@@ -3,7 +3,7 @@
 import { normalise } from '../../os/files/paths.ts';
 import { runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
 import { guestsOf } from '../../pmxcfs/guests.ts';
-import { isTrueValue } from '../../pmxcfs/section-config.ts';
+import { isOn, parseBoolean } from '../../settings/values.ts';
 import { mountAt } from '../../zfs/dataset/mounts.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Content, Storage, StorageWorld, Volume } from '../types.ts';
@@ -55,18 +55,16 @@ const FILE_FORMATS: readonly (readonly [content: Content, ending: string, format
 ];
 const LISTED: readonly Content[] = ['iso', 'vztmpl', 'snippets', 'import'];
 
-const NO = ['0', 'no', 'off', 'false'];
-
 /** Whether activation creates the base directory or its subdirectories. The older option `mkdir` sets both. */
 export function createsDirectories({ properties }: Storage, what: 'base-path' | 'subdirs'): boolean {
-  return !NO.includes(properties[`create-${what}`] ?? properties.mkdir ?? '1');
+  return isOn(properties[`create-${what}`] ?? properties.mkdir ?? '1');
 }
 
 /** The path that must be mounted. `is_mountpoint` is either a path or a boolean that refers to the storage's own. */
 function requiredMount(storage: Storage): string | undefined {
   const value = storage.properties.is_mountpoint;
-  if (value === undefined || NO.includes(value)) return undefined;
-  return isTrueValue(value) ? basePath(storage) : value;
+  if (value === undefined || !isOn(value)) return undefined;
+  return parseBoolean(value) ? basePath(storage) : value;
 }
 
 /** Matches a guest disk, which is in a subdirectory named after the VMID. */

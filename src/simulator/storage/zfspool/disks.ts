@@ -2,7 +2,8 @@
  * Allocates, resizes and frees volumes on a ZFS storage, and creates base volumes and linked clones
  * (`ZFSPoolPlugin`).
  */
-import { isTrueValue } from '../../pmxcfs/section-config.ts';
+
+import { isOn } from '../../settings/values.ts';
 import { cloneSnapshot, renameDataset } from '../../zfs/dataset/clone.ts';
 import { createDataset } from '../../zfs/dataset/create.ts';
 import { destroyDataset } from '../../zfs/dataset/destroy.ts';
@@ -43,7 +44,7 @@ const allocate: DiskPlugin['allocate'] = (ctx, host, storage, { name, format, si
   const made = createDataset(ctx, host, location.pool, {
     name: dataset,
     ...(format === 'raw'
-      ? { volumeBytes: sizeBytes, isSparse: isTrueValue(properties.sparse), properties: { volblocksize } }
+      ? { volumeBytes: sizeBytes, isSparse: isOn(properties.sparse), properties: { volblocksize } }
       : { properties: { acltype: 'posix', xattr: 'sa', refquota: String(sizeBytes) } }),
   });
   if (!made.ok) return zfsError(`cannot create '${dataset}': ${refusalText(made.refusal)}`);

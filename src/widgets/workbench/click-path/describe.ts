@@ -11,13 +11,14 @@ import {
   fillForm,
 } from '../../../course/web-interface/action.ts';
 import { findAction } from '../../../course/web-interface/actions/index.ts';
-import { type Field, type Form, isEditable, itemsOf } from '../../../course/web-interface/form.ts';
+import { type Field, type Form, isEditable } from '../../../course/web-interface/form.ts';
 import type { LabelText } from '../../../course/web-interface/labels.ts';
 import { DATACENTER, kindOf, MENUS } from '../../../course/web-interface/menus.ts';
 import type { ClickPathMove } from '../../../course/web-interface/path.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { clusterViewTexts } from '../web-interface/texts.ts';
 import { ARROW, type Crumb, type FieldGroup, type PathStep } from './step.ts';
 import { clickPathTexts, type PathTexts } from './texts.ts';
@@ -80,7 +81,7 @@ function valueText(field: Field, value: string, text: PathTexts): string {
   if (!('options' in field)) return value || text('empty');
   const labelOf = (item: string) => field.options.find((option) => option.value === item)?.label;
   if (field.kind === 'choice' || field.kind === 'radio') return labelOf(value) ?? (value || text('empty'));
-  const items = itemsOf(value).map((item) => {
+  const items = splitList(value).map((item) => {
     const [, name = item, number] = /^(.*):(\d+)$/.exec(item) ?? [];
     return field.kind === 'grid' && field.numberColumn !== undefined && number !== undefined
       ? `${labelOf(name) ?? name} (${field.numberColumn} ${number})`

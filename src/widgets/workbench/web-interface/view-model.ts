@@ -12,6 +12,7 @@ import { clusterStatus } from '../../../shell/api/cluster-status.ts';
 import { proxyFailure } from '../../../shell/api/proxy.ts';
 import { clusterResources, type ResourceRow } from '../../../shell/api/resources.ts';
 import { versionInfo } from '../../../shell/api/version.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { type Button, buttonOf } from './buttons.ts';
 import type { Part, WindowContent } from './panel.ts';
 import { AREAS } from './panels/index.ts';
@@ -86,7 +87,7 @@ function titleOf({ text, selected }: Context): string {
 function isInMenu(context: Context, { id, since, until }: MenuEntry): boolean {
   const { selected } = context;
   const content = CONTENT_PAGES[id];
-  if (content && selected?.type === 'storage') return selected.content.split(',').includes(content);
+  if (content && selected?.type === 'storage') return splitList(selected.content).includes(content);
   return (!since || isAtLeast(context, since)) && !(until && isAtLeast(context, until));
 }
 

@@ -5,10 +5,11 @@ import { formatFault, parseFault } from '../../../../src/course/script/directive
 import { type Command, commandsOf, type ScriptLine } from '../../../../src/course/script/script.ts';
 import { COPIED, contextOf, fillForm } from '../../../../src/course/web-interface/action.ts';
 import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
-import { type Field, isEditable, itemsOf } from '../../../../src/course/web-interface/form.ts';
+import { type Field, isEditable } from '../../../../src/course/web-interface/form.ts';
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import type { ClickPathMove } from '../../../../src/course/web-interface/path.ts';
 import { isReady } from '../../../../src/course/web-interface/run.ts';
+import { splitList } from '../../../../src/simulator/settings/values.ts';
 import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
 import { play, stageWithWorldCopy, typedMoves } from './play.ts';
 
@@ -92,7 +93,7 @@ function otherValues(field: Field, value: string): string[] {
   const options = 'options' in field ? field.options : (field.kind === 'text' && field.suggestions) || [];
   const offered = options.filter((option) => !option.isNotSimulated).map((option) => option.value);
   if (field.kind !== 'list' && field.kind !== 'grid') return [field.initial, ...offered];
-  const items = itemsOf(value);
+  const items = splitList(value);
   const unticked = offered.filter((one) => !items.some((item) => item.split(':')[0] === one));
   return [
     ...items.map((_, index) => items.toSpliced(index, 1)),

@@ -176,7 +176,7 @@ test('damage without an effect gets a note', () => {
     ['mkdir /etc/systemd/system/corosync.service.d', 'corosync.service.d'],
     ['echo x > /var/lib/pve-cluster/config.db', 'config.db'],
     ['echo sparse 1 >> /etc/pve/storage.cfg', "parse error at 'sparse 1'"],
-    ['echo memory: 4G >> /etc/pve/qemu-server/100.conf', "parse error at 'memory: 4G'"],
+
     ['zfs set readonly=on tank/vm-100-disk-0', 'readonly or volmode'],
     ['echo max_workers: 1 >> /etc/pve/datacenter.cfg; ha-manager add 100', "'max_workers' for HA"],
     ['rm -r /var/log/pve', '/var/log/pve/tasks'],

@@ -1,4 +1,7 @@
 /** The Create CT wizard. Converts its values to `pct create` and back. */
+
+import { CONTAINER_CARD } from '../../../../simulator/settings/guest-devices.ts';
+import { CONTAINER_OPTIONS } from '../../../../simulator/settings/guest-options.ts';
 import { storageOf } from '../../../../simulator/storage/volume-id.ts';
 import { type Action, type Context, isAtLeast } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
@@ -23,8 +26,8 @@ import {
   nameField,
   poolField,
   propertyText,
+  readKnownProperties,
   readNewDisk,
-  readProperties,
   sizeField,
   wizardForm,
 } from './wizard.ts';
@@ -129,7 +132,7 @@ function settingsOf(values: Values): Values {
 }
 
 function readNetwork(net0: string): Values | undefined {
-  const card = readProperties(net0, ['name', 'bridge', 'firewall', 'ip', 'gw']);
+  const card = readKnownProperties(CONTAINER_CARD, net0, ['name', 'bridge', 'firewall', 'ip', 'gw']);
   if (card?.ip !== 'dhcp') return card;
   const { ip: ipv4mode, gw, ...rest } = card;
   return gw === undefined ? { ...rest, ipv4mode } : undefined;
@@ -181,7 +184,11 @@ export const createCt: Action = {
     const values = mergeValues(
       { vmid: given.vmid, password, confirmpw: password, tmplstorage: storageOf(ostemplate), ostemplate },
       plain,
-      readProperties(features, plain.unprivileged === '0' ? [] : ['nesting']),
+      readKnownProperties(
+        CONTAINER_OPTIONS.features,
+        features,
+        plain.unprivileged === '0' ? [] : ['nesting'],
+      ),
       readNewDisk(rootfs, []),
       // The wizard cannot leave out the network card.
       net0 === undefined ? undefined : readNetwork(net0),

@@ -1,4 +1,6 @@
 /** The Create VM wizard. Converts its values to `qm create` and back. */
+
+import { VM_CARD } from '../../../../simulator/settings/guest-devices.ts';
 import type { Action } from '../../action.ts';
 import { commandLine } from '../../command-line.ts';
 import type { Values } from '../../form.ts';
@@ -19,7 +21,7 @@ import {
   osTab,
   systemTab,
 } from './vm-tabs.ts';
-import { mergeValues, propertyText, readNewDisk, readProperties, wizardForm } from './wizard.ts';
+import { mergeValues, propertyText, readKnownProperties, readNewDisk, wizardForm } from './wizard.ts';
 
 /** Options that have a field of the same name. */
 const PLAIN = ['name', 'pool', 'scsihw', 'sockets', 'cores', 'memory'];
@@ -125,9 +127,8 @@ function readDisks(options: Values): Values | undefined {
 
 function readNetwork({ net0 }: Values): Values | undefined {
   if (net0 === undefined) return { nonetwork: '1' };
-  const [model = '', ...rest] = net0.split(',');
-  if (!CARD_MODELS.includes(model)) return undefined;
-  return mergeValues({ model }, readProperties(rest.join(','), ['bridge', 'firewall']));
+  const card = readKnownProperties(VM_CARD, net0, ['model', 'bridge', 'firewall']);
+  return CARD_MODELS.includes(card?.model ?? '') ? card : undefined;
 }
 
 export const createVm: Action = {

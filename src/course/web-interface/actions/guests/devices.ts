@@ -1,26 +1,17 @@
 /** Display names for a guest's devices, used in its Hardware table and in the confirmation for removing one. */
+
+import { guestOption } from '../../../../simulator/settings/guest-options.ts';
+import { readProperties } from '../../../../simulator/settings/property-string.ts';
 import type { Label, LabelText } from '../../labels.ts';
 
-/** The kinds of devices, in the order of the real table. */
-export const DEVICES: readonly (readonly [RegExp, Label])[] = [
-  [/^(?:ide|sata|scsi|virtio)\d+$/, 'hardDisk'],
-  [/^mp\d+$/, 'mountPoint'],
-  [/^net\d+$/, 'networkDevice'],
-  [/^efidisk0$/, 'efiDisk'],
-  [/^tpmstate0$/, 'tpmState'],
-  [/^usb\d+$/, 'usbDevice'],
-  [/^hostpci\d+$/, 'pciDevice'],
-  [/^serial\d+$/, 'serialPort'],
-  [/^unused\d+$/, 'unusedDisk'],
-];
-
 export function deviceLabel(key: string): Label | undefined {
-  return DEVICES.find(([pattern]) => pattern.test(key))?.[1];
+  const option = guestOption(key);
+  return option?.device && option.label;
 }
 
 export function deviceName(text: LabelText, key: string, value: string): string {
   const label = deviceLabel(key) ?? 'device';
   if (label === 'efiDisk' || label === 'tpmState') return text(label);
   if (label === 'unusedDisk') return `${text(label)} ${key.replace('unused', '')}`;
-  return `${text(value.includes('media=cdrom') ? 'cdDrive' : label)} (${key})`;
+  return `${text(readProperties(value).media === 'cdrom' ? 'cdDrive' : label)} (${key})`;
 }

@@ -1,9 +1,10 @@
 /** Field builders shared by the dialogs, including the drop-downs for nodes, storages, files and bridges. */
 import { bridgesOf } from '../../../../simulator/guests/bridges.ts';
+import { splitList } from '../../../../simulator/settings/values.ts';
 import { usableStorage } from '../../../../simulator/storage/config.ts';
 import { volumesOf } from '../../../../simulator/storage/volumes.ts';
 import type { Context } from '../../action.ts';
-import { type Field, itemsOf, type Option, optionsFor } from '../../form.ts';
+import { type Field, type Option, optionsFor } from '../../form.ts';
 
 type Choice = Field & { readonly kind: 'choice' };
 
@@ -60,7 +61,7 @@ export function nodeChoice({ resources }: Context, name: string, label: string, 
 /** Builds a drop-down of the storages on `context.node` that accept this content type, sorted by name. */
 export function storageChoice({ resources, node, text }: Context, name: string, content: string): Choice {
   const storages = resources.flatMap((row) =>
-    row.type === 'storage' && row.node === node && itemsOf(row.content).includes(content)
+    row.type === 'storage' && row.node === node && splitList(row.content).includes(content)
       ? [row.storage]
       : [],
   );

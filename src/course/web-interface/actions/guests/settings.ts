@@ -3,9 +3,11 @@
  * setting's key.
  */
 import type { ShellWorld } from '../../../../shell/types.ts';
-import { guestConfig, locateGuest } from '../../../../simulator/guests/config.ts';
+import { guestConfig, guestMemoryBytes, locateGuest } from '../../../../simulator/guests/config.ts';
 import { attachedDisks } from '../../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../../simulator/guests/kinds.ts';
+import { guestOption, guestOptions } from '../../../../simulator/settings/guest-options.ts';
+import { isOn } from '../../../../simulator/settings/values.ts';
 import { type Action, type Click, type Context, confirmation } from '../../action.ts';
 import type { Field, Values } from '../../form.ts';
 import type { Label } from '../../labels.ts';
@@ -17,10 +19,15 @@ import { numberField, storageChoice, toggle, unsimulatedField } from './selector
 
 const DRIVES = ['ide0', 'ide1', 'ide2', 'ide3', 'sata0', 'sata1'];
 
-const OPTIONS: Readonly<Record<string, Label>> = { onboot: 'startAtBoot', protection: 'protection' };
+/** The switches on the Options page that can be changed, with their labels. */
+const SWITCHES: ReadonlyMap<string, Label> = new Map(
+  Object.entries({ ...guestOptions('lxc'), ...guestOptions('qemu') }).flatMap(
+    ([key, { type, label, setBy }]) => (type === 'boolean' && label && !setBy ? [[key, label] as const] : []),
+  ),
+);
 
 function hasEditor(key: string): boolean {
-  return key === 'memory' || key === 'cores' || Object.hasOwn(OPTIONS, key);
+  return key === 'memory' || key === 'cores' || SWITCHES.has(key);
 }
 
 /** Returns the guest's configuration with its pending changes applied. */
@@ -36,21 +43,24 @@ function rowValue(context: Context): string | undefined {
 /** The subject and the fields of the selected row's dialog. The field that is sent has the row's name. */
 function editor(context: Context, values: Values): [subject: string, ...fields: Field[]] {
   const { text, row = '' } = context;
-  const { memory = '512', swap = '512', sockets = '1', cores = '1', [row]: value = '' } = nextConfig(context);
+  const config = nextConfig(context);
+  const setting = (key: string) => config[key] ?? guestOption(key)?.default ?? '';
+  const value = setting(row);
   const isVm = selectedKind(context).type === 'qemu';
-  const shown = (name: string, label: string, initial: string) => ({
+  const shown = (name: string, label: string) => ({
     ...unsimulatedField(name, label),
-    initial,
+    initial: setting(name),
   });
-  const option = OPTIONS[row];
-  if (option) return [text(option), toggle(row, text(option), value === '1')];
+  const option = SWITCHES.get(row);
+  if (option) return [text(option), toggle(row, text(option), isOn(value))];
   if (row === 'memory') {
-    const swapField = isVm ? [] : [shown('swap', `${text('swap')} (MiB)`, swap)];
+    const memory = String(guestMemoryBytes(config) / 2 ** 20);
+    const swapField = isVm ? [] : [shown('swap', `${text('swap')} (MiB)`)];
     return [text(row), numberField(row, `${text(row)} (MiB)`, memory, 16), ...swapField];
   }
   if (row !== 'cores') return [text('cdDrive'), ...cdromFields(context, values, readCdrom(value))];
-  const field = numberField(row, text(row), cores, 1, isVm ? 256 : 8192);
-  return isVm ? [text('vmProcessors'), shown('sockets', text('sockets'), sockets), field] : ['CPU', field];
+  const field = numberField(row, text(row), value, 1, isVm ? 256 : 8192);
+  return isVm ? [text('vmProcessors'), shown('sockets', text('sockets')), field] : ['CPU', field];
 }
 
 function hardwarePage({ type }: GuestKind): PageId {
@@ -80,7 +90,7 @@ type Change = Omit<Click, 'host' | 'resource'> | undefined;
 function changeFor(kind: GuestKind, key: string, value: string): Change {
   if (key === 'description')
     return { page: 'summary', action: 'guest.notes', values: { description: value } };
-  const page = OPTIONS[key] ? 'options' : hardwarePage(kind);
+  const page = SWITCHES.has(key) ? 'options' : hardwarePage(kind);
   const values = hasEditor(key)
     ? { [key]: value }
     : readCdrom(key === 'cdrom' ? `${value},media=cdrom` : value);
@@ -105,7 +115,7 @@ export const editSetting: Action = {
   recognize(command) {
     const given = readGuestCommand(command, 'set', {
       options: ['description', 'memory', 'cores', 'cdrom', ...DRIVES],
-      switches: ['onboot', 'protection'],
+      switches: [...SWITCHES.keys()],
     });
     if (!given) return undefined;
     const changes = Object.entries(given.options).map(([key, value]) => changeFor(given.kind, key, value));

@@ -1,15 +1,15 @@
 /** Fields and helpers shared by the VM and container wizards. */
 import { nextFreeVmid } from '../../../../shell/api/guests.ts';
-import { parseDeviceOptions } from '../../../../simulator/guests/disks.ts';
+import { valueError } from '../../../../simulator/settings/check.ts';
+import { ANY_DISK } from '../../../../simulator/settings/guest-devices.ts';
+import { readProperties, type Schema } from '../../../../simulator/settings/property-string.ts';
+import { DNS_NAME } from '../../../../simulator/settings/schemas.ts';
 import type { Context } from '../../action.ts';
 import { type Field, type Form, optionsFor, type Values } from '../../form.ts';
 import { choice, nodeChoice, numberField, toggle } from './selectors.ts';
 
-const DNS_LABEL = /^[a-z0-9](?:[a-z0-9-]*[a-z0-9])?$/i;
-
 export function nameField({ text }: Context, name: string, label: string): Field {
-  const isValid = (value: string) => value.split('.').every((part) => DNS_LABEL.test(part));
-  const validate = (value: string) => (isValid(value) ? undefined : text('invalidDnsName'));
+  const validate = (value: string) => valueError(DNS_NAME, value) && text('invalidDnsName');
   return { kind: 'text', name, label, initial: '', validate };
 }
 
@@ -65,17 +65,22 @@ export function propertyText(
   return [first, ...given].join(',');
 }
 
-/** Parses a property string such as `bridge=vmbr0,firewall=1`. Returns undefined if a property is not in `known`. */
-export function readProperties(text: string, known: readonly string[]): Values | undefined {
-  const properties = parseDeviceOptions(text);
-  return Object.keys(properties).every((name) => known.includes(name)) ? properties : undefined;
+/** Parses the property string of an option. Returns undefined if it is invalid or a property is not in `known`. */
+export function readKnownProperties(
+  option: Schema,
+  text: string,
+  known: readonly string[],
+): Values | undefined {
+  const properties = readProperties(text, option.format);
+  const fits = !valueError(option, text) && Object.keys(properties).every((name) => known.includes(name));
+  return fits ? properties : undefined;
 }
 
 /** Parses a new disk such as `vmdata:32,discard=on` into field values. */
 export function readNewDisk(text: string, known: readonly string[]): Values | undefined {
-  const [, storage, disksize, rest = ''] = /^([\w.-]+):(\d+(?:\.\d+)?)(?:,(.*))?$/.exec(text) ?? [];
-  const properties = readProperties(rest, known);
-  return storage && disksize && properties ? { storage, disksize, ...properties } : undefined;
+  const { file = '', ...properties } = readKnownProperties(ANY_DISK, text, ['file', ...known]) ?? {};
+  const [, storage, disksize] = /^([\w.-]+):(\d+(?:\.\d+)?)$/.exec(file) ?? [];
+  return storage && disksize ? { storage, disksize, ...properties } : undefined;
 }
 
 /** Merges sets of field values. Returns undefined if any of them is undefined. */

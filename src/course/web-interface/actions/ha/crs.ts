@@ -1,6 +1,8 @@
 /** The CRS Settings dialog, which edits the `crs` line (cluster resource scheduling) of `datacenter.cfg`. */
-import { parseDeviceOptions } from '../../../../simulator/guests/disks.ts';
 import { datacenterConfig } from '../../../../simulator/pmxcfs/datacenter.ts';
+import { valueError } from '../../../../simulator/settings/check.ts';
+import { DATACENTER_OPTIONS } from '../../../../simulator/settings/datacenter-options.ts';
+import { readProperties } from '../../../../simulator/settings/property-string.ts';
 import type { Action, Context } from '../../action.ts';
 import { commandLine, readArguments } from '../../command-line.ts';
 import { hasFeature } from '../../features.ts';
@@ -12,26 +14,14 @@ import { switchValue } from './fields.ts';
 const COMMAND = 'pvesh set /cluster/options';
 const ON_START = 'ha-rebalance-on-start';
 const AUTO = 'ha-auto-rebalance';
-const SWITCH = /^(?:[01]|on|off|yes|no|true|false)$/;
-const PERCENT = /^(?:100(?:\.0+)?|\d\d?(?:\.\d+)?)$/;
-
-/** The values that each field can hold. */
-const PATTERNS: ReadonlyMap<string, RegExp> = new Map([
-  ['ha', /^(?:basic|static|dynamic)$/],
-  [ON_START, SWITCH],
-  [AUTO, SWITCH],
-  [`${AUTO}-threshold`, PERCENT],
-  [`${AUTO}-method`, /^(?:bruteforce|topsis)$/],
-  [`${AUTO}-hold-duration`, /^\d+$/],
-  [`${AUTO}-margin`, PERCENT],
-]);
+const CRS = DATACENTER_OPTIONS.crs;
 
 /** Returns a value for every field, because a new `crs` line also resets the properties that it omits. */
 function fieldValues(properties: Values): Values {
   return Object.fromEntries(
-    [...PATTERNS].map(([name, pattern]) => [
+    Object.entries(CRS.format.properties ?? {}).map(([name, { type }]) => [
       name,
-      pattern === SWITCH ? switchValue(properties[name]) : (properties[name] ?? ''),
+      type === 'boolean' ? switchValue(properties[name]) : (properties[name] ?? ''),
     ]),
   );
 }
@@ -48,7 +38,7 @@ function nonDefaultNames(values: Values): string[] {
 }
 
 function crsFields({ world, host, text }: Context, values: Values): Field[] {
-  const saved = fieldValues(parseDeviceOptions(datacenterConfig(world, host).crs ?? ''));
+  const saved = fieldValues(readProperties(datacenterConfig(world, host).crs ?? ''));
   const setting = (name: string, label: Label) => ({
     name,
     label: text(label),
@@ -103,10 +93,10 @@ export const editCrs: Action = {
   recognize({ host, words }, world) {
     const crs = readArguments(words, COMMAND, { options: ['crs', 'delete'] })?.options.crs;
     if (crs === undefined || !hasFeature({ world, host }, 'haToolbar')) return undefined;
-    const properties = parseDeviceOptions(crs);
+    const properties = readProperties(crs);
     const values = fieldValues(properties);
     const fitsDialog =
-      Object.entries(properties).every(([name, value]) => PATTERNS.get(name)?.test(value)) &&
+      valueError(CRS, crs) === undefined &&
       nonDefaultNames(values).every((name) => isAvailable(name, values));
     return fitsDialog ? [{ host, resource: DATACENTER, page: 'ha', action: 'ha.crs', values }] : undefined;
   },

@@ -2,9 +2,9 @@
 import type { GuestResourceRow } from '../../../../shell/api/resources.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { findGuest } from '../../../../simulator/guests/config.ts';
-import { isTrueValue } from '../../../../simulator/pmxcfs/section-config.ts';
+import { isOn, splitList } from '../../../../simulator/settings/values.ts';
 import type { Context } from '../../action.ts';
-import { type Field, itemsOf, type Values } from '../../form.ts';
+import type { Field, Values } from '../../form.ts';
 
 const PRIORITY_MAX = 1000;
 
@@ -26,7 +26,7 @@ export function guestLabel({ vmid, name }: GuestResourceRow): string {
 }
 
 export function switchValue(value: string | undefined): string {
-  return isTrueValue(value) ? '1' : '0';
+  return isOn(value) ? '1' : '0';
 }
 
 /**
@@ -34,7 +34,7 @@ export function switchValue(value: string | undefined): string {
  * option.
  */
 export function switchOption(value: string | undefined): string {
-  return isTrueValue(value) ? '1' : '';
+  return isOn(value) ? '1' : '';
 }
 
 export function commentField({ text }: Context, comment = ''): Field {
@@ -69,7 +69,7 @@ export function nodesField({ text, resources }: Context, nodes = ''): Field {
         cells: [node, percent(mem / maxmem), percent(cpu)],
       })),
     validate: (value) =>
-      itemsOf(value)
+      splitList(value)
         .map((item) => priorityProblem(item.split(':')[1] ?? '0'))
         .find((problem) => problem !== undefined),
   };

@@ -4,11 +4,11 @@ import { type HaRuleRow, haRuleRows } from '../../../../shell/api/ha-rules.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Rule } from '../../../../simulator/ha/rules/types.ts';
 import { contentMd5 } from '../../../../simulator/os/hashes/md5.ts';
-import { isTrueValue } from '../../../../simulator/pmxcfs/section-config.ts';
+import { isOn, splitList } from '../../../../simulator/settings/values.ts';
 import { type Action, type Context, confirmation, isAtLeast } from '../../action.ts';
 import { changedOptions, commandLine, type ParsedCommand, readArguments } from '../../command-line.ts';
 import { hasFeature } from '../../features.ts';
-import { type Field, type Form, itemsOf, type Values } from '../../form.ts';
+import type { Field, Form, Values } from '../../form.ts';
 import { DATACENTER } from '../../menus.ts';
 import {
   commentField,
@@ -46,7 +46,7 @@ function newRuleId({ world, host }: Context, resources: string): string {
 function toOptions(values: Values): Values {
   const { resources = '', nodes = '', affinity = '', strict, comment = '', enable } = values;
   return {
-    resources: itemsOf(resources).sort().join(','),
+    resources: splitList(resources).sort().join(','),
     nodes,
     affinity,
     strict: switchOption(strict),
@@ -115,7 +115,7 @@ function ruleForm(context: Context, type: RuleType, rule?: HaRuleRow): Form {
         kind: 'switch',
         name: 'enable',
         label: text('enable'),
-        initial: isTrueValue(rule?.disable) ? '0' : '1',
+        initial: isOn(rule?.disable) ? '0' : '1',
       },
       resourcesField(context, rule?.resources),
       isForNodes ? strict : affinity,
@@ -163,7 +163,7 @@ function ruleActions(type: RuleType): Readonly<Record<'add' | 'edit' | 'remove',
     form: (context) => ruleForm(context, type, selectedRule(context, type)),
     request(context, values) {
       const rule = selectedRule(context, type);
-      const before = toOptions({ ...rule, enable: isTrueValue(rule?.disable) ? '0' : '1' });
+      const before = toOptions({ ...rule, enable: isOn(rule?.disable) ? '0' : '1' });
       const words = ['ha-manager', 'rules', 'set', type, context.row ?? ''];
       return { host: context.host, line: commandLine(words, changedOptions(before, toOptions(values))) };
     },

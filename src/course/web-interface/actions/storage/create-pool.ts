@@ -2,10 +2,11 @@
 import { diskRows } from '../../../../shell/api/disks.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import { bytesText } from '../../../../simulator/os/format.ts';
+import { splitList } from '../../../../simulator/settings/values.ts';
 import { isForNode, storagesOf } from '../../../../simulator/storage/config.ts';
 import { poolByName } from '../../../../simulator/zfs/pool-state.ts';
 import type { Action, Context } from '../../action.ts';
-import { type Field, itemsOf, type Option, optionsFor, type Values } from '../../form.ts';
+import { type Field, type Option, optionsFor, type Values } from '../../form.ts';
 import { chainLine, namedDisk, storageIdProblem } from './fields.ts';
 import { diskCountProblem, readVdevs, vdevArguments } from './raid-levels.ts';
 
@@ -73,13 +74,13 @@ function diskGrid({ world, node, text }: Context, level: string): Field {
       cells: [devpath, model, serial, bytesText(size)],
     })),
     hint: unused.length === 0 ? text('disk.noneUnused') : undefined,
-    validate: (devices) => diskCountProblem(level, itemsOf(devices).length),
+    validate: (devices) => diskCountProblem(level, splitList(devices).length),
   };
 }
 
 /** Sorts the selected disks by the Order column, and then by path as the grid lists them. */
 function orderedDevices(devices: string | undefined): string[] {
-  return itemsOf(devices)
+  return splitList(devices)
     .map((item) => item.split(':'))
     .sort(([a = '', first], [b = '', second]) => Number(first ?? 0) - Number(second ?? 0) || (a < b ? -1 : 1))
     .map(([path = '']) => path);

@@ -1,7 +1,7 @@
 /** The dialog that adds and edits a storage, by its type. */
 import { zfsScan } from '../../../../shell/api/zfs-pools.ts';
 import { cephClusterOf } from '../../../../simulator/ceph/config.ts';
-import { isTrueValue } from '../../../../simulator/pmxcfs/section-config.ts';
+import { isOn } from '../../../../simulator/settings/values.ts';
 import { unsupportedContent } from '../../../../simulator/storage/edit.ts';
 import type { Storage } from '../../../../simulator/storage/types.ts';
 import { type Context, isAtLeast, type Viewer } from '../../action.ts';
@@ -73,7 +73,7 @@ function typeSettings(context: Context, type: string, { properties = {} }: Parti
       kind: 'switch',
       name,
       label,
-      initial: isTrueValue(properties[name]) ? '1' : '0',
+      initial: isOn(properties[name]) ? '1' : '0',
       column: 'right',
     };
   };

@@ -1,11 +1,11 @@
 /** The web interface's Add, Edit and Remove dialogs under Datacenter > Storage. */
 import type { ShellWorld } from '../../../../shell/types.ts';
-import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../../../simulator/settings/values.ts';
 import { storagesOf } from '../../../../simulator/storage/config.ts';
 import { unsupportedContent } from '../../../../simulator/storage/edit.ts';
 import { type Action, type Context, confirmation, fillForm } from '../../action.ts';
 import { changedOptions, commandLine, readArguments } from '../../command-line.ts';
-import { itemsOf, type Values } from '../../form.ts';
+import type { Values } from '../../form.ts';
 import type { Label } from '../../labels.ts';
 import { DATACENTER } from '../../menus.ts';
 import { CONTENT_TYPES, storageForm } from './storage-form.ts';
@@ -19,7 +19,7 @@ function selectedStorage({ world, host, row }: Context) {
 
 /** Converts field values to `pvesm` options. A switch that is off becomes an empty value, which omits the option. */
 function toOptions(values: Values): Values {
-  const sorted = (list: string | undefined) => itemsOf(list).sort().join();
+  const sorted = (list: string | undefined) => splitList(list).sort().join();
   return {
     content: sorted(values.content),
     ...Object.fromEntries(SWITCHES.map((name) => [name, values[name] === '1' ? '1' : ''])),
@@ -33,13 +33,13 @@ function toOptions(values: Values): Values {
 function toValues({ disable, ...options }: Values, world: ShellWorld): Values | undefined {
   const { content = 'images', nodes } = options;
   const isOffered =
-    readList(content).length > 0 &&
-    readList(content).every((kind) => CONTENT_TYPES.includes(kind)) &&
-    readList(nodes).every((node) => world.hardware.hosts[node]?.role === 'pve');
+    splitList(content).length > 0 &&
+    splitList(content).every((kind) => CONTENT_TYPES.includes(kind)) &&
+    splitList(nodes).every((node) => world.hardware.hosts[node]?.role === 'pve');
   if (!isOffered) return undefined;
   const entries = Object.entries(options).map(([name, value]) => {
     if (SWITCHES.includes(name)) return [name, value || '0'];
-    return [name, name === 'content' || name === 'nodes' ? readList(value).join() : value];
+    return [name, name === 'content' || name === 'nodes' ? splitList(value).join() : value];
   });
   const enable = disable === undefined ? {} : { enable: disable === '1' ? '0' : '1' };
   return { ...Object.fromEntries(entries), ...enable };

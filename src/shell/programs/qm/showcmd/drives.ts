@@ -4,6 +4,7 @@ import type { GuestConfig } from '../../../../simulator/guests/config-text.ts';
 import { type GuestDisk, parseDiskEntry } from '../../../../simulator/guests/disks.ts';
 import { bootOrder, DRIVE_NAMES } from '../../../../simulator/guests/vm-boot.ts';
 import { contentSha256 } from '../../../../simulator/os/hashes/sha256.ts';
+import { isOn } from '../../../../simulator/settings/values.ts';
 import { fail } from '../../../pve-cli/errors.ts';
 
 /** One option, with its value if it has one. */
@@ -109,7 +110,7 @@ function blockNodes({ key, volume, options, isCdrom }: GuestDisk, path: string):
 }
 
 function hasIoThread(config: GuestConfig, { key, options }: GuestDisk): boolean {
-  return options.iothread === '1' && (key.startsWith('virtio') || config.scsihw === 'virtio-scsi-single');
+  return isOn(options.iothread) && (key.startsWith('virtio') || config.scsihw === 'virtio-scsi-single');
 }
 
 function threadOf({ key }: GuestDisk): string {
@@ -173,7 +174,7 @@ function device(config: GuestConfig, drive: GuestDisk): string {
     const address = pciAddress(0, 10 + (number % VIRTIO_DISKS));
     return `virtio-blk-pci,drive=drive-${key},id=${key},${address}${thread}${boot},write-cache=on`;
   }
-  const rotation = options.ssd === '1' ? ',rotation_rate=1' : '';
+  const rotation = isOn(options.ssd) ? ',rotation_rate=1' : '';
   const ids = `drive=drive-${key},id=${key},device_id=drive-${key}`;
   return `scsi-hd,${scsiAddress(config, number)},${ids}${rotation}${boot},write-cache=on`;
 }

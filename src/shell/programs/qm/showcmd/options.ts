@@ -1,16 +1,11 @@
 /** The options that Proxmox VE 9.1 starts QEMU with (`config_to_command` of qemu-server). */
-import { CLOUD_INIT_SETTINGS } from '../../../../simulator/guests/cloud-init.ts';
 import { guestCores, guestMemoryBytes } from '../../../../simulator/guests/config.ts';
 import { type GuestConfig, hasAgent } from '../../../../simulator/guests/config-text.ts';
-import { parseDeviceOptions } from '../../../../simulator/guests/disks.ts';
+import { guestOption, optionProperties, VM_OPTIONS } from '../../../../simulator/settings/guest-options.ts';
 import { fail } from '../../../pve-cli/errors.ts';
 import { bootIndex, driveDevices, driveObjects, type KvmOption, pciAddress } from './drives.ts';
 
 const MIB = 2 ** 20;
-
-/** Settings that are either translated here or never passed to QEMU. */
-const KNOWN =
-  /^(?:agent|boot|cores|cpu|description|hotplug|lock|machine|memory|meta|name|onboot|ostype|parent|protection|scsihw|smbios1|snaptime|sockets|startup|tags|vmgenid|net[0-5]|(?:ide|scsi|virtio|unused)\d+)$/;
 
 const PARAVIRTUAL = '+kvm_pv_eoi,+kvm_pv_unhalt';
 /** The Hyper-V enlightenments for Windows guests. */
@@ -26,15 +21,17 @@ interface Vm {
 }
 
 /** Throws a `PveError` if the VM has a setting whose QEMU options are not simulated. */
-function rejectUnsimulatedSettings({ numa = '0', ...config }: GuestConfig): void {
-  const unsimulated =
-    numa === '0'
-      ? Object.keys(config).find((key) => !KNOWN.test(key) && !CLOUD_INIT_SETTINGS.test(key))
-      : 'numa';
+function rejectUnsimulatedSettings(config: GuestConfig): void {
+  const unsimulated = Object.keys(config).find((key) => {
+    const option = guestOption(key, 'qemu');
+    // Further cards would sit on another PCI bus.
+    if (option?.device === 'net') return !/^net[0-5]$/.test(key);
+    return !option?.inShowcmd && config[key] !== option?.default;
+  });
   if (unsimulated !== undefined) fail(`qm showcmd with ${unsimulated}: not simulated yet`);
 }
 
-function processorOf({ cpu = 'kvm64' }: GuestConfig, isWindows: boolean): string {
+function processorOf({ cpu = VM_OPTIONS.cpu.default }: GuestConfig, isWindows: boolean): string {
   const hyperv = isWindows ? `${HYPERV},` : '';
   switch (cpu) {
     case 'kvm64':
@@ -90,8 +87,8 @@ function cards({ vmid, config }: Vm): readonly KvmOption[] {
     const key = `net${number}`;
     const card = config[key];
     if (card === undefined) return [];
-    const { virtio: address, ...others } = parseDeviceOptions(card);
-    if (address === undefined || others.queues !== undefined || others.mtu !== undefined)
+    const { model, macaddr: address, ...others } = optionProperties(key, card);
+    if (model !== 'virtio' || !address || others.queues !== undefined || others.mtu !== undefined)
       fail(`qm showcmd with ${key}: ${card}: not simulated yet`);
     const scripts = '/usr/libexec/qemu-server/pve-bridge';
     const queues = 'rx_queue_size=1024,tx_queue_size=256';

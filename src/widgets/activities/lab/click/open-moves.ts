@@ -8,11 +8,11 @@ import type { Command } from '../../../../course/script/script.ts';
 import { type Click, contextOf, fillForm } from '../../../../course/web-interface/action.ts';
 import { findAction } from '../../../../course/web-interface/actions/index.ts';
 import { statementsOf } from '../../../../course/web-interface/command-line.ts';
-import { itemsOf } from '../../../../course/web-interface/form.ts';
 import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
 import { type ClickPathMove, clickPath } from '../../../../course/web-interface/path.ts';
 import type { ShellWorld } from '../../../../shell/types.ts';
 import type { Input } from '../../../../simulator/kernel/types.ts';
+import { splitList } from '../../../../simulator/settings/values.ts';
 
 export interface StepSoFar extends Pick<ClickTarget, 'world' | 'browser' | 'text'> {
   readonly inputs: readonly Input[];
@@ -93,7 +93,7 @@ function clicksOf(input: Input, world: ShellWorld): readonly Click[] {
  * default and ignored.
  */
 function isSameClick(made: Click, wanted: Click): boolean {
-  const sorted = (value: string) => itemsOf(value).sort().join();
+  const sorted = (value: string) => splitList(value).sort().join();
   const agrees = ([name, value]: [string, string]) => {
     const given = made.values?.[name];
     return !given || sorted(given) === sorted(value);

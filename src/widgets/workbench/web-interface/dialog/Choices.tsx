@@ -1,6 +1,7 @@
 /** The fields that offer options: drop-downs, radio buttons and grids. */
 import { useState } from 'preact/hooks';
-import { itemsOf, type Option } from '../../../../course/web-interface/form.ts';
+import type { Option } from '../../../../course/web-interface/form.ts';
+import { splitList } from '../../../../simulator/settings/values.ts';
 import type { ControlProps } from './control-props.ts';
 
 function optionLabel({ label, isNotSimulated }: Option, notSimulated: string): string {
@@ -61,7 +62,7 @@ export function MultiSelect({
   notSimulated,
 }: ControlProps<'list'>) {
   const [isOpen, setOpen] = useState(false);
-  const items = itemsOf(value);
+  const items = splitList(value);
   const chosen = items.map((item) => field.options.find((option) => option.value === item)?.label ?? item);
   const { 'aria-invalid': isInvalid, ...button } = attributes;
   const closeOnEscape = (event: KeyboardEvent) => {
@@ -105,7 +106,7 @@ export function MultiSelect({
 
 export function Grid({ field, value, onChange, attributes, labelId }: ControlProps<'grid'>) {
   const { columns, options, numberColumn } = field;
-  const items = itemsOf(value);
+  const items = splitList(value);
   const row = (option: Option) => {
     const isSame = (item: string) =>
       item === option.value || (numberColumn !== undefined && item.startsWith(`${option.value}:`));

@@ -2,7 +2,7 @@
 import type { TreeView } from '../../../../course/web-interface/browser.ts';
 import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import type { GuestResourceRow, ResourceRow } from '../../../../shell/api/resources.ts';
-import { readList } from '../../../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../../../simulator/settings/values.ts';
 import type { ClusterViewTexts } from '../texts.ts';
 import { type ItemKind, isGuest, itemOf, type TreeItem } from './item.ts';
 
@@ -71,13 +71,13 @@ function byPool(rows: readonly ResourceRow[]): Folder[] {
 }
 
 function byTag(guests: readonly GuestResourceRow[]): Folder[] {
-  const tags = [...new Set(guests.flatMap(({ tags }) => readList(tags)))].sort();
+  const tags = [...new Set(guests.flatMap(({ tags }) => splitList(tags)))].sort();
   return tags.map((tag) =>
     folder(
       `tag/${tag}`,
       'tag',
       tag,
-      guests.filter((guest) => readList(guest.tags).includes(tag)),
+      guests.filter((guest) => splitList(guest.tags).includes(tag)),
     ),
   );
 }
@@ -102,7 +102,7 @@ function ungroupedGuests(rows: readonly ResourceRow[], view: TreeView): Resource
   if (view !== 'pool' && view !== 'tag') return [];
   return rows
     .filter(isGuest)
-    .filter(({ pool, tags }) => (view === 'pool' ? pool === undefined : readList(tags).length === 0));
+    .filter(({ pool, tags }) => (view === 'pool' ? pool === undefined : splitList(tags).length === 0));
 }
 
 /** All entries in display order. A guest with several tags appears below each of them. */

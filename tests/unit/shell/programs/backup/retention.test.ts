@@ -83,7 +83,7 @@ describe('pvesm prune-backups', () => {
     );
     expect(prune('local --keep-last x')).toContain("keep-last: type check ('integer') failed - got 'x'\n");
     expect(lab.run('PMX1', 'vzdump 100 --prune-backups keep-lst=1').text).toContain(
-      'prune-backups: invalid format - invalid key in comma-separated list property: keep-lst\n',
+      'prune-backups: invalid format - format error\nprune-backups.keep-lst: property is not defined in schema and the schema does not allow additional properties\n',
     );
   });
 });

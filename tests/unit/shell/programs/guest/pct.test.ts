@@ -132,7 +132,9 @@ unprivileged: 1
     expect(outputOf('pct start 101')).toBe('CT is locked (migrate)\n');
     expect(outputOf('pct unlock 101; pct start 101; pct status 101')).toBe('status: running\n');
     expect(outputOf('pct cpusets')).toBe('pct cpusets: not simulated yet\n');
-    expect(outputOf('pct set 101 --dev0 /dev/ttyS0')).toBe('pct --dev0: not simulated yet\n');
+    expect(outputOf('pct set 101 --dev0 /dev/ttyS0')).toBe(
+      '400 Parameter verification failed.\ndev0: not simulated yet\npct set <vmid> [OPTIONS]\n',
+    );
   });
 
   it('leaves nothing behind when it cannot make a container', () => {

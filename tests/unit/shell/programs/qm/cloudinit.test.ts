@@ -95,7 +95,7 @@ describe('settings for cloud-init', () => {
 
   it.each([
     ['ip=192.0.2.50', 'ip: invalid format - value does not look like a valid ipv4 network configuration'],
-    ['gw=192.0.2.1', "ip: missing property - 'gw' requires this property"],
+    ['gw=192.0.2.1', "ip: missing property - 'ipconfig0.gw' requires this property"],
     ['ip=dhcp,ip6=fd00::5/64', undefined],
   ])('ipconfig0 %s', (value, problem) => {
     const { text } = cloudVm();

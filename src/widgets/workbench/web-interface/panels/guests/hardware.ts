@@ -1,6 +1,6 @@
 /** A VM's Hardware page, a container's Resources page, and the Options page of both. */
 import { type Context, isEnabled } from '../../../../../course/web-interface/action.ts';
-import { DEVICES, deviceName } from '../../../../../course/web-interface/actions/guests/devices.ts';
+import { deviceLabel, deviceName } from '../../../../../course/web-interface/actions/guests/devices.ts';
 import { selectedFile, selectedId } from '../../../../../course/web-interface/actions/guests/guest.ts';
 import {
   detachDisk,
@@ -10,10 +10,16 @@ import {
   removeDevice,
 } from '../../../../../course/web-interface/actions/guests/settings.ts';
 import { CONTROLLERS } from '../../../../../course/web-interface/actions/guests/vm-tabs.ts';
-import { itemsOf } from '../../../../../course/web-interface/form.ts';
 import type { Label, LabelText } from '../../../../../course/web-interface/labels.ts';
 import { type GuestConfig, guestCores, guestMemoryBytes } from '../../../../../simulator/guests/config.ts';
+import { bootOrder } from '../../../../../simulator/guests/vm-boot.ts';
 import { bytesText } from '../../../../../simulator/os/format.ts';
+import {
+  CONTAINER_OPTIONS,
+  type GuestType,
+  guestOptions,
+} from '../../../../../simulator/settings/guest-options.ts';
+import { isOn, splitList } from '../../../../../simulator/settings/values.ts';
 import type { Part, Row, Tool } from '../../panel.ts';
 
 /** A setting's key, its name and its value. */
@@ -21,11 +27,12 @@ type Setting = readonly [key: string, name: string, value: string];
 type Tools = (context: Context) => readonly Tool[];
 type Settings = (config: GuestConfig) => readonly Setting[];
 
-function devices(text: LabelText, config: GuestConfig): Setting[] {
+function devices(text: LabelText, type: GuestType, config: GuestConfig): Setting[] {
   const entries = Object.entries(config).sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
-  return DEVICES.flatMap(([pattern]) =>
+  const labels = new Set(Object.values(guestOptions(type)).flatMap(({ label }) => label ?? []));
+  return [...labels].flatMap((label) =>
     entries
-      .filter(([key]) => pattern.test(key))
+      .filter(([key]) => deviceLabel(key) === label)
       .map(([key, value]): Setting => [key, deviceName(text, key, value), value]),
   );
 }
@@ -37,7 +44,7 @@ function devices(text: LabelText, config: GuestConfig): Setting[] {
 function settingsTable(context: Context, title: Label, settings: Settings, rowTools: Tools): Part[] {
   const { text } = context;
   const { config, pending = {} } = selectedFile(context);
-  const deleted = itemsOf(pending.delete?.replaceAll('!', ''));
+  const deleted = splitList(pending.delete?.replaceAll('!', ''));
   const currentValues = new Map(settings(config).map(([key, , value]) => [key, value]));
   const rows = settings({ ...config, ...pending }).map(([id, name, value]): Row => {
     const next = deleted.includes(id) ? '-' : value;
@@ -78,7 +85,7 @@ export function hardwarePage(context: Context): Part[] {
       ['vga', text('display'), vga ?? text('default')],
       ['machine', text('machine'), machine ?? defaultText('i440fx')],
       ['scsihw', text('scsiController'), CONTROLLERS[scsihw] ?? defaultText('LSI 53C895A')],
-      ...devices(text, config),
+      ...devices(text, 'qemu', config),
     ];
   };
   const resize: Tool = { label: text('resize'), menu: 'diskAction' };
@@ -89,10 +96,10 @@ export function resourcesPage(context: Context): Part[] {
   const { text } = context;
   const settings: Settings = (config) => [
     ['memory', text('memory'), bytesText(guestMemoryBytes(config))],
-    ['swap', text('swap'), bytesText(Number(config.swap ?? 512) * 2 ** 20)],
+    ['swap', text('swap'), bytesText(Number(config.swap ?? CONTAINER_OPTIONS.swap.default) * 2 ** 20)],
     ['cores', text('cores'), config.cores ?? text('unlimited')],
     ['rootfs', text('rootDisk'), config.rootfs ?? ''],
-    ...devices(text, config).filter(([key]) => !key.startsWith('net')),
+    ...devices(text, 'lxc', config).filter(([key]) => !key.startsWith('net')),
   ];
   return settingsTable(context, 'page.resources', settings, (row) =>
     deviceTools(row, { label: text('volumeAction') }),
@@ -101,18 +108,22 @@ export function resourcesPage(context: Context): Part[] {
 
 export function optionsPage(context: Context): Part[] {
   const { text, selected } = context;
-  const isVm = selected?.type === 'qemu';
-  const yesOrNo = (value: string | undefined) => text(value === '1' ? 'yes' : 'no');
-  const settings: Settings = (config) => [
-    ...(isVm ? [['name', text('name'), config.name ?? `VM ${selectedId(context)}`] as const] : []),
-    ['onboot', text('startAtBoot'), yesOrNo(config.onboot)],
-    ['startup', text('startupOrder'), config.startup ?? 'order=any'],
-    ['ostype', text('osType'), config.ostype ?? 'other'],
-    isVm
-      ? ['boot', text('bootOrder'), config.boot?.replace('order=', '').replaceAll(';', ', ') || '-']
-      : ['unprivileged', text('unprivileged'), yesOrNo(config.unprivileged)],
-    ['protection', text('protection'), yesOrNo(config.protection)],
-  ];
+  const options = Object.entries(guestOptions(selected?.type === 'qemu' ? 'qemu' : 'lxc'));
+  const settings: Settings = (config) => {
+    const boot = bootOrder(config).join(', ') || config.boot;
+    const shown: Partial<GuestConfig> = {
+      name: `VM ${selectedId(context)}`,
+      startup: 'order=any',
+      ...config,
+      boot,
+    };
+    return options.flatMap(([key, option]): Setting[] => {
+      if (!option.label || option.device) return [];
+      const value = shown[key] ?? option.default;
+      const answer = text(isOn(value) ? 'yes' : 'no');
+      return [[key, text(option.label), option.type === 'boolean' ? answer : value || '-']];
+    });
+  };
   return settingsTable(context, 'page.options', settings, (row) => [
     editTool(row),
     { label: text('revert') },

@@ -13,7 +13,7 @@ import { type HaRuleRow, haGroupRows, haRuleRows } from '../../../../../shell/ap
 import { RULES, readText } from '../../../../../simulator/ha/live/files.ts';
 import { compileRules } from '../../../../../simulator/ha/rules/compile.ts';
 import { readRules } from '../../../../../simulator/ha/rules/parse.ts';
-import { isTrueValue } from '../../../../../simulator/pmxcfs/section-config.ts';
+import { isOn } from '../../../../../simulator/settings/values.ts';
 import type { Cell, Part, Row } from '../../panel.ts';
 import { yesNoCell } from '../../values.ts';
 
@@ -33,7 +33,7 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
         const { rule: id = '', disable, comment = '' } = rule;
         return {
           id,
-          cells: [yesNoCell(!isTrueValue(disable), text), stateCell(id), ...cells(rule), comment],
+          cells: [yesNoCell(!isOn(disable), text), stateCell(id), ...cells(rule), comment],
         };
       });
   const head = (...extraColumns: string[]) => [
@@ -51,7 +51,7 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
       tools: Object.values(NODE_RULE_ACTIONS),
       open: NODE_RULE_ACTIONS.edit,
       rows: rowsOf('node-affinity', (rule) => [
-        text(isTrueValue(rule.strict) ? 'yes' : 'no'),
+        text(isOn(rule.strict) ? 'yes' : 'no'),
         rule.resources ?? '',
         rule.nodes ?? '',
       ]),
@@ -69,7 +69,7 @@ export function ruleParts({ world, host, text, resources }: Context): Part[] {
 }
 
 export function groupParts({ world, host, text }: Context): Part[] {
-  const yesOrNo = (value: string | undefined) => text(isTrueValue(value) ? 'yes' : 'no');
+  const yesOrNo = (value: string | undefined) => text(isOn(value) ? 'yes' : 'no');
   return [
     {
       kind: 'table',

@@ -11,7 +11,7 @@ import {
 } from '../../../../../course/web-interface/actions/ha/resources.ts';
 import { hasFeature } from '../../../../../course/web-interface/features.ts';
 import { type HaStatusRow, haResourceRows, haStatusRows } from '../../../../../shell/api/ha.ts';
-import { isTrueValue } from '../../../../../simulator/pmxcfs/section-config.ts';
+import { isOn } from '../../../../../simulator/settings/values.ts';
 import type { Part, Table } from '../../panel.ts';
 import { NO_VALUE } from '../../values.ts';
 
@@ -65,7 +65,7 @@ function resourceTable(context: Context, status: readonly HaStatusRow[]): Table 
           state === 'error' ? { text: state, mark: 'error' } : (state ?? NO_VALUE),
           ...[node, names.get(sid), max_restart, max_relocate].map((value) => String(value ?? NO_VALUE)),
           hasRules
-            ? text(isTrueValue(String(resource?.failback ?? 1)) ? 'yes' : 'no')
+            ? text(isOn(String(resource?.failback ?? 1)) ? 'yes' : 'no')
             : String(resource?.group ?? ''),
           // The simulator cannot exclude a resource from rebalancing.
           ...(hasAutoRebalance ? [text('yes')] : []),

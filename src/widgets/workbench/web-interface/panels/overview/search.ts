@@ -1,6 +1,6 @@
 /** The Search page: a table of all resources, or of those in the selected folder. */
 import type { ResourceRow } from '../../../../../shell/api/resources.ts';
-import { readList } from '../../../../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../../../../simulator/settings/values.ts';
 import type { Table } from '../../panel.ts';
 import { isGuest, markOf, nameOf } from '../../tree/item.ts';
 import { NO_VALUE, uptimeText, usageBarCell } from '../../values.ts';
@@ -36,7 +36,7 @@ export function resourcesTable({ text }: Viewer, rows: readonly ResourceRow[], t
           usageBarCell(mem, maxmem),
           usageBarCell(cpu, 1),
           uptimeText({ uptime }, text),
-          isGuest(row) && row.tags ? readList(row.tags).join(' ') : NO_VALUE,
+          isGuest(row) && row.tags ? splitList(row.tags).join(' ') : NO_VALUE,
         ],
       };
     }),

@@ -1,0 +1,23 @@
+/** Derives the options of `qm` and `pct` from the table of guest options. */
+import { type GuestType, guestOptions } from '../../../simulator/settings/guest-options.ts';
+import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
+
+/** What the command line adds to an option: its help text, and a check of its own. */
+type Addition = string | readonly [description: string, refuse: OptionDeclaration['refuse']];
+export type Additions<Table> = Readonly<Partial<Record<keyof Table, Addition>>>;
+
+export function settingDeclarations(
+  type: GuestType,
+  command: 'create' | 'set',
+  additions: Readonly<Record<string, Addition>>,
+): OptionDeclaration[] {
+  return Object.entries(guestOptions(type)).flatMap(([name, option]): OptionDeclaration[] => {
+    const { setBy = command, highestNumber } = option;
+    if (setBy === 'system') return [];
+    if (setBy !== command) return [{ ...unsimulatedOption(name), highestNumber }];
+    const addition = additions[name] ?? 'Stored in the configuration.';
+    const [description, refuse] = typeof addition === 'string' ? [addition] : addition;
+    return [{ ...option, name, description, refuse }];
+  });
+}
