@@ -40,6 +40,12 @@ export function cephConfigText(world: CephWorld, host: string): string | undefin
   return entryAt(runningPmxcfs(world, host)?.pmxcfs.database, CEPH_CONF)?.content;
 }
 
+/** The default number of replicas of a pool. */
+export function defaultSize(world: CephWorld, host: string): number {
+  const text = cephConfigText(world, host) ?? '';
+  return Number(/^\s*osd_pool_default_size\s*=\s*(\d+)/m.exec(text)?.[1]) || 3;
+}
+
 /** The default `min_size` for a pool with `size` replicas. */
 export function defaultMinSize(world: CephWorld, host: string, size: number): number {
   const text = cephConfigText(world, host) ?? '';

@@ -1,8 +1,10 @@
 /** Creates the Ceph configuration, OSDs, pools and file systems for `pveceph`. */
+
 import { findDisk, randomGuid } from '../hardware/disks.ts';
 import type { Context } from '../kernel/types.ts';
 import { startUnit } from '../os/units.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
+import { addPool } from './add-pool.ts';
 import { CEPH_CONF, formatCephConfig } from './config.ts';
 import { addOsdUnit, osdUnit } from './osd-units.ts';
 import { reconcile } from './reconcile.ts';
@@ -19,7 +21,7 @@ interface InitSettings {
 /** `pveceph init`: writes a new configuration without starting any daemons. */
 export function initCeph(ctx: Context<CephWorld>, host: string, settings: InitSettings): void {
   const fsid = randomGuid(ctx).toLowerCase();
-  ctx.world.ceph[fsid] = emptyCephCluster(fsid, ctx.nowMs);
+  ctx.world.ceph[fsid] = { ...emptyCephCluster(fsid, ctx.nowMs), managerDatabase: 'closed' };
   const text = formatCephConfig({ fsid, ...settings, monitorAddresses: [] });
   commitFile(ctx, host, CEPH_CONF, text, text);
 }
@@ -57,9 +59,6 @@ export function createPool(
   cluster: CephCluster,
   pool: PoolSettings & Pick<Pool, 'name'>,
 ): void {
-  cluster.epoch += 1;
-  const id = Math.max(0, ...cluster.pools.map((other) => other.id)) + 1;
-  const empty = { objects: 0, storedBytes: 0, writtenObjectsPerSecond: 0 };
-  cluster.pools = [...cluster.pools, { ...pool, ...empty, id, epoch: cluster.epoch }];
+  addPool(cluster, pool);
   reconcile(ctx, cluster.fsid);
 }

@@ -1,7 +1,9 @@
 /** Creates and removes Ceph monitors, managers and metadata servers. */
+
 import type { Context } from '../kernel/types.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { CEPH_CONF, cephConfigText } from './config.ts';
+import { activateManager } from './manager-pool.ts';
 import { reconcile } from './reconcile.ts';
 import type { CephCluster, CephWorld, Monitor } from './types.ts';
 
@@ -49,14 +51,14 @@ export function removeMetadataServer(ctx: Context<CephWorld>, cluster: CephClust
 
 /** Adds a manager, which is on standby if another one exists. */
 export function createManager(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
-  if (cluster.managers.length === 0) cluster.managerSinceMs = ctx.nowMs;
+  if (cluster.managers.length === 0) activateManager(cluster, ctx.nowMs);
   cluster.managers = [...cluster.managers, host];
   reconcile(ctx, cluster.fsid);
 }
 
 /** Removes a manager. If it was the active one, the next takes over. */
 export function removeManager(ctx: Context<CephWorld>, cluster: CephCluster, host: string): void {
-  if (cluster.managers[0] === host) cluster.managerSinceMs = ctx.nowMs;
+  if (cluster.managers[0] === host) activateManager(cluster, ctx.nowMs);
   cluster.managers = cluster.managers.filter((other) => other !== host);
   reconcile(ctx, cluster.fsid);
 }

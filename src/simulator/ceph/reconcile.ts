@@ -2,11 +2,13 @@
  * The monitors' control loop: elects a quorum and updates the OSD map as hosts and disks fail or return. Times are
  * Ceph's defaults.
  */
+
 import type { Context } from '../kernel/types.ts';
 import { updateStalledPools } from './clients.ts';
 import { downAtMs, trackReporters } from './failure-reports.ts';
 import { stuckTimes } from './group-health.ts';
 import { complaintTimes, healthChecks } from './health.ts';
+import { activateManager, createManagerPool, openManagerDatabase } from './manager-pool.ts';
 import { peer } from './peering.ts';
 import { isOsdReachable, possibleQuorum, reachableHosts, reachesPeers, refusesConnections } from './reach.ts';
 import { recoveringOsds } from './recovery.ts';
@@ -30,7 +32,7 @@ function chooseManager(ctx: Context<CephWorld>, cluster: CephCluster): void {
   const [active] = reachableHosts(ctx.world, cluster, managers);
   if (active === undefined || active === managers[0]) return;
   cluster.managers = [active, ...managers.filter((host) => host !== active)];
-  cluster.managerSinceMs = ctx.nowMs;
+  activateManager(cluster, ctx.nowMs);
 }
 
 /** The time that the monitors need to change from the current quorum to `possible`. */
@@ -150,7 +152,9 @@ export function reconcile(ctx: Context<CephWorld>, fsid: string): void {
   const hasMajority = cluster.quorum.length > 0 && possible.length > 0;
   if (hasMajority) updateOsdMap(ctx, cluster);
   else delete cluster.reportersSinceMs;
+  if (hasMajority) createManagerPool(ctx.world, cluster);
   const recoveredAtMs = peer(cluster, ctx.nowMs);
+  openManagerDatabase(cluster);
   markRecovering(ctx, cluster);
   if (hasMajority) emitHealthChange(ctx, cluster);
   updateStalledPools(ctx, cluster);

@@ -38,3 +38,9 @@ export function availableBytes(cluster: CephCluster, { size }: Pool): number {
   const neededBytes = sum(cluster.pools.map((pool) => pool.storedBytes * pool.size));
   return Math.max(0, Math.floor((totalBytes(cluster) * FULL_RATIO - neededBytes) / size));
 }
+
+/** Whether the OSDs have reached the full ratio, assuming that data is spread evenly. */
+export function isClusterFull(cluster: CephCluster): boolean {
+  const [pool] = cluster.pools;
+  return pool !== undefined && totalBytes(cluster) > 0 && availableBytes(cluster, pool) === 0;
+}

@@ -1,6 +1,8 @@
 /** Builds a Ceph cluster from a specification, in its state before the hosts are powered on. */
+
 import { formatCephConfig } from './config.ts';
 import { imageKey, newImage } from './images.ts';
+import { MANAGER_POOL } from './manager-pool.ts';
 import type { CephCluster, Monitor, Osd, Pool, RbdImage } from './types.ts';
 
 export interface CephSpec {
@@ -66,6 +68,7 @@ export function buildCephCluster({
     osds,
     crushHosts: [...new Set(osds.map(({ host }) => host))],
     pools: made,
+    ...(pools.some(({ name }) => name === MANAGER_POOL) && { managerDatabase: 'open' }),
     images: Object.fromEntries(images.map((image) => [imageKey(image), newImage(image, 0)])),
     epoch: osds.length + pools.length + 1,
   };

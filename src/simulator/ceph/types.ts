@@ -148,6 +148,8 @@ export interface CephCluster {
   /** Hosts with a manager. The first available one is active. */
   managers: readonly string[];
   managerSinceMs: number;
+  /** The active manager's database in `.mgr`. Absent if the scenario's list of pools leaves that pool out. */
+  managerDatabase?: 'closed' | 'opening' | 'open';
   /** Hosts with a metadata server. */
   metadataServers: readonly string[];
   /** CephFS names, oldest first. `cephfs` has the pools `cephfs_data` and `cephfs_metadata`. */
