@@ -130,45 +130,50 @@ function volumesIn(config: GuestConfig): readonly VolumeId[] {
 }
 
 /**
- * Whether storage replication made this snapshot. Such snapshots do not block a rollback: they are removed, and the
- * next run takes a new one.
+ * Whether storage replication made this snapshot. On a volume that is still replicated, a rollback removes such
+ * snapshots, and the next run takes a new one.
  */
 function isReplicationSnapshot(snapshot: string): boolean {
   return snapshot.startsWith('__replicate_');
 }
 
-/** The reason why the guest cannot be rolled back to a snapshot, if there is one. */
+/** The reason why the guest cannot be rolled back to a snapshot, if any. Its jobs cover the volumes in `replicated`. */
 export function rollbackRefusal(
   world: GuestsWorld,
   host: string,
   { snapshots }: GuestConfigFile,
   name: string,
+  replicated: readonly VolumeId[],
 ): SnapshotRefusal | undefined {
   const snapshot = snapshots[name];
   if (!snapshot) return { reason: 'no-such-snapshot', name };
   const refusal = forEachVolume(attachedDisks(snapshot), (volume): StorageResult<unknown> => {
     const newer = newerSnapshots(world, host, volume, name);
-    if (!newer.ok || newer.value.every(isReplicationSnapshot)) return newer;
+    if (!newer.ok || newer.value.length === 0) return newer;
+    if (replicated.includes(volume) && newer.value.every(isReplicationSnapshot)) return newer;
     return { ok: false, refusal: { rule: 'volume.not-latest-snapshot', volume, snapshot: name } };
   });
   if (refusal) return { reason: 'storage', refusal };
   return snapshot.snapstate === undefined ? undefined : { reason: 'incomplete', state: snapshot.snapstate };
 }
 
-/** Removes the replication snapshots that are newer than this snapshot. Returns their full names. */
+/** Removes the replication snapshots that are newer than this snapshot. Stops at the first refusal and returns it. */
 export function clearRollbackPath<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
   { snapshots }: GuestConfigFile,
   name: string,
-): readonly string[] {
-  return volumesIn(snapshots[name] ?? {}).flatMap((volume) => {
+): { readonly attempted: readonly string[]; readonly refusal?: StorageRefusal } {
+  const attempted: string[] = [];
+  for (const volume of volumesIn(snapshots[name] ?? {}).toSorted()) {
     const newer = newerSnapshots(ctx.world, host, volume, name);
-    return (newer.ok ? newer.value.filter(isReplicationSnapshot) : []).map((other) => {
-      deleteVolumeSnapshot(ctx, host, volume, other);
-      return `${volume}@${other}`;
-    });
-  });
+    for (const other of newer.ok ? newer.value.filter(isReplicationSnapshot) : []) {
+      attempted.push(`${volume}@${other}`);
+      const removed = deleteVolumeSnapshot(ctx, host, volume, other);
+      if (!removed.ok) return { attempted, refusal: removed.refusal };
+    }
+  }
+  return { attempted };
 }
 
 /** Rolls the volumes of a stopped guest back to a snapshot. Returns the configuration with the snapshot's settings. */

@@ -1,4 +1,5 @@
 /** `snapshot`, `rollback`, `delsnapshot` and `listsnapshot` of `qm` and `pct`. */
+
 import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, guestDisks } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
@@ -12,7 +13,8 @@ import {
   takeGuestSnapshot,
 } from '../../../simulator/guests/snapshots.ts';
 import { clockText, dateText, type WallTime, wallTime } from '../../../simulator/os/wall-clock.ts';
-import { jobWithoutSnapshot } from '../../../simulator/replication/volumes.ts';
+import { jobsOf } from '../../../simulator/replication/jobs.ts';
+import { jobWithoutSnapshot, replicatedVolumes } from '../../../simulator/replication/volumes.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
@@ -115,16 +117,25 @@ function* remove(worker: Process, subject: SnapshotTarget, { text }: Parameters)
   return 0;
 }
 
+/** The volumes from which a rollback may remove replication snapshots: none without a job. A disabled job counts. */
+function volumesWithJob({ ctx, host }: Process, { kind, vmid }: SnapshotTarget): readonly string[] {
+  if (!jobsOf(ctx.world, host).some(({ guest }) => guest === vmid)) return [];
+  const volumes = replicatedVolumes(ctx.world, host, { vmid, type: kind.type }, 'removal');
+  return 'problem' in volumes ? [] : volumes;
+}
+
 /** Rolls back to a snapshot. A running guest is stopped first and is restarted only with `--start`. */
 function* rollBack(worker: Process, subject: SnapshotTarget, { text }: Parameters): ProgramRun {
   const { ctx, host } = worker;
   const { kind, vmid, name } = subject;
-  const refusal = rollbackRefusal(ctx.world, host, requireConfigFile(worker, kind, vmid), name);
+  const file = requireConfigFile(worker, kind, vmid);
+  const refusal = rollbackRefusal(ctx.world, host, file, name, volumesWithJob(worker, subject));
   if (refusal) fail(refusalText(refusal));
   const before = yield* lock(worker, subject, 'rollback');
-  const removed = clearRollbackPath(ctx, host, before, name);
-  for (const snapshot of removed) worker.err(`WARN: removing replication snapshot '${snapshot}'\n`);
-  if (removed.length > 0)
+  const { attempted, refusal: kept } = clearRollbackPath(ctx, host, before, name);
+  for (const snapshot of attempted) worker.err(`WARN: removing replication snapshot '${snapshot}'\n`);
+  if (kept) finish(worker, subject, before, { ok: false, refusal: { reason: 'storage', refusal: kept } });
+  if (attempted.length > 0)
     worker.err(`WARN: you shouldn't remove '${name}' before running the next replication!\n`);
   yield* stopLocalGuest(worker, vmid);
   finish(worker, subject, before, rollBackGuest(ctx, host, before, name));
