@@ -8,7 +8,8 @@ type World = Readonly<ShellWorld>;
 
 /** Whether the guest runs on this host and responds to clients. */
 export function answersOn(world: World, host: string, vmid: string): boolean {
-  return world.guests.running[host]?.[vmid]?.phase === 'up';
+  const guest = world.guests.running[host]?.[vmid];
+  return guest?.phase === 'up' && !guest.outOfSpace;
 }
 
 /** Whether the last run of each given job succeeded. False if a job does not exist on this host or has never run. */

@@ -1,5 +1,6 @@
 import type { World } from '../../simulator/cluster.ts';
 import { clusterGuests } from '../../simulator/guests/config.ts';
+import { type RunState, runStateOf } from '../../simulator/guests/pausing.ts';
 import { managerStatusOrEmpty } from '../../simulator/ha/live/files.ts';
 import { resourcesOf } from '../../simulator/ha/live/resources.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
@@ -20,7 +21,7 @@ export type GuestResourceRow = {
   readonly type: GuestFile['type'];
   readonly vmid: number;
   readonly node: string;
-  readonly status: 'running' | 'stopped' | 'unknown';
+  readonly status: RunState | 'unknown';
   readonly name?: string;
   readonly cpu?: number;
   readonly maxcpu?: number;
@@ -91,7 +92,7 @@ function guestResources(world: World, host: string, pools: readonly ResourcePool
     const about = { id: `${type}/${vmid}`, type, vmid: Number(vmid), node, hastate, pool };
     if (!reporting.has(node)) return { ...about, status: 'unknown' as const };
     const { cpus: maxcpu, pid: _, template = 0, ...row } = guestRow(world, guest);
-    return { ...row, ...about, maxcpu, template };
+    return { ...row, ...about, maxcpu, template, status: runStateOf(world.guests.running[node]?.[vmid]) };
   });
 }
 

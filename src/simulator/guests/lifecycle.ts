@@ -6,6 +6,7 @@ import { allocatePid } from '../os/units.ts';
 import { isWritable } from '../pmxcfs/cluster-status.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
 import { nfsServerRefusal } from '../storage/activate.ts';
+import { writeWithoutSpace } from '../storage/guest-writes.ts';
 import type { StorageRefusal } from '../storage/types.ts';
 import { importStoragePools } from '../storage/zfspool/import.ts';
 import { mountSubvolume } from '../storage/zfspool/mount.ts';
@@ -43,6 +44,8 @@ export type GuestRefusal =
   | { readonly reason: 'no-bridge'; readonly bridge: string }
   | { readonly reason: 'wrong-content'; readonly storage: string }
   | { readonly reason: 'locked'; readonly lock: string }
+  /** A container's pre-start hook cannot write its files, such as `/etc/hosts`. */
+  | { readonly reason: 'no-space' }
   | { readonly reason: 'no-memory' }
   | { readonly reason: 'too-many-cpus' }
   | { readonly reason: 'no-quorum' }
@@ -119,6 +122,7 @@ export function startGuest<W extends GuestsWorld>(ctx: Context<W>, host: string,
   for (const { key, volume } of type === 'lxc' ? attachedDisks(config) : []) {
     const mounted = mountSubvolume(ctx, host, volume);
     if (!mounted.ok) return { ok: false, reason: 'disk-missing', disk: key, refusal: mounted.refusal };
+    if (key === 'rootfs' && writeWithoutSpace(ctx, host, volume) === 'fails') return refuse('no-space');
   }
   const refusal = hostRefusal(ctx.world, host, type, config);
   if (refusal) return { ok: false, ...refusal };
@@ -183,7 +187,7 @@ export function finishBoot<W extends GuestsWorld>(
   guest.phase = 'up';
   delete guest.phaseTimer;
   beginAnswering(ctx, target.host, guest);
-  ctx.emit('guests.booted', { vmid: target.vmid }, target.host);
+  if (!guest.outOfSpace) ctx.emit('guests.booted', { vmid: target.vmid }, target.host);
   runOomKiller(ctx, target.host);
 }
 
@@ -232,7 +236,11 @@ export function shutDownGuest<W extends GuestsWorld>(ctx: Context<W>, host: stri
   const isListening = guest.phase === 'up' || (guest.type === 'lxc' && guest.phase === 'booting');
   const config = guestConfig(ctx.world, host, guest.type, vmid) ?? {};
   const hasPowerButton = config.acpi !== '0' || hasAgent(config);
-  if (!isListening || !hasPowerButton || guest.isHanging) return DONE;
+  // Writes that fail do not block, so such a guest still reacts.
+  const isFrozen = guest.isPaused || (guest.isHanging && guest.outOfSpace !== 'fails');
+  if (!isListening || !hasPowerButton || isFrozen) return DONE;
+  delete guest.outOfSpace;
+  delete guest.isHanging;
   endAnswering(ctx, host, guest);
   guest.phase = 'shutting-down';
   ctx.emit('guests.shutting-down', { vmid }, host);

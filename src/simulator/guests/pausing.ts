@@ -2,9 +2,18 @@
 import type { Context } from '../kernel/types.ts';
 import { updateHangingGuests } from './hanging.ts';
 import { type GuestResult, runningGuest } from './lifecycle.ts';
-import type { GuestsWorld, Vmid } from './types.ts';
+import type { GuestsWorld, RunningGuest, Vmid } from './types.ts';
 
-/** Pauses or resumes a guest. Does nothing if it is already in that state. */
+export type RunState = 'running' | 'stopped' | 'paused' | 'io-error';
+
+/** The state that QEMU reports (`qmpstatus`). A container is either running or stopped. */
+export function runStateOf(guest: RunningGuest | undefined): RunState {
+  if (guest === undefined) return 'stopped';
+  if (guest.outOfSpace === 'io-error') return 'io-error';
+  return guest.isPaused ? 'paused' : 'running';
+}
+
+/** Pauses or resumes a guest. Does nothing if it is already in that state. Resuming repeats a refused write. */
 export function setPaused<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -13,7 +22,8 @@ export function setPaused<W extends GuestsWorld>(
 ): GuestResult {
   const guest = runningGuest(ctx.world, host, vmid);
   if (guest === undefined) return { ok: false, reason: 'not-running' };
-  if ((guest.isPaused ?? false) === isPaused) return { ok: true };
+  if ((runStateOf(guest) !== 'running') === isPaused) return { ok: true };
+  if (guest.outOfSpace === 'io-error') delete guest.outOfSpace;
   if (isPaused) guest.isPaused = true;
   else delete guest.isPaused;
   const seq = ctx.emit(isPaused ? 'guests.paused' : 'guests.resumed', { vmid }, host);

@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { inputName } from '../kernel/input-name.ts';
 import type { Subsystem } from '../kernel/types.ts';
 import '../hardware/events.ts';
-import { updateHangingGuests } from './hanging.ts';
+import { hangGuestsWithoutSpace, retryWrite, updateHangingGuests } from './hanging.ts';
 import { endGuest, endGuestsOnHostLoss, finishBoot, finishStart, guestWithPid } from './lifecycle.ts';
 import type { GuestsState, GuestsWorld } from './types.ts';
 
@@ -26,15 +26,26 @@ declare module '../kernel/types.ts' {
 export function guestsSubsystem<W extends GuestsWorld>(): Subsystem<W> {
   return {
     name: 'guests',
-    keepsTopology: ['guests.started', 'guests.booted', 'guests.ended', 'guests.data-lost'],
+    keepsTopology: [
+      'guests.started',
+      'guests.booted',
+      'guests.ended',
+      'guests.data-lost',
+      'guests.write-retry',
+    ],
     timers: {
       'guests.started': finishStart,
       'guests.booted': finishBoot,
+      'guests.write-retry'(ctx, payload) {
+        const guest = guestWithPid(ctx.world, payload);
+        if (guest?.outOfSpace) retryWrite(ctx, payload.host, guest);
+      },
       'guests.ended'(ctx, payload) {
         if (guestWithPid(ctx.world, payload)) endGuest(ctx, payload.host, payload.vmid, payload.reason);
       },
     },
     listeners: {
+      'os.space-exhausted': hangGuestsWithoutSpace,
       'storage.io'(ctx, { host }) {
         if (host !== undefined) updateHangingGuests(ctx, host);
       },

@@ -30,6 +30,13 @@ export function guestRefusalText(host: string, kind: GuestKind, vmid: Vmid, refu
       return `storage '${refusal.storage}' does not support content-type 'images'`;
     case 'locked':
       return `${kind.noun} is locked (${refusal.lock})`;
+    case 'no-space':
+      return [
+        'run_buffer: 571 Script exited with status 1',
+        `lxc_init: 845 Failed to run lxc.hook.pre-start for container "${vmid}"`,
+        `__lxc_start: 2034 Failed to initialize container "${vmid}"`,
+        `startup for container '${vmid}' failed`,
+      ].join('\n');
     case 'no-memory':
       return "kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory\nstart failed: QEMU exited with code 1";
     case 'too-many-cpus':

@@ -16,9 +16,14 @@ export interface RunningGuest {
   phase: 'starting' | 'booting' | 'up' | 'shutting-down';
   /** The timer that ends the current boot or shutdown. */
   phaseTimer?: number;
-  /** The guest is frozen, because its disk does not respond or it has been paused. */
+  /** The guest is frozen, because its disk does not respond or is full, or it has been paused. */
   isHanging?: true;
   isPaused?: true;
+  /**
+   * Set after a write found no space. `io-error`: QEMU has paused the VM until it is resumed. Otherwise the write
+   * `fails` or `waits`, and the guest serves its clients again as soon as there is space.
+   */
+  outOfSpace?: 'io-error' | 'fails' | 'waits';
   /** While it hangs: how much of its boot or shutdown is left. */
   leftMs?: number;
   /** The volume that it has open. Used while its configuration is on another node. */
@@ -75,6 +80,7 @@ declare module '../kernel/types.ts' {
     /** The host ran out of memory and its kernel killed this VM. */
     'guests.oom-killed': { vmid: string; pid: number };
     'guests.went-on': { vmid: string };
+    'guests.out-of-space': { vmid: string };
     'guests.paused': { vmid: string };
     'guests.resumed': { vmid: string };
     'guests.shutting-down': { vmid: string };
@@ -83,6 +89,7 @@ declare module '../kernel/types.ts' {
     'guests.data-lost': { vmid: string; fromMs: number; untilMs: number };
   }
   interface TimerMap {
+    'guests.write-retry': { host: string; vmid: string; pid: number };
     'guests.started': { host: string; vmid: string; pid: number };
     'guests.booted': { host: string; vmid: string; pid: number };
     'guests.ended': { host: string; vmid: string; pid: number; reason: 'shutdown' | 'stop' };

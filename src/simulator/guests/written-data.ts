@@ -60,6 +60,7 @@ export function beginWriting<W extends GuestsWorld>(
   const disk = diskOf(world, host, guest);
   if (disk === undefined) return;
   guest.disk = disk;
+  if (guest.isHanging) return;
   const { vmid } = guest;
   const lastHeartbeatMs = lastWriteMs(world, host, disk);
   // Writes that were waiting while the guest hung are completed, not lost. Nor is anything lost while another copy

@@ -173,7 +173,8 @@ export function switchOver<W extends MigrationWorld>(ctx: Context<W>, before: Mi
     abort(ctx, before, `VM ${vmid} not running`);
     return;
   }
-  if (guest.isHanging && !guest.isPaused) {
+  const hasFailedWrite = guest.outOfSpace === 'io-error' || guest.outOfSpace === 'fails';
+  if (guest.isHanging && !guest.isPaused && !hasFailedWrite) {
     // QEMU releases a disk only after all pending writes have completed.
     scheduleStep(ctx, before, 'switch', SECOND_MS);
     return;

@@ -65,7 +65,9 @@ function call<W extends ReplicationWorld>(ctx: Context<W>, before: ReplicationRu
 function canFreeze(world: ReplicationWorld, { host, job }: ReplicationRun): boolean {
   const guest = runningGuest(world, host, job.guest);
   if (guest?.type !== 'qemu') return guest !== undefined;
-  return guest.phase === 'up' && hasAgent(guestConfig(world, host, 'qemu', job.guest) ?? {});
+  return (
+    guest.phase === 'up' && !guest.isHanging && hasAgent(guestConfig(world, host, 'qemu', job.guest) ?? {})
+  );
 }
 
 function takeSnapshots<W extends ReplicationWorld>(

@@ -1,6 +1,7 @@
-/** Starts and stops a guest's synthetic write load on a volume, and checks whether its storage is stalled. */
+/** Starts and stops a guest's synthetic write load on a volume, and checks whether its storage is stalled or full. */
 
 import type { Context } from '../kernel/types.ts';
+import { holdsFullFileSystem } from '../os/disks/image-files.ts';
 import type { WorkloadOptions } from '../os/guest-workload.ts';
 import { usableStorage } from './config.ts';
 import { pluginOf } from './plugins.ts';
@@ -35,4 +36,18 @@ export function lastWriteMs(world: StorageWorld, host: string, id: VolumeId): nu
 export function isVolumeStalled(world: StorageWorld, host: string, id: VolumeId): boolean {
   const storage = usableStorage(world, host, storageOf(id));
   return storage.ok && (pluginOf(storage.value)?.isStalled(world, host, storage.value) ?? false);
+}
+
+/** What lack of space does to a guest's next write to this volume; undefined if there is space. */
+export function writeWithoutSpace<W extends StorageWorld>(
+  ctx: Context<W>,
+  host: string,
+  id: VolumeId,
+): 'fails' | 'waits' | undefined {
+  const found = findGuestDisk(ctx.world, host, id);
+  if (!found.ok) return undefined;
+  const { plugin, volume } = found.value;
+  if (plugin.isFull(ctx, host, volume)) return plugin.blocksWhenFull ? 'waits' : 'fails';
+  const image = volume.dataset === undefined ? plugin.content(ctx.world, host, volume) : undefined;
+  return image !== undefined && holdsFullFileSystem(image) ? 'fails' : undefined;
 }

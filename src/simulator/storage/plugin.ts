@@ -93,6 +93,10 @@ interface ContentPlugin {
   content(world: StorageWorld, host: string, volume: Volume, snapshot?: string): string | undefined;
   /** Writes `part` to a volume at byte offset `at`. Returns false if there is not enough space. */
   write(ctx: StorageContext, host: string, volume: Volume, at: number, part: string): boolean;
+  /** Whether the storage has no space for a guest's next write to this volume. */
+  isFull(ctx: StorageContext, host: string, volume: Volume): boolean;
+  /** Set if writes to a full storage wait instead of failing. */
+  readonly blocksWhenFull?: true;
   /** Starts a guest's synthetic write load. */
   startWriting(ctx: StorageContext, host: string, volume: Volume, writer: WorkloadOptions): void;
   stopWriting(ctx: StorageContext, host: string, volume: Volume): void;

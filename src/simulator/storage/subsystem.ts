@@ -3,6 +3,7 @@
  */
 
 import type { Context, SimEvent, Subsystem } from '../kernel/types.ts';
+import { checkImageSpace } from './directory/space.ts';
 import { activateByDaemon, planActivation } from './zfspool/import.ts';
 import '../hardware/events.ts';
 import '../zfs/events.ts';
@@ -33,7 +34,10 @@ function recheckNfsServers<W extends StorageWorld>(ctx: Context<W>): void {
 export function storageSubsystem<W extends StorageWorld>(): Subsystem<W> {
   return {
     name: 'storage',
-    timers: { 'storage.activation-due': (ctx, { host }) => activateByDaemon(ctx, host) },
+    timers: {
+      'storage.space-check': (ctx, { host }) => checkImageSpace(ctx, host),
+      'storage.activation-due': (ctx, { host }) => activateByDaemon(ctx, host),
+    },
     listeners: {
       'zfs.pool-exported': (ctx, { host = '' }) => planActivation(ctx, host),
       'hardware.disk-plugged': (ctx, { host = '' }) => planActivation(ctx, host),

@@ -166,6 +166,7 @@ const converters: Converters = {
 
   'guests.ended': ({ data }) =>
     data.reason === 'moved' ? undefined : draft({ kind: GUEST_END[data.reason] }, data.vmid),
+  'guests.out-of-space': ({ data }) => draft({ kind: 'guest-out-of-space' }, data.vmid),
   'guests.paused': ({ data }) => draft({ kind: 'guest-paused' }, data.vmid),
   'guests.resumed': ({ data }) => draft({ kind: 'guest-resumed' }, data.vmid),
   'guests.starting': starting,

@@ -35,6 +35,16 @@ export const obstacleSentences: {
     de: ({ node }) => `Der Gast ist auf ${node} angehalten und muss manuell fortgesetzt werden.`,
     en: ({ node }) => `The guest is paused on ${node} and must be resumed manually.`,
   },
+  'io-error': {
+    de: ({ node }) =>
+      `Die VM ist auf ${node} angehalten, weil ihr Storage vollgelaufen ist. Schaffen Sie Platz und setzen Sie sie mit qm resume fort.`,
+    en: ({ node }) =>
+      `The VM is paused on ${node} because its storage filled up. Free some space, then run qm resume.`,
+  },
+  'no-space': {
+    de: ({ node }) => `Der Gast läuft auf ${node}, hat aber keinen Platz mehr zum Schreiben.`,
+    en: ({ node }) => `The guest is running on ${node}, but has no space left to write to.`,
+  },
   'disk-silent': {
     de: ({ node }) => `Der Gast läuft auf ${node}, aber seine Disk antwortet nicht.`,
     en: ({ node }) => `The guest is running on ${node}, but its disk is not responding.`,

@@ -29,6 +29,8 @@ export type Obstacle =
         | 'boots'
         | 'shuts-down'
         | 'paused'
+        | 'io-error'
+        | 'no-space'
         | 'disk-silent'
         | 'unreached'
         | 'order'
@@ -123,8 +125,10 @@ function runningGuestObstacle({
   phase,
   isPaused,
   isHanging,
-}: RunningGuest): 'boots' | 'shuts-down' | 'paused' | 'disk-silent' | 'unreached' {
+  outOfSpace,
+}: RunningGuest): 'boots' | 'shuts-down' | 'paused' | 'io-error' | 'no-space' | 'disk-silent' | 'unreached' {
   if (isPaused) return 'paused';
+  if (outOfSpace) return outOfSpace === 'io-error' ? 'io-error' : 'no-space';
   if (isHanging) return 'disk-silent';
   if (phase === 'shutting-down') return 'shuts-down';
   return phase === 'up' ? 'unreached' : 'boots';
@@ -169,6 +173,7 @@ const GUEST_STOPPING_STEPS: ReadonlySet<StepKind> = new Set([
   'guest-stopped',
   'guest-shut-down',
   'guest-paused',
+  'guest-out-of-space',
 ] satisfies StepKind[]);
 
 /** The time range of the writes that were lost in an outage, if any. */

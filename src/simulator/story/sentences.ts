@@ -269,6 +269,11 @@ export const sentences: Sentences = {
     de: ({ guests, form, host }) => `${guests} ${form('ist', 'sind')} auf ${host} angehalten.`,
     en: ({ guests, form, host }) => `${guests} ${form('has', 'have')} been paused on ${host}.`,
   },
+  'guest-out-of-space': {
+    de: ({ guests, form, host }) =>
+      `${guests} ${form('hat', 'haben')} auf ${host} keinen Platz mehr zum Schreiben.`,
+    en: ({ guests, form, host }) => `${guests} ${form('has', 'have')} run out of storage space on ${host}.`,
+  },
   'guest-resumed': {
     de: ({ guests, form, host }) => `${guests} ${form('läuft', 'laufen')} auf ${host} weiter.`,
     en: ({ guests, form, host }) => `${guests} ${form('resumes', 'resume')} on ${host}.`,

@@ -80,6 +80,7 @@ interface GuestSteps {
   'guest-lost': NoDetails;
   'guest-stopped': NoDetails;
   'guest-shut-down': NoDetails;
+  'guest-out-of-space': NoDetails;
   'guest-paused': NoDetails;
   'guest-resumed': NoDetails;
   recovered: { readonly from: string; readonly to: string };

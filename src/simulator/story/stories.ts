@@ -34,6 +34,7 @@ const HARM: ReadonlySet<StepKind> = new Set([
   'guest-stopped',
   'guest-shut-down',
   'guest-paused',
+  'guest-out-of-space',
   'pool-suspended',
   'scrub-repaired',
 ] satisfies StepKind[]);

@@ -2,6 +2,7 @@
  * The continuous writes of running guests on ZFS. They are applied lazily: `catchUpWorkloads` writes the backlog at
  * once before a pool is read, sent or released.
  */
+
 import { byteLength, randomContent, sliceContent } from '../os/files/content.ts';
 import {
   DATA_BYTES,
@@ -18,6 +19,7 @@ import {
   unwrittenSeconds,
   type WorkloadOptions,
 } from '../os/guest-workload.ts';
+import { scheduleSpaceCheck } from '../os/space-check.ts';
 import type { ObjectTree, StoredObject } from './blocks/types.ts';
 import { sizeProperty } from './dataset/effective.ts';
 import { bytesLeft } from './dataset/free-space.ts';
@@ -72,8 +74,8 @@ function poolOf(world: ZfsWorld, host: string, dataset: string): Pool | undefine
 }
 
 /**
- * Writes a guest's backlog if it covers at least `minSeconds`, unless the pool is full, suspended or read-only. A
- * backlog of 0 seconds writes only missing heartbeats.
+ * Writes a guest's backlog if it covers at least `minSeconds`, unless the pool is suspended or read-only. Data is
+ * limited to the free space. Missing heartbeats are always written, because the guest has acknowledged them.
  */
 function catchUpOne(
   ctx: ZfsContext,
@@ -85,8 +87,9 @@ function catchUpOne(
   const pool = poolOf(ctx.world, host, name);
   const seconds = unwrittenSeconds(ctx.world, writer);
   if (!pool || seconds < minSeconds || pool.isSuspended || pool.isReadOnly) return writer;
-  const bytes = seconds * writer.bytesPerSecond;
-  if (bytesLeft(pool, name) <= Math.min(bytes, DATA_BYTES)) return writer;
+  const backlogBytes = seconds * writer.bytesPerSecond;
+  const freeBytes = Math.max(0, bytesLeft(pool, name));
+  const bytes = freeBytes > Math.min(backlogBytes, DATA_BYTES) ? backlogBytes : freeBytes;
   const head = grownTree(ctx, pool, name, writer, bytes);
   changeContent(
     ctx,
@@ -149,6 +152,7 @@ export function startWriting(ctx: ZfsContext, host: string, dataset: string, wri
   if (!zfs || !pool) return;
   install(ctx, host, dataset, writer);
   zfs.writers = { ...zfs.writers, [dataset]: newWorkload(writer, ctx.nowMs) };
+  scheduleSpaceCheck(ctx, 'zfs.space-check', host);
   if (hasFailingDevice(ctx.world, host, pool, 'write')) scheduleHeartbeatSync(ctx, host);
 }
 

@@ -4,6 +4,7 @@ import type { SubsystemFactory } from '../kernel/types.ts';
 import { blockDevice } from '../os/disks/block-devices.ts';
 import { failUnit } from '../os/units.ts';
 import { mountBelow } from './dataset/mount.ts';
+import { checkDatasetSpace } from './space/guest-space.ts';
 import './events.ts';
 import { crashWorkloads, scheduleHeartbeatSync, syncHeartbeats } from './guest-workload.ts';
 import { resetKernelEvents } from './kernel-events.ts';
@@ -62,7 +63,9 @@ function poolTimer(handler: (ctx: ZfsContext, host: string, pool: Pool) => void)
 
 export const zfsSubsystem: SubsystemFactory<ZfsWorld> = () => ({
   name: 'zfs',
+  keepsTopology: ['zfs.space-check'],
   timers: {
+    'zfs.space-check': (ctx, { host }) => checkDatasetSpace(ctx, host),
     'zfs.sync': (ctx, { host, pool }) => syncOpenGroup(ctx, host, pool),
     'zfs.notes-due': (ctx, { host }) => syncHeartbeats(ctx, host),
     'zfs.scan-done': poolTimer(endScan),

@@ -1,5 +1,6 @@
 /** ZFS transaction groups: changes accumulate in memory and reach the disks atomically. */
 
+import { scheduleSpaceCheck } from '../os/space-check.ts';
 import { overwriteDamage } from './blocks/damage.ts';
 import { DedupTable } from './blocks/dedup-table.ts';
 import type { WriteSettings } from './blocks/object-blocks.ts';
@@ -162,7 +163,9 @@ export function syncPool(ctx: ZfsContext, pool: Pool): void {
       [...allReachableRuns(pool)].filter((run) => physicalBirthTxg(run) === txg),
     );
   }
-  if (host !== undefined) beginDueResilver(ctx, host, pool);
+  if (host === undefined) return;
+  beginDueResilver(ctx, host, pool);
+  if (ctx.world.zfs[host]?.writers) scheduleSpaceCheck(ctx, 'zfs.space-check', host);
 }
 
 /** Starts a requested resilver during a sync. If it is no longer needed, a scrub runs instead. */

@@ -64,6 +64,11 @@ function copyDisks(job: BackupJob): readonly SavedVolume[] {
   );
 }
 
+/** Whether the VM is in the state `io-error`. A backup does not count that as paused, and so resumes it. */
+function isHalted({ ctx, host }: BackupJob['worker'], vmid: string): boolean {
+  return runningGuest(ctx.world, host, vmid)?.outOfSpace === 'io-error';
+}
+
 /** Stops, suspends or freezes a running VM so that its disks are consistent. */
 function* quiesce({ worker, vmid, mode, logLine, text }: BackupJob): Generator<Wait, void, Resume> {
   const { ctx, host } = worker;
@@ -74,6 +79,8 @@ function* quiesce({ worker, vmid, mode, logLine, text }: BackupJob): Generator<W
   } else if (mode === 'suspend') {
     logLine('suspending guest');
     setPaused(ctx, host, vmid, true);
+  } else if (hasAgent(text.config) && isHalted(worker, vmid)) {
+    logLine("skipping guest-agent 'fs-freeze', agent configured but not running?");
   } else if (hasAgent(text.config) && runningGuest(ctx.world, host, vmid)?.phase === 'up') {
     logLine("issuing guest-agent 'fs-freeze' command");
     logLine("issuing guest-agent 'fs-thaw' command");
@@ -99,7 +106,7 @@ export function* backUpVm(job: BackupJob): Generator<Wait, readonly SavedVolume[
   const volumes = copyDisks(job);
   logLine(`started backup task '${randomGuid(ctx).toLowerCase()}'`);
   if (isRunning && isStopped) yield* startLocalGuest(worker, kind, vmid);
-  if (mode === 'suspend') setPaused(ctx, host, vmid, false);
+  if (mode === 'suspend' || isHalted(worker, vmid)) setPaused(ctx, host, vmid, false);
   const pause = mode === 'snapshot' ? '' : ` after ${Math.floor((ctx.nowMs - sinceMs) / SECOND_MS)} seconds`;
   if (isRunning) logLine(`resuming VM again${pause}`);
   yield* transfer(job, volumes);

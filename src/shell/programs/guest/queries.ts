@@ -1,7 +1,9 @@
 /** The read-only subcommands `status`, `config` and `pending` of `qm` and `pct`. */
+
 import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
+import { type RunState, runStateOf } from '../../../simulator/guests/pausing.ts';
 import { configAfterPending } from '../../../simulator/guests/vm-changes.ts';
 import { encodeText } from '../../../simulator/os/files/encoded-text.ts';
 import { readList } from '../../../simulator/pmxcfs/section-config.ts';
@@ -17,10 +19,10 @@ export function statusOf({ ctx, host }: Process, vmid: string): 'running' | 'sto
   return runningGuest(ctx.world, host, vmid) === undefined ? 'stopped' : 'running';
 }
 
-/** Like `statusOf`, but also reports `paused`, which only a query to QEMU reveals. */
-export function detailedStatusOf(process: Process, vmid: string): 'running' | 'stopped' | 'paused' {
+/** Like `statusOf`, but also reports `paused` and `io-error`, which only a query to QEMU reveals. */
+export function detailedStatusOf(process: Process, vmid: string): RunState {
   const { ctx, host } = process;
-  return runningGuest(ctx.world, host, vmid)?.isPaused ? 'paused' : statusOf(process, vmid);
+  return runStateOf(runningGuest(ctx.world, host, vmid));
 }
 
 /** Formats the settings as `qm` and `pct` do: sorted, one per line. */

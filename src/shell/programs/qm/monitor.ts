@@ -41,7 +41,10 @@ const INFO: readonly MonitorCommand[] = [
   {
     words: ['status'],
     help: 'show the current VM status (running|paused)',
-    run: (process, vmid) => `VM status: ${detailedStatusOf(process, vmid)}\n`,
+    run: (process, vmid) => {
+      const status = detailedStatusOf(process, vmid);
+      return `VM status: ${status === 'io-error' ? 'paused (io-error)' : status}\n`;
+    },
   },
   {
     words: ['uuid'],

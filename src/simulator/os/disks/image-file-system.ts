@@ -1,13 +1,15 @@
 /** Exposes the files in a disk image as a file system, for its container or for a host that mounts it. */
+
 import { memoize } from '../../kernel/memoize.ts';
 import type { Context } from '../../kernel/types.ts';
 import { byteLength } from '../files/content.ts';
 import { localFileSystem } from '../files/filesystem.ts';
 import { freeBytes, placeFile } from '../files/local-space.ts';
+import { watchImageSpace } from '../space-check.ts';
 import type { FileResult, FileSystem, OsWorld } from '../types.ts';
 import { ext4Space } from './disk-file-systems.ts';
 import { catchUpImage } from './guest-image.ts';
-import { imageOf, treeOfImage } from './image-files.ts';
+import { holdsFullFileSystem, imageOf, treeOfImage } from './image-files.ts';
 
 /** Reads and writes the content of an image. */
 export interface ImageStore<W extends OsWorld> {
@@ -39,7 +41,10 @@ function runInImage<W extends OsWorld, T>(
     paths.every((path) => files[path] === tree.files[path]);
   if (isSame) return result;
   const content = imageOf({ ...tree, files }, sizeBytes);
-  return content !== undefined && store.write(ctx, host, content) ? result : { ok: false, errno: 'EIO' };
+  if (content === undefined || !store.write(ctx, host, content)) return { ok: false, errno: 'EIO' };
+  watchImageSpace(ctx, host);
+  if (holdsFullFileSystem(content)) ctx.emit('os.space-exhausted', {}, host);
+  return result;
 }
 
 /** Creates a file system for the files in an image. Paths are relative to the image's root. */

@@ -1,6 +1,8 @@
 /** Encodes the file tree of an ext4 file system as the content of a disk image, and decodes it. */
+
 import { memoize } from '../../kernel/memoize.ts';
-import { joinContent, piecesOf, recordContent, zeroContent } from '../files/content.ts';
+import { byteLength, joinContent, piecesOf, recordContent, zeroContent } from '../files/content.ts';
+import { MIN_FREE_BYTES } from '../space-check.ts';
 import type { FileNode } from '../types.ts';
 import { ext4Space, lostAndFound } from './disk-file-systems.ts';
 
@@ -49,4 +51,11 @@ export function newImageTree(
 ): ImageTree {
   const own = lostAndFound(nowMs);
   return { uuid, files: { '/': { ...own, mode: 0o755 }, '/lost+found': own, ...files } };
+}
+
+/** Whether the image holds a file system that has no space left. */
+export function holdsFullFileSystem(content: string): boolean {
+  const tree = treeOfImage(content);
+  if (!tree) return false;
+  return ext4Space(Object.values(tree.files), byteLength(content)).freeBytes < MIN_FREE_BYTES;
 }

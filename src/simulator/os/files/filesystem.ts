@@ -1,6 +1,7 @@
 /** The local file system of a host, stored in `world.os[host].files`, with Linux's semantics and error codes. */
 
 import type { Context } from '../../kernel/types.ts';
+import { watchImageSpace } from '../space-check.ts';
 import type { Errno, FileNode, FileResult, FileStat, FileSystem, OsHost, OsWorld } from '../types.ts';
 import { byteLength, joinContent, overwriteContent, resizeContent, sliceContent } from './content.ts';
 import { namesIn, subdirectoryCount } from './directory-index.ts';
@@ -167,6 +168,7 @@ export const localFileSystem: FileSystem<OsContext> = {
     const fits = byteLength(text) <= writableBytes ? text : sliceContent(text, 0, writableBytes);
     if (append && old) replaceNode(ctx, files, real, withAppendedText(old, fits));
     else put(ctx, host, real, { ...ownersOf(old), kind: 'file', content: joinContent(fits) });
+    watchImageSpace(ctx, host);
     return fits === text ? done(undefined) : fail('ENOSPC');
   },
 
@@ -182,6 +184,7 @@ export const localFileSystem: FileSystem<OsContext> = {
     const gap = at > fileBytes(old) ? { isSparse: true as const } : {};
     const content = overwriteContent(old.content, at, fits);
     replaceNode(ctx, files, resolved.value, { ...old, ...gap, content });
+    watchImageSpace(ctx, host);
     return done(byteLength(fits));
   },
 

@@ -9,15 +9,25 @@ import {
 } from '../../os/disks/guest-image.ts';
 import { byteLength } from '../../os/files/content.ts';
 import { localFileSystem } from '../../os/files/filesystem.ts';
+import { freeBytes } from '../../os/files/local-space.ts';
 import { parentOf } from '../../os/files/paths.ts';
 import { putFile } from '../../os/files/put-file.ts';
 import { newWorkload } from '../../os/guest-workload.ts';
+import { watchImageSpace } from '../../os/space-check.ts';
 import type { OsWorld } from '../../os/types.ts';
 import { mountAt } from '../../zfs/dataset/mounts.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import type { StorageResult, StorageWorld, Volume, VolumeId } from '../types.ts';
 import { fileSystemAt } from './files.ts';
+import { isImageFull } from './space.ts';
 import { filePath } from './volumes.ts';
+
+/**
+ * The space that a VM's placeholder operating system leaves free. A node's small root file system stands in for all
+ * local storages of a pasted cluster, whose guests must not halt for that reason.
+ */
+const HEADROOM_BYTES = 6 * 2 ** 30;
+const MIN_SYSTEM_BYTES = 2 ** 20;
 
 function contentOf({ os }: OsWorld, host: string, path: string): string | undefined {
   return os[host]?.files[path]?.content;
@@ -118,11 +128,15 @@ export const directoryDisks: DiskPlugin = {
     const written = localFileSystem.writeAt(ctx, host, path, at, part);
     return written.ok && written.value === byteLength(part);
   },
+  isFull: ({ world }, host, { path }) => isImageFull(world, host, path),
   startWriting(ctx, host, { path }, writer) {
     const os = ctx.world.os[host];
     if (!os) return;
-    replaceContent(ctx, host, path, withOsInstalled(contentOf(ctx.world, host, path) ?? '', writer));
+    const roomBytes = Math.max(MIN_SYSTEM_BYTES, freeBytes(ctx.world, host, os.files) - HEADROOM_BYTES);
+    const system = { ...writer, systemBytes: Math.min(writer.systemBytes, roomBytes) };
+    replaceContent(ctx, host, path, withOsInstalled(contentOf(ctx.world, host, path) ?? '', system));
     os.guestImages = { ...os.guestImages, [path]: newWorkload(writer, ctx.nowMs) };
+    watchImageSpace(ctx, host);
   },
   stopWriting: (ctx, host, { path }) => stopWriting(ctx, host, path),
   catchUp: (ctx, host, { path }) => catchUpImage(ctx, host, path),

@@ -53,6 +53,7 @@ const disks: DiskPlugin = {
   }),
   content: remote(directoryDisks.content),
   write: remote(directoryDisks.write),
+  isFull: remote(directoryDisks.isFull),
   catchUp: remote(directoryDisks.catchUp),
   lastHeartbeatMs: remote(directoryDisks.lastHeartbeatMs),
   startWriting(ctx, host, volume, writer) {

@@ -1,4 +1,5 @@
 /** The RBD plugin's operations on snapshots and image content. */
+
 import {
   lastImageHeartbeatMs,
   startImageWrites,
@@ -6,6 +7,7 @@ import {
   withWritesApplied,
 } from '../../ceph/image-writes.ts';
 import { putImage } from '../../ceph/images.ts';
+import { isClusterFull } from '../../ceph/space.ts';
 import { overwriteContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { imageLocationOf, rbdError, withImage } from './location.ts';
@@ -56,8 +58,14 @@ export const rbdContent = {
     if (!location) return false;
     const { cluster, image } = location;
     putImage(cluster, { ...image, content: overwriteContent(image.content, at, part) });
+    if (isClusterFull(cluster)) ctx.emit('os.space-exhausted', {}, host);
     return true;
   },
+  isFull({ world }, host, volume) {
+    const location = imageLocationOf(world, host, volume);
+    return location !== undefined && isClusterFull(location.cluster);
+  },
+  blocksWhenFull: true,
   startWriting(ctx, host, volume, writer) {
     const location = imageLocationOf(ctx.world, host, volume);
     if (location) startImageWrites(ctx, location.cluster, location.image, { ...writer, host });

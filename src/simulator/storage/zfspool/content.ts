@@ -1,8 +1,10 @@
 /** The ZFS storage plugin's operations on snapshots and volume content. */
+
 import { destroySnapshots } from '../../zfs/dataset/destroy.ts';
 import { rollBack, takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { volumeAt, writeVolume } from '../../zfs/dataset/volume-device.ts';
 import { catchUpWorkloads, lastHeartbeatMs, startWriting, stopWriting } from '../../zfs/guest-workload.ts';
+import { isDatasetFull } from '../../zfs/space/guest-space.ts';
 import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { missingVolumeError, volumeDatasetOf, zfsError } from './location.ts';
@@ -56,6 +58,10 @@ export const zfsContent = {
   write(ctx, host, { path }, at, part) {
     const device = volumeAt(ctx.world, host, path);
     return device !== undefined && writeVolume(ctx, host, device, at, part).errno === undefined;
+  },
+  isFull(ctx, host, volume) {
+    const location = volumeDatasetOf(ctx.world, host, volume);
+    return location !== undefined && isDatasetFull(ctx, location.pool, location.dataset);
   },
   startWriting(ctx, host, { dataset }, writer) {
     if (dataset !== undefined) startWriting(ctx, host, dataset, writer);

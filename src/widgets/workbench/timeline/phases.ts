@@ -36,6 +36,7 @@ const PHASE_STATES = {
   'guest-stopped': 'unknown',
   'guest-shut-down': 'unknown',
   'guest-paused': 'blocked',
+  'guest-out-of-space': 'blocked',
   'guest-resumed': 'healthy',
   'guest-starts': 'degraded',
   'guest-answers': 'healthy',

@@ -1,5 +1,15 @@
 /** The coloured icon for a status. */
-import { Check, CircleQuestionMark, Lock, Play, Square, TriangleAlert, Wrench, X } from 'lucide-preact';
+import {
+  Check,
+  CircleQuestionMark,
+  Lock,
+  Pause,
+  Play,
+  Square,
+  TriangleAlert,
+  Wrench,
+  X,
+} from 'lucide-preact';
 import { useControls } from './controls.ts';
 import { Icon } from './Icon.tsx';
 import type { Mark } from './marks.ts';
@@ -11,6 +21,7 @@ const ICONS: Readonly<Record<Mark, typeof Check>> = {
   running: Play,
   stopped: Square,
   locked: Lock,
+  paused: Pause,
   error: X,
   maintenance: Wrench,
   available: Check,

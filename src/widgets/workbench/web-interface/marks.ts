@@ -5,6 +5,7 @@ export type Mark =
   | 'unknown'
   | 'running'
   | 'stopped'
+  | 'paused'
   | 'locked'
   | 'error'
   | 'maintenance'

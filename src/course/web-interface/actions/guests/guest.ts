@@ -31,7 +31,7 @@ export function selectedFile(context: Context): GuestConfigFile {
 }
 
 export function isRunning(context: Context): boolean {
-  return selectedGuest(context)?.status === 'running';
+  return ['running', 'paused', 'io-error'].includes(selectedGuest(context)?.status ?? '');
 }
 
 export function isHaManaged(context: Context): boolean {

@@ -30,6 +30,8 @@ function guestState(context: GuestContext, { host = '', name: vmid }: DrawnGuest
     return isStopped ? ['unknown', text('guest.stopped')] : ['failed', text('guest.down')];
   }
   if (process.isPaused) return ['blocked', text('guest.paused')];
+  if (process.outOfSpace)
+    return ['blocked', text(process.outOfSpace === 'io-error' ? 'guest.ioError' : 'guest.noSpace')];
   if (process.isHanging) return ['blocked', text('guest.hanging')];
   if (process.phase === 'shutting-down') return ['degraded', text('guest.stopping')];
   if (process.phase !== 'up') return ['degraded', text('guest.booting')];

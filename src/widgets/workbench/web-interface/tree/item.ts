@@ -45,7 +45,8 @@ export function isGuest(row: ResourceRow): row is GuestResourceRow {
 function guestMark({ status, lock, hastate }: GuestResourceRow): Mark {
   if (status === 'unknown') return 'unknown';
   if (hastate === 'error') return 'error';
-  return lock === undefined ? status : 'locked';
+  if (lock !== undefined) return 'locked';
+  return status === 'io-error' ? 'warning' : status;
 }
 
 /** The single status icon that Proxmox VE shows for a resource. */

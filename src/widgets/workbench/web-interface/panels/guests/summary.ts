@@ -1,7 +1,6 @@
 /** Builds a guest's Summary page: its status, resource usage and notes. */
 import type { Context } from '../../../../../course/web-interface/action.ts';
 import { selectedFile, selectedGuest } from '../../../../../course/web-interface/actions/guests/guest.ts';
-import { isPaused } from '../../../../../course/web-interface/actions/guests/power.ts';
 import { editNotes } from '../../../../../course/web-interface/actions/guests/settings.ts';
 import { bytesText } from '../../../../../simulator/os/format.ts';
 import { factsTable, type Part } from '../../panel.ts';
@@ -12,8 +11,7 @@ export function summaryPage(context: Context): Part[] {
   const { text } = context;
   const row = selectedGuest(context);
   if (!row) return [];
-  const { name, vmid, hastate, node, mem, maxmem, maxdisk, cpu, uptime = 0, lock } = row;
-  const status = isPaused(context) ? 'paused' : row.status;
+  const { name, vmid, hastate, node, mem, maxmem, maxdisk, cpu, uptime = 0, lock, status } = row;
   const notes = selectedFile(context).config.description?.trim();
   const mark = markOf(row) ?? 'unknown';
   const title = `${name ?? vmid}${uptime ? ` (${text('uptime')}: ${uptimeText({ uptime }, text)})` : ''}`;

@@ -43,6 +43,8 @@ function guests({ text }: Viewer, rows: readonly GuestResourceRow[]): Tiles {
     const guestsIn = (status: GuestResourceRow['status']) =>
       guestsOfType.filter((row) => row.status === status && !row.template).length;
     const optionalCounts = [
+      { mark: 'paused', label: text('mark.paused'), count: guestsIn('paused') },
+      { mark: 'warning', label: 'io-error', count: guestsIn('io-error') },
       { mark: 'unknown', label: text('mark.unknown'), count: guestsIn('unknown') },
       { mark: 'stopped', label: text('templates'), count: guestsOfType.filter((row) => row.template).length },
       {
