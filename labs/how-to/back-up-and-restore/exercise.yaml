@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: back-up-and-restore
+revision: 2
 kind: lab
 lesson: L5.3
 start:
@@ -16,6 +17,7 @@ start:
     {node}# vzdump {guest} --storage {backups} --compress zstd
     @ advance 5m
     {node}# {qm} set {guest} --tags upgraded
+    {node}# qm disk resize {guest} scsi0 +2G
 steps:
   - id: backup
     solution: |
@@ -40,9 +42,9 @@ steps:
     goals:
       - id: restored
         guest-restored: { guest: '{type}:{guest}', node: '{node}' }
+      # A tag can be deleted, but a disk cannot be shrunk.
       - id: older
-        not:
-          file-contains: { host: '{node}', path: '/etc/pve/{configs}/{guest}.conf', text: upgraded }
+        file-contains: { host: '{node}', path: '/etc/pve/{configs}/{guest}.conf', text: size=8G }
     show: [new volume ID, total bytes]
   - id: start
     solution: |
@@ -54,6 +56,11 @@ steps:
         guest-runs: '{type}:{guest}'
     wait: 2m
 guide:
+  setup: |
+    @ advance 1m
+    {node}# vzdump {guest} --storage {backups} --compress zstd
+    @ advance 5m
+    {node}# {qm} set {guest} --tags upgraded
   names:
     guest: { kind: guest, example: 100 }
     node: { kind: node, example: PMX1 }

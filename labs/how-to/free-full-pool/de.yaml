@@ -55,6 +55,7 @@ names:
 variants:
   guest-snapshot: { label: Snapshot eines Gasts }
   no-space: { label: Restlos voller Pool }
+  halted-vm: { label: Eine VM im Zustand io-error }
   replica: { label: Snapshot auf einem Replikat }
   leftover: { label: Snapshot eines gelöschten Replikationsjobs }
   leftover-beside-job: { label: Einer von zwei Replikationsjobs gelöscht }

@@ -48,13 +48,14 @@ names:
     hint: The part after the @
   guest:
     label: Guest ID
-    hint: Only for a guest’s disk; the first number in its name
+    hint: The first number in the name of a guest’s disk, or a VM to resume
   reserved:
     label: Dataset with a reservation
     hint: From the first list under “Checks”
 variants:
   guest-snapshot: { label: A guest’s own snapshot }
   no-space: { label: A completely full pool }
+  halted-vm: { label: A VM in the state io-error }
   replica: { label: A snapshot on a replica }
   leftover: { label: The snapshot of a deleted replication job }
   leftover-beside-job: { label: One of two replication jobs deleted }

@@ -66,7 +66,14 @@ guide:
         ? {node}# {qm} listsnapshot {guest}
         {node}# pvesr list
         {node}# {qm} delsnapshot {guest} {snapshot}
+    - id: halted
+      solution: |
+        {node}# qm list --full
+    - id: resume
+      solution: |
+        {node}# qm resume {guest}
   signs:
+    halted: { in: qm list, shows: '^ *(\d+) .* io-error ' }
     of-guest: { in: zfs destroy -nv, shows: '(vm|subvol|base|basevol)-\d+-|@__replicate_' }
     of-replication: { in: zfs destroy -nv, shows: '@__replicate_' }
     in-use: { in: '{qm} config', shows: '^(?!unused)\w+: \S+[:/](?!base){disk}\b' }
@@ -104,6 +111,17 @@ variants:
       PMX1# zfs create -o refreservation=805G tank/import
       @ fill-pool PMX1 tank
       @ advance 6m
+    later: *consistent
+  - id: halted-vm
+    cluster: pair-qdevice
+    setup: |
+      PMX1# zfs set refreservation=none tank/vm-100-disk-0
+      PMX1# zfs create tank/archive; zfs snapshot tank/archive@before-cleanup
+      PMX1# zfs create -o refreservation=805G tank/import
+      @ fill-pool PMX1 tank
+      @ advance 6m
+    goals:
+      - { id: resumed, guest-in-service: '{guest}' }
     later: *consistent
   - id: replica
     cluster: pair-qdevice
