@@ -21,7 +21,7 @@ steps:
     hints:
       - Ein OSD entsteht auf dem Node, in dem die Disk steckt. Wiederholen Sie das also für jeden der drei Nodes.
       - "`pveceph osd create /dev/nvme0n1`"
-    done: Der OSD-Baum (`ceph osd tree`) zeigt jetzt ein OSD pro Host. CRUSH verteilt die Kopien über diese Hosts.
+    done: Der OSD-Baum (`ceph osd tree`) zeigt jetzt ein OSD pro Host. CRUSH verteilt die Kopien über diese Hosts. Mit dem dritten OSD hat Ceph den Pool `.mgr` für eigene Daten angelegt.
   pool:
     title: Einen Pool anlegen
     task: Legen Sie den Ceph-Pool vm_nvme an. Er soll drei Kopien halten und Schreibzugriffe annehmen, solange zwei verfügbar sind. Im Terminal verwenden Sie `pveceph`.

@@ -21,7 +21,7 @@ steps:
     hints:
       - An OSD is created on the node that has the disk, so repeat this for each of the three nodes.
       - "`pveceph osd create /dev/nvme0n1`"
-    done: The OSD tree (`ceph osd tree`) now shows one OSD per host. CRUSH distributes the copies across these hosts.
+    done: The OSD tree (`ceph osd tree`) now shows one OSD per host. CRUSH distributes the copies across these hosts. With the third OSD, Ceph has created the pool `.mgr` for its own data.
   pool:
     title: Create a pool
     task: Create the Ceph pool vm_nvme. It should keep three copies and accept writes while at least two are available. In the terminal, use `pveceph`.

@@ -48,7 +48,7 @@ names:
     hint: Der Teil hinter dem @
   guest:
     label: Gast-ID
-    hint: Nur bei der Disk eines Gasts; die erste Zahl in ihrem Namen
+    hint: Die erste Zahl im Namen einer Gast-Disk oder eine pausierte VM
   reserved:
     label: Dataset mit Reservierung
     hint: Aus der ersten Liste unter „Prüfen“
