@@ -3,16 +3,29 @@
  * A write is acknowledged once all available copies have it, so acknowledged data survives the loss of the client's
  * host.
  */
+
 import type { Context } from '../kernel/types.ts';
 import { applyGuestWrites, lastHeartbeatMsIn, withOsInstalled } from '../os/disks/guest-image.ts';
 import { newWorkload, type WorkloadOptions } from '../os/guest-workload.ts';
 import { putImage } from './images.ts';
+import { isClusterFull } from './space.ts';
 import type { CephCluster, CephWorld, RbdImage } from './types.ts';
 
 /** The image with everything that its guest has written until now. */
 export function withWritesApplied(world: CephWorld, image: RbdImage): RbdImage {
   const { content, writer } = image;
   return writer ? { ...image, ...applyGuestWrites(world, content, writer) } : image;
+}
+
+/** Stores an image that a host has written to, and reports if the cluster is full afterwards. */
+export function writeImage(
+  ctx: Context<CephWorld>,
+  host: string,
+  cluster: CephCluster,
+  image: RbdImage,
+): void {
+  putImage(cluster, image);
+  if (isClusterFull(cluster)) ctx.emit('os.space-exhausted', {}, host);
 }
 
 /** Starts a guest's workload on an image. An empty image gets an operating system first. */

@@ -4,7 +4,7 @@ import { memoize } from '../kernel/memoize.ts';
 import type { Context } from '../kernel/types.ts';
 import { filesInImage } from '../os/disks/image-file-system.ts';
 import type { FileSystem } from '../os/types.ts';
-import { withWritesApplied } from './image-writes.ts';
+import { withWritesApplied, writeImage } from './image-writes.ts';
 import { imageKey, putImage } from './images.ts';
 import type { CephCluster, CephWorld, RbdImage } from './types.ts';
 
@@ -41,9 +41,9 @@ export const mappedFileSystem = memoize(
         putImage(found.cluster, now);
         return now.content;
       },
-      write({ world }, _host, content) {
-        const found = findImageByPath(world, path);
-        if (found) putImage(found.cluster, { ...found.image, content });
+      write(ctx, host, content) {
+        const found = findImageByPath(ctx.world, path);
+        if (found) writeImage(ctx, host, found.cluster, { ...found.image, content });
         return found !== undefined;
       },
     }),

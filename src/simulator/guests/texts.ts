@@ -31,12 +31,7 @@ export function guestRefusalText(host: string, kind: GuestKind, vmid: Vmid, refu
     case 'locked':
       return `${kind.noun} is locked (${refusal.lock})`;
     case 'no-space':
-      return [
-        'run_buffer: 571 Script exited with status 1',
-        `lxc_init: 845 Failed to run lxc.hook.pre-start for container "${vmid}"`,
-        `__lxc_start: 2034 Failed to initialize container "${vmid}"`,
-        `startup for container '${vmid}' failed`,
-      ].join('\n');
+      return `startup for container '${vmid}' failed`;
     case 'no-memory':
       return "kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory\nstart failed: QEMU exited with code 1";
     case 'too-many-cpus':
@@ -48,4 +43,16 @@ export function guestRefusalText(host: string, kind: GuestKind, vmid: Vmid, refu
     case 'not-running':
       return `${kind.noun} ${vmid} not running`;
   }
+}
+
+/** The lines that the task of a refused start logs before its error message. */
+export function startWarnings(vmid: Vmid, result: GuestRefusal): readonly string[] {
+  if (result.reason === 'disk-missing' && result.refusal.rule === 'storage.inactive')
+    return result.refusal.warnings;
+  if (result.reason !== 'no-space') return [];
+  return [
+    'run_buffer: 571 Script exited with status 1',
+    `lxc_init: 845 Failed to run lxc.hook.pre-start for container "${vmid}"`,
+    `__lxc_start: 2034 Failed to initialize container "${vmid}"`,
+  ];
 }

@@ -10,7 +10,7 @@ import {
   startGuest,
   stopGuest,
 } from '../../../simulator/guests/lifecycle.ts';
-import { guestRefusalText } from '../../../simulator/guests/texts.ts';
+import { guestRefusalText, startWarnings } from '../../../simulator/guests/texts.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 
@@ -52,8 +52,7 @@ export function* startLocalGuest(process: Process, kind: GuestKind, vmid: string
   const { ctx, host } = process;
   const result = yield* startOnceReady(process, vmid);
   if (!result.ok) {
-    const isInactive = result.reason === 'disk-missing' && result.refusal.rule === 'storage.inactive';
-    for (const warning of isInactive ? result.refusal.warnings : []) process.err(`${warning}\n`);
+    for (const warning of startWarnings(vmid, result)) process.err(`${warning}\n`);
     fail(guestRefusalText(host, kind, vmid, result));
   }
   const config = kind.type === 'qemu' ? guestConfig(ctx.world, host, 'qemu', vmid) : undefined;

@@ -2,16 +2,18 @@
  * The actions of the local resource manager (LRM) on guests. The first call starts an action; later calls poll it
  * until it ends.
  */
+
 import { findGuest } from '../../guests/config.ts';
 import { runningGuest, shutDownGuest, stopGuest } from '../../guests/lifecycle.ts';
 import { startUnlockedGuest } from '../../guests/locks.ts';
-import { guestRefusalText } from '../../guests/texts.ts';
+import { guestRefusalText, startWarnings } from '../../guests/texts.ts';
 import type { Context } from '../../kernel/types.ts';
 import { migrationOf } from '../../migration/state.ts';
 import { startMigration } from '../../migration/steps.ts';
 import { migrationRefusalText } from '../../migration/texts.ts';
 import type { Migration, MigrationMode } from '../../migration/types.ts';
 import { isReplicating } from '../../replication/run.ts';
+import { logTask } from '../../tasks/tasks.ts';
 import type { ActionProgress } from '../environment.ts';
 import type { MoveKind } from '../types.ts';
 import { beginGuestTask, currentTask, endGuestTask } from './guest-tasks.ts';
@@ -27,9 +29,10 @@ export function startService<W extends HaWorld>(
   const { kind, vmid } = service;
   const guest = runningGuest(ctx.world, host, vmid);
   if (guest === undefined) {
-    beginGuestTask(ctx, host, service, 'start');
+    const upid = beginGuestTask(ctx, host, service, 'start');
     const started = startUnlockedGuest(ctx, host, vmid);
     if (started.ok) return 'busy';
+    for (const warning of startWarnings(vmid, started)) logTask(ctx, host, upid, warning);
     endGuestTask(ctx, host, service, guestRefusalText(host, kind, vmid, started));
     return 'failed';
   }

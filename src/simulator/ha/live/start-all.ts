@@ -10,7 +10,7 @@ import {
   startUnlockedGuest,
 } from '../../guests/locks.ts';
 import { startupOf } from '../../guests/startup.ts';
-import { guestRefusalText } from '../../guests/texts.ts';
+import { guestRefusalText, startWarnings } from '../../guests/texts.ts';
 import type { Vmid } from '../../guests/types.ts';
 import type { Context } from '../../kernel/types.ts';
 import { completeStart, holdStart } from '../../os/units.ts';
@@ -80,6 +80,7 @@ function startOne<W extends HaWorld>(
   const workerPid = parseUpid(task.upid)?.pid ?? task.pid;
   const upid = beginTask(ctx, host, workerPid, { type: `${kind.task}start`, id: vmid });
   const result = startUnlockedGuest(ctx, host, vmid);
+  for (const warning of result.ok ? [] : startWarnings(vmid, result)) logTask(ctx, host, upid, warning);
   const status = result.ok ? 'OK' : guestRefusalText(host, kind, vmid, result);
   endTask(ctx, host, upid, status);
   if (!result.ok) {

@@ -5,6 +5,7 @@ import {
   startImageWrites,
   stopImageWrites,
   withWritesApplied,
+  writeImage,
 } from '../../ceph/image-writes.ts';
 import { putImage } from '../../ceph/images.ts';
 import { isClusterFull } from '../../ceph/space.ts';
@@ -57,8 +58,7 @@ export const rbdContent = {
     const location = imageLocationOf(ctx.world, host, volume);
     if (!location) return false;
     const { cluster, image } = location;
-    putImage(cluster, { ...image, content: overwriteContent(image.content, at, part) });
-    if (isClusterFull(cluster)) ctx.emit('os.space-exhausted', {}, host);
+    writeImage(ctx, host, cluster, { ...image, content: overwriteContent(image.content, at, part) });
     return true;
   },
   isFull({ world }, host, volume) {

@@ -38,6 +38,18 @@ describe('power buttons', () => {
     expect(file(clicker)).toBeUndefined();
   });
 
+  test('offer Stop, but neither Start nor Resume, for a VM whose summary shows io-error', async () => {
+    const clicker = await open(`${GUESTS}
+PMX1# zfs set refreservation=none tank/vm-100-disk-0; qm start 100
+@ fill-pool PMX1 tank
+@ advance 1m`);
+    const offered = ['start', 'resume', 'stop'].filter((verb) =>
+      isEnabled(findAction(`guest.${verb}`), clicker.context(VM)),
+    );
+    expect(offered).toEqual(['stop']);
+    expect(rows(clicker, 'summary')[0].cells[1]).toEqual({ text: 'io-error', mark: 'warning' });
+  });
+
   test('overrule a shutdown that hangs', async () => {
     const clicker = await open(`${GUESTS}\nPMX1# qm start 100`);
     expect(dialog(clicker, 'guest.stop').values).toEqual({ 'overrule-shutdown': '0' });

@@ -124,6 +124,19 @@ describe('a VM', () => {
     );
   });
 
+  test('halts when its NFS server is full', () => {
+    const run = start();
+    Object.assign(run.world.hardware.hosts.PMX2 ?? {}, { exports: ['/srv'] });
+    play(
+      run,
+      `PMX1# printf '\\nnfs: nas\\n export /srv\\n path /mnt/pve/nas\\n server 192.0.2.12\\n content images\\n' >> /etc/pve/storage.cfg`,
+      vm('nas:4'),
+      status('running'),
+      'PMX2# dd if=/dev/urandom of=/srv/big bs=1G count=900\n@ advance 1m',
+      status('io-error'),
+    );
+  });
+
   test('halts on a full directory storage', () => {
     start(
       vm('local:4'),

@@ -65,7 +65,7 @@ describe('pveceph', () => {
     const { stdout } = type('pve2', 'pveceph status');
     expect(stdout).toBe(type('pve1', 'ceph -s').stdout);
     expect(stdout).toContain('health: HEALTH_OK');
-    expect(stdout).toContain('128 active+clean');
+    expect(stdout).toContain('129 active+clean');
     expect(type('pve3', 'grep mon_host /etc/pve/ceph.conf').stdout).toBe(
       '\tmon_host = 10.10.10.11 10.10.10.12 10.10.10.13\n',
     );

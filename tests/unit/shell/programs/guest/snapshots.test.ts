@@ -58,6 +58,7 @@ describe('guest snapshots', () => {
     expect(outputOf('qm rollback 100 aa')).toBe(
       "can't rollback, 'aa' is not most recent snapshot on 'vmdata:vm-100-disk-0'\n",
     );
+    outputOf('pvesr create-local-job 100-0 PMX2');
     outputOf('zfs snapshot tank/vm-100-disk-0@__replicate_100-0_1__');
     expect(outputOf('qm rollback 100 bb')).toBe(
       "WARN: removing replication snapshot 'vmdata:vm-100-disk-0@__replicate_100-0_1__'\n" +

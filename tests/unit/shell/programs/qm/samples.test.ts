@@ -109,7 +109,7 @@ sockets: 1
     run(WEB);
     expect(text('qm status 100')).toBe('status: stopped\n');
     expect(text('qm status 100 --verbose')).toBe(
-      'cpus: 2\nha:\n\tmanaged: 0\nmaxdisk: 34359738368\nmaxmem: 2147483648\nmem: 0\nname: web1\nstatus: stopped\nuptime: 0\nvmid: 100\n',
+      'cpus: 2\nha:\n\tmanaged: 0\nmaxdisk: 34359738368\nmaxmem: 2147483648\nmem: 0\nname: web1\nqmpstatus: stopped\nstatus: stopped\nuptime: 0\nvmid: 100\n',
     );
     run('ha-manager add vm:100 --state stopped');
     expect(text('qm status 100 --verbose | grep -A 2 ha')).toBe('ha:\n\tmanaged: 1\n\tstate: stopped\n');
