@@ -58,7 +58,9 @@ export const node = z.object({
   /** The node has an address on a port that is not among its uplinks, such as a second path to a SAN. */
   hasSparePath: flag,
   /** The VLAN ranges of the bridges that list theirs. */
-  vlans: z.optional(list(z.object({ bridge: name, ranges: list(z.tuple([vlan, vlan]), 4096) }), 256)),
+  vlans: z.optional(
+    list(z.object({ bridge: name, ranges: list(z.object({ from: vlan, to: vlan }), 4096) }), 256),
+  ),
   /** Ports in use that have no carrier. */
   deadPorts: z.optional(list(name, 64)),
   /** Guest storages for which the pasted output does not show the uplink, such as Ceph without `ceph.conf`. */

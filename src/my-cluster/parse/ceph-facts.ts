@@ -76,6 +76,8 @@ export function addOsd({ osds }: PastedCeph, id: number, update: PastedOsd): voi
 /** Adds a health message and the facts in it. */
 export function addMessage(ceph: PastedCeph, message: string): void {
   ceph.messages.add(message);
+  // Muting hides a warning without mending it. Those about authentication do not bear on availability.
+  if (/muted:.*\b(?!AUTH_)[A-Z]+_[A-Z]/.test(message)) setHealth(ceph, 'WARN');
   const flags = /^([a-z_,-]+) flag\(s\) set/.exec(message)?.[1];
   for (const flag of flags?.split(',') ?? []) ceph.flags.add(flag);
   if (/^\d+ (?:full osd|pool\(s\) full)/.test(message)) ceph.flags.add('full');

@@ -1,5 +1,6 @@
 /** Parses guest configurations from `qm config`, `pct config`, the files themselves, or `grep` over them. */
 
+import { guestOption, optionProperties } from '../../simulator/settings/guest-options.ts';
 import { readProperties } from '../../simulator/settings/property-string.ts';
 import { parseBoolean, splitList } from '../../simulator/settings/values.ts';
 import {
@@ -40,7 +41,7 @@ function identityIn(text: string, host: string | undefined): Identity | undefine
 /** Whether a disk that the other settings imply is missing, which suggests that the output was cut off. */
 function lacksDisk(values: ReadonlyMap<string, string>, type: Identity['type']): boolean {
   if (type === 'ct') return !values.has('rootfs');
-  const order = /order=([^,]*)/.exec(values.get('boot') ?? '')?.[1]?.split(';') ?? [];
+  const order = splitList(optionProperties('boot', values.get('boot')).order);
   return order.some((key) => /^(?:scsi|virtio|sata)\d/.test(key) && !values.has(key));
 }
 
@@ -75,7 +76,7 @@ export function addGuestConfig(
   const bytes = parseSize(needs.disks[0]?.size);
   // An excerpt says nothing about the keys that it leaves out.
   const absent = isConfigWhole ? false : undefined;
-  const cards = settings.filter(([key]) => /^net\d+$/.test(key));
+  const cards = settings.filter(([key]) => guestOption(key)?.device === 'net');
   const [cores, sockets] = [wholeNumber(values.get('cores')), wholeNumber(values.get('sockets'))];
   addGuest(context, {
     ...identity,
@@ -86,7 +87,7 @@ export function addGuestConfig(
         cards.every(([, card]) => parseBoolean(readProperties(card).link_down))) ||
       absent,
     name: values.get('name') ?? values.get('hostname'),
-    memoryMib: wholeNumber(values.get('memory')?.replace('current=', '')),
+    memoryMib: wholeNumber(optionProperties('memory', values.get('memory')).current),
     diskGib: bytes && Math.ceil(bytes / 2 ** 30),
     startsOnBoot: parseBoolean(values.get('onboot')) ?? absent,
     isTemplate: parseBoolean(values.get('template')) || absent,

@@ -1,24 +1,40 @@
 /** Extracts the node resources that a guest's settings depend on: disks, files, devices and bridges. */
+import { guestOption, optionProperties } from '../../simulator/settings/guest-options.ts';
 import { readProperties } from '../../simulator/settings/property-string.ts';
+import { parseBoolean } from '../../simulator/settings/values.ts';
 import type { LocalResource } from '../inventory.ts';
 import type { GuestNeeds } from './paste.ts';
 
-const DISK_KEY = /^(?:rootfs|(?:scsi|virtio|sata|ide|mp|efidisk|tpmstate)\d+)$/;
 const VOLUME = /^([a-z][\w.-]*):(?!\/\/)\S/i;
 /** Keys that look like a disk or a device, or that can add one. */
 const DEVICE_LIKE =
   /^(?:args$|rootfs|(?:scsi|virtio|sata|ide|mp|dev|usb|serial|parallel)\d|efidisk|tpmstate|host(?:pci|usb)|virtiofs|nvme|lxc\.(?:hook|include|mount\.fstab|rootfs|net))/;
 /** Matches a value that names a volume or a host path, to detect unknown settings that depend on such a resource. */
 const UNKNOWN_RESOURCE = /^(?:\w+=)?(?:\/(?:dev|mnt)\/|[\w.-]+:(?:\d+\/)?(?:vm|base|subvol)-\d+-)/;
+/** A remark that someone has typed after a value. */
+const REMARK = / +[#<←].*/;
 const UNUSED_AT_START = /^(?:unused\d+|description|lxc\..*)$/;
 /** Devices that every host has. */
 const COMMON_PATH = /^\/(?:dev\/(?:net|fuse|kmsg|u?random|null|zero)|proc|sys|lib\/modules)\b/;
 const COMMON_NUMBERS = /^(?:a\b|c (?:10:2(?:00|29)|1:\d+) )/;
 
-/** Returns the main option of a property string: the one with a key in `names`, or else the one without a key. */
-function mainOption(value: string, names: string): string {
-  const named = new RegExp(`(?:^|,)(?:${names})=([^,]*)`).exec(value)?.[1];
-  return named ?? value.split(',').find((option) => !option.includes('=')) ?? '';
+function mainOption(value: string, defaultKey: string): string {
+  return readProperties(value, { defaultKey })[defaultKey] ?? '';
+}
+
+/**
+ * Whether a setting has a boolean that Proxmox VE refuses. Other checks are left out, because pasted values are often
+ * masked or come from another release.
+ */
+function hasInvalidBoolean(key: string, value: string): boolean {
+  const { type, format } = guestOption(key) ?? {};
+  if (type === 'boolean') return parseBoolean(value.split(' ')[0]) === undefined;
+  return (
+    format !== undefined &&
+    Object.entries(readProperties(value.split(' ')[0], format)).some(
+      ([name, text]) => format.properties?.[name]?.type === 'boolean' && parseBoolean(text) === undefined,
+    )
+  );
 }
 
 export function isDeviceLike(text: string): boolean {
@@ -33,35 +49,34 @@ function rank([key, value]: readonly [string, string]): number {
 
 /** Records the storage, file or device that a drive needs. Returns whether the setting was understood. */
 function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
-  const source = mainOption(value, 'file|volume');
+  const { file, volume, media, replicate, backup, shared, size } = optionProperties(
+    key,
+    value.replace(REMARK, ''),
+  );
+  const source = file ?? volume ?? '';
   const storage = VOLUME.exec(source)?.[1];
   const isCloudInit = /[:-]cloudinit\b/.test(source);
-  const isCdrom = /\bmedia=cdrom\b/.test(value) && !isCloudInit;
+  const isCdrom = media === 'cdrom' && !isCloudInit;
   if (storage && isCdrom) needs.files.push({ kind: 'iso', key, value: source, storage });
   else if (storage) {
-    const skipsReplication = /\breplicate=(?:0|no|off|false)\b/.test(value) && !isCloudInit;
-    // A container's mount point is excluded from backups unless it has `backup=1`.
-    const skipsBackup = key.startsWith('mp')
-      ? !/\bbackup=(?:1|yes|on|true)\b/.test(value)
-      : /\bbackup=(?:0|no|off|false)\b/.test(value) && !isCloudInit;
+    const skips = (flag: string | undefined) => parseBoolean(flag) === false && !isCloudInit;
     needs.disks.push({
       key,
       value: source,
       storage,
-      skipsReplication,
-      skipsBackup,
-      size: /\bsize=([\w.]+)/.exec(value)?.[1],
+      skipsReplication: skips(replicate),
+      skipsBackup: skips(backup),
+      size,
     });
   } else if (source === 'cdrom') needs.ties.push({ kind: 'device', key, value: source });
   else if (!source.startsWith('/')) return source === 'none';
-  else if (!/\bshared=(?:1|yes|on|true)\b/.test(value))
+  else if (!parseBoolean(shared))
     needs.ties.push({ kind: isCdrom && source.startsWith('/dev/') ? 'device' : 'path', key, value: source });
   return true;
 }
 
 function addSnippets(needs: GuestNeeds, key: string, value: string): boolean {
-  return value.split(',').every((option) => {
-    const volume = option.replace(/^\w+=/, '');
+  return Object.values(readProperties(value, { defaultKey: 'volume' })).every((volume) => {
     const storage = VOLUME.exec(volume)?.[1];
     if (storage) needs.files.push({ kind: 'snippet', key, value: volume, storage });
     return storage !== undefined;
@@ -70,7 +85,7 @@ function addSnippets(needs: GuestNeeds, key: string, value: string): boolean {
 
 /** Classifies a device setting. `none` means that it is understood and needs no local resource. */
 function deviceKind(key: string, value: string): LocalResource['kind'] | 'none' | undefined {
-  const isMapped = /(?:^|,)mapping=/.test(value);
+  const isMapped = readProperties(value).mapping !== undefined;
   if (/^hostpci\d+$/.test(key)) return isMapped ? 'mapping' : 'pci';
   if (/^usb\d+$/.test(key))
     return isMapped ? 'mapping' : /^spice$/i.test(mainOption(value, 'host')) ? 'none' : 'usb';
@@ -85,14 +100,14 @@ function deviceKind(key: string, value: string): LocalResource['kind'] | 'none' 
 }
 
 function addNetwork(needs: GuestNeeds, value: string): void {
-  const { bridge, tag, ip, ip6 } = readProperties(value);
+  const { bridge, tag, ip, ip6 } = readProperties(value.replace(REMARK, ''));
   if (bridge) needs.bridges.push(bridge);
   if (bridge && tag) needs.vlans.push({ bridge, tag: Number(tag) });
   needs.addresses.push(...[ip, ip6].filter((address) => address !== undefined));
 }
 
 function addSetting(needs: GuestNeeds, key: string, value: string): boolean {
-  if (DISK_KEY.test(key)) return addDrive(needs, key, value);
+  if (guestOption(key)?.device === 'disk') return addDrive(needs, key, value);
   if (key === 'hookscript' || key === 'cicustom') return addSnippets(needs, key, value);
   if (/^(?:net|ipconfig)\d+$/.test(key)) addNetwork(needs, value);
   const kind = deviceKind(key, value);
@@ -114,7 +129,9 @@ export function needsOf(settings: readonly (readonly [string, string])[]): {
   const needs: GuestNeeds = { disks: [], files: [], ties: [], bridges: [], vlans: [], addresses: [] };
   const unclear = settings
     .toSorted((one, other) => rank(one) - rank(other))
-    .flatMap(([key, value]) => (addSetting(needs, key, value) ? [] : [key]));
+    .flatMap(([key, value]) =>
+      addSetting(needs, key, value) && !hasInvalidBoolean(key, value) ? [] : [key],
+    );
   // Drop the `lxc.cgroup` permissions if a device is also mounted, because they only repeat that device.
   const mounts = needs.ties.filter(({ key }) => !key.startsWith('lxc.cgroup'));
   if (mounts.some(({ kind }) => kind === 'device')) needs.ties = mounts;

@@ -1,5 +1,6 @@
 /** Parses HA resources, groups and rules, and the scheduler setting in `datacenter.cfg`. */
 
+import { readProperties } from '../../simulator/settings/property-string.ts';
 import { LIMITS } from '../limits.ts';
 import { addFlaw, addGuest, type Context, type Reader } from './context.ts';
 import { haStateOf } from './ha-states.ts';
@@ -63,7 +64,7 @@ export const readDatacenterConfig: Reader = (context, { text, number: line }) =>
   if (!isCrs && !(context.command.includes('datacenter.cfg') && /^[a-z][\w-]*: /.test(text)))
     return undefined;
   if (isCrs) {
-    const scheduler = /[ :,]ha=([^,\s]*)/.exec(text)?.[1] ?? 'basic';
+    const scheduler = readProperties(/^crs: ?(\S*)/.exec(text)?.[1]).ha ?? 'basic';
     context.paste.settings.scheduler = scheduler;
     if (!/^(?:basic|static|dynamic)$/.test(scheduler))
       addFlaw(context, { kind: 'unclear', topic: 'haRules', line, text });

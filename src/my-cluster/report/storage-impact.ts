@@ -67,17 +67,18 @@ function servedImpacts(
 }
 
 /**
- * Like `cutOffFrom`, but settles the paths to a SAN that is assumed to be redundant: a node keeps its access if it has a
- * port for a second path, or if the storage has no address, as with Fibre Channel.
+ * Like `cutOffFrom`, but settles the paths to a SAN. A node keeps its access if the SAN is assumed to be redundant and
+ * the node has a port for a second path, or the storage has no address, as with Fibre Channel.
  */
 function cutOffWithMultipath({ inventory, assumptions }: Cluster, storage: Storage, down: readonly Cable[]) {
   const cut = cutOffFrom(storage, down);
-  const isPlaced = !down.some(({ unplaced }) => unplaced?.includes(storage.id));
-  if (!assumptions.hasRedundantStorage || !MULTIPATH_TYPES.includes(storage.type) || !isPlaced) return cut;
-  const hasOnePath = (name: string) =>
-    storage.server !== undefined &&
-    inventory.nodes.some((node) => node.name === name && node.uplinks && !node.hasSparePath);
-  return { certain: cut.possible.filter(hasOnePath), possible: [] };
+  if (!MULTIPATH_TYPES.includes(storage.type)) return cut;
+  const { hasRedundantStorage } = assumptions;
+  if (storage.server === undefined) return hasRedundantStorage ? { certain: [], possible: [] } : cut;
+  if (down.some(({ unplaced, isAssumed }) => isAssumed || unplaced?.includes(storage.id))) return cut;
+  const hasSecondPath = (name: string) =>
+    hasRedundantStorage && inventory.nodes.some((node) => node.name === name && node.hasSparePath);
+  return { certain: cut.possible.filter((name) => !hasSecondPath(name)), possible: [] };
 }
 
 function cableImpacts(cluster: Cluster, down: readonly Cable[]): StorageImpact[] {

@@ -21,7 +21,7 @@ export function deadUplinks({ uplinks = [], deadPorts }: Node): Uplink[] {
 function isConnected({ bridges, uplinks, vlans }: Node, bridge: string, tag?: number): boolean | undefined {
   if (!uplinks || !bridges?.includes(bridge)) return undefined;
   const ranges = vlans?.find((each) => each.bridge === bridge)?.ranges;
-  const hasVlan = tag === undefined || !ranges || ranges.some(([from, to]) => from <= tag && tag <= to);
+  const hasVlan = tag === undefined || !ranges || ranges.some(({ from, to }) => from <= tag && tag <= to);
   return hasVlan && uplinks.some((uplink) => uplink.bridges.includes(bridge));
 }
 

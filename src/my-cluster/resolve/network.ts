@@ -80,7 +80,7 @@ function vlansOf(network: PastedNetwork): Node['vlans'] {
     .map((stanza) => ({
       bridge: stanza.name,
       ranges: [...`1 ${optionValues(stanza, 'bridge-vids')}`.matchAll(/(\d+)(?:-(\d+))?/g)].map(
-        ([, from, to = from]): [number, number] => [Number(from), Number(to)],
+        ([, from, to = from]) => ({ from: Number(from), to: Number(to) }),
       ),
     }));
   return vlans.length > 0 ? vlans : undefined;

@@ -30,10 +30,9 @@ function healthFindings(ceph: Ceph, daemons: readonly Finding[]): Finding[] {
     Object.entries(DAEMON_MESSAGES).some(
       ([code, pattern]) => pattern.test(message) && daemons.some((daemon) => daemon.code === code),
     );
+
   const hasOtherCause = daemons.length === 0 || !messages.every(isExplained);
-  return (health === 'WARN' || isDegraded || lacksMonitor || messages.length > 0) && hasOtherCause
-    ? [{ code: 'cephHealth' }]
-    : [];
+  return (health === 'WARN' || isDegraded || lacksMonitor) && hasOtherCause ? [{ code: 'cephHealth' }] : [];
 }
 
 export function cephFindings({ inventory: { ceph } }: Cluster): Finding[] {

@@ -216,6 +216,12 @@ export function guestLossText(
     return text(
       onlyCopies.every(({ guest }) => guest.backups?.length) ? 'loss.sinceBackup' : 'loss.onlyCopy',
     );
+  // A guest that starts from its replica loses data even if nobody can reach it.
+  const isFromReplica = ({ guest, outcome }: AffectedGuest) =>
+    outcome.kind === 'down' &&
+    outcome.reason === 'unreachable' &&
+    guest.replicas.some(({ node }) => node === outcome.node);
+  if (affectedGuests.some(isFromReplica)) return text('sinceLastSync');
   const worst = affectedGuests.reduce(
     (most, { outcome }) => (outcome.kind === 'back' ? Math.max(most, outcome.lossS ?? Infinity) : most),
     0,

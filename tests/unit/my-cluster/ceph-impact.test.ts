@@ -177,7 +177,14 @@ describe('the simulated copy', () => {
     });
     const { ceph, read, nodes } = importOrThrow(cephOutputs().cluster + printed.join('')).inventory;
     const { osds, monitors, pools, flags } = cluster.inventory.ceph ?? {};
-    expect(ceph).toMatchObject({ osds, monitors, pools, flags, isDegraded: true });
+    // The copy's disks are larger, so that they hold any guest.
+    expect(ceph).toMatchObject({
+      osds: osds?.map(({ sizeGib: _, ...osd }) => osd),
+      monitors,
+      pools,
+      flags,
+      isDegraded: true,
+    });
     expect(osds?.at(-1)).toMatchObject({ id: 7, isDown: true });
     expect(read).toContain('ceph');
     expect(nodes[0]?.read).toContain('network');

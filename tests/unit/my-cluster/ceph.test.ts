@@ -12,7 +12,7 @@ const HEALTHY = {
   health: 'OK',
   messages: [],
   monitors: [{ node: 'a' }, { node: 'b' }, { node: 'c' }],
-  osds: ['a', 'b', 'c'].map((node, id) => ({ id, node, class: 'ssd' })),
+  osds: ['a', 'b', 'c'].map((node, id) => ({ id, node, class: 'ssd', sizeGib: 1024 })),
   pools: [{ name: 'vms', size: 3, minSize: 2, domain: 'host' }],
   isRead: true,
 };
@@ -43,7 +43,7 @@ describe('Ceph’s output', () => {
       `-1         5.40000         -  ${sizes}    -          root default`,
       ...['a', 'b', 'c'].flatMap((node, id) => [
         `-${3 + 2 * id}         1.80000         -  ${sizes}    -              host ${node}`,
-        ` ${id}    ssd  1.80000   1.00000  ${sizes}   32      up          osd.${id}`,
+        ` ${id}    ssd  1.00000   1.00000  ${sizes}   32      up          osd.${id}`,
       ]),
       `                       TOTAL  ${sizes}`,
       'MIN/MAX VAR: 1.00/1.00  STDDEV: 0',

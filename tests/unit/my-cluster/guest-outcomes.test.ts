@@ -184,7 +184,7 @@ describe('the requirements of a guest', () => {
 
   it('reports a VM that has halted with an error', () => {
     const { inventory } = clusterWith({ 'qm list --full': '100 erp io-error 8192 8.00 4711' });
-    expect(inventory.flaws).toMatchObject([{ guest: 100 }]);
+    expect(inventory.guests[0]).toMatchObject({ id: 100, halted: 'io-error' });
   });
 
   it.each([

@@ -11,7 +11,7 @@ import { clusterOf, corosyncConf, importOrThrow, rowsOf } from './support.ts';
 const TWO = corosyncConf(['a', 'b'], 2);
 const THREE = corosyncConf(['a', 'b', 'c'], 2);
 const BOND =
-  'iface bond0 inet static\n address 10.0.0.1/24\n bond-slaves eno1 eno2\niface bond0.5 inet static\n address 10.0.1.1/24\n';
+  'iface bond0 inet static\n address 10.0.0.1/24\n bond-slaves eno1 eno2\n bond-mode active-backup\niface bond0.5 inet static\n address 10.0.1.1/24\n';
 const HA = 'quorum OK\nservice vm:100 (a, started)\n';
 
 const withQdevice = (host = '10.0.1.9') =>

@@ -158,8 +158,7 @@ describe('networks that cannot be mapped to a port', () => {
 
   it.each([
     ['an address that no interface has', file(lan('eno1')), 'ring1_addr: 10.0.1.1'],
-    ['a routed mesh', file(lan('eno1'), meshPort('eno2', 2), meshPort('eno3', 3)), 'ring1_addr: 10.0.1.1'],
-    ['a broadcast mesh', file(lan('eno1'), broadcast), 'ring1_addr: 10.0.1.1'],
+
     ['a loopback address', file(lan('eno1'), stanza('lo:0', RING)), 'ring1_addr: 10.0.1.1'],
     ['a bridge with two ports', file(lan('eno1 eno2', RING)), 'ring0_addr: 10.0.0.1'],
     ['a bond that is not shown', file(lan('bond0', RING)), 'ring0_addr: 10.0.0.1'],
@@ -175,6 +174,17 @@ describe('networks that cannot be mapped to a port', () => {
     ['a masked address', PLAIN.replace('10.0.1.1', '10.0.x.x'), 'iface eno2'],
   ])('leaves the uplinks unknown for %s', (_, text, flaw) => {
     expect(cabling(text)).toEqual({ uplinks: undefined, isRead: false, flaw });
+  });
+
+  it.each([
+    ['routed', meshPort('eno2', 2) + meshPort('eno3', 3)],
+    ['broadcast', broadcast],
+  ])('accepts a %s mesh only beside a plain link', (_, mesh) => {
+    const text = file(lan('eno1'), mesh);
+    expect(cabling(text).uplinks?.sort()).toEqual(['eno1: 0 vmbr0', 'eno2+eno3: 1']);
+    expect(cabling(text, corosyncConf(['a', 'b', 'c']).replaceAll('10.0.0.', '10.0.1.')).flaw).toBe(
+      'ring0_addr: 10.0.1.1',
+    );
   });
 
   it('accepts a broadcast bond between two nodes', () => {

@@ -35,7 +35,7 @@ describe('the verdict', () => {
   it('says that it is a what-if when assumptions override the output', () => {
     expect(assess(text, clusterOf(EXAMPLE, { hasQdevice: false })).summary).toMatch(/^What-if/);
     expect(assess(text, example).summary).not.toContain('What-if');
-    expect(sentence([], [{ kind: 'whatIf' }])).toMatch(/^What-if.*No single failure/);
+    expect(sentence([], [{ kind: 'whatIf' }])).toMatch(/^What-if.*No risk found/);
   });
 });
 

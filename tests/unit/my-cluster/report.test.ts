@@ -170,9 +170,7 @@ describe('the verdict', () => {
 
   it('raises no alarm for links that the text does not show', () => {
     const cluster = clusterOf(without('corosync.conf', 'interfaces'));
-    expect(risksOf(cluster, rowsOf(cluster))).toContainEqual(
-      expect.objectContaining({ code: 'oneLink', severity: 'note', isAssumed: true }),
-    );
+    expect(risksOf(cluster, rowsOf(cluster)).map(({ code }) => code)).not.toContain('oneLink');
   });
 
   it('counts warnings, but not notes', () => {
