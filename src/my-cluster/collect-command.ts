@@ -72,6 +72,6 @@ for node in $(echo "$nodes"); do
   show_as 'ip link' 'ip link || true' | keep_only '^[0-9]+: \S+ <NO-CARRIER\S*'
   show_as 'cat /etc/network/interfaces' 'cd /etc/network && cat interfaces &&
     for f in $(sed -nE "s#^\s*source\s+##p; s#^\s*source-directory\s+(\S+)#\1/*#p" interfaces); do echo; [ ! -f $f ] || cat $f || exit; done' |
-    keep_only '^\s*((${INTERFACE_KEYS})\s[^#]*|(pre-|post-)?up\s+(\S*/)?(ip (-[46] )?(r[a-z]*|a|addr|address|link)|route|brctl|ifenslave|iptables -t nat) [^#;&|]*)'
+    keep_only '^\s*((${INTERFACE_KEYS})\s[^#]*|ovs_options( \w+_mode=\S+| \S*lacp\S*| tag=\S+| trunks=\S+)*|(pre-|post-)?up\s+(\S*/)?(ip (-[46] )?(r[a-z]*|a|addr|address|link)|route|brctl|ifenslave|iptables -t nat) [^#;&|]*)'
 done
 echo '==== Quorate: end ====' )`;

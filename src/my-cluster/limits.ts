@@ -31,3 +31,6 @@ export const AMBIGUITIES = [
 /** The fill levels from which a pool or storage gets a warning, and a critical risk. */
 export const FULL_PERCENT = 80;
 export const CRITICAL_PERCENT = 95;
+
+/** ZFS gives up its cache before this share of the RAM is in use. */
+export const FULL_MEMORY_SHARE = 0.98;

@@ -21,6 +21,11 @@ export interface CrushRule {
   readonly name: string;
   readonly domain: 'host' | 'osd' | 'other';
   readonly class?: string;
+  /** The buckets from which the rule starts, and the bucket types that it chooses. */
+  readonly starts: readonly string[];
+  readonly types: readonly string[];
+  /** The number of copies that it places, if its only choice has a fixed number. */
+  readonly copies?: number;
 }
 
 export interface PastedCeph {
@@ -37,6 +42,8 @@ export interface PastedCeph {
   readonly osds: Map<number, PastedOsd>;
   /** The roots of the CRUSH tree. Empty unless the tree was read. */
   readonly roots: Set<string>;
+  /** The type of each bucket in the CRUSH tree, by name. */
+  readonly buckets: Map<string, string>;
   poolCount?: number;
   readonly pools: Map<string, PastedCephPool>;
   readonly rules: CrushRule[];
@@ -61,6 +68,7 @@ export function cephOf({ paste }: { readonly paste: { ceph?: PastedCeph } }, lin
     configuredMonitors: new Map(),
     osds: new Map(),
     roots: new Set(),
+    buckets: new Map(),
     pools: new Map(),
     rules: [],
     groupStates: new Set(),

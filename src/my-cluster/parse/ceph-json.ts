@@ -76,7 +76,16 @@ function addRules(ceph: PastedCeph, json: unknown): void {
   for (const { rule_id: id, rule_name: name, steps } of z.array(rule).parse([json].flat())) {
     const [root, other] = steps.filter(({ op }) => op === 'take');
     const deviceClass = other ? undefined : root?.item_name?.split('~')[1];
-    ceph.rules.push({ id, name, domain: domainOf(steps), class: deviceClass });
+    const choices = steps.filter(({ op }) => op.startsWith('choose'));
+    ceph.rules.push({
+      id,
+      name,
+      domain: domainOf(steps),
+      class: deviceClass,
+      starts: steps.flatMap((each) => each.item_name?.split('~')[0] ?? []),
+      types: choices.flatMap(({ type }) => type ?? []),
+      copies: choices.length === 0 ? 0 : (choices.length === 1 && choices[0]?.num) || undefined,
+    });
   }
 }
 
@@ -111,6 +120,7 @@ function addTree(ceph: PastedCeph, json: unknown): void {
   for (const { item, host } of queue) {
     const { id, name = '', type, children = [], ...osd } = bucket.parse(item);
     if (type === 'root') ceph.roots.add(name);
+    if (type !== undefined && type !== 'osd') ceph.buckets.set(name, type);
     for (const child of children) queue.push({ item: child, host: type === 'host' ? name : host });
     if (type !== 'osd' || !/^\d{1,5}$/.test(String(id))) continue;
     const isOut = osd.in === 0 || osd.crush_weight === 0;

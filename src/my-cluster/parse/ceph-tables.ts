@@ -33,6 +33,7 @@ export const readOsdTree: Reader = (context, head, at) => {
     if (kind !== undefined) {
       host = kind === 'host' ? name : undefined;
       if (kind === 'root') ceph.roots.add(name);
+      ceph.buckets.set(name, kind);
     } else if (osd?.status === 'DNE') continue;
     else if (osd && /^(?:up|down|destroyed)$/.test(osd.status ?? '')) {
       // An OSD with no CRUSH weight gets no data, so treat it as out.
@@ -88,7 +89,7 @@ export const readPoolDetail: Reader = (context, line, at) => {
   const isErasure = type === 'erasure' || undefined;
   for (const flag of / flags (\S+)/.exec(rest)?.[1]?.split(',') ?? [])
     checkHealth(context, 'cephPoolFlag', flag, { number: line.number, text: `pool '${name}': ${flag}` });
-  if (rule === undefined) addUnclear(context, line);
+  if (rule === undefined || !(isErasure || type === 'replicated')) addUnclear(context, line);
   else pools.set(name, { size: Number(size), minSize: Number(minSize), rule: Number(rule), isErasure });
   let count = 1;
   while (/^(?:removed_snaps\w*|snap \d+) /.test(context.lines[at + count]?.text ?? '')) count++;

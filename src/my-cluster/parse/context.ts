@@ -85,7 +85,16 @@ export function addFlaw(context: Context, issue: PastedInputIssue): void {
   const section = context.section?.known.topic === issue.topic ? context.section : undefined;
   const added = { host: context.host, source: section?.known.id, ...issue, text: issue.text?.slice(0, 120) };
   if (section && issue.guest === undefined) section.hasFlaw = true;
-  if (isNew(context, added.kind, added.topic, added.host, added.guest, section?.line.number))
+  if (
+    isNew(
+      context,
+      added.kind,
+      added.topic,
+      added.host,
+      added.guest,
+      section?.line.number ?? context.startedAt,
+    )
+  )
     context.paste.flaws.push(added);
 }
 

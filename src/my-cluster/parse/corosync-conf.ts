@@ -1,4 +1,5 @@
 /** Parses `corosync.conf`. Unlike corosync's own parser, this one accepts excerpts and comments after a value. */
+
 import {
   addFlaw,
   addNode,
@@ -9,6 +10,7 @@ import {
   type Reader,
   wholeNumber,
 } from './context.ts';
+import { reportValue } from './health.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 
 const OPENING = /^(?:logging|nodelist|quorum|totem|system|node) ?\{/;
@@ -29,7 +31,8 @@ const QUORUM_SETTING = new RegExp(
     'model net',
     'algorithm (?:ffsplit|lms)',
     'keep_active_partition_tie_breaker on',
-    '(?:votes|host|port|tls|force_ip_version|(?:sync_|connect_)?timeout|last_man_standing_window) .*',
+    'votes [1-9]\\d*',
+    '(?:host|port|tls|force_ip_version|(?:sync_|connect_)?timeout|last_man_standing_window) .*',
   ].join('|')})$`,
 );
 
@@ -79,6 +82,9 @@ function recordCompleteSection(context: Context, { path, line }: Section): void 
 function close(context: Context, section: Section, isWhole: boolean): void {
   const { name, path, values, line } = section;
   if (path.startsWith('quorum')) checkQuorumSettings(context, section);
+  for (const key of ['quorum_votes', 'token', 'token_coefficient', 'consensus'])
+    if (values.has(key) && wholeNumber(values.get(key)) === undefined)
+      reportValue(context, { number: line, text: `${key}: ${values.get(key)}` });
   if (isWhole) recordCompleteSection(context, section);
   if (name === 'node') closeNode(context, section);
   else if (path === 'quorum.device') addSettings(context, line, { qdevice: true });

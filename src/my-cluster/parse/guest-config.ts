@@ -76,6 +76,9 @@ export function addGuestConfig(
   const bytes = parseSize(needs.disks[0]?.size);
   // An excerpt says nothing about the keys that it leaves out.
   const absent = isConfigWhole ? false : undefined;
+  const memoryMib = wholeNumber(optionProperties('memory', values.get('memory')?.split(' ')[0]).current);
+  if (values.has('memory') && !memoryMib)
+    addFlaw(context, { kind: 'unclear', guest: identity.id, line: identity.line, text: 'memory' });
   const cards = settings.filter(([key]) => guestOption(key)?.device === 'net');
   const [cores, sockets] = [wholeNumber(values.get('cores')), wholeNumber(values.get('sockets'))];
   addGuest(context, {
@@ -87,7 +90,7 @@ export function addGuestConfig(
         cards.every(([, card]) => parseBoolean(readProperties(card).link_down))) ||
       absent,
     name: values.get('name') ?? values.get('hostname'),
-    memoryMib: wholeNumber(optionProperties('memory', values.get('memory')).current),
+    memoryMib,
     diskGib: bytes && Math.ceil(bytes / 2 ** 30),
     startsOnBoot: parseBoolean(values.get('onboot')) ?? absent,
     isTemplate: parseBoolean(values.get('template')) || absent,

@@ -6,6 +6,7 @@
 import type { Node } from '../inventory.ts';
 import { addFlaw, addGuest, addNode, addSettings, type Context, markRead, type Reader } from './context.ts';
 import { haStateOf } from './ha-states.ts';
+import { checkHealth, reportValue } from './health.ts';
 import { documentAt } from './json/document.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import { localSeconds } from './local-time.ts';
@@ -48,9 +49,18 @@ function readServices(context: Context, lines: readonly StatusLine[]) {
     const node = shownNode === '---' ? undefined : shownNode;
     addGuest(context, { line: line.number, id: Number(id), type, node, haState });
     const state = haStateOf(haState);
+    if (haState === 'not found') reportValue(context, line);
     if (state === 'unknown') addUnclear(context, line, Number(id));
     return [{ node, state }];
   });
+}
+
+function checkWatchdogs(context: Context, lines: readonly StatusLine[]): void {
+  for (const line of lines) {
+    const watchdog = /\bwatchdog ([\w-]+)[,)]/.exec(line.text)?.[1];
+    const [, , host = '', state = FENCING.exec(line.text)?.[1]] = DAEMON.exec(line.text) ?? [];
+    if (watchdog !== undefined) checkHealth(context, 'watchdog', `${state} ${watchdog}`, { ...line, host });
+  }
 }
 
 function daemonsOf(lines: readonly StatusLine[], wanted: 'master' | 'lrm') {
@@ -87,6 +97,7 @@ export function addHaStatus(
   const [[master], lrms] = [daemonsOf(lines, 'master'), daemonsOf(lines, 'lrm')];
   const fencing = fencingOf(context, lines);
   const services = readServices(context, lines);
+  checkWatchdogs(context, lines);
   const frozenOn = new Set(services.flatMap(({ node, state }) => (state === 'freeze' ? [node] : [])));
   const startedOn = new Set(services.flatMap(({ node, state }) => (state === 'started' ? [node] : [])));
   const nowS = master?.state === 'active' ? (master.seconds ?? 0) : 0;

@@ -2,7 +2,7 @@
  * The healthy values of each state field. Readers pass every such value through `checkHealth`, so that an unlisted one
  * rules out the verdict "ok" even if no risk describes it or another output contradicts it.
  */
-import type { Context } from './context.ts';
+import { addFlaw, type Context } from './context.ts';
 import type { Line } from './lines.ts';
 
 const HEALTHY = {
@@ -13,6 +13,8 @@ const HEALTHY = {
   haNode: /^online$/,
   /** As normalised by `haStateOf`. */
   haResource: /^(?:started|stopped|disabled|ignored|busy)$/,
+  /** The state of an HA service, then that of its watchdog. */
+  watchdog: /^(?:(?:armed|active|idle) active|idle standby)$/,
   guest: /^(?:running|stopped)$/,
   storage: /^(?:active|available)$/,
   sdn: /^(?:ok|available)$/,
@@ -59,4 +61,9 @@ export function checkHealth(context: Context, field: StateField, value: string, 
     host,
     subject,
   });
+}
+
+/** Reports a value that is malformed or implausible, and that no risk can describe. */
+export function reportValue(context: Context, { number: line, text }: Pick<Line, 'number' | 'text'>): void {
+  addFlaw(context, { kind: 'state', line, text, host: undefined });
 }

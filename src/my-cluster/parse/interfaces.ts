@@ -10,7 +10,7 @@ const OPTION = /^([a-z][\w-]*)(?: (.*))?$/;
 const HOOK = /^(?:pre-|post-)?up$/;
 /** Options that say how interfaces are stacked and addressed. */
 const STRUCTURE =
-  /^(?:address6?|netmask6?|gateway6?|pointopoint|bridge-(?:ports|vids)|(?:bond-)?slaves|bond-(?:master|mode|miimon|arp-interval)|vlan-raw-device|ovs-(?:type|bridge|ports|bonds)|link-type|veth-peer-name|vxlan-[\w-]+)$/;
+  /^(?:address6?|netmask6?|gateway6?|pointopoint|bridge-(?:ports|vids)|(?:bond-)?slaves|bond-(?:master|mode|miimon|arp-interval)|vlan-raw-device|ovs-(?:type|bridge|ports|bonds|options)|link-type|veth-peer-name|vxlan-[\w-]+)$/;
 const HARMLESS =
   /^(?:(?:bridge|bond|vlan|ovs|mstpctl|dns|link|offload|hardware|ethernet|wpa|wireless|ip6?|mpls|accept|arp)-[\w-]+|\w+-offload|(?:pre-|post-)?down|mtu|hwaddress|alias|network|broadcast|metric|scope|autoconf|privext|dad-\w+|dhcp6?(?:-\w+)?|hostname|vrf(?:-table)?|address-(?:virtual|purge)|uplink-id)$/;
 /** The maximum number of interfaces read per host. Real hosts have a few dozen, or a few hundred with SDN. */

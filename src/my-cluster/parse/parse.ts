@@ -34,6 +34,7 @@ import { resolveQdeviceState } from './qdevice-state.ts';
 import { readQuorumStatus } from './quorum-status.ts';
 import { readSectionConfig } from './section-config.ts';
 import {
+  checkSilence,
   closeSection,
   finishSections,
   handleMarker,
@@ -122,6 +123,7 @@ function readAt(context: Context, line: Line, at: number): number {
     closeSection(context, line);
     followCommand(context, line, context.lines[at + 1]);
     openSection(context, line);
+    checkSilence(context, line, context.lines[at + 1]);
     return 1;
   }
   if (line.isAfterFence && context.section?.hasOutput) closeSection(context);

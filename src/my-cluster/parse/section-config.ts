@@ -2,9 +2,11 @@
  * Parses configuration files made of `type: id` sections: storages, replication jobs, backup jobs, and HA resources,
  * groups and rules.
  */
+import { formatSections, readSections } from '../../simulator/pmxcfs/section-config.ts';
 import { addBackupJob } from './backup-jobs.ts';
 import { addJob, type Context, type Reader } from './context.ts';
 import { addGroup, addResource, addRule } from './ha-config.ts';
+import { reportValue } from './health.ts';
 import type { Line } from './lines.ts';
 import type { Format } from './paste.ts';
 import { isSet, listOf, type Section } from './section.ts';
@@ -92,6 +94,13 @@ export const readSectionConfig: Reader = (context, head, at) => {
     if (!property) break;
     values.set(...property);
   }
-  const format = addSection(context, { line: head.number, type, id, values });
+  // Like Proxmox VE, ignore invalid values, such as `shared yes`.
+  const [checked] = readSections(
+    formatSections([{ type: 'any', id, properties: Object.fromEntries(values) }]),
+  );
+  const valid = new Map(Object.entries(checked?.properties ?? {}));
+  const format = addSection(context, { line: head.number, type, id, values: valid });
+  for (const [key, value] of format ? values : [])
+    if (!valid.has(key)) reportValue(context, { number: head.number, text: `${id}: ${key} ${value}` });
   return format && { format, count };
 };

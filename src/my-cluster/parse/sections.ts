@@ -133,6 +133,19 @@ export function handleMarker(context: Context, line: Line, at: number): void {
     context.startedAt = marker === 'start' ? line.number : undefined;
 }
 
+/** Reports a collected command that printed nothing although it always has something to say. */
+export function checkSilence(
+  context: Context,
+  { command = '', number: line }: Line,
+  next: Line | undefined,
+): void {
+  const isCluster = context.paste.settings.expectedVotes !== undefined;
+  const mustPrint =
+    /^(?:pvesm status|pvesh get)/.test(command) || (isCluster && command.startsWith('corosync-cfgtool'));
+  if (mustPrint && context.startedAt !== undefined && next?.command !== undefined)
+    addFlaw(context, { kind: 'failed', line, text: command });
+}
+
 /** Ends the last section and drops the input issues that a later output has resolved. */
 export function finishSections(context: Context): void {
   const { paste, lines, shown, completeFrom = 0 } = context;

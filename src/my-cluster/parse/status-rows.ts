@@ -2,6 +2,7 @@
 
 import { addFlaw, addGuest, addJob, type Reader } from './context.ts';
 import { readGuestStatus } from './guest-status.ts';
+import { reportValue } from './health.ts';
 import { localSeconds } from './local-time.ts';
 
 const JOB_ROW = /^(\d{3,9}-\d{1,9}) (?:(Yes|No) )?local\/(\S+)(?: (.*))?$/;
@@ -31,6 +32,10 @@ export const readReplicationStatus: Reader = (context, { text, number: line }) =
     isFailing: Number(failCount) > 0 || !/^(?:OK|SYNCING)\b/.test(state),
   };
   const isDisabled = enabled === undefined ? undefined : enabled === 'No';
+  const known = context.paste.jobs.get(id);
+  const willRun = (next === 'pending' || sync.nextS !== undefined) && !(known?.isDisabled && !known.sync);
+  if (last !== undefined && isDisabled === false && !sync.isFailing && !willRun)
+    reportValue(context, { number: line, text });
   addJob(context, {
     line,
     id,
@@ -45,8 +50,7 @@ export const readReplicationStatus: Reader = (context, { text, number: line }) =
 
 const VM_ROW =
   /^(\d{3,9}) (\S+(?: \S+){0,3}?) (running|stopped|[a-z][a-z-]+(?= \d+ \d+[.,]\d\d\b)) (\d+)(?: (\d+)[.,]\d+)?/;
-const CONTAINER_ROW =
-  /^(\d{3,9}) (running|stopped|unknown)(?: (backup|create|destroyed|disk|fstrim|migrate|mounted|rollback|snapshot|snapshot-delete)(?= ))?(?: (\S+))?/;
+const CONTAINER_ROW = /^(\d{3,9}) (running|stopped|unknown)(?: ([a-z-]+)(?= \w))?(?: (\S+))?/;
 
 export const readGuestList: Reader = (context, { text, number: line }) => {
   if (text.startsWith('VMID NAME STATUS')) return { format: 'qm list', count: 1 };
@@ -54,7 +58,10 @@ export const readGuestList: Reader = (context, { text, number: line }) => {
   const vm = VM_ROW.exec(text);
   if (vm) {
     const [, id, name, status = '', memory, disk] = vm;
-    const sizes = { memoryMib: Number(memory) || undefined, diskGib: Number(disk) || undefined };
+    const sizes = {
+      memoryMib: context.paste.guests.get(Number(id))?.memoryMib ?? (Number(memory) || undefined),
+      diskGib: Number(disk) || undefined,
+    };
     addGuest(context, {
       line,
       id: Number(id),

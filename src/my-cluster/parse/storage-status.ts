@@ -33,7 +33,7 @@ interface StorageRow {
 const SIZELESS_TYPE = /^(?:iscsi|iscsidirect|esxi)$/;
 /** The share that a file system may reserve for root. It counts as neither used nor available. */
 const RESERVED_SHARE = 0.06;
-const ROW = /^([a-z][\w.-]*) ([a-z][\w-]*) (\S+) (\S+) (\S+) (\S+) (\S+)/i;
+const ROW = /^([a-z][\w.-]*) ([a-z][\w-]*) (\S+) (.+)/i;
 
 function addUsage(
   context: Context,
@@ -78,8 +78,9 @@ export function addStorageRow(context: Context, row: StorageRow): void {
 export const readStorageStatus: Reader = (context, { text, number: line }) => {
   const read = { format: 'pvesm status', count: 1 } as const;
   if (text.startsWith('Name Type Status Total')) return read;
-  const [, id, type = '', status = '', ...figures] = ROW.exec(text) ?? [];
-  const [total = 0, used = 0, available = 0] = figures.map((kib) => Number(kib) * 1024);
+  const [, id, type = '', status = '', rest = ''] = ROW.exec(text) ?? [];
+  const figures = rest.split(' ');
+  const [total = 0, used = 0, available = 0] = [0, 1, 2].map((at) => Number(figures[at]) * 1024);
   const hasFigures = Number.isFinite(total + used + available);
   const hasStatus = /^(?:active|inactive|disabled)$/.test(status);
   const isInTable = context.paste.read.at(-1)?.format === read.format;

@@ -1,7 +1,7 @@
 /** Parses `zpool status` and `zpool list`, with or without their headings. */
 
 import { addFlaw, addNote, type Context, parseSize, type Reader } from './context.ts';
-import { checkHealth } from './health.ts';
+import { checkHealth, reportValue } from './health.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import type { PastedPool, PastedVdev } from './paste.ts';
 import { buildVdevs, CLASS_HEADINGS, isGroupName, type Row } from './vdev-tree.ts';
@@ -150,6 +150,8 @@ function checkMessages(context: Context, subject: string, lines: readonly Line[]
   for (const line of lines) {
     const [, label, message = ''] = /^(\S+) (.*)/.exec(line.text) ?? [];
     const source = { ...line, subject };
+    if (/^ONLINE \S+ \S+ \S+$/.test(message) && / 0\b/.test(message) && !COUNTED_ROW.test(line.text))
+      reportValue(context, line);
     if (label === 'status:') checkHealth(context, 'zfsStatus', message, source);
     else if (label === 'scan:') checkHealth(context, 'zfsScan', message, source);
     else if (label === 'errors:') checkHealth(context, 'zfsErrors', message, source);
@@ -222,7 +224,10 @@ function vdevRowsOf(pool: Line): (line: Line) => Row | undefined {
 
 function usedPercentOf(text: string): number | undefined {
   const words = text.split(' ');
-  const printed = Number.parseFloat(words.findLast((word) => /^\d[\d.,]*%$/.test(word)) ?? '');
+  // CAP precedes DEDUP. Without that column, it is the last percentage, after FRAG.
+  const cap = / (\S+) \d+[.,]\d\dx/.exec(text)?.[1] ?? words.findLast((word) => /^\d[\d.,]*%$/.test(word));
+  if (cap !== undefined && !/^\d/.test(cap)) return undefined;
+  const printed = cap?.endsWith('%') ? Number.parseFloat(cap) : Number.NaN;
   const percent = Number.isNaN(printed)
     ? (100 * (parseSize(words[2]) ?? Number.NaN)) / (parseSize(words[1]) ?? 0)
     : printed;

@@ -1,9 +1,10 @@
 /** Builds the inventory's description of the cluster's own Ceph from the pasted output. */
 
 import { POOLS_MAX } from '../inventory/values.ts';
-import type { Ceph } from '../inventory.ts';
+import type { Ceph, Storage } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import {
+  type CrushRule,
   cephHosts,
   OSDS_MAX,
   type PastedCeph,
@@ -86,8 +87,43 @@ function osdsOf(ceph: PastedCeph, nodes: Nodes): Ceph['osds'] {
     }));
 }
 
+function ruleOf({ rules }: PastedCeph, pool: PastedCephPool): CrushRule | undefined {
+  return rules.findLast(({ id, name }) => pool.rule === id || pool.rule === name);
+}
+
+/** Whether the pasted rules lack the pool's, or it cannot put every copy into another bucket of the pasted tree. */
+function hasUnfitRule(ceph: PastedCeph, pool: PastedCephPool): boolean {
+  const rule = ruleOf(ceph, pool);
+  if (!rule) return ceph.rules.length > 0 && pool.rule !== undefined;
+  const types = new Set(['osd', ...ceph.buckets.values()]);
+  return (
+    (rule.copies ?? pool.size) < pool.size ||
+    rule.starts.some((name) => ceph.buckets.get(name) === 'host') ||
+    (ceph.buckets.size > 0 && rule.types.some((type) => !types.has(type)))
+  );
+}
+
+/** Describes where Ceph's complete outputs do not fit each other or the storages. */
+function mismatchesOf(pasted: PastedCeph, { osds, pools }: Ceph, storages: readonly Storage[]): string[] {
+  const { counts } = pasted;
+  return [
+    ...(counts && counts.in < osds.filter(({ isOut }) => !isOut).length
+      ? [`${counts.osds} osds: ${counts.in} in`]
+      : []),
+    ...[...pasted.pools]
+      .filter(([, pool]) => hasUnfitRule(pasted, pool))
+      .map(([name, { rule }]) => `pool '${name}': crush_rule ${rule}`),
+    ...storages
+      .filter(
+        ({ kind, type, pool }) =>
+          kind === 'ceph' && type === 'rbd' && !pools.some(({ name }) => name === pool),
+      )
+      .map(({ id, pool }) => `${id}: pool ${pool}`),
+  ];
+}
+
 function poolOf(ceph: PastedCeph, name: string, pool: PastedCephPool): Ceph['pools'][number] {
-  const rule = ceph.rules.findLast(({ id, name: ruleName }) => pool.rule === id || pool.rule === ruleName);
+  const rule = ruleOf(ceph, pool);
   const isDefault = !pool.isErasure && (pool.rule === 0 || pool.rule === 'replicated_rule');
   const domain = rule?.domain ?? (isDefault ? 'host' : undefined);
   // `pveceph` names the two pools of a data and metadata pair with these suffixes.
@@ -121,7 +157,7 @@ function isComplete(pasted: PastedCeph, { health, monitors, osds, pools }: Ceph)
  * Returns the Ceph configuration and state, if any was pasted. Also records in `paste` whether the Ceph output is
  * complete or names an unknown host.
  */
-export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
+export function resolveCeph(paste: Paste, nodes: Nodes, storages: readonly Storage[]): Ceph | undefined {
   const pasted = paste.ceph;
   if (pasted === undefined) return undefined;
   const { line, health, messages, flags, groupStates } = pasted;
@@ -144,6 +180,10 @@ export function resolveCeph(paste: Paste, nodes: Nodes): Ceph | undefined {
   const unknownHost = cephHosts(pasted).find((host) => nodes.find(host) === undefined);
   if (unknownHost !== undefined)
     paste.flaws.push({ kind: 'unclear', topic: 'ceph', line, text: `host ${unknownHost}`.slice(0, 120) });
-  else if (isComplete(pasted, ceph)) paste.topics.push({ topic: 'ceph' });
+  else if (isComplete(pasted, ceph)) {
+    paste.topics.push({ topic: 'ceph' });
+    for (const text of mismatchesOf(pasted, ceph, storages))
+      paste.flaws.push({ kind: 'state', line: 0, text });
+  }
   return ceph;
 }

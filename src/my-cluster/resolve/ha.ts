@@ -48,7 +48,7 @@ function avoidsUnseenGuest({ affinities, guests, topics }: Paste, { id }: Pasted
 /** A guest's HA settings, and whether it is meant to be off. */
 export function guestHa(paste: Paste, nodes: Nodes, guest: PastedGuest) {
   const { haState: shown, haRequest, isRunning } = guest;
-  const word = shown === 'ignore' ? (haRequest ?? shown) : shown;
+  const word = shown === 'ignore' || haRequest === 'ignored' ? (haRequest ?? shown) : shown;
   const haState = word === undefined ? undefined : haStateOf(word);
   // `freeze` and `queued` do not show the requested state, so use the configured one.
   const wanted = haRequest && (haState === 'freeze' || haState === 'queued') ? haStateOf(haRequest) : haState;

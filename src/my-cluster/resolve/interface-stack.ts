@@ -63,6 +63,18 @@ function isBond(stanza: PastedInterface | undefined): boolean {
   return ['bond-slaves', 'slaves', 'ovs-bonds', 'bond-mode'].some((key) => stanza?.options.has(key));
 }
 
+/** A bond's mode, with Open vSwitch's modes as their Linux equivalents; undefined if it is not a known one. */
+function bondModeOf(stanza: PastedInterface | undefined): string | undefined {
+  if (stanza?.options.has('ovs-bonds')) {
+    const options = optionValues(stanza, 'ovs-options').join(' ');
+    const mode = /\bbond_mode=(\S+)/.exec(options)?.[1] ?? 'active-backup';
+    if (mode === 'balance-tcp' || /\blacp=(?:active|passive)/.test(options)) return '802.3ad';
+    return /^(?:active-backup|balance-slb)$/.test(mode) ? mode : undefined;
+  }
+  const [written = '0'] = optionValues(stanza, 'bond-mode');
+  return BOND_MODES.find((each, number) => written === each || written === String(number));
+}
+
 /** Whether link monitoring is enabled. Without it, a bond keeps sending on a dead cable. */
 function isMonitored(stanza: PastedInterface | undefined): boolean {
   return (
@@ -96,7 +108,10 @@ export function carrierFinder(
     for (const name of seen) {
       const stanza = network.interfaces.get(name);
       const next = below(name, stanza);
-      const isVirtual = VIRTUAL.test(name) || isBond(stanza) || stanza?.options.has('link-type');
+      const isVirtual =
+        VIRTUAL.test(name) ||
+        isBond(stanza) ||
+        ['link-type', 'veth-peer-name', 'vxlan-id'].some((key) => stanza?.options.has(key));
       if (next.length > 0 && isBond(stanza) && !entersBonds) found.push(name);
       else if (next.length > 0) for (const each of next) seen.add(each);
       else if (stanza && isBridge(stanza)) continue;
@@ -110,9 +125,8 @@ export function carrierFinder(
     const stanza = network.interfaces.get(name);
     const ports = ends([name], true) ?? [];
     if (ports.length === 0 || ports.length > PORTS_MAX || !isMonitored(stanza)) return undefined;
-    if (ports.length === 1 || stanza?.options.has('ovs-bonds')) return { name, ports, isMesh: false };
-    const [written = '0'] = optionValues(stanza, 'bond-mode');
-    const mode = BOND_MODES.find((each, number) => written === each || written === String(number));
+    if (ports.length === 1) return { name, ports, isMesh: false };
+    const mode = bondModeOf(stanza);
     return mode === undefined
       ? undefined
       : { name, ports, isMesh: mode === 'broadcast', isBalancing: mode.startsWith('balance-') };

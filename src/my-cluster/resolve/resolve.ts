@@ -63,7 +63,7 @@ function inventoryOf(paste: Paste): Inventory {
     twoNode: settings.twoNode,
     autoTieBreaker: settings.autoTieBreaker,
     hasBonds: hasBonds(paste),
-    ceph: resolveCeph(paste, nodes),
+    ceph: resolveCeph(paste, nodes, storages),
     ...ha,
     missingVotes: missingVotes > 0 ? clamp(missingVotes, 1, 100_000) : undefined,
     lacksQuorum: settings.quorate === false || undefined,

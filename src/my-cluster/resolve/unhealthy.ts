@@ -62,6 +62,10 @@ const IS_EXPLAINED: Record<StateField, (each: Case) => boolean | undefined> = {
     isHeldByTask(guest, value) ||
     inventory.nodes.some(({ name, isOffline }) => isOffline && name === guest.node),
   storage: isStorageExplained,
+  watchdog: ({ inventory: { haFault, guests }, node }) =>
+    !!haFault ||
+    !guests.some(({ isHa }) => isHa) ||
+    (node?.lrm !== undefined && !/^(?:active|idle)$/.test(node.lrm)),
   sdn: ({ node }) => node?.isOffline,
   zfsDevice: hasPoolFault,
   zfsErrors: hasPoolFault,

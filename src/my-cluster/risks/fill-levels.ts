@@ -1,11 +1,8 @@
 /** Finds the pools, storages, root disks and RAM that are nearly full. */
 import type { Inventory, Storage } from '../inventory.ts';
-import { CRITICAL_PERCENT, FULL_PERCENT } from '../limits.ts';
+import { CRITICAL_PERCENT, FULL_MEMORY_SHARE, FULL_PERCENT } from '../limits.ts';
 import type { Severity } from './codes.ts';
 import type { Finding } from './finding.ts';
-
-/** ZFS gives up its cache before this share of the RAM is in use. */
-const FULL_MEMORY_SHARE = 0.98;
 
 /** The severities from `FULL_PERCENT` and from `CRITICAL_PERCENT`. */
 type Rating = readonly [Severity, Severity];

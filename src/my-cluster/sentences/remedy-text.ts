@@ -48,12 +48,15 @@ const NOTE_PAGES: Partial<Record<Note['code'], string>> = {
   hostsService: 'how-to/replace-qdevice',
 };
 
-function pageOf({ code, findings }: Risk, { notes, commands }: Plan): string {
+function pageOf({ inventory }: Cluster, { code, findings }: Risk, { notes, commands }: Plan): string {
   const isQdevice =
     (code === 'missingVotes' && findings.every(({ name }) => name === 'QDevice')) ||
     commands.some(({ conditions }) => conditions?.includes('rootLogin'));
   if (isQdevice) return 'how-to/replace-qdevice';
   if (code === 'noReplica' && notes.some((note) => note.code === 'noRoom')) return 'how-to/grow-pool';
+  const isBackupTarget = (name = '') => inventory.guests.some(({ backups }) => backups?.includes(name));
+  if (code === 'fullPool' && findings.every(({ name }) => isBackupTarget(name)))
+    return 'how-to/back-up-and-restore';
   const [page] = code === 'noQuorum' ? [] : distinct(notes.map((note) => NOTE_PAGES[note.code]));
   return page ?? RISK_KINDS[code].page;
 }
@@ -98,6 +101,6 @@ export function remedyText(text: ClusterTexts, cluster: Cluster, risk: Risk): Re
       line,
       condition: conditions?.map((each) => text(`fix.when.${each}`)).join(' '),
     })),
-    page: pageOf(risk, plan),
+    page: pageOf(cluster, risk, plan),
   };
 }

@@ -9,6 +9,8 @@ import { type Texts, textsFor } from '../../i18n/texts.ts';
 
 export type ClusterTexts = Texts<keyof typeof en | keyof typeof fixesEn>;
 
+const TABLES = { de: { ...de, ...fixesDe }, en: { ...en, ...fixesEn } };
+
 export function myClusterTexts(lang: Lang): ClusterTexts {
-  return textsFor(lang, { de: { ...de, ...fixesDe }, en: { ...en, ...fixesEn } });
+  return textsFor(lang, TABLES);
 }

@@ -1,8 +1,9 @@
 /** Parses the API's lists of nodes, guests and storages. */
+import { FULL_MEMORY_SHARE } from '../../limits.ts';
 import { addGuest, addHost, addNode, markRead, wholeNumber } from '../context.ts';
 import { readGuestStatus } from '../guest-status.ts';
 import { haStateOf } from '../ha-states.ts';
-import { checkHealth } from '../health.ts';
+import { checkHealth, reportValue } from '../health.ts';
 import { addStorageRow } from '../storage-status.ts';
 import type { Row } from './document.ts';
 import { type ApiResponse, numberIn } from './response.ts';
@@ -56,7 +57,8 @@ function addGuestRow(response: ApiResponse, row: Row, type: string | undefined, 
     isTemplate: row.get('template') === '1' || undefined,
     lock: row.get('lock'),
     haState: known?.haState ?? haState,
-    memoryMib: Math.round((numberIn(row, 'maxmem') ?? 0) / 2 ** 20) || undefined,
+    // A restart uses the configuration, including its pending changes.
+    memoryMib: known?.memoryMib ?? (Math.round((numberIn(row, 'maxmem') ?? 0) / 2 ** 20) || undefined),
     diskGib: known?.diskGib ?? (Math.ceil((numberIn(row, 'maxdisk') ?? 0) / 2 ** 30) || undefined),
   });
   return true;
@@ -67,6 +69,8 @@ function addNodeRow(response: ApiResponse, row: Row, name: string): void {
   addNode(context, { line, name, isDead: row.get('status') === 'offline' || undefined });
   addHost(context, name, { cpus: numberIn(row, 'maxcpu'), rootUsedPercent: diskPercentOf(row) });
   addMemory(response, name, numberIn(row, 'maxmem'), numberIn(row, 'mem'));
+  if ((numberIn(row, 'mem') ?? 0) >= FULL_MEMORY_SHARE * (numberIn(row, 'maxmem') || Infinity))
+    reportValue(context, sourceOf(response, row, 'mem'));
   checkHealth(context, 'node', row.get('status') ?? 'online', sourceOf(response, row, 'status'));
   checkHealth(context, 'haNode', row.get('hastate') ?? 'online', sourceOf(response, row, 'hastate'));
 }

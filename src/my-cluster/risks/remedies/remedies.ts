@@ -51,6 +51,8 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   sharedPort: addLink,
   linkDown: reconnectLinks,
   sharedBond: addLink,
+  corosyncOnStorage: addLink,
+  corosyncBondMode: addLink,
   qdeviceOnNode: moveQdevice,
   longToken: resetToken,
   sharedSwitch: (plan) => changeCluster(plan, {}, { hasSharedSwitch: false }),
