@@ -32,8 +32,6 @@ export interface GuestDisk {
   readonly isReplicated: boolean;
 }
 
-export { readProperties as parseDeviceOptions };
-
 const readDisk = memoize((text) => {
   const { file: volume = '', ...options } = readProperties(text, ANY_DISK.format);
   return { volume, options };

@@ -3,6 +3,7 @@
 import { memoize } from '../kernel/memoize.ts';
 import { valueError } from '../settings/check.ts';
 import { ownEntry, type Schema } from '../settings/property-string.ts';
+import { PRUNE_BACKUPS } from '../settings/retention.ts';
 import { each, integer, NUMBER } from '../settings/schemas.ts';
 
 /** One section: a type, an id and tab-indented properties. */
@@ -23,6 +24,7 @@ const TYPES: Readonly<Record<string, Schema>> = {
     { type: 'boolean' },
   ),
   ...each('max_relocate max_restart', integer(0)),
+  'prune-backups': PRUNE_BACKUPS,
   rate: NUMBER,
 };
 
@@ -70,5 +72,3 @@ export function formatSections(sections: readonly Section[]): string {
     })
     .join('');
 }
-
-export { splitList as readList } from '../settings/values.ts';

@@ -11,7 +11,7 @@ const TYPE_PATTERNS = {
 const UNKNOWN = 'property is not defined in schema and the schema does not allow additional properties';
 
 /** The error in a property string, if any. `path` is the name of the option, which precedes that of each property. */
-export function propertyStringError(format: PropertyFormat, text: string, path = ''): string | undefined {
+function propertyStringError(format: PropertyFormat, text: string, path = ''): string | undefined {
   const { properties, syntaxError } = parsePropertyString(text, format);
   if (syntaxError !== undefined) return syntaxError;
   const prefix = path && `${path}.`;

@@ -7,7 +7,7 @@ import { ownEntry, type Properties, readProperties, type Schema } from './proper
 import { DNS_NAME, each, INTEGER, integer, NUMBER, OFF, ON, oneOf, propertyString, TEXT } from './schemas.ts';
 import { splitList } from './values.ts';
 
-export interface GuestOption<Label = string> extends Schema {
+interface GuestOption<Label = string> extends Schema {
   /** The highest index of a numbered option such as `net[n]`. */
   readonly highestNumber?: number;
   /** `host` is a device of the node that is passed through. */

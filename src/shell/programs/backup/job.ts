@@ -2,6 +2,8 @@
 import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { optionProperties } from '../../../simulator/settings/guest-options.ts';
+import { isOn } from '../../../simulator/settings/values.ts';
 import type { Process } from '../../types.ts';
 
 export type Mode = 'snapshot' | 'suspend' | 'stop';
@@ -28,8 +30,8 @@ export function rootFirst(disks: readonly GuestDisk[]): readonly GuestDisk[] {
 
 /** The disks to back up. Container mount points opt in with `backup=1`; other disks opt out with `backup=0`. */
 export function includedDisks({ kind, text }: Pick<BackupJob, 'kind' | 'text'>): readonly GuestDisk[] {
-  return rootFirst(attachedDisks(text.config)).filter(({ key, options }) =>
-    kind.type === 'lxc' && key !== 'rootfs' ? options.backup === '1' : options.backup !== '0',
+  return rootFirst(attachedDisks(text.config)).filter(({ key }) =>
+    isOn(optionProperties(key, text.config[key], kind.type).backup ?? '1'),
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { valueError } from '../../../simulator/settings/check.ts';
 import { readProperties } from '../../../simulator/settings/property-string.ts';
-import { each, integer, OFF, propertyString } from '../../../simulator/settings/schemas.ts';
+import { PRUNE_BACKUPS } from '../../../simulator/settings/retention.ts';
 import type { Storage, VolumeId } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import type { Process } from '../../types.ts';
@@ -36,11 +36,9 @@ const SPANS = {
 
 export const RETENTION_NAMES: readonly string[] = ['keep-all', ...Object.keys(SPANS)];
 
-const POLICY = propertyString({ ...each(RETENTION_NAMES.join(' '), integer(0)), 'keep-all': OFF });
-
 /** Parses a policy such as `keep-last=3,keep-daily=7`. */
 export function readRetention(text: string): Retention {
-  const pairs = Object.entries(readProperties(text, POLICY.format));
+  const pairs = Object.entries(readProperties(text, PRUNE_BACKUPS.format));
   return Object.fromEntries(pairs.map(([name, count]) => [name, Number(count)]));
 }
 
@@ -54,12 +52,7 @@ export function retentionText(retention: Retention): string {
 
 /** Returns Proxmox VE's error message for an invalid policy; undefined for a valid one. */
 export function validateRetention(text: string): string | undefined {
-  const error = valueError(POLICY, text, 'prune-backups');
-  if (error !== undefined) return error;
-  const retention = readRetention(text);
-  return retention['keep-all'] && !keepsAll({ ...retention, 'keep-all': 0 })
-    ? 'invalid format - keep-all cannot be set together with other options.'
-    : undefined;
+  return valueError(PRUNE_BACKUPS, text, 'prune-backups');
 }
 
 export function keepsAll(retention: Retention): boolean {

@@ -6,7 +6,7 @@ import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { type RunState, runStateOf } from '../../../simulator/guests/pausing.ts';
 import { configAfterPending } from '../../../simulator/guests/vm-changes.ts';
 import { encodeText } from '../../../simulator/os/files/encoded-text.ts';
-import { readList } from '../../../simulator/pmxcfs/section-config.ts';
+import { splitList } from '../../../simulator/settings/values.ts';
 import { currentStatus } from '../../api/guest-status.ts';
 import { type ApiObject, type ApiValue, isObject } from '../../api/schema.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
@@ -67,7 +67,7 @@ function pendingLines({ config, pending = {} }: GuestConfigFile, key: string, is
 function showPending(process: Process, kind: GuestKind, vmid: string): number {
   const text = requireConfigFile(process, kind, vmid);
   const { delete: list, ...pending } = text.pending ?? {};
-  const deletedKeys = readList(list).map((word) => word.replace(/^!/, ''));
+  const deletedKeys = splitList(list).map((word) => word.replace(/^!/, ''));
   const keys = [...new Set([...Object.keys(text.config), ...Object.keys(pending)])].sort();
   for (const key of keys) process.out(pendingLines(text, key, deletedKeys.includes(key)));
   return 0;

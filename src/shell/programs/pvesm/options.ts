@@ -1,5 +1,7 @@
 /** Options of `pvesm add` and `set`. Options of unsimulated storage types are only recognised by name. */
 
+import { DATACENTER_OPTIONS } from '../../../simulator/settings/datacenter-options.ts';
+import { PRUNE_BACKUPS } from '../../../simulator/settings/retention.ts';
 import { validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 
@@ -22,7 +24,6 @@ const FLAGS = {
 
 const STRING_OPTIONS = {
   blocksize: 'Size of the blocks of new volumes.',
-  bwlimit: 'Limits for copies, in KiB/s.',
   'content-dirs': 'Other directories for some contents.',
   export: 'Directory that the NFS server exports.',
   format: 'Format of new images.',
@@ -33,7 +34,6 @@ const STRING_OPTIONS = {
   path: 'Directory.',
   pool: 'Pool or data set.',
   preallocation: 'How new images are filled.',
-  'prune-backups': 'Which backups are kept.',
   server: 'Name or address of the server.',
 } as const;
 
@@ -64,6 +64,8 @@ export const DEFINITION_OPTIONS: readonly OptionDeclaration[] = [
     refuse: validateNodeName,
     description: 'Only for these nodes.',
   },
+  { ...DATACENTER_OPTIONS.bwlimit, name: 'bwlimit', description: 'Limits for copies, in KiB/s.' },
+  { ...PRUNE_BACKUPS, name: 'prune-backups', description: 'Which backups are kept.' },
   ...optionsOf('boolean', FLAGS),
   ...optionsOf('string', STRING_OPTIONS),
   ...UNSIMULATED.map(

@@ -1,9 +1,9 @@
 /** `qm monitor`: an interactive QEMU monitor for a VM. */
 
-import { parseDeviceOptions } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest, shutDownGuest } from '../../../simulator/guests/lifecycle.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
+import { readProperties } from '../../../simulator/settings/property-string.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -49,8 +49,7 @@ const INFO: readonly MonitorCommand[] = [
   {
     words: ['uuid'],
     help: 'show the current VM UUID',
-    run: (process, vmid) =>
-      `${parseDeviceOptions(requireGuest(process, VM, vmid).smbios1 ?? '').uuid ?? ''}\n`,
+    run: (process, vmid) => `${readProperties(requireGuest(process, VM, vmid).smbios1 ?? '').uuid ?? ''}\n`,
   },
   { words: ['version'], help: 'show the version of QEMU', run: versionText },
 ];

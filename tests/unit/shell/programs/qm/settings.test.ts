@@ -39,6 +39,14 @@ it('warns of invalid lines in files of the cluster', () => {
   );
 });
 
+it("checks a storage's property strings", () => {
+  const { text } = vmLab();
+  expect(text('pvesm set local --prune-backups keep-all=Yes,keep-last=1')).toContain(
+    'keep-all cannot be set',
+  );
+  expect(text('pvesm set local --bwlimit 100')).toContain('value without key');
+});
+
 it('notes a setting without simulated effect in any spelling', () => {
   const { text } = vmLab();
   text('qm create 200');
