@@ -60,7 +60,14 @@ describe('Ceph’s output', () => {
   });
 
   it('is read as JSON', () => {
-    const osd = (id: number) => ({ id: String(id), type: 'osd', status: 'up', in: 1, device_class: 'ssd' });
+    const osd = (id: number) => ({
+      id: String(id),
+      type: 'osd',
+      status: 'up',
+      in: 1,
+      device_class: 'ssd',
+      crush_weight: 1,
+    });
     const hosts = ['a', 'b', 'c'].map((name, id) => ({ children: [osd(id)], name, type: 'host' }));
     const outputs = {
       'ceph status -f json': {

@@ -116,7 +116,7 @@ for command; do :; done; NODE=other exec bash -c "$command"`,
   qm: 'echo "vm 100 - unable to parse config: HIDDEN" >&2',
   pct: '',
   pvesr: '[ "$NODE" != other ] || exit 13',
-  pvesm: 'echo "ignore config line: password HIDDEN" >&2',
+  pvesm: 'echo "ignore config line: password HIDDEN" >&2; echo Name Type Status Total',
   zpool: 'echo The ZFS modules are not loaded. >&2; exit 1',
 };
 
@@ -206,6 +206,7 @@ it('connects as Proxmox VE does', () => {
 it('says which node is unreachable and which command failed', () => {
   const { flaws, nodes } = importOrThrow(run.text).inventory;
   expect(flaws?.filter(({ kind }) => kind !== 'unclear')).toMatchObject([
+    { kind: 'failed', text: 'corosync-cfgtool -s' },
     { kind: 'failed', topic: 'ceph', text: 'ceph status' },
     { kind: 'unreachable', node: 'away' },
     { kind: 'failed', topic: 'replicationStatus', node: 'other', text: 'pvesr status' },
