@@ -5,7 +5,7 @@ import { readText } from '../simulator/ha/live/files.ts';
 import { disksOf } from '../simulator/hardware/disks.ts';
 import { isPveAtLeast } from '../simulator/os/version-order.ts';
 import { readSections } from '../simulator/pmxcfs/section-config.ts';
-import { isListed } from './not-simulated.ts';
+import { expandNames, isListed } from './not-simulated.ts';
 
 const DEBIAN_FILES = `
   /boot/{System.map-*,config-*,efi,grub*,initrd.img-*,vmlinuz-*}
@@ -73,6 +73,16 @@ function isRuntimeFile(world: World, host: string, path: string): boolean {
   const unit = /^\/run\/(corosync-q\w+)/.exec(path)?.[1];
   if (unit) return units[unit]?.active === 'active';
   return isListed('/{etc,run,var/lib}/ceph/*', path) && readText(world, host, 'ceph.conf') !== undefined;
+}
+
+let namedFiles: readonly string[] | undefined;
+
+/** The listed paths whose whole name is known. Not every host has all of them; see `isUnsimulatedFile`. */
+export function listedFiles(): readonly string[] {
+  namedFiles ??= expandNames(`${NODE_FILES} ${DEBIAN_FILES} ${RSYSLOG_FILES}`)
+    .filter((entry) => !/(?:[-./]|\/post|_ecdsa)\*$/.test(entry))
+    .map((entry) => entry.replace(/\*$/, ''));
+  return namedFiles;
 }
 
 /** Whether a real host would have a file at this absolute path, where the simulator has none. */

@@ -7,6 +7,7 @@ import type { ExpansionContext } from '../language/expansion.ts';
 import { patternOf } from '../language/fields.ts';
 import { limitedText } from '../limits.ts';
 import { charactersOf } from '../plain-text.ts';
+import { noteSkipped, skippedByPattern } from '../skipped-files.ts';
 import { filesMatching } from '../wildcards.ts';
 import type { Shell } from './shell.ts';
 import { CallbackOutput } from './streams.ts';
@@ -47,7 +48,16 @@ export function expansionContextOf(shell: Shell, saved?: FrameOf<'substitutions'
   let count = 0;
   return {
     environment: shell.environment,
-    matchFiles: (field) => filesMatching({ ctx: shell.runtime.ctx, ...shell.environment }, patternOf(field)),
+    matchFiles(field) {
+      const context = { ctx: shell.runtime.ctx, ...shell.environment };
+      const pattern = patternOf(field);
+      noteSkipped(
+        (text) => shell.streams.stderr.write(text),
+        shell.session.readerLang,
+        skippedByPattern(context, pattern),
+      );
+      return filesMatching(context, pattern);
+    },
     dynamicVariable: (name) => dynamicVariable(shell, name),
     *substitute(source) {
       const before = saved?.done[count++];

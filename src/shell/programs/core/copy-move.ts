@@ -1,4 +1,5 @@
 /** `cp`, `mv` and `ln`: copy, move and link files. */
+
 import {
   cloneFile,
   isDirectory,
@@ -13,6 +14,7 @@ import {
   statFile,
   writeFile,
 } from '../../files.ts';
+import { noteSkipped, skippedBelow } from '../../skipped-files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program } from '../../types.ts';
 import type { Options } from '../options.ts';
@@ -171,8 +173,10 @@ function moveOne(process: Process, pair: Pair, options: Options): boolean {
   if (target.ok && target.value.kind !== 'directory' && stat.value.kind === 'directory') {
     return fail(`cannot overwrite non-directory ${quoted(to)} with directory ${quoted(from)}`);
   }
+  const skipped = stat.value.kind === 'directory' ? skippedBelow(process, from) : [];
   const moved = renameFile(process, from, to);
   if (!moved.ok) return fail(`cannot move ${quoted(from)} to ${quoted(to)}: ${strerror(moved.errno)}`);
+  noteSkipped(process.err, process.session.readerLang, skipped);
   if (options.has('verbose')) process.out(`renamed ${quoted(from)} -> ${quoted(to)}\n`);
   return true;
 }

@@ -16,6 +16,8 @@ export interface FoundFile {
   readonly path: string;
   readonly stat: FileStat;
   readonly depth: number;
+  /** Set for a file that is not simulated. `-delete` and `-exec` call it instead of acting. */
+  readonly skip?: () => boolean;
 }
 
 type Test = (process: Process, found: FoundFile) => Generator<Wait, boolean, Resume>;
@@ -168,7 +170,8 @@ export class FindParser {
       });
     }
     if (name === '-delete') {
-      return syncTest(({ path }, process) => {
+      return syncTest(({ path, skip }, process) => {
+        if (skip) return skip();
         const removed = removeFile(process, path);
         if (!removed.ok) warn(process, 'find', `cannot delete ${quoted(path)}: ${strerror(removed.errno)}`);
         return removed.ok;
@@ -181,7 +184,8 @@ export class FindParser {
     const words: string[] = [];
     for (let word = this.#argument('-exec'); word !== ';' && word !== '+'; word = this.#argument('-exec'))
       words.push(word);
-    return function* (process, { path }) {
+    return function* (process, { path, skip }) {
+      if (skip) return skip();
       const line = words.map((word) => shellQuoted(word.replaceAll('{}', path))).join(' ');
       return (yield* withSharedInterrupt(process.spawn(process.host, line))) === 0;
     };

@@ -1,5 +1,7 @@
 /** `find`: walks directory trees and evaluates an expression for each file. */
+
 import { listDirectory, statFile } from '../../files.ts';
+import { noteSkipped, skippedBelow } from '../../skipped-files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { type DepthLimits, type Expression, FindParser, type FoundFile } from './find-expression.ts';
@@ -12,6 +14,7 @@ function* visit(
   limits: DepthLimits,
 ): ProgramRun {
   const { path, stat, depth } = found;
+  if (depth === 0 && expression?.hasAction) yield* visitSkipped(process, found, expression, limits);
   if (depth >= limits.min) {
     const isTrue = expression ? yield* expression.test(process, found) : true;
     if (isTrue && !expression?.hasAction) process.out(`${path}\n`);
@@ -24,6 +27,28 @@ function* visit(
     if (inner.ok)
       yield* visit(process, { path: below, stat: inner.value, depth: depth + 1 }, expression, limits);
   }
+  return 0;
+}
+
+/** Notes the files below `root` that are not simulated, and that `-delete` or `-exec` would act on. */
+function* visitSkipped(
+  process: Process,
+  root: FoundFile,
+  expression: Expression,
+  limits: DepthLimits,
+): ProgramRun {
+  const reached = new Set<string>();
+  const silent: Process = { ...process, out: () => undefined };
+  for (const path of skippedBelow(process, root.path)) {
+    const depth = path.slice(root.path.length).split('/').filter(Boolean).length;
+    if (depth < limits.min || depth > limits.max) continue;
+    const skip = (): boolean => {
+      reached.add(path);
+      return true;
+    };
+    yield* expression.test(silent, { path, stat: { ...root.stat, kind: 'file' }, depth, skip });
+  }
+  noteSkipped(process.err, process.session.readerLang, [...reached]);
   return 0;
 }
 

@@ -2,6 +2,7 @@
 
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import { listDirectory, removeFile, statFile } from '../../files.ts';
+import { noteSkipped, skippedBelow } from '../../skipped-files.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import type { Options } from '../options.ts';
@@ -79,6 +80,9 @@ export const rm = gnuProgram(
     if (options.operands.length === 0 && !options.has('force')) throw missingOperand('rm');
     let exitCode = 0;
     for (const path of options.operands) {
+      const isTree =
+        options.has('recursive') && statFile(process, path).ok && !validateRemoval(process, path, options);
+      if (isTree) noteSkipped(process.err, process.session.readerLang, skippedBelow(process, path));
       const code = yield* removeOne(process, path, options);
       exitCode ||= code;
     }
