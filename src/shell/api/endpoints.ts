@@ -139,7 +139,7 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
   '/cluster/ha/status/current': { returns: schemas.haStatus, get: haStatusRows },
   '/cluster/ha/rules': { returns: schemas.haRules, get: haRuleRows },
   '/cluster/ha/groups': { returns: schemas.haGroups, get: haGroupRows },
-  '/cluster/replication': { returns: schemas.replication, get: replicationJobRows },
+  '/cluster/replication': { returns: schemas.anyRows('id'), get: replicationJobRows },
   '/cluster/replication/{id}': {
     returns: schemas.anyObject,
     get: (world, host, { id = '' }) => replicationJob(world, host, id),
@@ -192,7 +192,7 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
   },
   '/nodes/{node}/subscription': { returns: schemas.anyObject, get: subscriptionOf },
   '/nodes/{node}/time': { returns: schemas.time, get: timeOf },
-  '/nodes/{node}/replication': { returns: schemas.replication, get: replicationStatusRows },
+  '/nodes/{node}/replication': { returns: schemas.replicationStatus, get: replicationStatusRows },
   '/nodes/{node}/certificates/info': {
     returns: { kind: 'list', properties: CERTIFICATE_PROPERTIES },
     get: certificateRows,
@@ -253,7 +253,11 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
   },
   '/pools': {
     returns: schemas.pools,
-    get: (world, host) => poolsOf(world, host).map(({ name }) => ({ poolid: name })),
+    get: (world, host) =>
+      poolsOf(world, host).map(({ name, comment }) => ({
+        poolid: name,
+        ...(comment === '' ? {} : { comment }),
+      })),
   },
   '/pools/{poolid}': { returns: schemas.anyObject, get: poolContents },
   '/storage': { returns: schemas.storages, get: storageRows },

@@ -1,6 +1,8 @@
 import type { World } from '../../simulator/cluster.ts';
+import { readText } from '../../simulator/ha/live/files.ts';
+import { contentSha1 } from '../../simulator/os/hashes/sha1.ts';
 import { type LocalJob, listedJobs } from '../../simulator/replication/due.ts';
-import { findJob, jobsOf } from '../../simulator/replication/jobs.ts';
+import { findJob, jobsOf, REPLICATION_CFG } from '../../simulator/replication/jobs.ts';
 import type { ReplicationJob } from '../../simulator/replication/types.ts';
 import { fail } from '../pve-cli/errors.ts';
 
@@ -40,11 +42,16 @@ export function replicationJobRows(world: World, host: string): ReplicationJobRo
 }
 
 /**
- * Returns one job.
+ * Returns one job, with the digest of the file of all jobs.
  * @throws PveError if the id is unknown
  */
-export function replicationJob(world: World, host: string, id: string): ReplicationJobRow {
-  return jobRow(findJob(world, host, id) ?? fail(`no such replication job '${id}'`));
+export function replicationJob(
+  world: World,
+  host: string,
+  id: string,
+): ReplicationJobRow & { readonly digest: string } {
+  const job = findJob(world, host, id) ?? fail(`no such replication job '${id}'`);
+  return { ...jobRow(job), digest: contentSha1(readText(world, host, REPLICATION_CFG) ?? '') };
 }
 
 /** `/nodes/NODE/replication`: the status of a local guest's job. Times are in seconds since 1970; 0 means never. */

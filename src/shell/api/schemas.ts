@@ -161,7 +161,7 @@ export const haResources = list({ sid: text }, 'sid');
 
 export const haRules = list({ rule: text }, 'rule');
 export const haGroups = list({ group: text }, 'group');
-export const replication = list({ id: text }, 'id');
+export const replicationStatus = list({ id: text }, 'id');
 
 export const haStatus = list({
   id: text,
@@ -236,7 +236,7 @@ export const disks = list({
   wearout: optional(text),
 });
 
-export const pools = list({ poolid: text }, 'poolid');
+export const pools = list({ poolid: text, comment: optional(text) }, 'poolid');
 
 export const storages = list({ storage: text }, 'storage');
 
