@@ -1,4 +1,5 @@
 /** Combines the simulator's subsystems and defines `World`, the complete state of the simulated cluster. */
+
 import { cephSubsystem } from './ceph/subsystem.ts';
 import type { CephWorld } from './ceph/types.ts';
 import { guestsSubsystem } from './guests/subsystem.ts';
@@ -10,6 +11,7 @@ import { osSubsystem } from './os/subsystem.ts';
 import { pmxcfsSubsystem } from './pmxcfs/subsystem.ts';
 import { quorumSubsystem } from './quorum/subsystem.ts';
 import { replicationSubsystem } from './replication/subsystem.ts';
+import { statusDaemonSubsystem } from './storage/status-daemon.ts';
 import { storageSubsystem } from './storage/subsystem.ts';
 import { tasksSubsystem } from './tasks/subsystem.ts';
 import { zfsSubsystem } from './zfs/subsystem.ts';
@@ -26,6 +28,7 @@ export const clusterSubsystems: readonly SubsystemFactory<World>[] = [
   cephSubsystem,
   tasksSubsystem,
   storageSubsystem,
+  statusDaemonSubsystem,
   guestsSubsystem,
   replicationSubsystem,
   migrationSubsystem,

@@ -12,6 +12,7 @@ import { unitDefinition } from './os/unit-table.ts';
 import { renderPmxcfsLog } from './pmxcfs/log.ts';
 import { quorumLog } from './quorum/log.ts';
 import { replicationLog } from './replication/log.ts';
+import { loggedWarnings } from './storage/status-daemon.ts';
 import { tasksLog } from './tasks/log.ts';
 import { zfsLog } from './zfs/log.ts';
 
@@ -73,8 +74,7 @@ function belongsToStop(stop: SimEvent, event: SimEvent): boolean {
   return event.atMs === stop.atMs && !event.type.startsWith('os.');
 }
 
-/** The journal of a host, oldest first, starting at index `fromEvent` of `world.events`. */
-export function journalOf(world: World, host: string, fromEvent = 0): readonly JournalLine[] {
+function eventLines(world: World, host: string, fromEvent: number): readonly JournalLine[] {
   let boot = 0;
   let stop: SimEvent | undefined;
   const lines: JournalLine[] = [];
@@ -104,4 +104,20 @@ export function journalOf(world: World, host: string, fromEvent = 0): readonly J
   }
   writeStopped();
   return lines;
+}
+
+/**
+ * The journal of a host, oldest first, starting at index `fromEvent` of `world.events`. The warnings of pvestatd have
+ * no events, and start after the time `afterMs`.
+ */
+export function journalOf(
+  world: World,
+  host: string,
+  fromEvent = 0,
+  afterMs = world.events[fromEvent - 1]?.atMs ?? Number.NEGATIVE_INFINITY,
+): readonly JournalLine[] {
+  const lines = fromEvent < world.events.length ? eventLines(world, host, fromEvent) : [];
+  const source = { unit: 'pvestatd', identifier: 'pvestatd', priority: PRIORITY.warning };
+  const warnings = loggedWarnings(world, host, afterMs).map((warning) => ({ ...source, ...warning }));
+  return warnings.length === 0 ? lines : [...warnings, ...lines].sort((a, b) => a.atMs - b.atMs);
 }

@@ -1,4 +1,5 @@
 /** Routes keyboard input to the prompt or to a running program, and buffers lines typed ahead. */
+import { updateStorageWarnings } from '../../simulator/storage/status-daemon.ts';
 import type { FrameOf } from '../frames.ts';
 import { Interrupted } from '../interrupted.ts';
 import type { List } from '../language/syntax.ts';
@@ -80,6 +81,7 @@ export function* runLine(runtime: ShellRuntime, session: SessionState, root: Fra
   noteIgnoredSettings(shell);
   session.lastExit = exitCode;
   if (isLeaving) setMode(session, 'closed', '');
+  updateStorageWarnings(runtime.ctx);
   runtime.ctx.emit('shell.command-ended', { session: session.id, line, exitCode }, host);
   return exitCode;
 }

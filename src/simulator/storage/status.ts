@@ -1,8 +1,11 @@
 /** The status of a node's storages, for `pvesm status` and the icons of the web interface. */
+import { cephClusterOf } from '../ceph/config.ts';
 import { activationErrorOf } from './activate.ts';
 import { isForNode, storagesOf } from './config.ts';
 import { pluginOf } from './plugins.ts';
+import { rbdPool } from './rbd/volumes.ts';
 import type { Storage, StorageWorld } from './types.ts';
+import { storageDatasetOf } from './zfspool/location.ts';
 
 export interface StorageStatus {
   readonly storage: Storage;
@@ -17,17 +20,27 @@ export interface StorageStatus {
 
 const NOTHING = { totalBytes: 0, usedBytes: 0, availableBytes: 0 } as const;
 
+/** The warnings and errors of activating an enabled storage and querying its space; empty if it works. */
+export function storageProblems(world: StorageWorld, host: string, storage: Storage): readonly string[] {
+  const obstacle = activationErrorOf(world, host, storage);
+  if (obstacle) return [...obstacle.warnings, obstacle.problem];
+  if (storage.type === 'zfspool' && !storageDatasetOf(world, host, storage))
+    return [`zfs error: cannot open '${storage.properties.pool}': dataset does not exist`];
+  if (
+    storage.type === 'rbd' &&
+    !cephClusterOf(world, host)?.pools.some(({ name }) => name === rbdPool(storage))
+  )
+    return [`could not get usage stats for pool '${rbdPool(storage)}'`];
+  return [];
+}
+
 /** One storage as this host sees it. */
 export function storageStatus(world: StorageWorld, host: string, storage: Storage): StorageStatus {
   const none = { storage, problems: [], ...NOTHING };
   if (storage.isDisabled || !isForNode(storage, host)) return { ...none, state: 'disabled' };
-  const obstacle = activationErrorOf(world, host, storage);
-  if (obstacle) return { ...none, state: 'inactive', problems: [...obstacle.warnings, obstacle.problem] };
-  const space = pluginOf(storage)?.space(world, host, storage);
-  if (!space) {
-    const problems = [`zfs error: cannot open '${storage.properties.pool}': dataset does not exist`];
-    return { ...none, state: 'inactive', problems };
-  }
+  const problems = storageProblems(world, host, storage);
+  const space = problems.length === 0 && pluginOf(storage)?.space(world, host, storage);
+  if (!space) return { ...none, state: 'inactive', problems };
   return { ...none, state: 'active', totalBytes: space.usedBytes + space.availableBytes, ...space };
 }
 

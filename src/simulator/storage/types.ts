@@ -79,7 +79,21 @@ export type StorageResult<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly refusal: StorageRefusal };
 
-export interface StorageWorld extends TasksWorld, ZfsWorld, CephWorld {}
+/** A period in which pvestatd logs the same lines in every round. */
+export interface WarningPeriod {
+  readonly lines: readonly string[];
+  readonly pid: number | undefined;
+  readonly boot: number;
+  /** The time of the first round. */
+  readonly firstAtMs: number;
+  /** Absent while the period lasts. */
+  readonly endedAtMs?: number;
+}
+
+export interface StorageWorld extends TasksWorld, ZfsWorld, CephWorld {
+  /** The warnings of pvestatd by host, oldest first. Absent until there is one. */
+  storageWarnings?: Readonly<Record<string, readonly WarningPeriod[]>>;
+}
 
 declare module '../kernel/types.ts' {
   interface EventMap {

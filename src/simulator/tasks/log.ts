@@ -28,6 +28,9 @@ export const tasksLog: LogTable<TasksWorld> = {
     const words = START_MESSAGES[type];
     return words === undefined ? [] : [line(program, upid, PRIORITY.info, `${words} ${id}: ${upid}`)];
   },
+  'tasks.logged': ({ data: { upid, program, text, isError } }) => [
+    line(program, upid, isError ? PRIORITY.error : PRIORITY.info, text),
+  ],
   'tasks.ended': ({ data: { upid, status, program } }) => {
     const isFine = status === 'OK' || status.startsWith('WARNINGS: ');
     return isFine ? [] : [line(program, upid, PRIORITY.error, status)];

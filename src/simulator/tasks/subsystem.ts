@@ -12,7 +12,7 @@ import type { TasksWorld } from './types.ts';
 export function tasksSubsystem<W extends TasksWorld>(): Subsystem<W> {
   return {
     name: 'tasks',
-    keepsTopology: ['tasks.started', 'tasks.ended'],
+    keepsTopology: ['tasks.started', 'tasks.logged', 'tasks.ended'],
     listeners: {
       'hardware.power-off'(ctx, { host }) {
         if (host !== undefined) delete ctx.world.tasks[host];

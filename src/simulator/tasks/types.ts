@@ -27,6 +27,8 @@ export interface TasksWorld extends PmxcfsWorld {
 declare module '../kernel/types.ts' {
   interface EventMap {
     'tasks.started': { upid: string; program: string };
+    /** A worker writes a line to the system log. */
+    'tasks.logged': { upid: string; program: string; text: string; isError: boolean };
     /** A task has ended. `status` is `OK`, `WARNINGS: 1` or an error message. */
     'tasks.ended': { upid: string; status: string; program: string };
   }

@@ -31,6 +31,8 @@ export interface BackupOptions {
   /** Whether to prune backups beyond the retention policy. */
   readonly isRemoving: boolean;
   readonly isKilled: BackupJob['isKilled'];
+  /** Writes a line to the system log. */
+  readonly syslog: (line: string, level: 'INFO' | 'ERROR') => void;
 }
 
 /** Holds the log of each guest's latest backup. */
@@ -127,20 +129,24 @@ export function* backUpGuest(worker: Process, vmid: string, options: BackupOptio
     if (kind)
       putFile(ctx, host, `${LOG_DIRECTORY}/${kind.type}-${vmid}.log`, log.at(-1) ?? '', log.length > 1);
   };
+  const announce = (line: string, level: 'INFO' | 'ERROR' = 'INFO'): void => {
+    logLine(line, level);
+    options.syslog(line, level);
+  };
   const name = `${options.directory}/vzdump-${kind?.type}-${vmid}-${stampOf(startedAt)}`;
   try {
     if (!kind) return fail(`unable to find VM '${vmid}'`);
     requireAllowed(worker, kind, vmid, options);
-    logLine(`Starting Backup of VM ${vmid} (${kind.type})`);
+    announce(`Starting Backup of VM ${vmid} (${kind.type})`);
     worker.out(`INFO: Backup started at ${startedAt}\n`);
     yield* backUp(worker, kind, vmid, options, name, logLine);
-    logLine(`Finished Backup of VM ${vmid} (${clockDuration(ctx.nowMs - sinceMs)})`);
+    announce(`Finished Backup of VM ${vmid} (${clockDuration(ctx.nowMs - sinceMs)})`);
     worker.out(`INFO: Backup finished at ${timestamp(worker)}\n`);
     storeFile(ctx, host, `${name}.log`, log.join(''));
     return 0;
   } catch (error) {
     if (!(error instanceof PveError)) throw error;
-    logLine(`Backup of VM ${vmid} failed - ${error.message}`, 'ERROR');
+    announce(`Backup of VM ${vmid} failed - ${error.message}`, 'ERROR');
     worker.out(`INFO: Failed at ${timestamp(worker)}\n`);
     if (kind) storeFile(ctx, host, `${name}.log`, log.join(''));
     return 1;

@@ -13,7 +13,6 @@ import { singleCommandProgram, type ToolProgram } from '../../pve-cli/tool.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireQuorum } from '../guest/guest-helpers.ts';
 import { requireStorage, storageArgument } from '../pvesm/arguments.ts';
 import { type BackupOptions, backUpGuest } from './guest-backup.ts';
 import type { Mode } from './job.ts';
@@ -47,7 +46,7 @@ function retentionOf({ text }: Parameters, { properties }: Storage): Retention |
 function backupOptionsOf(
   worker: Process,
   parameters: Parameters,
-  isKilled: BackupOptions['isKilled'],
+  task: Pick<BackupOptions, 'isKilled' | 'syslog'>,
 ): BackupOptions {
   const { text } = parameters;
   const storage = dumpStorage(worker, text.storage ?? 'local');
@@ -59,7 +58,7 @@ function backupOptionsOf(
     storage,
     ...(retention === undefined ? {} : { retention }),
     isRemoving: text.remove !== '0',
-    isKilled,
+    ...task,
   };
 }
 
@@ -90,12 +89,15 @@ function* backUpAll(
   { here, elsewhere }: GuestSelection,
   options: BackupOptions,
 ): ProgramRun {
-  requireQuorum(worker);
-  worker.out(`INFO: starting new backup job: vzdump ${worker.args.join(' ')}\n`);
+  const announce = (line: string): void => {
+    worker.out(`INFO: ${line}\n`);
+    options.syslog(line, 'INFO');
+  };
+  announce(`starting new backup job: vzdump ${worker.args.join(' ')}`);
   if (elsewhere.length > 0) worker.out(`INFO: skip external VMs: ${elsewhere.join(', ')}\n`);
   let failed = 0;
   for (const vmid of here) failed += yield* backUpGuest(worker, vmid, options);
-  worker.out(`INFO: Backup job finished ${failed > 0 ? 'with errors' : 'successfully'}\n`);
+  announce(`Backup job finished ${failed > 0 ? 'with errors' : 'successfully'}`);
   const os = worker.ctx.world.os[worker.host];
   if (isPveAtLeast(os, '8.1')) worker.out('INFO: notified via target `mail-to-root`\n');
   return failed > 0 ? fail('job errors') : 0;
@@ -115,8 +117,17 @@ function* run(process: Process, parameters: Parameters): ProgramRun {
     process.begunTask?.(upid);
   };
   const isKilled = () => !isTaskRunning(process.ctx.world, process.host, upid);
+  const syslog: BackupOptions['syslog'] = (line, level) => {
+    const entry = {
+      upid,
+      program: task.tool,
+      text: `${level}: ${line.trimEnd()}`,
+      isError: level === 'ERROR',
+    };
+    process.ctx.emit('tasks.logged', entry, process.host);
+  };
   return yield* runAsTask({ ...process, begunTask }, task, (worker) =>
-    backUpAll(worker, wanted, backupOptionsOf(worker, parameters, isKilled)),
+    backUpAll(worker, wanted, backupOptionsOf(worker, parameters, { isKilled, syslog })),
   );
 }
 

@@ -2,6 +2,7 @@
 
 import { type JournalLine, journalOf } from '../../../simulator/journal.ts';
 import { systemdTimestamp, wallTime } from '../../../simulator/os/wall-clock.ts';
+import { nextWarningMs } from '../../../simulator/storage/status-daemon.ts';
 import type { ProgramStateOf } from '../../program-state.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { wholeWords } from '../system/whole-words.ts';
@@ -12,9 +13,10 @@ import { allUnits } from './unit-view.ts';
 
 declare module '../../program-state.ts' {
   interface ProgramStateMap {
-    /** State of `-f`: the number of World events processed, and the boot and time filters as resolved at the start. */
+    /** State of `-f`: the number of World events processed and when, and the filters as resolved at the start. */
     journalctl: {
       seen: number;
+      seenAtMs: number;
       readonly boot: number | null;
       readonly sinceMs: number | null;
       readonly untilMs: number | null;
@@ -44,9 +46,16 @@ Options:
      --no-pager              Everything at once
 `;
 
-function wantedEntries(process: Process, call: JournalArguments, fromEvent: number): readonly JournalLine[] {
+function wantedEntries(
+  process: Process,
+  call: JournalArguments,
+  fromEvent: number,
+  afterMs?: number,
+): readonly JournalLine[] {
   const { ctx, host } = process;
-  return journalOf(ctx.world, host, fromEvent).filter((entry) => matchesJournalFilter(call.filter, entry));
+  return journalOf(ctx.world, host, fromEvent, afterMs).filter((entry) =>
+    matchesJournalFilter(call.filter, entry),
+  );
 }
 
 /** Prints entries, with a separator line between boots. */
@@ -90,6 +99,7 @@ function initialFollowState(process: Process, { filter }: JournalArguments): Pro
   return {
     kind: 'journalctl',
     seen: process.ctx.world.events.length,
+    seenAtMs: process.ctx.nowMs,
     boot: filter.boot ?? null,
     sinceMs: filter.sinceMs ?? null,
     untilMs: filter.untilMs ?? null,
@@ -106,10 +116,11 @@ function* follow(process: Process, given: JournalArguments): ProgramRun {
   const untilMs = memory.untilMs ?? undefined;
   const call = { ...given, filter: { ...given.filter, boot, sinceMs, untilMs } };
   for (;;) {
-    yield { for: 'event' };
-    const count = world.events.length;
-    if (count > memory.seen) print(process, call, wantedEntries(process, call, memory.seen));
-    memory.seen = count;
+    const ms = nextWarningMs(world, process.host);
+    yield ms === undefined ? { for: 'event' } : { for: 'event', ms };
+    print(process, call, wantedEntries(process, call, memory.seen, memory.seenAtMs));
+    memory.seen = world.events.length;
+    memory.seenAtMs = process.ctx.nowMs;
   }
 }
 

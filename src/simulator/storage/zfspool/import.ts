@@ -17,7 +17,7 @@ declare module '../../kernel/types.ts' {
 }
 
 /** The interval of pvestatd. */
-const INTERVAL_MS = 10_000;
+export const INTERVAL_MS = 10_000;
 
 /** Pools on the host's disks that an enabled storage needs and that are not imported. */
 function awaitedPools(world: StorageWorld, host: string): readonly string[] {
