@@ -8,6 +8,7 @@ import { jobsOf } from '../replication/jobs.ts';
 import { isReplicating } from '../replication/run.ts';
 import { isOn } from '../settings/values.ts';
 import { usableStorage } from '../storage/config.ts';
+import type { StorageRefusal } from '../storage/types.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import type { MigrationRequest, MigrationWorld } from './types.ts';
 
@@ -18,7 +19,7 @@ export type MigrationRefusal =
   | { readonly rule: 'migration.locked'; readonly lock: string }
   /** A running replication job has to finish first. */
   | { readonly rule: 'migration.replicating' }
-  | { readonly rule: 'migration.storage-not-there'; readonly storage: string; readonly node: string }
+  | { readonly rule: 'migration.storage-not-there'; readonly cause: StorageRefusal }
   | { readonly rule: 'migration.not-a-replication-target'; readonly node: string };
 
 /** A problem that the migration task finds during preparation. */
@@ -43,10 +44,10 @@ export function migrationRefusal(
   if (!isWritable(world, host)) return { rule: 'migration.no-quorum' };
   if (config.lock !== undefined) return { rule: 'migration.locked', lock: config.lock };
   if (isReplicating(world, host, vmid)) return { rule: 'migration.replicating' };
-  const missing = attachedDisks(config)
-    .map(({ volume }) => targetStorage ?? storageOf(volume))
-    .find((storage) => !usableStorage(world, target, storage).ok);
-  if (missing !== undefined) return { rule: 'migration.storage-not-there', storage: missing, node: target };
+  for (const { volume } of attachedDisks(config)) {
+    const storage = usableStorage(world, target, targetStorage ?? storageOf(volume));
+    if (!storage.ok) return { rule: 'migration.storage-not-there', cause: storage.refusal };
+  }
   const targets = jobsOf(world, host)
     .filter(({ guest }) => guest === vmid)
     .map((job) => job.target);

@@ -4,7 +4,9 @@ import type { Context } from '../kernel/types.ts';
 import { jobsOf } from '../replication/jobs.ts';
 import { startRun } from '../replication/run.ts';
 import { pipelineFailure } from '../replication/texts.ts';
+import { trafficOf } from '../replication/traffic.ts';
 import { usableStorage } from '../storage/config.ts';
+import { type CopyFailure, copyFailureLines } from '../storage/copy-failure.ts';
 import { openDisk } from '../storage/open-disk.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { nextTick, SSH_BYTES_PER_SECOND, type StreamTransfer } from '../storage/transfer.ts';
@@ -103,7 +105,7 @@ export function copyNextDisk<W extends MigrationWorld>(ctx: Context<W>, before: 
       abort(ctx, begun, storageFailure(begun, disk, storageRefusalText(prepared.refusal)));
     } else if (conflict !== undefined && !mayRename(ctx.world, begun, disk)) {
       const sent = format === 'zfs' ? prepared.value : [];
-      abort(ctx, logMigration(ctx, begun, ...sent, conflict, brokenPipe), copyFailure(ctx, begun));
+      abortCopy(ctx, logMigration(ctx, begun, ...sent), { receiver: [conflict], sender: [brokenPipe] });
     } else {
       const renamed = conflict === undefined ? [] : [`${conflict} - importing with a different name`];
       const migration = updateMigration(ctx, logMigration(ctx, begun, ...prepared.value, ...renamed), {
@@ -128,17 +130,17 @@ export function logCopyProgress<W extends MigrationWorld>(ctx: Context<W>, befor
 /** Completes the copy by importing the disk on the target. */
 export function finishDiskCopy<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   withTransport(ctx, before, (transport, disk) => {
-    const imported = transport.importOnTarget();
-    if (!imported.ok) {
-      abort(ctx, before, storageFailure(before, disk, storageRefusalText(imported.refusal)));
+    const closing = transport.closingLines(transferOf(ctx.world, before, transport));
+    const copy = transport.importOnTarget();
+    if (typeof copy !== 'string') {
+      abortCopy(ctx, before, copy);
       return;
     }
     dropSnapshot(ctx, before);
-    const { value: copy } = imported;
     const migration = logMigration(
       ctx,
       before,
-      ...transport.closingLines(transferOf(ctx.world, before, transport)),
+      ...closing,
       `successfully imported '${copy}'`,
       `volume '${disk.volume}' is '${copy}' on the target`,
     );
@@ -147,8 +149,21 @@ export function finishDiskCopy<W extends MigrationWorld>(ctx: Context<W>, before
   });
 }
 
+function abortCopy<W extends MigrationWorld>(
+  ctx: Context<W>,
+  migration: Migration,
+  failure: CopyFailure,
+): void {
+  const lines = copyFailureLines(failure, migration.target, trafficOf(ctx.world, migration).isInsecure);
+  abort(ctx, logMigration(ctx, migration, ...lines), copyFailure(ctx, migration, failure.exitCode));
+}
+
 /** The error of a copy whose pipeline broke. */
-export function copyFailure<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): string {
+export function copyFailure<W extends MigrationWorld>(
+  ctx: Context<W>,
+  migration: Migration,
+  exitCode?: number,
+): string {
   const disk = diskToCopy(migration);
   if (disk === undefined) return 'aborting';
   const transport = findTransport(ctx, migration, disk);
@@ -160,6 +175,8 @@ export function copyFailure<W extends MigrationWorld>(ctx: Context<W>, migration
   const failure = pipelineFailure(ctx.world, migration.host, migration.target, disk.volume, {
     format,
     out,
+    exitCode,
+    traffic: trafficOf(ctx.world, migration),
     dedicatedAddress: migration.dedicatedAddress,
     into: `${out}${cleanUp} -allow-rename ${Number(mayRename(ctx.world, migration, disk))}`,
   });

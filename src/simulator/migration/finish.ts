@@ -87,17 +87,17 @@ function emitEnded<W extends MigrationWorld>(
   ctx.emit('migration.ended', error === undefined ? payload : { ...payload, error }, host);
 }
 
-/** Completes a successful migration. Frees the source volumes, except the replicated ones. */
+/** Completes a migration whose guest has moved. Frees the source volumes, except the replicated ones. */
 export function finish<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
-  const { host, volumes, target } = before;
+  const { host, volumes, target, hasProblems } = before;
   for (const { volume, isReplicated } of volumes) if (!isReplicated) freeVolume(ctx, host, volume);
   unlockGuest(ctx, before, target);
   const migration = logMigration(
     ctx,
     before,
-    `migration finished successfully ${durationOf(before, ctx.nowMs)}`,
+    `${hasProblems ? 'ERROR: migration finished with problems' : 'migration finished successfully'} ${durationOf(before, ctx.nowMs)}`,
   );
-  updateMigration(ctx, migration, { result: 'ok' });
+  updateMigration(ctx, migration, { result: hasProblems ? { error: 'migration problems' } : 'ok' });
   emitEnded(ctx, migration);
   runOomKiller(ctx, target);
 }

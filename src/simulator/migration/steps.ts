@@ -21,7 +21,7 @@ import { scanVolumes } from './scan.ts';
 import { foundLine, scanFailure } from './scan-texts.ts';
 import { logMigration, migrationOf, scheduleStep, updateMigration } from './state.ts';
 import { copyMemory, switchOver } from './switchover.ts';
-import { followMirror, mirror, openTunnel, startRemote } from './target.ts';
+import { followMirror, mirror, openTunnel, recordFailedStart, startRemote } from './target.ts';
 import { blockerText } from './texts.ts';
 import type { Migration, MigrationRequest, MigrationStep, MigrationWorld } from './types.ts';
 
@@ -144,15 +144,16 @@ function move<W extends MigrationWorld>(ctx: Context<W>, before: Migration): voi
 function startOnTarget<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { host, vmid, target, kind } = before;
   unlockGuest(ctx, before, target);
-  const command = `# ${sshCommand(ctx.world, host, target)} pct start ${vmid}`;
-  const migration = logMigration(ctx, before, 'start container on target node', command);
+  const command = `${sshCommand(ctx.world, host, target)} pct start ${vmid}`;
+  const migration = logMigration(ctx, before, 'start container on target node', `# ${command}`);
   const started = startGuest(ctx, target, vmid);
-  scheduleStep(
-    ctx,
-    started.ok ? migration : logMigration(ctx, migration, guestRefusalText(target, kind, vmid, started)),
-    'end',
-    START_MS,
-  );
+  if (!started.ok) {
+    const output = guestRefusalText(target, kind, vmid, started).trimEnd();
+    recordFailedStart(ctx, migration, output);
+    const logged = logMigration(ctx, migration, output, `ERROR: command '${command}' failed: exit code 255`);
+    updateMigration(ctx, logged, { hasProblems: true });
+  }
+  scheduleStep(ctx, migration, 'end', START_MS);
 }
 
 type Handler = <W extends MigrationWorld>(ctx: Context<W>, migration: Migration) => void;

@@ -1,15 +1,21 @@
 /** Prepares the target of a live migration: starts a paused QEMU process, allocates the disks and mirrors them. */
 
 import { guestConfig } from '../guests/config.ts';
+import { attachedDisks } from '../guests/disks.ts';
 import { hostRefusal } from '../guests/lifecycle.ts';
 import { guestRefusalText } from '../guests/texts.ts';
 import type { Context } from '../kernel/types.ts';
 import { bytesText, durationText } from '../os/format.ts';
+import { allocatePid } from '../os/units.ts';
 import { trafficOf } from '../replication/traffic.ts';
+import { activateStorage } from '../storage/activate.ts';
 import { allocateVolume } from '../storage/allocate.ts';
+import { usableStorage } from '../storage/config.ts';
+import { remoteLines } from '../storage/copy-failure.ts';
 import { hasSpaceForMirror, mirrorLagBytes, mirrorVolume } from '../storage/mirror-volume.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { storageOf } from '../storage/volume-id.ts';
+import { endTask, logTask, startTask } from '../tasks/tasks.ts';
 import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
 import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
@@ -46,20 +52,56 @@ function allocate<W extends MigrationWorld>(
   return made.ok ? { ...disk, copy: made.value } : storageRefusalText(made.refusal);
 }
 
+/** Records the failed task of `qm start` or `pct start` on the target. The last line of the output is its error. */
+export function recordFailedStart<W extends MigrationWorld>(
+  ctx: Context<W>,
+  { target, kind, vmid }: Migration,
+  output: string,
+): void {
+  const os = ctx.world.os[target];
+  if (os === undefined) return;
+  const program = { name: kind.tool, pid: allocatePid(os), isForeground: true };
+  const upid = startTask(ctx, target, { type: `${kind.task}start`, id: vmid, program });
+  const lines = output.trimEnd().split('\n');
+  for (const line of lines.slice(0, -1)) logTask(ctx, target, upid, line);
+  endTask(ctx, target, upid, lines.at(-1) ?? '');
+}
+
+/** Aborts because `qm start` failed on the target. The source learns only its output and exit code. */
+function abortRemoteStart<W extends MigrationWorld>(
+  ctx: Context<W>,
+  before: Migration,
+  output: string,
+): void {
+  recordFailedStart(ctx, before, output);
+  const migration = logMigration(ctx, before, ...remoteLines(before.target, [output]));
+  abort(ctx, migration, 'remote command failed with exit code 255');
+}
+
+/** Activates the VM's storages on the target. Returns the output of `qm start` if the VM cannot run there. */
+function startProblem<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): string | undefined {
+  const { host, target, kind, vmid, volumes, targetStorage } = migration;
+  const config = guestConfig(ctx.world, host, kind.type, vmid) ?? {};
+  for (const { volume } of attachedDisks(config)) {
+    const isCopied = volumes.some((disk) => disk.volume === volume && !disk.isReplicated);
+    const storage = usableStorage(
+      ctx.world,
+      target,
+      (isCopied ? targetStorage : undefined) ?? storageOf(volume),
+    );
+    if (!storage.ok) return storageRefusalText(storage.refusal);
+    const error = activateStorage(ctx, target, storage.value);
+    if (error) return [...error.warnings, error.problem].map((text) => text.trimEnd()).join('\n');
+  }
+  const refusal = hostRefusal(ctx.world, target, kind.type, config);
+  return refusal && guestRefusalText(target, kind, vmid, refusal);
+}
+
 /** Checks that the target can run the VM, allocates its disks and opens the tunnel. */
 export function openTunnel<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
-  const { host, target, kind, vmid } = before;
-  const refusal = hostRefusal(
-    ctx.world,
-    target,
-    kind.type,
-    guestConfig(ctx.world, host, kind.type, vmid) ?? {},
-  );
-  if (refusal) {
-    const lines = guestRefusalText(target, kind, vmid, refusal)
-      .split('\n')
-      .map((line) => `[${target}] ${line}`);
-    abort(ctx, logMigration(ctx, before, ...lines), 'remote command failed with exit code 255');
+  const problem = startProblem(ctx, before);
+  if (problem !== undefined) {
+    abortRemoteStart(ctx, before, problem);
     return;
   }
   const volumes: LocalVolume[] = [];
@@ -67,7 +109,7 @@ export function openTunnel<W extends MigrationWorld>(ctx: Context<W>, before: Mi
   for (const disk of before.volumes) {
     const placed = online.includes(disk) ? allocate(ctx, before, disk) : disk;
     if (typeof placed === 'string') {
-      abort(
+      abortRemoteStart(
         ctx,
         updateMigration(ctx, before, { volumes: [...volumes, ...before.volumes.slice(volumes.length)] }),
         placed,

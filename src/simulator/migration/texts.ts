@@ -1,8 +1,10 @@
 /** Error messages and durations of migrations, in the wording of Proxmox VE. */
+
 import type { GuestKind } from '../guests/kinds.ts';
 import { missingConfigText } from '../guests/texts.ts';
 import type { Vmid } from '../guests/types.ts';
 import { mountType } from '../guests/volumes.ts';
+import { storageRefusalText } from '../storage/texts.ts';
 import type { MigrationBlocker, MigrationRefusal } from './blockers.ts';
 
 /** The error message for a refused migration. */
@@ -22,7 +24,7 @@ export function migrationRefusalText(
     case 'migration.replicating':
       return `can't lock file '/var/lock/pve-manager/pve-migrate-${vmid}' - got timeout`;
     case 'migration.storage-not-there':
-      return `storage '${refusal.storage}' is not available on node '${refusal.node}'`;
+      return storageRefusalText(refusal.cause);
     case 'migration.not-a-replication-target':
       return (
         `Cannot live-migrate replicated VM to node '${refusal.node}' - not a replication target. ` +

@@ -1,10 +1,14 @@
 /** Copies a disk that is not in use to another node: as a ZFS stream or, if it is a file, with dd. */
+import { dataBytes } from '../guests/backup.ts';
 import type { Context } from '../kernel/types.ts';
 import { ddSummary, transferText } from '../os/disks/dd-text.ts';
 import { allocateVolume, freeVolume, unusedVolumeName } from '../storage/allocate.ts';
-import { copyVolume, estimateExport } from '../storage/copy-volume.ts';
+import type { CopyFailure } from '../storage/copy-failure.ts';
+import { copyVolume, estimateExport, sendFailure } from '../storage/copy-volume.ts';
 import { mirrorVolume } from '../storage/mirror-volume.ts';
 import { deleteVolumeSnapshot, snapshotVolume } from '../storage/snapshots.ts';
+import { storageStatus } from '../storage/status.ts';
+import { storageRefusalText } from '../storage/texts.ts';
 import { type StreamTransfer, sendProgressLine, sentBytes } from '../storage/transfer.ts';
 import type { Storage, StorageResult, Volume, VolumeId } from '../storage/types.ts';
 import { findGuestDisk, volumesOf } from '../storage/volumes.ts';
@@ -21,15 +25,15 @@ export interface Transport {
   readonly conflict?: string;
   /** Prepares the copy and returns its opening log lines. */
   prepare(): StorageResult<readonly string[]>;
-  /** The number of bytes to send. Valid only after `prepare`. */
+  /** The number of bytes sent until the copy ends or the target refuses it. Valid only after `prepare`. */
   bytes(): number;
   progressLine(transfer: StreamTransfer): string;
   /** The log lines at the end of the copy. */
   closingLines(transfer: StreamTransfer): readonly string[];
   /** The sender's error message if the target stops reading. */
   readonly brokenPipe: string;
-  /** Creates the copy on the target and returns its volume id. */
-  importOnTarget(): StorageResult<VolumeId>;
+  /** Creates the copy on the target and returns its volume id, or the failure. */
+  importOnTarget(): VolumeId | CopyFailure;
 }
 
 type BaseTransport = Omit<Transport, 'conflict'>;
@@ -41,32 +45,32 @@ function nameOf(id: VolumeId): string {
 function asStream<W extends MigrationWorld>(
   ctx: Context<W>,
   { host, target }: Migration,
-  { id: volume, dataset }: Volume,
+  { id: volume, dataset = '' }: Volume,
   storage: Storage,
   name: string,
 ): BaseTransport {
-  const wanted = { volume, snapshot: SNAPSHOT };
+  const wanted = { volume, snapshot: SNAPSHOT, target, targetDataset: `${storage.properties.pool}/${name}` };
   return {
     format: 'zfs',
     prepare() {
       const taken = snapshotVolume(ctx, host, volume, SNAPSHOT);
       if (!taken.ok) return taken;
-      const planned = estimateExport(ctx.world, host, wanted);
+      const planned = estimateExport(ctx, host, wanted);
       return planned.ok ? { ok: true, value: planned.value.lines } : planned;
     },
     bytes() {
-      const estimated = estimateExport(ctx.world, host, wanted);
+      const estimated = estimateExport(ctx, host, wanted);
       return estimated.ok ? estimated.value.bytes : 0;
     },
     progressLine: (transfer) => sendProgressLine(ctx.world, host, `${dataset}@${SNAPSHOT}`, transfer),
     closingLines: () => [],
-    brokenPipe: `command 'zfs send -Rpv -- ${dataset}@${SNAPSHOT}' failed: got signal 13`,
+    brokenPipe: sendFailure(dataset, wanted),
     importOnTarget() {
-      const copied = copyVolume(ctx, host, target, wanted, `${storage.properties.pool}/${name}`);
-      if (!copied.ok) return copied;
+      const failure = copyVolume(ctx, host, wanted);
+      if (failure) return failure;
       const copy = `${storage.id}:${name}`;
       deleteVolumeSnapshot(ctx, target, copy, SNAPSHOT);
-      return { ok: true, value: copy };
+      return copy;
     },
   };
 }
@@ -79,6 +83,7 @@ function asFile<W extends MigrationWorld>(
   name: string,
 ): BaseTransport {
   const { nowMs } = ctx;
+  const brokenPipe = `command 'dd 'if=${path}' 'bs=4k' 'status=progress'' failed: got signal 13`;
   const secondsOf = ({ startedAtMs }: StreamTransfer) => (nowMs - startedAtMs) / 1000;
   return {
     format: 'raw+size',
@@ -88,7 +93,13 @@ function asFile<W extends MigrationWorld>(
       const line = disk.value.plugin.madeLine?.(disk.value.volume);
       return { ok: true, value: line === undefined ? [] : [line] };
     },
-    bytes: () => sizeBytes,
+    bytes() {
+      const { state, availableBytes } = storageStatus(ctx.world, target, storage);
+      const disk = findGuestDisk(ctx.world, host, volume);
+      if (state !== 'active' || availableBytes >= sizeBytes || !disk.ok) return sizeBytes;
+      const content = disk.value.plugin.content(ctx.world, host, disk.value.volume) ?? '';
+      return dataBytes(content) > availableBytes ? availableBytes : sizeBytes;
+    },
     progressLine: (transfer) =>
       transferText(Math.floor(sentBytes(transfer, nowMs) / BLOCK_BYTES) * BLOCK_BYTES, secondsOf(transfer)),
     closingLines(transfer) {
@@ -97,13 +108,19 @@ function asFile<W extends MigrationWorld>(
       const text = ddSummary({ ...copied, bytes: sizeBytes, seconds: secondsOf(transfer) }, 'default');
       return text.trimEnd().split('\n');
     },
-    brokenPipe: `command 'dd 'if=${path}' 'bs=4k' 'status=progress'' failed: got signal 13`,
+    brokenPipe,
     importOnTarget() {
       const wanted = { storage: storage.id, vmid, name, sizeBytes, isForContainer: kind.noun === 'CT' };
       const made = allocateVolume(ctx, target, { ...wanted, format: 'raw' });
-      if (!made.ok || mirrorVolume(ctx, { host, target, volume, copy: made.value })) return made;
-      freeVolume(ctx, target, made.value);
-      return { ok: false, refusal: { rule: 'volume.too-small', volume: made.value } };
+      if (!made.ok) return { receiver: [storageRefusalText(made.refusal)], sender: [brokenPipe] };
+      if (mirrorVolume(ctx, { host, target, volume, copy: made.value })) return made.value;
+      const freed = freeVolume(ctx, target, made.value);
+      const file = freed.ok ? freed.value.path : made.value;
+      const receiver = [
+        `dd: error writing '${file}': No space left on device`,
+        `command 'dd 'of=${file}' 'conv=sparse' 'bs=64k'' failed: exit code 1`,
+      ];
+      return { receiver, sender: [brokenPipe] };
     },
   };
 }

@@ -95,6 +95,8 @@ export interface Migration extends MigrationRequest, Connection {
   readonly phase: 0 | 1 | 2;
   /** Set once the guest's configuration has been moved to the target node. */
   readonly hasMoved?: true;
+  /** The container has moved, but did not start on the target. */
+  readonly hasProblems?: true;
   /** The outcome; absent while the migration is running. */
   readonly result?: 'ok' | { readonly error: string };
 }

@@ -6,7 +6,7 @@ import { sshFailure } from '../pmxcfs/ssh-command.ts';
 import { freeVolume } from '../storage/allocate.ts';
 import { storagesOf, usableStorage } from '../storage/config.ts';
 import { deleteVolumeSnapshot, hasSnapshot } from '../storage/snapshots.ts';
-import { storageStatus } from '../storage/status.ts';
+import { storageProblems } from '../storage/status.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { storageOf } from '../storage/volume-id.ts';
 import { volumesOf } from '../storage/volumes.ts';
@@ -30,8 +30,8 @@ function targetProblem<W extends ReplicationWorld>(
   for (const id of storages) {
     const usable = usableStorage(world, job.target, id);
     if (!usable.ok) return storageRefusalText(usable.refusal);
-    const problem = storageStatus(world, job.target, usable.value).problems.at(-1);
-    if (problem !== undefined) return problem.trimEnd();
+    const problems = storageProblems(world, job.target, usable.value);
+    if (problems.length > 0) return problems.map((problem) => problem.trimEnd()).join('\n');
   }
   return undefined;
 }

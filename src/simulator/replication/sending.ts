@@ -1,10 +1,12 @@
 /** Sends one volume of a replication run, and handles a connection that breaks meanwhile. */
+
 import type { Context } from '../kernel/types.ts';
 import { type ConnectionState, connectionState } from '../pmxcfs/connection.ts';
+import { copyFailureLines } from '../storage/copy-failure.ts';
 import { copyVolume, estimateExport, type VolumeExport } from '../storage/copy-volume.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { nextTick, SSH_BYTES_PER_SECOND, sendProgressLine } from '../storage/transfer.ts';
-import { datasetOf, findVolume } from '../storage/volumes.ts';
+import { datasetOf } from '../storage/volumes.ts';
 import { abortReplicationRun, scheduleStep } from './run.ts';
 import { changeRun, logRun } from './run-state.ts';
 import { stateOf } from './state.ts';
@@ -23,7 +25,7 @@ function exportOf(world: ReplicationWorld, run: ReplicationRun, volume: string):
   const found = commonBase(world, { host, job, volume, last });
   if (found === 'conflict') return found;
   const snapshot = snapshotName(job, run.startedAtS);
-  return found === 'none' ? { volume, snapshot } : { volume, snapshot, base: found.base };
+  return { volume, snapshot, target: job.target, ...(found === 'none' ? {} : { base: found.base }) };
 }
 
 /** Begins to send a volume. */
@@ -42,18 +44,19 @@ export function sendVolume<W extends ReplicationWorld>(
       ? `full sync '${volume}' (${wanted.snapshot})`
       : `incremental sync '${volume}' (${wanted.base} => ${wanted.snapshot})`;
   const run = logRun(ctx, started, what);
-  const estimated = estimateExport(ctx.world, run.host, wanted);
+  const estimated = estimateExport(ctx, run.host, wanted);
   if (!estimated.ok) {
     abortReplicationRun(ctx, run, storageRefusalText(estimated.refusal));
     return;
   }
-  const { bytes, lines } = estimated.value;
+  const { bytes, isCutShort, lines } = estimated.value;
   const limit = Number(run.job.rate ?? Number.POSITIVE_INFINITY) * MEGABYTE;
   const transfer: Transfer = {
     volume,
     ...(wanted.base === undefined ? {} : { base: wanted.base }),
     startedAtMs: ctx.nowMs,
     bytes,
+    isCutShort,
     bytesPerSecond: Math.min(SSH_BYTES_PER_SECOND, limit),
     ...connectVia(ctx.world, run.job.target, replicationTraffic(ctx.world, run)),
   };
@@ -106,20 +109,6 @@ export function logTransferProgress<W extends ReplicationWorld>(
   scheduleStep(ctx, run, tick.step, tick.ms);
 }
 
-/** Imports the volume on the target. Returns an error message on failure. */
-function importOnTarget<W extends ReplicationWorld>(
-  ctx: Context<W>,
-  { host, job, startedAtS }: ReplicationRun,
-  { volume, base }: Transfer,
-): string | undefined {
-  if (base === undefined && findVolume(ctx.world, job.target, volume).ok) {
-    return `volume '${datasetOf(ctx.world, job.target, volume)}' already exists`;
-  }
-  const wanted = { volume, snapshot: snapshotName(job, startedAtS), ...(base === undefined ? {} : { base }) };
-  const copied = copyVolume(ctx, host, job.target, wanted);
-  return copied.ok ? undefined : storageRefusalText(copied.refusal);
-}
-
 /** Completes the transfer. The target then has the volume as of the run's snapshot. */
 export function finishTransfer<W extends ReplicationWorld>(
   ctx: Context<W>,
@@ -127,10 +116,23 @@ export function finishTransfer<W extends ReplicationWorld>(
   transfer: Transfer,
 ): void {
   if (!checkConnection(ctx, before, transfer)) return;
-  const problem = importOnTarget(ctx, before, transfer);
-  if (problem !== undefined) {
-    const run = logRun(ctx, before, ...problem.split('\n'));
-    abortReplicationRun(ctx, run, exportFailure(ctx.world, run, transfer));
+  const { host, job, startedAtS } = before;
+  const { volume, base } = transfer;
+  const snapshot = snapshotName(job, startedAtS);
+  const wanted = { volume, snapshot, target: job.target, ...(base === undefined ? {} : { base }) };
+  // Space may have been freed on the target meanwhile.
+  const estimated = transfer.isCutShort ? estimateExport(ctx, host, wanted) : undefined;
+  if (estimated?.ok && estimated.value.bytes > transfer.bytes) {
+    const longer = { ...transfer, bytes: estimated.value.bytes, isCutShort: estimated.value.isCutShort };
+    const tick = nextTick(longer, ctx.nowMs);
+    scheduleStep(ctx, changeRun(ctx, before, { transfer: longer }), tick.step, tick.ms);
+    return;
+  }
+  const failure = copyVolume(ctx, host, wanted);
+  if (failure) {
+    const { isInsecure } = replicationTraffic(ctx.world, before);
+    const run = logRun(ctx, before, ...copyFailureLines(failure, job.target, isInsecure));
+    abortReplicationRun(ctx, run, exportFailure(ctx.world, run, transfer, failure.exitCode));
     return;
   }
   const run = logRun(ctx, before, `successfully imported '${transfer.volume}'`);

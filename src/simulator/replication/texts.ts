@@ -25,13 +25,17 @@ export function prepareFailure(
 /** The error of a replication run's failed volume transfer. */
 export function exportFailure(
   world: ReplicationWorld,
-  { host, job, startedAtS }: ReplicationRun,
+  run: ReplicationRun,
   { volume, base, dedicatedAddress }: Transfer,
+  exitCode?: number,
 ): string {
+  const { host, job, startedAtS } = run;
   const snapshot = `-with-snapshots 1 -snapshot ${snapshotName(job, startedAtS)}`;
   const from = base === undefined ? '' : ` -base ${base}`;
   return pipelineFailure(world, host, job.target, volume, {
     dedicatedAddress,
+    exitCode,
+    traffic: replicationTraffic(world, run),
     out: `${snapshot}${from}`,
     into: `${snapshot} -allow-rename 0${from}`,
   });
@@ -48,13 +52,18 @@ export function pipelineFailure(
     readonly out: string;
     readonly into: string;
     readonly dedicatedAddress?: string;
+    readonly exitCode: number | undefined;
+    readonly traffic: ReturnType<typeof replicationTraffic>;
   },
 ): string {
-  const { format = 'zfs' } = options;
-  return (
-    `command 'set -o pipefail && pvesm export ${volume} ${format} - ${options.out} | ${sshCommand(world, host, target, options.dedicatedAddress)} -- ` +
-    `pvesm import ${volume} ${format} - ${options.into}' failed: exit code 255`
-  );
+  const { format = 'zfs', exitCode = 255, traffic } = options;
+  const input = traffic.isInsecure ? `tcp://${traffic.network ?? traffic.address}` : '-';
+  const ssh = sshCommand(world, host, target, options.dedicatedAddress);
+  const receiver = `${ssh} -- pvesm import ${volume} ${format} ${input} ${options.into}`;
+  const command = traffic.isInsecure
+    ? `failed to run insecure migration: command '${receiver}'`
+    : `command 'set -o pipefail && pvesm export ${volume} ${format} - ${options.out} | ${receiver}'`;
+  return `${command} failed: exit code ${exitCode}`;
 }
 
 export function noCommonBaseError(jobId: string, volumes: readonly string[]): string {

@@ -48,6 +48,8 @@ export interface Transfer extends Connection, StreamTransfer {
   readonly volume: string;
   /** The common snapshot for an incremental transfer; absent for a full one. */
   readonly base?: string;
+  /** The target is expected to stop reading after `bytes`, before the stream ends. */
+  readonly isCutShort: boolean;
 }
 
 /** The current or most recent run of a job. */

@@ -1,12 +1,21 @@
 /** Copying a volume to another node, as `pvesm export` and `pvesm import` do it with `zfs send -R` and `zfs recv -F`. */
+
 import type { Context } from '../kernel/types.ts';
+import { byteLength } from '../os/files/content.ts';
+import { destroyDataset } from '../zfs/dataset/destroy.ts';
+import { bytesLeft } from '../zfs/dataset/free-space.ts';
+import { parentName } from '../zfs/dataset/names.ts';
+import { poolByName, poolNameOf } from '../zfs/pool-state.ts';
 import { encodeRecords } from '../zfs/stream/encode.ts';
 import { type PackagePlan, planPackage } from '../zfs/stream/package.ts';
 import { receiveStream } from '../zfs/stream/receive.ts';
-import { estimateStreamBytes, type SendJob, sendSnapshot } from '../zfs/stream/send.ts';
+import { planReceive } from '../zfs/stream/receive-plan.ts';
+import { estimateStreamBytes, type SendJob, sendSnapshot, streamHead } from '../zfs/stream/send.ts';
 import { receiveRefusalLines } from '../zfs/texts/receive.ts';
 import { progressHeading, sendRefusalLines, streamLine, totalLine } from '../zfs/texts/send.ts';
 import type { Pool } from '../zfs/types.ts';
+import type { CopyFailure } from './copy-failure.ts';
+import { storageRefusalText } from './texts.ts';
 import type { StorageResult, StorageWorld, VolumeId } from './types.ts';
 import { findVolume } from './volumes.ts';
 import { volumeDatasetOf } from './zfspool/location.ts';
@@ -17,6 +26,10 @@ export interface VolumeExport {
   /** The snapshot's name, without the dataset. `base` has the same form. */
   readonly snapshot: string;
   readonly base?: string;
+  /** The receiving node. */
+  readonly target: string;
+  /** The dataset there, if its name differs from the source's. */
+  readonly targetDataset?: string;
 }
 
 interface Planned {
@@ -24,6 +37,9 @@ interface Planned {
   readonly dataset: string;
   readonly plan: PackagePlan;
 }
+
+/** The pipes hold this much, so it is sent even to a receiver that refuses the first record. */
+const BUFFER_BYTES = 2 ** 20;
 
 const OPTIONS = { isCompressed: false, isRaw: false, hasLargeBlocks: false } as const;
 
@@ -57,13 +73,52 @@ function planExport(world: StorageWorld, host: string, wanted: VolumeExport): St
   return { ok: false, refusal: { rule: 'storage.zfs-error', message } };
 }
 
-/** The estimated size in bytes, and the opening lines of `zfs send -v`. */
-export function estimateExport(
-  world: StorageWorld,
+/** Whether a full stream would meet an existing dataset, which `pvesm import` refuses to overwrite. */
+function isTaken(world: StorageWorld, { target, base }: VolumeExport, dataset: string): boolean {
+  return base === undefined && !!poolByName(world, target, poolNameOf(dataset))?.content.datasets[dataset];
+}
+
+/** The share of the stream that the target reads: none if it refuses the first record, or as much as it can store. */
+function acceptedShare<W extends StorageWorld>(
+  ctx: Context<W>,
+  wanted: VolumeExport,
+  planned: Planned,
+  bytes: number,
+): number {
+  const { target, targetDataset: dataset = planned.dataset } = wanted;
+  const jobs = jobsOf(planned).map(({ job }) => job);
+  const [first] = jobs;
+  if (first === undefined) return 1;
+  if (isTaken(ctx.world, wanted, dataset)) return 0;
+  const destination = dataset + first.name.slice(planned.dataset.length);
+  const flags = { isForced: true, isResumable: false, isInPackage: true };
+  const head = planReceive(ctx, target, streamHead(planned.pool, first), destination, flags);
+  // `zfs recv -F` first destroys the snapshots that the source does not have.
+  if (!head.ok) return head.refusal.rule === 'receive.snapshot-exists' ? 1 : 0;
+  if (!head.plan) return 1;
+  const free = bytesLeft(head.plan.pool, head.plan.isNew ? (parentName(dataset) ?? dataset) : dataset);
+  if (bytes <= free) return 1;
+  const options = { ...OPTIONS, isCompressed: true };
+  const stored = jobs.reduce((sum, job) => sum + estimateStreamBytes(planned.pool, { ...job, options }), 0);
+  return stored > free ? free / stored : 1;
+}
+
+interface ExportEstimate {
+  /** The bytes that are sent until the stream ends or the target stops reading. */
+  readonly bytes: number;
+  /** Whether the target stops reading before the end. */
+  readonly isCutShort: boolean;
+  /** The opening lines of `zfs send -v`. */
+  readonly lines: readonly string[];
+}
+
+/** Estimates how much of a volume is sent, given the target's present state. */
+export function estimateExport<W extends StorageWorld>(
+  ctx: Context<W>,
   host: string,
   wanted: VolumeExport,
-): StorageResult<{ readonly bytes: number; readonly lines: readonly string[] }> {
-  const planned = planExport(world, host, wanted);
+): StorageResult<ExportEstimate> {
+  const planned = planExport(ctx.world, host, wanted);
   if (!planned.ok) return planned;
   const streams = jobsOf(planned.value).map(({ job, source }) => ({
     job,
@@ -76,32 +131,37 @@ export function estimateExport(
     totalLine(bytes, false),
     progressHeading(`${planned.value.dataset}@${wanted.snapshot}`),
   ];
-  return { ok: true, value: { bytes, lines: lines.map((line) => line.trimEnd()) } };
+  const sent = Math.min(
+    bytes,
+    BUFFER_BYTES + Math.floor(bytes * acceptedShare(ctx, wanted, planned.value, bytes)),
+  );
+  return {
+    ok: true,
+    value: { bytes: sent, isCutShort: sent < bytes, lines: lines.map((line) => line.trimEnd()) },
+  };
 }
 
-/** Copies a volume to the node `target`. This happens instantly; the caller simulates the duration. */
-export function copyVolume<W extends StorageWorld>(
+/** The error of `pvesm export` when its `zfs send` fails, by default because the target has stopped reading. */
+export function sendFailure(
+  dataset: string,
+  { snapshot, base }: VolumeExport,
+  reason = 'got signal 13',
+): string {
+  const from = base === undefined ? '' : ` -I ${base}`;
+  return `command 'zfs send -Rpv${from} -- ${dataset}@${snapshot}' failed: ${reason}`;
+}
+
+/** Receives a stream as `pvesm import` does, which removes what has arrived of a refused new volume. */
+function importStream<W extends StorageWorld>(
   ctx: Context<W>,
-  host: string,
-  target: string,
   wanted: VolumeExport,
-  targetDataset?: string,
-): StorageResult<VolumeId> {
-  const planned = planExport(ctx.world, host, wanted);
-  if (!planned.ok) return planned;
-  const { pool, dataset, plan } = planned.value;
-  let stream = encodeRecords([plan.head]);
-  for (const { job } of jobsOf(planned.value)) {
-    const sent = sendSnapshot(ctx, host, pool, job);
-    if (sent.refusal) {
-      const message = sendRefusalLines(sent.refusal).join('\n');
-      return { ok: false, refusal: { rule: 'storage.zfs-error', message } };
-    }
-    stream += sent.stream;
-  }
-  stream += encodeRecords([{ kind: 'package-end' }]);
-  const { refusal } = receiveStream(ctx, target, stream, {
-    target: targetDataset ?? dataset,
+  dataset: string,
+  stream: string,
+): Omit<CopyFailure, 'sender'> | undefined {
+  if (isTaken(ctx.world, wanted, dataset))
+    return { receiver: [storageRefusalText({ rule: 'volume.exists', dataset })] };
+  const { refusal, pool } = receiveStream(ctx, wanted.target, stream, {
+    target: dataset,
     isForced: true,
     isResumable: false,
     isDryRun: false,
@@ -109,9 +169,38 @@ export function copyVolume<W extends StorageWorld>(
     values: {},
     excluded: [],
   });
-  if (!refusal) return { ok: true, value: wanted.volume };
-  return {
-    ok: false,
-    refusal: { rule: 'storage.zfs-error', message: receiveRefusalLines(refusal).join('\n') },
-  };
+  if (!refusal) return undefined;
+  const cause = receiveRefusalLines(refusal);
+  const failed = `command 'zfs recv -F -- ${dataset}' failed: exit code 1`;
+  // The clean-up fails too, and Perl exits with the code of its last child process.
+  if (!pool?.content.datasets[dataset])
+    return { receiver: [...cause, `cannot open '${dataset}': dataset does not exist`, failed], exitCode: 1 };
+  if (wanted.base === undefined) destroyDataset(ctx, wanted.target, pool, dataset, 'children');
+  return { receiver: [...cause, failed] };
+}
+
+/** Copies a volume to another node, or returns why that failed. This is instant; the caller simulates the duration. */
+export function copyVolume<W extends StorageWorld>(
+  ctx: Context<W>,
+  host: string,
+  wanted: VolumeExport,
+): CopyFailure | undefined {
+  const planned = planExport(ctx.world, host, wanted);
+  if (!planned.ok) return { receiver: [], sender: storageRefusalText(planned.refusal).split('\n') };
+  const { pool, dataset, plan } = planned.value;
+  let stream = encodeRecords([plan.head]);
+  for (const { job } of jobsOf(planned.value)) {
+    const sent = sendSnapshot(ctx, host, pool, job);
+    if (sent.refusal)
+      return {
+        receiver: [],
+        sender: [...sendRefusalLines(sent.refusal), sendFailure(dataset, wanted, 'exit code 1')],
+      };
+    stream += sent.stream;
+  }
+  stream += encodeRecords([{ kind: 'package-end' }]);
+  const refused = importStream(ctx, wanted, wanted.targetDataset ?? dataset, stream);
+  return (
+    refused && { ...refused, sender: byteLength(stream) > BUFFER_BYTES ? [sendFailure(dataset, wanted)] : [] }
+  );
 }

@@ -1,11 +1,14 @@
 /** `qm migrate`, `pct migrate`: move a guest to another node, or ask HA to. */
+
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
+import { migrationRefusal } from '../../../simulator/migration/blockers.ts';
 import { cancelMigration } from '../../../simulator/migration/finish.ts';
 import { migrationOf } from '../../../simulator/migration/state.ts';
 import { startMigration } from '../../../simulator/migration/steps.ts';
 import { migrationRefusalText } from '../../../simulator/migration/texts.ts';
 import type { MigrationMode, MigrationRequest } from '../../../simulator/migration/types.ts';
+import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { addressIn } from '../../../simulator/replication/traffic.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
@@ -43,20 +46,29 @@ function migrationModeOf(
   }
   if (!isRunning) return 'offline';
   if (options.restart === '1') return 'restart';
-  return fail(
-    isOnline
-      ? 'lxc live migration is currently not implemented'
-      : "can't migrate running container without --online or --restart",
-  );
+  return isOnline ? 'live' : fail("can't migrate running container without --online or --restart");
+}
+
+/** Ends the task with an error from the migration's preparation, which only its log names. */
+function failPreparation({ ctx, host, out }: Process, error: string): never {
+  const time = wallTime(ctx.world, host, ctx.nowMs);
+  out(`${dateText(time)} ${clockText(time)} ERROR: migration aborted (duration 00:00:00): ${error}\n`);
+  return fail('migration aborted');
 }
 
 /** Starts the migration, after waiting for any running replication job. */
-function* begin({ ctx, host }: Process, kind: GuestKind, order: MigrationRequest): ProgramRun {
+function* begin(process: Process, kind: GuestKind, order: MigrationRequest): ProgramRun {
+  const { ctx, host } = process;
+  const isContainer = kind.type === 'lxc';
+  if (isContainer && order.mode === 'live')
+    failPreparation(process, 'lxc live migration is currently not implemented');
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const refusal = startMigration(ctx, host, order);
     if (refusal === undefined) return 0;
-    const isFinal = refusal.rule !== 'migration.replicating' || waitedMs >= LOCK_MS;
-    if (isFinal) fail(migrationRefusalText(host, kind, order.vmid, refusal));
+    const error = migrationRefusalText(host, kind, order.vmid, refusal);
+    const isWaiting = refusal.rule === 'migration.replicating';
+    if (isContainer && !isWaiting) failPreparation(process, error);
+    if (!isWaiting || waitedMs >= LOCK_MS) fail(error);
     yield { for: 'time', ms: POLL_MS };
   }
 }
@@ -85,6 +97,16 @@ function* follow(process: Process, kind: GuestKind, order: MigrationRequest): Pr
   }
 }
 
+/**
+ * Checks a VM's lock and storages, as the API does before it starts any task. A container's are checked in the task.
+ * @throws PveError
+ */
+function requireMovable({ ctx, host }: Process, kind: GuestKind, order: MigrationRequest): void {
+  const refusal = kind.type === 'qemu' ? migrationRefusal(ctx.world, host, kind, order) : undefined;
+  if (refusal?.rule === 'migration.locked' || refusal?.rule === 'migration.storage-not-there')
+    fail(migrationRefusalText(host, kind, order.vmid, refusal));
+}
+
 function* migrate(
   process: Process,
   kind: GuestKind,
@@ -99,15 +121,7 @@ function* migrate(
   if (!clusterNodes(process).includes(target)) fail(`no such cluster node '${target}'`);
   requireGuest(process, kind, vmid);
   const mode = migrationModeOf(process, kind, vmid, options);
-  if (isHaManaged(process, kind, vmid)) {
-    process.out(`Requesting HA migration for ${kind.noun} ${vmid} to node ${target}\n`);
-    return yield* runHaManager(process, `migrate ${kind.service}:${vmid} ${target}`);
-  }
   const { targetstorage: storage, migration_type: type, migration_network: network, bwlimit } = options;
-  if (network !== undefined && addressIn(ctx.world, target, network) === undefined)
-    fail(`could not get migration ip: no IP address configured on local node for network '${network}'`);
-  if (storage !== undefined && storage !== '1' && mode !== 'live')
-    fail('copying disks to another storage while the VM is off: not simulated yet');
   const order = {
     vmid,
     target,
@@ -121,6 +135,17 @@ function* migrate(
     keepsConnections: options['with-conntrack-state'] === '1',
     ...(options.timeout === undefined ? {} : { timeoutS: Number(options.timeout) }),
   };
+  requireMovable(process, kind, order);
+  if (isHaManaged(process, kind, vmid)) {
+    return yield* runAsTask(process, { tool: kind.tool, type: 'hamigrate', id: vmid }, (worker) => {
+      worker.out(`Requesting HA migration for ${kind.noun} ${vmid} to node ${target}\n`);
+      return runHaManager(worker, `migrate ${kind.service}:${vmid} ${target}`);
+    });
+  }
+  if (network !== undefined && addressIn(ctx.world, target, network) === undefined)
+    fail(`could not get migration ip: no IP address configured on local node for network '${network}'`);
+  if (storage !== undefined && storage !== '1' && mode !== 'live')
+    fail('copying disks to another storage while the VM is off: not simulated yet');
   const task = kind.type === 'qemu' ? 'qmigrate' : 'vzmigrate';
   return yield* runAsTask(process, { tool: kind.tool, type: task, id: vmid }, (worker) =>
     follow(worker, kind, order),

@@ -113,6 +113,11 @@ function beginRecord(
   };
 }
 
+/** The first record of a job's stream, by which a receiver accepts or refuses it. */
+export function streamHead(pool: Pool, job: SendJob): BeginRecord {
+  return beginRecord(pool, job, snapshotOf(pool, job.name), treeOf(pool, job.name));
+}
+
 function keyOf(encryption: NonNullable<Dataset['encryption']>): NonNullable<BeginRecord['key']> {
   const { suite, keyFormat, keyLocation, keyDigest } = encryption;
   return { suite, keyFormat, keyLocation, keyDigest };
@@ -124,7 +129,7 @@ export function sendSnapshot(ctx: ZfsContext, host: string, pool: Pool, job: Sen
   const refusal = sendRefusal(pool, job);
   if (refusal) return { stream: '', refusal };
   const tree = treeOf(pool, name);
-  const records: StreamRecord[] = [beginRecord(pool, job, snapshotOf(pool, name), tree)];
+  const records: StreamRecord[] = [streamHead(pool, job)];
   const from = source?.tree;
   const wanted = { tree, sinceTxg: source?.createTxg ?? 0, ...(from ? { from } : {}) };
   for (const object of sentObjects(wanted, options, resume)) {

@@ -166,10 +166,7 @@ export const migrateGuest: Action = {
     };
   },
   request(context, values) {
-    const request = guestRequest(context, 'migrate', [values.target ?? ''], optionsOf(context, values));
-    return isHaManaged(context)
-      ? { ...request, task: { type: 'hamigrate', id: selectedId(context) } }
-      : request;
+    return guestRequest(context, 'migrate', [values.target ?? ''], optionsOf(context, values));
   },
   recognize(command, world) {
     const conntrack = hasFeature({ world, host: command.host }, 'conntrack') ? [CONNTRACK] : [];
