@@ -1,10 +1,12 @@
 /** The `ha-manager rules` subcommands that change HA rules: `add`, `set` and `remove`. */
+
 import { REQUIRED_PROPERTIES } from '../../../simulator/ha/live/rules-text.ts';
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
+import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -103,6 +105,9 @@ function* remove(process: Process, id: string): ProgramRun {
 
 /** Returns an error for each option that belongs only to the other rule type. */
 function validateOptionsForType({ type, properties }: RuleArguments): readonly string[] {
+  // Versions of pve-ha-manager after the simulated one have this option for both types.
+  if (type === 'node-affinity' && properties.affinity !== undefined)
+    throw new NotSimulated('--affinity for a node affinity rule');
   const foreignOptions = RULE_TYPES.filter((other) => other !== type).flatMap(
     (other) => TYPE_SPECIFIC_OPTIONS[other],
   );

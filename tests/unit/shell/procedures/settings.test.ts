@@ -66,14 +66,14 @@ describe('datacenter.cfg', () => {
     );
   });
 
-  it('refuses a negative node affinity rule, as pve-ha-manager 5.2.0 does', () => {
+  it('says that a negative node affinity rule is not simulated', () => {
     play(
       'pair-qdevice',
       `PMX1# qm create 100; ha-manager add vm:100
       PMX1# ha-manager rules add node-affinity away --resources vm:100 --nodes PMX1 --affinity negative
-      => affinity: property is not defined in schema
+      => --affinity for a node affinity rule: not simulated
       PMX1# pvesh create /cluster/ha/rules --type node-affinity --rule away --resources vm:100 --nodes PMX1 --affinity negative
-      => affinity: property is not defined in schema
+      => --affinity for a node affinity rule: not simulated
       PMX1# ha-manager rules config
       !> away`,
     );
