@@ -65,7 +65,10 @@ const PRINTED: readonly (readonly [string, string])[] = [
   ['X=1 env | grep ^X=; env -i A=b env', 'X=1\nA=b\n'],
   ['which ls; type cd; type ls', '/usr/bin/ls\ncd is a shell builtin\nls is /usr/bin/ls\n'],
   ['cat -n /etc/hostname; tail -c 3 /etc/hostname', '     1\tPMX1\nX1\n'],
-  ['ls -d /etc/host*; ls -A /root | head -1', '/etc/hostname  /etc/hosts\n.bashrc\n'],
+  [
+    'ls -d /etc/host*; ls -A /root | head -1',
+    'Quorate: /etc/hosts.allow, /etc/hosts.deny, /etc/host.conf: included on a real host, but not simulated here\n/etc/hostname  /etc/hosts\n.bashrc\n',
+  ],
 ];
 
 /** Command line → message and exit code. */

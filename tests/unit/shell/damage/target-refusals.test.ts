@@ -107,7 +107,7 @@ describe('offline migration', () => {
       BOTH,
       `PMX1# pvesm add dir files --path /srv/files --content images; qm create 302 --scsi0 files:8 --start
       @ advance 5m
-      PMX2# fallocate -l 26G /root/big
+      PMX2# dd if=/dev/urandom of=/root/big bs=1M count=26500
       PMX1# qm stop 302; qm migrate 302 PMX2
       => dd: error writing '/srv/files/images/302/vm-302-disk-0.raw'
       => failed - command 'set -o pipefail

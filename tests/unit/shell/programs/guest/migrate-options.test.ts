@@ -55,6 +55,6 @@ describe('qm migrate', () => {
   it.each([
     ['--migration_network 10.99.0.0/16', "no IP address configured on local node for network '10.99.0.0/16'"],
     ['--migration_type fast', "value 'fast' does not have a value in the enumeration 'secure, insecure'"],
-    ['--targetstorage nowhere', "storage 'nowhere' is not available on node 'PMX2'"],
+    ['--targetstorage nowhere', "storage 'nowhere' does not exist"],
   ])('refuses %s', (options, text) => expect(lab().migrate(options)).toContain(text));
 });

@@ -190,12 +190,12 @@ describe('an HA-managed VM', () => {
       (vmid) => new RegExp(`service vm:${vmid} \\((PMX\\d)`).exec(stdout('ha-manager status'))?.[1] ?? '',
     );
     expect(type(own ?? '', `qm migrate 100 ${otherNode} --online`)).toMatchObject({
-      stdout: `Requesting HA migration for VM 100 to node ${otherNode}\n`,
-      stderr: expect.stringMatching(
+      stdout: expect.stringMatching(
         new RegExp(
-          `^cannot migrate resource 'vm:100' to node '${otherNode}':\\n\\n- resource .*\\ncommand 'ha-manager migrate vm:100 ${otherNode}' failed: exit code 255\\n$`,
+          `^Requesting HA migration for VM 100 to node ${otherNode}\ncannot migrate resource 'vm:100' to node '${otherNode}':\n\n- resource .*\n$`,
         ),
       ),
+      stderr: `command 'ha-manager migrate vm:100 ${otherNode}' failed: exit code 255\n`,
       exit: 255,
     });
     const others = ['PMX1', 'PMX2', 'PMX3'].filter((node) => node !== own);
