@@ -131,6 +131,7 @@ function anonymousGuest(names: Names, guest: Guest): Guest {
       id: guest.rule.id && names.rule(guest.rule.id),
       nodes: guest.rule.nodes.map((entry) => ({ ...entry, name: names.node(entry.name) })),
     },
+    unsavedOn: guest.unsavedOn?.map(names.node),
     backups: guest.backups?.map(names.storage),
   };
 }

@@ -210,6 +210,8 @@ const guest = z.object({
    * does not show the jobs.
    */
   backups: z.optional(list(name, 16)),
+  /** The other nodes on which no job would back up the guest. */
+  unsavedOn: z.optional(list(name, LIMITS.nodes)),
   /** The disks that backups leave out, such as `scsi1`. */
   unsavedDisks: z.optional(list(z.object({ key: localResource.shape.key, isSystem: flag }), 32)),
 });
@@ -220,9 +222,19 @@ const inputIssue = z.object({
    * The kind of problem. `unclear`: a line was not understood. `failed`: a command failed. `unreachable`: a node
    * could not be reached. `cutOff`: the output ends early. `flat`: a pool's listing has lost its indentation.
    * `state`: a value is not listed as healthy, and no risk describes it. `fillLevel`: a size is missing.
-   * `unknownNode`: a line refers to a node outside the cluster.
+   * `unknownNode`: a line refers to a node outside the cluster. `qdeviceName`: a guest is named like a QDevice.
    */
-  kind: z.enum(['unclear', 'failed', 'unreachable', 'cutOff', 'flat', 'state', 'fillLevel', 'unknownNode']),
+  kind: z.enum([
+    'unclear',
+    'failed',
+    'unreachable',
+    'cutOff',
+    'flat',
+    'state',
+    'fillLevel',
+    'unknownNode',
+    'qdeviceName',
+  ]),
   topic: z.optional(z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS])),
   node: z.optional(name),
   guest: z.optional(guestId),
@@ -310,3 +322,6 @@ export type InputIssue = z.infer<typeof inputIssue>;
 export function hasOneServer({ kind, type }: Storage): boolean {
   return kind === 'external' && !['rbd', 'cephfs', 'glusterfs'].includes(type);
 }
+
+/** Block storage types that may have a second path (multipath), which the pasted output does not show. */
+export const MULTIPATH_TYPES = ['iscsi', 'iscsidirect', 'lvm', 'zfs'];

@@ -100,9 +100,11 @@ function deviceKind(key: string, value: string): LocalResource['kind'] | 'none' 
 }
 
 function addNetwork(needs: GuestNeeds, value: string): void {
-  const { bridge, tag, ip, ip6 } = readProperties(value.replace(REMARK, ''));
+  const { bridge, tag, trunks, ip, ip6 } = readProperties(value.replace(REMARK, ''));
   if (bridge) needs.bridges.push(bridge);
   if (bridge && tag) needs.vlans.push({ bridge, tag: Number(tag) });
+  // Of a range, only the ends are compared.
+  if (bridge) for (const id of trunks?.match(/\d+/g) ?? []) needs.vlans.push({ bridge, tag: Number(id) });
   needs.addresses.push(...[ip, ip6].filter((address) => address !== undefined));
 }
 

@@ -10,6 +10,7 @@ const HEALTHY = {
   qdevice: /^A,V,N?MW$/,
   link: /^(?:connected|localhost|reachable)$/,
   node: /^online$/,
+  memory: /^free$/,
   haNode: /^online$/,
   /** As normalised by `haStateOf`. */
   haResource: /^(?:started|stopped|disabled|ignored|busy)$/,
@@ -22,7 +23,7 @@ const HEALTHY = {
   zfsErrors: /^No known data errors/,
   /** The `status:` messages of a pool that works with its full redundancy. */
   zfsStatus:
-    /^(?:Some supported|The pool is formatted using|One or more devices are configured to use a non-native|This pool has a compatibility|One or more features are enabled|Mismatch between pool hostid)/,
+    /^(?:Some supported|The pool is formatted using (?:a legacy|an older)|One or more devices are configured to use a non-native|This pool has a compatibility|One or more features are enabled|Mismatch between pool hostid)/,
   zfsScan:
     /^(?:none requested|(?:error )?scrub (?:in progress|paused|canceled)|(?:scrub|resilver).* with 0 errors)/,
   cephManager: /^\S+?\(active[,)]/,

@@ -76,6 +76,23 @@ function cutOffOf(cables: readonly Cable[], down: readonly Cable[]): Impact['cut
   });
 }
 
+/**
+ * Whether a network failure leaves the decision to a QDevice whose node it cuts off or fences. The copy simulates the
+ * QDevice as a separate machine, so its result does not apply.
+ */
+function hitsHostedQdevice(
+  { inventory: { nodes, qdeviceNode }, assumptions }: Cluster,
+  down: readonly Cable[],
+  { partitions, fenced }: FaultOutcome,
+): boolean {
+  if (!assumptions.hasQdevice || qdeviceNode === undefined || partitions.length < 2) return false;
+  if (partitions.some((each) => 2 * each.nodes.length > nodes.length + 1)) return false;
+  return (
+    fenced.includes(qdeviceNode) ||
+    down.some(({ node, reachesQdevice }) => reachesQdevice && node === qdeviceNode)
+  );
+}
+
 /** One impact for each failure, in the same order. */
 export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Generator<Impact> {
   const { inventory } = cluster;
@@ -91,7 +108,8 @@ export function* impactsOf(cluster: Cluster, failures: readonly Failure[]): Gene
     const faults: Fault[] =
       kind === 'node' || kind === 'qdevice' ? nodeFaults(cluster, node) : networkFaults(voting, down);
     const aftermath = aftermathOf(faults, node);
-    const { quorum, withoutQuorum } = quorumImpact(cluster, present, aftermath);
+    const { quorum: simulated, withoutQuorum } = quorumImpact(cluster, present, aftermath);
+    const quorum = hitsHostedQdevice(cluster, down, aftermath) ? 'unknown' : simulated;
     const fenced = online.filter((name) => aftermath.fenced.includes(name));
     const onlineDown = down.filter((cable) => online.includes(cable.node));
     yield {

@@ -1,15 +1,12 @@
 /** Computes the impact of a failure on Ceph, external storage and local storage other than ZFS. */
 
 import type { Cluster } from '../assumptions.ts';
-import { hasOneServer, type Inventory, type Storage } from '../inventory.ts';
+import { hasOneServer, type Inventory, MULTIPATH_TYPES, type Node, type Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import type { Cable } from '../twin/cabling.ts';
 import { failedOsd } from '../twin/ceph-layout.ts';
 import { cephImpact } from './ceph.ts';
 import type { Failure, StorageImpact } from './types.ts';
-
-/** Block storage types that may have a second path (multipath), which the pasted output does not show. */
-const MULTIPATH_TYPES = ['iscsi', 'iscsidirect', 'lvm', 'zfs'];
 
 /** Returns the nodes that certainly lose their cable to the storage, and the nodes that possibly do. */
 function cutOffFrom({ id, type, nodes }: Storage, down: readonly Cable[]) {
@@ -66,6 +63,10 @@ function servedImpacts(
   });
 }
 
+function hasLiveSparePath({ hasSparePath, deadPorts = [], uplinks = [] }: Node): boolean {
+  return !!hasSparePath && deadPorts.every((port) => uplinks.some(({ ports }) => ports.includes(port)));
+}
+
 /**
  * Like `cutOffFrom`, but settles the paths to a SAN. A node keeps its access if the SAN is assumed to be redundant and
  * the node has a port for a second path, or the storage has no address, as with Fibre Channel.
@@ -77,7 +78,7 @@ function cutOffWithMultipath({ inventory, assumptions }: Cluster, storage: Stora
   if (storage.server === undefined) return hasRedundantStorage ? { certain: [], possible: [] } : cut;
   if (down.some(({ unplaced, isAssumed }) => isAssumed || unplaced?.includes(storage.id))) return cut;
   const hasSecondPath = (name: string) =>
-    hasRedundantStorage && inventory.nodes.some((node) => node.name === name && node.hasSparePath);
+    hasRedundantStorage && inventory.nodes.some((node) => node.name === name && hasLiveSparePath(node));
   return { certain: cut.possible.filter((name) => !hasSecondPath(name)), possible: [] };
 }
 

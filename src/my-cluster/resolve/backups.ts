@@ -64,3 +64,24 @@ export function backupJobsOf(
   const isListed = isTopicComplete(paste, 'backups');
   return jobs.length > 0 || (isListed && !answers.includes(undefined)) ? jobs : undefined;
 }
+
+/** Returns the nodes on which no job would back up the guest, because jobs or their storages are bound to others. */
+export function nodesWithoutBackup(
+  paste: Paste,
+  all: readonly PastedBackupJob[],
+  nodes: Nodes,
+  guest: PastedGuest,
+): string[] | undefined {
+  const jobs = all.filter((job) => selects(job, guest) !== false);
+  if (jobs.some(({ node, storage }) => node === undefined && !paste.storages.get(storage)?.nodes))
+    return undefined;
+  const names = nodes.list
+    .map(({ name }) => name)
+    .filter(
+      (node) =>
+        !jobs.some(
+          (job) => covers(job, guest, { node }, nodes) !== false && canWrite(paste, job, { node }, nodes),
+        ),
+    );
+  return names.length > 0 && isTopicComplete(paste, 'backups') ? names : undefined;
+}

@@ -2,7 +2,7 @@
 import type { Guest } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import { LimitError, type Paste, type PastedGuest, type PastedJob } from '../parse/paste.ts';
-import { backupJobsOf, recurringJobs } from './backups.ts';
+import { backupJobsOf, nodesWithoutBackup, recurringJobs } from './backups.ts';
 import { guestNeeds } from './guest-needs.ts';
 import { guestHa } from './ha.ts';
 import { clamp, safeName } from './names.ts';
@@ -66,6 +66,7 @@ export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): G
         isSeenRunning: guest.isRunning || undefined,
         startsOnBoot: guest.startsOnBoot || undefined,
         lock: lock ? safeName('storage', lock) : undefined,
+        unsavedOn: backups?.length ? nodesWithoutBackup(paste, backupJobs, nodes, guest) : undefined,
         backups: backups && [...new Set(backups)].slice(0, 16),
       };
     });

@@ -55,3 +55,14 @@ export function withHost(paste: Paste, hostOf: HostFinder, storage: Storage): St
     serverGuest: guest,
   };
 }
+
+/** Reports a running guest that is named like a QDevice and shows no address, as is usual for a VM. */
+export function reportPossibleQdevice(paste: Paste, guests: readonly Guest[]): void {
+  const guest = guests.find(
+    ({ id, name, isStopped }) =>
+      !isStopped &&
+      /q-?device|qnetd/i.test(name) &&
+      !paste.guests.get(id)?.needs?.addresses.some((text) => parseSubnet(text)),
+  );
+  if (guest) paste.flaws.push({ kind: 'qdeviceName', line: 0, text: `${guest.name} (${guest.id})` });
+}

@@ -1,7 +1,8 @@
 /** Finds the corosync links and the ports that the pasted output already shows as disconnected. */
 import type { Node } from '../inventory.ts';
-import type { LinkView } from '../parse/network-facts.ts';
+import type { LinkView, PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
+import { optionValues } from './interface-stack.ts';
 import type { Nodes } from './nodes.ts';
 
 /**
@@ -31,13 +32,18 @@ export function deadPortsOf(
   paste: Paste,
   nodes: Nodes,
   { name, uplinks = [] }: Node,
+  { interfaces }: PastedNetwork,
   used: readonly string[],
 ): string[] | undefined {
-  const dead = (paste.deadPorts ?? []).filter(({ host }) => nodes.find(host) === name);
+  // A bridge without ports has a carrier only while a guest runs on it.
+  const dead = (paste.deadPorts ?? []).filter(
+    ({ host, port }) =>
+      nodes.find(host) === name && !optionValues(interfaces.get(port), 'bridge-ports').includes('none'),
+  );
   const ports = dead.flatMap(
     ({ port }) => uplinks.find((uplink) => !uplink.isMesh && uplink.name === port)?.ports ?? port,
   );
-  // A bridge also lacks a carrier while it only routes for stopped guests, and any port may belong to a routed mesh.
+  // Any port may belong to a routed mesh.
   const hasRoutedMesh = uplinks.some((uplink) => uplink.isMesh && uplink.ports.length === 0);
   const isUnexplained = (port: string) =>
     (hasRoutedMesh && !used.includes(port)) ||

@@ -10,6 +10,7 @@ import type { Nodes } from './nodes.ts';
 import { routingOf } from './routes.ts';
 import { isSameAddress } from './subnets.ts';
 import { addressOf, cablingOf, type NetworkFacts } from './uplinks.ts';
+import { vlansOf } from './vlans.ts';
 
 const BRIDGES_MAX = 256;
 
@@ -73,19 +74,6 @@ function hiddenBridge(paste: Paste, { guests }: NetworkFacts, node: Node, networ
   return undefined;
 }
 
-/** The VLAN ranges of the bridges that have `bridge-vids`. VLAN 1 is the untagged one, which every bridge has. */
-function vlansOf(network: PastedNetwork): Node['vlans'] {
-  const vlans = bridgesOf(network)
-    .filter(({ options }) => options.has('bridge-vids'))
-    .map((stanza) => ({
-      bridge: stanza.name,
-      ranges: [...`1 ${optionValues(stanza, 'bridge-vids')}`.matchAll(/(\d+)(?:-(\d+))?/g)].map(
-        ([, from, to = from]) => ({ from: Number(from), to: Number(to) }),
-      ),
-    }));
-  return vlans.length > 0 ? vlans : undefined;
-}
-
 /** Reports the guests' bridges that nothing brings up at boot. A file without `auto` lines is taken as an excerpt. */
 function reportManualBridges(paste: Paste, { guests }: NetworkFacts, network: PastedNetwork): void {
   const { startedAtBoot, interfaces, host } = network;
@@ -113,7 +101,7 @@ export function addNetworks(paste: Paste, nodes: Nodes, facts: NetworkFacts): vo
     const missing = unusable ?? hiddenBridge(paste, facts, node, network);
     if (unusable === undefined) {
       Object.assign(node, cabling, { vlans: vlansOf(network) });
-      if (!node.isOffline) node.deadPorts = deadPortsOf(paste, nodes, node, usedPorts);
+      if (!node.isOffline) node.deadPorts = deadPortsOf(paste, nodes, node, network, usedPorts);
     }
     reportManualBridges(paste, facts, network);
     if (missing === undefined && network.unclear === undefined) node.bridges = bridges;

@@ -8,7 +8,7 @@ import { conformToSchema } from './conform.ts';
 import { ambiguitiesOf, withCoverage } from './coverage.ts';
 import { resolveGuests } from './guests.ts';
 import { resolveHa } from './ha.ts';
-import { hostFinder, withHost } from './hosting.ts';
+import { hostFinder, reportPossibleQdevice, withHost } from './hosting.ts';
 import { addLinkStates, seenLinks } from './link-state.ts';
 import { changedNames, clamp, renamer, safeName } from './names.ts';
 import { addNetworks, hasBonds } from './network.ts';
@@ -40,6 +40,7 @@ function inventoryOf(paste: Paste): Inventory {
   const ha = resolveHa(paste, nodes, guests);
   const qdevice = hasQdevice(paste);
   const qdevicePlace = hostOf(qdevice ? settings.qdeviceHost : undefined);
+  if (qdevice && qdevicePlace.node === undefined) reportPossibleQdevice(paste, guests);
   const votesForSome = nodes.list.some(({ lacksQdevice }) => lacksQdevice);
   const isQdeviceSilent = qdevice && !votesForSome ? settings.isQdeviceSilent : undefined;
   const missingVotes = Math.max(expectedVotes - totalVotes, isQdeviceSilent ? 1 : 0);

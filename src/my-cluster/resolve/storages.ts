@@ -69,12 +69,10 @@ function onlyPortal({ storages }: Paste): string | undefined {
 }
 
 /** A directory below another storage's mount point fails with that storage, and one on a ZFS pool is never shared. */
-function withBackend({ storages }: Paste, pools: readonly Pool[], storage: Known): Known {
+function withBackend(mounts: readonly PastedStorage[], pools: readonly Pool[], storage: Known): Known {
   if (storage.type !== 'dir') return storage;
   const isBelow = (path: string) => `${storage.path}/`.startsWith(`${path}/`);
-  const mount = [...storages.values()].find(
-    ({ id, type, path = `/mnt/pve/${id}` }) => /^(?:nfs|cifs|cephfs|glusterfs)$/.test(type) && isBelow(path),
-  );
+  const mount = mounts.find(({ id, path = `/mnt/pve/${id}` }) => isBelow(path));
   if (mount && (storage.isShared || !storage.holdsGuests))
     return { ...mount, nodes: storage.nodes, isDisabled: storage.isDisabled };
   return pools.some(({ name }) => isBelow(`/${name}`)) ? { ...storage, isShared: false } : storage;
@@ -129,6 +127,9 @@ export function storageResolver(
   const used = new Map<string, Storage>();
   const rename = renamer('storage', paste);
   const candidates = [...paste.storages.values()].filter(({ holdsGuests }) => holdsGuests);
+  const mounts = [...paste.storages.values()].filter(({ type }) =>
+    /^(?:nfs|cifs|cephfs|glusterfs)$/.test(type),
+  );
   const zfs = candidates.filter(({ type }) => type === 'zfspool');
   const dataPool = (pools.find(({ isRoot }) => !isRoot) ?? pools[0])?.name ?? 'tank';
   const replicated = (zfs.find(({ pool }) => pool !== 'rpool') ?? zfs[0])?.id ?? dataPool;
@@ -154,7 +155,7 @@ export function storageResolver(
     if (used.has(pastedId)) return used.get(pastedId);
     const known = paste.storages.get(pastedId) ?? guess(pastedId, isZfs);
     if (!known || used.size >= LIMITS.guests) return undefined;
-    const pasted = withBackend(paste, pools, known);
+    const pasted = withBackend(mounts, pools, known);
     const kind = kindOf(paste, pasted, nodes);
     const activeOn = nodeNames(paste.storageStates.get(pastedId)?.activeOn ?? []);
     const inactiveOn = nodeNames(paste.storageStates.get(pastedId)?.inactiveOn ?? []);

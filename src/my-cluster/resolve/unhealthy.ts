@@ -1,5 +1,6 @@
 /** Reports the unhealthy values that the inventory does not reflect, because they are unknown or were contradicted. */
 import { CRASHED_STATES, type Guest, HALTED_STATES, type Inventory, type Node } from '../inventory.ts';
+import { FULL_MEMORY_SHARE } from '../limits.ts';
 import type { StateField, UnhealthyValue } from '../parse/health.ts';
 import type { Paste } from '../parse/paste.ts';
 import { safeName } from './names.ts';
@@ -54,6 +55,7 @@ const IS_EXPLAINED: Record<StateField, (each: Case) => boolean | undefined> = {
   link: ({ inventory, value }) =>
     value === 'disconnected' && inventory.nodes.some(({ deadLinks, isOffline }) => deadLinks || isOffline),
   node: ({ node }) => node?.isOffline,
+  memory: ({ node }) => (node?.usedMemoryMib ?? 0) >= FULL_MEMORY_SHARE * (node?.memoryMib ?? Infinity),
   haNode: ({ node }) => node?.isOffline || node?.lrm === 'maintenance',
   haResource: ({ guest, value }) => !guest || (guest.haState === value && value !== 'unknown'),
   guest: ({ inventory, guest, value }) =>

@@ -2,12 +2,14 @@
  * Determines which traffic uses each port or bond of a node. Traffic with more than one possible route stays
  * unassigned.
  */
-import type { Inventory, Node, Storage, Uplink } from '../inventory.ts';
+import { type Inventory, MULTIPATH_TYPES, type Node, type Storage, type Uplink } from '../inventory.ts';
+import { cephHosts } from '../parse/ceph-facts.ts';
 import type { PastedInterface, PastedNetwork } from '../parse/network-facts.ts';
 import type { Paste } from '../parse/paste.ts';
 import { type Carrier, carrierFinder, isBridge, optionValues } from './interface-stack.ts';
 import { routingOf } from './routes.ts';
 import { contains, isSameAddress, parseSubnet, type Subnet } from './subnets.ts';
+import { isOnFilteredVlan } from './vlans.ts';
 
 export type NetworkFacts = Pick<
   Inventory,
@@ -52,11 +54,13 @@ function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
   };
   // If all addresses are on one uplink, even an unknown destination is reached through it.
   const sole = only(addressed);
+  const portsOf = (names: readonly string[]): string[] =>
+    names.flatMap((name) => carriersOf(name) ?? []).flatMap(({ ports }) => ports);
 
   return {
     unclear,
     carriersOf,
-    addressedPorts: addressed.flatMap((name) => carriersOf(name) ?? []).flatMap(({ ports }) => ports),
+    addressedPorts: portsOf(addressed),
     /** The full mesh that holds the node's address in a subnet: routed, bridged, broadcast, or run by a routing daemon. */
     mesh(text: string): Carrier | undefined {
       const subnet = addressOf(paste, text);
@@ -66,6 +70,20 @@ function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
       const loopback = owners.find((name) => /^(?:lo\b|dummy)/.test(name));
       const name = ports.length > 1 ? carriers[0]?.name : loopback?.split(':')[0];
       return name === undefined || only(owners) ? undefined : { name, ports, isMesh: true };
+    },
+    /** The mesh of a routing daemon that also sets the address. It shows only as ports that are up but unused. */
+    unaddressedMesh(): Carrier | undefined {
+      const stanzas = [...network.interfaces.values()];
+      const used = new Set(portsOf([...addressed, ...stanzas.filter(isBridge).map(({ name }) => name)]));
+      const ports = [...new Set(portsOf([...network.startedAtBoot]))].filter((port) => !used.has(port));
+      if (ports.length < 2 || stanzas.some(({ isDynamic }) => isDynamic)) return undefined;
+      return { name: 'lo', ports: ports.length === 2 ? ports : [], isMesh: true };
+    },
+    /** The first of several ports in a SAN's subnet. The others are its spare paths. */
+    firstPath(text: string): Carrier | undefined {
+      const address = addressOf(paste, text);
+      const own = addresses.find(({ subnet }) => address && contains(subnet, address));
+      return own && only([own.through]);
     },
     server(text = ''): Carrier | undefined {
       const address = addressOf(paste, text);
@@ -95,22 +113,29 @@ function pathsOf(paste: Paste, network: PastedNetwork, nodeCount: number) {
 
 type Paths = ReturnType<typeof pathsOf>;
 
+function serverCarriers(paths: Paths, { kind, type, server }: Storage): (Carrier | undefined)[] {
+  if (kind !== 'external' || server === undefined) return [];
+  return [paths.server(server) ?? (MULTIPATH_TYPES.includes(type) ? paths.firstPath(server) : undefined)];
+}
+
 /**
- * Returns the ports or bonds through which a node reaches a storage; an undefined entry is an unknown route. Ceph
+ * Returns the ports or bonds through which a node reaches Ceph; an undefined entry is an unknown route. Ceph
  * needs its public network, and its cluster network on the nodes that have an address there.
  */
-function storageCarriers({ ceph }: Paste, paths: Paths, { kind, server }: Storage): (Carrier | undefined)[] {
-  if (kind === 'external') return server === undefined ? [] : [paths.server(server)];
-  if (kind !== 'ceph') return [];
+function cephCarriers({ ceph }: Paste, paths: Paths, node: Node): (Carrier | undefined)[] {
   const { publicNetworks = [], clusterNetworks = [], monitorAddresses = [] } = ceph ?? {};
   const own = publicNetworks.filter(paths.hasAddressIn);
   const carrierIn = (subnet: string) => paths.subnet(subnet) ?? paths.mesh(subnet);
+  const back = clusterNetworks.filter(paths.hasAddressIn).map(carrierIn);
+  // A node with OSDs has an address in both networks, even if the file does not show it.
+  const mesh = cephHosts(ceph).includes(node.name) ? paths.unaddressedMesh() : undefined;
+  if (mesh && clusterNetworks.length > 0 && back.length === 0) back.push(mesh);
+  if (mesh && publicNetworks.length > 0 && own.length === 0) return [mesh, ...back];
   const front =
     own.length > 0
       ? own.map(carrierIn)
       : [...monitorAddresses.map(paths.server), ...publicNetworks.map(paths.subnet)];
   const isSplit = front.some((carrier) => carrier?.name !== front[0]?.name);
-  const back = clusterNetworks.filter(paths.hasAddressIn).map(carrierIn);
   return [isSplit ? undefined : front.length > 0 ? front[0] : paths.server(), ...back];
 }
 
@@ -163,10 +188,13 @@ export function cablingOf(paste: Paste, facts: NetworkFacts, node: Node, network
     uplinkOf(carrier).reachesQdevice = true;
   }
 
+  const toCeph = cephCarriers(paste, paths, node);
+  const meshPorts = toCeph.flatMap((carrier) => (carrier?.isMesh ? carrier.ports : []));
   let unclear: Cabling['unclear'];
   const usedBridges = new Set(facts.guests.flatMap(({ bridges = [] }) => bridges));
   for (const bridge of [...network.interfaces.values()].filter(isBridge)) {
-    const carriers = bridgeCarriers(paths, bridge);
+    const carriers = isOnFilteredVlan(network, bridge) ? [] : bridgeCarriers(paths, bridge);
+    if (!usedBridges.has(bridge.name) && carriers?.some(({ name }) => meshPorts.includes(name))) continue;
     // With several ports, each may be the only way to some clients.
     for (const carrier of carriers ?? []) uplinkOf(carrier).bridges.push(bridge.name);
     if (usedBridges.has(bridge.name) && (carriers === undefined || carriers.length > 1))
@@ -177,7 +205,7 @@ export function cablingOf(paste: Paste, facts: NetworkFacts, node: Node, network
   const unplaced: string[] = [];
   for (const storage of facts.storages) {
     if (storage.isDisabled || storage.nodes?.includes(node.name) === false) continue;
-    const carriers = storageCarriers(paste, paths, storage);
+    const carriers = storage.kind === 'ceph' ? toCeph : serverCarriers(paths, storage);
     for (const { storages } of new Set(carriers.flatMap((carrier) => (carrier ? uplinkOf(carrier) : []))))
       storages.push(storage.id);
     if (carriers.includes(undefined) && usedStorages.has(storage.id)) unplaced.push(storage.id);

@@ -35,6 +35,41 @@ function healthFindings(ceph: Ceph, daemons: readonly Finding[]): Finding[] {
   return (health === 'WARN' || isDegraded || lacksMonitor) && hasOtherCause ? [{ code: 'cephHealth' }] : [];
 }
 
+/** Ceph's default `backfillfull_ratio`. */
+const BACKFILL_FULL_SHARE = 0.9;
+
+function capacityOf(osds: Ceph['osds']): number {
+  return osds.reduce((sum, { sizeGib = Number.NaN }) => sum + sizeGib, 0);
+}
+
+/**
+ * Finds the nodes and OSDs whose copies would not fit elsewhere. With as many nodes as copies, those of an OSD stay on
+ * its node, and those of a node are not rebuilt. The data is taken as evenly spread, which is the best case.
+ */
+function reserveFindings({ osds, pools, usedGib = 0, rawGib = 0 }: Ceph): Finding[] {
+  const active = osds.filter(({ isOut }) => !isOut);
+  const hosts = Map.groupBy(active, ({ node }) => node);
+  if (!rawGib || pools.length === 0 || hosts.has(undefined) || pools.some(({ domain }) => domain !== 'host'))
+    return [];
+  const total = capacityOf(active);
+  // CRUSH weights need not equal the disks' sizes.
+  const needed = (total * usedGib) / rawGib / BACKFILL_FULL_SHARE;
+  return [...hosts].flatMap(([node, own]): Finding[] => {
+    const capacity = capacityOf(own);
+    if (pools.every(({ size }) => size < hosts.size))
+      return needed >= total - capacity ? [{ code: 'cephReserve', node }] : [];
+    if (own.length < 2 || pools.some(({ size }) => size !== hosts.size)) return [];
+    return own
+      .filter((osd) => needed / hosts.size >= capacity - capacityOf([osd]))
+      .filter(
+        (osd) =>
+          pools.every((pool) => !pool.class) ||
+          own.some((other) => other !== osd && other.class === osd.class),
+      )
+      .map(({ id }) => ({ code: 'cephReserve', node, name: `osd.${id}` }));
+  });
+}
+
 export function cephFindings({ inventory: { ceph } }: Cluster): Finding[] {
   if (!ceph) return [];
   const daemons = daemonFindings(ceph);
@@ -42,7 +77,7 @@ export function cephFindings({ inventory: { ceph } }: Cluster): Finding[] {
     if (size < 3) return [{ code: 'cephSize', name, severity: size === 1 ? 'critical' : 'warning' }];
     return minSize === 1 ? [{ code: 'cephMinSize', name }] : [];
   });
-  return [...daemons, ...healthFindings(ceph, daemons), ...pools];
+  return [...daemons, ...healthFindings(ceph, daemons), ...pools, ...reserveFindings(ceph)];
 }
 
 /** The reasons why the loss of a node or an OSD stops this Ceph pool. */

@@ -7,6 +7,7 @@ import { fillLevelFindings } from './fill-levels.ts';
 import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
 import { networkFindings } from './network.ts';
 import { poolFindings } from './pools.ts';
+import { failoverNodes } from './targets.ts';
 import { voteFindings } from './votes.ts';
 
 const REPLICA_CODES = {
@@ -90,6 +91,14 @@ export function backupFindings(lookup: ClusterIndex, guest: Guest): Finding[] {
   return isUnsafe ? backups.map((name) => ({ code: 'localBackup', guest: id, name })) : [];
 }
 
+function boundBackupFindings(lookup: ClusterIndex, guest: Guest): Finding[] {
+  const { id, isHa, unsavedOn } = guest;
+  if (!isHa || !unsavedOn) return [];
+  return failoverNodes(lookup, guest)
+    .filter(({ name }) => unsavedOn.includes(name))
+    .map(({ name }) => ({ code: 'boundBackup', guest: id, node: name }));
+}
+
 function haltFindings({ id: guest, halted: name }: Guest): Finding[] {
   if (!name) return [];
   return [
@@ -137,6 +146,7 @@ export function currentStateFindings(lookup: ClusterIndex): Finding[] {
       ...haltFindings(guest),
       ...guestServerFindings(lookup, guest),
       ...backupFindings(lookup, guest),
+      ...boundBackupFindings(lookup, guest),
       ...excludedDiskFindings(guest),
     ]),
   ];

@@ -3,7 +3,7 @@ import { FULL_MEMORY_SHARE } from '../../limits.ts';
 import { addGuest, addHost, addNode, markRead, wholeNumber } from '../context.ts';
 import { readGuestStatus } from '../guest-status.ts';
 import { haStateOf } from '../ha-states.ts';
-import { checkHealth, reportValue } from '../health.ts';
+import { checkHealth } from '../health.ts';
 import { addStorageRow } from '../storage-status.ts';
 import type { Row } from './document.ts';
 import { type ApiResponse, numberIn } from './response.ts';
@@ -69,8 +69,8 @@ function addNodeRow(response: ApiResponse, row: Row, name: string): void {
   addNode(context, { line, name, isDead: row.get('status') === 'offline' || undefined });
   addHost(context, name, { cpus: numberIn(row, 'maxcpu'), rootUsedPercent: diskPercentOf(row) });
   addMemory(response, name, numberIn(row, 'maxmem'), numberIn(row, 'mem'));
-  if ((numberIn(row, 'mem') ?? 0) >= FULL_MEMORY_SHARE * (numberIn(row, 'maxmem') || Infinity))
-    reportValue(context, sourceOf(response, row, 'mem'));
+  const isFull = (numberIn(row, 'mem') ?? 0) >= FULL_MEMORY_SHARE * (numberIn(row, 'maxmem') || Infinity);
+  checkHealth(context, 'memory', isFull ? 'full' : 'free', sourceOf(response, row, 'mem'));
   checkHealth(context, 'node', row.get('status') ?? 'online', sourceOf(response, row, 'status'));
   checkHealth(context, 'haNode', row.get('hastate') ?? 'online', sourceOf(response, row, 'hastate'));
 }
