@@ -16,7 +16,9 @@ const QUESTIONS_MAX = 16;
 export function startRequest(runtime: ShellRuntime, request: Request): void {
   const { ctx } = runtime;
   const { world } = ctx;
-  const { host, line, task } = request;
+  const { host, line } = request;
+  // Older stored runs name this task, which `qm migrate` and `pct migrate` start themselves.
+  const task = request.task?.type === 'hamigrate' ? undefined : request.task;
   const os = world.os[host];
   if (os?.boot !== 'up') return;
   const number = nextRequestNumber(world);
@@ -31,7 +33,7 @@ export function startRequest(runtime: ShellRuntime, request: Request): void {
   const kept = (world.shell.requests ?? []).filter(
     (old) => old.exitCode === undefined || old.number > number - FINISHED_REQUESTS_MAX,
   );
-  world.shell.requests = [...kept, { ...request, ...positions, number, upid }];
+  world.shell.requests = [...kept, { ...request, ...positions, task, number, upid }];
   typeLine(runtime, session.id, line);
 }
 

@@ -56,6 +56,15 @@ describe('requests of the web interface', () => {
     expect(tasksOfNode(stage.world, 'PMX1')[0].type).toBe('zfscreate');
   });
 
+  test('list a stored HA migration once', async () => {
+    const { stage, send, wait, request } = await open('pair', 'PMX1# qm create 100; ha-manager add vm:100');
+    wait(60_000);
+    send({ line: 'qm migrate 100 PMX2 --online 1', task: { type: 'hamigrate', id: '100' } });
+    wait(10_000);
+    const tasks = tasksOfNode(stage.world, 'PMX1').filter(({ type }) => type === 'hamigrate');
+    expect(tasks).toMatchObject([{ upid: request().upid, status: 'OK' }]);
+  });
+
   test('end when their node loses power, and replay to the same World', async () => {
     const { stage, simulation, send, wait, request } = await open();
     send({ line: 'sleep 100' });
