@@ -4,6 +4,8 @@ import { findGuest, guestConfig, guestDigest } from '../../simulator/guests/conf
 import { datacenterConfig } from '../../simulator/pmxcfs/datacenter.ts';
 import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 import { readNodeConfig } from '../../simulator/pmxcfs/node-config.ts';
+import { typedProperties } from '../../simulator/pmxcfs/section-config.ts';
+import { guestOption } from '../../simulator/settings/guest-options.ts';
 import { readProperties } from '../../simulator/settings/property-string.ts';
 import { realmRows } from '../access/realms.ts';
 import { groupOf, groupRows, permissionRows, roleOf, roleRows, userOf, userRows } from '../access/rows.ts';
@@ -72,12 +74,19 @@ const INTERFACE_TYPES = [
 ];
 const RESOURCE_TYPES = ['vm', 'storage', 'node', 'sdn'];
 
+function settingValue(type: GuestFile['type'], key: string, text: string): string | number | string[][] {
+  if (key === 'lxc') return [...text.matchAll(/^(.*?): (.*)$/gm)].map((match) => match.slice(1));
+  const kind = guestOption(key, type)?.type;
+  return (kind === 'boolean' || kind === 'integer') && /^\d+$/.test(text) ? Number(text) : text;
+}
+
 function configOf(type: GuestFile['type']): Endpoint['get'] {
   return (world, host, { vmid = '' }) => {
     const directory = type === 'qemu' ? 'qemu-server' : 'lxc';
     const config = guestConfig(world, host, type, vmid);
     if (!config) fail(`Configuration file 'nodes/${host}/${directory}/${vmid}.conf' does not exist`);
-    return { ...config, digest: guestDigest(world, host, type, vmid) };
+    const settings = Object.entries(config).map(([key, text]) => [key, settingValue(type, key, text)]);
+    return { ...Object.fromEntries(settings), digest: guestDigest(world, host, type, vmid) };
   };
 }
 
@@ -126,7 +135,10 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
     ],
     get: nextId,
   },
-  '/cluster/backup': { returns: schemas.anyRows('id'), get: backupJobRows },
+  '/cluster/backup': {
+    returns: schemas.anyRows('id'),
+    get: (world, host) => backupJobRows(world, host).map(typedProperties),
+  },
   '/cluster/config/nodes': { returns: schemas.configuredNodes, get: configuredNodeRows },
   '/cluster/config/totem': { returns: schemas.anyObject, get: totemOf },
   '/cluster/log': {
@@ -135,10 +147,19 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
     get: (world, host, { max }) => clusterLogRows(world, host, Number(max ?? Number.POSITIVE_INFINITY)),
   },
   '/cluster/options': { returns: schemas.anyObject, get: clusterOptions },
-  '/cluster/ha/resources': { returns: schemas.haResources, get: haResourceRows },
+  '/cluster/ha/resources': {
+    returns: schemas.haResources,
+    get: (world, host) => haResourceRows(world, host).map(typedProperties),
+  },
   '/cluster/ha/status/current': { returns: schemas.haStatus, get: haStatusRows },
-  '/cluster/ha/rules': { returns: schemas.haRules, get: haRuleRows },
-  '/cluster/ha/groups': { returns: schemas.haGroups, get: haGroupRows },
+  '/cluster/ha/rules': {
+    returns: schemas.haRules,
+    get: (world, host) => haRuleRows(world, host).map(typedProperties),
+  },
+  '/cluster/ha/groups': {
+    returns: schemas.haGroups,
+    get: (world, host) => haGroupRows(world, host).map(typedProperties),
+  },
   '/cluster/replication': { returns: schemas.anyRows('id'), get: replicationJobRows },
   '/cluster/replication/{id}': {
     returns: schemas.anyObject,
@@ -260,6 +281,12 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
       })),
   },
   '/pools/{poolid}': { returns: schemas.anyObject, get: poolContents },
-  '/storage': { returns: schemas.storages, get: storageRows },
-  '/storage/{storage}': { returns: schemas.anyObject, get: storageConfig },
+  '/storage': {
+    returns: schemas.storages,
+    get: (world, host) => storageRows(world, host).map(typedProperties),
+  },
+  '/storage/{storage}': {
+    returns: schemas.anyObject,
+    get: (world, host, path) => typedProperties(storageConfig(world, host, path)),
+  },
 };

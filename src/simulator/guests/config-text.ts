@@ -8,7 +8,7 @@ import { type GuestType, guestOption, optionProperties } from '../settings/guest
 import { formatProperties, readProperties } from '../settings/property-string.ts';
 import { isOn, normaliseBoolean } from '../settings/values.ts';
 
-/** A guest's settings, by key. */
+/** A guest's settings, by key. `lxc` holds all of a container's `lxc.*` lines, whose keys may repeat. */
 export type GuestConfig = Readonly<Record<string, string>>;
 
 export interface GuestConfigFile {
@@ -64,6 +64,8 @@ function readLines(text: string, type?: GuestType, warnings: string[] = []): Gue
     if (error !== undefined) warnings.push(`unable to parse value of '${key}' - ${error}`);
     return error !== undefined && type === 'qemu' ? [] : [[key, value]];
   });
+  const raw = type === 'lxc' && text.match(/^lxc\..*[:=].*/gm);
+  if (raw) pairs.push(['lxc', raw.map((line) => `${line.trimEnd().replace(/\s*[:=]\s*/, ': ')}\n`).join('')]);
   const notes = text.match(/^#.*$/gm)?.map((line) => `${decodeText(line.slice(1))}\n`);
   return { ...Object.fromEntries(pairs), ...(notes ? { description: notes.join('') } : {}) };
 }
@@ -94,12 +96,12 @@ export function parseGuestConfigFile(
   return { file, warnings };
 }
 
-function formatLines({ description, ...config }: GuestConfig): string {
+function formatLines({ description, lxc = '', ...config }: GuestConfig): string {
   const notes = (description ?? '').replace(/\n$/, '').split('\n');
   const lines = Object.entries(config)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, value]) => `${key}: ${value}\n`);
-  return [...(description ? notes.map((note) => `#${encodeText(note)}\n`) : []), ...lines].join('');
+  return [...(description ? notes.map((note) => `#${encodeText(note)}\n`) : []), ...lines, lxc].join('');
 }
 
 /** Formats a whole configuration file, with keys and snapshots sorted by name. */

@@ -57,6 +57,14 @@ export function readSections(text: string, warnings: string[] = []): Section[] {
   });
 }
 
+/** A section's properties as the API returns them, with booleans and numbers as numbers. */
+export function typedProperties<T>(properties: Readonly<Record<string, T>>): Record<string, T | number> {
+  const isText = (key: string) => (ownEntry(TYPES, key)?.type ?? 'string') === 'string';
+  return Object.fromEntries(
+    Object.entries(properties).map(([key, value]) => [key, isText(key) ? value : Number(value)]),
+  );
+}
+
 export const sectionWarnings = memoize((text): readonly string[] => {
   const warnings: string[] = [];
   readSections(text, warnings);

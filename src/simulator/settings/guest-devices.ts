@@ -21,6 +21,16 @@ const size: Schema = {
     parseSize(text) === undefined ? `value does not look like a valid disk size: ${text}` : undefined,
 };
 
+const DISK_ALIASES = {
+  volume: { of: 'file' },
+  ...Object.fromEntries(
+    ['bps_rd', 'bps_wr', 'iops_rd', 'iops_wr'].map((name) => [
+      `${name}_length`,
+      { of: `${name}_max_length` },
+    ]),
+  ),
+};
+
 function image(properties: PropertyFormat['properties']) {
   const common = {
     file: REQUIRED_TEXT,
@@ -28,7 +38,7 @@ function image(properties: PropertyFormat['properties']) {
     'import-from': TEXT,
     size,
   };
-  return propertyString({ ...common, ...properties }, 'file', { volume: { of: 'file' } });
+  return propertyString({ ...common, ...properties }, 'file', DISK_ALIASES);
 }
 
 /** Expands the names of I/O limits: `*` stands for both directions, reading and writing. */

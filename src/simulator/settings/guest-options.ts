@@ -54,9 +54,7 @@ const START = {
 } as const;
 
 const COMMON = {
-  arch: TEXT,
-  cpulimit: { ...NUMBER, minimum: 0, isIgnored: true },
-  cpuunits: integer(0),
+  cpulimit: { ...NUMBER, minimum: 0, maximum: 8192, isIgnored: true },
   description: { ...TEXT, ...LIVE, maxLength: 8192 },
   hookscript: { ...UNSIMULATED, hotplug: 'always' },
   parent: INTERNAL,
@@ -83,6 +81,11 @@ const AGENT = {
   type: oneOf('virtio isa'),
   ...each('freeze-fs freeze-fs-on-backup guest-fsfreeze', ON),
 };
+const DISPLAYS = 'cirrus qxl qxl2 qxl3 qxl4 none serial0 serial1 serial2 serial3 std virtio virtio-gl vmware';
+const WATCHDOG = {
+  model: oneOf('i6300esb ib700'),
+  action: oneOf('reset shutdown poweroff pause debug none'),
+};
 const BOOT = { legacy: { ...TEXT, pattern: /^[acdn]{1,4}$/ }, order: TEXT };
 
 export const VM_OPTIONS = {
@@ -105,6 +108,11 @@ export const VM_OPTIONS = {
   'virtiofs[n]': { ...HOST_DEVICE, highestNumber: 9 },
   ...COMMON,
   agent: { ...propertyString(AGENT, 'enabled'), inShowcmd: true },
+  arch: oneOf('x86_64 aarch64'),
+  audio0: propertyString({
+    device: { ...oneOf('ich9-intel-hda intel-hda AC97'), isRequired: true },
+    driver: oneOf('spice none'),
+  }),
   balloon: { ...integer(0), hotplug: 'always', isIgnored: true },
   bios: oneOf('seabios ovmf'),
   cdrom: devices.IDE,
@@ -115,6 +123,8 @@ export const VM_OPTIONS = {
   ciuser: CLOUD_INIT,
   cores: { ...integer(1), default: '1', inShowcmd: true },
   cpu: { ...TEXT, default: 'kvm64', inShowcmd: true },
+  cpulimit: { ...COMMON.cpulimit, maximum: 128 },
+  cpuunits: integer(1, 262144),
   hotplug: { ...TEXT, default: 'network,disk,usb', verify: verifyHotplug, inShowcmd: true },
   'ipconfig[n]': { ...CLOUD_INIT, ...devices.IP_CONFIG, highestNumber: 31 },
   lock: { ...oneOf(LOCKS), ...LIVE },
@@ -130,8 +140,11 @@ export const VM_OPTIONS = {
   searchdomain: CLOUD_INIT,
   sockets: { ...integer(1), default: '1', inShowcmd: true },
   sshkeys: CLOUD_INIT,
+  startdate: { ...TEXT, isIgnored: true },
   vcpus: { ...integer(1), isIgnored: true },
+  vga: propertyString({ type: oneOf(DISPLAYS), memory: integer(4, 512), clipboard: oneOf('vnc') }, 'type'),
   vmstatestorage: { ...TEXT, hotplug: 'always' },
+  watchdog: { ...propertyString(WATCHDOG, 'model'), isIgnored: true },
   ...each('acpi allow-ksm tablet', ON),
   ...each('keephugepages numa tdf', OFF),
   // Its default depends on the operating system.
@@ -140,24 +153,29 @@ export const VM_OPTIONS = {
   ...each<GuestOption>('autostart freeze', { ...OFF, isIgnored: true }),
   ...each<GuestOption>('migrate_speed shares', { ...integer(0), hotplug: 'always' }),
   ...each<GuestOption>('machine smbios1 vmgenid', { ...TEXT, inShowcmd: true }),
-  ...each<GuestOption>('startdate watchdog', { ...TEXT, isIgnored: true }),
   ...each<GuestOption>('bootdisk ivshmem', { ...TEXT, setBy: 'editor' }),
-  ...each('affinity audio0 keyboard rng0 spice_enhancements vga', TEXT),
+  ...each('affinity keyboard rng0 spice_enhancements', TEXT),
   ...each('amd-sev args hugepages intel-tdx smp', UNSIMULATED),
   ...each('meta runningcpu runningmachine running-nets-host-mtu vmstate', INTERNAL),
 } as const satisfies Record<string, GuestOption>;
 
 export const CONTAINER_OPTIONS = {
   ...START,
-  ostype: { ...TEXT, default: 'other', label: 'osType' },
+  ostype: {
+    ...oneOf('debian devuan ubuntu centos fedora opensuse archlinux alpine gentoo nixos unmanaged'),
+    default: 'other',
+    label: 'osType',
+  },
   unprivileged: { ...OFF, setBy: 'create', label: 'unprivileged' },
   rootfs: { ...devices.ROOT_DISK, device: 'disk', setBy: 'create' },
   'mp[n]': { ...devices.MOUNT_POINT, device: 'disk', highestNumber: 255, label: 'mountPoint' },
   'net[n]': { ...devices.CONTAINER_CARD, ...CARD },
   'dev[n]': { ...HOST_DEVICE, highestNumber: 255 },
   ...COMMON,
+  arch: oneOf('amd64 i386 arm64 armhf riscv32 riscv64'),
   console: ON,
   cores: integer(1, 8192),
+  cpuunits: integer(0, 500000),
   debug: OFF,
   features: propertyString({ ...each('force_rw_sys fuse keyctl mknod nesting', OFF), mount: TEXT }),
   hostname: { ...DNS_NAME, maxLength: 255 },

@@ -26,10 +26,11 @@ export function detailedStatusOf(process: Process, vmid: string): RunState {
 }
 
 /** Formats the settings as `qm` and `pct` do: sorted, one per line. */
-function configLines(config: GuestConfig): string {
+function configLines({ lxc = '', ...config }: GuestConfig): string {
   return Object.entries(config)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, value]) => `${key}: ${key === 'description' ? encodeText(value) : value}\n`)
+    .concat(lxc)
     .join('');
 }
 
@@ -68,7 +69,9 @@ function showPending(process: Process, kind: GuestKind, vmid: string): number {
   const text = requireConfigFile(process, kind, vmid);
   const { delete: list, ...pending } = text.pending ?? {};
   const deletedKeys = splitList(list).map((word) => word.replace(/^!/, ''));
-  const keys = [...new Set([...Object.keys(text.config), ...Object.keys(pending)])].sort();
+  const keys = [...new Set([...Object.keys(text.config), ...Object.keys(pending)])]
+    .filter((key) => key !== 'lxc')
+    .sort();
   for (const key of keys) process.out(pendingLines(text, key, deletedKeys.includes(key)));
   return 0;
 }
