@@ -1,4 +1,4 @@
-import type { Process, ProgramRun } from '../types.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../types.ts';
 
 /**
  * The equivalent of a Perl `die` in a Proxmox VE tool. It is caught and printed at the tool's top level and never
@@ -16,6 +16,18 @@ export class PveParameterError extends PveError {}
 /** Rejects a parameter with the upstream schema's error message. */
 export function failParameter(name: string, problem: string): never {
   throw new PveParameterError(`400 Parameter verification failed.\n${name}: ${problem}`);
+}
+
+/** Runs a step, and puts `prefix` before the message of its `PveError`. */
+export function* prefixError<T>(
+  prefix: string,
+  step: Generator<Wait, T, Resume>,
+): Generator<Wait, T, Resume> {
+  try {
+    return yield* step;
+  } catch (error) {
+    throw error instanceof PveError ? new PveError(`${prefix}: ${error.message}`) : error;
+  }
 }
 
 /** Exit status of an uncaught error of the Proxmox VE tools. */

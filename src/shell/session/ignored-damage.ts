@@ -2,9 +2,14 @@
  * Finds changes and damage that would affect a real node but have no effect in the simulator, so that the terminal
  * can point this out.
  */
+
+import { guestConfig } from '../../simulator/guests/config.ts';
+import { attachedDisks } from '../../simulator/guests/disks.ts';
 import { localFileSystem } from '../../simulator/os/files/filesystem.ts';
 import { freeBytes } from '../../simulator/os/files/local-space.ts';
 import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
+import { writeWithoutSpace } from '../../simulator/storage/guest-writes.ts';
+import { storageOf } from '../../simulator/storage/volume-id.ts';
 import { expandNames } from '../not-simulated.ts';
 import type { ShellContext } from '../types.ts';
 
@@ -81,6 +86,18 @@ function unnoticedDiskErrors({ world }: ShellContext, host: string): string[] {
     .map((disk) => `${host}: I/O errors of ${disk.device} under ${disk.isOsd ? 'an OSD' : 'ext4'}`);
 }
 
+/** Lists the data disks that have no space left. A simulated VM writes only to its system disk, and so keeps running. */
+function fullDataDisks(ctx: ShellContext, host: string): string[] {
+  return Object.values(ctx.world.guests.running[host] ?? {})
+    .filter(({ type, disk, isHanging }) => type === 'qemu' && disk !== undefined && !isHanging)
+    .flatMap(({ vmid, disk = '' }) =>
+      attachedDisks(guestConfig(ctx.world, host, 'qemu', vmid) ?? {})
+        .filter(({ key, volume }) => !/^(?:efi|tpm)/.test(key) && storageOf(volume) !== storageOf(disk))
+        .filter(({ volume }) => writeWithoutSpace(ctx, host, volume))
+        .map(({ key }) => `VM ${vmid}: halt on a write to data disk ${key}, whose storage is full`),
+    );
+}
+
 function overwrittenOsds({ world }: ShellContext, host: string): string[] {
   return (world.hardware.hosts[host]?.disks ?? [])
     .filter((disk) => disk.isOsdOverwritten)
@@ -94,6 +111,7 @@ export function ignoredDamage(ctx: ShellContext, host: string): string[] {
     damagedCertificates,
     damagedNode,
     unusableVolumes,
+    fullDataDisks,
     unnoticedDiskErrors,
     overwrittenOsds,
   ].flatMap((find) => find(ctx, host));

@@ -19,21 +19,16 @@ export function guestRefusalText(host: string, kind: GuestKind, vmid: Vmid, refu
       return missingConfigText(host, kind, vmid);
     case 'disk-missing':
       return storageRefusalText(refusal.refusal);
-    case 'no-bridge': {
-      const end =
-        kind.noun === 'VM'
-          ? 'start failed: QEMU exited with code 1'
-          : `startup for container '${vmid}' failed`;
-      return `bridge '${refusal.bridge}' does not exist\n${end}`;
-    }
     case 'wrong-content':
       return `storage '${refusal.storage}' does not support content-type 'images'`;
     case 'locked':
       return `${kind.noun} is locked (${refusal.lock})`;
     case 'no-space':
-      return `startup for container '${vmid}' failed`;
+    case 'no-bridge':
     case 'no-memory':
-      return "kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory\nstart failed: QEMU exited with code 1";
+      return kind.noun === 'VM'
+        ? 'start failed: QEMU exited with code 1'
+        : `startup for container '${vmid}' failed`;
     case 'too-many-cpus':
       return `MAX ${PROCESSORS} vcpus allowed per VM on this node`;
     case 'no-quorum':
@@ -49,10 +44,20 @@ export function guestRefusalText(host: string, kind: GuestKind, vmid: Vmid, refu
 export function startWarnings(vmid: Vmid, result: GuestRefusal): readonly string[] {
   if (result.reason === 'disk-missing' && result.refusal.rule === 'storage.inactive')
     return result.refusal.warnings;
+  if (result.reason === 'no-bridge') return [`bridge '${result.bridge}' does not exist`];
+  if (result.reason === 'no-memory')
+    return ["kvm: cannot set up guest memory 'pc.ram': Cannot allocate memory"];
   if (result.reason !== 'no-space') return [];
   return [
     'run_buffer: 571 Script exited with status 1',
     `lxc_init: 845 Failed to run lxc.hook.pre-start for container "${vmid}"`,
     `__lxc_start: 2034 Failed to initialize container "${vmid}"`,
   ];
+}
+
+/** The whole output of a refused start, as another node receives it over SSH. */
+export function failedStartOutput(host: string, kind: GuestKind, vmid: Vmid, refusal: GuestRefusal): string {
+  return [...startWarnings(vmid, refusal), guestRefusalText(host, kind, vmid, refusal)]
+    .map((line) => line.trimEnd())
+    .join('\n');
 }

@@ -4,7 +4,7 @@ import { findGuest, guestConfig } from '../guests/config.ts';
 import { attachedDisks } from '../guests/disks.ts';
 import { guestKindOf } from '../guests/kinds.ts';
 import { runningGuest, shutDownGuest, startGuest } from '../guests/lifecycle.ts';
-import { guestRefusalText } from '../guests/texts.ts';
+import { failedStartOutput } from '../guests/texts.ts';
 import type { Context } from '../kernel/types.ts';
 import { connectionState } from '../pmxcfs/connection.ts';
 import { canReachNode } from '../pmxcfs/host-address.ts';
@@ -148,7 +148,7 @@ function startOnTarget<W extends MigrationWorld>(ctx: Context<W>, before: Migrat
   const migration = logMigration(ctx, before, 'start container on target node', `# ${command}`);
   const started = startGuest(ctx, target, vmid);
   if (!started.ok) {
-    const output = guestRefusalText(target, kind, vmid, started).trimEnd();
+    const output = failedStartOutput(target, kind, vmid, started);
     recordFailedStart(ctx, migration, output);
     const logged = logMigration(ctx, migration, output, `ERROR: command '${command}' failed: exit code 255`);
     updateMigration(ctx, logged, { hasProblems: true });

@@ -3,7 +3,7 @@
 import { guestConfig } from '../guests/config.ts';
 import { attachedDisks } from '../guests/disks.ts';
 import { hostRefusal } from '../guests/lifecycle.ts';
-import { guestRefusalText } from '../guests/texts.ts';
+import { failedStartOutput } from '../guests/texts.ts';
 import type { Context } from '../kernel/types.ts';
 import { bytesText, durationText } from '../os/format.ts';
 import { allocatePid } from '../os/units.ts';
@@ -94,7 +94,7 @@ function startProblem<W extends MigrationWorld>(ctx: Context<W>, migration: Migr
     if (error) return [...error.warnings, error.problem].map((text) => text.trimEnd()).join('\n');
   }
   const refusal = hostRefusal(ctx.world, target, kind.type, config);
-  return refusal && guestRefusalText(target, kind, vmid, refusal);
+  return refusal && failedStartOutput(target, kind, vmid, refusal);
 }
 
 /** Checks that the target can run the VM, allocates its disks and opens the tunnel. */

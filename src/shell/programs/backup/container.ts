@@ -5,11 +5,13 @@ import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
 import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
 import { deleteVolumeSnapshot, hasSnapshot, snapshotVolume } from '../../../simulator/storage/snapshots.ts';
-import type { VolumeId } from '../../../simulator/storage/types.ts';
+import { storageRefusalText } from '../../../simulator/storage/texts.ts';
+import type { StorageRefusal, VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
 import { shutDownLocalGuest, startLocalGuest } from '../guest/start-stop.ts';
 import { type BackupJob, includedDisks, logMode, type Mode, rootFirst } from './job.ts';
+import { checkArchiveSpace } from './write-error.ts';
 
 const MIB = 2 ** 20;
 const SECOND_MS = 1000;
@@ -37,12 +39,16 @@ function describe(job: BackupJob): void {
   }
 }
 
-/** Snapshots all volumes or none. Returns false if one does not support snapshots. */
-function takeSnapshots({ worker: { ctx, host } }: BackupJob, volumes: readonly VolumeId[]): boolean {
-  const taken = volumes.filter((volume) => snapshotVolume(ctx, host, volume, SNAPSHOT).ok);
-  if (taken.length === volumes.length) return true;
-  for (const volume of taken) deleteVolumeSnapshot(ctx, host, volume, SNAPSHOT);
-  return false;
+/** Snapshots all volumes or none. Returns the reason if it takes none. */
+function takeSnapshots(
+  { worker: { ctx, host } }: BackupJob,
+  volumes: readonly VolumeId[],
+): StorageRefusal | undefined {
+  const results = volumes.map((volume) => snapshotVolume(ctx, host, volume, SNAPSHOT));
+  const refusals = results.flatMap((result) => (result.ok ? [] : result.refusal));
+  if (refusals.length === 0) return undefined;
+  for (const result of results) if (result.ok) deleteVolumeSnapshot(ctx, host, result.value, SNAPSHOT);
+  return refusals.find(({ rule }) => rule === 'volume.no-snapshots') ?? refusals[0];
 }
 
 /**
@@ -82,20 +88,24 @@ function* synchronise(job: BackupJob): Steps<readonly SavedVolume[]> {
   return volumes;
 }
 
-function* pack({ archive, logLine }: BackupJob, volumes: readonly SavedVolume[]): Steps<void> {
+/** Runs `tar`. Returns its error, which the caller raises after cleaning up. */
+function* pack(job: BackupJob, volumes: readonly SavedVolume[]): Steps<string | undefined> {
+  const { archive, logLine } = job;
   const bytes = bytesOf(volumes);
   logLine(`creating vzdump archive '${archive}'`);
   yield { for: 'time', ms: Math.ceil((bytes / RATE) * SECOND_MS) };
-  logLine(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${RATE / MIB}MiB/s)`);
+  const error = checkArchiveSpace(job, bytes);
+  if (!error) logLine(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${RATE / MIB}MiB/s)`);
+  return error;
 }
 
 function* fromSnapshot(job: BackupJob): Steps<readonly SavedVolume[]> {
   const { ctx, host } = job.worker;
   const volumes = copyFiles(job, SNAPSHOT);
-  job.logLine(`create storage snapshot '${SNAPSHOT}'`);
   try {
-    yield* pack(job, volumes);
+    const error = yield* pack(job, volumes);
     job.logLine(`cleanup temporary '${SNAPSHOT}' snapshot`);
+    if (error) fail(error);
   } finally {
     if (!job.isKilled()) for (const { volume } of volumes) deleteVolumeSnapshot(ctx, host, volume, SNAPSHOT);
   }
@@ -110,13 +120,13 @@ function* whileStopped(job: BackupJob): Steps<readonly SavedVolume[]> {
     if (!(yield* shutDownLocalGuest(worker, vmid, SHUTDOWN_S))) fail('container did not stop');
   }
   const volumes = copyFiles(job);
-  yield* pack(job, volumes);
+  const error = yield* pack(job, volumes);
   if (isRunning) {
     logLine('restarting vm');
     yield* startLocalGuest(worker, kind, vmid);
     logLine(`guest is online again after ${Math.floor((worker.ctx.nowMs - sinceMs) / SECOND_MS)} seconds`);
   }
-  return volumes;
+  return error ? fail(error) : volumes;
 }
 
 /** Deletes the `vzdump` snapshots that an interrupted backup left behind. */
@@ -137,9 +147,13 @@ export function* backUpContainer(job: BackupJob): Steps<readonly SavedVolume[]> 
     describe(job);
     const volumes = includedDisks(job).map(({ volume }) => volume);
     removeOldSnapshots(job, volumes);
-    if (takeSnapshots(job, volumes)) {
+    const refusal = takeSnapshots(job, volumes);
+    if (refusal?.rule !== 'volume.no-snapshots') {
       logMode(job, mode);
-      return yield* fromSnapshot(job);
+      logLine(`create storage snapshot '${SNAPSHOT}'`);
+      if (!refusal) return yield* fromSnapshot(job);
+      job.worker.err('snapshot create failed: starting cleanup\n');
+      fail(storageRefusalText(refusal).trimEnd());
     }
     logLine('mode failure - some volumes do not support snapshots');
     logLine("trying 'suspend' mode instead");
@@ -149,6 +163,6 @@ export function* backUpContainer(job: BackupJob): Steps<readonly SavedVolume[]> 
   describe(job);
   if (mode === 'stop') return yield* whileStopped(job);
   const volumes = yield* synchronise(job);
-  yield* pack(job, volumes);
-  return volumes;
+  const error = yield* pack(job, volumes);
+  return error ? fail(error) : volumes;
 }

@@ -10,7 +10,7 @@ import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storeFile } from '../../../simulator/storage/directory/files.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
 import { fail, PveError } from '../../pve-cli/errors.ts';
-import { errorNumber, strerror } from '../../strerror.ts';
+import { strerror } from '../../strerror.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { isHaStarted, requireUnlocked, writeGuest } from '../guest/guest-helpers.ts';
 import { isRunning } from '../guest/start-stop.ts';
@@ -18,6 +18,7 @@ import { backUpContainer } from './container.ts';
 import type { BackupJob, Mode } from './job.ts';
 import { markBackups, type Retention, retentionText } from './retention.ts';
 import { backUpVm } from './vm.ts';
+import { reportWriteError } from './write-error.ts';
 
 /** Options shared by all guests of a `vzdump` run. */
 export interface BackupOptions {
@@ -56,9 +57,9 @@ function stampOf(startedAt: string): string {
 }
 
 /** Writes the archive. @throws PveError when the disk is full */
-function store({ ctx, host }: Process, path: string, backup: Backup): void {
-  const stored = storeFile(ctx, host, path, writeBackup(backup));
-  if (!stored.ok) fail(`job failed with err -${errorNumber(stored.errno)} - ${strerror(stored.errno)}`);
+function store(job: BackupJob, backup: Backup): void {
+  const stored = storeFile(job.worker.ctx, job.worker.host, job.archive, writeBackup(backup));
+  if (!stored.ok) fail(reportWriteError(job, strerror(stored.errno)));
 }
 
 /**
@@ -90,7 +91,7 @@ function* backUp(
     if (ctx.world.os[host]?.boot === 'up' && !isKilled()) writeGuest(worker, kind, vmid, config);
   }
   const backup: Backup = { type: kind.type === 'lxc' ? 'lxc' : 'qemu', vmid, config, volumes };
-  store(worker, archive, backup);
+  store(job, backup);
   logLine(`archive file size: ${sizeText(backupBytes(backup))}`);
   prune(worker, vmid, options, logLine);
   return 0;

@@ -20,7 +20,7 @@ export interface BackupJob {
   /** Returns whether the task has been killed with SIGKILL, in which case cleanup is skipped. */
   readonly isKilled: () => boolean;
   /** Adds a line to the log. */
-  readonly logLine: (line: string) => void;
+  readonly logLine: (line: string, level?: 'INFO' | 'ERROR') => void;
 }
 
 /** Sorts a container's disks so that `rootfs` comes before the mount points. */

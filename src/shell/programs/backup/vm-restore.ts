@@ -21,6 +21,7 @@ import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
+import { percentThatFits } from '../guest/fill-volume.ts';
 import { requireConfigFile, requireUnlocked, writeConfigFile } from '../guest/guest-helpers.ts';
 import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
 import { printVolumeCreated, requireStorage } from '../pvesm/arguments.ts';
@@ -74,13 +75,22 @@ function fillVolume({ ctx, host }: Process, id: VolumeId, { content }: SavedVolu
     fail('vma_reader_restore: write error - No space left on device');
 }
 
-/** Waits for the duration of the extraction and prints progress for each percent. */
-function* extract({ out }: Process, { backup }: Archive, limit: number): Generator<Wait, void, Resume> {
+/** Fills the volumes `made`, and prints progress for each percent. */
+function* extract(
+  worker: Process,
+  { backup }: Archive,
+  made: readonly VolumeId[],
+  limit: number,
+): Generator<Wait, void, Resume> {
+  const { out } = worker;
   const total = backup.volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const data = backup.volumes.reduce((sum, { content }) => sum + dataBytes(content), 0);
   const lastsMs = (data / Math.min(WRITE_RATE, limit) + (total - data) / ZERO_RATE) * SECOND_MS;
+  const fillAt = Math.min(...made.map((id) => percentThatFits(worker, storageOf(id), data)));
   for (let percent = 1; percent <= 100; percent++) {
     yield { for: 'time', ms: Math.ceil(lastsMs / 100) };
+    if (percent === fillAt)
+      for (const [index, disk] of backup.volumes.entries()) fillVolume(worker, made[index] ?? '', disk);
     const read = Math.floor((total * percent) / 100);
     const seconds = Math.floor((lastsMs * percent) / 100 / SECOND_MS);
     out(`progress ${percent}% (read ${read} bytes, duration ${seconds} sec)\n`);
@@ -142,8 +152,7 @@ function* restoreDisks(
       const found = findGuestDisk(ctx.world, host, made[index] ?? '');
       if (found.ok) out(`map 'drive-${key}' to '${found.value.volume.path}' (write zeros = 0)\n`);
     }
-    yield* extract(worker, archive, copyLimit(worker, 'restore', made.map(storageOf), bwlimit));
-    for (const [index, disk] of volumes.entries()) fillVolume(worker, made[index] ?? '', disk);
+    yield* extract(worker, archive, made, copyLimit(worker, 'restore', made.map(storageOf), bwlimit));
     isDone = true;
   } finally {
     if (!isDone) abandon(worker, vmid, made);

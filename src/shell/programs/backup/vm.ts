@@ -10,6 +10,7 @@ import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
 import { shutDownLocalGuest, startLocalGuest } from '../guest/start-stop.ts';
 import { type BackupJob, includedDisks, logMode } from './job.ts';
+import { checkArchiveSpace } from './write-error.ts';
 
 /** Bytes per second for archiving data, and for skipping zeros. */
 const WRITE_RATE = 200 * 2 ** 20;
@@ -34,7 +35,8 @@ function speed(bytes: number, seconds: number): string {
 }
 
 /** Waits for the duration of the copy and logs its progress. */
-function* transfer({ logLine }: BackupJob, volumes: readonly SavedVolume[]): Generator<Wait, void, Resume> {
+function* transfer(job: BackupJob, volumes: readonly SavedVolume[]): Generator<Wait, void, Resume> {
+  const { logLine } = job;
   const total = volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const data = volumes.reduce((sum, { content }) => sum + dataBytes(content), 0);
   const lastsS = Math.max(1, Math.ceil(data / WRITE_RATE + (total - data) / ZERO_RATE));
@@ -42,6 +44,8 @@ function* transfer({ logLine }: BackupJob, volumes: readonly SavedVolume[]): Gen
     atS = Math.min(lastsS, atS + PROGRESS_INTERVAL_S);
     yield { for: 'time', ms: (atS - beforeS) * SECOND_MS };
     const share = atS / lastsS;
+    const error = checkArchiveSpace(job, data * share);
+    if (error) fail(error);
     const percent = String(Math.floor(share * 100)).padStart(3);
     const amount = `${bytesText(total * share, 1)} of ${bytesText(total, 1)}`;
     const rates = `read: ${speed(total / lastsS, 1)}, write: ${speed(data / lastsS, 1)}`;

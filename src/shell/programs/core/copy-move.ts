@@ -150,7 +150,11 @@ export const cp = syncGnuProgram(
   },
   (process, options) =>
     pairs(process, 'cp', options)
-      .map((pair) => copyOne(process, pair, options))
+      .map((pair) => {
+        const isCopied = copyOne(process, pair, options);
+        if (isCopied) noteSkipped(process.err, process.session.readerLang, skippedBelow(process, pair.from));
+        return isCopied;
+      })
       .every(Boolean)
       ? 0
       : 1,

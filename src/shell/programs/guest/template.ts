@@ -17,6 +17,8 @@ import { isRunning } from './start-stop.ts';
 function* convert(worker: Process, kind: GuestKind, vmid: string): ProgramRun {
   yield* waitForDelivery(worker.ctx, worker.host);
   const config = requireUnlocked(worker, kind, vmid);
+  // A VM is marked first, so its disks keep their names if the file cannot be written.
+  if (kind.type === 'qemu') writeGuest(worker, kind, vmid, { ...config, template: '1' });
   const disks = attachedDisks(config).map(({ key, volume, options }) => {
     const base = makeBase(worker.ctx, worker.host, volume);
     return [

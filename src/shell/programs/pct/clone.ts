@@ -15,11 +15,11 @@ import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { writeFile } from '../../files.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
-import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { runAsCloneTask } from '../guest/clone-task.ts';
 import {
   requireConfigFile,
   requireFreeVmid,
@@ -66,7 +66,7 @@ function linkedCopy({ ctx, host }: Process, volume: VolumeId, vmid: string): Vol
  * Creates a full or linked clone of a disk and returns its configuration value.
  * @throws PveError
  */
-function copyDisk(worker: Process, disk: GuestDisk, copy: CloneOptions): string {
+function copyDisk(worker: Process, disk: GuestDisk, copy: CloneOptions, created: VolumeId[]): string {
   const { ctx, host } = worker;
   const { volume, options, key } = disk;
   const found = openDisk(ctx.world, host, volume, copy.snapshot);
@@ -76,17 +76,19 @@ function copyDisk(worker: Process, disk: GuestDisk, copy: CloneOptions): string 
   const made = copy.isLinked
     ? linkedCopy(worker, volume, copy.vmid)
     : newContainerDisk(worker, wanted, filesOfDisk(ctx.world, host, volume, copy.snapshot));
+  created.push(made);
   const text = formatDiskEntry({ volume: made, options });
   const container = key === 'rootfs' ? containerView(worker, copy.vmid, { rootfs: text }) : undefined;
   if (container) writeFile({ ctx, host, container, cwd: '/' }, '/etc/hostname', `${copy.hostname}\n`);
   return text;
 }
 
-function* runCloneTask(
+function* copyGuest(
   worker: Process,
   source: GuestConfig,
   copy: CloneOptions,
   description: string | undefined,
+  created: VolumeId[],
 ): ProgramRun {
   const { lock: _, template: _template, ...settings } = copiedSettings(worker, source);
   const notes: GuestConfig = description === undefined ? {} : { description: `${description}\n` };
@@ -98,11 +100,7 @@ function* runCloneTask(
     const storage = storageOf(disk.volume);
     const limit = copyLimit(worker, 'clone', [storage, copy.storage ?? storage], copy.bwlimit);
     if (!copy.isLinked) yield { for: 'time', ms: copyMs(worker, disk.volume, limit) };
-    try {
-      disks[disk.key] = copyDisk(worker, disk, copy);
-    } catch (error) {
-      throw error instanceof PveError ? new PveError(`clone failed: ${error.message}`) : error;
-    }
+    disks[disk.key] = copyDisk(worker, disk, copy, created);
   }
   writeGuest(worker, CT, copy.vmid, { ...config, ...disks });
   return 0;
@@ -135,8 +133,8 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
   const hostname = text.hostname ?? source.hostname ?? `CT${vmid}`;
   const copy = { vmid, hostname, snapshot, storage, isLinked, bwlimit: text.bwlimit };
   requireCopyable(process, from, source, copy);
-  return yield* runAsTask(process, { tool: CT.tool, type: 'vzclone', id: from }, (worker) =>
-    runCloneTask(worker, source, copy, description),
+  return yield* runAsCloneTask(process, CT, from, (worker, created) =>
+    copyGuest(worker, source, copy, description, created),
   );
 }
 

@@ -20,9 +20,9 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
-import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { runAsCloneTask } from '../guest/clone-task.ts';
 import { requireFreeVmid, requireQuorum, requireUnlocked } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning } from '../guest/start-stop.ts';
@@ -50,7 +50,7 @@ function copiedSettings({ ctx, host }: Process, source: GuestConfig): GuestConfi
 
 function linkedClone({ ctx, host }: Process, { volume }: GuestDisk, { vmid }: CloneOptions): VolumeId {
   const made = cloneBase(ctx, host, volume, vmid);
-  return made.ok ? made.value : fail(`clone failed: ${storageRefusalText(made.refusal)}`);
+  return made.ok ? made.value : fail(storageRefusalText(made.refusal));
 }
 
 function* fullClone(
@@ -60,7 +60,7 @@ function* fullClone(
 ): Generator<Wait, VolumeId, Resume> {
   const { ctx, host } = worker;
   const found = openDisk(ctx.world, host, volume);
-  if (!found.ok) return fail(`clone failed: ${storageRefusalText(found.refusal)}`);
+  if (!found.ok) return fail(storageRefusalText(found.refusal));
   const source = found.value.volume;
   const mirrored = (copy: VolumeId) => ({ host, volume, target: host, copy });
   return yield* copyToNewVolume(worker, {
@@ -74,16 +74,18 @@ function* fullClone(
   });
 }
 
-function* runCloneTask(
+function* copyGuest(
   worker: Process,
   source: GuestConfig,
   copy: CloneOptions,
   notes: GuestConfig,
+  created: VolumeId[],
 ): ProgramRun {
   const disks: Record<string, string> = {};
   for (const disk of attachedDisks(source)) {
     worker.out(`create ${copy.isLinked ? 'linked' : 'full'} clone of drive ${disk.key} (${disk.volume})\n`);
     const volume = copy.isLinked ? linkedClone(worker, disk, copy) : yield* fullClone(worker, disk, copy);
+    created.push(volume);
     disks[disk.key] = formatDiskEntry({ ...disk, volume });
   }
   const drive = cloudInitDrive(source);
@@ -91,7 +93,7 @@ function* runCloneTask(
     worker.out(`create full clone of drive ${drive.key} (${drive.volume})\n`);
     const text = `${copy.storage ?? storageOf(drive.volume)}:cloudinit`;
     const made = makeVmDisk(worker.ctx, worker.host, copy.vmid, { key: drive.key, text });
-    disks[drive.key] = made.ok ? made.value.text : fail(`clone failed: ${storageRefusalText(made.refusal)}`);
+    disks[drive.key] = made.ok ? made.value.text : fail(storageRefusalText(made.refusal));
   }
   const name = `Copy-of-VM-${source.name ?? copy.from}`;
   writeVm(worker.ctx, worker.host, copy.vmid, {
@@ -128,8 +130,8 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
     ...(name === undefined ? {} : { name }),
     ...(description === undefined ? {} : { description: `${description}\n` }),
   };
-  return yield* runAsTask(process, { tool: 'qm', type: 'qmclone', id: from }, (worker) =>
-    runCloneTask(worker, source, copy, notes),
+  return yield* runAsCloneTask(process, VM, from, (worker, created) =>
+    copyGuest(worker, source, copy, notes, created),
   );
 }
 

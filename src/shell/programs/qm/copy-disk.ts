@@ -9,6 +9,7 @@ import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
+import { percentThatFits } from '../guest/fill-volume.ts';
 import { printVolumeCreated } from '../pvesm/arguments.ts';
 
 const SECOND_MS = 1000;
@@ -31,11 +32,14 @@ interface Copy {
 
 /** Prints the progress of `qemu-img convert`, one line per percent. */
 function* convert(
-  { out }: Process,
-  sizeBytes: number,
+  process: Process,
+  { storage, sizeBytes }: Copy,
   bytes: number,
   limit: number,
+  fill: () => void,
 ): Generator<Wait, void, Resume> {
+  const { out } = process;
+  const fillAt = percentThatFits(process, storage, bytes);
   const stepMs = (bytes * SECOND_MS) / Math.min(limit, bytesPerSecond({ isRotational: false })) / 100;
   const line = (percent: number) => {
     const done = bytesText(Math.floor((sizeBytes * percent) / 100), 1);
@@ -44,6 +48,7 @@ function* convert(
   line(0);
   for (let percent = 1; percent <= 100; percent++) {
     yield { for: 'time', ms: stepMs };
+    if (percent === fillAt) fill();
     line(percent);
   }
   line(100);
@@ -80,15 +85,19 @@ export function* copyToNewVolume(process: Process, copy: Copy): Generator<Wait, 
   const made = allocateVolume(ctx, host, { storage, vmid, format: 'raw', sizeBytes });
   if (!made.ok) return fail(storageRefusalText(made.refusal));
   printVolumeCreated(process, made.value);
+  const fill = (): void => {
+    if (!copy.fill(made.value)) fail('copy failed: No space left on device');
+  };
   let isDone = false;
   try {
-    if (mirrored === undefined) yield* convert(process, sizeBytes, copy.bytesFor(made.value), limit);
-    else
+    if (mirrored === undefined) yield* convert(process, copy, copy.bytesFor(made.value), limit, fill);
+    else {
       yield* mirror(process, mirrored.key, sizeBytes, limit, (sent) =>
         hasSpaceForMirror(ctx, { host, target: host, volume: mirrored.volume, copy: made.value }, sent),
       );
-    isDone = copy.fill(made.value);
-    if (!isDone) fail('copy failed: No space left on device');
+      fill();
+    }
+    isDone = true;
   } finally {
     if (!isDone) freeVolume(ctx, host, made.value);
   }

@@ -12,7 +12,7 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
-import { fail, failParameter } from '../../pve-cli/errors.ts';
+import { fail, failParameter, prefixError } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
@@ -74,7 +74,7 @@ function* move(worker: Process, wanted: Move): ProgramRun {
   worker.out(`create full clone of drive ${key} (${disk.volume})\n`);
   const { sizeBytes } = source.value;
   const mirrored = (copy: VolumeId) => ({ host, volume: disk.volume, target: host, copy });
-  const copy = yield* copyToNewVolume(worker, {
+  const copying = copyToNewVolume(worker, {
     vmid,
     storage,
     sizeBytes,
@@ -83,7 +83,7 @@ function* move(worker: Process, wanted: Move): ProgramRun {
     bytesFor: (volume) => mirrorLagBytes(ctx, mirrored(volume)),
     ...(isRunning(worker, vmid) ? { mirrored: disk } : {}),
   });
-  switchDisk(worker, wanted, disk, copy);
+  switchDisk(worker, wanted, disk, yield* prefixError('storage migration failed', copying));
   return 0;
 }
 

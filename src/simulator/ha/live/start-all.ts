@@ -84,7 +84,7 @@ function startOne<W extends HaWorld>(
   const status = result.ok ? 'OK' : guestRefusalText(host, kind, vmid, result);
   endTask(ctx, host, upid, status);
   if (!result.ok) {
-    logBulkTask(ctx, host, task, `Starting ${kind.noun} ${vmid} failed: ${status.split('\n').at(-1)}`);
+    logBulkTask(ctx, host, task, `Starting ${kind.noun} ${vmid} failed: ${status.trimEnd()}`);
     return 0;
   }
   const { upS } = startupOf(config);

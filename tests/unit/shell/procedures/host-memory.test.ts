@@ -34,7 +34,9 @@ describe('host memory', () => {
       @ fault power-off PMX1
       @ advance 6m
       PMX2# ha-manager status; journalctl -u pve-ha-lrm | cat
-      => vm:100 (PMX2, error)`,
+      => vm:100 (PMX2, error)
+      => start failed: QEMU exited with code 1
+      PMX2# cat /var/log/pve/tasks/*/*qmstart*`,
       REFUSAL,
     );
   });
