@@ -4,9 +4,9 @@ import type { InputIssue, LocalResource, Node } from '../inventory.ts';
 import { type AMBIGUITIES, LIMITS, type VDEV_CLASSES, type VDEV_TYPES } from '../limits.ts';
 import type { Topic } from '../topics.ts';
 import type { PastedCeph } from './ceph-facts.ts';
-import type { UnhealthyValue } from './health.ts';
+import type { UnhealthyValue } from './healthy-values.ts';
 import type { LinkView, PastedNetwork } from './network-facts.ts';
-import type { StorageState } from './storage-status.ts';
+import type { StorageState } from './storage-facts.ts';
 
 /** The recognised kinds of output. `pvecm nodes` and `corosync-quorumtool` print the same tables as `pvecm status`. */
 export type Format =

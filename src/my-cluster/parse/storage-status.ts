@@ -1,22 +1,9 @@
 /** Parses the state and fill level of storages, from `pvesm status` and `/cluster/resources`. */
+
 import { LIMITS } from '../limits.ts';
 import { addFlaw, type Context, type Reader } from './context.ts';
 import { checkHealth } from './health.ts';
-
-export interface PastedUsage {
-  readonly host?: string;
-  readonly totalMib: number;
-  readonly freeMib: number;
-  readonly usedPercent: number;
-}
-
-export interface StorageState {
-  readonly type: string;
-  readonly activeOn: Set<string | undefined>;
-  readonly inactiveOn: Set<string | undefined>;
-  /** The latest figures of each output on each host. */
-  readonly usage: Map<string, PastedUsage>;
-}
+import type { StorageState } from './storage-facts.ts';
 
 interface StorageRow {
   readonly output: 'pvesm' | 'api';

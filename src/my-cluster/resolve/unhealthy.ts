@@ -1,7 +1,7 @@
 /** Reports the unhealthy values that the inventory does not reflect, because they are unknown or were contradicted. */
 import { CRASHED_STATES, type Guest, HALTED_STATES, type Inventory, type Node } from '../inventory.ts';
 import { FULL_MEMORY_SHARE } from '../limits.ts';
-import type { StateField, UnhealthyValue } from '../parse/health.ts';
+import type { StateField, UnhealthyValue } from '../parse/healthy-values.ts';
 import type { Paste } from '../parse/paste.ts';
 import { safeName } from './names.ts';
 import type { Nodes } from './nodes.ts';

@@ -50,7 +50,8 @@ export const RISK_KINDS = {
   servedStorage: { severity: 'critical', page: 'availability/series-parallel' },
   externalStorage: { severity: 'warning', page: 'availability/series-parallel' },
   cephMinSize: { severity: 'warning', page: 'ceph/failure-test' },
-  cephReserve: { severity: 'warning', page: 'ceph/failure-test' },
+  // Ceph stops the recovery before an OSD is full, so the guests run on with fewer copies.
+  cephReserve: { severity: 'note', page: 'ceph/failure-test' },
   twoNode: { severity: 'warning', page: 'dual-node/qdevice' },
   oddQdevice: { severity: 'warning', page: 'dual-node/qdevice' },
   noBackup: { severity: 'warning', page: 'how-to/back-up-and-restore' },

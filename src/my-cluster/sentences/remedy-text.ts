@@ -40,6 +40,10 @@ const FIXED_WHILE_DISARMED: readonly RiskCode[] = [
   'clientNetwork',
 ];
 
+/** The risks whose only fix is another copy of the data, and the notes that say that it does not fit. */
+const COPIES_DATA: readonly RiskCode[] = ['noReplica', 'cephSize', 'cephDomain'];
+const NO_ROOM: readonly Note['code'][] = ['noRoom', 'targetFull', 'cephNoRoom'];
+
 /** The guides that take the place of a risk's usual page. */
 const NOTE_PAGES: Partial<Record<Note['code'], string>> = {
   bootDisk: 'how-to/replace-boot-disk',
@@ -86,12 +90,14 @@ export function remedyText(text: ClusterTexts, cluster: Cluster, risk: Risk): Re
   const plan = remedyOf(cluster, risk);
   const { commands, notes } = plan;
   const hasPlaceholder = commands.some(({ line }) => line.search(PLACEHOLDER) >= 0);
+  const lacksRoom =
+    commands.length === 0 && COPIES_DATA.includes(code) && notes.some((note) => NO_ROOM.includes(note.code));
   const needsDisarming = FIXED_WHILE_DISARMED.includes(code) && commands.length === 0;
   return {
     fix: [
       // The notes come first, because they also apply to the steps in the web interface.
       ...noteTexts(text, cluster, notes),
-      text(`fix.${code}`),
+      text(lacksRoom ? 'fix.makeRoom' : `fix.${code}`),
       ...(needsDisarming ? [text(hasDisarmCommand(inventory) ? 'fix.disarmCommand' : 'fix.disarm')] : []),
       ...(hasPlaceholder ? [text('fix.placeholder')] : []),
       ...(inventory.isAnonymised && commands.length > 0 ? [text('fix.anonymised')] : []),

@@ -43,6 +43,7 @@ export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row
     summary: [
       verdictText(text, { findings, gaps, isFinished: rows !== undefined }),
       rows && worstCaseText(text, cluster.inventory, rows),
+      cluster.assumptions.hasRedundantStorage && text('verdict.redundantStorage'),
     ]
       .filter(Boolean)
       .join(' '),

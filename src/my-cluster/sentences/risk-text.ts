@@ -70,7 +70,8 @@ function hostsText(
       ? [qdeviceGuest]
       : storages.filter(({ id }) => names.has(id)).map(({ serverGuest }) => serverGuest);
   const hosts = guests.filter(({ id }) => ids.includes(id)).map(guestLabel);
-  return hosts.length > 0 ? ` ${text('why.hosts', { guests: nameList(text, hosts) })}` : '';
+  const server = text(code === 'qdeviceOnNode' ? 'why.qdevice' : 'why.server');
+  return hosts.length > 0 ? ` ${text('why.hosts', { server, guests: nameList(text, hosts) })}` : '';
 }
 
 function valuesOf(

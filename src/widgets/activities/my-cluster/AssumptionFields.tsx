@@ -83,16 +83,18 @@ export function AssumptionFields({ lang, cluster, onChange }: Props) {
               change({ links: Number(value), clientLink: Math.min(clientLink, Number(value) - 1) })
             }
           />
-          <Select
-            id="mc-client-link"
-            label={text('field.clientLink')}
-            options={[-1, ...upTo(links)].map((link) => ({
-              value: String(link),
-              label: text(link < 0 ? 'field.ownLan' : 'field.link', { link }),
-            }))}
-            value={String(clientLink)}
-            onChange={(value) => change({ clientLink: Number(value) })}
-          />
+          {inventory.nodes.some(({ uplinks }) => uplinks) ? null : (
+            <Select
+              id="mc-client-link"
+              label={text('field.clientLink')}
+              options={[-1, ...upTo(links)].map((link) => ({
+                value: String(link),
+                label: text(link < 0 ? 'field.ownLan' : 'field.link', { link }),
+              }))}
+              value={String(clientLink)}
+              onChange={(value) => change({ clientLink: Number(value) })}
+            />
+          )}
           <div class="mc-actions">
             {FLAGS.map((key) => (
               <Checkbox

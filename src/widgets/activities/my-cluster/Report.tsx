@@ -119,6 +119,13 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       {notChecked.length === 0 && rows ? <p>{text('report.allRead')}</p> : null}
       <h4>{text('assumed.title')}</h4>
       <Sentences sentences={assumed} />
+      <div class="mc-folds">
+        <details>
+          <summary>{text('report.assume')}</summary>
+          <AssumptionFields lang={lang} cluster={pasted} onChange={onAssume} />
+          <Verdict {...{ text, assessment }} />
+        </details>
+      </div>
       <h3>{text('report.title')}</h3>
       <p class="mc-muted mc-lead">{rows ? failureCountText : text('report.unfinished')}</p>
       {simulation.rows.length > 0 ? (
@@ -127,14 +134,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       <h3>{text('nodes')}</h3>
       {nodes}
       {paste ? <Notes {...{ text, paste, onShowLines }} /> : null}
-      <div class="mc-folds">
-        {paste ? <ReadLines {...{ text, paste, onShowLines }} /> : null}
-        <details>
-          <summary>{text('report.assume')}</summary>
-          <AssumptionFields lang={lang} cluster={pasted} onChange={onAssume} />
-          <Verdict {...{ text, assessment }} />
-        </details>
-      </div>
+      <div class="mc-folds">{paste ? <ReadLines {...{ text, paste, onShowLines }} /> : null}</div>
     </section>
   );
 }

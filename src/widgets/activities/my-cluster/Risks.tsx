@@ -97,6 +97,9 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
           </button>
         ) : null}
       </div>
+      {isTried && fixed && rows ? (
+        <FixTrial {...{ text, cluster, rows, assessment, finding, fixed }} />
+      ) : null}
       <div id={`${id}-fix`} class="mc-fix" data-open={isOpen}>
         <p>
           <b>{text('report.fix')}:</b> {fix}{' '}
@@ -106,9 +109,6 @@ function RiskItem({ lang, cluster, assessment, rows, finding, isTried, onTry }: 
         </p>
         <Commands {...{ text, finding }} />
       </div>
-      {isTried && fixed && rows ? (
-        <FixTrial {...{ text, cluster, rows, assessment, finding, fixed }} />
-      ) : null}
     </li>
   );
 }

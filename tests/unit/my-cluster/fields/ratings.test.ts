@@ -180,3 +180,17 @@ describe('the wording', () => {
     expect(notChecked[0]).toMatch(/not in the cluster.*“old”/);
   });
 });
+
+it('does not tell how to add a copy that would not fit', () => {
+  const { findings } = report(
+    soundText(
+      'ceph',
+      ['pool ls', "'guests' replicated size 3", "'guests' replicated size 2"],
+      ['ceph status', /usage:.*/, 'usage: 7 TiB used, 3 TiB / 10 TiB avail'],
+    ),
+  );
+  expect(findings.find(({ risk }) => risk.code === 'cephSize')).toMatchObject({
+    commands: [],
+    fix: expect.stringMatching(/^Do not change guests yet[^→]*Add disks[^→]*$/),
+  });
+});
