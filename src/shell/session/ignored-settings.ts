@@ -22,7 +22,7 @@ const IGNORED_CPUS =
   /^(?:cputype=)?(?:EPYC|Opteron|athlon|phenom|custom-|Knights|Cooperlake|\w+(?:Rapids|Forest))/;
 /** Matches the normalised properties of disks and network cards that the simulator ignores. */
 const IGNORED_PROPERTIES =
-  /^(?:(?:link_down|ro|shared|snapshot)=1|(?:rate|tag|trunks|[rw]error|(?:m?bps|iops)\w*)=)/;
+  /^(?:(?:link_down|ro|shared|snapshot)=1|(?:idmap|rate|tag|trunks|[rw]error|(?:m?bps|iops)\w*)=)/;
 
 /** Patterns for the ignored settings in cluster-wide files, keyed by the file's path below `/etc/pve`. */
 const CLUSTER_FILES = new Map([

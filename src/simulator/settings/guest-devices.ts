@@ -75,7 +75,7 @@ export const VIRTIO = image({ ...DRIVE, iothread: OFF, ro: OFF });
 export const EFI_DISK = image({ efitype: oneOf('2m 4m'), 'ms-cert': TEXT, 'pre-enrolled-keys': OFF });
 export const TPM_STATE = image({ version: oneOf('v1.2 v2.0') });
 
-const VOLUME = { ...each('acl quota ro shared', OFF), mountoptions: TEXT, replicate: ON, size };
+const VOLUME = { ...each('acl quota ro shared', OFF), idmap: TEXT, mountoptions: TEXT, replicate: ON, size };
 const MOUNT = { ...VOLUME, backup: OFF, keepattrs: OFF, mp: REQUIRED_TEXT };
 export const ROOT_DISK = propertyString({ ...VOLUME, volume: REQUIRED_TEXT }, 'volume');
 export const MOUNT_POINT = propertyString({ ...MOUNT, volume: REQUIRED_TEXT }, 'volume');

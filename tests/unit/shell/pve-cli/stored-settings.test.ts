@@ -36,3 +36,12 @@ test.each([
 ])('qm create checks %s', (options, answer) => {
   play('pair', `PMX1# qm create 200 ${options}\n=> ${answer}`);
 });
+
+test('a mount point takes an ID mapping', () => {
+  play(
+    'pair',
+    `PMX1# echo 'memory: 512' > /etc/pve/lxc/300.conf
+    PMX1# pct set 300 --mp0 /root,mp=/data,idmap=passthrough
+    => 300.conf: 'idmap=passthrough': not simulated`,
+  );
+});
