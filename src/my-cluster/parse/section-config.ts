@@ -2,7 +2,7 @@
  * Parses configuration files made of `type: id` sections: storages, replication jobs, backup jobs, and HA resources,
  * groups and rules.
  */
-import { formatSections, readSections } from '../../simulator/pmxcfs/section-config.ts';
+import { readSectionValue } from '../../simulator/pmxcfs/section-config.ts';
 import { addBackupJob } from './backup-jobs.ts';
 import { addJob, type Context, type Reader } from './context.ts';
 import { addGroup, addResource, addRule } from './ha-config.ts';
@@ -95,12 +95,10 @@ export const readSectionConfig: Reader = (context, head, at) => {
     values.set(...property);
   }
   // Like Proxmox VE, ignore invalid values, such as `shared yes`.
-  const [checked] = readSections(
-    formatSections([{ type: 'any', id, properties: Object.fromEntries(values) }]),
-  );
-  const valid = new Map(Object.entries(checked?.properties ?? {}));
-  const format = addSection(context, { line: head.number, type, id, values: valid });
-  for (const [key, value] of format ? values : [])
-    if (!valid.has(key)) reportValue(context, { number: head.number, text: `${id}: ${key} ${value}` });
+  const invalid = [...values].filter(([key, value]) => readSectionValue(key, value).error !== undefined);
+  for (const [key] of invalid) values.delete(key);
+  const format = addSection(context, { line: head.number, type, id, values });
+  for (const [key, value] of format ? invalid : [])
+    reportValue(context, { number: head.number, text: `${id}: ${key} ${value}` });
   return format && { format, count };
 };

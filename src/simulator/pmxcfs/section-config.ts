@@ -28,10 +28,14 @@ const TYPES: Readonly<Record<string, Schema>> = {
   rate: NUMBER,
 };
 
-/**
- * Parses the sections of a file, and skips lines outside any section. Unlike elsewhere, a boolean must be `1`, `0` or
- * its bare name, which is read as `1`. An invalid value is dropped and added to `warnings` (`check_value`).
- */
+/** Unlike elsewhere, a boolean must be `1`, `0` or its bare name, which is read as `1` (`check_value`). */
+export function readSectionValue(key: string, written: string): { value: string; error?: string } {
+  const schema = ownEntry(TYPES, key);
+  const value = schema?.type === 'boolean' ? written || '1' : written;
+  return { value, error: schema && valueError(schema, value) };
+}
+
+/** Parses the sections of a file, and skips lines outside any section. An invalid value is dropped and added to `warnings`. */
 export function readSections(text: string, warnings: string[] = []): Section[] {
   let lineCount = 0;
   return text.split(/\n(?=\S)/).flatMap((block) => {
@@ -43,9 +47,7 @@ export function readSections(text: string, warnings: string[] = []): Section[] {
     const pairs = lines.flatMap((line, index) => {
       const [, key, written = ''] = PROPERTY.exec(line.trimEnd()) ?? [];
       if (key === undefined) return [];
-      const schema = ownEntry(TYPES, key);
-      const value = schema?.type === 'boolean' ? written || '1' : written;
-      const error = schema && valueError(schema, value);
+      const { value, error } = readSectionValue(key, written);
       if (error === undefined) return [[key, value]];
       const name = type === 'vm' || type === 'ct' ? `${type}:${id}` : id;
       warnings.push(

@@ -224,8 +224,10 @@ export function deviceKeys(type: GuestType, kind: GuestOption['device']): string
 /** The properties in an option's value, with booleans as `1` or `0` and defaults filled in. */
 export function optionProperties(key: string, text: string | undefined, type?: GuestType): Properties {
   const format = guestOption(key, type)?.format;
-  const defaults = Object.entries(format?.properties ?? {}).flatMap(([name, schema]) =>
-    schema.default === undefined ? [] : [[name, schema.default]],
-  );
-  return { ...Object.fromEntries(defaults), ...readProperties(text, format) };
+  const properties: Record<string, string> = {};
+  for (const name in format?.properties) {
+    const value = format.properties[name]?.default;
+    if (value !== undefined) properties[name] = value;
+  }
+  return Object.assign(properties, readProperties(text, format));
 }
