@@ -36,7 +36,10 @@ const PRINTED: readonly (readonly [string, string])[] = [
   ['[[ abc == a* && -d /etc ]] && echo yes', 'yes\n'],
   ['[[ abc =~ ^a.c$ ]] && echo yes', 'yes\n'],
   ['echo ~ ~/x', '/root /root/x\n'],
-  ['echo /etc/host*', '/etc/hostname /etc/hosts\n'],
+  [
+    'echo /etc/host*',
+    'Quorate: /etc/hosts.allow, /etc/hosts.deny, /etc/host.conf: included on a real host, but not simulated here\n/etc/hostname /etc/hosts\n',
+  ],
   ['echo /nothing*', '/nothing*\n'],
   ['set -- a "b c"; for x in "$@"; do echo "<$x>"; done', '<a>\n<b c>\n'],
   ['x="a b"; set -- $x; echo $#; set -- "$x"; echo $#', '2\n1\n'],
