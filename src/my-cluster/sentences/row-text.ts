@@ -114,7 +114,8 @@ function coverageStatements(text: ClusterTexts, inventory: Inventory, row: Row, 
   const isUnaffected = row.guests.length === 0 && !lacksLayout(row.impact);
   const hasGuests = inventory.guests.some(({ isStopped }) => !isStopped);
   if (isUnaffected && !hasGuests) return [{ tone: 'unknown', text: text('effect.noGuests') }];
-  if (row.unseen.length === 0) return isUnaffected ? [{ tone: 'healthy', text: text('effect.none') }] : [];
+  const unaffected = inventory.guests.some(({ halted }) => halted) ? 'effect.noFurther' : 'effect.none';
+  if (row.unseen.length === 0) return isUnaffected ? [{ tone: 'healthy', text: text(unaffected) }] : [];
   return [
     ...(isUnaffected ? [{ tone: 'unknown', text: text('effect.knownRun') } as const] : []),
     { tone: 'unknown', text: text('effect.unseen', { names: naming(row.unseen) }) },

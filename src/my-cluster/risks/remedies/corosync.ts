@@ -43,15 +43,13 @@ function editConfig(plan: Plan, scripts: readonly string[], guard?: string): voi
 }
 
 function installQdevice(plan: Plan): void {
-  addCommands(plan, 'QDevice', 'apt install corosync-qnetd');
+  onlyWhen(plan, 'rootLogin', () => addCommands(plan, 'QDevice', 'apt install corosync-qnetd'));
   addOnEveryNode(plan, 'apt install corosync-qdevice');
 }
 
 function setUpQdevice(plan: Plan): void {
   onlyWhen(plan, 'allOnline', () =>
-    onlyWhen(plan, 'rootLogin', () =>
-      addCommands(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`),
-    ),
+    addCommands(plan, undefined, sh`pvecm qdevice setup ${'<QDEVICE-ADDRESS>'}`),
   );
   changeCluster(
     plan,

@@ -93,7 +93,14 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
             <th scope="row">{text('report.verdict')}</th>
             {SIDES.map((side) => (
               <td key={side} data-label={text(`trial.${side}`)}>
-                <Verdict text={text} assessment={result.verdicts[side]} />
+                {/* A green badge would contradict the warning that the fix makes a failure worse. */}
+                {side === 'after' &&
+                result.verdicts.after.verdict === 'ok' &&
+                result.changes.some(({ harm }) => harm) ? (
+                  <p>{result.verdicts.after.summary}</p>
+                ) : (
+                  <Verdict text={text} assessment={result.verdicts[side]} />
+                )}
               </td>
             ))}
           </tr>

@@ -67,7 +67,9 @@ function MyCluster({ lang }: { readonly lang: Lang }) {
     const result = importCluster(box.current?.value ?? '');
     if (!result.ok) return show(undefined, refusalText(text, result.refusal));
     const { inventory, paste } = result;
-    show({ cluster: { inventory, assumptions: defaultAssumptions(inventory) }, paste });
+    const isUnchanged = imported && JSON.stringify(imported.cluster.inventory) === JSON.stringify(inventory);
+    const assumptions = isUnchanged ? imported.cluster.assumptions : defaultAssumptions(inventory);
+    show({ cluster: { inventory, assumptions }, paste });
   };
   const clear = () => {
     if (box.current) box.current.value = '';

@@ -1,8 +1,10 @@
 /** The severity, outcome and wording that single facts lead to. */
+
 import { describe, expect, it } from 'vitest';
 import type { Assumptions } from '../../../../src/my-cluster/assumptions.ts';
 import { assumedSentences } from '../../../../src/my-cluster/sentences/assumed-text.ts';
 import { assess } from '../../../../src/my-cluster/sentences/report-text.ts';
+import { rowText } from '../../../../src/my-cluster/sentences/row-text.ts';
 import { myClusterTexts } from '../../../../src/my-cluster/sentences/texts.ts';
 import { clusterOf, rowsOf } from '../support.ts';
 import { END } from './entries.ts';
@@ -193,4 +195,19 @@ it('does not tell how to add a copy that would not fit', () => {
     commands: [],
     fix: expect.stringMatching(/^Do not change guests yet[^→]*Add disks[^→]*$/),
   });
+});
+
+it('names the prerequisites of a new QDevice before the old one is removed', () => {
+  const commands =
+    report(soundText('pair', ['corosync.conf', '192.0.2.40', '192.0.2.80'])).findings[0]?.commands ?? [];
+  expect(JSON.stringify(commands)).toMatch(/SSH login.*qdevice remove.*qdevice setup/);
+});
+
+it('does not say that all guests keep running while one is halted', () => {
+  const cluster = clusterOf(soundText('pair', status('io-error')));
+  const effects = rowsOf(cluster).flatMap((row) =>
+    rowText(text, cluster.inventory, row).effects.map((effect) => effect.text),
+  );
+  expect(effects).toContain('No further guest stops.');
+  expect(effects).not.toContain('All guests keep running.');
 });
