@@ -1,121 +1,137 @@
-/** Verifies that the layer check can fail, using small source trees with one forbidden import each. */
+/**
+ * Verifies that the layer check can fail. A run of dependency-cruiser takes most of a second however small the tree is,
+ * so each case adds its import to one tree while the tests are collected.
+ */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { cruise } from 'dependency-cruiser';
-import { afterEach, expect, test } from 'vitest';
+import { cruise, type IViolation } from 'dependency-cruiser';
+import { beforeAll, expect, test } from 'vitest';
 import rules, { COURSE_FOLDERS } from '../../../tools/check/layers.mjs';
 
-const folders: string[] = [];
-afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true });
+const MISSING = './gone.ts';
+const tree = new Map<string, string>();
+let checked: ReadonlySet<string>;
+let violations: readonly IViolation[];
+
+beforeAll(async () => {
+  const baseDir = mkdtempSync(path.join(tmpdir(), 'layers-'));
+  try {
+    for (const [name, text] of tree) {
+      mkdirSync(path.dirname(path.join(baseDir, name)), { recursive: true });
+      writeFileSync(path.join(baseDir, name), text);
+    }
+    const { options, ...ruleSet } = rules;
+    const { tsConfig: _, ...rest } = options ?? {};
+    const { output } = await cruise(readdirSync(baseDir), { ...rest, baseDir, ruleSet, validate: true });
+    if (typeof output === 'string') throw new Error(output);
+    checked = new Set(
+      output.modules.flatMap(({ source, dependencies }) =>
+        dependencies.map((to) => `${source} ${to.resolved}`),
+      ),
+    );
+    violations = output.summary.violations;
+  } finally {
+    rmSync(baseDir, { recursive: true });
+  }
 });
 
-async function violatedRules(files: Record<string, string>): Promise<string[]> {
-  const baseDir = mkdtempSync(path.join(tmpdir(), 'layers-'));
-  folders.push(baseDir);
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(baseDir, name)), { recursive: true });
-    writeFileSync(path.join(baseDir, name), text);
-  }
-  const { options, ...ruleSet } = rules;
-  const { tsConfig: _, ...rest } = options ?? {};
-  const result = await cruise([...new Set(Object.keys(files).map((name) => name.split('/')[0]))], {
-    ...rest,
-    baseDir,
-    ruleSet,
-    validate: true,
-  });
-  if (typeof result.output === 'string') throw new Error(result.output);
-  return result.output.summary.violations.map((violation) => violation.rule.name);
+/**
+ * Adds an import to the tree, and returns a function that tells a test which rules it breaks. Most cases import a
+ * `b.ts` from an `a.ts`, so that together they form no cycle.
+ */
+function addImport(from: string, to: string, statement = 'export *'): () => string[] {
+  const specifier = to === MISSING ? to : `./${path.posix.relative(path.posix.dirname(from), to)}`;
+  tree.set(from, `${tree.get(from) ?? ''}${statement} from '${specifier}';\n`);
+  if (to !== MISSING && !tree.has(to)) tree.set(to, 'export const x = 1;\n');
+  return () => {
+    expect(checked).toContain(`${from} ${to}`);
+    return violations.filter((one) => one.from === from && one.to === to).map(({ rule }) => rule.name);
+  };
 }
 
-const leaf = 'export const x = 1;\n';
+type Case = readonly [from: string, to: string, broken: readonly string[], statement?: string];
 
-test('an import from a lower layer is allowed', async () => {
-  expect(
-    await violatedRules({
-      'src/shell/a.ts': "export { x } from '../simulator/cluster.ts';\n",
-      'src/simulator/cluster.ts': leaf,
-    }),
-  ).toEqual([]);
-});
-
-test('a subsystem that imports a higher one is reported', async () => {
-  expect(
-    await violatedRules({
-      'src/simulator/quorum/a.ts': "export { x } from '../pmxcfs/b.ts';\n",
-      'src/simulator/pmxcfs/b.ts': leaf,
-    }),
-  ).toEqual(['upward-import-from-quorum']);
-});
-
-test('the zfs subsystem may import os, but not quorum', async () => {
-  const zfs = (subsystem: string) => ({
-    'src/simulator/zfs/a.ts': `export { x } from '../${subsystem}/b.ts';\n`,
-    [`src/simulator/${subsystem}/b.ts`]: leaf,
+function testImports(name: string, ...cases: readonly Case[]): void {
+  const added = cases.map(([from, to, broken, statement]) => ({
+    label: `${from} → ${to}`,
+    brokenRules: addImport(from, to, statement),
+    broken,
+  }));
+  test(name, () => {
+    for (const { label, brokenRules, broken } of added) expect(brokenRules(), label).toEqual(broken);
   });
-  expect(await violatedRules(zfs('os'))).toEqual([]);
-  expect(await violatedRules(zfs('quorum'))).toEqual(['upward-import-from-zfs']);
-});
+}
 
-test('a type-only import from a higher layer is reported too', async () => {
-  expect(
-    await violatedRules({
-      'src/simulator/kernel/a.ts': "import type { X } from '../../widgets/b.ts';\nexport type Y = X;\n",
-      'src/widgets/b.ts': 'export type X = 1;\n',
-    }),
-  ).toEqual(['upward-import-from-kernel']);
-});
+/** Tests that each folder may import the one before it, but not the other way round. */
+function testOrder(
+  parent: string,
+  folders: readonly string[],
+  name: (upper: string, lower: string) => string,
+) {
+  for (const [index, upper] of folders.slice(1).entries()) {
+    const lower = folders[index];
+    testImports(
+      `${name(upper, lower)}, but not the other way round`,
+      [`${parent}/${upper}/a.ts`, `${parent}/${lower}/b.ts`, []],
+      [`${parent}/${lower}/a.ts`, `${parent}/${upper}/b.ts`, [`upward-import-from-${lower}`]],
+    );
+  }
+}
 
-test('an import cycle is reported', async () => {
-  const found = await violatedRules({
-    'src/shell/a.ts': "export { y as x } from './b.ts';\n",
-    'src/shell/b.ts': "export { x as y } from './a.ts';\n",
-  });
-  expect(new Set(found)).toEqual(new Set(['cycle']));
-});
+testImports('an import from a lower layer is allowed', ['src/shell/a.ts', 'src/simulator/cluster.ts', []]);
 
-test('an unresolved import is reported', async () => {
-  expect(await violatedRules({ 'src/shell/a.ts': "export { x } from './gone.ts';\n" })).toEqual([
-    'not-found',
-  ]);
-});
+testImports('a subsystem that imports a higher one is reported', [
+  'src/simulator/quorum/a.ts',
+  'src/simulator/pmxcfs/b.ts',
+  ['upward-import-from-quorum'],
+]);
 
-const checkImport = (from: string, to: string) =>
-  violatedRules({
-    [from]: `export { x } from './${path.posix.relative(path.posix.dirname(from), to)}';\n`,
-    [to]: leaf,
-  });
-
-const GROUPS = ['ui', 'workbench', 'study', 'explorables', 'activities'];
-
-test.each(GROUPS.slice(1).map((upper, at) => [upper, GROUPS[at]]))(
-  'the widgets of %s may import %s, but not the other way round',
-  async (upper, lower) => {
-    const [high, low] = [upper, lower].map((group) => `src/widgets/${group}/a.ts`);
-    expect(await checkImport(high, low)).toEqual([]);
-    expect(await checkImport(low, high)).toEqual([`upward-import-from-${lower}`]);
-  },
+testImports(
+  'the zfs subsystem may import os, but not quorum',
+  ['src/simulator/zfs/a.ts', 'src/simulator/os/b.ts', []],
+  ['src/simulator/zfs/a.ts', 'src/simulator/quorum/b.ts', ['upward-import-from-zfs']],
 );
 
-test.each([
-  ['labs/a/checks.ts', ['exercises-import-only-authoring']],
-  ['src/cli/a.ts', ['upward-import-from-cli']],
-  ['src/my-cluster/a.ts', ['upward-import-from-my-cluster']],
-  ['src/site/a.ts', []],
-  ['tools/a.ts', []],
-  ['src/compat/labs/lab.ts', []],
-  ['src/course/exam/a.ts', ['upward-import-from-exam']],
-  ['src/widgets/activities/a.ts', ['upward-import-from-activities']],
-  ['src/presenter/a.ts', ['upward-import-from-presenter']],
-])('an import of src/compat from %s breaks %j', async (from, rules) => {
-  expect(await checkImport(from, 'src/compat/b.ts')).toEqual(rules);
+testImports('a type-only import from a higher layer is reported too', [
+  'src/simulator/kernel/a.ts',
+  'src/widgets/b.ts',
+  ['upward-import-from-kernel'],
+  'import type { X }',
+]);
+
+const cycle = [addImport('src/shell/c.ts', 'src/shell/d.ts'), addImport('src/shell/d.ts', 'src/shell/c.ts')];
+
+test('an import cycle is reported', () => {
+  expect(new Set(cycle.flatMap((brokenRules) => brokenRules()))).toEqual(new Set(['cycle']));
 });
 
-test('src/compat may import any part', async () => {
-  expect(await checkImport('src/compat/a.ts', 'src/site/b.ts')).toEqual([]);
-});
+testImports('an unresolved import is reported', ['src/shell/a.ts', MISSING, ['not-found']]);
+
+testOrder(
+  'src/widgets',
+  ['ui', 'workbench', 'study', 'explorables', 'activities'],
+  (upper, lower) => `the widgets of ${upper} may import ${lower}`,
+);
+
+for (const [from, ...broken] of [
+  ['labs/a/checks.ts', 'exercises-import-only-authoring'],
+  ['src/cli/a.ts', 'upward-import-from-cli'],
+  ['src/my-cluster/a.ts', 'upward-import-from-my-cluster'],
+  ['src/site/a.ts'],
+  ['tools/a.ts'],
+  ['src/compat/labs/lab.ts'],
+  ['src/course/exam/a.ts', 'upward-import-from-exam'],
+  ['src/widgets/activities/a.ts', 'upward-import-from-activities'],
+  ['src/presenter/a.ts', 'upward-import-from-presenter'],
+])
+  testImports(`an import of src/compat from ${from} breaks ${JSON.stringify(broken)}`, [
+    from,
+    'src/compat/b.ts',
+    broken,
+  ]);
+
+testImports('src/compat may import any part', ['src/compat/a.ts', 'src/site/b.ts', []]);
 
 test.each(['src/widgets', 'src/course'])(
   'no two folders of %s import each other, unless one contains the other',
@@ -138,38 +154,34 @@ test.each(['src/widgets', 'src/course'])(
   },
 );
 
-test.each(COURSE_FOLDERS.slice(1).map((upper, index) => [upper, COURSE_FOLDERS[index]]))(
-  'course/%s may import course/%s, but not the other way round',
-  async (upper, lower) => {
-    const [high, low] = [upper, lower].map((folder) => `src/course/${folder}/a.ts`);
-    expect(await checkImport(high, low)).toEqual([]);
-    expect(await checkImport(low, high)).toEqual([`upward-import-from-${lower}`]);
-  },
-);
+testOrder('src/course', COURSE_FOLDERS, (upper, lower) => `course/${upper} may import course/${lower}`);
 
-test.each(['src/course/loose.ts', 'src/course/new/a.ts'])(
-  'reports %s, which has no place in the order',
-  async (from) => {
-    expect(await checkImport(from, 'src/course/base/a.ts')).toEqual(['unlisted-course-folder']);
-  },
-);
+for (const from of ['src/course/loose.ts', 'src/course/new/a.ts'])
+  testImports(`reports ${from}, which has no place in the order`, [
+    from,
+    'src/course/base/b.ts',
+    ['unlisted-course-folder'],
+  ]);
 
-test.each(['labs/a', 'labs/drills/a', 'labs/how-to/a'])(
-  '%s imports only the public interface and its own files',
-  async (folder) => {
-    for (const allowed of ['src/authoring.ts', `${folder}/rack.ts`])
-      expect(await checkImport(`${folder}/checks.ts`, allowed)).toEqual([]);
-    for (const from of ['checks.ts', 'rack.ts'])
-      for (const internal of ['src/simulator/cluster.ts', 'src/i18n/language.ts', 'labs/b/checks.ts'])
-        expect(await checkImport(`${folder}/${from}`, internal)).toEqual(['exercises-import-only-authoring']);
-  },
-);
+for (const folder of ['labs/a', 'labs/drills/a', 'labs/how-to/a'])
+  testImports(
+    `${folder} imports only the public interface and its own files`,
+    ...['src/authoring.ts', `${folder}/rack.ts`].map((allowed): Case => [`${folder}/checks.ts`, allowed, []]),
+    ...['checks.ts', 'rack.ts'].flatMap((from) =>
+      ['src/simulator/cluster.ts', 'src/i18n/language.ts', 'labs/b/checks.ts'].map(
+        (internal): Case => [`${folder}/${from}`, internal, ['exercises-import-only-authoring']],
+      ),
+    ),
+  );
 
-test.each([
-  ['src/shell/a.ts', ['deprecated-alias']],
-  ['src/compat/a.ts', ['deprecated-alias']],
-  ['labs/a/lab.ts', []],
-  ['labs/drills/a.ts', []],
-])('an import of an alias from %s breaks %j', async (from, rules) => {
-  expect(await checkImport(from, 'src/shell/immediate.ts')).toEqual(rules);
-});
+for (const [from, ...broken] of [
+  ['src/shell/a.ts', 'deprecated-alias'],
+  ['src/compat/a.ts', 'deprecated-alias'],
+  ['labs/a/lab.ts'],
+  ['labs/drills/a.ts'],
+])
+  testImports(`an import of an alias from ${from} breaks ${JSON.stringify(broken)}`, [
+    from,
+    'src/shell/immediate.ts',
+    broken,
+  ]);
