@@ -1,14 +1,10 @@
-/** Data and links saved with 0.2.0 and 0.3.0 must still open without loss. */
+/** Data and links saved since 0.2.0 must still open without loss. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { needsBrowser, type Sample, SECOND_RELEASE, THIRD_RELEASE } from '../released/samples.ts';
+import { needsBrowser, RELEASES, type Sample } from '../released/samples.ts';
 import { expectRun, openSample, runStatusCommands } from './support/released.ts';
 import { waitForWidget } from './support/widgets.ts';
 
-const RELEASES = [
-  { version: '0.2.0', clock: '2026-12-26T02:36:18Z', samples: SECOND_RELEASE },
-  { version: '0.3.0', clock: '2026-12-27T09:45:00Z', samples: THIRD_RELEASE },
-];
 const squeeze = (text: string) => text.replace(/\s/g, '');
 
 /** The page's text, the terminal's text, what was entered, and the names that only a screen reader gets. */
@@ -24,6 +20,11 @@ const readText = (page: Page) =>
       .join('\n')
       .replace(/[^\S\n]+/g, ' '),
   );
+
+const unfold = (page: Page) =>
+  page.locator('main details').evaluateAll((sections: HTMLDetailsElement[]) => {
+    for (const section of sections) section.open = true;
+  });
 
 /** The values of all fields, and the labels of whatever is switched on. */
 async function readSettings(page: Page): Promise<string[]> {
@@ -102,16 +103,19 @@ const BY_KIND = {
   cards: expectCards,
 };
 
-for (const { version, clock, samples } of RELEASES)
+for (const { version, made, samples } of RELEASES.slice(1))
   for (const sample of samples.filter(needsBrowser)) {
     test(`${version}, ${sample.name}`, async ({ page }) => {
       const { says = [], matches = [], settings = [], pictures = [] } = sample.expected.kept;
-      await openSample(page, { clock, ...sample });
+      await openSample(page, { clock: made, ...sample });
       if (sample.kind in BY_KIND) await BY_KIND[sample.kind](page, sample);
       else if (sample.id) await waitForWidget(page, sample.id);
-      for (const text of says) await expect.poll(() => readText(page)).toContain(text);
-      for (const pattern of matches)
-        await expect.poll(() => readText(page)).toMatch(new RegExp(pattern, 'i'));
+      const read = async () => {
+        if (sample.unfolds) await unfold(page);
+        return readText(page);
+      };
+      for (const text of says) await expect.poll(read).toContain(text);
+      for (const pattern of matches) await expect.poll(read).toMatch(new RegExp(pattern, 'i'));
       await expect.poll(() => readSettings(page)).toEqual(expect.arrayContaining(settings.map(squeeze)));
       await expect.poll(() => readPictures(page)).toEqual(expect.arrayContaining([...pictures]));
     });

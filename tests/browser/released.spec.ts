@@ -34,9 +34,9 @@ test('every released route answers @main', async ({ baseURL }) => {
 
 test('every released anchor is still on its page @main', async ({ request }) => {
   const missing = [];
-  for (const [route, ...anchors] of ANCHORS) {
+  for (const [route, anchors] of ANCHORS) {
     const html = await (await request.get(route)).text();
-    missing.push(...anchors.filter((id) => !html.includes(` id="${id}"`)).map((id) => `${route}#${id}`));
+    missing.push(...[...anchors].filter((id) => !html.includes(` id="${id}"`)).map((id) => `${route}#${id}`));
   }
   expect(missing).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { type Fields, parseFragment, readPart } from '../../src/widgets/ui/frame/fragment.ts';
 
 type Texts = readonly string[];
@@ -26,7 +26,9 @@ export interface Sample {
   readonly link?: string;
   readonly local?: Fields;
   readonly session?: Fields;
-  readonly file?: NamedText & { readonly of: 'record' | 'deck' | 'exercise' | 'assignment' };
+  readonly file?: NamedText & {
+    readonly of: 'record' | 'deck' | 'exercise' | 'assignment' | 'exercise-draft' | 'assignment-draft';
+  };
   /** Files to give to the page together. */
   readonly drops?: readonly NamedText[];
   /** By host, a line to type that only reads. */
@@ -37,6 +39,8 @@ export interface Sample {
   readonly clock?: string;
   /** Buttons to press before the page is read. */
   readonly presses?: Texts;
+  /** Whether the page is read with all its folded sections open. */
+  readonly unfolds?: boolean;
   readonly expected: {
     readonly kept: {
       readonly read?: Texts;
@@ -70,33 +74,61 @@ export interface Sample {
 
 const readFile = (name: string) => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-const SAMPLES: readonly Sample[] = JSON.parse(readFile('da7125f1.json')).items;
+const readRelease = (version: string, commit: string) => {
+  const { made, items }: { made: string; items: readonly Sample[] } = JSON.parse(readFile(`${commit}.json`));
+  return { version, made, samples: items };
+};
 
-export const SECOND_RELEASE: readonly Sample[] = JSON.parse(readFile('ec527f1e.json')).items;
+/** The releases, oldest first. `made` is when their samples were made. */
+export const RELEASES = [
+  readRelease('0.1.0', 'da7125f1'),
+  readRelease('0.2.0', 'ec527f1e'),
+  readRelease('0.3.0', '17908dc5'),
+  readRelease('0.4.0', 'a874982b'),
+];
 
-export const THIRD_RELEASE: readonly Sample[] = JSON.parse(readFile('17908dc5.json')).items;
+export const [FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE] = RELEASES.map(
+  ({ samples }) => samples,
+);
+
+export const ALL_SAMPLES = RELEASES.flatMap(({ samples }) => samples);
 
 export const readTrainerFile = (name: string) => readFile(`trainer-17908dc5/${name}`);
 
-const readLines = (...names: string[]) => names.flatMap((name) => readFile(name).trim().split('\n'));
+/** The path of each release's file of one kind, such as `routes`, from the repository's root. */
+export function releasedFiles(kind: string): readonly string[] {
+  const pattern = new RegExp(`^${kind}(-[\\da-f]{8})?\\.(txt|json)$`);
+  const names = readdirSync(new URL('.', import.meta.url)).filter((name) => pattern.test(name));
+  if (names.length === 0) throw new Error(`No release has a file '${kind}'.`);
+  return names.map((name) => `tests/released/${name}`);
+}
 
-export const ROUTES = [...new Set(readLines('routes.txt', 'routes-ec527f1e.txt', 'routes-17908dc5.txt'))];
+const readAll = (kind: string) => releasedFiles(kind).map((path) => readFile(`../../${path}`));
 
-/** Each row is a route, followed by its anchors. */
-export const ANCHORS = readLines('anchors.txt', 'anchors-ec527f1e.txt', 'anchors-17908dc5.txt').map((line) =>
-  line.split(' '),
-);
+/** The distinct lines of each release's text file of one kind. */
+export const releasedLines = (kind: string): readonly string[] => [
+  ...new Set(readAll(kind).flatMap((text) => text.trim().split(/\r?\n/))),
+];
+
+/** The entries of each release's JSON file of one kind. */
+export const releasedEntries = <Value>(kind: string): [string, Value][] =>
+  readAll(kind).flatMap((text) => Object.entries<Value>(JSON.parse(text)));
+
+export const ROUTES = releasedLines('routes');
+
+/** By route, the anchors of all releases. */
+export const ANCHORS = new Map<string, ReadonlySet<string>>();
+for (const [route = '', ...anchors] of releasedLines('anchors').map((line) => line.split(' ')))
+  ANCHORS.set(route, new Set([...(ANCHORS.get(route) ?? []), ...anchors]));
 
 /** Samples of the first release. */
-export const samplesOf = (kind: Sample['kind']) => SAMPLES.filter((sample) => sample.kind === kind);
+export const samplesOf = (kind: Sample['kind']) => FIRST_RELEASE.filter((sample) => sample.kind === kind);
 
 /** The widget that the sample's link addresses. */
 export const linkedWidget = ({ link = '' }: Sample) => /#[^?]*\?([\w-]+)=/.exec(link)?.[1];
 
 /** Samples that are nothing but a widget's link. */
-export const LINKS = [...SAMPLES, ...SECOND_RELEASE, ...THIRD_RELEASE].filter(
-  (sample) => linkedWidget(sample) && !sample.local && !sample.session,
-);
+export const LINKS = ALL_SAMPLES.filter((sample) => linkedWidget(sample) && !sample.local && !sample.session);
 
 /** Links of one kind are opened by the same code. */
 export function linkKind(sample: Sample): string {
@@ -104,6 +136,8 @@ export function linkKind(sample: Sample): string {
   const widget = linkedWidget(sample) ?? '';
   if (link.includes('/embed/')) return 'embedded';
   if (link.includes('=bench:')) return 'bench';
+  if (link.includes('=step:')) return 'demo step';
+  if (link.includes('&pool=')) return link.includes(`&${sample.id}=`) ? 'changed pool' : 'passed pool';
   if (widget.startsWith('lab-')) return link.includes('/labs/') ? 'lab' : 'lab in a lesson';
   return /=(run|case|v):/.test(link) ? widget : 'explorable';
 }

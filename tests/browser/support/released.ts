@@ -17,6 +17,8 @@ const IMPORT_PAGES = {
   deck: '/en/presenter/builder/',
   exercise: '/en/exercise/',
   assignment: '/en/assignment/',
+  'exercise-draft': '/en/trainer/exercise/',
+  'assignment-draft': '/en/trainer/assignment/',
 };
 
 async function importFile(page: Page, { of, name, text }: NonNullable<Sample['file']>) {

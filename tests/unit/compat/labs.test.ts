@@ -11,8 +11,7 @@ import { playExercise } from '../../../src/course/maker/check-file.ts';
 import { simulationTarget } from '../../../src/course/script/target.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { compileSource, readExercise } from '../../../src/site/exercises/files.ts';
-import imports from '../../released/lab-imports.json' with { type: 'json' };
-import checkImports from '../../released/lab-imports-17908dc5.json' with { type: 'json' };
+import { releasedEntries } from '../../released/samples.ts';
 import { expectValidQuestion } from '../labs/valid-question.ts';
 
 const SAMPLES = 'tests/released/labs';
@@ -53,7 +52,7 @@ it.each(found)('$folder is solved', async ({ folder }) => {
   }
 });
 
-it.each([imports, checkImports].flatMap(Object.entries))(
+it.each(releasedEntries<string[]>('lab-imports'))(
   '%s still exports the names that released labs import',
   async (path, names) => {
     expect(Object.keys(await import(resolve(path)))).toEqual(expect.arrayContaining(names));

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { assess, tableOf } from '../../../src/my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
 import { decodeCluster } from '../../../src/widgets/activities/my-cluster/share-link.ts';
-import { fieldsOf, SECOND_RELEASE, THIRD_RELEASE } from '../../released/samples.ts';
+import { FOURTH_RELEASE, fieldsOf, SECOND_RELEASE, THIRD_RELEASE } from '../../released/samples.ts';
 import { rowsOf } from './support.ts';
 
 const text = myClusterTexts('en');
@@ -57,6 +57,15 @@ it('opens the link of 0.3.0 with its names and findings', () => {
   const shown = JSON.stringify([cluster.inventory, assess(text, cluster).findings]);
   const { says, matches } = sample.expected.kept;
   for (const pattern of [...says, ...matches]) expect(shown).toMatch(new RegExp(pattern, 'i'));
+});
+
+it('opens the link of 0.4.0 with its names and its assumption', () => {
+  const cluster = decodeCluster(fieldsOf(FOURTH_RELEASE.find(({ id }) => id === 'my-cluster')));
+  const { name, nodes, guests } = cluster.inventory;
+  expect([name, ...[...nodes, ...guests].map((one) => one.name)]).toEqual(
+    expect.arrayContaining(['werk47', 'keller', 'dach', 'erp', 'mail']),
+  );
+  expect(cluster.assumptions.hasRedundantStorage).toBe(true);
 });
 
 it('gives a healthy cluster from version 1 the verdict incomplete', () => {

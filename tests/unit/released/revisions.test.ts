@@ -1,12 +1,16 @@
 /** A released exercise changes only with a new revision, and its earlier revisions stay playable. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { assignmentId, readAssignment, writeAssignment } from '../../../src/course/assignment/assignment.ts';
 import { pickRevision, revisionIn, revisionOfPart } from '../../../src/course/exercise/revision.ts';
 import { validateExercise } from '../../../src/course/exercise/validate.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
-import { readReleased, revisionOf } from '../../../src/site/exercises/revisions.ts';
+import { RELEASED_FOLDER, readReleased, revisionOf } from '../../../src/site/exercises/revisions.ts';
 import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
 import { gradedExerciseSources, revisionProblem } from '../../../tools/exercise/release.ts';
+import { releasedEntries } from '../../released/samples.ts';
 import { grade, labTask, recorder } from '../course/assignment/grading.ts';
 import { openLab } from '../labs/learner.ts';
 
@@ -21,6 +25,16 @@ it.each([...new Set(released.map(({ file }) => file.id))])(
     expect(await revisionProblem(sourceOf(id), released)).toBeUndefined();
   },
 );
+
+it('keeps each copy that a release contained, unchanged', () => {
+  const hashOf = (name: string) =>
+    createHash('sha256')
+      .update(readFileSync(join(RELEASED_FOLDER, name), 'utf8').trim())
+      .digest('hex')
+      .slice(0, 16);
+  const copies = releasedEntries<string>('revisions');
+  expect(copies.map(([name]) => [name, hashOf(name)])).toEqual(copies);
+});
 
 it('reads every released copy by the current schema, with the same case numbers', () => {
   for (const { file } of released) {

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
+import { unpackFile } from '../../../src/course/files/packed.ts';
+import { parseRecord } from '../../../src/course/record/format.ts';
 import { migrate } from '../../../src/course/record/migrate.ts';
-import { readEntry, readSection } from '../../../src/course/record/record.ts';
+import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/record/record.ts';
+import { summarize, withSummary } from '../../../src/course/record/summary.ts';
 import { findLesson } from '../../../src/site/course/course-map.ts';
 import { readBet, writeBet } from '../../../src/widgets/study/bet/model.ts';
-import { samplesOf } from '../../released/samples.ts';
+import { FOURTH_RELEASE, samplesOf } from '../../released/samples.ts';
 
 const lessonAt = (path: string) => findLesson(path.slice(1, -1))?.lesson.id;
 
@@ -17,4 +20,18 @@ test.each(samplesOf('durations'))('$name keeps its values', ({ local }) => {
   const text = local?.['quorate.wager'] ?? '';
   const stored = readBet(text);
   expect(stored.kind === 'placed' && writeBet(stored.wager)).toBe(text);
+});
+
+test('the placement result of 0.4.0 keeps its answers', () => {
+  const text = FOURTH_RELEASE.find(({ page }) => page === '/en/placement/').local['quorate.record /'];
+  expect(readEntry(parseRecord(text).record, 'placement', 'result')).toEqual(
+    JSON.parse(text).sections.placement.result.value,
+  );
+});
+
+test('the packed SCORM summary of 0.4.0 is read and sent back whole', () => {
+  const { suspendData } = FOURTH_RELEASE.find((sample) => sample.suspendData);
+  const record = withSummary(EMPTY_RECORD, suspendData);
+  const unpack = (summary: string) => JSON.parse(unpackFile(JSON.parse(summary).packed, 1_000_000).text);
+  expect(unpack(summarize(record))).toEqual(unpack(suspendData));
 });

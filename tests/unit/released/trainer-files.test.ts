@@ -1,17 +1,19 @@
-/** The decks, exercises and assignments that trainers made with 0.3.0 still open without loss. */
+/** The decks, exercises and assignments that trainers made with a release still open without loss. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { ASSIGNMENT_FILE, assignmentId, readAssignment } from '../../../src/course/assignment/assignment.ts';
+import { assignmentDraftFile } from '../../../src/course/assignment/draft.ts';
 import { runSync } from '../../../src/course/base/task.ts';
 import { checkRecording } from '../../../src/course/demo/check-recording.ts';
 import { unpackFile } from '../../../src/course/files/packed.ts';
 import type { FileProblem } from '../../../src/course/files/problem.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { parseDeck } from '../../../src/presenter/custom/deck.ts';
-import { readTrainerFile, THIRD_RELEASE } from '../../released/samples.ts';
+import { exerciseDraftFile } from '../../../src/widgets/activities/maker/draft.ts';
+import { ALL_SAMPLES, readTrainerFile } from '../../released/samples.ts';
 
 function opened<Content extends object>(result: Content | FileProblem): Content {
   if ('problem' in result) throw new Error(`The file does not open: ${JSON.stringify(result)}`);
@@ -19,13 +21,18 @@ function opened<Content extends object>(result: Content | FileProblem): Content 
 }
 
 const trainerFile = (name: string) => ({ name, text: readTrainerFile(name) });
-const sampleFiles = (kind: string) => THIRD_RELEASE.flatMap(({ file }) => (file?.of === kind ? file : []));
+const sampleFiles = (kind: string) => ALL_SAMPLES.flatMap(({ file }) => (file?.of === kind ? file : []));
 
 const EXERCISES = [
   trainerFile('exercise-maintenance.yaml'),
   trainerFile('exercise-two-warnings.yaml'),
   ...sampleFiles('exercise'),
 ];
+
+/** A deck of version 1 is converted, so its fields differ. */
+const DECKS = [trainerFile('deck.json'), ...sampleFiles('deck')].filter(
+  ({ text }) => JSON.parse(text).version > 1,
+);
 
 test.each(EXERCISES)('$name passes the check', async ({ name, text }) => {
   const folder = mkdtempSync(join(tmpdir(), 'released-exercise-'));
@@ -34,9 +41,17 @@ test.each(EXERCISES)('$name passes the check', async ({ name, text }) => {
   expect(await checkExercise(join(folder, name))).toEqual([]);
 });
 
-test.each([trainerFile('deck.json'), ...sampleFiles('deck')])('$name keeps every field', ({ text }) => {
+test.each(DECKS)('$name keeps every field', ({ text }) => {
   const { format: _format, version: _version, ...content } = JSON.parse(text);
   expect(parseDeck(text)).toMatchObject(content);
+});
+
+test.each([
+  ...sampleFiles('exercise-draft').map((file) => ({ ...file, reader: exerciseDraftFile })),
+  ...sampleFiles('assignment-draft').map((file) => ({ ...file, reader: assignmentDraftFile })),
+])('$name keeps the whole draft', ({ text, reader }) => {
+  const { format: _format, version: _version, ...content } = JSON.parse(text);
+  expect(reader.read(text)).toMatchObject(content);
 });
 
 test('the demo in the deck plays as it was recorded', () => {
@@ -49,6 +64,7 @@ test('the demo in the deck plays as it was recorded', () => {
 test.each([
   ['3verzocs6u', readTrainerFile('assignment.json')],
   ['1w3hn79l1rh', sampleFiles('assignment')[0]?.text ?? ''],
+  ['16tt5sq00rk', sampleFiles('assignment')[1]?.text ?? ''],
 ])('the assignment %s keeps its id and its tasks', (id, text) => {
   const { title, note, tasks } = JSON.parse(text);
   const assignment = opened(readAssignment(text));

@@ -26,12 +26,13 @@ import { codec as replicationCodec } from '../../../src/widgets/explorables/clus
 import { gameCodec } from '../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
 import { fillCodec } from '../../../src/widgets/explorables/zfs/fill-level/settings.ts';
 import { planRequestCodec } from '../../../src/widgets/explorables/zfs/pool-planner/settings.ts';
+import { decodePool, encodePool } from '../../../src/widgets/explorables/zfs/pool-setup/pool-link.ts';
 import { codec as rebuildCodec } from '../../../src/widgets/explorables/zfs/rebuild-risk/settings.ts';
 import { removeCodec } from '../../../src/widgets/explorables/zfs/remove-check/settings.ts';
 import { builderCodec } from '../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { trimPunctuation } from '../../../src/widgets/ui/frame/fragment.ts';
 import type { SettingsCodec } from '../../../src/widgets/ui/frame/useLinkedSettings.ts';
-import { fieldsOf, LINKS, linkKind, samplesOf } from '../../released/samples.ts';
+import { fieldsOf, LINKS, linkedWidget, linkKind, samplesOf } from '../../released/samples.ts';
 
 const CODECS: readonly SettingsCodec<unknown>[] = [
   comparisonCodec('arena', presetSettings('F3')),
@@ -52,13 +53,27 @@ const CODECS: readonly SettingsCodec<unknown>[] = [
   gameCodec('expansion-game', LEVEL_IDS[0]),
 ];
 
-const EXPLORABLES = LINKS.filter((sample) => ['explorable', 'embedded'].includes(linkKind(sample)));
+const EXPLORABLES = LINKS.filter((sample) =>
+  ['explorable', 'embedded', 'changed pool'].includes(linkKind(sample)),
+);
 
 test.each(EXPLORABLES)('$name keeps every field', (sample) => {
   const codec = CODECS.find(({ id }) => id === sample.id);
   const fields = fieldsOf(sample);
   expect(codec?.encode(codec.decode(fields))).toMatchObject(fields);
 });
+
+test.each(LINKS.filter((sample) => linkKind(sample).endsWith(' pool')))(
+  '$name keeps the pool and the settings of the tool that passed it',
+  (sample) => {
+    const fields = fieldsOf({ ...sample, id: 'pool' });
+    const pool = decodePool(fields);
+    expect(pool && encodePool(pool)).toEqual(fields);
+    const codec = CODECS.find(({ id }) => id === linkedWidget(sample));
+    const settings = fieldsOf({ ...sample, id: linkedWidget(sample) });
+    expect(codec?.encode(codec.decode(settings))).toMatchObject(settings);
+  },
+);
 
 test.each(['', '.', ',', ':', ').', '!?', '...', '>', '".', '“', ']'])(
   'a link followed by [%s] is the same link',

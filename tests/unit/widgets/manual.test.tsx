@@ -4,10 +4,10 @@ import path from 'node:path';
 import { render } from 'preact-render-to-string';
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
+import { releasedFiles } from '../../released/samples.ts';
 import { docExample } from '../support/doc-examples.ts';
 
 const MANUAL = 'docs/code/widgets.md';
-const RELEASED = 'tests/released/widget-example-17908dc5.txt';
 const WRAPPER = 'src/site/components/Redundancy.astro';
 const IMPORT = /from '(\.[^']+)'/g;
 
@@ -29,7 +29,7 @@ async function loadExample(page: string) {
   return (await import(path.join(folder, 'Example.tsx'))).default;
 }
 
-test.each([MANUAL, RELEASED])(
+test.each([MANUAL, ...releasedFiles('widget-example')])(
   'the widget in %s shows its controls and result in both languages',
   async (page) => {
     const Example = await loadExample(page);

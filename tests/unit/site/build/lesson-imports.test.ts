@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { lessonComponents, lessonImports, withImports } from '../../../../src/site/build/lesson-imports.ts';
 import { SLIDE_COMPONENTS } from '../../../../src/site/build/slides.ts';
+import { releasedLines } from '../../../released/samples.ts';
 
 const known = new Map([
   ['Hook', '/c/Hook.astro'],
@@ -62,8 +63,8 @@ describe('imports for lessons', () => {
     expect(pages.filter(hasImport)).toEqual([]);
   });
 
-  it('know every component that the pages of 0.3.0 use', () => {
-    const names = readFileSync('tests/released/lesson-components-17908dc5.txt', 'utf8').trim().split('\n');
+  it('know every component that a release used or offered', () => {
+    const names = releasedLines('lesson-components');
     const components = new Map([...lessonComponents(), ...SLIDE_COMPONENTS]);
     expect(names.filter((name) => !components.has(name))).toEqual([]);
   });

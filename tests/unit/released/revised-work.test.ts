@@ -1,0 +1,48 @@
+/** Work that 0.4.0 stored with a revision and an outcome continues, is handed in and gets the same verdicts. */
+import { expect, test } from 'vitest';
+import { readAssignment } from '../../../src/course/assignment/assignment.ts';
+import { collectHandIn } from '../../../src/course/assignment/collect.ts';
+import { readHandIn, writeHandIn } from '../../../src/course/assignment/hand-in.ts';
+import { hasFailed, progressOf } from '../../../src/course/assignment/task-progress.ts';
+import { runSync } from '../../../src/course/base/task.ts';
+import { parseRecord } from '../../../src/course/record/format.ts';
+import { readEntry } from '../../../src/course/record/record.ts';
+import { loadExercise } from '../../../src/widgets/workbench/exercises.ts';
+import { FOURTH_RELEASE, type Sample } from '../../released/samples.ts';
+import { gradeClass } from '../course/assignment/grading.ts';
+import { openLab } from '../labs/learner.ts';
+
+const recordOf = ({ local }: Sample) => parseRecord(local['quorate.record /']).record;
+
+const [assignmentFile, handInFile] = FOURTH_RELEASE.find(({ drops }) => drops).drops;
+const assignment = readAssignment(assignmentFile.text);
+const handIn = readHandIn(handInFile.text);
+
+test('the stored work keeps its failed task and gives the same hand-in', () => {
+  const sample = FOURTH_RELEASE.find(({ saves }) => saves);
+  const record = recordOf(sample);
+  const { id } = handIn.assignment;
+  expect(assignment.tasks.map((task) => [progressOf(record, id, task), hasFailed(record, id, task)])).toEqual(
+    [
+      ['done', false],
+      ['done', true],
+    ],
+  );
+  const collected = runSync(collectHandIn(record, assignment, handIn.name, handIn.handedInAt));
+  expect(collected).toMatchObject({ handIn, damaged: [] });
+  for (const text of sample.expected.kept.saved) expect(writeHandIn(collected.handIn)).toContain(text);
+});
+
+test('the hand-in replays to its outcomes and is graded as before', async () => {
+  const parts = await gradeClass(assignment.tasks, [handIn.work]);
+  expect(parts.map(({ result }) => result.status)).toEqual(['passed', 'not-passed']);
+});
+
+test('a revised lab continues at the result of its step', async () => {
+  const sample = FOURTH_RELEASE.find(({ page }) => page === '/labs/lab-01/');
+  const fields = readEntry(recordOf(sample), 'runs', 'page:labs/lab-01 lab-01');
+  const lab = await loadExercise('LAB-01', 'de', {}, Number(fields.revision));
+  const { view, scene } = await openLab(lab, fields, undefined, undefined, false);
+  expect(scene.notice.value).toBeUndefined();
+  expect([view().openIndex, view().stepIndex].map((index) => lab.steps[index].id)).toEqual(['join', 'share']);
+});
