@@ -3,7 +3,7 @@ import type { Dataset } from '../dataset-types.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { freshDataset } from './create.ts';
+import { freshDataset, withAutomaticReservation } from './create.ts';
 import { createTimeDelegations } from './delegation-keys.ts';
 import { propertyValue } from './effective.ts';
 import { clonesOf, datasetNamed, newNameRefusal, snapshotOf } from './lookup.ts';
@@ -30,7 +30,8 @@ export function cloneSnapshot(
     source.type === 'volume'
       ? { volsize: source.properties.volsize ?? '0', ...blockSize(source), ...properties }
       : properties;
-  const fresh = freshDataset(ctx, pool, source.type, own, { ...snapshot.tree });
+  const stored = withAutomaticReservation(pool, name, own);
+  const fresh = freshDataset(ctx, pool, source.type, stored, { ...snapshot.tree });
   changeContentNow(ctx, host, pool, (datasets) => ({
     ...datasets,
     [name]: {

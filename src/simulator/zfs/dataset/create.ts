@@ -47,14 +47,24 @@ export function reservationFor(pool: Pool, volumeBytes: number, blockBytes: numb
   return thickReservation({ volumeBytes, blockBytes, copies }, shapes);
 }
 
+/** Replaces `refreservation=auto` among the properties of a new volume by the size that it stands for. */
+export function withAutomaticReservation(
+  pool: Pool,
+  name: string,
+  properties: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> {
+  if (properties.refreservation !== 'auto') return properties;
+  const copies = Number(properties.copies ?? propertyValue(pool, parentName(name) ?? name, 'copies'));
+  const blockBytes = Number(properties.volblocksize ?? VOLUME_BLOCK);
+  const reserved = reservationFor(pool, Number(properties.volsize), blockBytes, copies);
+  return { ...properties, refreservation: String(reserved) };
+}
+
 function volumeProperties(pool: Pool, request: NewDataset, volumeBytes: number): Record<string, string> {
   const properties = { ...request.properties, volsize: String(volumeBytes) };
-  if (request.isSparse === true || 'refreservation' in properties) return properties;
-  const parent = parentName(request.name) ?? request.name;
-  const copies = Number(request.properties.copies ?? propertyValue(pool, parent, 'copies'));
-  const blockBytes = Number(request.properties.volblocksize ?? VOLUME_BLOCK);
-  const reserved = reservationFor(pool, volumeBytes, blockBytes, copies);
-  return { ...properties, refreservation: String(reserved) };
+  const isThick = request.isSparse !== true && !('refreservation' in properties);
+  const wanted = isThick ? { ...properties, refreservation: 'auto' } : properties;
+  return withAutomaticReservation(pool, request.name, wanted);
 }
 
 /** Builds a dataset with this head and no snapshots. */

@@ -23,6 +23,7 @@ export type ValueProblem =
   | { readonly rule: 'property.mountpoint'; readonly name: string }
   | { readonly rule: 'property.use-none'; readonly name: string }
   | { readonly rule: 'property.auto-for-volumes'; readonly name: string }
+  | { readonly rule: 'property.not-auto'; readonly name: string }
   | { readonly rule: 'property.owner-unknown'; readonly name: string }
   | { readonly rule: 'property.not-none'; readonly name: string };
 
@@ -54,7 +55,8 @@ function isBlockSize(value: number): boolean {
 function numberValue(property: DatasetProperty, text: string, { type }: ValueContext): StoredValue {
   const { name } = property;
   if (text === 'none' && property.values.includes('none')) return { ok: true, name, value: '0' };
-  if (text === 'auto' && name === 'refreservation') {
+  if (text === 'auto') {
+    if (name !== 'refreservation') return refuse({ rule: 'property.not-auto', name });
     if (type !== 'volume') return refuse({ rule: 'property.auto-for-volumes', name });
     return { ok: true, name, value: 'auto' };
   }

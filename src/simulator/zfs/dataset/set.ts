@@ -107,7 +107,8 @@ export function setProperty(
   const refusal = poolRefusal(pool);
   if (refusal) return refuse(refusal);
   if (property === 'volsize') return setVolumeSize(ctx, host, pool, name, Number(value));
-  const stored = value === 'auto' ? automaticReservation(pool, name) : value;
+  const isAutomatic = property === 'refreservation' && value === 'auto';
+  const stored = isAutomatic ? automaticReservation(pool, name) : value;
   const wrong = limitRefusal(pool, name, property, Number(stored));
   if (wrong) return refuse(wrong);
   const change = () => changeDataset(ctx, host, pool, name, (old) => withProperty(old, property, stored));
