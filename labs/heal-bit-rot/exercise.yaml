@@ -2,6 +2,7 @@
 format: quorate-exercise
 version: 1
 id: LAB-03
+revision: 2
 kind: lab
 lesson: L4.1
 view: pool
@@ -70,7 +71,7 @@ steps:
           - not: { disk-corrupt: { node: PMX1, pool: ztest, disk: /root/d1.img } }
     questions:
       - id: count
-        computed: checksum-errors
+        computed: checksum-count
   - id: clear
     solution: |
       PMX1# zpool clear ztest

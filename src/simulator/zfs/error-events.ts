@@ -7,6 +7,7 @@ import { postError, postEvent } from './kernel-events.ts';
 import { objectSetId } from './object-set.ts';
 import type { ZfsContext } from './pool-state.ts';
 import type { Pool } from './types.ts';
+import { BLOCKS_FROM } from './vdev/device.ts';
 import { leavesOf, liveTopLevels } from './vdev/tree.ts';
 
 /** One copy (`dva`) of a block; `block` is its index within the run. */
@@ -19,8 +20,6 @@ export interface BadBlock {
 /** The logical address of a block in an error event. It is unrelated to `zfs bookmark`. */
 type Bookmark = EventRequest['block'];
 
-/** Labels and boot area in front of the space for blocks (`VDEV_LABEL_START_SIZE`). */
-const BLOCKS_FROM = 4 * 1024 * 1024;
 /** The bookmark used for the pool's own metadata, which is object set 0. */
 const TABLES: Bookmark = { objectSet: 0, object: 0, level: 0, block: 0 };
 

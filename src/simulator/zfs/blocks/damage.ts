@@ -2,13 +2,11 @@
 
 import { normaliseRanges, type Ranges, subtractRanges, uniteRanges } from '../space/ranges.ts';
 import type { Pool } from '../types.ts';
+import { BLOCKS_FROM } from '../vdev/device.ts';
 import { isTopLevel, leavesOf, liveTopLevels, mapLeaves } from '../vdev/tree.ts';
 import type { LeafVdev, Range } from '../vdev/types.ts';
 import { isReadable, leafRange, stripeWidthOf } from './readable.ts';
 import type { BlockRun, Dva } from './types.ts';
-
-/** Offset of the allocatable space, after two labels and the boot area. */
-const BLOCKS_FROM = 4 * 1024 * 1024 + 512 * 1024;
 
 /** Converts device offsets to offsets within the allocatable space. */
 export function blockSpaceRange({ from, to }: Range): Range {

@@ -10,6 +10,8 @@ const LABEL = 256 * KIB;
 const LABELS = 4 * LABEL;
 /** Space reserved for boot code after the first two labels. */
 const BOOT_AREA = 3.5 * MIB;
+/** Offset of the space for blocks, after two labels and the boot area (`VDEV_LABEL_START_SIZE`). */
+export const BLOCKS_FROM = 2 * LABEL + BOOT_AREA;
 
 /**
  * Bytes of partition 1 when ZFS is given a whole disk with 512-byte sectors: it starts at 1 MiB and ends where the 8 MiB
