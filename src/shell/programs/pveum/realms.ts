@@ -4,6 +4,7 @@ import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { formatSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { readProperties } from '../../../simulator/settings/property-string.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
+import { removeBindPassword, setBindPassword } from '../../access/passwords.ts';
 import { isBuiltIn, REALMS_CFG, realmsOf } from '../../access/realms.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
@@ -15,13 +16,14 @@ import {
 } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
-import type { Process, ProgramRun } from '../../types.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { connectTo } from '../network/connecting.ts';
 import { stringOption } from './common.ts';
 
 type Text = Parameters['text'];
 
 const API_MODULE = 'PVE::API2::Domains';
+const LOCK = 'file-domains_cfg';
 const TYPES = ['ad', 'ldap', 'openid', 'pam', 'pve'];
 const SCOPES = ['both', 'groups', 'users'];
 
@@ -77,35 +79,79 @@ function* change(
 ): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
-  return underClusterLock(process, 'file-domains_cfg', what, () => {
+  return underClusterLock(process, LOCK, what, () => {
     const text = formatSections(act(realmsOf(ctx.world, host)));
     commitFile(ctx, host, REALMS_CFG, text, text);
   });
 }
 
-function add(process: Process, { realm: id = '', type = '', ...given }: Text): ProgramRun {
-  const { password: _, 'check-connection': __, ...properties } = given;
-  return change(process, 'add auth server failed', (realms) => {
-    if (realms.some((other) => other.id === id)) fail(`domain '${id}' already exists`);
-    if (isBuiltIn(type)) fail(`unable to create builtin type '${type}'`);
-    return withRealm(realms, { type, id, properties: requireValidProperties(type, properties) });
+const isDirectory = (type: string): boolean => type === 'ldap' || type === 'ad';
+
+/** Connects to a realm's directory server and returns the error. No simulated host is such a server. */
+function* connectionError(process: Process, server = ''): Generator<Wait, string, Resume> {
+  const address = resolveName(process.ctx.world, process.host, server);
+  if (address === undefined) return 'IO::Socket::INET: Bad hostname';
+  const reasons = { refused: 'Connection refused', unreachable: 'No route to host', silent: 'timeout' };
+  return `IO::Socket::INET: connect: ${reasons[yield* connectTo(process, address)]}`;
+}
+
+/** Validates a realm, tries its server if asked to, and stores it with its bind password. */
+function* save(
+  process: Process,
+  what: string,
+  given: Text,
+  build: (realms: readonly Section[]) => Section,
+): ProgramRun {
+  const { password, 'check-connection': check } = given;
+  const validated = (realms: readonly Section[]): Section => {
+    const realm = build(realms);
+    if (check !== undefined && !isDirectory(realm.type))
+      fail("'check-connection' parameter can only be set for realms of type 'ldap' or 'ad'");
+    return { ...realm, properties: requireValidProperties(realm.type, realm.properties) };
+  };
+  if (check === '1') {
+    let server: string | undefined;
+    underClusterLock(process, LOCK, what, () => {
+      server = validated(realmsOf(process.ctx.world, process.host)).properties.server1;
+    });
+    fail(`${what}: ${yield* connectionError(process, server)}`);
+  }
+  return yield* change(process, what, (realms) => {
+    const realm = validated(realms);
+    if (password !== undefined && isDirectory(realm.type))
+      setBindPassword(process.ctx, process.host, realm.id, password);
+    else if (splitList(given.delete ?? '').includes('password'))
+      removeBindPassword(process.ctx, process.host, realm.id);
+    return withRealm(realms, realm);
   });
 }
 
-function modify(process: Process, { realm: id = '', delete: gone = '', ...given }: Text): ProgramRun {
-  const { password: _, 'check-connection': __, ...properties } = given;
-  return change(process, 'update auth server failed', (realms) => {
+/** The options that go into `domains.cfg`. */
+const propertiesOf = ({ password: _, 'check-connection': __, delete: ___, ...properties }: Text): Text =>
+  properties;
+
+function add(process: Process, { realm: id = '', type = '', ...given }: Text): ProgramRun {
+  return save(process, 'add auth server failed', given, (realms) => {
+    if (realms.some((other) => other.id === id)) fail(`domain '${id}' already exists`);
+    if (isBuiltIn(type)) fail(`unable to create builtin type '${type}'`);
+    return { type, id, properties: propertiesOf(given) };
+  });
+}
+
+function modify(process: Process, { realm: id = '', ...given }: Text): ProgramRun {
+  return save(process, 'update auth server failed', given, (realms) => {
     const before = realms.find((other) => other.id === id) ?? fail(`domain '${id}' does not exist`);
-    if (gone === '' && Object.keys(given).length === 0) fail('no options specified');
+    const { delete: gone = '', ...others } = given;
+    if (gone === '' && Object.keys(others).length === 0) fail('no options specified');
     const kept = Object.entries(before.properties).filter(([key]) => !splitList(gone).includes(key));
-    const all = { ...Object.fromEntries(kept), ...properties };
-    return withRealm(realms, { ...before, properties: requireValidProperties(before.type, all) });
+    return { ...before, properties: { ...Object.fromEntries(kept), ...propertiesOf(given) } };
   });
 }
 
 function remove(process: Process, { realm: id = '' }: Text): ProgramRun {
   return change(process, 'delete auth server failed', (realms) => {
     if (!realms.some((other) => other.id === id)) fail(`authentication domain '${id}' does not exist`);
+    removeBindPassword(process.ctx, process.host, id);
     return realms.filter((other) => other.id !== id);
   });
 }
@@ -114,19 +160,14 @@ function remove(process: Process, { realm: id = '' }: Text): ProgramRun {
 function sync(process: Process, { realm: id = '', scope, 'dry-run': dryRun }: Text): ProgramRun {
   const realm = realmsOf(process.ctx.world, process.host).find((other) => other.id === id);
   const { type, properties } = realm ?? failParameter('realm', 'Realm does not exist.');
-  if (type !== 'ldap' && type !== 'ad')
-    fail(`Cannot sync realm type '${type}'! Only LDAP/AD realms can be synced.`);
+  if (!isDirectory(type)) fail(`Cannot sync realm type '${type}'! Only LDAP/AD realms can be synced.`);
   if ((scope ?? readProperties(properties['sync-defaults-options']).scope) === undefined)
     failParameter('scope', 'Not passed as parameter and not defined in realm default sync options.');
   const isTest = dryRun === '1';
   const task = { tool: 'pveum', type: isTest ? 'auth-realm-sync-test' : 'auth-realm-sync', id };
   return runAsTask(process, task, function* (worker) {
     worker.out(`${isTest ? '(dry test run) ' : ''}starting sync for realm ${id}\n`);
-    const address = resolveName(worker.ctx.world, worker.host, properties.server1 ?? '');
-    if (address === undefined) return fail('IO::Socket::INET: Bad hostname');
-    const outcome = yield* connectTo(worker, address);
-    const reasons = { refused: 'Connection refused', unreachable: 'No route to host', silent: 'timeout' };
-    return fail(`IO::Socket::INET: connect: ${reasons[outcome]}`);
+    return fail(yield* connectionError(worker, properties.server1));
   });
 }
 

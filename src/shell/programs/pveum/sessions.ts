@@ -27,7 +27,9 @@ function* logIn(process: Process, username: string, realm: string | undefined): 
   const password = (yield* process.ask('Enter password: ', true)) ?? '';
   const user = userConfig(process).users[userid];
   const { ctx, host } = process;
-  if (!user?.isEnabled || !verifyPassword(ctx.world, host, userid, password)) {
+  const { startEpochMs, nowMs } = ctx.world.kernel;
+  const isExpired = user !== undefined && user.expire > 0 && user.expire * 1000 < startEpochMs + nowMs;
+  if (!user?.isEnabled || isExpired || !verifyPassword(ctx.world, host, userid, password)) {
     yield { for: 'time', ms: FAILED_LOGIN_DELAY_MS };
     return fail('authentication failure');
   }

@@ -1,7 +1,7 @@
 /** `pveum user` and `pveum passwd`. */
 
 import { splitList } from '../../../simulator/settings/values.ts';
-import { setPassword } from '../../access/passwords.ts';
+import { removePassword, setPassword } from '../../access/passwords.ts';
 import { allPrivilegesOf, privilegesAt } from '../../access/permissions.ts';
 import { userRows } from '../../access/rows.ts';
 import * as schemas from '../../access/schemas.ts';
@@ -82,6 +82,7 @@ function modify(process: Process, { userid = '', groups, append, ...given }: Par
 
 function remove(process: Process, userid: string): ProgramRun {
   return changeUserConfig(process, 'delete user failed', (config) => {
+    removePassword(process.ctx, process.host, userid);
     const isOwn = (id: string) => id === userid || id.startsWith(`${userid}!`);
     const tokens = Object.entries(config.tokens).filter(([id]) => !isOwn(id));
     return {
@@ -182,11 +183,7 @@ const password: OptionDeclaration = {
 };
 
 export const userCommands: readonly CommandDeclaration[] = [
-  command(
-    'add',
-    { options: [...settings, password], description: 'Make a user.' },
-    (process, { password: _, ...given }) => add(process, given),
-  ),
+  command('add', { options: [...settings, password], description: 'Make a user.' }, add),
   command(
     'modify',
     {

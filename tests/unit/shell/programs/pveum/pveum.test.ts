@@ -151,16 +151,74 @@ describe('pveum', () => {
     expect(pveum(line)).toMatchObject({ exit: 255, stderr });
   });
 
-  it('stores no password in plain text', () => {
-    expect(pveum('user add max@pve --password geheim1234').exit).toBe(0);
-    expect(type('PMX1', 'grep -r geheim1234 /etc').stdout).toBe('');
-  });
-
   it('changes nothing without quorum', () => {
     fault({ kind: 'power-off', host: 'PMX2' });
     wait(10_000);
     expect(pveum('group add late').stderr).toBe(
       "create group failed: cfs-lock 'file-user_cfg' error: no quorum!\n",
     );
+  });
+});
+
+describe('the options of a user', () => {
+  const { type, said: pveum, given } = cluster();
+  const canLogIn = (user: string, password = 'geheim1234') =>
+    type('PMX2', `pveum ticket ${user}`, password).exit === 0;
+
+  it('include a password, which is stored as a hash and works on every node', () => {
+    expect(pveum('user add max@pve --password geheim1234').exit).toBe(0);
+    expect(type('PMX1', 'cat /etc/pve/priv/shadow.cfg').stdout).toMatch(/^max:\$.+:\n$/);
+    expect(type('PMX1', 'grep -r geheim1234 /etc').stdout).toBe('');
+    expect([canLogIn('max@pve'), canLogIn('max@pve', 'wrong')]).toEqual([true, false]);
+  });
+
+  it('do not pass to a new user of the same name', () => {
+    for (const name of ['old', 'other']) pveum(`user add ${name}@pve --password geheim1234`);
+    pveum('user delete old@pve; pveum user add old@pve');
+    expect([canLogIn('old@pve'), canLogIn('other@pve')]).toEqual([false, true]);
+  });
+
+  it.each([
+    ['--enable 0', false],
+    ['--expire 1', false],
+    ['--expire 4000000000', true],
+  ])('decide whether the user can log in: %s', (option, expected) => {
+    pveum(`user delete ida@pve; pveum user add ida@pve --password geheim1234 ${option}`);
+    expect(canLogIn('ida@pve')).toBe(expected);
+  });
+
+  it.each(['add new@pve', 'modify root@pam'])('are all stored by user %s', (words) => {
+    const texts = { comment: 'c', email: 'e@example.org', firstname: 'f', lastname: 'l', keys: 'x' };
+    const values = { ...texts, enable: 0, expire: 5, groups: 'staff' };
+    const options = Object.entries(values).map(([name, value]) => `--${name} ${value}`);
+    pveum(`group add staff; pveum user ${words} ${options.join(' ')}`);
+    expect(given('user list --full')).toContainEqual(
+      expect.objectContaining({ ...values, userid: words.split(' ')[1] }),
+    );
+  });
+});
+
+describe('the options of a realm', () => {
+  const { type, said: pveum } = cluster();
+  const LDAP = '--type ldap --server1 PMX2 --base_dn dc=example --user_attr uid';
+  const password = () => type('PMX2', 'cat /etc/pve/priv/realm/corp.pw').stdout;
+
+  it('include a bind password, which has a file of its own', () => {
+    pveum(`realm add corp ${LDAP} --password one`);
+    expect(password()).toBe('one');
+    pveum('realm modify corp --password two; pveum realm modify corp --comment c');
+    expect(password()).toBe('two');
+    pveum('realm modify corp --delete password');
+    expect(password()).toBe('');
+    pveum('realm modify corp --password three; pveum realm delete corp');
+    expect(password()).toBe('');
+  });
+
+  it('can ask for a connection, without which nothing is stored', () => {
+    expect(pveum(`realm add far ${LDAP} --check-connection 1`).stderr).toBe(
+      'add auth server failed: IO::Socket::INET: connect: Connection refused\n',
+    );
+    expect(pveum('realm list').stdout).not.toContain('far');
+    expect(pveum('realm modify pve --check-connection 1').stderr).toContain("of type 'ldap' or 'ad'");
   });
 });
