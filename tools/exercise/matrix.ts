@@ -11,14 +11,22 @@ import {
   variantsOf,
 } from '../../src/course/how-to/run-variant.ts';
 import { MAIN_FILE } from '../../src/site/exercises/files.ts';
-import { GUIDES_FOLDER, loadGuide, outcomesFile, runContext } from '../../src/site/how-to/files.ts';
+import {
+  GUIDES_FOLDER,
+  loadGuide,
+  loadGuideCode,
+  outcomesFile,
+  runContext,
+} from '../../src/site/how-to/files.ts';
 import { lintGuide } from './lint-guide.ts';
+
+const codeByGuide = await loadGuideCode();
 
 export const guideIds = (): readonly string[] =>
   globSync(`*/${MAIN_FILE}`, { cwd: GUIDES_FOLDER }).map(dirname).sort();
 
 export function playVariant(guide: Guide, id: string, observer: Observer = {}): VariantResult {
-  const context = { ...runContext(), ...observer };
+  const context = { ...runContext(), codeByGuide, ...observer };
   const variant = variantsOf(guide, context.matrix).find((one) => one.id === id);
   if (!variant) throw new RangeError(`The guide '${guide.lab.id}' has no variant '${id}'.`);
   try {

@@ -143,13 +143,14 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
 
 /**
  * Returns the exercise's Start. A built-in lab's setup is included by reference, which keeps links short; any other
- * setup is included line by line.
+ * setup is included line by line. So is that of a guide's lab, because its released runs hold the lines.
  */
 function startOf({ id, kind, folder, revision = 1, start }: CompiledExercise): Start | undefined {
   if (!start) return undefined;
   const { setup, ...rest } = start;
   if (setup === undefined) return rest;
-  if (folder === undefined || kind !== 'lab') return { ...rest, setup: scriptEntries(setup.trimEnd()) };
+  const isReferenced = kind === 'lab' && folder !== undefined && !folder.startsWith('how-to/');
+  if (!isReferenced) return { ...rest, setup: scriptEntries(setup.trimEnd()) };
   return { ...rest, setup: [revision > 1 ? { lab: id, revision } : { lab: id }] };
 }
 

@@ -1,4 +1,5 @@
 /** Follows a guide's page from top to bottom, and decides each branch from the output that a reader would see. */
+import type { ExerciseCode } from '../exercise/exercise.ts';
 import { nodesOf } from '../exercise/facts/since-start.ts';
 import { type Command, commandsOf } from '../script/script.ts';
 import { placeholdersIn } from './fill-command.ts';
@@ -25,6 +26,8 @@ export interface Observer {
 export interface Journey extends Pick<Stage, 'simulation' | 'wording'>, Observer {
   readonly cluster: Pick<Follow, 'values' | 'given'>;
   readonly loadGuide: (id: string) => Guide;
+  /** The exports of each guide's `checks.ts`, by the guide's id. */
+  readonly codeByGuide?: ReadonlyMap<string, ExerciseCode>;
   /** The links that the reader has yet to follow, in order. */
   readonly links: Follow[];
   /** The guides in which the reader has changed something. */
@@ -52,9 +55,9 @@ export class Reader {
   }
 
   get stage(): Stage {
-    const { simulation, wording, cluster } = this.#journey;
+    const { simulation, wording, cluster, codeByGuide } = this.#journey;
     const values = valuesOf(this.#guide, { ...cluster.values, ...this.#own.values, ...this.#loopValues });
-    return { simulation, wording, values, guide: this.#guide };
+    return { simulation, wording, values, guide: this.#guide, code: codeByGuide?.get(this.#guide.lab.id) };
   }
 
   /**

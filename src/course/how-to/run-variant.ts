@@ -17,7 +17,7 @@ import { fillTemplate, valuesOf } from './template.ts';
 /** The variant with the lab's own start. The page shows its output. */
 export const EXAMPLE = 'example';
 
-export interface RunContext extends Pick<Journey, 'wording' | 'loadGuide'>, Observer {
+export interface RunContext extends Pick<Journey, 'wording' | 'loadGuide' | 'codeByGuide'>, Observer {
   readonly matrix: readonly MatrixCluster[];
 }
 
@@ -59,7 +59,8 @@ export function beginJourney(
   const written = { ...cluster.start, ...variant.start };
   const simulation = openCluster(written, { ...shared?.layout, ...variant.layout });
   const values = valuesOf(guide, { ...cluster.values, ...variant.values });
-  const stage = { simulation, guide, values, wording: context.wording };
+  const code = context.codeByGuide?.get(guide.lab.id);
+  const stage = { simulation, guide, values, code, wording: context.wording };
   play(stage, parseScript(stage, variant.setup ?? shared?.setup ?? guide.lab.start?.setup));
   const start = simulation.snapshot();
   if (!start) throw new Error('The setup ends while a command is running that cannot be resumed.');

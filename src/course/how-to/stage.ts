@@ -2,7 +2,7 @@
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 import { bindGoals, conditionFinder } from '../exercise/bind.ts';
-import type { Goal } from '../exercise/exercise.ts';
+import type { ExerciseCode, Goal } from '../exercise/exercise.ts';
 import type { StepFile } from '../exercise/schema.ts';
 import type { Wording } from '../exercise/sentence.ts';
 import { describeFailure, runScript, timeToPass } from '../script/run.ts';
@@ -20,6 +20,8 @@ export interface Stage {
   readonly guide: GuideTemplate;
   readonly values: GuideValues;
   readonly wording: Wording;
+  /** The exports of the guide's `checks.ts`, if it has one. */
+  readonly code?: ExerciseCode | undefined;
 }
 
 /** Joins lists of goals. A later goal replaces an earlier one of the same id. */
@@ -27,11 +29,11 @@ export const mergeGoals = (...lists: readonly Goals[]): Goals => [
   ...new Map(lists.flatMap((list = []) => list.map((goal) => [goal.id, goal] as const))).values(),
 ];
 
-function bind({ values, wording }: Stage, goals: Goals = []): readonly Goal[] {
+function bind({ values, wording, code = {} }: Stage, goals: Goals = []): readonly Goal[] {
   const filled = fillTemplate(goals, values);
   const [open] = /\{\w+\}/.exec(JSON.stringify(filled)) ?? [];
   if (open) throw new RangeError(`The placeholder ${open} has no value.`);
-  return bindGoals(filled, {}, { ...wording, code: {}, conditions: [] });
+  return bindGoals(filled, {}, { ...wording, code, conditions: [] });
 }
 
 /** Parses a script whose commands must succeed. It can wait for `goals` and for the guide's conditions. */

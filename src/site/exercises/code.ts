@@ -5,8 +5,8 @@ import type { ExerciseCode } from '../../course/exercise/exercise.ts';
  * depth.
  */
 export function loadCode(folder: string): Promise<ExerciseCode> {
-  const ticket = /^drills\/(.+)$/.exec(folder)?.[1];
-  return ticket
-    ? import(`../../../labs/drills/${ticket}/checks.ts`)
-    : import(`../../../labs/${folder}/checks.ts`);
+  const [group, name] = folder.split('/');
+  return name === undefined
+    ? import(`../../../labs/${folder}/checks.ts`)
+    : import(`../../../labs/${group}/${name}/checks.ts`);
 }

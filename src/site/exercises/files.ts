@@ -52,7 +52,7 @@ function readFile(path: string): YamlFile {
  */
 function builtInFolder(folder: string): string | undefined {
   const below = relative(resolve(LABS_FOLDER), resolve(folder)).replaceAll('\\', '/');
-  return isRepository && /^(drills\/)?[\w-]+$/.test(below) ? below : undefined;
+  return isRepository && /^(drills\/|how-to\/)?[\w-]+$/.test(below) ? below : undefined;
 }
 
 function stepName(data: unknown, { path }: Problem): string {

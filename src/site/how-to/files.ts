@@ -1,6 +1,7 @@
 /** Reads a guide's page, exercise and recorded outcomes, and the matrix of clusters. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { ExerciseCode } from '../../course/exercise/exercise.ts';
 import { readYaml } from '../../course/exercise/read.ts';
 import { decodeFile } from '../../course/files/decode-file.ts';
 import { type Guide, guideOfLab } from '../../course/how-to/guide.ts';
@@ -8,6 +9,7 @@ import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
 import { matrixSchema } from '../../course/how-to/schema.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
+import { loadCode } from '../exercises/code.ts';
 import { LABS_FOLDER, readExercise } from '../exercises/files.ts';
 import { type GuidePage, readPage } from './read-page.ts';
 
@@ -30,6 +32,12 @@ export function loadGuide(id: string, lang: Lang = 'en'): Guide & GuidePage {
   const guide = guides.get(`${lang}/${id}`) ?? readGuide(id, lang);
   guides.set(`${lang}/${id}`, guide);
   return guide;
+}
+
+/** Imports every guide's `checks.ts`, because a run may follow a link to any other guide. */
+export async function loadGuideCode(): Promise<ReadonlyMap<string, ExerciseCode>> {
+  const ids = globSync('*/checks.ts', { cwd: GUIDES_FOLDER }).map(dirname);
+  return new Map(await Promise.all(ids.map(async (id) => [id, await loadCode(`how-to/${id}`)] as const)));
 }
 
 export function runContext(): RunContext {

@@ -8,7 +8,7 @@ import { fillText, valuesOf } from '../../course/how-to/template.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { type ClickLine, clickLines } from '../sessions/click-lines.ts';
 import { excerpt } from './excerpt.ts';
-import { loadGuide, runContext } from './files.ts';
+import { loadGuide, loadGuideCode, runContext } from './files.ts';
 
 export interface PlayedCommand {
   readonly host: string;
@@ -23,7 +23,7 @@ export interface PlayedCommand {
 /** What each command showed when it was first played, by the key of its action. */
 type PlayedGuide = Map<string, Pick<PlayedCommand, 'output' | 'path'>>;
 
-function playExample(id: string, lang: Lang): PlayedGuide {
+async function playExample(id: string, lang: Lang): Promise<PlayedGuide> {
   const guide = loadGuide(id, lang);
   const played: PlayedGuide = new Map();
   const onCommand: Observer['onCommand'] = ({ key, step }, command, stage) => {
@@ -36,15 +36,16 @@ function playExample(id: string, lang: Lang): PlayedGuide {
     };
   };
   const variant = guide.variants?.find((one) => one.id === EXAMPLE) ?? { id: EXAMPLE };
+  const context = { ...runContext(), codeByGuide: await loadGuideCode(), onCommand };
   try {
-    new Reader(beginJourney(guide, variant, { ...runContext(), onCommand }), guide, variant).read();
+    new Reader(beginJourney(guide, variant, context), guide, variant).read();
   } catch (cause) {
     throw new Error(`Guide '${id}': ${problemOf(cause, []).message}`, { cause });
   }
   return played;
 }
 
-const guides = new Map<string, PlayedGuide>();
+const guides = new Map<string, Promise<PlayedGuide>>();
 
 /**
  * Returns a step's commands with their output. If `prefixes` is given, each one selects the next command that starts
@@ -58,8 +59,9 @@ export async function playedCommands(
   prefixes?: readonly string[],
 ): Promise<readonly PlayedCommand[]> {
   const guide = loadGuide(id, lang);
-  const played = guides.get(`${lang}/${id}`) ?? playExample(id, lang);
-  guides.set(`${lang}/${id}`, played);
+  const playing = guides.get(`${lang}/${id}`) ?? playExample(id, lang);
+  guides.set(`${lang}/${id}`, playing);
+  const played = await playing;
   const example = valuesOf(guide);
   return actionsOf(guide, step, prefixes).flatMap(({ key, command }) => {
     if (!command) return [];
