@@ -2,8 +2,20 @@
 import katex from 'katex';
 import { defineMdastPlugin } from 'satteri';
 
+/** Matches a tag, a character reference, or else one line break or ASCII punctuation mark, which it captures. */
+const PUNCTUATION = /<[^>]*>|&#?\w+;|([\n!-/:-@[-`{-~])/g;
+
+/**
+ * Raw HTML is parsed as Markdown again, which would read `_` in the TeX annotation as emphasis and drop backslashes.
+ * Character references are safe from that.
+ */
+const withoutMarkdown = (html: string): string =>
+  html.replace(PUNCTUATION, (whole, mark?: string) => (mark ? `&#${mark.charCodeAt(0)};` : whole));
+
 const render = (tex: string, displayMode: boolean): string =>
-  katex.renderToString(tex, { displayMode, output: 'htmlAndMathml', strict: 'error', throwOnError: true });
+  withoutMarkdown(
+    katex.renderToString(tex, { displayMode, output: 'htmlAndMathml', strict: 'error', throwOnError: true }),
+  );
 
 /** Renders `$…$` and `$$…$$`; a formula that KaTeX does not understand fails the build. */
 export const katexPlugin = defineMdastPlugin({

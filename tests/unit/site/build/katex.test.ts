@@ -1,4 +1,8 @@
-import { markdownToHtml } from 'satteri';
+import katex from 'katex';
+import { parse } from 'node-html-parser';
+import { Fragment, jsx, jsxs } from 'preact/jsx-runtime';
+import { render } from 'preact-render-to-string';
+import { evaluate, markdownToHtml } from 'satteri';
 import { describe, expect, it } from 'vitest';
 import { katexPlugin } from '../../../../src/site/build/katex.ts';
 import { tablePlugin } from '../../../../src/site/build/tables.ts';
@@ -27,5 +31,43 @@ describe('formulas', () => {
   it('do not prevent tables from getting a keyboard-scrollable frame', async () => {
     const table = await html('| a |\n| --- |\n| 1 |\n');
     expect(table).toMatch(/<div class="table-frame" role="group" tabindex="0" aria-label="[^"]+"><table>/i);
+  });
+});
+
+const options = {
+  features: { math: true, directive: true, smartPunctuation: true },
+  mdastPlugins: [katexPlugin],
+};
+
+describe.each([
+  ['Markdown', async (source: string) => (await markdownToHtml(source, options)).html],
+  [
+    'MDX',
+    async (source: string) =>
+      render((await evaluate(source, { ...options, Fragment, jsx, jsxs })).default({})),
+  ],
+])('in %s', (_, toHtml) => {
+  const contentOf = (html: string) =>
+    parse(html)
+      .querySelectorAll('.katex, .katex *')
+      .map((element) => `${element.tagName} ${element.text}`);
+
+  it.each([
+    String.raw`\text{RPO}_\text{max} = T_\text{interval} + T_\text{transfer} + T_\text{retries}`,
+    String.raw`\begin{aligned}
+\text{RPO}_\text{max} &= T_\text{interval} + T_\text{transfer} \\
+\text{RPO}_\text{mean} &\approx \tfrac{1}{2}\,T_\text{interval} + T_\text{transfer}
+\end{aligned}`,
+    String.raw`a*b*c < [x](y) + \{99\,\%\} + f' -- a:b`,
+    String.raw`\text{\_a\_ *b* [c](d) "e"} + \sqrt{2}`,
+  ])('the formula %j keeps its TeX and its text', async (tex) => {
+    for (const [source, displayMode] of [
+      [`$$\n${tex}\n$$\n`, true],
+      [`so $${tex}$ it is`, false],
+    ] as const) {
+      const html = await toHtml(source);
+      expect(parse(html).querySelector('annotation')?.text).toBe(tex);
+      expect(contentOf(html)).toEqual(contentOf(katex.renderToString(tex, { displayMode })));
+    }
   });
 });
