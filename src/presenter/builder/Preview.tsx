@@ -1,5 +1,5 @@
 /** A preview of the selected slide, with warnings about text that does not fit and Markdown problems. */
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import type { DeckSlide } from '../custom/deck.ts';
 import type { Fit } from '../custom/FittedBody.tsx';
 import { renderMarkdown } from '../custom/markdown.tsx';
@@ -11,7 +11,8 @@ const TARGET_LENGTH = 80;
 export function Preview({ editing, slide }: Props & { readonly slide: DeckSlide }) {
   const { text, deck } = editing;
   const [fit, setFit] = useState<Fit>('good');
-  const issues = 'body' in slide ? renderMarkdown(slide.body, deck.images).issues : [];
+  const body = 'body' in slide ? slide.body : '';
+  const { issues } = useMemo(() => renderMarkdown(body, deck.images), [body, deck.images]);
   const warnings = new Set([
     ...(fit === 'good' ? [] : [text(`warning.${fit}`)]),
     ...issues.map(({ issue, target }) =>

@@ -1,20 +1,8 @@
 /** Markdown on a slide. The parser's tokens become elements, so no text is ever read as HTML. */
-import MarkdownIt, { type Token } from 'markdown-it';
+import type { Token } from 'markdown-it';
 import { type ComponentChild, h } from 'preact';
 import { type DeckImage, imageName } from './deck.ts';
-
-const parser = new MarkdownIt({ html: false, breaks: true });
-const parserWithoutTables = new MarkdownIt({ html: false, breaks: true }).disable('table');
-// Accept every URL while parsing, so that the builder can explain why one is rejected. `toElement` decides which are
-// used.
-parser.validateLink = () => true;
-parserWithoutTables.validateLink = parser.validateLink;
-
-/**
- * The maximum number of table cells. The parser fills in missing cells, so a short text could produce a table that
- * takes the browser seconds to lay out.
- */
-const CELLS_MAX = 1000;
+import { CELLS_MAX, parseMarkdown, readableUrl } from './markdown-parser.ts';
 
 const WEB_URL = /^https?:\/\/./i;
 /** Matches a path or URL, as opposed to a bare file name. */
@@ -59,7 +47,7 @@ const plainText = ({ token, children }: Branch): string =>
   children.length > 0 ? children.map(plainText).join('') : token.content;
 
 function toImage(branch: Branch, { images, issues }: Context): ComponentChild {
-  const target = parser.normalizeLinkText(attributeOf(branch.token, 'src'));
+  const target = readableUrl(attributeOf(branch.token, 'src'));
   const isAddress = PATH_OR_URL.test(target);
   const image = isAddress ? undefined : images.find(({ name }) => name === imageName(target));
   const alt = plainText(branch) || (image?.alt.trim() ?? '');
@@ -100,7 +88,7 @@ function toElement(branch: Branch, context: Context): ComponentChild {
     case 'link_open': {
       const href = attributeOf(token, 'href');
       if (WEB_URL.test(href)) return h('a', { href, target: '_blank', rel: 'noreferrer' }, children);
-      context.issues.push({ issue: 'link', target: parser.normalizeLinkText(href) });
+      context.issues.push({ issue: 'link', target: readableUrl(href) });
       return children;
     }
     default: {
@@ -116,23 +104,11 @@ const isBlank = ({ token }: Branch) =>
 const isFigure = ({ token, children }: Branch) =>
   token.tag === 'p' && children.some(isImage) && children.every((one) => isImage(one) || isBlank(one));
 
-/** Surrounds each image that is on a line of its own with blank lines, so that it is parsed as a separate figure. */
-const withFiguresApart = (source: string) =>
-  source.replace(/^(```|~~~)[\s\S]*?^\1|^!\[.*\]\(.*\)[ \t]*$/gm, (found, fence) =>
-    fence ? found : `\n${found}\n`,
-  );
-
-function parse(source: string, { issues }: Context): readonly Token[] {
-  const tokens = parser.parse(source, {});
-  const cells = tokens.filter(({ type }) => type === 'td_open' || type === 'th_open').length;
-  if (cells <= CELLS_MAX) return tokens;
-  issues.push({ issue: 'large-table', target: String(CELLS_MAX) });
-  return parserWithoutTables.parse(source, {});
-}
-
 export function renderMarkdown(source: string, images: readonly DeckImage[] = []): SlideContent {
+  const { tokens, hasLargeTable } = parseMarkdown(source);
   const context: Context = { images, issues: [] };
-  const tree = toTree(parse(withFiguresApart(source), context));
+  if (hasLargeTable) context.issues.push({ issue: 'large-table', target: String(CELLS_MAX) });
+  const tree = toTree(tokens);
   const toBlock = (branch: Branch) =>
     isFigure(branch) ? (
       <div class="own-figure">{branch.children.filter(isImage).map((one) => toImage(one, context))}</div>

@@ -1,6 +1,7 @@
+import MarkdownIt from 'markdown-it';
 import { Fragment, h } from 'preact';
 import { render } from 'preact-render-to-string';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parseDeck } from '../../../src/presenter/custom/deck.ts';
 import { renderMarkdown } from '../../../src/presenter/custom/markdown.tsx';
 
@@ -87,12 +88,39 @@ describe('a text slide of version 1', () => {
   });
 });
 
+const table = (columns: number, rows = 99) =>
+  `${'a|'.repeat(columns)}\n${'-|'.repeat(columns)}\n${'x\n'.repeat(rows)}\n`;
+
 it('shows tables as text when their filled-in cells exceed the limit', () => {
-  const table = (columns: number) =>
-    `${'a|'.repeat(columns)}\n${'-|'.repeat(columns)}\n${'x\n'.repeat(99)}\n`;
   expect(shown(table(10)).match(/<t[dh]>/g)).toHaveLength(1000);
   for (const source of [table(100), table(6).repeat(2)]) {
     expect(shown(source)).toMatch(/^<p>a\|a\|/);
     expect(renderMarkdown(source).issues).toEqual([{ issue: 'large-table', target: '1000' }]);
   }
+});
+
+describe('the work for a slide', () => {
+  function callsOf(prototype: object, method: string, source: string): number {
+    const spy = vi.spyOn(prototype, method);
+    onTestFinished(() => spy.mockRestore());
+    spy.mockClear();
+    renderMarkdown(source);
+    return spy.mock.calls.length;
+  }
+
+  it.each([
+    ['a wide table', table(100)],
+    ['several tables', table(200, 300).repeat(3)],
+    ['a table in a quote', table(100).replace(/^(?=.)/gm, '> ')],
+  ])('ends at the limit of cells for %s', (_, source) => {
+    const tokensOf = (text: string) => callsOf(new MarkdownIt().block.State.prototype, 'push', text);
+    const largestAllowed = tokensOf(table(10));
+    expect(largestAllowed).toBeGreaterThan(1000);
+    expect(tokensOf(source)).toBeLessThanOrEqual(largestAllowed);
+  });
+
+  it.each(['[a] ', '![a] '])('decodes the URL behind many references %j once', (reference) => {
+    const source = `[a]: ${'ä'.repeat(2000 + reference.length)}\n\n${reference.repeat(500)}`;
+    expect(callsOf(MarkdownIt.prototype, 'normalizeLinkText', source)).toBe(1);
+  });
 });
