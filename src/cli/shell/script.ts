@@ -1,20 +1,18 @@
 /** Plays a script and prints a transcript: for authors and tests. */
 
-import { parseScriptLine, playLine } from '../../course/script/play.ts';
+import { playLine } from '../../course/script/play.ts';
+import { parseTranscript } from '../../course/script/script.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
 
 /** Runs a script and returns its transcript: each line, followed by its output. */
 export function playScript(simulation: Simulation<ShellWorld>, script: string, firstHost: string): string {
   const view = { session: firstHost };
-  return script
-    .split(/\r*\n|\r/)
-    .map((text) => text.trimStart())
-    .map((text) => {
-      const line = parseScriptLine(text);
-      if (line === undefined) return '';
+  const rows = script.split(/\r*\n|\r/).map((text) => text.trimStart());
+  return parseTranscript(rows)
+    .map((line) => {
       const shown = playLine(simulation, line, view);
-      return line.kind === 'node' ? '' : `${text}\n${shown}`;
+      return line.kind === 'node' ? '' : `${rows[line.row ?? 0]}\n${shown}`;
     })
     .join('');
 }

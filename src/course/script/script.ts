@@ -162,6 +162,14 @@ export function parseSetup(
 }
 
 /**
+ * Parses the lines of a transcript. Its commands may fail or keep running, and it has no conditions to wait for.
+ * @throws ScriptError
+ */
+export function parseTranscript(rows: readonly string[]): readonly ScriptLine[] {
+  return parseEntries(rows, 'any', () => undefined);
+}
+
+/**
  * Parses a solution script. Its commands may fail, since showing an error can be the point, but they must end.
  * @throws ScriptError
  */

@@ -33,7 +33,23 @@ describe('a script for the shell', () => {
     expect(playScript(startSimulation('pair'), SCRIPT, 'PMX1')).toBe(TRANSCRIPT);
   });
 
+  it('types an @ answer when the command above it asks, as an exercise does', () => {
+    const script = `PMX1# read -p 'Name: ' a; read -p 'Town: ' b; echo "$a, $b"
+      @ answer "Town" Vienna
+      @ answer "Name" Eva
+      PMX1# echo next`;
+    expect(playScript(startSimulation('pair'), script, 'PMX1').split('\n').slice(1)).toEqual([
+      'Name: Eva',
+      'Town: Vienna',
+      'Eva, Vienna',
+      'PMX1# echo next',
+      'next',
+      '',
+    ]);
+  });
+
   it.each([
+    ['@ answer "Name" Eva', /must follow a command/],
     ['what is this', /neither/],
     ['@ fault explode PMX1', /no fault/],
     ['@ fault power-off PMX9', /no host/],
