@@ -67,7 +67,7 @@ export const processPages: Readonly<Record<string, ManualPage>> = {
     brief: 'show memory',
     synopsis: ['[-b|-k|-m|-g|-h] [-t]'],
     description: [
-      'Memory of the host and what its services and guests hold by their model. The read cache of ZFS counts as used, not as cache. Nothing is ever in the swap space.',
+      'Memory of the host and what its services and guests hold by their model. The read cache of ZFS counts as used, not as cache.',
     ],
     options: [
       ['-h', 'Human-readable sizes.'],

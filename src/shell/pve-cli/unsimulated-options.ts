@@ -4,7 +4,7 @@ import type { CommandDeclaration } from './declaration.ts';
 
 const POOL = '--{crush_rule,pg_num_min,target_size,target_size_ratio}';
 
-const UNSIMULATED: Readonly<Record<string, string>> = {
+export const UNSIMULATED: Readonly<Record<string, string>> = {
   'ha-manager add': '--auto-rebalance',
   'ha-manager groupadd': '--type',
   'ha-manager groupset': '--digest',

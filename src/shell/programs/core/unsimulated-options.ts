@@ -31,9 +31,9 @@ export const UNSIMULATED: Readonly<Record<string, string>> = {
     -0CSv --block-signal --chdir --debug --default-signal --ignore-signal --list-signal-handling --null
     --split-string`,
   find: `
-    -DHLP --help --version
-    -{amin,anewer,atime,cmin,cnewer,ctime,daystart,delete,depth,empty,exec,execdir,executable,false,fls,follow,fprint,fprintf,fstype,gid,group,ilname,inum,ipath,iregex,iwholename}
-    -{links,lname,ls,mmin,mount,mtime,newer*,nogroup,noleaf,nouser,ok,okdir,perm,printf,prune,quit,readable,regex,regextype,samefile,true,uid,used,user,wholename,writable,xdev,xtype}`,
+    -D --help --version
+    -{amin,anewer,atime,cmin,cnewer,ctime,daystart,execdir,executable,fls,follow,fprint,fprintf,fstype,gid,group,ilname,inum,iregex,iwholename}
+    -{links,lname,newer*,nogroup,noleaf,nouser,ok,okdir,perm,printf,prune,quit,readable,regex,regextype,samefile,uid,used,user,writable,xtype}`,
   grep: `
     -DITUVZabdfz --binary --binary-files --byte-offset --colour --dereference-recursive --devices
     --directories --exclude --exclude-dir --exclude-from --group-separator --include --initial-tab
@@ -42,7 +42,7 @@ export const UNSIMULATED: Readonly<Record<string, string>> = {
   hostname: '-AFVbhy --all-fqdns --boot --file --nis --yp',
   id: '-Zarz --context --real --zero',
   less: `
-    -ABCEFGIJKLMNQRSUVWXabcdefghijkmnopqrstuwxyz --chop-long-lines --follow-name --ignore-case --no-init
+    -ABCEGIJKLQUVWabcdfghjkmopqtuwxyz --chop-long-lines --follow-name --ignore-case --no-init
     --pattern --quit-if-one-screen --raw-control-chars`,
   ln: '-FLPSbdi --backup --directory --interactive --logical --physical --suffix',
   ls: `

@@ -2,7 +2,7 @@
 import { rejectIfListed } from '../../not-simulated.ts';
 
 /** Options of the real tools that are not simulated. */
-const UNSIMULATED: Readonly<Record<string, string>> = {
+export const UNSIMULATED: Readonly<Record<string, string>> = {
   corosync: '-PRpr',
   'corosync-cfgtool': '-HLabi',
   'corosync-qdevice-tool': '-v',

@@ -82,7 +82,7 @@ export const UNSIMULATED = {
     pri psr rsz rtprio ruser s sid size start start_time state stime sz tid tname ucmd uid unit vsize
     vsz wchan*`,
   reboot: '-nw --no-sync --wtmp-only',
-  scp: '-346ABCDFJORSTXv',
+  scp: '-6DFJSXv',
   shutdown: '--show',
   ss: `
     -06ADEFKMNOSTVZbdefimorswxz --bpf --cgroup --context --contexts --dccp --diag --events --extended
