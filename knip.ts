@@ -14,6 +14,7 @@ const entry = [
   'astro.config.mjs',
   'content.config.ts',
   'src/authoring.ts',
+  'src/widgets/authoring.ts',
   'content/**/*.mdx',
   ...layoutComponents,
   'src/site/presenter/{Slide,Notes,Cue}.astro',

@@ -13,6 +13,7 @@ const myCluster = '^src/my-cluster/';
 const authoring = '^src/authoring\\.ts$';
 const labs = '^labs/';
 const widgets = '^src/widgets/';
+const widgetAuthoring = '^src/widgets/authoring\\.ts$';
 const presenter = '^src/presenter/';
 const compat = '^src/compat/';
 const site = '^src/site/';
@@ -110,8 +111,16 @@ const LAYERS = [
   ...ordered(course, COURSE_FOLDERS, belowCourse),
   { name: 'my-cluster', from: myCluster, to: [course, ...belowCourse, texts] },
   { name: 'authoring', from: authoring, to: [myCluster, course, ...belowCourse] },
-  { name: 'widgets', from: widgets, except: [`${widgets}(${WIDGET_GROUPS.join('|')})/`], to: belowWidgets },
-  ...ordered(widgets, WIDGET_GROUPS, belowWidgets),
+  { name: 'widget-authoring', from: widgetAuthoring, to: [`${widgets}ui/`, availability] },
+  {
+    name: 'widgets',
+    from: widgets,
+    except: [`${widgets}(${WIDGET_GROUPS.join('|')})/`, widgetAuthoring],
+    to: belowWidgets,
+  },
+  ...ordered(widgets, WIDGET_GROUPS, belowWidgets).map((layer) =>
+    layer.name === 'ui' ? layer : { ...layer, to: [...layer.to, widgetAuthoring] },
+  ),
   { name: 'presenter', from: presenter, to: [widgets, ...belowWidgets] },
   { name: 'site', from: site, to: [compat, presenter, widgets, labs, ...belowWidgets] },
   { name: 'cli', from: cli, to: [site, ...belowWidgets] },

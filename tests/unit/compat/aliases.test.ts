@@ -35,3 +35,14 @@ test('the style sheet of 0.2.0 still provides its classes', () => {
   for (const selector of ['.pic', '.pic-sign', '[data-tone="failed"]'])
     expect(css).toContain(`${selector} {`);
 });
+
+test('the architecture page lists the folders that hold only aliases', () => {
+  const isAliasFolder = (folder: string): boolean =>
+    globSync(`${folder}/**/*.{ts,tsx,astro}`).every((file) =>
+      ALIAS_FILES.includes(file.replaceAll('\\', '/')),
+    );
+  const inSource = ALIAS_FILES.filter((file) => file.startsWith('src/'));
+  const folders = [...new Set(inSource.map((file) => file.split('/').slice(0, -1).slice(0, 3).join('/')))];
+  const [list = ''] = captures('docs/code/architecture.md', /nothing but such re-exports.*\s+((?:- .*\s)+)/g);
+  expect(list.match(/(?<=`)src\/[^`]+(?=\/`)/g)).toEqual(folders.filter(isAliasFolder).sort());
+});

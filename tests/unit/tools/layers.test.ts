@@ -114,6 +114,14 @@ testOrder(
   (upper, lower) => `the widgets of ${upper} may import ${lower}`,
 );
 
+testImports(
+  'the public interface for widgets lies between ui and the other widgets',
+  ['src/widgets/explorables/a.ts', 'src/widgets/authoring.ts', []],
+  ['src/widgets/authoring.ts', 'src/widgets/ui/b.ts', []],
+  ['src/widgets/ui/a.ts', 'src/widgets/authoring.ts', ['upward-import-from-ui']],
+  ['src/widgets/authoring.ts', 'src/widgets/workbench/b.ts', ['upward-import-from-widget-authoring']],
+);
+
 for (const [from, ...broken] of [
   ['labs/a/checks.ts', 'exercises-import-only-authoring'],
   ['src/cli/a.ts', 'upward-import-from-cli'],

@@ -13,9 +13,9 @@ const IMPORT = /from '(\.[^']+)'/g;
 
 /** Writes the widget that the wrapper names into a folder of its own, with its texts beside it, and loads it. */
 async function loadExample(page: string) {
-  const [file] = [...docExample(page, WRAPPER).matchAll(IMPORT)].map(([, target]) =>
-    path.posix.join(WRAPPER, '..', target),
-  );
+  const file = [...docExample(page, WRAPPER).matchAll(IMPORT)]
+    .map(([, target]) => path.posix.join(WRAPPER, '..', target))
+    .find((target) => target.endsWith('.tsx'));
   mkdirSync('build', { recursive: true });
   const folder = mkdtempSync(path.resolve('build/widget-example-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));

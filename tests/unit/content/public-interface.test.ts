@@ -1,0 +1,57 @@
+/** What the manual tells authors to use can never move again, so it offers only the two entry modules. */
+import { globSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { expect, it } from 'vitest';
+import { exportedNames } from '../support/exported-names.ts';
+
+const WIDGET_ENTRY = 'src/widgets/authoring.ts';
+const ENTRIES = ['src/authoring.ts', WIDGET_ENTRY];
+const WIDGET_PAGES = ['docs/code/widgets.md', 'docs/authoring/tools.md'];
+
+/** The places that authors' pages name because authors read them or add to them. Do not extend this list. */
+const PLACES = `
+  src/compat/components/ src/compat/labs/ src/course/cards/figures.ts src/course/exam/incidents.ts
+  src/course/exercise/checks/ src/course/exercise/facts/ src/course/exercise/ticket-names.ts
+  src/course/models/ src/course/models/expansion/levels.ts src/course/quiz/question.ts
+  src/course/quiz/tags.ts src/course/quiz/templates/ src/my-cluster/lab-check/observable-checks.ts
+  src/presenter/slides.ts src/site/components/ src/site/course/lesson-schema.ts
+  src/site/course/reading-minutes.ts src/site/figures/ src/site/figures/parts/ src/site/figures/worked/
+  src/site/presenter/pictures/ src/site/sessions/demo-stages.ts src/site/styles/tokens.css
+  src/widgets/activities/lab-check/texts.ts`.match(/\S+/g);
+
+const read = (file: string): string => readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
+const captures = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map(([, one]) => one);
+const proseOf = (page: string): string => read(page).replace(/^(`{3,})[\s\S]*?^\1$/gm, '');
+
+it('the examples import only the entry modules, texts and each other', () => {
+  const imports = globSync(['docs/**/*.md', '{README,CONTRIBUTING}.md']).flatMap((page) => {
+    const blocks = [...read(page).matchAll(/^(`{3,})\w*(?: title="([^"]+)")?\n([\s\S]*?)^\1$/gm)];
+    const titles = blocks.map(([, , title]) => title);
+    return blocks
+      .flatMap(([, , title = '', code]) =>
+        captures(code, /(?:from |import[ (])['"](\.[^'"]+)/g).map((target) =>
+          posix.join(title, '..', target),
+        ),
+      )
+      .filter((file) => !titles.includes(file) && !/content\/i18n\/.+\.json$/.test(file));
+  });
+  expect(new Set(imports)).toEqual(new Set(ENTRIES));
+});
+
+it("the authors' pages name no further path", () => {
+  const pages = [...globSync('docs/authoring/*.md'), ...WIDGET_PAGES];
+  const paths = pages.flatMap((page) => captures(proseOf(page), /(\bsrc\/[\w./-]*[\w/])/g));
+  expect(paths.filter((path) => !ENTRIES.includes(path) && !PLACES.includes(path))).toEqual([]);
+});
+
+it("the entry module has every shared part that the widgets' pages name", () => {
+  const shared = globSync('src/widgets/ui/**/*.{ts,tsx}').flatMap((file) =>
+    captures(read(file), /^export (?:async )?(?:function|const) (\w+)/gm),
+  );
+  const named = captures(WIDGET_PAGES.map(proseOf).join(''), /`(\w+)`/g).filter((name) =>
+    shared.includes(name),
+  );
+  expect(named).not.toEqual([]);
+  expect(exportedNames(WIDGET_ENTRY)).toEqual(expect.arrayContaining(named));
+});
