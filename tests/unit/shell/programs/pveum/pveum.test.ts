@@ -123,7 +123,7 @@ describe('roles', () => {
 });
 
 describe('pveum', () => {
-  const { said: pveum, type, fault, wait } = cluster();
+  const { said: pveum, fault, wait } = cluster();
   const verify = (problem: string, usage: string) =>
     `400 Parameter verification failed.\n${problem}\npveum ${usage}\n`;
 
