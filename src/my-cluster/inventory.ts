@@ -43,6 +43,8 @@ const disk = z.object({
   replaces: z.optional(diskName),
   sizeBytes: z.optional(integer(1, 1e15)),
   isFailed: flag,
+  /** A resilver is filling this disk, or the one that replaces it. */
+  isResilvering: flag,
 });
 
 const vdev = z.object({

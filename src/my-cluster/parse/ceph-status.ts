@@ -72,7 +72,8 @@ export const readCephStatus: Reader = (context, first, at) => {
     if (SECTION.test(text)) section = text;
     else if (health?.[1]) {
       setHealth(ceph, health[2]);
-      section = 'health';
+      // `HEALTH_OK` has no messages, only a list of muted ones.
+      section = health[2] !== 'OK' || lines[at + count + 1]?.text.startsWith('(muted') ? 'health' : '';
     } else if (health) break;
     else if (section === 'health' && isAttached && !MONITORS.test(text) && !OSDS.test(text))
       addMessage(ceph, text);
@@ -80,7 +81,8 @@ export const readCephStatus: Reader = (context, first, at) => {
     else if (addStatusLine(ceph, text)) checkStatusLine(context, line);
     else {
       if (!/^(?:mon|osd|pgs|pools):/.test(text) && !(isAttached && line.indent > first.indent)) break;
-      if (/^(?:mon|osd|pgs|pools):/.test(text))
+      // Only the lines of other services are skipped.
+      if (/^(?:mon|osd|pgs|pools):|^(?![\w-]+: +\d)/.test(text))
         addFlaw(context, { kind: 'unclear', topic: 'ceph', line: line.number, text });
     }
   }

@@ -37,10 +37,14 @@ export interface Context {
   readonly paste: Paste;
   /** The line on which each value was last seen. */
   readonly seenAt: Map<string, number>;
+  /** The lines that gave no facts, by number. `skipped`: a reader knew their format, but could not use them. */
+  readonly unread: Map<number, 'unknown' | 'skipped'>;
   /** The most recent command and the host it ran on. */
   command: string;
   host?: string;
   section?: Section;
+  /** The last guest configuration that this command printed, as `grep -H` prefixes its lines. */
+  guestFile?: string;
   /** A cache, because every node repeats the same commands. */
   readonly knownCommands: Map<string, KnownCommand | undefined>;
   /** The line of the last complete output of each command. */

@@ -139,6 +139,9 @@ function readSettings({ lines }: Context, at: number, prefix: string, isNamed: b
     else if (ELLIPSIS.test(text)) isCut ||= section !== undefined;
     else if (key !== undefined) {
       if (key === 'cores' && section === current && hasCores) break;
+      // Keys are sorted, so the stray line stood between two configurations.
+      if (prefix === '' && line.isAfterStray && FIRST_KEY.test(text) && key <= (section?.at(-1)?.[0] ?? ''))
+        break;
       hasCores ||= key === 'cores';
       if (section && section.length < SETTINGS_MAX) section.push([key, spaced ?? attached ?? '']);
       else isCut ||= section !== undefined;
@@ -187,7 +190,11 @@ export const readGuestConfig: Reader = (context, { text, number: line }: Line, a
   }
   // `cat` does not show where one file ends and the next begins.
   const isJoined = prefix === '' && context.command.split('.conf').length > 2;
-  const isWhole = named !== undefined && !isCut && !isJoined && printsWholeConfigs(context.command);
+  // The rest of an interrupted file adds to its first part.
+  const isRest = prefix !== '' && context.guestFile === prefix;
+  context.guestFile = prefix;
+  const isWhole =
+    named !== undefined && !isCut && !isJoined && !isRest && printsWholeConfigs(context.command);
   if (prefix !== '' && printsAllGuests(context.command)) {
     markRead(context, 'guests', '*');
     if (isCut) addFlaw(context, { kind: 'cutOff', topic: 'guests', host: '*', line });

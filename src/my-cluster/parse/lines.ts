@@ -13,6 +13,8 @@ export interface Line {
   readonly isBare?: boolean;
   /** Whether this is the first line after the start or the end of a code block. */
   readonly isAfterFence?: boolean;
+  /** Whether a stray line before this one was taken out. */
+  readonly isAfterStray?: boolean;
   /** The complete line, present only if `text` was truncated. */
   readonly whole?: string;
 }
@@ -105,6 +107,7 @@ export function splitLines(pasted: string): Line[] {
         host,
         isBare,
         isAfterFence: isAfterFence || undefined,
+        isAfterStray: undefined,
         whole: isCut ? whole.replace(QUOTE, '').replace(MARKUP, '').trim() : undefined,
       });
       isAfterFence = false;

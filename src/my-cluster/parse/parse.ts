@@ -45,6 +45,7 @@ import {
 } from './sections.ts';
 import { readGuestList, readReplicationStatus } from './status-rows.ts';
 import { readStorageStatus } from './storage-status.ts';
+import { findStrays, unreadIssues, withoutStrays } from './stray-lines.ts';
 import { readZpoolList, readZpoolStatus } from './zpool.ts';
 
 export type ParseResult =
@@ -99,6 +100,7 @@ function sshTarget({ paste }: Context, command: string): string | undefined {
 
 function followCommand(context: Context, { command = '', host }: Line, next: Line | undefined): void {
   context.command = command;
+  context.guestFile = undefined;
   // `pvereport` has no prompts with a host name, so take it from the output of `hostname`.
   const reported = command === 'hostname' ? /^([\w-]+)[\w.-]*$/.exec(next?.text ?? '')?.[1] : undefined;
   context.host = SSH.test(command) ? sshTarget(context, command) : (reported ?? host ?? context.host);
@@ -114,6 +116,11 @@ function record({ paste, lines }: Context, at: number, count: number, format: Fo
   else if (format) paste.read.push({ format, ...range });
   else if (ignored && ignored.to > (read?.to ?? 0)) ignored.to = range.to;
   else paste.ignored.push({ ...range, text: first.text.slice(0, EXCERPT_LENGTH) });
+}
+
+function ignore(context: Context, line: Line, kind: 'unknown' | 'skipped'): void {
+  trackIgnoredLine(context, line);
+  if (!context.section?.known.none?.test(line.text)) context.unread.set(line.number, kind);
 }
 
 /** Parses the prompt or output that starts at line index `at`. Returns the number of lines consumed. */
@@ -133,15 +140,15 @@ function readAt(context: Context, line: Line, at: number): number {
     const { format, count } = result;
     const lines = context.lines.slice(at, at + count);
     if (format) trackOutput(context, format);
-    else for (const each of lines) trackIgnoredLine(context, each);
+    else for (const each of lines) ignore(context, each, 'skipped');
     for (const each of lines) if (format && each.whole) reportLongLine(context, format, each);
     if (format === 'ha-manager status') for (const { text } of lines) noteDate(context, text);
     noteClock(context, format, lines);
     record(context, at, count, format);
     return count;
   }
-  trackIgnoredLine(context, line);
-  if (!context.section?.known.none?.test(line.text)) record(context, at, 1, undefined);
+  ignore(context, line, 'unknown');
+  if (context.unread.has(line.number)) record(context, at, 1, undefined);
   return 1;
 }
 
@@ -152,7 +159,8 @@ function hasFacts({ nodes, pools, storages, guests, jobs, settings, ceph }: Past
   return entries > 0 || (expectedVotes ?? totalVotes ?? quorate ?? qdevice ?? ceph?.counts) !== undefined;
 }
 
-function parseLines(lines: readonly Line[]): ParseResult {
+/** Reads the lines. `strays` holds those that were taken out, in their order. Throws if a limit is passed. */
+function readLines(lines: readonly Line[], strays: readonly Line[] = []): Context {
   const paste: Paste = {
     topics: [],
     flaws: [],
@@ -182,18 +190,47 @@ function parseLines(lines: readonly Line[]): ParseResult {
     lines,
     paste,
     seenAt: new Map(),
+    unread: new Map(),
     shown: new Map(),
     knownCommands: new Map(),
     command: '',
   };
+  let [at, passed] = [0, 0];
+  for (let line = lines[0]; line; line = lines[at]) {
+    at += readAt(context, line, at);
+    const next = lines[at]?.number ?? Infinity;
+    for (let stray = strays[passed]; stray && stray.number < next; stray = strays[++passed]) {
+      trackIgnoredLine(context, stray);
+      paste.ignored.push({ from: stray.number, to: stray.number, text: stray.text.slice(0, EXCERPT_LENGTH) });
+    }
+  }
+  return context;
+}
+
+/** Reads the lines, and once more without the stray ones if there are any. */
+function readAroundStrays(lines: readonly Line[]): Context {
+  let context = readLines(lines);
+  const strays = findStrays(lines, context.unread, (some) => readLines(some).unread);
+  if (strays.size > 0)
+    context = readLines(
+      withoutStrays(lines, strays),
+      lines.filter(({ number }) => strays.has(number)),
+    );
+  const issues = unreadIssues(lines, strays, context);
+  finishSections(context);
+  context.paste.flaws = context.paste.flaws.concat(issues);
+  return context;
+}
+
+function parseLines(lines: readonly Line[]): ParseResult {
+  let context: Context;
   try {
-    let at = 0;
-    for (let line = lines[0]; line; line = lines[at]) at += readAt(context, line, at);
-    finishSections(context);
+    context = readAroundStrays(lines);
   } catch (error) {
     if (error instanceof LimitError) return { ok: false, refusal: error.limit };
     throw error;
   }
+  const { paste } = context;
   pairNodes(paste);
   resolveQdeviceState(paste);
   if (paste.nodes.length > LIMITS.nodes) return { ok: false, refusal: 'nodes' };

@@ -85,6 +85,8 @@ export interface PastedHost {
 export interface PastedDisk {
   name: string;
   isFailed: boolean;
+  /** A resilver is filling this disk, or the one that replaces it. */
+  isResilvering?: boolean;
   /** The failed disk that this spare stands in for. */
   replaces?: string;
   sizeBytes?: number;

@@ -15,6 +15,9 @@ export const STORAGE_TYPE =
   /^(?:dir|lvm|lvmthin|zfspool|zfs|btrfs|nfs|cifs|pbs|rbd|cephfs|glusterfs|iscsi|iscsidirect|drbd|sheepdog|esxi)$/;
 const HEAD = /^([a-z][a-z\d_-]*): ?([\w.-]+)(?: #.*)?$/;
 const PROPERTY = /^([a-z][\w-]*)(?: #.*| (.*?)(?: #.*)?)?$/;
+/** The types of section that cannot be used without their properties. */
+const NEEDS_PROPERTIES = /^(?:local|group|vzdump)$/;
+const PROPERTIES_MAX = 20;
 /** Property keys that are recognised even if their indentation was lost. */
 const KNOWN_KEY =
   /^(?:path|content|pool|nodes|shared|disable|sparse|mountpoint|blocksize|thinpool|vgname|base|server|export|share|options|portal|target|datastore|fingerprint|username|domain|namespace|encryption-key|maxfiles|prune-backups|is_mountpoint|mkdir|krbd|monhost|fs-name|preallocation|saferemove|comment|rate|schedule|source|remove_job|state|group|max_restart|max_relocate|failback|nofailback|restricted|resources|strict|affinity|enabled|all|exclude|vmid|node|storage|mode|compress|mailto|mailnotification|notes-template|notification-mode|repeat-missed|fleecing|bwlimit)$/;
@@ -76,29 +79,60 @@ export function addSection(context: Context, section: Section): Format | undefin
   return isStorage ? addStorage(context, section) : undefined;
 }
 
+/** Whether the section that begins at line index `at` has kept the indentation of its properties. */
+function hasIndentation({ lines }: Context, head: Line, at: number): boolean {
+  const below = lines.slice(at + 1, at + PROPERTIES_MAX);
+  const first = below.find(
+    ({ text, indent, command }) => command !== undefined || HEAD.test(text) || indent > head.indent,
+  );
+  return KNOWN_KEY.test(first?.text.split(' ')[0] ?? '');
+}
+
 function propertyOf(line: Line, previous: Line, head: Line): readonly [string, string] | undefined {
   const [, key, value = ''] = (line.command === undefined && PROPERTY.exec(line.text)) || [];
   if (key === undefined) return undefined;
-  const isAttached = line.number === previous.number + 1 && line.indent > head.indent;
-  return isAttached || KNOWN_KEY.test(key) ? [key, value] : undefined;
+  const isAttached = (line.isAfterStray || line.number === previous.number + 1) && line.indent > head.indent;
+  const isSentence = /^[a-z]+(?: \w+){2,}[.!?]?$/.test(line.text);
+  return (isAttached && !isSentence) || KNOWN_KEY.test(key) ? [key, value] : undefined;
+}
+
+/** Reads the properties below the head at line index `at`. `count` includes the head. */
+function readProperties(context: Context, head: Line, at: number) {
+  const values = new Map<string, string>();
+  const isIndented = hasIndentation(context, head, at);
+  let beforeStray: { values: Map<string, string>; count: number } | undefined;
+  let count = 1;
+  for (let line = context.lines[at + 1]; line; line = context.lines[at + ++count]) {
+    if (line.text.startsWith('#') && line.command === undefined && line.indent > head.indent) continue;
+    const property = propertyOf(line, context.lines[at + count - 1] ?? head, head);
+    // Among indented properties, a line such as "nodes are new" is a remark.
+    if (!property || (isIndented && line.indent <= head.indent)) break;
+    if (line.isAfterStray) beforeStray = { values: new Map(values), count };
+    // A repeated key shows that the stray line was the head of another section.
+    if (beforeStray && values.has(property[0])) return beforeStray;
+    values.set(...property);
+  }
+  return { values, count };
+}
+
+/** Whether a line such as "todo: check" would take the `content` of the storage above, and so pass for a plugin's. */
+function interruptsStorage({ lines }: Context, type: string, at: number): boolean {
+  if (STORAGE_TYPE.test(type) || lines[at]?.number !== (lines[at - 1]?.number ?? 0) + 1) return false;
+  const above = lines.slice(Math.max(at - PROPERTIES_MAX, 0), at);
+  const last = above.findLast(({ text }) => HEAD.test(text) || text.startsWith('content '));
+  return STORAGE_TYPE.test(HEAD.exec(last?.text ?? '')?.[1] ?? '');
 }
 
 export const readSectionConfig: Reader = (context, head, at) => {
   const [, type, id] = HEAD.exec(head.text) ?? [];
   if (type === undefined || id === undefined) return undefined;
-  const values = new Map<string, string>();
-  let count = 1;
-  for (let line = context.lines[at + 1]; line; line = context.lines[at + ++count]) {
-    if (line.text.startsWith('#') && line.command === undefined && line.indent > head.indent) continue;
-    const property = propertyOf(line, context.lines[at + count - 1] ?? head, head);
-    if (!property) break;
-    values.set(...property);
-  }
+  const { values, count } = readProperties(context, head, at);
+  if (values.has('content') && interruptsStorage(context, type, at)) return undefined;
   // Like Proxmox VE, ignore invalid values, such as `shared yes`.
   const invalid = [...values].filter(([key, value]) => readSectionValue(key, value).error !== undefined);
   for (const [key] of invalid) values.delete(key);
   const format = addSection(context, { line: head.number, type, id, values });
   for (const [key, value] of format ? invalid : [])
     reportValue(context, { number: head.number, text: `${id}: ${key} ${value}` });
-  return format && { format, count };
+  return format || NEEDS_PROPERTIES.test(type) ? { format, count } : undefined;
 };

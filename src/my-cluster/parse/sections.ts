@@ -5,14 +5,23 @@ import { addFlaw, type Context, markRead, type Section } from './context.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import type { Format } from './paste.ts';
 
-/** Matches the noise that shells, ssh, Perl and `pvereport` print around the output. */
+/** Matches the noise that shells, ssh, Perl and `pvereport` print around the output, and virtual ports in `ip link`. */
 const NOISE =
-  /^(?:#|[-=_*~]{3,}$|[$>]$|exit$|logout$|Connection to \S+ closed|Last login: |Warning: Permanently added |Process .*\.\.\.(?:OK)?$|perl: warning: |(?:LANGUAGE|LANG|LC_[A-Z]+) = |are supported and installed on your system|-?bash: warning: setlocale)/;
+  /^(?:#|[-=_*~]{3,}$|[$>]$|exit$|logout$|Connection to \S+ closed|Last login: |Warning: Permanently added |Process .*\.\.\.(?:OK)?$|perl: warning: |(?:LANGUAGE|LANG|LC_[A-Z]+) = |are supported and installed on your system|-?bash: warning: setlocale|Printing link status|\d+: \S+@\S+ <NO-CARRIER)/;
 const ERROR =
   /\b(?:error|failed|cannot|can't|unable|denied|refused|timed out|timeout|not found|no such file)\b|^\^C/i;
 const LONG_REMARK =
   /^(?:\S+\.conf:)?(?:#|(?:comment|description|notes-template|mailto|sshkeys|args|tags|env|master-pubkey|consent-text)\b)/;
 const GUEST_FILE = /\/(\d{3,9})\.conf\b/;
+
+export function isNoise(text: string): boolean {
+  return NOISE.test(text);
+}
+
+/** The guest whose configuration a path or a command names. */
+export function guestIn(text: string): number | undefined {
+  return Number((GUEST_FILE.exec(text) ?? /\bconfig (\d{3,9})\b/.exec(text))?.[1]) || undefined;
+}
 
 /** The key by which a later output of the same command resolves an input issue. */
 function sourceOf(id: string, topic: Topic | undefined, host: string | undefined): string {
@@ -125,8 +134,7 @@ export function handleMarker(context: Context, line: Line, at: number): void {
   else if (marker === 'start' && startedAt !== undefined) addCut(context, lines[at - 1] ?? line, 'cutOff');
   else if (marker === 'end' && startedAt === undefined) {
     const first = lines[0] ?? line;
-    const guest = Number(GUEST_FILE.exec(first.text)?.[1]) || undefined;
-    addFlaw(context, { kind: 'cutOff', line: first.number, host: undefined, guest });
+    addFlaw(context, { kind: 'cutOff', line: first.number, host: undefined, guest: guestIn(first.text) });
   }
   if (marker === 'end' && startedAt !== undefined) context.completeFrom = startedAt;
   if (marker === 'start' || marker === 'end')

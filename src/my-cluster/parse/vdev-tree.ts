@@ -28,6 +28,7 @@ const GROUP = /^(mirror|raidz|draid)([123])?((?::\d+[dcs])*)(?:-\d+)?$/;
 const REPLACEMENT = /^(?:replacing|spare)(?:-\d+)?$/;
 const REMOVED = /^(?:indirect|hole|missing)(?:-\d+)?$/;
 const FAILED = /^(?:FAULTED|UNAVAIL|REMOVED|OFFLINE)$/;
+const GROUP_ROWS_MAX = 16;
 
 export function isGroupName(name: string): boolean {
   return GROUP.test(name);
@@ -53,16 +54,45 @@ function replacementRows(rows: readonly Row[], at: number): readonly Row[] {
   return rows.slice(at + 1, end);
 }
 
-function diskOf(row: Row, children: readonly Row[]): PastedDisk {
-  const shown = children.find(({ name, state }) => state === 'ONLINE' && !REPLACEMENT.test(name)) ?? row;
+/**
+ * The rows of a `replacing` or `spare` group that are still being filled. ZFS dissolves a `replacing` group once it is
+ * done, so every disk in it but the first is. A `spare` group stays, and only a resilver shows that it is not done.
+ */
+function unfinishedRows(group: Row, children: readonly Row[], isUnlabelled: boolean): Row[] {
+  const isOpen = ({ name }: Row) => name.startsWith('replacing') || (isUnlabelled && REPLACEMENT.test(name));
+  const rows = [group, ...children];
+  const added = rows.flatMap((row, at) => {
+    const members = isOpen(row) ? replacementRows(rows, at) : [];
+    // The first member may be a group itself.
+    return members.slice(
+      1 + (REPLACEMENT.test(members[0]?.name ?? '') ? replacementRows(members, 0).length : 0),
+    );
+  });
+  return children.filter(
+    (row) =>
+      !REPLACEMENT.test(row.name) &&
+      !FAILED.test(row.state ?? '') &&
+      (row.isResilvering || added.includes(row)),
+  );
+}
+
+function diskOf(row: Row, children: readonly Row[], isUnlabelled: boolean): PastedDisk {
+  const unfinished = unfinishedRows(row, children, isUnlabelled);
+  const disks = children.filter(({ name }) => !REPLACEMENT.test(name));
   // A replacement protects nothing until it is resilvered.
-  const lacksData = ({ name, state = '', isResilvering }: Row) =>
-    REPLACEMENT.test(name) || FAILED.test(state) || isResilvering;
-  const isFailed = FAILED.test(row.state ?? '') || (children.length > 0 && children.every(lacksData));
+  const working = disks.filter((disk) => !FAILED.test(disk.state ?? '') && !unfinished.includes(disk));
+  const shown = [...working, ...unfinished].find(({ state }) => state === 'ONLINE') ?? row;
+  const isFailed = FAILED.test(row.state ?? '') || (children.length > 0 && working.length === 0);
   const [original] = row.name.startsWith('spare') && !isFailed ? children : [];
   const replaces =
     original && original !== shown && !REPLACEMENT.test(original.name) ? original.name : undefined;
-  return { name: shown.name, isFailed, replaces, sizeBytes: shown.sizeBytes };
+  return {
+    name: shown.name,
+    isFailed,
+    isResilvering: unfinished.length > 0,
+    replaces,
+    sizeBytes: shown.sizeBytes,
+  };
 }
 
 interface OpenGroup {
@@ -79,7 +109,7 @@ interface OpenGroup {
 function markResilvering({ vdev: { type, disks }, resilvering }: OpenGroup): void {
   const redundancy = type === 'mirror' ? disks.length - 1 : Number(type.at(-1));
   if (disks.filter(({ isFailed }) => isFailed).length + resilvering.length > redundancy) return;
-  for (const disk of resilvering) disk.isFailed = true;
+  for (const disk of resilvering) Object.assign(disk, { isFailed: true, isResilvering: true });
 }
 
 /** Whether the rows lack the vdev types, because `zpool status -g` prints a GUID in place of `mirror-0`. */
@@ -104,12 +134,16 @@ function headingOf(row: Row, group: OpenGroup | undefined): PastedVdev['class'] 
 
 /**
  * Builds a pool's vdevs from its rows. `flatLine` is the line of the first vdev whose members had to be guessed
- * because the indentation was lost.
+ * because the indentation was lost. `isResilvering` says that the text above the rows reports a resilver.
  */
-export function buildVdevs(rows: readonly Row[]): { vdevs: PastedVdev[]; flatLine?: number } {
+export function buildVdevs(
+  rows: readonly Row[],
+  isResilvering = false,
+): { vdevs: PastedVdev[]; flatLine?: number } {
   if (hidesTypes(rows)) return { vdevs: [] };
   const vdevs: PastedVdev[] = [];
   const groups: OpenGroup[] = [];
+  const isUnlabelled = isResilvering && !rows.some((row) => row.isResilvering);
   let vdevClass: PastedVdev['class'] = 'data';
   let group: OpenGroup | undefined;
   let next = 0;
@@ -128,7 +162,7 @@ export function buildVdevs(rows: readonly Row[]): { vdevs: PastedVdev[]; flatLin
     } else {
       const children = REPLACEMENT.test(row.name) ? replacementRows(rows, at) : [];
       next = at + 1 + children.length;
-      const disk = diskOf(row, children);
+      const disk = diskOf(row, children.slice(0, GROUP_ROWS_MAX), isUnlabelled);
       if (group && (group.isFlat ? !row.isTopLevel : row.indent > group.row.indent)) {
         group.vdev.disks.push(disk);
         if (row.isResilvering && !disk.isFailed) group.resilvering.push(disk);

@@ -4,6 +4,7 @@ import { addFlaw, addNote, type Context, parseSize, type Reader } from './contex
 import { checkHealth, reportValue } from './health.ts';
 import { ELLIPSIS, type Line } from './lines.ts';
 import type { PastedPool, PastedVdev } from './paste.ts';
+import { isNoise } from './sections.ts';
 import { buildVdevs, CLASS_HEADINGS, isGroupName, type Row } from './vdev-tree.ts';
 
 const STATE = 'ONLINE|DEGRADED|FAULTED|OFFLINE|UNAVAIL|REMOVED|SUSPENDED|AVAIL|INUSE|SPLIT';
@@ -11,7 +12,10 @@ const STATE_WORD = new RegExp(`^(?:${STATE})$`);
 const STATUS_ROW = new RegExp(`^(\\S*[^\\s:](?: \\S+){0,2}?) (${STATE})(?: |$)`);
 const COUNTED_ROW = new RegExp(`^\\S+ (?:${STATE})(?: [\\d.,]+[KMG]?){3}(?: |$)`);
 const ERROR_COUNT = new RegExp(` (?:${STATE})(?: 0){0,2} [1-9]`);
-const RESILVER_SCAN = /^(?:scan|scrub): resilver (?:\(\S+\) )?in progress/;
+/** Matches what `status:`, `action:` and `scan:` say during a resilver, including the sequential one of a dRAID. */
+const RESILVER =
+  /\b(?:resilver|rebuild) (?:\(\S+\) )?in progress|being resilvered|Wait for the resilver|resilvered, [\d.,]+% done/;
+const HEAD_LABEL = /^(?:pool|id|state|status|action|see|scan|scrub|remove|expand|checkpoint|comment|config):/;
 const STATUS_HEADER = /^NAME STATE\b/;
 const LIST_HEADER = /^NAME SIZE (?:ALLOC|USED) (?:FREE|AVAIL)\b/;
 const LIST_ROW = /^\S+(?: (?:-|[\d.,]+[BKMGTPE]?)){3}(?: |$)/;
@@ -31,7 +35,7 @@ function layoutOf(vdevs: readonly PastedVdev[]): string {
 
 function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readonly Row[]): void {
   const { paste, host } = context;
-  const { vdevs, flatLine } = buildVdevs(rows);
+  const { vdevs, flatLine } = buildVdevs(rows, head.isResilvering);
   const key = `${host ?? ''} ${head.name}`;
   const known = paste.pools.get(key);
   for (const { name, state, line } of [head, ...rows])
@@ -67,8 +71,10 @@ function addPool(context: Context, head: Omit<PastedPool, 'vdevs'>, rows: readon
     if (
       stateless.has(disk.name) ||
       (known?.isResilvering && head.isResilvering === undefined && !disk.isFailed)
-    )
-      disk.isFailed = earlier.get(disk.name)?.isFailed ?? false;
+    ) {
+      const { isFailed = disk.isFailed, isResilvering = disk.isResilvering } = earlier.get(disk.name) ?? {};
+      Object.assign(disk, { isFailed, isResilvering });
+    }
   }
   paste.pools.set(key, {
     ...known,
@@ -94,6 +100,10 @@ function statusRow({ text, indent, number }: Line): Row | undefined {
       };
 }
 
+function addUnclear(context: Context, { number: line, text }: Line): void {
+  if (!isNoise(text)) addFlaw(context, { kind: 'unclear', topic: 'pools', line, text });
+}
+
 /** Whether a line is only a wrapped line or a remark between two rows of `zpool status`. */
 function isInterruption({ text }: Line, next: Line | undefined, root: Row | undefined): boolean {
   if (!next || !root || STATUS_HEADER.test(text) || /^(?:errors|pool|config):/.test(text)) return false;
@@ -111,9 +121,7 @@ function readRows(context: Context, from: number, parse: (line: Line) => Row | u
       addNote(context.paste, { code: 'cutOff', line: line.number });
       addFlaw(context, { kind: 'cutOff', topic: 'pools', line: line.number });
     } else if (!isInterruption(line, context.lines[end + 1], rows[0])) break;
-    // A line that looks like a device row with an unknown state must not be skipped as a remark.
-    else if (/^\S+ \S+(?: [\d.,]+[KMG]?){3}/.test(line.text))
-      addFlaw(context, { kind: 'unclear', topic: 'pools', line: line.number, text: line.text });
+    else addUnclear(context, line);
   }
   return { rows, end };
 }
@@ -160,6 +168,26 @@ function checkMessages(context: Context, subject: string, lines: readonly Line[]
   }
 }
 
+/** Reports a line above the table that continues no message. ZFS indents those, unless the indentation was lost. */
+function checkHead(context: Context, lines: readonly Line[]): void {
+  const margin = lines.find(({ text }) => text === 'config:')?.indent ?? 0;
+  const isIndented = (lines[0]?.indent ?? 0) > margin;
+  let label = '';
+  for (const line of lines) {
+    label = HEAD_LABEL.exec(line.text)?.[0] ?? label;
+    const isAtMargin = isIndented && line.indent <= margin;
+    const fits =
+      label === 'scan:' ? /^(?:[\d(]|scrub|scan)/.test(line.text) : !/^(?:pool|state):/.test(label);
+    if (!line.text.startsWith(label) && (isAtMargin || !fits)) addUnclear(context, line);
+  }
+}
+
+/** The unread lines directly above a table, which hold the messages if an excerpt lacks the line `pool:`. */
+function unreadAbove({ lines, unread }: Context, at: number): Line[] {
+  const above = lines.slice(Math.max(at - HEAD_LINES_MAX, 0), at);
+  return above.slice(above.findLastIndex(({ number }) => !unread.has(number)) + 1);
+}
+
 export const readZpoolStatus: Reader = (context, line, at) => {
   const head = line.text.startsWith('pool: ') ? readHead(context, at) : undefined;
   if (!head && !STATUS_HEADER.test(line.text) && !COUNTED_ROW.test(line.text)) return undefined;
@@ -180,9 +208,10 @@ export const readZpoolStatus: Reader = (context, line, at) => {
     return { count };
   }
   checkMessages(context, name, context.lines.slice(at, at + count));
+  if (head) checkHead(context, context.lines.slice(at, from));
+  const messages = head ? context.lines.slice(at, from) : unreadAbove(context, at);
   const isResilvering =
-    rows.some((row) => row.isResilvering) ||
-    context.lines.slice(at, from).some(({ text }) => RESILVER_SCAN.test(text));
+    rows.some((row) => row.isResilvering) || RESILVER.test(messages.map(({ text }) => text).join(' '));
   const hasErrors =
     /^(?:Permanent errors|[1-9]\d* data errors)/.test(footer ?? '') ||
     rows.some((row) => row.hasErrors && (row.state === 'ONLINE' || row.state === 'DEGRADED'));

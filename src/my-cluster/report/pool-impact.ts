@@ -22,9 +22,13 @@ function stateAfter({ vdevs, state, assumed, isResilvering }: Pool, disk: string
   if (members.some(({ margin }) => margin < 0)) return 'SUSPENDED';
   // The pool may already lack redundancy without the pasted output showing in which vdev.
   const all = vdevs.flatMap(({ disks }) => disks);
-  const isUnexplained = state === 'DEGRADED' && !all.some(({ replaces }) => replaces !== undefined);
-  const hasHiddenLoss = (isUnexplained || isResilvering) && !all.some(({ isFailed }) => isFailed);
+  const isUnexplained =
+    state === 'DEGRADED' && !all.some((each) => each.replaces !== undefined || each.isResilvering);
+  const hasHiddenLoss = isUnexplained && !all.some(({ isFailed }) => isFailed);
   if (hasHiddenLoss && members.some(({ margin }) => margin === 0)) return 'UNKNOWN';
+  // Any number of disks may still be empty if the output does not show which ones a resilver is filling.
+  const hasHiddenResilver = isResilvering && !all.some((each) => each.isResilvering);
+  if (hasHiddenResilver && members.some(({ margin }) => margin < Infinity)) return 'UNKNOWN';
   return members.length > 0 ? 'DEGRADED' : (state ?? 'ONLINE');
 }
 

@@ -39,11 +39,12 @@ function toVdev({ disks, ...vdev }: PastedVdev, taken: Set<string>): Vdev {
     vdev.class === 'spare' ? baseName(path) : uniqueName(baseName(path), taken);
   return {
     ...vdev,
-    disks: disks.map(({ name, sizeBytes, isFailed, replaces }) => ({
+    disks: disks.map(({ name, sizeBytes, isFailed, isResilvering, replaces }) => ({
       name: nameOf(name),
       replaces: replaces === undefined || isFailed ? undefined : baseName(replaces),
       sizeBytes: sizeBytes ? clamp(sizeBytes, 1, 1e15) : undefined,
       isFailed: isFailed || undefined,
+      isResilvering: isResilvering || undefined,
     })),
   };
 }
@@ -98,7 +99,10 @@ export function resolvePools(
       ...layout,
       usedPercent,
       state: UNHEALTHY_STATES.find((state) => state === pasted.state),
-      isResilvering: pasted.isResilvering || undefined,
+      isResilvering:
+        pasted.isResilvering ||
+        vdevs.some(({ disks }) => disks.some((disk) => disk.isResilvering)) ||
+        undefined,
       hasErrors: pasted.hasErrors || undefined,
       isRoot: name === 'rpool' || undefined,
       isNodeAssumed: (nodes.list.length > 1 && nodes.find(pasted.host) === undefined) || undefined,

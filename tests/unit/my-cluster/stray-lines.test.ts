@@ -1,0 +1,144 @@
+/** A remark, a blank line or a wrapped line must not erase facts, and a line that was not read rules out "ok". */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Inventory } from '../../../src/my-cluster/inventory.ts';
+import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
+import { verdictOf } from '../../../src/my-cluster/report/verdict.ts';
+import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { reportOf, soundText } from './fields/sound-clusters.ts';
+import { clusterOf, facts, importOrThrow } from './support.ts';
+
+const NO_REPLICA = soundText(
+  'pair',
+  ['replication.cfg', /local: 100-0\n(?:\t.*\n)+/, ''],
+  ['pvesr status', /100-0.*\n/, ''],
+);
+const PASTES = [
+  soundText('pair'),
+  soundText('ceph'),
+  soundText('san'),
+  NO_REPLICA,
+  soundText('ceph', ['pool ls detail', /size 3 min_size 2/g, 'size 2 min_size 1']),
+  soundText('nfs', ['pve1 zpool', /(rpool_B.*)ONLINE/, '$1FAULTED']),
+];
+const REMARKS = [
+  '(the old one)',
+  'check this',
+  'Note: bought in May',
+  'nodes are new\nand Fast',
+  'qm list agrees',
+];
+
+/** The verdict that needs no simulation. */
+function verdict(text: string) {
+  const cluster = clusterOf(text);
+  return verdictOf(risksOf(cluster), gapsOf(cluster, []));
+}
+
+/** Everything that was read, without the record of what is in doubt. */
+function settingsOf({ guests, storages, pools, nodes, ceph, links, hasQdevice }: Inventory): string {
+  return JSON.stringify({ guests, storages, pools, nodes, ceph, links, hasQdevice }, (key, value) =>
+    /^(?:read|isConfigRead|backups|uplinks|bridges|vlans|unplacedStorages|hasSparePath)$/.test(key)
+      ? undefined
+      : value,
+  );
+}
+
+/** Any paste, divided before any line between its first prompt and its end marker. */
+const places = fc.tuple(fc.constantFrom(...PASTES), fc.noBias(fc.nat())).map(([text, number]) => {
+  const lines = text.split('\n');
+  const at = 2 + (number % (lines.length - 3));
+  return { text, above: lines.slice(0, at).join('\n'), below: lines.slice(at).join('\n') };
+});
+
+const insertAfter = (text: string, line: RegExp, remark: string) =>
+  text.replace(new RegExp(`${line.source}.*\n`), `$&${remark}\n`);
+
+describe('at any line of a sound or a risky cluster', () => {
+  it('a remark keeps the facts and never improves the verdict', () => {
+    fc.assert(
+      fc.property(places, fc.constantFrom(...REMARKS), ({ text, above, below }, remark) => {
+        const changed = `${above}\n${remark}\n${below}`;
+        expect(settingsOf(importOrThrow(changed).inventory)).toBe(settingsOf(importOrThrow(text).inventory));
+        expect(verdict(changed)).toMatch(verdict(text) === 'risks' ? /risks/ : /risks|incomplete/);
+      }),
+      { numRuns: 15 },
+    );
+  });
+
+  it('a blank line or a comment changes nothing', () => {
+    fc.assert(
+      fc.property(places, fc.constantFrom('', '# since May'), ({ text, above, below }, line) => {
+        expect(importOrThrow(`${above}\n${line}\n${below}`).inventory).toEqual(importOrThrow(text).inventory);
+      }),
+      { numRuns: 10 },
+    );
+  });
+});
+
+describe('a remark', () => {
+  it.each(['(the database)', '# the database', 'one\n  two\nthree'])(
+    '%j leaves a guest its disks',
+    (remark) => {
+      const { inventory } = importOrThrow(insertAfter(NO_REPLICA, /100\.conf:scsi0/, remark));
+      expect(inventory.guests[0]).toMatchObject({ id: 100, storages: ['guests'], replicas: [] });
+    },
+  );
+
+  it('does not let a guest without a replica restart', () => {
+    const { verdict, rows } = reportOf(insertAfter(NO_REPLICA, /100\.conf:scsi0/, '(the database)'));
+    const row = rows.find(({ failure }) => failure.kind === 'node' && failure.node === 'pve1');
+    expect([verdict, row?.guests.find(({ id }) => id === 100)?.outcome.kind]).toEqual(['risks', 'down']);
+  });
+
+  it.each([
+    ['pair', /local: 100-0/, 'to the other room'],
+    ['pair', /pool tank/, 'todo: check'],
+    ['pair', /pool tank/, '\tsee ticket 12'],
+    ['pair', /nodeid: 1/, '<- this one'],
+    ['pair', /LINK ID 0/, 'the fast one'],
+    ['pair', /state: ONLINE/, 'looks fine'],
+    ['pair', /nvme-rpool_A/, 'the left bay'],
+    ['pair', /Name +Type +Status/, 'all there'],
+    ['ceph', /HEALTH_OK/, '    as always'],
+    ['ceph', /host pve2/, 'the new node'],
+    ['ceph', /\[global\]/, 'from the wizard'],
+  ] as const)('in the cluster "%s" after %s is reported, even without the markers', (name, line, remark) => {
+    const text = soundText(name).replace(/^====.*\n/gm, '');
+    const { inventory } = importOrThrow(insertAfter(text, line, remark));
+    expect(inventory.flaws).toMatchObject([{ kind: 'unclear' }]);
+    expect(settingsOf(inventory)).toBe(settingsOf(importOrThrow(text).inventory));
+  });
+
+  it('keeps the settings below it in an excerpt without prompts', () => {
+    const { paste } = importOrThrow('zfspool: fast\n\tpool tank\n(only on one node)\n\tnodes elm\n');
+    expect([paste.storages.get('fast')?.nodes, paste.ignored]).toMatchObject([['elm'], [{ from: 3, to: 3 }]]);
+  });
+
+  it('does not join the two outputs that it separates', () => {
+    const config = (id: number) => `boot: c\ncores: 1\nscsi0: fast:vm-${id}-disk-0\n`;
+    const text = `root@elm:~# qm config 100\n${config(100)}And the other one:\n${config(101)}`;
+    expect(facts(text).guests).toMatchObject([{ id: 100 }, { id: 101 }]);
+  });
+
+  it('does not give a storage the settings of the next one, whose head it spoils', () => {
+    const text = 'zfspool: fast\n\tpool tank\nzfspool: slow <- this one\n\tnodes elm\n\tpool pond\n';
+    const { paste } = importOrThrow(`root@elm:~# cat /etc/pve/storage.cfg\n${text}`);
+    expect(paste.storages.get('fast')).toMatchObject({ pool: 'tank', nodes: undefined });
+  });
+});
+
+it.each([
+  /100\.conf:scsi0: gue/,
+  /100\.con(?=f:sockets)/,
+  /nodes pve1,pv/,
+  /schedule \*/,
+  /ring1_addr: 192/,
+  /service vm:100 \(pve1, sta/,
+  /nvme-rpool_A +ONLINE +0/,
+])('a line that is wrapped after %s is reported, and the guests keep their settings', (start) => {
+  const text = soundText('pair').replace(/^====.*\n/gm, '');
+  const { flaws = [], guests } = importOrThrow(text.replace(start, '$&\n')).inventory;
+  expect(flaws).not.toEqual([]);
+  expect(guests.map(({ memoryMib }) => memoryMib)).toEqual([8192, 4096, 2048]);
+});
