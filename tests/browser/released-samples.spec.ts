@@ -7,11 +7,17 @@ import { waitForWidget } from './support/widgets.ts';
 
 const squeeze = (text: string) => text.replace(/\s/g, '');
 
-/** The page's text, the terminal's text, what was entered, and the names that only a screen reader gets. */
+/**
+ * The page's text, each table row as one line, the terminal's text, what was entered, and the names that only a screen
+ * reader gets.
+ */
 const readText = (page: Page) =>
   page.evaluate(() =>
     [
       document.body.innerText,
+      ...[...document.querySelectorAll('tr')]
+        .filter((row) => row.checkVisibility())
+        .map((row) => row.innerText.replaceAll('\n', ' ')),
       document.querySelector('[data-pane=terminal]')?.textContent,
       ...[...document.querySelectorAll('[aria-label]')].map((element) => element.ariaLabel),
       ...[...document.images].map(({ alt }) => alt),

@@ -7,6 +7,7 @@ import { formatRecord } from '../../../src/course/record/format.ts';
 import { EMPTY_RECORD } from '../../../src/course/record/record.ts';
 import { withSummary } from '../../../src/course/record/summary.ts';
 import { listedHosts, type Sample } from '../../released/samples.ts';
+import { LONG_TIMEOUT } from './admin.ts';
 import { typeCommand } from './maker.ts';
 import { dropFiles } from './results.ts';
 import { waitForWidget } from './widgets.ts';
@@ -73,7 +74,8 @@ export async function openSample(page: Page, sample: Sample) {
 /** Types the sample's read-only lines, so that the terminal shows the state of the cluster. */
 export async function runStatusCommands(page: Page, { asks = {} }: Sample) {
   for (const [host, line] of Object.entries(asks)) {
-    await expectPictureReady(page);
+    // A saved demo replays all its earlier steps first.
+    await expectPictureReady(page, LONG_TIMEOUT);
     await page.locator('.term-tabs').getByRole('tab', { name: host }).click();
     await typeCommand(page, line);
   }
