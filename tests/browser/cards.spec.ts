@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { TERM_COUNT } from './support/content.ts';
 
 const WORDS = {
   left: (count: number) => `Heute noch ${count} Karten`,
@@ -135,7 +136,7 @@ test.describe('without JavaScript', () => {
 
   test('the terms are listed with their explanations', async ({ page }) => {
     await page.goto('/flash-cards/');
-    await expect(page.locator('.entry')).toHaveCount(62);
+    await expect(page.locator('.entry')).toHaveCount(TERM_COUNT);
     await expect(cardsOf(page)).toBeHidden();
   });
 });

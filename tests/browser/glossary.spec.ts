@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { ERRATUM_COUNT, TERM_COUNT } from './support/content.ts';
 import { tabTo } from './support/widgets.ts';
 
 const LESSON = 'availability/mttr/';
@@ -66,7 +67,7 @@ for (const { lang, root } of LANGUAGES) {
 
     test('are listed in the glossary with working links to their lessons', async ({ page, request }) => {
       await page.goto(`${root}glossary/`);
-      await expect(page.locator('.entry')).toHaveCount(62);
+      await expect(page.locator('.entry')).toHaveCount(TERM_COUNT);
       const hrefs = await page
         .locator('.entry-lesson a')
         .evaluateAll((links) => [...new Set(links.map((link) => link.getAttribute('href') ?? ''))]);
@@ -124,7 +125,7 @@ test('a printed term has no underline or tooltip', async ({ page }) => {
 test('the errata and the sources link to lessons and to each other', async ({ page }) => {
   for (const { root } of LANGUAGES) {
     await page.goto(`${root}errata/`);
-    await expect(page.locator('.erratum')).toHaveCount(14);
+    await expect(page.locator('.erratum')).toHaveCount(ERRATUM_COUNT);
     await page.locator('.sl-markdown-content').locator(`a[href="${root}references/"]`).click();
     await expect(page.locator('.source-list a[href^="https://pve.proxmox.com"]').first()).toBeVisible();
     await page.locator('.source-lessons a').first().click();

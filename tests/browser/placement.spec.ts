@@ -1,16 +1,25 @@
 import { expect, type Page, test } from '@playwright/test';
+import { questionCount } from '../../src/course/advice/placement.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { shownOrder } from '../../src/course/quiz/shuffle.ts';
 import { parseRecord } from '../../src/course/record/format.ts';
 import { readEntry } from '../../src/course/record/record.ts';
+import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../src/site/course/course-map.ts';
+import { localBank } from '../../src/site/quizzes/bank.ts';
+import { placementModules } from '../../src/site/quizzes/placement.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 
-/** The keys to press for someone who knows modules 0 and 2, and nothing else. */
+const KNOWN = placementModules(COURSE, PLACEMENT_QUESTIONS, localBank('en')).filter(({ id }) =>
+  ['M0', 'M2'].includes(id),
+);
+const SKIPPED = KNOWN.flatMap(({ lessons }) => lessons);
+
+/** The keys to press for someone who knows the `KNOWN` modules, and nothing else. */
 async function keysOf(page: Page): Promise<string[]> {
   const { record } = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /')));
   const { queue, seed } = readEntry(record, 'quizzes', 'placement').round;
-  const files = ['M0', 'M2'].map(async (id) => (await page.request.get(`/en/questions/${id}.json`)).json());
+  const files = KNOWN.map(async ({ id }) => (await page.request.get(`/en/questions/${id}.json`)).json());
   const questions = byKey((await Promise.all(files)).flat());
   return queue.map((key) => {
     const question = questions.get(key);
@@ -55,23 +64,28 @@ test('the placement test works by keyboard, survives a reload and moves the star
     if (key !== '0') await page.keyboard.press('Enter');
   }
   await expect(page.getByRole('heading', { name: 'Result' })).toBeFocused();
-  await expect(page.locator('.quiz-score')).toHaveText('You can skip 6 of 38 lessons.');
+  await expect(page.locator('.quiz-score')).toHaveText(
+    `You can skip ${SKIPPED.length} of ${LESSONS.length} lessons.`,
+  );
   const next = await page.locator('[data-control=next-step]').innerText();
-  expect(next).toContain('Continue: 1.1');
-  await expect(page.locator('.answer-review summary')).toHaveCount(30);
+  expect(next).toContain(`Continue: ${LESSONS.find(({ id }) => !SKIPPED.includes(id)).id.slice(1)}`);
+  await expect(page.locator('.answer-review summary')).toHaveCount(keys.filter((key) => key === '0').length);
   await page.locator('.answer-review summary').first().press('Enter');
   await expect(page.locator('.answer-review .question')).toBeVisible();
   await expectAccessible(page);
 
   await page.goto('/en/progress/');
-  await expect(page.locator('[data-level=good]').last()).toContainText('Placement test: 4 of 4 correct');
+  const asked = questionCount(KNOWN[1]);
+  await expect(page.locator('[data-level=good]').last()).toContainText(
+    `Placement test: ${asked} of ${asked} correct`,
+  );
   await expect(page.locator('[data-control=next-step]')).toHaveText(next);
   await expect(page.locator('[data-total=lessons]')).toHaveCount(0);
   await expectAccessible(page);
   await page.goto('/en/');
   await expect(page.locator('a[data-next-step]')).toHaveText(next);
   await page.goto('/en/getting-started/');
-  await expect(page.locator('.agenda .skip-mark:not([hidden])')).toHaveCount(6);
+  await expect(page.locator('.agenda .skip-mark:not([hidden])')).toHaveCount(SKIPPED.length);
   await expect(page.locator('.agenda .read-mark:not([hidden])')).toHaveCount(0);
   expect(complaints).toEqual([]);
 });

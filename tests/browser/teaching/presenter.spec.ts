@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { COURSE } from '../../../src/site/course/course-map.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { expectResultOnScreen, expectStep, finishStep } from '../support/demo.ts';
@@ -103,7 +104,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 
     test('shows every slide of every module without clipping', async ({ page }) => {
       test.slow();
-      for (let module = 0; module < 12; module++) {
+      for (let module = 0; module < COURSE.length; module++) {
         const format = module % 2 ? '4:3' : '16:9';
         await page.goto(`${root}presenter/modules/?deck=M${module}&format=${format}`);
         await expect(currentSlide(page)).toBeVisible(PATIENT);

@@ -8,6 +8,7 @@ import { spanText } from '../../../src/i18n/duration.ts';
 import { chosenSlides, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { deckLengths, slideSources, webinarSources } from '../../../src/site/build/slides.ts';
+import { COURSE } from '../../../src/site/course/course-map.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
 import { betRows } from '../../../src/site/worlds/bet-rows.ts';
@@ -105,6 +106,6 @@ it('the bet is settled with the figures that the webinar’s demo measures', asy
 
 it('the chooser gets the length of every built-in deck', () => {
   const lengths = deckLengths();
-  expect(Object.keys(lengths)).toHaveLength(3 + 12);
+  expect(Object.keys(lengths)).toHaveLength(3 + COURSE.length);
   expect(lengths).toMatchObject({ webinar: 2100, talk: 50 * 60 + 45, short: 21 * 60 + 35 });
 });

@@ -4,6 +4,7 @@ import { TASKS } from '../../../../src/course/exam/tasks.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
+import { COURSE } from '../../../../src/site/course/course-map.ts';
 import { describeEvidence } from '../../../../src/widgets/study/progress/basis.ts';
 import {
   assess,
@@ -48,7 +49,7 @@ function exam(
 
 it('assesses nothing for a newcomer, or from unknown ids', () => {
   const levels = assess([['answers', 'constructor', { isRight: false }], lab('gone')]);
-  expect(levels.map(({ level }) => level)).toEqual(Array(12).fill('unassessed'));
+  expect(levels.map(({ level }) => level)).toEqual(COURSE.map(() => 'unassessed'));
 });
 
 it('credits an exam taken without any lessons, and lists the missed lessons as gaps', () => {

@@ -12,6 +12,7 @@ import {
   LABS,
   LESSONS,
   lab,
+  MODULES,
   open,
   PASS,
   placementEntries,
@@ -23,6 +24,12 @@ import {
 } from './learners.ts';
 
 const { path } = course;
+const MODULE_0 = course.modules[0].lessons.map(({ id }) => id);
+const lastPageOf = (module: string) =>
+  `${module}/${course.modules.find(({ slug }) => slug === module).lessons.at(-1).slug}`;
+/** The first lesson that the placement test does not ask about in these modules. */
+const firstUntested = (modules: typeof MODULES) =>
+  LESSONS.find((id) => !modules.some(({ lessons }) => lessons.includes(id)));
 const FIRST_HOUR = [lab('first-hour', { solutions: 19 })];
 const BEGUN = [['runs', 'lab:first-hour', { done: 'create' }]];
 const TESTING = [['quizzes', 'placement', {}]];
@@ -47,17 +54,21 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['L0.2', 'for someone who began with the lessons', [read('L0.1')]],
   ['L0.1', 'for someone who gave up the first hour', [BEGUN, read('L4.1', 'L4.2')]],
   ['L0.1', 'for someone who solves drills', [DRILLS]],
-  ['getting-started', 'after the lessons of a module', [read('L0.1', 'L0.2')]],
-  ['L1.1', 'after the quiz, whatever its score', [read('L0.1', 'L0.2'), [score('getting-started', 1)]]],
-  ['L1.2', 'after reading on without the quiz', [read('L0.1', 'L0.2'), read('L1.1')]],
+  ['getting-started', 'after the lessons of a module', [read(...MODULE_0)]],
+  ['L1.1', 'after the quiz, whatever its score', [read(...MODULE_0), [score('getting-started', 1)]]],
+  ['L1.2', 'after reading on without the quiz', [read(...MODULE_0), read('L1.1')]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],
   ['L0.2', 'when the test was abandoned', [TESTING, read('L0.1')]],
   [
-    'L1.1',
+    firstUntested(MODULES.filter(({ id }) => id === 'M0')),
     'when later modules can be skipped',
     [BEGUN, placementEntries(placementResultFor('M0', 'M2', 'M3'))],
   ],
-  ['L9.1', 'after a perfect placement test', [placementEntries(takePlacement(answerCorrectly))]],
+  [
+    firstUntested(MODULES),
+    'after a perfect placement test',
+    [placementEntries(takePlacement(answerCorrectly))],
+  ],
   ['exam', 'while a part is open', [[['exams', '1', { clock: {} }]]]],
   ['exam', 'after a failed practical part', [failed(90)]],
   ['L0.2', 'after a failed written part', [read('L0.1'), failed(20)]],
@@ -83,7 +94,7 @@ describe('the next step', () => {
   });
 
   it('can be derived from the summary stored in an LMS', () => {
-    const record = withSummary(EMPTY_RECORD, summarize(recordOf(read('L0.1', 'L0.2', 'L1.1'))));
+    const record = withSummary(EMPTY_RECORD, summarize(recordOf(read(...MODULE_0, 'L1.1'))));
     expect(nextStep(record, path).id).toBe('L1.2');
   });
 });
@@ -104,10 +115,10 @@ describe('the button', () => {
     [undefined, BEGUN, 'Continue: The first hour'],
     ['dual-node/qdevice', BEGUN, 'Continue: The first hour'],
     ['dual-node/qdevice', [], 'Continue: 7.4'],
-    ['dual-node/fencing', [], 'Continue: Quiz on module 7'],
+    [lastPageOf('dual-node'), [], 'Continue: Quiz on module 7'],
     ['zfs', read('L5.1'), 'Continue: 5.2'],
     ['zfs/quiz', [], 'Skip the quiz'],
-    ['exam/summary-and-exam', [score('exam', 8)], 'Continue: 0.1'],
+    [lastPageOf('exam'), [score('exam', 8)], 'Continue: 0.1'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
     expect(nextLink('en', recordOf(entries), path, page).label).toContain(label);
   });
@@ -128,7 +139,7 @@ describe('the button', () => {
 it.each([
   [0, open('L0.1')],
   [1, BEGUN],
-  [7, FIRST_HOUR],
+  [Math.floor(100 / (course.modules.length + 1)), FIRST_HOUR],
   [100, EVERYTHING],
   [100, [...FIRST_HOUR, ...EVERYTHING]],
 ])('the course is %i per cent done (%#)', (percent, entries) => {

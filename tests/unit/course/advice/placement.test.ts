@@ -4,6 +4,7 @@ import {
   drawPlacement,
   gradePlacement,
   isGuessed,
+  RIGHT_NEEDED,
 } from '../../../../src/course/advice/placement.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
@@ -12,7 +13,7 @@ import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle
 import { completion } from '../../../../src/course/record/standing.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
+import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
 import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../../../src/site/quizzes/placement.ts';
 import {
@@ -31,11 +32,20 @@ const choose = (option: number) => ({ kind: 'choice', chosen: [option] });
 const lessonsOf = (id: string) => MODULES.find((module) => module.id === id).lessons;
 
 describe('the placement questions', () => {
-  it('cover each lesson, include calculations, and have at most 51 words on average', () => {
-    const tested = LESSONS.map(({ id }) => id).filter((id) => id !== 'L9.1' && id !== 'L11.1');
+  it('cover each lesson that lists some, include calculations, and have at most 51 words on average', () => {
+    const listed = bank
+      .filter(({ id }) => PLACEMENT_QUESTIONS.includes(id))
+      .map(({ variants }) => variants[0].lesson);
+    const byModule = COURSE.map(({ lessons }) =>
+      listed.filter((lesson) => lessons.some(({ id }) => id === lesson)),
+    )
+      .filter(({ length }) => length >= RIGHT_NEEDED)
+      .map((lessons) => [...new Set(lessons)]);
+    const tested = byModule.flat();
+    const count = byModule.reduce((sum, { length }) => sum + Math.max(RIGHT_NEEDED, length), 0);
     for (const seed of seeds(50)) {
       const asked = drawPlacement(bank, MODULES, seed).map((key) => questions.get(key));
-      expect(asked).toHaveLength(37);
+      expect(asked).toHaveLength(count);
       expect(new Set(asked.map(({ lesson }) => lesson))).toEqual(new Set(tested));
       expect(asked.filter(({ lesson }) => /L2\.[123]/.test(lesson)).map(({ type }) => type)).toEqual(
         Array(3).fill('numeric'),

@@ -10,8 +10,8 @@ const entries = parseGlossary(YAML);
 const ONE = YAML.slice(YAML.indexOf('- id: availability'), YAML.indexOf('- id: downtime'));
 
 describe('the glossary', () => {
-  it('has the 62 terms of the course', () => {
-    expect(entries.length).toBe(62);
+  it('has every term of its file', () => {
+    expect(entries.map(({ id }) => id).sort()).toEqual(YAML.match(/(?<=^- id: ).+/gm)?.sort());
   });
 
   it.each([
