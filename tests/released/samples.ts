@@ -137,6 +137,7 @@ export function linkKind(sample: Sample): string {
   if (link.includes('/embed/')) return 'embedded';
   if (link.includes('=bench:')) return 'bench';
   if (link.includes('=step:')) return 'demo step';
+  if (link.includes(',before:')) return 'comparison';
   if (link.includes('&pool=')) return link.includes(`&${sample.id}=`) ? 'changed pool' : 'passed pool';
   if (widget.startsWith('lab-')) return link.includes('/labs/') ? 'lab' : 'lab in a lesson';
   return /=(run|case|v):/.test(link) ? widget : 'explorable';
