@@ -76,6 +76,20 @@ export class ContextModel {
     this.#updateContexts();
   }
 
+  /** An independent model that has learned the same. Call it between bits, not between `predict` and `learn`. */
+  copy(): ContextModel {
+    const copy = new ContextModel();
+    copy.#chances.set(this.#chances);
+    copy.#seen.set(this.#seen);
+    copy.#weights.set(this.#weights);
+    copy.#contexts.set(this.#contexts);
+    copy.#before.set(this.#before);
+    copy.#length = this.#length;
+    copy.#word = this.#word;
+    copy.#bits = this.#bits;
+    return copy;
+  }
+
   /** Returns the probability that the next bit is a 1. */
   predict(): number {
     let longest = 0;

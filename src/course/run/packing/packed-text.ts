@@ -15,8 +15,13 @@ interface Piece {
   readonly bytes: number;
 }
 
+/** Copying a model is much faster than training one. It takes 10 MB, so the garbage collector may drop it. */
+let latest: { readonly dictionary: string; readonly model: WeakRef<ContextModel> } | undefined;
+
 /** Creates a model trained on the dictionary. */
 function trainedModel(dictionary: string): ContextModel {
+  const known = latest?.dictionary === dictionary ? latest.model.deref() : undefined;
+  if (known) return known.copy();
   const model = new ContextModel();
   for (const byte of new TextEncoder().encode(dictionary)) {
     for (let bitIndex = 7; bitIndex >= 0; bitIndex--) {
@@ -24,7 +29,8 @@ function trainedModel(dictionary: string): ContextModel {
       model.learn(bitOf(byte, bitIndex));
     }
   }
-  return model;
+  latest = { dictionary, model: new WeakRef(model) };
+  return model.copy();
 }
 
 function bitOf(byte: number, bitIndex: number): 0 | 1 {
