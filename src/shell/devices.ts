@@ -134,7 +134,10 @@ function modeOf(path: string, { device, target }: Entry, isDirectory: boolean): 
 }
 
 function statusOf(ctx: ShellContext, host: string, path: string): FileStat | undefined {
-  const entries = allEntries(ctx, host);
+  // Scripts redirect to /dev/null all the time, and listing the disks is slow.
+  const entries = Object.hasOwn(DEVICES, path)
+    ? new Map([[path, characterDevice(path)]])
+    : allEntries(ctx, host);
   const isDirectory = [...entries.keys()].some((other) => other.startsWith(`${path}/`));
   const entry = entries.get(path);
   if (!isDirectory && entry === undefined) return undefined;

@@ -7,11 +7,11 @@ const INSTANT = /(?:^at|At|[sS]ince)Ms$/;
 const isInstantCache = new Map<string, boolean>();
 
 function isInstant(name: string): boolean {
+  if (!name.endsWith('Ms')) return false;
   const before = isInstantCache.get(name);
   if (before !== undefined) return before;
   const found = INSTANT.test(name);
-  // Ids and host names are keys too, but only field names are worth caching.
-  if (name.endsWith('Ms')) isInstantCache.set(name, found);
+  isInstantCache.set(name, found);
   return found;
 }
 
@@ -22,7 +22,8 @@ function isInstant(name: string): boolean {
 export function shiftInstants(part: object, ms: number, seen = new Set<object>()): void {
   if (seen.has(part)) return;
   seen.add(part);
-  for (const [key, value] of Object.entries(part)) {
+  for (const key of Object.keys(part)) {
+    const value: unknown = Reflect.get(part, key);
     if (typeof value === 'number' && isInstant(key)) Object.assign(part, { [key]: value + ms });
     else if (typeof value === 'object' && value !== null) shiftInstants(value, ms, seen);
   }

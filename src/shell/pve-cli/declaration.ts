@@ -138,19 +138,28 @@ const SINCE: Readonly<Record<string, string>> = {
   'zfs-base-path': '9.1',
 };
 
+/** The restricted tools by `pveVersion`. */
+const restricted = new WeakMap<ToolDeclaration, Map<string | undefined, ToolDeclaration>>();
+
 /** Restricts a tool to the commands and options of the host's release. */
 export function toolForHost(
   { ctx, host }: Pick<Process, 'ctx' | 'host'>,
   tool: ToolDeclaration,
 ): ToolDeclaration {
-  const isAtLeast = (release: string) => isPveAtLeast(ctx.world.os[host], release);
+  const os = ctx.world.os[host];
+  const byVersion = restricted.get(tool) ?? new Map<string | undefined, ToolDeclaration>();
+  const known = byVersion.get(os?.pveVersion);
+  if (known) return known;
+  const isAtLeast = (release: string) => isPveAtLeast(os, release);
   const has = ({ since, until }: ReleaseRange) =>
     (since === undefined || isAtLeast(since)) && (until === undefined || !isAtLeast(until));
   const commands = tool.commands.filter(has).map((command) => ({
     ...command,
     options: command.options.filter((option) => has({ since: SINCE[option.name], ...option })),
   }));
-  return { ...tool, commands };
+  const own = { ...tool, commands };
+  restricted.set(tool, byVersion.set(os?.pveVersion, own));
+  return own;
 }
 
 /** Expands a declaration to its option names: `link[n]` gives link0 to link7. */
@@ -167,7 +176,9 @@ export function optionsOf({ options, hasFormatOptions }: CommandDeclaration): re
 
 /** Finds an option by its full name. */
 export function findOption(command: CommandDeclaration, name: string): OptionDeclaration | undefined {
-  return optionsOf(command).find((option) => optionNames(option).includes(name));
+  return optionsOf(command).find((option) =>
+    option.highestNumber === undefined ? option.name === name : optionNames(option).includes(name),
+  );
 }
 
 export function completions(texts: readonly string[], typed: string): Completion[] {

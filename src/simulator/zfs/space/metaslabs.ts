@@ -58,8 +58,11 @@ function period(bytes: number, grid: number): number {
 export function metaslabSpace({ layout, sectorBytes }: Geometry, count: number, bytes: number): Metaslabs {
   const grid = layout.type === 'draid' ? (layout.data + layout.parity) * sectorBytes : sectorBytes;
   const round = period(bytes, grid);
-  const sum = (length: number) =>
-    Array.from({ length }, (_, at) => trimmed(at, bytes, grid)).reduce((all, one) => all + one, 0);
+  const sum = (length: number) => {
+    let all = 0;
+    for (let at = 0; at < length; at++) all += trimmed(at, bytes, grid);
+    return all;
+  };
   const totalBytes = Math.floor(count / round) * sum(round) + sum(count % round);
   return { count, bytes, firstBytes: trimmed(0, bytes, grid), totalBytes };
 }
