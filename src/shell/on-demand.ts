@@ -3,7 +3,13 @@
  * `NotLoaded`.
  */
 import { clusterSubsystems } from '../simulator/cluster.ts';
-import { cloneWorld, Simulation, type SimulationDefinition } from '../simulator/kernel/simulation.ts';
+import { memoize } from '../simulator/kernel/memoize.ts';
+import {
+  cloneWorld,
+  type RunOptions,
+  Simulation,
+  type SimulationDefinition,
+} from '../simulator/kernel/simulation.ts';
 import type { SubsystemFactory } from '../simulator/kernel/types.ts';
 import { bootWorld, type ClusterSpec, createWorld } from '../simulator/scenario.ts';
 import { customClusterSpec } from '../simulator/scenarios/custom-cluster.ts';
@@ -59,6 +65,14 @@ export function shellWorld(spec: ClusterSpec, seed: number): ShellWorld {
   return { ...createWorld(spec, seed), ...emptyShellState() };
 }
 
+/** Holds a scenario's initial World once its hosts have booted. */
+interface Boot {
+  world?: ShellWorld;
+}
+
+/** Definitions of the same seed and scenario name share one boot. */
+const namedBoot = memoize((): Boot => ({}), 4);
+
 /**
  * The simulation definition for a scenario, with no sessions open. The initial World is built once and then copied,
  * because booting its hosts is slow.
@@ -69,14 +83,14 @@ export function shellDefinition(
   seed: number,
 ): SimulationDefinition<ShellWorld> {
   const spec = specOf(scenario);
-  let first: ShellWorld | undefined;
+  const boot: Boot = typeof scenario === 'string' ? namedBoot(`${seed} ${scenario}`) : {};
   return {
     start() {
-      first ??= shellWorld(spec, seed);
-      return clone(first);
+      boot.world ??= shellWorld(spec, seed);
+      return clone(boot.world);
     },
     *prepare() {
-      first ??= { ...(yield* bootWorld(spec, seed)), ...emptyShellState() };
+      boot.world ??= { ...(yield* bootWorld(spec, seed)), ...emptyShellState() };
     },
     subsystems: shellSubsystems,
     clone,
@@ -88,7 +102,11 @@ export function definitionOf(world: ShellWorld): SimulationDefinition<ShellWorld
   return { start: () => clone(world), subsystems: shellSubsystems, clone };
 }
 
-/** A fresh run of a scenario. Sessions are opened with the input `shell.open`. */
-export function startSimulation(scenario: string | ClusterSpec, seed = 1): Simulation<ShellWorld> {
-  return new Simulation(shellDefinition(scenario, seed));
+/** A fresh run of a scenario, by default without checkpoints. Sessions are opened with the input `shell.open`. */
+export function startSimulation(
+  scenario: string | ClusterSpec,
+  seed = 1,
+  { keepsCheckpoints = false }: RunOptions = {},
+): Simulation<ShellWorld> {
+  return new Simulation(shellDefinition(scenario, seed), { keepsCheckpoints });
 }

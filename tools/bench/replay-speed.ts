@@ -19,7 +19,7 @@ function replayMs(commands: number, endMs = commands * LINE_EVERY_MS): number {
       input: { kind: 'shell.line', session: 'PMX1', text: LINES[at % LINES.length] ?? '' },
     }),
   );
-  const simulation = simulationOf(DUAL_NODE);
+  const simulation = simulationOf(DUAL_NODE, { keepsCheckpoints: true });
   return measureCpuMs(() => runSync(replayRun(simulation, { entries, startMs: 0, endMs })));
 }
 

@@ -24,7 +24,7 @@ export interface SimulatorSpeed {
 }
 
 function startWithShell(scenario: Parameters<typeof startSimulation>[0]): Simulation<ShellWorld> {
-  const simulation = startSimulation(scenario);
+  const simulation = startSimulation(scenario, 1, { keepsCheckpoints: true });
   simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
   return simulation;
 }

@@ -218,7 +218,7 @@ function nameProblems(
 function build(exercise: Exercise, start: Start): Promise<Run> {
   const loadSetup = async (reference: Parameters<typeof referencedSetup>[1]) =>
     referencedSetup(exercise, reference);
-  return runAsync(buildStart(start, { define: shellDefinition, loadSetup }));
+  return runAsync(buildStart(start, { define: shellDefinition, loadSetup, keepsCheckpoints: false }));
 }
 
 function unfilledTexts({ title, intro, steps }: Exercise): readonly Problem[] {

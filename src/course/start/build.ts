@@ -1,7 +1,7 @@
 /** Builds the first World of a run from a Start. The setup runs here, before the journal begins. */
 import { installClientLog } from '../../shell/client-log.ts';
 import type { ShellWorld } from '../../shell/types.ts';
-import { Simulation, type SimulationDefinition } from '../../simulator/kernel/simulation.ts';
+import { type RunOptions, Simulation, type SimulationDefinition } from '../../simulator/kernel/simulation.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { migrateRelease, NEWEST_RELEASE } from '../../simulator/scenarios/release-name.ts';
 import { atRelease } from '../../simulator/scenarios/releases.ts';
@@ -11,7 +11,7 @@ import { parseStart } from './schema.ts';
 import { playSetup, type SetupLoader } from './setup.ts';
 import { DEFAULT_SEED, hasSetup, type Start, scenarioName } from './start.ts';
 
-export interface BuildTools {
+export interface BuildTools extends RunOptions {
   /** Returns the simulation definition of the cluster before any setup. */
   readonly define: (cluster: string | ClusterSpec, seed: number) => SimulationDefinition<ShellWorld>;
   /** Loads the setup script of a lab or the demo. Needed only for Starts that refer to one. */
@@ -61,5 +61,5 @@ export function* buildStart(start: Start, tools: BuildTools): Task<Simulation<Sh
   cache.delete(key);
   cache.set(key, world);
   for (const old of [...cache.keys()].slice(0, -CACHE_SIZE)) cache.delete(old);
-  return new Simulation({ ...bare, start: () => bare.clone(world) });
+  return new Simulation({ ...bare, start: () => bare.clone(world) }, tools);
 }

@@ -93,7 +93,10 @@ function guestsNamedIn(steps: readonly StepFile[]): string[] {
 }
 
 function buildCopy(inventory: Inventory, guestIds: readonly string[]): World {
-  const task = buildStart(simulatedCopyStart(inventory, guestIds), { define: shellDefinition });
+  const task = buildStart(simulatedCopyStart(inventory, guestIds), {
+    define: shellDefinition,
+    keepsCheckpoints: false,
+  });
   for (;;) {
     const step = task.next();
     if (step.done) return step.value.world;

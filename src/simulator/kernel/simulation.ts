@@ -22,6 +22,12 @@ export interface SimulationDefinition<W extends KernelWorld> {
   readonly clone: (world: W) => W;
 }
 
+/** How a run keeps its past. */
+export interface RunOptions {
+  /** Checkpoints make rewinding fast and playing slower. Without them, a rewind replays from the start. */
+  readonly keepsCheckpoints?: boolean;
+}
+
 /** One input and the virtual time at which it was applied. */
 export interface JournalEntry {
   readonly atMs: number;
@@ -93,8 +99,8 @@ export class Simulation<W extends KernelWorld> {
   #endMs = 0;
   #isStepping = false;
 
-  /** Starts a run at the initial World. Turn `keepsCheckpoints` off to speed up a run that is never rewound. */
-  constructor(definition: SimulationDefinition<W>, { keepsCheckpoints = true } = {}) {
+  /** Starts a run at the initial World, by default with checkpoints. */
+  constructor(definition: SimulationDefinition<W>, { keepsCheckpoints = true }: RunOptions = {}) {
     this.#keepsCheckpoints = keepsCheckpoints;
     this.#definition = definition;
     this.#engine = this.#createEngine(definition.start());

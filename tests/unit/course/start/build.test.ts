@@ -13,7 +13,8 @@ import { loadSetup } from '../../../../src/site/exercises/index.ts';
 import { sessionStart } from '../../../../src/site/sessions/session-start.ts';
 import { customCluster, SEVEN_NODES } from './custom-cluster.ts';
 
-const withSetup = (...setup: SetupEntry[]) => simulationOf({ cluster: 'pair', setup });
+const withSetup = (...setup: SetupEntry[]) =>
+  simulationOf({ cluster: 'pair', setup }, { keepsCheckpoints: true });
 
 describe('the schema', () => {
   it.each(Object.values(presets))('keeps every field of $name', (cluster) => {

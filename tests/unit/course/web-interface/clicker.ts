@@ -34,7 +34,9 @@ import { loadSetup } from '../../../../src/site/exercises/index.ts';
 import { clusterViewTexts } from '../../../../src/widgets/workbench/web-interface/texts.ts';
 
 export async function openClicker(start: Start, setup = '', lang: 'de' | 'en' = 'en') {
-  const simulation = await runAsync(buildStart(start, { define: shellDefinition, loadSetup }));
+  const simulation = await runAsync(
+    buildStart(start, { define: shellDefinition, loadSetup, keepsCheckpoints: false }),
+  );
   const stage: ClickTarget = {
     browser: NEW_BROWSER,
     text: clusterViewTexts(lang),

@@ -3,7 +3,8 @@ import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { NotLoaded } from '../../../../src/simulator/kernel/not-loaded.ts';
 
 it('replays the history of a resumed run only on a rewind, and only once its code has loaded', () => {
-  const [played, resumed] = [startSimulation('empty-pair'), startSimulation('empty-pair')];
+  const start = () => startSimulation('empty-pair', 1, { keepsCheckpoints: true });
+  const [played, resumed] = [start(), start()];
   played.apply({ kind: 'hardware.fault', fault: { kind: 'power-off', host: 'PMX1' } });
   played.apply({ kind: 'advance', ms: 5000 });
   const beforeReplay = vi.fn().mockImplementationOnce(() => {

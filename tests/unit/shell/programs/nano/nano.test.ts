@@ -86,7 +86,7 @@ describe('nano in a cluster', () => {
   });
 
   it('continues with the earlier text after a rewind', () => {
-    const on = new Terminal('pair');
+    const on = new Terminal('pair', 1, { keepsCheckpoints: true });
     on.start('nano note');
     on.type('early');
     on.advance(60_000);

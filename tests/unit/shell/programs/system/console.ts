@@ -4,7 +4,7 @@ import type { ControlKey } from '../../../../../src/shell/session/inputs.ts';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../../src/shell/types.ts';
 import type { Fault } from '../../../../../src/simulator/hardware/types.ts';
-import type { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
+import type { RunOptions, Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
 
 const TIMEOUT_MS = 600_000;
 const STEP_MS = 200;
@@ -22,8 +22,8 @@ export interface ConsoleResult {
 export class Console {
   readonly simulation: Simulation<ShellWorld>;
 
-  constructor(scenario = 'empty-pair', seed = 1) {
-    this.simulation = startSimulation(scenario, seed);
+  constructor(scenario = 'empty-pair', seed = 1, options?: RunOptions) {
+    this.simulation = startSimulation(scenario, seed, options);
     for (const host of Object.keys(this.world.hardware.hosts)) this.open(host);
   }
 

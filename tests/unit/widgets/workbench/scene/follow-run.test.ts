@@ -5,7 +5,7 @@ import { followRun } from '../../../../../src/widgets/workbench/scene/follow-run
 
 const SCENARIO = 'pair-qdevice';
 const begin = () => {
-  const simulation = startSimulation(SCENARIO);
+  const simulation = startSimulation(SCENARIO, 1, { keepsCheckpoints: true });
   simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
   return simulation;
 };

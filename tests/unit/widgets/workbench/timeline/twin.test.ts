@@ -9,7 +9,7 @@ const MINUTE_MS = 60_000;
 
 /** Cuts the power of an HA guest's node after five minutes, then runs for ten more. */
 function losePower(scenario: string) {
-  const simulation = startSimulation(scenario);
+  const simulation = startSimulation(scenario, 1, { keepsCheckpoints: true });
   const wait = (ms: number) => simulation.apply({ kind: 'advance', ms });
   const open = (host: string): Input => ({ kind: 'shell.open', session: host, host });
   for (const host of Object.keys(simulation.world.hardware.hosts)) simulation.apply(open(host));
