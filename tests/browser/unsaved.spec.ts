@@ -2,6 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { nearlyPassedExam } from './support/exam.ts';
 import { DRILL, guideOf, openMaker, pressInGuide, typeCommand } from './support/maker.ts';
+import { collectPageErrors } from './support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom, fillStorage } from './support/storage.ts';
 
 const noticeOf = (page: Page) => page.locator('.progress-notice');
@@ -94,6 +95,21 @@ test('with blocked storage, pages show a notice and prompt before leaving only i
 
   await page.goto('/en/exam/final/');
   await expect(page.locator('.exam-storage')).toContainText('before you start');
+});
+
+test('with blocked storage, the first hour, a lab and a guide open without an error', async ({ page }) => {
+  await page.addInitScript(blockStorage);
+  const errors = collectPageErrors(page);
+  await page.goto('/en/first-hour/');
+  await expect(page.getByRole('treeitem', { name: /^Datacenter/ })).toBeVisible({ timeout: 60_000 });
+
+  await page.goto('/en/labs/lab-01/');
+  await enter(page, 'echo $((6 * 7))x');
+  await expect(page.locator('[data-pane=terminal]')).toContainText('42x', { timeout: 60_000 });
+
+  await page.goto('/en/how-to/unlock-guest/');
+  await expect(page.getByLabel('Guest ID')).toBeEditable();
+  expect(errors).toEqual([]);
 });
 
 test('with a record from a newer version, the notice gives that as the reason for not saving', async ({
