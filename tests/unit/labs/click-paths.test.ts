@@ -1,6 +1,10 @@
-/** Every lab can be solved by the click paths of its solutions. `shell-steps.txt` lists what needs the Shell, and why. */
+/**
+ * Every lab can be solved by the click paths of its solutions. `shell-steps.txt` lists where the labs of earlier
+ * releases need the Shell, and why, so that none of them loses a click path unnoticed.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Exercise, Step } from '../../../src/course/exercise/exercise.ts';
+import { labName } from '../../../src/course/exercise/lab-name.ts';
 import { DEMO_ID, playStep } from '../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../src/course/start/simulation.ts';
 import { ACTIONS } from '../../../src/course/web-interface/actions/index.ts';
@@ -9,6 +13,7 @@ import { specOf } from '../../../src/shell/simulation.ts';
 import { supportsEveryRelease } from '../../../src/simulator/scenarios/releases.ts';
 import { loadExercise, loadSetup } from '../../../src/site/exercises/index.ts';
 import { stepPath } from '../../../src/widgets/activities/lab/click/step-path.ts';
+import { releasedEntries } from '../../released/samples.ts';
 import { clickStep } from './click-step.ts';
 import { clusterLabs } from './learner.ts';
 
@@ -57,6 +62,7 @@ async function shellSteps({ start }: Exercise, steps: readonly Step[]) {
 
 describe('the Shell', () => {
   it('is needed for the listed steps only, each for a specific reason', async () => {
+    const released = releasedEntries('revisions').map(([file]) => file.split('.')[0]);
     const lines: string[] = [];
     for (const exercise of [...clusterLabs, demo]) {
       const { id, steps, mistake } = exercise;
@@ -64,6 +70,7 @@ describe('the Shell', () => {
       expect(moves.filter(({ reason }) => reason === 'unknown').map(({ command }) => command.text)).toEqual(
         [],
       );
+      if (exercise !== demo && !released.includes(labName(id))) continue;
       lines.push(
         ...moves.map(
           ({ reason, command }) => `${id.padEnd(10)}${reason.padEnd(17)}${command.host}# ${command.text}\n`,
