@@ -98,8 +98,8 @@
     de: Wie erweitern Sie den vdev `raidz1-0` im Pool `tank` um die Disk `sdd`?
     en: How do you expand the vdev `raidz1-0` in the pool `tank` with the disk `sdd`?
   back:
-    de: '`zpool attach tank raidz1-0 sdd`'
-    en: '`zpool attach tank raidz1-0 sdd`'
+    de: '`zpool attach tank raidz1-0 sdd` (nicht für einen Boot-Pool, denn zpool kümmert sich nicht um den Bootloader)'
+    en: '`zpool attach tank raidz1-0 sdd` (not for a boot pool, because zpool does not look after the boot loader)'
 
 - id: add-dry-run
   kind: command
@@ -108,8 +108,8 @@
     de: Wie sehen Sie vorab, was ein zusätzlicher Mirror aus `sdc` und `sdd` aus dem Pool `tank` macht?
     en: How do you preview adding a mirror of `sdc` and `sdd` to the pool `tank`?
   back:
-    de: '`zpool add -n tank mirror sdc sdd`'
-    en: '`zpool add -n tank mirror sdc sdd`'
+    de: '`zpool add -n tank mirror sdc sdd` (nicht für einen Boot-Pool, denn zpool kümmert sich nicht um den Bootloader)'
+    en: '`zpool add -n tank mirror sdc sdd` (not for a boot pool, because zpool does not look after the boot loader)'
 
 - id: remove
   kind: command
@@ -118,8 +118,8 @@
     de: Wie entfernen Sie den vdev `mirror-1` aus dem Pool `tank`?
     en: How do you remove the vdev `mirror-1` from the pool `tank`?
   back:
-    de: '`zpool remove tank mirror-1`'
-    en: '`zpool remove tank mirror-1`'
+    de: '`zpool remove tank mirror-1` (nicht für einen Boot-Pool, denn zpool kümmert sich nicht um den Bootloader)'
+    en: '`zpool remove tank mirror-1` (not for a boot pool, because zpool does not look after the boot loader)'
 
 - id: pvesr-status
   kind: command

@@ -26,8 +26,8 @@ steps:
     warnings:
       damaged-first: Der Pool auf {first} ist nicht in Ordnung. Führen Sie dort `zpool status {pool}` aus. Schließen Sie die genannte Disk wieder an oder ersetzen Sie sie.
       damaged-second: Der Pool auf {second} ist nicht in Ordnung. Führen Sie dort `zpool status {pool}` aus. Schließen Sie die genannte Disk wieder an oder ersetzen Sie sie.
-      single-first: Der Pool auf {first} hängt von einer einzelnen Disk ab. Spiegeln Sie jede solche Disk mit `zpool attach {pool} DISK NEUE_DISK`.
-      single-second: Der Pool auf {second} hängt von einer einzelnen Disk ab. Spiegeln Sie jede solche Disk mit `zpool attach {pool} DISK NEUE_DISK`.
+      single-first: Der Pool auf {first} hängt von einer einzelnen Disk ab. Spiegeln Sie jede solche Disk mit `zpool attach {pool} DISK NEUE_DISK`. Bootet der Node von diesem Pool, braucht die neue Disk zuerst Partitionen und einen Bootloader.
+      single-second: Der Pool auf {second} hängt von einer einzelnen Disk ab. Spiegeln Sie jede solche Disk mit `zpool attach {pool} DISK NEUE_DISK`. Bootet der Node von diesem Pool, braucht die neue Disk zuerst Partitionen und einen Bootloader.
     hints:
       - "Der Pool muss auf beiden Nodes gleich heißen. Suchen Sie in `/dev/disk/by-id` zwei freie Disks und führen Sie `zpool create -o ashift=12 {pool} mirror DISK DISK` aus."
     done: Jeder Node übersteht den Verlust einer dieser Disks.

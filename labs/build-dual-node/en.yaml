@@ -26,8 +26,8 @@ steps:
     warnings:
       damaged-first: The pool on {first} is not healthy. Run `zpool status {pool}` there, then reconnect or replace the disk that it names.
       damaged-second: The pool on {second} is not healthy. Run `zpool status {pool}` there, then reconnect or replace the disk that it names.
-      single-first: The pool on {first} depends on a single disk. Give each such disk a partner with `zpool attach {pool} DISK NEW_DISK`.
-      single-second: The pool on {second} depends on a single disk. Give each such disk a partner with `zpool attach {pool} DISK NEW_DISK`.
+      single-first: The pool on {first} depends on a single disk. Give each such disk a partner with `zpool attach {pool} DISK NEW_DISK`. If the node boots from this pool, the new disk first needs partitions and a boot loader.
+      single-second: The pool on {second} depends on a single disk. Give each such disk a partner with `zpool attach {pool} DISK NEW_DISK`. If the node boots from this pool, the new disk first needs partitions and a boot loader.
     hints:
       - "The pool needs the same name on both nodes. Find two free disks in `/dev/disk/by-id`, then run `zpool create -o ashift=12 {pool} mirror DISK DISK`."
     done: Each node survives the loss of one of these disks.

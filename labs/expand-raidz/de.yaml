@@ -1,6 +1,6 @@
 title: RAIDZ um eine Disk erweitern
 intro: Ein RAIDZ aus drei Disks bekommt eine vierte, im laufenden Betrieb. Der naheliegende Befehl ist der falsche.
-onHardware: "Die Befehle sind dieselben, ab OpenZFS 2.3 (Proxmox VE 9). Bei echten Disks dauert das Verteilen Stunden bis Tage. Der Pool arbeitet weiter, und ein Neustart unterbricht es nur. `zfs rewrite` wirkt nur auf Dateien: VM-Disks sind zvols, verschieben Sie sie auf einen anderen Storage und zurück. Neu geschriebene Dateien überträgt die nächste Replikation vollständig, außer mit `-P` (ab OpenZFS 2.4)."
+onHardware: "Die Befehle sind dieselben, ab OpenZFS 2.3 (Proxmox VE 9). Bei echten Disks dauert das Verteilen Stunden bis Tage. Der Pool arbeitet weiter, und ein Neustart unterbricht es nur. `zfs rewrite` wirkt nur auf Dateien: VM-Disks sind zvols, verschieben Sie sie auf einen anderen Storage und zurück. Neu geschriebene Dateien überträgt die nächste Replikation vollständig, außer mit `-P` (ab OpenZFS 2.4). Wenden Sie diese Befehle nicht auf `rpool` oder einen anderen Boot-Pool an, denn `zpool` kümmert sich nicht um den Bootloader. Was eine solche Disk braucht, erklärt die Anleitung „Eine Boot-Disk tauschen“."
 steps:
   attach:
     title: Die vierte Disk anhängen

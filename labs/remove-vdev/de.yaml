@@ -1,6 +1,6 @@
 title: vdev entfernen – oder nicht
 intro: Sie verkleinern einen Pool aus Mirrors im laufenden Betrieb und versuchen dasselbe mit einem RAIDZ.
-onHardware: Die Befehle sind dieselben. Es geht nur, wenn kein vdev des Pools ein RAIDZ ist und alle dasselbe `ashift` haben. Ziehen Sie die Disks erst, wenn `zpool status` sie nicht mehr nennt.
+onHardware: Die Befehle sind dieselben. Es geht nur, wenn kein vdev des Pools ein RAIDZ ist und alle dasselbe `ashift` haben. Ziehen Sie die Disks erst, wenn `zpool status` sie nicht mehr nennt. Wenden Sie diese Befehle nicht auf `rpool` oder einen anderen Boot-Pool an, denn `zpool` kümmert sich nicht um den Bootloader. Was eine solche Disk braucht, erklärt die Anleitung „Eine Boot-Disk tauschen“.
 steps:
   remove:
     title: Einen Mirror entfernen

@@ -1,6 +1,6 @@
 title: Remove a vdev – or not
 intro: Shrink a pool of mirrors while it is in use, then try the same with a RAIDZ.
-onHardware: The commands are the same. It only works if no vdev of the pool is a RAIDZ and all have the same `ashift`. Pull the disks only once `zpool status` no longer lists them.
+onHardware: The commands are the same. It only works if no vdev of the pool is a RAIDZ and all have the same `ashift`. Pull the disks only once `zpool status` no longer lists them. Do not use these commands on `rpool` or another pool that the node boots from, because `zpool` does not look after the boot loader. The guide “Replace a boot disk” explains what such a disk needs.
 steps:
   remove:
     title: Remove a mirror

@@ -56,6 +56,7 @@ variants:
   single-disk: { label: Pool ohne Redundanz }
   single-disk-no-bay: { label: Weder Redundanz noch freier Schacht }
   grub: { label: GRUB über proxmox-boot-tool }
+  smaller-disk: { label: 'Neue Disk, die kleiner ist' }
   plain-grub: { label: GRUB ohne proxmox-boot-tool }
   fourth-partition: { label: Boot-Disks mit vierter Partition }
   swapped-disks: { label: Intakte und neue Disk verwechselt }

@@ -56,6 +56,7 @@ variants:
   single-disk: { label: A pool without redundancy }
   single-disk-no-bay: { label: No redundancy and no free bay }
   grub: { label: GRUB through proxmox-boot-tool }
+  smaller-disk: { label: A new disk that is smaller }
   plain-grub: { label: GRUB without proxmox-boot-tool }
   fourth-partition: { label: Boot disks with a fourth partition }
   swapped-disks: { label: Healthy and new disk mixed up }

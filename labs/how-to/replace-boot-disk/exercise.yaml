@@ -158,6 +158,7 @@ variants:
         guests: [{ id: 100, type: vm, name: web, memoryMib: 512, storage: local-zfs, diskGib: 4 }]
     setup: *single
     follow: [{ guide: back-up-and-restore }]
+  - { id: smaller-disk, given: [smaller] }
   - id: plain-grub
     setup: PMX1# rm /etc/kernel/proxmox-boot-uuids
   - id: fourth-partition

@@ -3,6 +3,7 @@ import type { Cluster } from '../assumptions.ts';
 import { RISK_KINDS, type RiskCode } from '../risks/codes.ts';
 import { distinct } from '../risks/finding.ts';
 import { FILL_LIMIT_PERCENT, type Note, PLACEHOLDER, type Plan } from '../risks/remedies/plan.ts';
+import { bootPoolNotes } from '../risks/remedies/pools.ts';
 import { hasDisarmCommand } from '../risks/remedies/release.ts';
 import { remedyOf } from '../risks/remedies/remedies.ts';
 import type { Risk } from '../risks/risks.ts';
@@ -96,7 +97,7 @@ export function remedyText(text: ClusterTexts, cluster: Cluster, risk: Risk): Re
   return {
     fix: [
       // The notes come first, because they also apply to the steps in the web interface.
-      ...noteTexts(text, cluster, notes),
+      ...noteTexts(text, cluster, [...notes, ...bootPoolNotes(inventory, risk, notes)]),
       text(lacksRoom ? 'fix.makeRoom' : `fix.${code}`),
       ...(needsDisarming ? [text(hasDisarmCommand(inventory) ? 'fix.disarmCommand' : 'fix.disarm')] : []),
       ...(hasPlaceholder ? [text('fix.placeholder')] : []),

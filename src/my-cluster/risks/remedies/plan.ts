@@ -58,7 +58,8 @@ export interface Note {
     | 'cephHosts'
     | 'cephUnhealthy'
     | 'bootDisk'
-    | 'bootMirror';
+    | 'bootMirror'
+    | 'bootPool';
   readonly guest?: number;
   /** The pool, disk, rule or node concerned. */
   readonly name?: string;

@@ -1,6 +1,8 @@
 /** Fixes for the cluster report's risks about ZFS pools. */
-import type { Pool, Vdev } from '../../inventory.ts';
+import type { Inventory, Pool, Vdev } from '../../inventory.ts';
+import type { RiskCode } from '../codes.ts';
 import { failedDisks, isLoneDisk, replacedDisks } from '../pools.ts';
+import type { Risk } from '../risks.ts';
 import {
   addCommands,
   type Condition,
@@ -56,6 +58,29 @@ function mayBoot({ isRoot }: Pool, vdev: Vdev): boolean {
   );
 }
 
+/** The risks whose advice is to replace or add a disk, although they have no command for it. */
+const ADVISES_DISKS: readonly RiskCode[] = ['diskErrors', 'unhealthyPool', 'fullPool'];
+
+/** Returns a note for each boot pool that the advice would give another disk, including one that lacks room. */
+export function bootPoolNotes(
+  { pools, storages }: Inventory,
+  { code, findings }: Risk,
+  notes: readonly Note[],
+): Note[] {
+  const poolOf = (name?: string) => storages.find(({ id, kind }) => id === name && kind === 'zfs')?.pool;
+  const isNamed = (pool: Pool, name?: string) =>
+    name === pool.name ||
+    poolOf(name) === pool.name ||
+    (pool.isRoot && (name === 'rootfs' || name === 'local'));
+  const isConcerned = (pool: Pool) =>
+    notes.some(({ values }) => values?.node === pool.node && values.pool === pool.name) ||
+    (ADVISES_DISKS.includes(code) &&
+      findings.some(({ node, name }) => node === pool.node && isNamed(pool, name)));
+  return pools
+    .filter((pool) => pool.vdevs.some((vdev) => mayBoot(pool, vdev)) && isConcerned(pool))
+    .map(({ name }) => ({ code: 'bootPool', name }));
+}
+
 /** Collects the commands for each vdev. Boot disks get a note instead, because `zpool` alone leaves them unbootable. */
 function exceptBootDisks(
   pool: Pool,
@@ -72,7 +97,12 @@ function exceptBootDisks(
 function healthyPoolState({ vdevs }: Pool): Partial<Pool> {
   const healthy = vdevs.map((vdev) => ({
     ...vdev,
-    disks: vdev.disks.map((disk) => ({ ...disk, isFailed: undefined, replaces: undefined })),
+    disks: vdev.disks.map((disk) => ({
+      ...disk,
+      isFailed: undefined,
+      isResilvering: undefined,
+      replaces: undefined,
+    })),
   }));
   return { vdevs: healthy, state: undefined, isResilvering: undefined };
 }
@@ -121,10 +151,19 @@ export const resumePool = forPools((pool, name) => ({
   changed: healthyPoolState(pool),
 }));
 
-export const awaitResilver = forPools((pool, name) => ({
-  lines: [sh`zpool wait -t resilver ${name}`],
-  changed: failedDisks(pool).length > 0 ? { isResilvering: undefined } : healthyPoolState(pool),
-}));
+export const awaitResilver = forPools((pool, name) => {
+  const vdevs = pool.vdevs.map((vdev) => ({
+    ...vdev,
+    disks: vdev.disks.map((disk) =>
+      disk.isResilvering ? { ...disk, isFailed: undefined, isResilvering: undefined } : disk,
+    ),
+  }));
+  const isDamaged = failedDisks({ ...pool, vdevs }).length > 0;
+  return {
+    lines: [sh`zpool wait -t resilver ${name}`],
+    changed: isDamaged ? { vdevs, isResilvering: undefined } : healthyPoolState(pool),
+  };
+});
 
 /**
  * Clears a pool's errors and scrubs it. Only shows the status if a disk has failed or a resilver is running:

@@ -12,6 +12,7 @@ import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { WidgetFrame } from '../../../ui/frame/WidgetFrame.tsx';
+import { BootWarning } from '../parts/BootWarning.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import { SetupEditor } from '../pool-setup/SetupEditor.tsx';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
@@ -101,6 +102,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
       summary={summarySentences.join(' ')}
       details={
         <div class="game-folds">
+          <BootWarning lang={lang} />
           {game.level === 'free' && (
             <Disclosure title={text('ownPool')}>
               {accepted.length > 0 && <p class="widget-note">{text('ownPoolNote')}</p>}

@@ -5,6 +5,7 @@ import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/tas
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { BootWarning } from '../parts/BootWarning.tsx';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { obstacleText } from './answer-text.ts';
@@ -21,6 +22,7 @@ export function Answer({ lang, answer }: { readonly lang: Lang; readonly answer:
             <Step key={step.command} lang={lang} step={step} />
           ))}
         </ol>
+        <BootWarning lang={lang} />
         <Copy lang={lang} commands={answer.steps.map(({ command }) => command)} />
       </>
     );
@@ -48,6 +50,7 @@ export function Answer({ lang, answer }: { readonly lang: Lang; readonly answer:
             count: rebuild.missingDisks,
           })}
         </p>
+        <BootWarning lang={lang} />
         <Copy lang={lang} commands={rebuild.commands} />
       </Disclosure>
     </>

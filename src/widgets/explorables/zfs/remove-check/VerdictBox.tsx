@@ -6,6 +6,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { reasonText } from '../../../../shell/programs/zpool/refusal-text.ts';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Verdict as Box, ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
+import { BootWarning } from '../parts/BootWarning.tsx';
 import { removeTexts } from './texts.ts';
 import { verdictSentence } from './verdict-text.ts';
 
@@ -29,6 +30,7 @@ export function VerdictBox({ lang, name, verdict }: Props) {
         <ProgramOutput lines={[`cannot remove ${name}: ${reasonText(verdict.refusal)}`]} />
       )}
       <p>{verdictSentence(lang, verdict)}</p>
+      {verdict.isAllowed || verdict.isMirrorMember ? <BootWarning lang={lang} /> : null}
     </Box>
   );
 }

@@ -7,6 +7,7 @@ import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
+import { BootWarning } from '../parts/BootWarning.tsx';
 import { refusalText } from './refusal-text.ts';
 import { type BuilderText, builderTexts } from './texts.ts';
 
@@ -19,26 +20,29 @@ interface Props {
 export function NextMoves({ lang, design, moves }: Props) {
   const text = builderTexts(lang);
   return (
-    <ul class="vb-moves">
-      {moves.map((move) => (
-        <li key={`${move.kind}${move.vdev}`}>
-          <span class="vb-answer">
-            <StatusIcon tone={move.refusal ? 'failed' : 'healthy'} />{' '}
-            <span class="sr-only">{text(move.refusal ? 'impossibleMove' : 'possible')}: </span>
-            <code>{moveCommand(design, move, text('newDisk'))}</code>
-          </span>{' '}
-          <span>
-            {move.refusal ? refusalText(lang, move.refusal) : text(effectOf(design, move))}
-            {move.refusal || move.isReversible ? null : (
-              <b class="draw-status" data-tone="degraded">
-                {' '}
-                {text('oneWay')}
-              </b>
-            )}
-          </span>
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul class="vb-moves">
+        {moves.map((move) => (
+          <li key={`${move.kind}${move.vdev}`}>
+            <span class="vb-answer">
+              <StatusIcon tone={move.refusal ? 'failed' : 'healthy'} />{' '}
+              <span class="sr-only">{text(move.refusal ? 'impossibleMove' : 'possible')}: </span>
+              <code>{moveCommand(design, move, text('newDisk'))}</code>
+            </span>{' '}
+            <span>
+              {move.refusal ? refusalText(lang, move.refusal) : text(effectOf(design, move))}
+              {move.refusal || move.isReversible ? null : (
+                <b class="draw-status" data-tone="degraded">
+                  {' '}
+                  {text('oneWay')}
+                </b>
+              )}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <BootWarning lang={lang} />
+    </>
   );
 }
 

@@ -1,0 +1,16 @@
+/** The warning that stands beside every command with which a disk enters or leaves a pool. */
+import de from '../../../../../content/i18n/boot-warning.de.json' with { type: 'json' };
+import en from '../../../../../content/i18n/boot-warning.en.json' with { type: 'json' };
+import type { Lang } from '../../../../i18n/language.ts';
+import { textsFor } from '../../../../i18n/texts.ts';
+import { pagePath } from '../../../ui/frame/page-path.ts';
+
+export function BootWarning({ lang }: { readonly lang: Lang }) {
+  const text = textsFor(lang, { de, en });
+  return (
+    <p class="widget-note boot-warning">
+      <strong>{text('title')}</strong> {text('text')}{' '}
+      <a href={pagePath(lang, 'how-to/replace-boot-disk')}>{text('link')}</a>
+    </p>
+  );
+}
