@@ -1,6 +1,6 @@
 title: Attach and test the QDevice
 intro: Give a two-node cluster a third vote, then test what happens when that vote is lost.
-onHardware: "The QDevice belongs on a machine outside the cluster, never in a VM on it. Open TCP port 5403. Before a third node joins: `pvecm qdevice remove`."
+onHardware: "The QDevice belongs on a machine outside the cluster, never in a VM on it. Open TCP port 5403. A fresh Debian refuses root’s password over SSH, so set `PermitRootLogin yes` there during the setup, or install the node’s SSH key. Before a third node joins: `pvecm qdevice remove`."
 steps:
   witness:
     title: Prepare the QDevice host

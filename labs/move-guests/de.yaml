@@ -1,6 +1,6 @@
 title: PMX1 für die Wartung räumen
 intro: VM 100 und Container 101 laufen auf PMX1, der neue Firmware braucht. Sie ziehen beide nach PMX2 um. Ihre Disks liegen auf lokalem ZFS-Storage und werden alle fünf Minuten dorthin repliziert.
-onHardware: Die Befehle sind dieselben. Bei viel Arbeitsspeicher dauert der Umzug länger, und unterstützt ist die Live-Migration nur zwischen CPUs desselben Herstellers.
+onHardware: Die Befehle sind dieselben. Bei viel Arbeitsspeicher dauert der Umzug länger, und unterstützt ist die Live-Migration nur zwischen CPUs desselben Herstellers mit ähnlichen Fähigkeiten und nur zu einem Node mit demselben oder einem neueren Proxmox VE.
 steps:
   vm:
     title: Die VM live migrieren

@@ -1,6 +1,6 @@
 title: Clear PMX1 for maintenance
 intro: VM 100 and container 101 run on PMX1, which needs new firmware. Move both to PMX2. Their disks are on local ZFS storage and are replicated there every five minutes.
-onHardware: The commands are the same. With a lot of memory the move takes longer, and live migration is supported only between CPUs from the same vendor.
+onHardware: The commands are the same. With a lot of memory the move takes longer, and live migration is supported only between CPUs from the same vendor with similar capabilities, and only to a node with the same or a newer Proxmox VE.
 steps:
   vm:
     title: Live-migrate the VM
