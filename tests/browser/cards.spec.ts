@@ -84,7 +84,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
   });
 }
 
-test('a card returns on its due date @main', async ({ page }) => {
+test('a card returns on its due date', async ({ page }) => {
   await page.clock.setFixedTime(new Date(2026, 11, 24, 20));
   await page.goto('/flash-cards/');
   await cardsOf(page).getByRole('combobox').first().selectOption('stages');

@@ -10,7 +10,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 const demo = (page: Page) => page.locator('#live-demo');
 const button = (page: Page, name: string) => demo(page).getByRole('button', { name, exact: true });
 
-test('the whole demo plays by keyboard on one screen, and ends with its result beside the bet @main', async ({
+test('the whole demo plays by keyboard on one screen, and ends with its result beside the bet', async ({
   page,
 }) => {
   test.slow();

@@ -37,7 +37,7 @@ async function expectAccessible(page: Page): Promise<void> {
   await expectNoSidewaysScroll(page);
 }
 
-test('a drill is solved by keyboard at 320 px, across a closed tab and both languages @main', async ({
+test('a drill is solved by keyboard at 320 px, across a closed tab and both languages', async ({
   page,
   context,
 }) => {

@@ -77,7 +77,7 @@ test('an incident cannot be undone, and a retry after failing gets a different o
   await expect(page.locator('.drill-ticket h2')).not.toHaveText(title);
 });
 
-test('the second incident ends in a certificate of one page @main', async ({ page }) => {
+test('the second incident ends in a certificate of one page', async ({ page }) => {
   const complaints = collectPageErrors(page);
   const { file, fix, cause } = examBeforeLastIncident();
   await open(page, file);

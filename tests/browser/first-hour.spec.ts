@@ -166,7 +166,7 @@ async function solveIncident(admin: Admin) {
   await admin.press('Replication', 'Schedule now');
 }
 
-test('a newcomer clicks through the first hour and keeps the result @main', async ({ page, context }) => {
+test('a newcomer clicks through the first hour and keeps the result', async ({ page, context }) => {
   test.setTimeout(600_000);
   const complaints = collectPageErrors(page);
   const admin = new Admin(page, mouse(), { runsAxe: false });

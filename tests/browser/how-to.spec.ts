@@ -54,7 +54,7 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await expect(page).toHaveURL(/\/en\/how-to\/replace-boot-disk\/$/);
 });
 
-test('Copy asks for missing names at the command, and copies only valid ones @main', async ({ page }) => {
+test('Copy asks for missing names at the command, and copies only valid ones', async ({ page }) => {
   await page.goto(UNLOCK);
   await page.evaluate(() => navigator.clipboard.writeText('untouched'));
   const row = rowOf(page, 'delsnapshot');

@@ -20,10 +20,7 @@ for (const storage of ['full', 'denied']) {
   });
 }
 
-test('a tab pasted into the full terminal is text, and a dash gets a hint @main', async ({
-  page,
-  context,
-}) => {
+test('a tab pasted into the full terminal is text, and a dash gets a hint', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await context.addInitScript(() => localStorage.setItem('quorate-terminal', 'rich'));
   await page.goto('/en/terminal/');

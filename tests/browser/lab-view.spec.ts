@@ -20,7 +20,7 @@ async function openWeb(page: Page, id: string, isPhone = false): Promise<Locator
   return lab;
 }
 
-test('a node is isolated under HA without a terminal @main', async ({ page }) => {
+test('a node is isolated under HA without a terminal', async ({ page }) => {
   const lab = await openWeb(page, 'lab-10');
   const dialog = page.getByRole('dialog');
   const letTimeRun = () => lab.getByRole('button', { name: 'Let time run' }).click();

@@ -51,9 +51,7 @@ test('every other lab opens on one screen', async ({ page }) => {
   expect(complaints).toEqual([]);
 });
 
-test('an attempt survives a reload, a link to the lesson and a change of language @main', async ({
-  page,
-}) => {
+test('an attempt survives a reload, a link to the lesson and a change of language', async ({ page }) => {
   const hands = new LabDriver(page, joinCluster);
   await hands.open();
   for (const step of joinCluster.steps.slice(0, 1)) await hands.solve(step);

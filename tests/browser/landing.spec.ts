@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 
-test('one click on the landing page shows a failover @main', async ({ page }) => {
+test('one click on the landing page shows a failover', async ({ page }) => {
   const downloads: string[] = [];
   page.on('request', (request) => {
     if (/\/simulator\.[^/]*\.js$/.test(request.url())) downloads.push(request.url());

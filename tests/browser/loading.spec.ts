@@ -58,7 +58,7 @@ async function enter(page: Page, line: string): Promise<void> {
   await field(page).press('Enter');
 }
 
-test('the landing page stays within its budget after a click @main', async ({ page }) => {
+test('the landing page stays within its budget after a click', async ({ page }) => {
   const kilobytes = watchScripts(page);
   await page.goto('/en/');
   await page.getByRole('button', { name: 'Pull the plug on PMX1' }).click();
@@ -105,7 +105,7 @@ for (const lab of ['lab-02', 'lab-09', 'lab-10']) {
   });
 }
 
-test('the first hour preloads all that its first step needs, within its budget @main', async ({
+test('the first hour preloads all that its first step needs, within its budget', async ({
   page,
   network,
 }) => {
@@ -126,7 +126,7 @@ test('the first hour preloads all that its first step needs, within its budget @
   await expect(page.locator('.pve-task')).toContainText('TASK OK');
 });
 
-test('the demo opens and seeks without its programs, and replays if a download fails @main', async ({
+test('the demo opens and seeks without its programs, and replays if a download fails', async ({
   page,
   network,
 }) => {

@@ -21,7 +21,7 @@ async function press(page: Page, element: Locator): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a pasted cluster gets a verdict and a fix, fails over in the workbench and is shared without its names, by keyboard @main', async ({
+test('a pasted cluster gets a verdict and a fix, fails over in the workbench and is shared without its names, by keyboard', async ({
   page,
 }) => {
   const complaints = collectPageErrors(page);

@@ -9,7 +9,7 @@ const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/|drills\
 const sectionsOf = (page: Page): Locator => page.getByRole('banner').getByRole('navigation');
 const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
 
-test('each of the five sections is marked and has its own sidebar @main', async ({ page }) => {
+test('each of the five sections is marked and has its own sidebar', async ({ page }) => {
   await page.goto('/en/');
   for (const [name, entries] of Object.entries({
     Course: ['The first hour', 'demo', 'Placement test', 'Overview', /^\s*0\.1 /, /^\s*0\.2 /, 'Quiz'],

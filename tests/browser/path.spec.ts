@@ -5,9 +5,7 @@ import { COURSE } from '../../src/site/course/course-map.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 
-test('one button leads from the finished first hour through module 0 into module 1 @main', async ({
-  page,
-}) => {
+test('one button leads from the finished first hour through module 0 into module 1', async ({ page }) => {
   const complaints = collectPageErrors(page);
   const record = withEntry(EMPTY_RECORD, 'labs', 'first-hour', { finishedAt: 1, hints: 2, solutions: 3 }, 1);
   await page.goto('/en/about/');

@@ -34,9 +34,7 @@ async function expectAccessible(page: Page): Promise<void> {
   await expectNoSidewaysScroll(page);
 }
 
-test('the placement test works by keyboard, survives a reload and moves the start @main', async ({
-  page,
-}) => {
+test('the placement test works by keyboard, survives a reload and moves the start', async ({ page }) => {
   test.setTimeout(180_000);
   const complaints = collectPageErrors(page);
   await page.setViewportSize({ width: 320, height: 640 });

@@ -17,7 +17,7 @@ function insecure(path: string, baseURL: string | undefined): string {
   return url.href;
 }
 
-test('both decks work in two windows on plain http @main', async ({ page, context, baseURL }) => {
+test('both decks work in two windows on plain http', async ({ page, context, baseURL }) => {
   const errors: Error[] = [];
   context.on('weberror', (error) => errors.push(error.error()));
   const audience = await context.newPage();

@@ -212,7 +212,7 @@ test('a failed download is reported and can be tried again', async ({ page }) =>
   await expect(quizOf(page).locator('.quiz-question')).toBeVisible();
 });
 
-test('a check in a lesson keeps its answer in the other language @main', async ({ page }) => {
+test('a check in a lesson keeps its answer in the other language', async ({ page }) => {
   await page.goto('/en/getting-started/arriving/');
   const check = page.locator('quorate-check').first();
   await check.getByLabel('survives a failure').check();
@@ -222,7 +222,7 @@ test('a check in a lesson keeps its answer in the other language @main', async (
   await expect(check).toHaveAttribute('data-verdict', 'wrong');
 });
 
-test('the mixed quiz draws twelve questions from all modules @main', async ({ page }) => {
+test('the mixed quiz draws twelve questions from all modules', async ({ page }) => {
   await page.goto('/quiz/');
   await quizOf(page).getByRole('button').click();
   await expect(quizOf(page).locator('.question-label')).toHaveText('Frage 1 von 12');

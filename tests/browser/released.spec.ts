@@ -23,7 +23,7 @@ async function expectChosen(page: Page, { expected }: Sample) {
     .toEqual(expect.arrayContaining(chosen));
 }
 
-test('every released route answers @main', async ({ baseURL }) => {
+test('every released route answers', async ({ baseURL }) => {
   const missing = [];
   for (const route of ROUTES) {
     const { status } = await fetch(new URL(route, baseURL), { method: 'HEAD' });
@@ -32,7 +32,7 @@ test('every released route answers @main', async ({ baseURL }) => {
   expect(missing).toEqual([]);
 });
 
-test('every released anchor is still on its page @main', async ({ request }) => {
+test('every released anchor is still on its page', async ({ request }) => {
   const missing = [];
   for (const [route, anchors] of ANCHORS) {
     const html = await (await request.get(route)).text();

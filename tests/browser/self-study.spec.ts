@@ -55,7 +55,7 @@ async function expectEverything(page: Page): Promise<void> {
   await expect(page.locator('[data-control=next-step]')).toContainText('Continue: Final exam');
 }
 
-test('a lab and an exam survive closing the browser, and export, delete and import @main', async ({
+test('a lab and an exam survive closing the browser, and export, delete and import', async ({
   baseURL,
 }, info) => {
   const launch = () =>
@@ -114,9 +114,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await browser.close();
 });
 
-test('the practical part resumes, is graded on its cluster and ends in a certificate @main', async ({
-  page,
-}) => {
+test('the practical part resumes, is graded on its cluster and ends in a certificate', async ({ page }) => {
   const complaints = collectPageErrors(page);
   const { file, failover, vmid } = nearlyPassedExam();
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));

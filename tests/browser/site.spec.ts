@@ -32,7 +32,7 @@ for (const { lang, root } of LANGUAGES) {
   });
 }
 
-test('the language switch keeps the page and the settings in the link @main', async ({ page }) => {
+test('the language switch keeps the page and the settings in the link', async ({ page }) => {
   await page.goto(`/${LESSON}#?unknown=a:1`);
   await page.getByRole('link', { name: 'English' }).first().click();
   await expect(page).toHaveURL(new RegExp(`/en/${LESSON}#\\?unknown=a:1$`));
@@ -211,7 +211,7 @@ test('the 404 page uses the language of the URL', async ({ page }) => {
   await expect(page.locator('.course-map')).toBeVisible();
 });
 
-test('the search finds a lesson by keyboard, and loads only on demand @main', async ({ page }) => {
+test('the search finds a lesson by keyboard, and loads only on demand', async ({ page }) => {
   const complaints = collectPageErrors(page);
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));

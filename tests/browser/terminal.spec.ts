@@ -106,7 +106,7 @@ test('undo reverts commands, rewind shows an earlier state, and typing there con
   await expect(page.locator('.tl-present')).toBeHidden();
 });
 
-test('everything works with the keyboard alone, and Tab does not trap @main', async ({ page }) => {
+test('everything works with the keyboard alone, and Tab does not trap', async ({ page }) => {
   await openPlain(page);
   await page.getByRole('tab', { name: 'PMX1' }).focus();
   await page.keyboard.press('ArrowRight');

@@ -41,7 +41,7 @@ const PLACES: Record<string, (page: Page) => Promise<unknown>> = {
   'the sandbox': (page) => page.goto('/en/sandbox/'),
   'the first hour': (page) => page.goto('/en/first-hour/'),
   'a drill': (page) => page.goto('/en/drills/ticket/#drill?drill=case:128766'),
-  'an assigned drill @main': (page) => openAssigned(page, 'Drill', { Ticket: 'space', Cause: 'space-2' }),
+  'an assigned drill': (page) => openAssigned(page, 'Drill', { Ticket: 'space', Cause: 'space-2' }),
   'an assigned lab': (page) => openAssigned(page, 'Lab', { Lab: 'LAB-02' }),
   'a shared exercise': (page) => page.goto(`/en/exercise/#?exercise=file:${packFile(SHARED_DRILL)}`),
   'a recording': (page) => page.goto('/en/trainer/exercise/'),

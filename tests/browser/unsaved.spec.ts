@@ -70,7 +70,7 @@ test('drafts are rescued from a full storage, and open again', async ({ page }) 
   await expect(title).toHaveValue('Day 1');
 });
 
-test('with blocked storage, pages show a notice and prompt before leaving only if work would be lost @main', async ({
+test('with blocked storage, pages show a notice and prompt before leaving only if work would be lost', async ({
   page,
 }) => {
   await page.addInitScript(blockStorage);

@@ -44,7 +44,7 @@ for (const [at, slug] of [...LESSON_BY_KIND.values()].entries()) {
   });
 }
 
-test('a reader runs a line, types another, shares the result and returns to the text @main', async ({
+test('a reader runs a line, types another, shares the result and returns to the text', async ({
   page,
   context,
 }) => {
@@ -86,7 +86,7 @@ test('on a phone, zpool status keeps its columns in a sheet below its line', asy
   await expectNoViolations(page, { within: DOCK });
 });
 
-test('the sandbox shows a failover on one screen, by keyboard @main', async ({ page }) => {
+test('the sandbox shows a failover on one screen, by keyboard', async ({ page }) => {
   await page.goto('/en/sandbox/');
   const timeline = page.locator('[data-pane="timeline"]');
   await expectPictureReady(page);
@@ -108,9 +108,7 @@ test('the sandbox shows a failover on one screen, by keyboard @main', async ({ p
   expect(await height()).toBeGreaterThan(before);
 });
 
-test('the sandbox opens in the chosen input mode, and a node’s Shell is its terminal @main', async ({
-  page,
-}) => {
+test('the sandbox opens in the chosen input mode, and a node’s Shell is its terminal', async ({ page }) => {
   const complaints = collectPageErrors(page);
   const control = (name: string) => page.locator(`[data-control="${name}"]`);
   const log = page.locator('.term-log');

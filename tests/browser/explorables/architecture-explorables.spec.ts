@@ -45,7 +45,7 @@ test('a reader follows a Ceph write to its acknowledgement', async ({ page }) =>
   await expectResult(page, widget, 'VM 100: saved');
 });
 
-test('a reader sees min_size 2 keep the data that min_size 1 loses @main', async ({ page }) => {
+test('a reader sees min_size 2 keep the data that min_size 1 loses', async ({ page }) => {
   const widget = await openWidget(page, '/en/ceph/failure-test/', 'ceph-failure');
   await widget.getByRole('button', { name: 'More controls' }).press('Enter');
   await widget.getByRole('button', { name: 'Last copy fails' }).press('Enter');

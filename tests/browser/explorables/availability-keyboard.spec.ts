@@ -1,9 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { expandSection, openWidget, showMore, tabTo, typeOver, waitForWidget } from '../support/widgets.ts';
 
-test('calculator: a target availability entered by keyboard gives the required MTTR @main', async ({
-  page,
-}) => {
+test('calculator: a target availability entered by keyboard gives the required MTTR', async ({ page }) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
   await expandSection(widget, /^Andere Ziele/);
   await tabTo(page, widget.getByRole('radio', { name: 'Verfügbarkeit' }));

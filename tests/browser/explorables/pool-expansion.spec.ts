@@ -13,7 +13,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 const button = (page, name) => page.locator(`#${ID}`).getByRole('button', { name: new RegExp(`^${name}`) });
 
-test('preview a move, compare versions, force a mistake and undo it @main', async ({ page }) => {
+test('preview a move, compare versions, force a mistake and undo it', async ({ page }) => {
   const game = await openWidget(page, TOOL, ID);
   const feedback = game.locator('.game-feedback');
   await expect(feedback).toContainText('Preview');

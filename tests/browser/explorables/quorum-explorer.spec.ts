@@ -4,7 +4,7 @@ import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.t
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
-test('a reader splits a cluster, breaks the tie and reads on in depth @main', async ({ page }) => {
+test('a reader splits a cluster, breaks the tie and reads on in depth', async ({ page }) => {
   const widget = await openWidget(page, '/en/clustering/quorum/#votes-majority', 'votes-majority');
   await widget.getByRole('button', { name: 'Both sides' }).press('Enter');
   await widget.getByRole('button', { name: 'Cut link: PMX2 – PMX3' }).press('Enter');

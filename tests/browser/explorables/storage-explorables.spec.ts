@@ -48,7 +48,7 @@ test('a lesson lets the reader guess and cause the damage; print, embed and link
   await expect(await openWidget(page, `/en/embed/${id}/`, id)).toContainText(result);
 });
 
-test('a bit flipped by keyboard reaches the application on RAID-1 @main', async ({ page }) => {
+test('a bit flipped by keyboard reaches the application on RAID-1', async ({ page }) => {
   const widget = await openWidget(page, '/en/raid/silent-corruption/', 'bit-flip-mirror');
   await widget.getByRole('toolbar', { name: 'Bits on sda' }).first().getByRole('button').first().focus();
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);

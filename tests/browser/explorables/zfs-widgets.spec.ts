@@ -213,7 +213,7 @@ for (const { id, slug } of WIDGETS.filter((widget) => widget.id !== 'expansion-g
   });
 }
 
-test('vdev builder: a pool is typed, corrected and changed by keyboard alone @main', async ({ page }) => {
+test('vdev builder: a pool is typed, corrected and changed by keyboard alone', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
   await showMore(widget);
   await expandSection(widget, /^Befehl/);

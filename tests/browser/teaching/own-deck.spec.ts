@@ -78,7 +78,7 @@ async function buildDeck(page: Page): Promise<Buffer> {
   return readFileSync(await (await download).path());
 }
 
-test('a custom deck is built, exported, imported and presented with a clicker on plain http @main', async ({
+test('a custom deck is built, exported, imported and presented with a clicker on plain http', async ({
   page,
   browser,
   baseURL,
