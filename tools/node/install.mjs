@@ -1,6 +1,6 @@
 /** Gives a checkout a Node that can run the build when the system's cannot. Plain JavaScript, because it runs on that Node. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
 /** The npm package's version is pinned in `package.json` and `package-lock.json` beside this file. */
@@ -18,12 +18,17 @@ export function isSupported(version) {
 }
 
 /**
- * Output goes to stderr, because scripts read the archive's name from the output of `npm pack`.
+ * Runs an installer, and prints its output only if it fails. Output goes to stderr, because scripts read the archive's
+ * name from the output of `npm pack`.
  * @param {string} command
  * @param {readonly string[]} args
  * @returns {boolean} False also when the command is not on PATH.
  */
-const run = (command, args) => spawnSync(command, args, { stdio: ['ignore', 2, 2] }).status === 0;
+function run(command, args) {
+  const { status, stdout, stderr } = spawnSync(command, args, { encoding: 'utf8' });
+  if (status !== 0 && (stdout || stderr)) console.error(`${command} failed:\n${stdout}${stderr}`);
+  return status === 0;
+}
 
 /** @type {(folder: string) => string | undefined} */
 function installFromConda(folder) {
@@ -57,17 +62,22 @@ function installFromNpm(folder) {
  */
 export function ensureNode({ root = '.', version = process.versions.node } = {}) {
   if (isSupported(version)) return process.execPath;
-  console.error(`Node ${version} cannot build Quorate. Installing Node 24 into node_modules/.node.`);
   const folder = resolve(root, 'node_modules/.node');
   const link = resolve(root, 'node_modules/.bin/node');
   for (const install of process.platform === 'win32' ? [] : [installFromConda, installFromNpm]) {
     rmSync(folder, { recursive: true, force: true });
     const program = install(folder);
-    if (!program || !existsSync(program)) continue;
+    const added = program && spawnSync(program, ['--version'], { encoding: 'utf8' }).stdout?.trim();
+    if (!program || !added) continue;
     mkdirSync(dirname(link), { recursive: true });
     rmSync(link, { force: true });
     symlinkSync(relative(dirname(link), program), link);
+    console.error(
+      `Added Node ${added.replace(/^v/, '')} in node_modules/.node, because Node ${version} cannot build Quorate.`,
+    );
     return link;
   }
-  throw new Error(`No replacement could be installed. Install Node ${SUPPORTED}, then run npm ci again.`);
+  throw new Error(
+    `Node ${version} cannot build Quorate, and no other could be added. Install Node ${SUPPORTED}, then run npm ci again.`,
+  );
 }

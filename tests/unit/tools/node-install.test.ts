@@ -12,10 +12,10 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ensureNode, isSupported } from '../../../tools/node/install.mjs';
 
-const FAILS = 'exit 1';
-/** An installer that writes its arguments into the program file below `--prefix`. */
+const FAILS = 'echo no such package >&2; exit 1';
+/** A talkative installer. Its program below `--prefix` prints a version, and has the installer's arguments as a comment. */
 const installs = (folder) =>
-  `all="$*"; while [ "$1" != --prefix ]; do shift; done; /bin/mkdir -p "$2/${folder}"; echo "$all" > "$2/${folder}/node"`;
+  `all="$*"; while [ "$1" != --prefix ]; do shift; done; /bin/mkdir -p "$2/${folder}"; printf '#!/bin/sh\\necho v24.1.2\\n# %s' "$all" > "$2/${folder}/node"; /bin/chmod +x "$2/${folder}/node"; echo noise`;
 const MICROMAMBA = installs('bin');
 const NPM = installs('node_modules/.bin');
 
@@ -58,8 +58,20 @@ describe.runIf(process.platform !== 'win32')('the Node of a checkout', () => {
 
   it.each([{}, { micromamba: FAILS }])('otherwise comes from the pinned npm package: %o', (programs) => {
     const root = checkout({ ...programs, npm: NPM });
-    expect(readFileSync(ensureNode({ root, version: '20.20.2' }), 'utf8')).toMatch(/^ci /);
+    expect(readFileSync(ensureNode({ root, version: '20.20.2' }), 'utf8')).toMatch(/^# ci /m);
     expect(readFileSync(join(root, 'node_modules/.node/package-lock.json'), 'utf8')).toContain('"integrity"');
+  });
+
+  it('is named in one line', () => {
+    ensureNode({ root: checkout({ micromamba: MICROMAMBA }), version: '20.20.2' });
+    expect(console.error.mock.calls).toEqual([
+      [expect.stringMatching(/^Added Node 24\.1\.2 .*20\.20\.2.*$/)],
+    ]);
+  });
+
+  it('shows why an installer failed', () => {
+    expect(() => ensureNode({ root: checkout({ npm: FAILS }), version: '20.20.2' })).toThrow();
+    expect(console.error.mock.calls).toEqual([['npm failed:\nno such package\n']]);
   });
 
   it('must be installed by the user when no replacement can be installed', () => {
