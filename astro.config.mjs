@@ -1,31 +1,27 @@
 import { satteri } from '@astrojs/markdown-satteri';
-import preact from '@astrojs/preact';
 import starlight from '@astrojs/starlight';
 import { defineConfig } from 'astro/config';
-import starlightLinksValidator from 'starlight-links-validator';
 import { LANGUAGES, languageFolder } from './src/i18n/language.ts';
 import { baseLinksPlugin } from './src/site/build/base-links.ts';
 import { chunksPlugin } from './src/site/build/chunks.ts';
-import { contentSecurityPolicy } from './src/site/build/csp.ts';
 import { clientDirectives } from './src/site/build/directives.ts';
-import { embeds } from './src/site/build/embeds.ts';
 import { exercisesPlugin } from './src/site/build/exercises.ts';
+import { finishSite } from './src/site/build/finish-site.ts';
 import { glossaryPlugin } from './src/site/build/glossary.ts';
 import { importedStylesPlugin } from './src/site/build/imported-styles.ts';
 import { katexPlugin } from './src/site/build/katex.ts';
 import { lessonImports } from './src/site/build/lesson-imports.ts';
+import { linksValidator } from './src/site/build/links-validator.ts';
+import { nativeLayersPlugin } from './src/site/build/native-layers.ts';
 import { noWrapPlugin } from './src/site/build/no-wrap.ts';
-import { offline } from './src/site/build/offline.ts';
-import { pageLanguage } from './src/site/build/page-language.ts';
-import { preloadWorkbench } from './src/site/build/preload.ts';
+import { preactIslands } from './src/site/build/preact.ts';
 import { siteRoutes } from './src/site/build/routes.ts';
-import { searchIndex } from './src/site/build/search-index.ts';
 import { buildSettings } from './src/site/build/settings.ts';
 import { slidesPlugin } from './src/site/build/slides.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
 import { tablePlugin } from './src/site/build/tables.ts';
 import { watchData } from './src/site/build/watch-data.ts';
-import { buildStamp } from './tools/start/build-stamp.ts';
+import { buildProgress } from './tools/build/progress.ts';
 
 /** Public address, for canonical links and the sitemap: `SITE=https://example.org npm run build`. */
 const site = process.env.SITE;
@@ -54,6 +50,7 @@ export default defineConfig({
     plugins: [
       slidesPlugin(),
       lessonImports(),
+      nativeLayersPlugin(),
       chunksPlugin(),
       importedStylesPlugin(),
       exercisesPlugin(),
@@ -77,18 +74,12 @@ export default defineConfig({
   integrations: [
     starlight({
       ...starlightOptions(),
-      plugins: [starlightLinksValidator({ exclude: [...GLOSSARY_ANCHORS, ...OWN_ROUTES] })],
+      plugins: [linksValidator({ exclude: [...GLOSSARY_ANCHORS, ...OWN_ROUTES] })],
     }),
     siteRoutes(),
     clientDirectives(),
-    // Only files with JSX: by default every module of the simulator goes through Babel, a third of the build.
-    preact({ include: ['**/*.tsx'] }),
-    preloadWorkbench(),
-    pageLanguage(),
-    searchIndex(),
-    embeds(base),
-    contentSecurityPolicy(),
-    offline(),
-    buildStamp(),
+    preactIslands(),
+    finishSite(base),
+    buildProgress(),
   ],
 });

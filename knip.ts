@@ -33,7 +33,9 @@ const entry = [
   'labs/**/checks.ts',
   'tools/*/run.ts',
   'src/cli/**/run.ts',
-  // Named in the commands of the test runner.
+  // Named in the commands of the build and the test runner.
+  'tools/build/{connect-store,precompute}.ts',
+  'src/site/build/preact-server.ts',
   'tools/test/{pack-from-git,*-times}.ts',
 ];
 

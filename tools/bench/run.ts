@@ -83,7 +83,9 @@ const GOALS = {
 
 function buildSeconds(): number {
   const started = process.hrtime.bigint();
-  const { status } = spawnSync('npx', ['astro', 'build'], { stdio: ['ignore', 'ignore', 'inherit'] });
+  const { status } = spawnSync(process.execPath, ['tools/build/run.ts'], {
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
   if (status !== 0) throw new Error('The site does not build; see above.');
   return Number(process.hrtime.bigint() - started) / 1e9;
 }

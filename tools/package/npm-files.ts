@@ -3,13 +3,13 @@
  * placeholders for the base path and other hosting settings.
  */
 
-import { execFileSync } from 'node:child_process';
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'rolldown';
 import { LAB_CLUSTERS } from '../../src/cli/shell/lab-clusters.ts';
 import { PORTABLE_ENV, zipSite } from '../../src/site/build/portable.ts';
 import { readSite } from '../../src/site/build/site-files.ts';
 import { CATALOG_PATH } from '../../src/widgets/study/offline/pack.ts';
+import { buildSite } from '../build/build-site.ts';
 
 const FOLDER = 'build/npm';
 const OFFLINE_PACK = /^offline\/.*\.bin$/;
@@ -39,10 +39,12 @@ async function bundleCommand(folder: string): Promise<void> {
 export async function buildNpmFiles(): Promise<void> {
   rmSync(FOLDER, { recursive: true, force: true });
   // The log goes to stderr, because scripts read the archive's name from the output of `npm pack`.
-  execFileSync(process.execPath, ['node_modules/astro/bin/astro.mjs', 'build', '--outDir', SITE_FOLDER], {
-    env: { ...process.env, ...PORTABLE_ENV },
-    stdio: ['ignore', process.stderr, process.stderr],
+  const code = await buildSite({
+    args: ['--outDir', SITE_FOLDER],
+    env: PORTABLE_ENV,
+    stdio: ['ignore', 2, 2],
   });
+  if (code !== 0) throw new Error('The site could not be built; see the error above.');
   await bundleCommand(FOLDER);
   // Omit the download bundles for offline use. They depend on the hosting settings and are generated once those are
   // known.

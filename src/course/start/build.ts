@@ -5,6 +5,7 @@ import { type RunOptions, Simulation, type SimulationDefinition } from '../../si
 import type { ClusterSpec } from '../../simulator/scenario.ts';
 import { migrateRelease, NEWEST_RELEASE } from '../../simulator/scenarios/release-name.ts';
 import { atRelease } from '../../simulator/scenarios/releases.ts';
+import { readResult, writeResult } from '../base/build-results.ts';
 import type { Task } from '../base/task.ts';
 import { hideSetup } from './hide-setup.ts';
 import { parseStart } from './schema.ts';
@@ -53,7 +54,10 @@ export function* buildStart(start: Start, tools: BuildTools): Task<Simulation<Sh
   if (!parsed.ok) throw new RangeError(`Invalid start: ${parsed.reason}`);
   const bare = tools.define(clusterOf(start), start.seed ?? DEFAULT_SEED);
   const key = JSON.stringify(parsed.start);
-  const world = cache.get(key) ?? (yield* buildWorld(start, bare, tools));
+  const world =
+    cache.get(key) ??
+    readResult<ShellWorld>(['start', key])?.value ??
+    writeResult(['start', key], yield* buildWorld(start, bare, tools));
   if (start.isExam && !world.shell.isExam) {
     world.shell.isExam = true;
     installClientLog(world);

@@ -22,6 +22,15 @@ interface Packed {
  */
 const SHARED_TEXT_LENGTH = 200;
 
+/** A value's position in the World. Few values need their whole path, so it is built on demand. */
+interface Place {
+  readonly parent: Place | undefined;
+  readonly key: string | number;
+}
+
+const pathOf = (place: Place | undefined): Path =>
+  place ? [...pathOf(place.parent), String(place.key)] : [];
+
 const isPlain = (value: object) => Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
 
 /**
@@ -29,32 +38,34 @@ const isPlain = (value: object) => Array.isArray(value) || Object.getPrototypeOf
  * @throws TypeError that names the path of a value that is not plain data.
  */
 export function packWorld(world: Readonly<ShellWorld>): string {
-  const places = new Map<unknown, Path>();
+  const places = new Map<unknown, Place | undefined>();
   const repeats: [Path, Path][] = [];
   const specials: [Path, string?][] = [];
 
-  function pack(value: unknown, path: Path): unknown {
+  function pack(value: unknown, place: Place | undefined): unknown {
     if (value === null || typeof value === 'boolean') return value;
     if (typeof value === 'string' && value.length < SHARED_TEXT_LENGTH) return value;
     if (typeof value === 'number' && Number.isFinite(value) && !Object.is(value, -0)) return value;
     if (value === undefined || typeof value === 'number') {
+      const path = pathOf(place);
       specials.push(value === undefined ? [path] : [path, value === 0 ? '-0' : String(value)]);
       return null;
     }
-    const first = places.get(value);
-    if (first) {
-      repeats.push([path, first]);
+    if (places.has(value)) {
+      repeats.push([pathOf(place), pathOf(places.get(value))]);
       return null;
     }
-    places.set(value, path);
+    places.set(value, place);
     if (typeof value === 'string') return value;
     if (typeof value !== 'object' || !isPlain(value))
-      throw new TypeError(`The World has a value that is not plain data at ${path.join('.')}.`);
-    if (Array.isArray(value)) return Array.from(value, (item, at) => pack(item, [...path, String(at)]));
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, pack(item, [...path, key])]));
+      throw new TypeError(`The World has a value that is not plain data at ${pathOf(place).join('.')}.`);
+    if (Array.isArray(value)) return Array.from(value, (item, key) => pack(item, { parent: place, key }));
+    const copy: Container = { ...value };
+    for (const key of Object.keys(copy)) copy[key] = pack(copy[key], { parent: place, key });
+    return copy;
   }
 
-  return JSON.stringify({ world: pack(world, []), repeats, specials });
+  return JSON.stringify({ world: pack(world, undefined), repeats, specials });
 }
 
 export function unpackWorld(text: string): ShellWorld {

@@ -112,8 +112,11 @@ export function chunksPlugin() {
     apply: 'build' as const,
     applyToEnvironment: ({ name }: { readonly name: string }) => name === 'client',
     options: (options: object) => ({ ...options, preserveEntrySignatures: 'allow-extension' as const }),
-    // Otherwise each exercise would load everything that the authoring interface re-exports.
-    transform: { filter: { id: /\/src\/authoring\.ts$/ }, handler: () => ({ moduleSideEffects: false }) },
+    // Otherwise each exercise or widget would load everything that its authoring interface re-exports.
+    transform: {
+      filter: { id: /\/src\/(widgets\/)?authoring\.ts$/ },
+      handler: () => ({ moduleSideEffects: false }),
+    },
     outputOptions: (options: object) => ({ ...options, codeSplitting: chunkGroups() }),
     generateBundle: (_options: unknown, bundle: Bundle) => assertNoCycle(bundle),
   };

@@ -1,9 +1,5 @@
 /** Content Security Policy for a static site: every inline script of every page is allowed by its hash, nothing else. */
 import { createHash } from 'node:crypto';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import type { AstroIntegration } from 'astro';
 
 const INLINE_SCRIPT = /<script(?![^>]*\bsrc\s*=)([^>]*)>([\s\S]*?)<\/script>/gi;
 const DATA_TYPE = /\btype\s*=\s*["']?(?:application\/(?:ld\+)?json|text\/plain)/i;
@@ -41,23 +37,4 @@ export function withPolicy(html: string): string {
   if (!CHARSET.test(html)) throw new Error('The page has no <meta charset>: the policy would have no place.');
   const tag = `<meta http-equiv="Content-Security-Policy" content="${policyFor(html)}">`;
   return html.replace(POLICY, '').replace(CHARSET, (charset) => charset + tag);
-}
-
-/** Writes the policy into every built page. */
-export function contentSecurityPolicy(): AstroIntegration {
-  return {
-    name: 'quorate-csp',
-    hooks: {
-      'astro:build:done': async ({ dir, logger }) => {
-        const root = fileURLToPath(dir);
-        const names = await readdir(root, { recursive: true });
-        const pages = names.filter((name) => name.endsWith('.html'));
-        for (const page of pages) {
-          const file = join(root, page);
-          await writeFile(file, withPolicy(await readFile(file, 'utf8')));
-        }
-        logger.info(`policy written into ${pages.length} pages`);
-      },
-    },
-  };
 }

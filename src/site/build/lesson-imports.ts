@@ -32,13 +32,17 @@ export function withImports(text: string, components: ReadonlyMap<string, string
 
 /** A Vite plugin that updates import paths from earlier releases and adds missing imports before MDX is compiled. */
 export function lessonImports() {
+  let components: ReadonlyMap<string, string> | undefined;
   return {
     name: 'quorate-lesson-imports',
     enforce: 'pre' as const,
+    watchChange() {
+      components = undefined;
+    },
     transform: {
       filter: { id: /content\/docs\/.*\.mdx$/ },
       handler: (code: string) => {
-        const components = lessonComponents();
+        components ??= lessonComponents();
         return { code: withImports(withCurrentPaths(code, components), components), map: null };
       },
     },

@@ -4,19 +4,16 @@
  * once per language as `name.hash.LANG.js`. This costs no request and no code at run time.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import type { AstroIntegration } from 'astro';
+import { readFileSync } from 'node:fs';
 import { FALLBACK_LANGUAGE, isLang, LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
 import { reachable } from './chunk-rules.ts';
-import { readSite, type SiteFiles, writeSite } from './site-files.ts';
+import type { SiteFiles } from './site-files.ts';
 
 const TEXT_FILE = /\/content\/i18n\/([\w-]+)\.(\w+)\.json$/;
 const PLACEHOLDER = /\b__texts_[0-9a-f]{16}\b/g;
 const SCRIPT_FOLDER = '_astro/';
-/** A file name with the bundler's hash. */
-const SCRIPT_NAME = /(?<=\/)[\w.@-]+\.[\w-]{8}\.js\b/g;
+/** A file name with the bundler's hash, after its slash. A lookbehind would make the search several times slower. */
+const SCRIPT_NAME = /\/([\w.@-]+\.[\w-]{8}\.js)\b/g;
 
 export interface TextFile {
   readonly area: string;
@@ -46,23 +43,30 @@ function neededTexts(file: TextFile, lang: Lang, files: TextFiles): TextFile['te
   return Object.fromEntries(Object.entries(file.texts).filter(([key]) => own?.texts[key] === undefined));
 }
 
-/**
- * Creates a copy per language of each script that depends on texts, and updates the pages. Returns the files to write
- * and the scripts that they replace.
- */
-export function splitByLanguage(site: SiteFiles, files: TextFiles) {
+interface SplitSite {
+  readonly site: SiteFiles;
+  /** Makes the page at `path` refer to the scripts of its language. */
+  readonly linkScripts: (html: string, path: string) => string;
+}
+
+/** Replaces each script that depends on texts with a copy per language. */
+export function splitByLanguage(site: SiteFiles, files: TextFiles): SplitSite {
   const scripts = new Map(
     [...site]
       .filter(([path]) => path.startsWith(SCRIPT_FOLDER) && path.endsWith('.js'))
       .map(([path, content]) => [path.slice(SCRIPT_FOLDER.length), content.toString()]),
   );
-  const mentions = [...scripts].map(([name, code]) => ({ name, others: new Set(code.match(SCRIPT_NAME)) }));
+  const mentions = [...scripts].map(([name, code]) => ({
+    name,
+    others: new Set(code.match(SCRIPT_NAME)?.map((match) => match.slice(1))),
+  }));
   const split = reachable(
     [...scripts].filter(([, code]) => code.match(PLACEHOLDER)).map(([name]) => name),
     (other) => mentions.filter(({ others }) => others.has(other)).map(({ name }) => name),
   );
   const nameIn = (lang: Lang, name: string) => (split.has(name) ? name.replace(/js$/, `${lang}.js`) : name);
-  const withNames = (lang: Lang, text: string) => text.replace(SCRIPT_NAME, (name) => nameIn(lang, name));
+  const withNames = (lang: Lang, text: string) =>
+    text.replace(SCRIPT_NAME, (_, name: string) => `/${nameIn(lang, name)}`);
   const withTexts = (lang: Lang, code: string) =>
     code.replace(PLACEHOLDER, (placeholder) => {
       const file = files.get(placeholder);
@@ -71,28 +75,20 @@ export function splitByLanguage(site: SiteFiles, files: TextFiles) {
       return `(${JSON.stringify(neededTexts(file, lang, files))})`;
     });
 
-  const written = new Map<string, Buffer>();
-  for (const lang of LANGUAGES) {
-    for (const name of split) {
+  const result = new Map(site);
+  for (const name of split) {
+    result.delete(SCRIPT_FOLDER + name);
+    for (const lang of LANGUAGES) {
       const code = withTexts(lang, withNames(lang, scripts.get(name) ?? ''));
-      written.set(SCRIPT_FOLDER + nameIn(lang, name), Buffer.from(code));
+      result.set(SCRIPT_FOLDER + nameIn(lang, name), Buffer.from(code));
     }
   }
-  for (const [path, content] of site) {
-    if (path.endsWith('.html'))
-      written.set(path, Buffer.from(withNames(splitLanguage(path).lang, content.toString())));
-  }
-  return { written, replaced: [...split].map((name) => SCRIPT_FOLDER + name) };
+  return { site: result, linkScripts: (html, path) => withNames(splitLanguage(path).lang, html) };
 }
 
-/**
- * Creates the Astro integration. It must run after every integration that adds scripts to pages, and before those
- * that copy or hash pages.
- */
-export function pageLanguage(): AstroIntegration {
-  const files = new Map<string, TextFile>();
-
-  function replaceWithPlaceholder(id: string) {
+/** A Vite plugin that replaces each imported text file with its placeholder, and records the file in `files`. */
+export function textPlaceholdersPlugin(files: Map<string, TextFile>) {
+  function replaceWithPlaceholder(_code: string, id: string) {
     const [, area = '', lang] = TEXT_FILE.exec(id) ?? [];
     if (!isLang(lang)) throw new Error(`${id}: '${lang}' is not one of ${LANGUAGES.join(', ')}.`);
     const file = { area, lang, texts: JSON.parse(readFileSync(id, 'utf8')) };
@@ -101,29 +97,9 @@ export function pageLanguage(): AstroIntegration {
   }
 
   return {
-    name: 'quorate-page-language',
-    hooks: {
-      'astro:config:setup': ({ updateConfig }) => {
-        updateConfig({
-          vite: {
-            plugins: [
-              {
-                name: 'quorate-text-placeholders',
-                apply: 'build',
-                applyToEnvironment: ({ name }) => name === 'client',
-                transform: { filter: { id: TEXT_FILE }, handler: (_code, id) => replaceWithPlaceholder(id) },
-              },
-            ],
-          },
-        });
-      },
-      'astro:build:done': ({ dir, logger }) => {
-        const root = fileURLToPath(dir);
-        const { written, replaced } = splitByLanguage(readSite(root), files);
-        writeSite(root, written);
-        for (const path of replaced) rmSync(join(root, path));
-        logger.info(`${replaced.length} scripts written per language`);
-      },
-    },
+    name: 'quorate-text-placeholders',
+    apply: 'build' as const,
+    applyToEnvironment: ({ name }: { readonly name: string }) => name === 'client',
+    transform: { filter: { id: TEXT_FILE }, handler: replaceWithPlaceholder },
   };
 }

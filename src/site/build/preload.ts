@@ -1,16 +1,14 @@
 /** Lets a full-page workbench, and the demo in a lesson, request all of its scripts at once, instead of one import after the other. */
 
-import { readdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import type { AstroIntegration } from 'astro';
+import type { OutputBundle } from 'rolldown';
 import { splitLanguage } from '../../i18n/language.ts';
-import { type CatalogEntry, labSlug, readCatalog } from '../exercises/catalog.ts';
+import { builtInCatalog, labSlug } from '../exercises/catalog.ts';
 import { reachable } from './chunk-rules.ts';
 import { CLICK_RUNTIME, DEMO_RUNTIME, LAB_RUNTIME, moduleId, WORKBENCH_RUNTIME } from './chunks.ts';
 import { exerciseModuleId } from './exercises.ts';
+import type { SiteFiles } from './site-files.ts';
 
-const WORKBENCH_PAGE = /<[^<>]* data-workbench[^<>]* data-layout="page"/;
+const WORKBENCH_PAGE = / data-workbench[^<>]* data-layout="page"/;
 const EAGER_ISLAND = /<astro-island [^>]*client="load"[^>]*>/g;
 /** Matches the live demo's island, except on a slide. */
 const DEMO_ISLAND = /<astro-island (?![^>]*&quot;slide&quot;)[^>]*demo-steps\/[^>]*>/;
@@ -38,6 +36,8 @@ interface ClientFiles {
   readonly styleSheets: Set<string>;
   /** The script that contains each module. */
   readonly scriptOf: Map<string, string>;
+  /** The scripts that get the compile hint. */
+  readonly hinted: Set<string>;
 }
 
 /**
@@ -45,7 +45,7 @@ interface ClientFiles {
  * reads the preference saved by `workbench/input-mode.ts`. The guided first hour defaults to that mode.
  */
 const clickModeScript = (isDefault: boolean): string =>
-  `if((localStorage.getItem('quorate-input-mode')??'${isDefault ? 'click' : 'type'}')==='click')` +
+  `if((localStorage?.getItem('quorate-input-mode')??'${isDefault ? 'click' : 'type'}')==='click')` +
   'document.head.append(document.currentScript.previousElementSibling.content)';
 
 interface LazyModules {
@@ -55,9 +55,9 @@ interface LazyModules {
 }
 
 /** The modules that the page at `path` imports lazily, but needs before it can respond to input. */
-function lazyModules(path: string, html: string, catalog: readonly CatalogEntry[]): LazyModules {
-  const { lang, rest } = splitLanguage(path.replaceAll('\\', '/'));
-  const lab = catalog.find(({ id, kind }) => kind === 'lab' && rest === `${labSlug(id)}/index.html`);
+function lazyModules(path: string, html: string): LazyModules {
+  const { lang, rest } = splitLanguage(path);
+  const lab = builtInCatalog().find(({ id, kind }) => kind === 'lab' && rest === `${labSlug(id)}/index.html`);
   const ofLab = lab ? [...LAB_RUNTIME.map(moduleId), exerciseModuleId(lab.folder, lang)] : [];
   const ofDemo = DEMO_ISLAND.test(html)
     ? [...DEMO_RUNTIME.map(moduleId), exerciseModuleId('live-demo', lang)]
@@ -124,55 +124,42 @@ function withoutRepeatedStyles(html: string, { styleSheets }: ClientFiles): stri
   });
 }
 
-export function preloadWorkbench(): AstroIntegration {
-  const client: ClientFiles = { scripts: new Map(), styleSheets: new Set(), scriptOf: new Map() };
-  const hinted = new Set<string>();
-  let base = '/';
+export const emptyClientFiles = (): ClientFiles => ({
+  scripts: new Map(),
+  styleSheets: new Set(),
+  scriptOf: new Map(),
+  hinted: new Set(),
+});
 
+/** A Vite plugin that records the client's output in `client`. */
+export function clientFilesPlugin(client: ClientFiles) {
   return {
-    name: 'quorate-preload',
-    hooks: {
-      'astro:config:setup': ({ config, updateConfig }) => {
-        base = config.base;
-        updateConfig({
-          vite: {
-            plugins: [
-              {
-                name: 'quorate-chunk-graph',
-                applyToEnvironment: ({ name }) => name === 'client',
-                writeBundle(_options, bundle) {
-                  for (const file of Object.values(bundle)) {
-                    if (file.fileName.endsWith('.css')) client.styleSheets.add(file.fileName);
-                    if (file.type !== 'chunk') continue;
-                    client.scripts.set(file.fileName, { imports: file.imports, bytes: file.code.length });
-                    if (file.moduleIds.some((id) => STARTUP_COMPONENT.test(id))) hinted.add(file.fileName);
-                    for (const id of file.moduleIds)
-                      if (!client.scriptOf.has(id)) client.scriptOf.set(id, file.fileName);
-                    // A script that only re-exports the module is the one that its import asks for.
-                    if (file.facadeModuleId) client.scriptOf.set(file.facadeModuleId, file.fileName);
-                  }
-                },
-              },
-            ],
-          },
-        });
-      },
-      'astro:build:done': async ({ dir }) => {
-        const root = fileURLToPath(dir);
-        const pages = (await readdir(root, { recursive: true })).filter((name) => name.endsWith('.html'));
-        for (const file of hinted)
-          await writeFile(join(root, file), COMPILE_HINT + (await readFile(join(root, file), 'utf8')));
-        const catalog = readCatalog();
-        for (const page of pages) {
-          const html = withoutRepeatedStyles(await readFile(join(root, page), 'utf8'), client);
-          await writeFile(
-            join(root, page),
-            WORKBENCH_PAGE.test(html) || DEMO_ISLAND.test(html)
-              ? withPreloads(html, base, lazyModules(page, html, catalog), client)
-              : html,
-          );
-        }
-      },
+    name: 'quorate-client-files',
+    applyToEnvironment: ({ name }: { readonly name: string }) => name === 'client',
+    writeBundle(_options: unknown, bundle: OutputBundle) {
+      for (const file of Object.values(bundle)) {
+        if (file.fileName.endsWith('.css')) client.styleSheets.add(file.fileName);
+        if (file.type !== 'chunk') continue;
+        client.scripts.set(file.fileName, { imports: file.imports, bytes: file.code.length });
+        if (file.moduleIds.some((id) => STARTUP_COMPONENT.test(id))) client.hinted.add(file.fileName);
+        for (const id of file.moduleIds) if (!client.scriptOf.has(id)) client.scriptOf.set(id, file.fileName);
+        // A script that only re-exports the module is the one that its import asks for.
+        if (file.facadeModuleId) client.scriptOf.set(file.facadeModuleId, file.fileName);
+      }
     },
   };
+}
+
+/** Returns the page at `path` with its preload links. */
+export function preloadedPage(page: string, path: string, base: string, client: ClientFiles): string {
+  const html = withoutRepeatedStyles(page, client);
+  const needsPreloads = WORKBENCH_PAGE.test(html) || DEMO_ISLAND.test(html);
+  return needsPreloads ? withPreloads(html, base, lazyModules(path, html), client) : html;
+}
+
+export function withCompileHints(site: SiteFiles, { hinted }: ClientFiles): SiteFiles {
+  const files = new Map(site);
+  for (const [path, content] of site)
+    if (hinted.has(path)) files.set(path, Buffer.concat([Buffer.from(COMPILE_HINT), content]));
+  return files;
 }

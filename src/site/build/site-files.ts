@@ -22,6 +22,14 @@ export function writeSite(folder: string, files: SiteFiles): void {
   }
 }
 
+/** Returns the site with `change` applied to every page. */
+export function mapPages(site: SiteFiles, change: (html: string, path: string) => string): SiteFiles {
+  const files = new Map(site);
+  for (const [path, content] of site)
+    if (path.endsWith('.html')) files.set(path, Buffer.from(change(content.toString(), path)));
+  return files;
+}
+
 /** Matches files that downloadable copies omit: older font formats, and files that only matter on a web server. */
 const NOT_FOR_LEARNERS =
   /\.(ttf|woff)$|^embed[/.]|^(404\.html|screenshot\.png|service-worker\.js|sitemap.*)$/;

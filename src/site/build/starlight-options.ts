@@ -1,6 +1,7 @@
 /** Starlight's settings: languages, sidebar, component overrides and styles. */
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
+import { minifySync } from 'rolldown/utils';
 import { bufferEarlyLines } from '../client/early-lines.ts';
 import { guardStorage } from '../client/storage-guard.ts';
 import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
@@ -30,7 +31,7 @@ export function starlightOptions(): StarlightUserConfig {
       PageFrame: './src/site/page/PageFrame.astro',
     },
     head: [
-      { tag: 'script', content: `(${guardStorage})();(${bufferEarlyLines})()` },
+      { tag: 'script', content: minifySync('head.js', `(${guardStorage})();(${bufferEarlyLines})()`).code },
       {
         tag: 'meta',
         attrs: { name: 'theme-color', content: '#fbfaf6', media: '(prefers-color-scheme: light)' },

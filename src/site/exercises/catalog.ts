@@ -60,3 +60,11 @@ export function readCatalog(): readonly CatalogEntry[] {
   }
   return entries;
 }
+
+let catalog: readonly CatalogEntry[] | undefined;
+
+/** The built-in exercises, read on first use. */
+export function builtInCatalog(): readonly CatalogEntry[] {
+  catalog ??= readCatalog();
+  return catalog;
+}

@@ -1,6 +1,7 @@
 /** Reads an exercise from disk: a single file, or a folder with `exercise.yaml` and one file for each language. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { buildResult } from '../../course/base/build-results.ts';
 import { isObject } from '../../course/base/json.ts';
 import { type CompiledExercise, compileExercise } from '../../course/exercise/compile.ts';
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
@@ -64,11 +65,7 @@ function stepName(data: unknown, { path }: Problem): string {
   return top === 'texts' && path[2] === 'steps' && textStep !== undefined ? `step '${textStep}': ` : '';
 }
 
-/**
- * Reads, validates and lints the exercise at a file or folder path.
- * @throws Error with one line for each problem that can be found without running the exercise.
- */
-export function readExercise(path: string): ExerciseSource {
+function parseExercise(path: string): ExerciseSource {
   const mainPath = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, MAIN_FILE) : path;
   const main = readFile(mainPath);
   const directory = basename(mainPath) === MAIN_FILE ? dirname(mainPath) : undefined;
@@ -102,6 +99,20 @@ export function readExercise(path: string): ExerciseSource {
       yaml.warnings().map(({ line, cause }) => `${yaml.path}:${line}: warning: ${WARNING_MESSAGES[cause]}`),
     );
   return { ...result, folder, hasCode, warnings, describe };
+}
+
+/**
+ * Reads, validates and lints the exercise at a file or folder path.
+ * @throws Error with one line for each problem that can be found without running the exercise.
+ */
+export function readExercise(path: string): ExerciseSource {
+  let source: ExerciseSource | undefined;
+  const parsed = (): ExerciseSource => (source ??= parseExercise(path));
+  const data = buildResult(['exercise', path], () => {
+    const { file, template, folder, hasCode } = parsed();
+    return { file, template, folder, hasCode };
+  });
+  return { ...data, describe: (problem) => parsed().describe(problem), warnings: () => parsed().warnings() };
 }
 
 export async function codeOf({ folder, hasCode }: ExerciseSource): Promise<ExerciseCode> {

@@ -8,23 +8,14 @@ import { pickRevision } from '../../course/exercise/revision.ts';
 import { suggestion } from '../../course/exercise/suggestion.ts';
 import type { SetupLoader } from '../../course/start/setup.ts';
 import { FALLBACK_LANGUAGE, type Lang } from '../../i18n/language.ts';
-import { readCatalog } from './catalog.ts';
+import { builtInCatalog } from './catalog.ts';
 import { codeOf, compileSource } from './files.ts';
 
-export const CATALOG = readCatalog();
+export const CATALOG = builtInCatalog();
 
 export const labIds: readonly string[] = CATALOG.filter(({ kind }) => kind === 'lab').map(({ id }) => id);
 
-/**
- * Loads a built-in exercise in one language, by default in its current revision.
- * @throws RangeError when there is no such exercise or revision.
- */
-export async function loadExercise(
-  id: string,
-  lang: Lang = FALLBACK_LANGUAGE,
-  values: Values = {},
-  revision?: number,
-): Promise<Exercise> {
+async function bindBuiltIn(id: string, lang: Lang, values: Values, revision?: number): Promise<Exercise> {
   const entry = CATALOG.find((known) => known.id === id);
   if (!entry) throw new RangeError(`There is no exercise '${id}' in labs/.${suggestion(id, labIds)}`);
   const { revisions, folder, lesson } = entry;
@@ -32,6 +23,25 @@ export async function loadExercise(
   if (revisions && !source) throw new RangeError(`The lab '${id}' has no revision ${revision}.`);
   if (source) return bindExercise(compileSource(source, lang), await codeOf(source), values);
   return adaptLab((await import(`../../../labs/${folder}/lab.ts`)).lab, lang, lesson);
+}
+
+const loaded = new Map<string, Promise<Exercise>>();
+
+/**
+ * Loads a built-in exercise in one language, by default in its current revision.
+ * @throws RangeError when there is no such exercise or revision.
+ */
+export function loadExercise(
+  id: string,
+  lang: Lang = FALLBACK_LANGUAGE,
+  values: Values = {},
+  revision?: number,
+): Promise<Exercise> {
+  if (Object.keys(values).length > 0) return bindBuiltIn(id, lang, values, revision);
+  const key = JSON.stringify([id, lang, revision]);
+  const exercise = loaded.get(key) ?? bindBuiltIn(id, lang, values, revision);
+  loaded.set(key, exercise);
+  return exercise;
 }
 
 /** Every revision of the labs without a cluster. */

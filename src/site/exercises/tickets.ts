@@ -5,9 +5,8 @@ import type { Ticket } from '../../course/drill/incident.ts';
 import { drillIdsOf, type TicketSummary } from '../../course/drill/tickets.ts';
 import { CAUSES_MAX, TICKETS_MAX } from '../../course/exercise/ticket-limits.ts';
 import type { Lang } from '../../i18n/language.ts';
-import type { CatalogEntry } from './catalog.ts';
+import { builtInCatalog, type CatalogEntry } from './catalog.ts';
 import { codeOf, compileSource, LABS_FOLDER } from './files.ts';
-import { CATALOG } from './index.ts';
 import { findTypeScriptTickets, ticketHeadingOf } from './typescript-tickets.ts';
 
 export interface LoadedTicket extends Ticket {
@@ -65,7 +64,7 @@ export async function loadTickets(lang: Lang): Promise<readonly LoadedTicket[]> 
   const modules = new Map<string, TicketModule>();
   for (const id of findTypeScriptTickets(join(LABS_FOLDER, 'drills')))
     modules.set(id, await import(`../../../labs/drills/${id}.ts`));
-  return collectTickets(CATALOG, modules, lang);
+  return collectTickets(builtInCatalog(), modules, lang);
 }
 
 export async function ticketSummaries(lang: Lang): Promise<readonly TicketSummary[]> {

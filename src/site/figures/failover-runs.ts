@@ -1,4 +1,5 @@
 /** Failovers of a two-node cluster with a QDevice, simulated at build time for the measurements in lesson 2.4. */
+import { buildResult } from '../../course/base/build-results.ts';
 import { measureFailover, type Victim } from '../../simulator/experiments/failover.ts';
 import { presets } from '../../simulator/scenarios/presets.ts';
 
@@ -24,7 +25,7 @@ interface Run extends Milestones {
 
 const seconds = (ms: number): number => Math.round(ms / 1000);
 
-export const failoverRuns: readonly Run[] = Array.from({ length: RUNS }, (_, index) => {
+function measureRun(index: number): Run {
   const victim = index % 2 === 0 ? 'other' : 'master';
   const run = measureFailover(presets['pair-qdevice'], index + 1, victim);
   return {
@@ -34,7 +35,11 @@ export const failoverRuns: readonly Run[] = Array.from({ length: RUNS }, (_, ind
     startedS: seconds(run.startedMs),
     answeredS: seconds(run.answeredMs),
   };
-});
+}
+
+export const failoverRuns: readonly Run[] = buildResult(['failover-runs'], () =>
+  Array.from({ length: RUNS }, (_, index) => measureRun(index)),
+);
 
 /** Returns the median time until a milestone, in seconds. */
 export function medianS(victim: Victim, milestone: keyof Milestones): number {

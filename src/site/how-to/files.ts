@@ -3,12 +3,12 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
 import { readYaml } from '../../course/exercise/read.ts';
-import { decodeFile } from '../../course/files/decode-file.ts';
 import { type Guide, guideOfLab } from '../../course/how-to/guide.ts';
 import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
 import { matrixSchema } from '../../course/how-to/schema.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
+import { contentFile } from '../build/content-file.ts';
 import { loadCode } from '../exercises/code.ts';
 import { LABS_FOLDER, readExercise } from '../exercises/files.ts';
 import { type GuidePage, readPage } from './read-page.ts';
@@ -40,10 +40,13 @@ export async function loadGuideCode(): Promise<ReadonlyMap<string, ExerciseCode>
   return new Map(await Promise.all(ids.map(async (id) => [id, await loadCode(`how-to/${id}`)] as const)));
 }
 
+const readMatrix = contentFile(join(GUIDES_FOLDER, 'matrix.yaml'), (text) =>
+  matrixSchema.parse(readYaml(text).data),
+);
+
 export function runContext(): RunContext {
-  const { data } = readYaml(decodeFile(readFileSync(join(GUIDES_FOLDER, 'matrix.yaml'))));
   return {
-    matrix: matrixSchema.parse(data),
+    matrix: readMatrix(),
     loadGuide,
     wording: { lang: 'en', sentences: checkSentences('en') },
   };

@@ -1,4 +1,5 @@
 /** Plays a guide's example, so that the page shows what its commands really print. */
+import { asyncBuildResult } from '../../course/base/build-results.ts';
 import { patternOf } from '../../course/exercise/bind.ts';
 import { problemOf } from '../../course/exercise/problem.ts';
 import { actionsOf } from '../../course/how-to/guide.ts';
@@ -47,6 +48,13 @@ async function playExample(id: string, lang: Lang): Promise<PlayedGuide> {
 
 const guides = new Map<string, Promise<PlayedGuide>>();
 
+export function playedGuide(id: string, lang: Lang): Promise<PlayedGuide> {
+  const key = `${lang}/${id}`;
+  const played = guides.get(key) ?? asyncBuildResult(['guide', key], () => playExample(id, lang));
+  guides.set(key, played);
+  return played;
+}
+
 /**
  * Returns a step's commands with their output. If `prefixes` is given, each one selects the next command that starts
  * with it.
@@ -59,9 +67,7 @@ export async function playedCommands(
   prefixes?: readonly string[],
 ): Promise<readonly PlayedCommand[]> {
   const guide = loadGuide(id, lang);
-  const playing = guides.get(`${lang}/${id}`) ?? playExample(id, lang);
-  guides.set(`${lang}/${id}`, playing);
-  const played = await playing;
+  const played = await playedGuide(id, lang);
   const example = valuesOf(guide);
   return actionsOf(guide, step, prefixes).flatMap(({ key, command }) => {
     if (!command) return [];

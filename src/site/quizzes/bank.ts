@@ -1,5 +1,6 @@
 /** The question bank as the pages use it: read and checked once while the site is built. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { buildResult } from '../../course/base/build-results.ts';
 import { type BankEntry, variantOf } from '../../course/quiz/bank.ts';
 import { moduleOfKey } from '../../course/quiz/key.ts';
 import type { BankQuestion } from '../../course/quiz/local-bank.ts';
@@ -33,10 +34,12 @@ function variantsOf(entry: BankEntry): readonly [Question, ...Question[]] {
   const template = entry.template === undefined ? undefined : TEMPLATES[entry.template];
   if (entry.template !== undefined && !template)
     throw new Error(`${entry.id}: template: there is no template “${entry.template}”`);
-  const variants = computed.get(entry) ?? [
-    variantOf(entry, template, 0),
-    ...Array.from({ length: (template?.variants ?? 1) - 1 }, (_, at) => variantOf(entry, template, at + 1)),
-  ];
+  const variants =
+    computed.get(entry) ??
+    buildResult<readonly [Question, ...Question[]]>(['question', entry], () => [
+      variantOf(entry, template, 0),
+      ...Array.from({ length: (template?.variants ?? 1) - 1 }, (_, at) => variantOf(entry, template, at + 1)),
+    ]);
   computed.set(entry, variants);
   return variants;
 }

@@ -8,8 +8,7 @@ import { LANGUAGES, type Lang, splitLanguage } from '../../i18n/language.ts';
 import { contentFile } from '../build/content-file.ts';
 import type { SiteFiles } from '../build/site-files.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
-import { guideOf } from '../exercises/catalog.ts';
-import { CATALOG } from '../exercises/index.ts';
+import { builtInCatalog, guideOf } from '../exercises/catalog.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import type { PageKind, SearchIndex, SearchPage } from './index-file.ts';
 import { readPage } from './read-page.ts';
@@ -26,9 +25,6 @@ const vocabularySchema = z.strictObject({
 const vocabulary = contentFile('content/search.yaml', (text) => vocabularySchema.parse(parse(text)));
 
 const LESSON_PATHS = COURSE.flatMap((module) => module.lessons.map((one) => `${lessonSlug(module, one)}/`));
-
-/** The exercises of how-to guides are not indexed, because the guides are. */
-const GUIDE_EXERCISES = CATALOG.filter(guideOf).map(({ id }) => `labs/${id}/`);
 
 function kindOf(path: string): PageKind {
   if (path === 'glossary/') return 'term';
@@ -54,10 +50,14 @@ async function ticketPages(lang: Lang): Promise<readonly SearchPage[]> {
  * @throws Error when that file has terms for a page that does not exist.
  */
 export async function buildIndex(site: SiteFiles, lang: Lang): Promise<SearchIndex> {
+  // The exercises of how-to guides are not indexed, because the guides are.
+  const guideExercises = builtInCatalog()
+    .filter(guideOf)
+    .map(({ id }) => `labs/${id}/`);
   const built = [...site].flatMap(([file, html]) => {
     const place = splitLanguage(file);
     const path = place.rest.replace(/index\.html$/, '');
-    if (place.lang !== lang || path === place.rest || GUIDE_EXERCISES.includes(path)) return [];
+    if (place.lang !== lang || path === place.rest || guideExercises.includes(path)) return [];
     return readPage(html.toString(), path, kindOf(path));
   });
   const pages = [...built, ...(await ticketPages(lang))];

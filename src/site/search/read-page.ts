@@ -2,10 +2,21 @@
  * Extracts the searchable text from a built page. Starlight's `data-pagefind-…` attributes mark what to include and
  * ignore.
  */
-import { type HTMLElement, parse } from 'node-html-parser';
+import { HTMLElement, parse } from 'node-html-parser';
 import { type PageKind, type SearchPage, type Section, TERMS_SEPARATOR } from './index-file.ts';
 
-const NOT_TEXT = '[data-pagefind-ignore], script, style, template, noscript, nav, svg, .sr-only, h1';
+const NOT_TEXT = new Set(['script', 'style', 'template', 'noscript', 'nav', 'svg', 'h1']);
+
+/** Looks at the attributes' raw text first, because parsing those of every element is slow. */
+const isIgnored = (element: HTMLElement): boolean =>
+  NOT_TEXT.has(element.localName) ||
+  element.classList.contains('sr-only') ||
+  (element.rawAttrs.includes('data-pagefind-ignore') && element.hasAttribute('data-pagefind-ignore'));
+
+function removeIgnored(parent: HTMLElement): void {
+  parent.childNodes = parent.childNodes.filter((node) => !(node instanceof HTMLElement && isIgnored(node)));
+  for (const node of parent.childNodes) if (node instanceof HTMLElement) removeIgnored(node);
+}
 
 const textOf = (element: HTMLElement | null): string =>
   (element?.structuredText ?? '').replaceAll('\u00ad', '').replaceAll(/\s+/g, ' ').trim();
@@ -38,13 +49,19 @@ function glossaryTerms(body: HTMLElement, path: string): readonly SearchPage[] {
  * glossary.
  */
 export function readPage(html: string, path: string, kind: PageKind): readonly SearchPage[] {
-  const page = parse(html);
-  const body = page.querySelector('[data-pagefind-body]');
+  const main = html.slice(html.indexOf('<main'), html.lastIndexOf('</main>') + '</main>'.length);
+  const body = parse(main).querySelector('[data-pagefind-body]');
   if (!body) return [];
   if (kind === 'term') return glossaryTerms(body, path);
-  const meta = (name: string) => page.querySelector(`meta[name=${name}]`)?.getAttribute('content');
+  const head = parse(
+    html
+      .slice(0, html.indexOf('</head>'))
+      .match(/<meta name="[^"]*" content="[^"]*"\/?>/g)
+      ?.join('') ?? '',
+  );
+  const meta = (name: string) => head.querySelector(`meta[name=${name}]`)?.getAttribute('content');
   const title = textOf(body.querySelector('h1'));
-  for (const element of body.querySelectorAll(NOT_TEXT)) element.remove();
+  removeIgnored(body);
   const terms = meta('keywords')?.split(TERMS_SEPARATOR) ?? [];
   return [{ path, kind, title, description: meta('description') ?? '', terms, sections: sectionsOf(body) }];
 }

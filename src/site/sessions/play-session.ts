@@ -1,5 +1,6 @@
 /** Runs a lesson's transcript on the simulator at build time. */
 import { stripVTControlCharacters } from 'node:util';
+import { buildResult } from '../../course/base/build-results.ts';
 import { inputsSince, type TranscriptStep } from '../../course/run/transcript.ts';
 import { parseScriptLine, playLine, type ScriptLine } from '../../course/script/play.ts';
 import { simulationOf } from '../../course/start/simulation.ts';
@@ -31,16 +32,7 @@ function lastSetupHost({ stage, before = [] }: SessionOrigin): string | undefine
   return lines.findLast((line) => line !== undefined && 'host' in line)?.host;
 }
 
-const played = new Map<string, readonly ShownStep[]>();
-
-/**
- * Returns each shown line with its output. Logs in as the workbench does, so that both print the same.
- * @throws RangeError when a line is not a valid script line, or names a scenario or a host that does not exist.
- */
-export function playSession(spec: SessionSpec, lang: Lang = 'en'): readonly ShownStep[] {
-  const key = JSON.stringify([spec, lang]);
-  const known = played.get(key);
-  if (known) return known;
+function playLines(spec: SessionSpec, lang: Lang): readonly ShownStep[] {
   const simulation = simulationOf(sessionStart(spec));
   openSessions(simulation, lang);
   const [firstHost = ''] = Object.keys(simulation.world.hardware.hosts);
@@ -63,7 +55,18 @@ export function playSession(spec: SessionSpec, lang: Lang = 'en'): readonly Show
     const path = mode === 'prompt' && lastExit !== 0 ? [] : takeUnshown(clicks);
     return line.kind === 'node' ? [] : [{ line, host: view.session, output, isSecret, inputs, path }];
   };
-  const steps = spec.lines.flatMap(play);
+  return spec.lines.flatMap(play);
+}
+
+const played = new Map<string, readonly ShownStep[]>();
+
+/**
+ * Returns each shown line with its output. Logs in as the workbench does, so that both print the same.
+ * @throws RangeError when a line is not a valid script line, or names a scenario or a host that does not exist.
+ */
+export function playSession(spec: SessionSpec, lang: Lang = 'en'): readonly ShownStep[] {
+  const key = JSON.stringify([spec.start, spec.stage, spec.before, spec.lines, lang]);
+  const steps = played.get(key) ?? buildResult(['session', key], () => playLines(spec, lang));
   played.set(key, steps);
   return steps;
 }

@@ -3,6 +3,7 @@
  * loss. Used when the demo has not been played: in print, or after skipping ahead.
  */
 
+import { asyncBuildResult } from '../../course/base/build-results.ts';
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { measurePowerCut, type PowerCut } from '../../course/exercise/facts/power-cut.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
@@ -35,7 +36,7 @@ let played: Promise<PowerCut> | undefined;
  * agrees with the demo's slide.
  */
 export async function betRows(lang: Lang): Promise<readonly BetRow[]> {
-  played ??= playDemo();
+  played ??= asyncBuildResult(['demo-power-cut'], playDemo);
   const { downtimeMs, lostMs, worstLossMs } = await played;
   return architectures.map((architecture) => {
     if (architecture === 'dual-node')

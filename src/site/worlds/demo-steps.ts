@@ -3,6 +3,8 @@
  * at the end.
  */
 import { createHash } from 'node:crypto';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { asyncBuildResult } from '../../course/base/build-results.ts';
 import { clickedInstructions } from '../../course/demo/clicked-step.ts';
 import { DemoPlayer } from '../../course/demo/player.ts';
 import { type PreparedStep, packStep, unpackStep } from '../../course/demo/prepared-step.ts';
@@ -23,8 +25,8 @@ import { loadExercise } from '../exercises/index.ts';
 interface PreparedDemo {
   /** A hash of the files, so that a page never gets those of another build. */
   readonly version: string;
-  /** The packed steps by file name. */
-  readonly files: ReadonlyMap<string, string>;
+  /** The packed and gzipped steps by file name. */
+  readonly files: ReadonlyMap<string, Uint8Array<ArrayBuffer>>;
 }
 
 function* packSteps({ start, steps }: Exercise, lang: Lang, form: InputMode): Generator<[string, string]> {
@@ -48,22 +50,27 @@ function* packSteps({ start, steps }: Exercise, lang: Lang, form: InputMode): Ge
 
 async function prepare(lang: Lang): Promise<PreparedDemo> {
   const demo = await loadExercise(DEMO_ID, lang);
-  const files = new Map([...packSteps(demo, lang, 'type'), ...packSteps(demo, lang, 'click')]);
+  const files = new Map<string, Uint8Array<ArrayBuffer>>();
   const hash = createHash('sha256');
-  for (const text of files.values()) hash.update(text);
+  for (const form of ['type', 'click'] as const) {
+    for (const [name, text] of packSteps(demo, lang, form)) {
+      hash.update(text);
+      files.set(name, gzipSync(text));
+    }
+  }
   return { files, version: hash.digest('hex').slice(0, 16) };
 }
 
 const prepared: Partial<Record<Lang, Promise<PreparedDemo>>> = {};
 
 export function preparedDemo(lang: Lang): Promise<PreparedDemo> {
-  prepared[lang] ??= prepare(lang);
+  prepared[lang] ??= asyncBuildResult(['demo-steps', lang], () => prepare(lang));
   return prepared[lang];
 }
 
 /** Returns the precomputed state of the demo in typing mode before the step with that index. */
 export async function typedDemoAt(lang: Lang, index: number): Promise<PreparedStep> {
-  const text = (await preparedDemo(lang)).files.get(stepFileName('type', index));
-  if (!text) throw new RangeError(`The live demo has no step ${index}.`);
-  return unpackStep(text);
+  const file = (await preparedDemo(lang)).files.get(stepFileName('type', index));
+  if (!file) throw new RangeError(`The live demo has no step ${index}.`);
+  return unpackStep(gunzipSync(file).toString());
 }

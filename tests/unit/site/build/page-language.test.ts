@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { placeholderOf, splitByLanguage, type TextFile } from '../../../../src/site/build/page-language.ts';
-import { filesOfLanguage } from '../../../../src/site/build/site-files.ts';
+import { filesOfLanguage, mapPages } from '../../../../src/site/build/site-files.ts';
 
 const de: TextFile = { area: 'lab', lang: 'de', texts: { reset: 'Zurücksetzen' } };
 const en: TextFile = { area: 'lab', lang: 'en', texts: { reset: 'Reset', hint: 'Hint' } };
@@ -18,10 +18,9 @@ const site = new Map(
 );
 
 describe('the scripts of a built site', () => {
-  const { written, replaced } = splitByLanguage(
-    site,
-    new Map([de, en].map((file) => [placeholderOf(file), file])),
-  );
+  const split = splitByLanguage(site, new Map([de, en].map((file) => [placeholderOf(file), file])));
+  const written = mapPages(split.site, split.linkScripts);
+  const replaced = [...site.keys()].filter((path) => !written.has(path));
   const text = (path: string) => String(written.get(path));
 
   it('contain the texts of one language, with English as the fallback', () => {
@@ -38,13 +37,14 @@ describe('the scripts of a built site', () => {
   });
 
   it('are shared between languages if they import no texts', () => {
-    expect(replaced).toEqual(['_astro/texts.bbbbbbbb.js', '_astro/Lab.aaaaaaaa.js']);
+    expect(replaced).toEqual(['_astro/Lab.aaaaaaaa.js', '_astro/texts.bbbbbbbb.js']);
     expect(text('en/index.html')).toContain('/_astro/pure.cccccccc.js');
   });
 
   it('go into the offline copy of their language only', () => {
     expect([...filesOfLanguage(written, 'en').keys()].sort()).toEqual([
       '_astro/Lab.aaaaaaaa.en.js',
+      '_astro/pure.cccccccc.js',
       '_astro/texts.bbbbbbbb.en.js',
       'en/index.html',
     ]);

@@ -1,3 +1,4 @@
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
 import { fingerprintOf } from '../../../../../src/course/base/fingerprint.ts';
 import { loadExercise } from '../../../../../src/site/exercises/index.ts';
@@ -17,7 +18,10 @@ vi.setConfig({ testTimeout: 120_000 });
 
 const { steps } = await loadExercise('live-demo', 'en');
 const prepared = await preparedDemo('en');
-const fromBuild: StepFiles = async (name) => prepared.files.get(name);
+const fromBuild: StepFiles = async (name) => {
+  const file = prepared.files.get(name);
+  return file && gunzipSync(file).toString();
+};
 const indexOf = (step: string): number => steps.findIndex(({ id }) => id === step);
 
 async function setUp(form: InputMode, files?: StepFiles, version: Version = 'whole') {

@@ -5,7 +5,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { AstroIntegration } from 'astro';
 
 const STAMP = 'build/dist.stamp';
 const SOURCES = ['content', 'labs', 'public', 'src', 'tools', 'node_modules/.package-lock.json'];
@@ -53,13 +52,4 @@ export function beginBuild(root = '.', env = process.env): () => void {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, stampOf(root, inputs));
   };
-}
-
-/**
- * Creates the Astro integration that writes the stamp file. It must be the last integration. A build with options,
- * such as `--base` or `--outDir`, gets no stamp and is never reused.
- */
-export function buildStamp(): AstroIntegration {
-  const isPlainBuild = process.argv.slice(2).join(' ') === 'build';
-  return { name: 'build-stamp', hooks: isPlainBuild ? { 'astro:build:done': beginBuild() } : {} };
 }

@@ -1,0 +1,49 @@
+/** The steps that follow Astro's pages. They work in memory, so that each file is read once and written once. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { AstroIntegration } from 'astro';
+import { withPolicy } from './csp.ts';
+import { embedFiles } from './embeds.ts';
+import { offlineFiles } from './offline.ts';
+import { splitByLanguage, type TextFile, textPlaceholdersPlugin } from './page-language.ts';
+import { clientFilesPlugin, emptyClientFiles, preloadedPage, withCompileHints } from './preload.ts';
+import { searchIndexFiles } from './search-index.ts';
+import { mapPages, readSite, type SiteFiles, writeSite } from './site-files.ts';
+
+function writeChanges(root: string, before: SiteFiles, after: SiteFiles): void {
+  for (const path of before.keys()) if (!after.has(path)) rmSync(join(root, path));
+  writeSite(root, new Map([...after].filter(([path, content]) => before.get(path) !== content)));
+}
+
+/** Adds files to the site. Later steps depend on the order of the paths, so it is that of `readSite`. */
+const merged = (...parts: readonly SiteFiles[]): SiteFiles =>
+  new Map(parts.flatMap((part) => [...part]).sort(([a], [b]) => (a < b ? -1 : Number(a > b))));
+
+/** Creates the Astro integration. It must follow every other one that changes pages. */
+export function finishSite(base: string): AstroIntegration {
+  const client = emptyClientFiles();
+  const texts = new Map<string, TextFile>();
+  return {
+    name: 'quorate-finish',
+    hooks: {
+      'astro:config:setup': ({ updateConfig }) => {
+        updateConfig({ vite: { plugins: [clientFilesPlugin(client), textPlaceholdersPlugin(texts)] } });
+      },
+      'astro:build:done': async ({ dir, logger }) => {
+        const root = fileURLToPath(dir);
+        const built = readSite(root);
+        const split = splitByLanguage(withCompileHints(built, client), texts);
+        const pages = mapPages(split.site, (html, path) =>
+          withPolicy(split.linkScripts(preloadedPage(html, path, base, client), path)),
+        );
+        const embeds = mapPages(await embedFiles(pages, base), withPolicy);
+        const site = merged(pages, embeds, await searchIndexFiles(pages));
+        const offline = await offlineFiles(site);
+        writeChanges(root, built, merged(site, offline));
+        for (const [path, { length }] of offline)
+          if (path.endsWith('.bin')) logger.info(`${path}: ${(length / 1e6).toFixed(2)} MB`);
+      },
+    },
+  };
+}
