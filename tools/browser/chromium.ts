@@ -85,6 +85,6 @@ export function ensureChromium(): string {
   }
   throw new Error(
     'The browser tests need Chromium, and it could not be installed. Install Chromium or Chrome and, when it is not on ' +
-      'PATH, set CHROMIUM_PATH to its program file; then run npm test again.',
+      'PATH, set CHROMIUM_PATH to its program file; then run the tests again.',
   );
 }

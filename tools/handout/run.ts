@@ -38,7 +38,7 @@ async function print(browser: Browser, html: string, file: URL, options: Handout
 async function main(): Promise<void> {
   const executablePath = findChromium();
   if (!executablePath)
-    throw new Error('No Chromium was found. Name one with CHROMIUM_PATH, or run npm test once.');
+    throw new Error('No Chromium was found. Install Chromium or Chrome, or name one with CHROMIUM_PATH.');
   if (!existsSync(SITE)) throw new Error('The site has not been built yet: npm run build');
   const omitsSolutions = process.argv.includes('--without-solutions');
   mkdirSync(FOLDER, { recursive: true });

@@ -2,19 +2,21 @@
  * Runs the test suite named by the first argument, for `npm test`, `test:quick`, `test:slow`, `test:release` and
  * `.ci/run`.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { ensureChromium } from '../browser/chromium.ts';
 import { findFirefox, findNginx, findWebKit } from '../browser/programs.ts';
 import { skippedDataNotices } from './outside-data.ts';
 import { runStages, type Stage, type Step } from './steps.ts';
+import { SUB_PATH_BUILD } from './sub-path-build.ts';
 import { reportPath, reportTimes } from './times.ts';
 
-function vitest(name: string, mode: string): Step {
-  const reporters = '--reporter default --reporter ./tools/test/vitest-times.ts';
-  return { name, command: `npx vitest run --mode ${mode} ${reporters}` };
+function vitest(name: string, mode: string, filters: readonly string[] = []): Step {
+  const reporters = '--reporter minimal --reporter ./tools/test/vitest-times.ts';
+  const files = filters.map((filter) => JSON.stringify(filter)).join(' ');
+  return { name, command: `npx vitest run --mode ${mode} ${reporters} ${files}` };
 }
 
-function playwright(name: string, options: string): Step {
+function playwright(name: string, options = ''): Step {
   return {
     name,
     command: `npx playwright test ${options} --reporter list,./tools/test/playwright-times.ts`,
@@ -23,20 +25,17 @@ function playwright(name: string, options: string): Step {
 }
 
 const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
-const UNIT_TESTS = vitest('unit tests', 'main');
+const UNIT_TESTS = vitest('unit tests and recordings', 'main');
 const SLOW_UNIT_TESTS = vitest('sweeps and fuzzing', 'slow');
-/**
- * The site build. It mostly uses one core, so it runs in parallel with tests, but not with the checks, which also
- * write `.astro/`.
- */
 const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
+const RELEASE_CONFIG = '--config playwright.release.config.ts';
 
 const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stage[]>> = {
-  main: () => [[CHECKS], [UNIT_TESTS, BUILD], [playwright('main journeys', '--grep @main')]],
+  main: () => [[UNIT_TESTS]],
   quick: () => [[CHECKS], [UNIT_TESTS]],
   slow: (args) => [
     args.includes('--no-build') ? [SLOW_UNIT_TESTS] : [SLOW_UNIT_TESTS, BUILD],
-    [playwright('other browser tests', '--grep-invert @main')],
+    [playwright('browser tests')],
   ],
   unit: () => [[CHECKS], [UNIT_TESTS], [SLOW_UNIT_TESTS]],
   browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
@@ -46,40 +45,43 @@ const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stag
     findWebKit();
     rmSync('build/release', { recursive: true, force: true });
     mkdirSync('build/release', { recursive: true });
+    const { base, folder, env } = SUB_PATH_BUILD;
     return [
       [
         { name: 'npm archive from a git URL', command: 'node tools/test/pack-from-git.ts' },
-        {
-          name: 'site under /kurs/',
-          command: 'npm run build -- --base /kurs/ --outDir build/release/kurs',
-          env: { LEGAL_NOTICE_URL: 'https://example.org/impressum', PRIVACY_URL: '/datenschutz.html' },
-        },
+        { name: `site under ${base}`, command: `npm run build -- --base ${base} --outDir ${folder}`, env },
       ],
-      [{ name: 'zip archives', command: 'npm run package -- --no-build --module M11' }],
-      [playwright('release tests', '--config playwright.release.config.ts')],
+      [
+        playwright('build after a change', `${RELEASE_CONFIG} --grep @rebuild`),
+        { name: 'zip archives', command: 'npm run package -- --no-build --module M11' },
+      ],
+      [playwright('release tests', `${RELEASE_CONFIG} --grep-invert @rebuild`)],
     ];
   },
 };
 
-const [suite = 'main', ...args] = process.argv.slice(2);
-const stages = SUITES[suite];
-if (!stages) throw new Error(`Unknown suite '${suite}'. Use one of: ${Object.keys(SUITES).join(', ')}.`);
-
-const results = await runStages(stages(args));
-reportTimes(
-  results.map(({ name, ms }) => [name, ms]),
-  reportPath(`steps ${suite}`),
-);
-const failed = results.filter(({ ok }) => !ok).map(({ name }) => name);
-if (failed.length > 0) {
-  console.error(`Failed in: ${failed.join(', ')}`);
-  process.exitCode = 1;
-} else {
-  console.log(`Everything passed in ${Math.round(process.uptime())} s.`);
-  if (suite === 'main' || suite === 'quick')
-    console.log(
-      `Not run: ${suite === 'quick' ? 'npm test, ' : ''}npm run test:slow and npm run test:release.`,
-    );
-  if (results.some(({ name }) => name === UNIT_TESTS.name))
-    for (const notice of skippedDataNotices()) console.log(notice);
+/** The first argument names a suite, or else the test files to run. */
+function stagesOf([suite = 'main', ...args]: readonly string[]): readonly Stage[] {
+  if (Object.hasOwn(SUITES, suite)) return SUITES[suite]?.(args) ?? [];
+  if (existsSync(suite)) return [[vitest('unit tests', 'all', [suite, ...args])]];
+  const suites = Object.keys(SUITES).join(', ');
+  console.error(`'${suite}' is neither a file or folder of tests, nor one of the suites ${suites}.`);
+  return process.exit(2);
 }
+
+const [suite = 'main'] = process.argv.slice(2);
+if (suite === 'main') console.log('This takes about three minutes, and prints only failures and a summary.');
+const results = await runStages(stagesOf(process.argv.slice(2)));
+if (results.length > 1)
+  reportTimes(
+    results.map(({ name, ms }) => [name, ms]),
+    reportPath(`steps ${suite}`),
+  );
+if (results.some(({ name }) => name === UNIT_TESTS.name))
+  for (const notice of skippedDataNotices()) console.log(notice);
+const failed = results.filter(({ ok }) => !ok).map(({ name }) => name);
+if (failed.length > 0) console.error(`Failed in: ${failed.join(', ')}`);
+else console.log(`Passed in ${Math.round(process.uptime())} s.`);
+if (suite === 'main' || suite === 'quick')
+  console.log('To run everything, with the checks, sweeps, browser tests and packages, use .ci/run.');
+process.exitCode = failed.length > 0 ? 1 : 0;

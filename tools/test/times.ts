@@ -7,7 +7,7 @@ import { dirname } from 'node:path';
 
 export type Timing = readonly [name: string, ms: number];
 
-const PRINTED_ROWS = 10;
+const PRINTED_ROWS = 5;
 
 export const reportPath = (name: string) => `build/test-times/${name.replace(/\W+/g, '-')}.tsv`;
 

@@ -55,7 +55,13 @@ describe.skipIf(process.platform === 'win32')('.ci/run', () => {
   const INSTALL = expect.stringMatching(/^npm ci /);
 
   it('runs npm test and everything else without a part', () => {
-    expect(run().commands).toEqual([INSTALL, 'npm test', 'npm run test:slow', 'npm run test:release']);
+    expect(run().commands).toEqual([
+      INSTALL,
+      'npm run check',
+      'npm test',
+      'npm run test:slow',
+      'npm run test:release',
+    ]);
   });
 
   it('runs each part of the CI workflow, which covers all parts', () => {
