@@ -37,10 +37,9 @@ export function finishSite(base: string): AstroIntegration {
         const pages = mapPages(split.site, (html, path) =>
           withPolicy(split.linkScripts(preloadedPage(html, path, base, client), path)),
         );
-        const embeds = mapPages(await embedFiles(pages, base), withPolicy);
-        const site = merged(pages, embeds, await searchIndexFiles(pages));
-        const offline = await offlineFiles(site);
-        writeChanges(root, built, merged(site, offline));
+        const course = merged(pages, await searchIndexFiles(pages));
+        const [offline, embeds] = await Promise.all([offlineFiles(course), embedFiles(pages, base)]);
+        writeChanges(root, built, merged(course, offline, mapPages(embeds, withPolicy)));
         for (const [path, { length }] of offline)
           if (path.endsWith('.bin')) logger.info(`${path}: ${(length / 1e6).toFixed(2)} MB`);
       },

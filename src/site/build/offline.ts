@@ -1,4 +1,4 @@
-import { offlinePacks } from '../offline/write-packs.ts';
+import { offlinePacksInBackground } from '../offline/write-packs.ts';
 import { bundleScript } from './bundle-script.ts';
 import type { SiteFiles } from './site-files.ts';
 
@@ -6,5 +6,8 @@ const WORKER = new URL('../offline/service-worker.ts', import.meta.url);
 
 /** Returns the service worker and the offline packs of a finished site. */
 export async function offlineFiles(site: SiteFiles): Promise<SiteFiles> {
-  return new Map([...offlinePacks(site), ['service-worker.js', await bundleScript(WORKER)]]);
+  return new Map([
+    ...(await offlinePacksInBackground(site)),
+    ['service-worker.js', await bundleScript(WORKER)],
+  ]);
 }

@@ -1,8 +1,9 @@
 /** Writes one offline pack per language. `widgets/study/offline/pack.ts` describes the format. */
 
 import { createHash } from 'node:crypto';
-import { gzipSync } from 'node:zlib';
-import { LANGUAGES } from '../../i18n/language.ts';
+import { promisify } from 'node:util';
+import { gzip, gzipSync } from 'node:zlib';
+import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 import { CATALOG_PATH, type PackHeader } from '../../widgets/study/offline/pack.ts';
 import { filesOfLanguage, type SiteFiles } from '../build/site-files.ts';
 import { withoutUnusedFonts } from './formula-fonts.ts';
@@ -20,7 +21,9 @@ const PAGE_CUT =
  */
 const PREPARED_WORLD = /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>/;
 
-function pack(files: SiteFiles): Buffer {
+/** Returns one language's pack before compression. */
+function pack(site: SiteFiles, lang: Lang): Buffer {
+  const files = withoutUnusedFonts(filesOfLanguage(site, lang));
   // Latin-1 maps bytes to characters one to one, so binary files survive.
   const pieces = new Map<string, number>();
   const indexOf = (piece: string) => pieces.get(piece) ?? pieces.set(piece, pieces.size).size - 1;
@@ -36,18 +39,33 @@ function pack(files: SiteFiles): Buffer {
     files: Object.fromEntries(entries),
   };
   const body = Buffer.from([...pieces.keys()].join(''), 'latin1');
-  return gzipSync(Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]), { level: 9 });
+  return Buffer.concat([Buffer.from(`${JSON.stringify(header)}\n`), body]);
 }
 
-/** The packs and their catalogue, to be added to the site. */
-export function offlinePacks(site: SiteFiles): SiteFiles {
+function withCatalog(packs: readonly (readonly [Lang, Buffer])[]): SiteFiles {
   const files = new Map<string, Buffer>();
-  const offers = LANGUAGES.map((lang) => {
-    const content = pack(withoutUnusedFonts(filesOfLanguage(site, lang)));
+  const offers = packs.map(([lang, content]) => {
     const version = createHash('sha256').update(content).digest('hex').slice(0, 16);
     const path = `offline/${lang}-${version}.bin`;
     files.set(path, content);
     return [lang, { version, path, bytes: content.length }];
   });
   return files.set(CATALOG_PATH, Buffer.from(JSON.stringify(Object.fromEntries(offers))));
+}
+
+const COMPRESSION = { level: 9 };
+
+/** The packs and their catalogue, to be added to the site. */
+export function offlinePacks(site: SiteFiles): SiteFiles {
+  return withCatalog(LANGUAGES.map((lang) => [lang, gzipSync(pack(site, lang), COMPRESSION)]));
+}
+
+/** The same, compressed on other threads. */
+export async function offlinePacksInBackground(site: SiteFiles): Promise<SiteFiles> {
+  const packs = LANGUAGES.map(async (lang) => {
+    const plain = pack(site, lang);
+    // With room for the whole result, zlib does not have to wait for this thread after each chunk.
+    return [lang, await promisify(gzip)(plain, { ...COMPRESSION, chunkSize: plain.length })] as const;
+  });
+  return withCatalog(await Promise.all(packs));
 }
