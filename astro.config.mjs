@@ -21,6 +21,7 @@ import { slidesPlugin } from './src/site/build/slides.ts';
 import { starlightOptions } from './src/site/build/starlight-options.ts';
 import { tablePlugin } from './src/site/build/tables.ts';
 import { watchData } from './src/site/build/watch-data.ts';
+import { widgetImports } from './src/site/build/widget-imports.ts';
 import { buildProgress } from './tools/build/progress.ts';
 
 /** Public address, for canonical links and the sitemap: `SITE=https://example.org npm run build`. */
@@ -50,6 +51,7 @@ export default defineConfig({
     plugins: [
       slidesPlugin(),
       lessonImports(),
+      widgetImports(),
       nativeLayersPlugin(),
       chunksPlugin(),
       importedStylesPlugin(),

@@ -112,9 +112,9 @@ export function chunksPlugin() {
     apply: 'build' as const,
     applyToEnvironment: ({ name }: { readonly name: string }) => name === 'client',
     options: (options: object) => ({ ...options, preserveEntrySignatures: 'allow-extension' as const }),
-    // Otherwise each exercise or widget would load everything that its authoring interface re-exports.
+    // Otherwise each exercise would load everything that the authoring interface re-exports.
     transform: {
-      filter: { id: /\/src\/(widgets\/)?authoring\.ts$/ },
+      filter: { id: /\/src\/authoring\.ts$/ },
       handler: () => ({ moduleSideEffects: false }),
     },
     outputOptions: (options: object) => ({ ...options, codeSplitting: chunkGroups() }),

@@ -1,0 +1,43 @@
+import { resolve } from 'node:path';
+import { rolldown } from 'rolldown';
+import { expect, it } from 'vitest';
+import { widgetImports, withDirectImports } from '../../../../src/site/build/widget-imports.ts';
+
+const FILE = resolve('src/widgets/explorables/Sample.ts');
+
+/** Bundles a widget, and lists every module of its import graph, style sheets included. */
+async function bundle(imports: string) {
+  const graph: string[] = [];
+  const sample = {
+    name: 'sample',
+    resolveId: (id: string) => (id === FILE ? id : null),
+    load: (id: string) => (id === FILE ? `${imports}\nexport default [Slider, count];` : null),
+    moduleParsed: ({ id }: { id: string }) => void graph.push(id),
+  };
+  const plugins = [sample, widgetImports()];
+  const build = await rolldown({
+    input: FILE,
+    external: /^preact/,
+    moduleTypes: { '.css': 'empty' },
+    plugins,
+  });
+  const { output } = await build.generate();
+  return { graph: graph.sort(), code: output[0].code };
+}
+
+it('a widget gets the same modules and code through the entry module as by direct imports', async () => {
+  const direct = await bundle(`import { Slider } from '../ui/controls/Slider.tsx';
+    import { whole as count } from '../ui/controls/link-fields.ts';`);
+  expect(direct.graph.join()).toContain('.css');
+  expect(
+    await bundle(`import {\n  type Lang,\n  Slider,\n  whole as count,\n} from '../authoring.ts';`),
+  ).toEqual(direct);
+});
+
+it('leaves the interface for exercises alone, and an unknown name to the bundler', () => {
+  const other = "import { votes } from '../../authoring.ts';";
+  expect(withDirectImports(other, FILE)).toBe(other);
+  expect(withDirectImports("import { Nothing } from '../authoring.ts';", FILE)).toContain(
+    '"../authoring.ts"',
+  );
+});
