@@ -14,7 +14,7 @@ import { recheckConnectivity } from './process.ts';
 import { isRingIntact } from './rings.ts';
 import { broadcastVoteInfo, publishQuorum, reachableMembers } from './sync.ts';
 import type { QuorumWorld } from './types.ts';
-import { rereadVoteSettings, type VoteChange } from './vote-settings.ts';
+import { rereadVoteSettings } from './vote-settings.ts';
 import { calculateQuorum, ownNode, setExpected, totalVotes } from './votequorum.ts';
 
 export type SetExpectedVotesResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
@@ -62,7 +62,7 @@ export function setDeviceVotes(ctx: Context<QuorumWorld>, host: string, votes: n
   if (!own || !device || device.votes === votes) return;
   const { process } = own;
   process.config = { ...process.config, device: { ...device, votes } };
-  const { hasNewExpected } = rereadVoteSettings(process.votequorum, process.config);
+  const hasNewExpected = rereadVoteSettings(process.votequorum, process.config);
   const { expectedVotes } = ownNode(process.votequorum);
   broadcastVoteInfo(ctx, own);
   if (hasNewExpected) setExpectedOnMembers(ctx, own, expectedVotes);
@@ -91,7 +91,7 @@ function reread(
   ctx: Context<QuorumWorld>,
   { host, process }: RunningCorosync,
   requestedBy: number,
-): VoteChange | undefined {
+): { readonly hasNewExpected: boolean } | undefined {
   const { pid } = process;
   const refuse = (error: string, changes: readonly AddressChange[] = []) => {
     ctx.emit('quorum.reload-refused', { pid, requestedBy, error, changes }, host);
@@ -111,7 +111,7 @@ function reread(
   ctx.emit('quorum.reloaded', { pid, requestedBy, configVersion: config.configVersion, isRenamed }, host);
   reportIgnored(ctx, host, 'corosync', ignoredCorosyncSettings(check.root));
   reportBestLinks(ctx, { host, process }, before);
-  return rereadVoteSettings(process.votequorum, config);
+  return { hasNewExpected: rereadVoteSettings(process.votequorum, config) };
 }
 
 /**

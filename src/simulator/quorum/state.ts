@@ -65,8 +65,6 @@ export interface Votequorum {
   /** The lowest and highest member ids when this node was last quorate; absent until then. */
   lowestNodeId?: number;
   highestNodeId?: number;
-  /** The expected votes as last configured or set manually. */
-  expectedVotesBarrier: number;
   ringMembers: readonly number[];
   previousRingMembers: readonly number[];
 }

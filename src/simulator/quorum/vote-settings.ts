@@ -67,33 +67,22 @@ export function startVotequorum(config: CorosyncConfig, nodeId: number): Votequo
     lastManStanding: config.lastManStanding ?? false,
     lastManStandingWindowMs: config.lastManStandingWindowMs ?? WINDOW_DEFAULT_MS,
     tieBreaker,
-    expectedVotesBarrier: votes.expected,
     ringMembers: [nodeId],
     previousRingMembers: [],
   };
 }
 
-/** The changes from a reload that affect other members. */
-export interface VoteChange {
-  readonly hasNewVotes: boolean;
-  readonly hasNewExpected: boolean;
-}
-
 /**
  * Applies a reloaded configuration to the votes, expected votes, two_node and device votes. The other modes do not
- * change.
+ * change. Returns whether the expected votes have changed, which the other members must then adopt.
  */
-export function rereadVoteSettings(vq: Votequorum, config: CorosyncConfig): VoteChange {
+export function rereadVoteSettings(vq: Votequorum, config: CorosyncConfig): boolean {
   const votes = configuredVotes(config, vq.nodeId);
   const own = ownNode(vq);
-  const change = {
-    hasNewVotes: own.votes !== votes.own,
-    hasNewExpected: own.expectedVotes !== votes.expected,
-  };
+  const hasNewExpected = own.expectedVotes !== votes.expected;
   own.votes = votes.own;
   own.expectedVotes = votes.expected;
   vq.deviceVotes = votes.device;
   vq.twoNode = (config.twoNode ?? false) && vq.tieBreaker === 'none' && config.device === undefined;
-  vq.expectedVotesBarrier = votes.expected;
-  return change;
+  return hasNewExpected;
 }

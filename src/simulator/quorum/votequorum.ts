@@ -151,7 +151,6 @@ export function receiveDeviceVotes(vq: Votequorum, senderId: number, votes: numb
 /** Sets the expected votes of all members, for a manual change or a reload. */
 export function setExpected(vq: Votequorum, expectedVotes: number): void {
   setMembersExpectedVotes(vq, expectedVotes);
-  vq.expectedVotesBarrier = expectedVotes;
   recalculate(vq, true);
 }
 
