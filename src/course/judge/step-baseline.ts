@@ -54,9 +54,10 @@ export function stepBaseline(
   const harms = bindGoals(written, {}, { lang, sentences, code: {}, conditions: [] }).map(
     (harm, index): PossibleHarm => {
       const guest = written[index]?.['guest-lost-data'];
-      return typeof guest === 'string'
-        ? { ...harm, isExcusedBy: (sample) => hasCrashed(sample, vmidOf(guest)) }
-        : harm;
+      if (!written[index]?.losesData) return harm;
+      const isExcusedBy =
+        typeof guest === 'string' ? (sample: World) => hasCrashed(sample, vmidOf(guest)) : undefined;
+      return { ...harm, losesData: true, isExcusedBy };
     },
   );
   return new Baseline(start, steps, harms, { lang, sentences });
