@@ -212,7 +212,7 @@ export class Simulation<W extends KernelWorld> {
 
   /** An independent run with the same past up to now. */
   fork(): Simulation<W> {
-    const copy = new Simulation(this.#definition);
+    const copy = new Simulation(this.#definition, { keepsCheckpoints: this.#keepsCheckpoints });
     copy.replay({ entries: this.#entries.slice(0, this.#applied), endMs: this.nowMs });
     return copy;
   }

@@ -8,8 +8,9 @@ import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { createShellEngine, typeLine } from '../../../../src/course/worlds/start.ts';
 import { COLLECT_COMMAND } from '../../../../src/my-cluster/collect-command.ts';
 import { COURSE_NAMES, valuesOf } from '../../../../src/my-cluster/lab-check/names.ts';
+import { definitionOf } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
-import { cloneWorld } from '../../../../src/simulator/kernel/simulation.ts';
+import { cloneWorld, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 import { DUAL_NODE_ID } from '../../../../src/site/exercises/catalog.ts';
 import { compileSource } from '../../../../src/site/exercises/files.ts';
 import { CATALOG } from '../../../../src/site/exercises/index.ts';
@@ -19,21 +20,44 @@ const lab = bindExercise(exercise, {}, valuesOf(COURSE_NAMES));
 
 export const STEP_IDS = lab.steps.map(({ id }) => id);
 
-/** Plays the solution up to and including the step `last`, and then the script. */
-export function build(last: string | undefined, script = ''): ShellWorld {
-  const simulation = simulationOf(lab.start);
-  const steps = lab.steps.slice(0, STEP_IDS.indexOf(last) + 1);
-  const failure =
-    steps.map((step) => playStep(step, simulation)).find(Boolean) ??
-    runAtOnce(
-      parseSolution(script, () => undefined),
-      simulation,
-    );
+const played = new Map<string | undefined, ShellWorld>();
+const collected = new WeakMap<ShellWorld, Map<string, string>>();
+
+/** Continues on a copy of the World. */
+function after(world: ShellWorld, play: (run: Simulation<ShellWorld>) => unknown): ShellWorld {
+  const run = new Simulation(definitionOf(world), { keepsCheckpoints: false });
+  const failure = play(run);
   if (failure) throw new Error(JSON.stringify(failure));
-  return simulation.world;
+  const snapshot = run.snapshot();
+  if (!snapshot) throw new Error('A command is still running that a copy could not resume.');
+  return snapshot;
+}
+
+function solvedUpTo(last: string | undefined): ShellWorld {
+  const index = STEP_IDS.indexOf(last);
+  const world =
+    played.get(last) ??
+    (index < 0
+      ? simulationOf(lab.start).world
+      : after(solvedUpTo(STEP_IDS[index - 1]), (run) => playStep(lab.steps[index], run)));
+  played.set(last, world);
+  return world;
+}
+
+/** Plays the solution up to and including the step `last`, and then the script. Tests share the result. */
+export function build(last: string | undefined, script = ''): Readonly<ShellWorld> {
+  const lines = parseSolution(script, () => undefined);
+  return script === '' ? solvedUpTo(last) : after(solvedUpTo(last), (run) => runAtOnce(lines, run));
 }
 
 export function collect(world: ShellWorld, node = 'PMX1'): string {
+  const texts = collected.get(world) ?? new Map<string, string>();
+  const text = texts.get(node) ?? runCollectCommand(world, node);
+  collected.set(world, texts.set(node, text));
+  return text;
+}
+
+function runCollectCommand(world: ShellWorld, node: string): string {
   const engine = createShellEngine(cloneWorld(world, ['events', 'output']));
   typeLine(engine, node, COLLECT_COMMAND);
   engine.runUntil(world.kernel.nowMs + 60_000);
