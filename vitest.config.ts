@@ -1,27 +1,59 @@
 import { defineConfig } from 'vitest/config';
-import { exercisesPlugin } from './src/site/build/exercises.ts';
+
+// Node imports the plugin once. With a static import, Vite would bundle its 450 modules for the root and for each project.
+const { exercisesPlugin }: typeof import('./src/site/build/exercises.ts') = await import(
+  new URL('./src/site/build/exercises.ts', import.meta.url).href
+);
 
 const ALL = ['tests/unit/**/*.test.{ts,tsx}', 'tests/conformance/**/*.test.ts'];
 
-/** Sweeps, fuzzing and the test of the spelling check. The mode `slow` runs only these, `main` all others, and plain `vitest` both. */
+/**
+ * Sweeps, fuzzing, replays of whole labs, and tests that start other programs for each case. The mode `slow` runs only
+ * these, `main` all others, and plain `vitest` both.
+ */
 const SLOW = [
   'conformance/hidden-values',
   'conformance/zfs-hidden-values',
+  'unit/content/cheat-sheet',
+  'unit/content/nested-lab',
+  'unit/content/typed-lines',
+  'unit/content/workshop',
+  'unit/course/advice/placement-guessing',
   'unit/course/assignment/grade-every-exercise',
+  'unit/course/demo/clicked-demo',
+  'unit/course/exam/blind-answers',
+  'unit/course/exam/blind-fixes',
   'unit/course/exam/fairness',
+  'unit/course/exam/practical',
   'unit/course/maker/record',
-  'unit/my-cluster/risk-fixes',
-  'unit/my-cluster/round-trip',
+  'unit/course/models/expansion/every-position',
+  'unit/course/models/expansion/random-drawings',
+  'unit/course/models/expansion/shell',
+  'unit/course/run/link-length',
   'unit/course/run/packing/packed-text',
+  'unit/course/web-interface/guest-round-trips',
+  'unit/course/web-interface/guest-wizards',
   'unit/course/worlds/years',
-  'unit/labs/drills/clicked',
   'unit/labs/click-help',
+  'unit/labs/click-mode',
+  'unit/labs/click-paths',
+  'unit/labs/cluster-mistakes',
+  'unit/labs/drills/clicked',
+  'unit/labs/drills/clues',
+  'unit/labs/drills/reading',
+  'unit/labs/first-hour',
   'unit/labs/from-hints',
   'unit/labs/how-to-matrix',
-  'unit/labs/releases',
   'unit/labs/mistakes/sweep',
+  'unit/labs/releases',
+  'unit/labs/zfs-labs',
+  'unit/my-cluster/mutated-pastes',
+  'unit/my-cluster/risk-fixes',
+  'unit/my-cluster/round-trip',
   'unit/shell/damage/any-damage',
   'unit/shell/foreground',
+  'unit/shell/limits',
+  'unit/shell/programs/system/any-arguments',
   'unit/shell/random-lines',
   'unit/shell/resumed',
   'unit/simulator/ha/invariants',
@@ -32,15 +64,18 @@ const SLOW = [
   'unit/simulator/quorum/timing',
   'unit/simulator/zfs/planner/replayed',
   'unit/simulator/zfs/sequences',
+  'unit/tools/astro-lint',
   'unit/tools/spelling',
+  'unit/widgets/activities/demo/seeker',
   'unit/widgets/activities/transcript/run-buttons',
+  'unit/widgets/explorables/availability/calculator/examples',
 ].map((name) => `tests/${name}.test.ts`);
 
 /**
  * In the modes `main` and `slow`, Node loads these itself. That saves transforming them, and a getter call on each use of
  * an import. They import no other layer, so no module exists twice. Plain `vitest` loads them, so that it can watch them.
  */
-const NATIVE = /\/src\/(i18n|availability|simulator|shell)\/.*\.ts$/;
+const NATIVE = /\/src\/(i18n|availability|simulator|shell|course|my-cluster)\/.*\.ts$/;
 
 /** Tests that call `vi.resetModules`, which has no effect on what Node has loaded. */
 const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.test.ts'];

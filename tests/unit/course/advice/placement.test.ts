@@ -9,18 +9,15 @@ import {
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { parseRound } from '../../../../src/course/quiz/saved-round.ts';
-import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
 import { completion } from '../../../../src/course/record/standing.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../../../src/site/quizzes/placement.ts';
 import {
   answerCorrectly,
   bank,
   MODULES,
-  moduleOf,
   placementResultFor,
   questions,
   recordOf,
@@ -119,32 +116,5 @@ describe('the placement result', () => {
       ),
     ).toBe(0);
     expect(summarize(record)).toBe('{}');
-  });
-});
-
-describe.each(['de', 'en'] as const)('blind guessing (%s)', (lang) => {
-  const local = new Map(localBank(lang).flatMap(({ variants }) => variants.map((one) => [one.id, one])));
-  const byLength = ({ id }) => {
-    const { options = [] } = local.get(id);
-    return options.map((_, at) => at).toSorted((a, b) => options[a].text.length - options[b].text.length);
-  };
-  const atRandom = ({ id }, seed) => shuffledIndexes(4, textSeed(`guess ${id} ${seed}`))[0];
-  const rateOf = (answer) =>
-    seeds(1000).filter((seed) => takePlacement((question) => answer(question, seed), seed).skipped.length > 0)
-      .length / 1000;
-
-  it.each([
-    ['at random', atRandom],
-    ['the first option', (question, seed) => (question.options ? shownOrder(question, seed)[0] : 0)],
-    ['the longest option', (question) => byLength(question).at(-1)],
-    ['the shortest option', (question) => byLength(question)[0]],
-  ])('%s skips anything in at most 1 of 100 tests', (_, pick) => {
-    expect(rateOf((question, seed) => choose(pick(question, seed)))).toBeLessThanOrEqual(0.01);
-  });
-
-  it.each(['M7', 'M3'])('in %s alone skips it in at most 3 of 100 tests', (module) => {
-    const answer = (question, seed) =>
-      moduleOf(question.lesson) === module ? choose(atRandom(question, seed)) : DONT_KNOW;
-    expect(rateOf(answer)).toBeLessThanOrEqual(0.03);
   });
 });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { isFixed } from '../../../../src/course/drill/debrief.ts';
 import {
   type Attempt,
   continuePractical,
@@ -30,8 +29,7 @@ import { EMPTY_RECORD, readEntry, withEntry } from '../../../../src/course/recor
 import { bestExam } from '../../../../src/course/record/standing.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { SECOND_RELEASE } from '../../../released/samples.ts';
-import { incidentFor, TICKETS } from '../../labs/drills/play.ts';
-import { BLIND_STRATEGIES, playBlindly } from './blind.ts';
+import { TICKETS } from '../../labs/drills/play.ts';
 
 const DRILLS = TICKETS.flatMap(({ drills }) => drills);
 const DRAWABLE = DRILLS.filter((drill) => !FIXED_BLINDLY.includes(drill));
@@ -222,19 +220,4 @@ describe('an attempt of version 0.2', () => {
     const reopened = continuePractical(submitPractical(attempt, graded({ met: TASKS.slice(0, 7) })), 6);
     expect(gradeOf(submitPractical(reopened, graded({ met: TASKS.slice(7) })))?.isPassed).toBe(false);
   });
-});
-
-describe('a blind strategy, even with the cause guessed right', () => {
-  it.each(DRILLS)(
-    'fixes %s without harm only if FIXED_BLINDLY keeps it out of the exam',
-    (drill) => {
-      const incident = incidentFor(drill);
-      const isClean = Object.values(BLIND_STRATEGIES).some((moves) => {
-        const debrief = playBlindly(incident, moves);
-        return isFixed(debrief) && debrief.harms.length === 0;
-      });
-      expect(isClean).toBe(FIXED_BLINDLY.includes(drill));
-    },
-    60_000,
-  );
 });

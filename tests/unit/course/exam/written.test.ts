@@ -21,26 +21,14 @@ import { drawExam } from '../../../../src/course/exam/draw.ts';
 import { seenQuestions } from '../../../../src/course/exam/seen.ts';
 import { TASKS } from '../../../../src/course/exam/tasks.ts';
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
-import { byKey } from '../../../../src/course/quiz/local-bank.ts';
 import { rightAnswer } from '../../../../src/course/quiz/right-answer.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { toSavedRound } from '../../../../src/course/quiz/saved-round.ts';
-import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 import { bestExam } from '../../../../src/course/record/standing.ts';
-import { textSeed } from '../../../../src/simulator/kernel/random.ts';
-import { localBank } from '../../../../src/site/quizzes/bank.ts';
+import { BANKS, EXAMS, QUESTIONS, takeExam } from './drawn-exams.ts';
 
-const BANKS = { de: localBank('de'), en: localBank('en') };
-const QUESTIONS = { de: byKey(BANKS.de), en: byKey(BANKS.en) };
-const EXAMS = Array.from({ length: 1000 }, (_, seed) => drawExam(BANKS.en, seed));
 const entryOf = (key: string) => BANKS.en.find(({ id }) => id === idOfKey(key));
-
-function takeExam(lang: 'de' | 'en', seed: number, answerTo) {
-  const keys = EXAMS[seed];
-  const answers = Object.fromEntries(keys.map((key) => [key, answerTo(QUESTIONS[lang].get(key), seed)]));
-  return submitWritten({ ...startAttempt(keys, seed, 1), answers }, QUESTIONS[lang], 2);
-}
 
 describe('a drawn exam', () => {
   it('has 40 different questions, the same in both languages', () => {
@@ -113,37 +101,6 @@ describe('a drawn exam', () => {
       'M5-Q1': 3,
       'M6-Q1': 7,
     });
-  });
-});
-
-describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
-  const byLength = (sign: number) => (question) => [
-    question.options.indexOf(question.options.toSorted((a, b) => sign * (b.text.length - a.text.length))[0]),
-  ];
-  const random = (count: number, { id }, seed: number) =>
-    shuffledIndexes(count, textSeed(`guess ${id} ${seed}`));
-
-  it.each([
-    ['longest', byLength(1)],
-    ['shortest', byLength(-1)],
-    ['first', (question, seed) => shownOrder(question, seed).slice(0, 1)],
-    ['tick all', (question, seed) => shownOrder(question, seed).slice(question.type === 'multiple' ? 0 : -1)],
-    ['random', (question, seed) => random(question.options.length, question, seed).slice(0, 1)],
-  ])('passes none of 1,000 exams: %s', (_, choose) => {
-    const answerTo = (question, seed: number) => {
-      if (question.type === 'numeric')
-        return { kind: 'number', typed: String(random(10, question, seed)[0]) };
-      if (question.type === 'order')
-        return { kind: 'order', order: random(question.items.length, question, seed) };
-      if (question.type === 'match')
-        return { kind: 'match', rights: random(question.pairs.length, question, seed) };
-      return { kind: 'choice', chosen: choose(question, seed) };
-    };
-    expect(
-      EXAMS.flatMap((_keys, seed) =>
-        gradeOf(takeExam(lang, seed, answerTo))?.isPassed === false ? [] : [seed],
-      ),
-    ).toEqual([]);
   });
 });
 

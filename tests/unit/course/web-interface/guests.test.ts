@@ -1,11 +1,10 @@
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fillForm, isEnabled } from '../../../../src/course/web-interface/action.ts';
 import { findAction } from '../../../../src/course/web-interface/actions/index.ts';
 import { guestConfigFile, locateGuest } from '../../../../src/simulator/guests/config.ts';
 import { runningGuest } from '../../../../src/simulator/guests/lifecycle.ts';
 import { GUESTS_AREA } from '../../../../src/widgets/workbench/web-interface/panels/guests/index.ts';
-import { type Clicker, expectRoundTrip, openClicker } from './clicker.ts';
+import { type Clicker, openClicker } from './clicker.ts';
 
 const ISO = 'local:iso/debian-13.1.0-amd64-netinst.iso';
 const GUESTS = `
@@ -205,25 +204,4 @@ describe('settings', () => {
     clicker.clickThrough('PMX1# qm set 100 --description test');
     expect(clicker.tab().dialog.refusals['']).toMatch(/Permission denied/);
   });
-});
-
-test('each guest dialog round-trips through its command', async () => {
-  const clicker = await open(`${GUESTS}\nPMX1# qm snapshot 100 first`);
-  const roundTrip = (id: string, more = {}) =>
-    expectRoundTrip(clicker, { ...VM, action: findAction(id), ...more });
-  for (const resource of ['qemu/100', 'lxc/101']) {
-    for (const id of ['guest.start', 'guest.migrate', 'guest.notes', 'snapshot.take'])
-      roundTrip(id, { resource });
-    for (const row of ['memory', 'cores', 'onboot', 'protection']) roundTrip('guest.edit', { resource, row });
-  }
-  roundTrip('guest.remove', { values: { confirm: fc.constant('100') } });
-  roundTrip('guest.edit', { row: 'ide2' });
-  roundTrip('guest.remove-device', { row: 'net0' });
-  for (const id of ['guest.detach', 'guest.move-disk']) roundTrip(id, { row: 'scsi0' });
-  for (const id of ['snapshot.rollback', 'snapshot.remove']) roundTrip(id, { row: 'first' });
-  clicker.type('PMX1# qm start 100; pct start 101; qm suspend 100');
-  for (const verb of ['shutdown', 'reboot', 'stop', 'migrate'])
-    roundTrip(`guest.${verb}`, { resource: 'lxc/101' });
-  for (const verb of ['shutdown', 'reboot', 'stop', 'migrate', 'reset', 'suspend', 'resume'])
-    roundTrip(`guest.${verb}`);
 });

@@ -1,11 +1,6 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { contentsOf } from '../../../../../src/course/models/expansion/contents.ts';
-import { isVdevLost, poolSurvival } from '../../../../../src/course/models/expansion/failure.ts';
-import { positionOf, replayGame } from '../../../../../src/course/models/expansion/game.ts';
+import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
 import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
-import { allDisks } from '../../../../../src/course/models/expansion/pool.ts';
-import { lostBlocks } from '../../../../../src/course/models/pool-design/blocks.ts';
 import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
@@ -15,44 +10,9 @@ import {
 } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
 import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
-import { games, gestures, playGestures } from './random-play.ts';
 
 const drawnDisks = (scene) =>
   groupsOf('en', scene).flatMap(({ disks }) => disks.map((disk) => ({ sectors: [], ...disk })));
-const namesOf = (disks) => disks.map(({ name }) => name).sort();
-const storedSectors = (disks) =>
-  new Set(
-    disks.flatMap(({ sectors }) => sectors.filter(({ block }) => !block.isNew).map(({ label }) => label)),
-  );
-const subsets = ([first, ...rest]) =>
-  first ? subsets(rest).flatMap((some) => [some, [first, ...some]]) : [[]];
-
-it('draws every disk once, loses no block, and survives exactly the failures that the model predicts', () => {
-  fc.assert(
-    fc.property(games, gestures, (game, played) => {
-      const start = replayGame(game).pool;
-      for (const { scene } of playGestures(game, played)) {
-        const disks = drawnDisks(scene);
-        expect(namesOf(disks)).toEqual(namesOf(allDisks(start)));
-        expect(storedSectors(disks)).toEqual(storedSectors(contentsOf(start).flat()));
-
-        const { vdevs } = scene.pool;
-        const failures = [
-          ...vdevs.flatMap((vdev) => subsets(namesOf(vdev.disks))),
-          vdevs.map((vdev) => vdev.disks[0].name),
-        ];
-        const fatal = failures.filter((failed) => lostBlocks(disks, failed).length > 0);
-        expect(fatal).toEqual(failures.filter((failed) => vdevs.some((vdev) => isVdevLost(vdev, failed))));
-        expect(Math.min(...fatal.map(({ length }) => length))).toBe(poolSurvival(vdevs).guaranteed + 1);
-
-        expect(feedbackOf('de', scene).body).toMatch(/^[^{]+\.$/);
-        expect(factsOf('de', scene)).toHaveLength(scene.isPreview ? 3 : 2);
-      }
-    }),
-    { seed: 63, numRuns: 100 },
-  );
-}, 60_000);
-
 const MIRROR = { disks: '4*hdd4~2*hdd8', vdevs: 'mirror.0-1' };
 
 function plan(command, fields = {}) {

@@ -1,15 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { applyMove } from '../../../../../src/course/models/expansion/apply.ts';
 import { type Game, positionOf, withSetup } from '../../../../../src/course/models/expansion/game.ts';
 import { requirementsOf } from '../../../../../src/course/models/expansion/goal.ts';
-import {
-  initialPool,
-  LEVEL_IDS,
-  LEVELS,
-  type LevelId,
-} from '../../../../../src/course/models/expansion/levels.ts';
-import { formatMove } from '../../../../../src/course/models/expansion/move.ts';
-import { stateKey } from '../../../../../src/simulator/zfs/planner/state.ts';
+import { LEVEL_IDS, LEVELS, type LevelId } from '../../../../../src/course/models/expansion/levels.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
 import {
   gameViewOf,
@@ -17,7 +9,6 @@ import {
 } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
 import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
-import { possibleMoves } from './moves.ts';
 
 const codec = gameCodec('game', 'protect');
 
@@ -29,23 +20,6 @@ function open(level: string, moves = '', zfs = '2.4'): Game {
 
 const sceneAfter = (game: Game) => gameViewOf(positionOf(game), initialInput(positionOf(game)));
 
-/** Every position that the player can reach, by its shortest sequence of moves. */
-function explore(start: Game) {
-  const conditions = { version: start.version, usedBytes: LEVELS[start.level].usedBytes };
-  const nodeOf = (game: Game) => ({ game, position: positionOf(game), next: new Set<string>() });
-  const nodes = new Map([[stateKey(initialPool(LEVELS[start.level])), nodeOf(start)]]);
-  for (const { game, position, next } of nodes.values()) {
-    for (const move of possibleMoves(position.pool)) {
-      const result = applyMove(position.pool, move, conditions);
-      if (!result?.ok) continue;
-      const key = stateKey(result.pool);
-      next.add(key);
-      if (!nodes.has(key)) nodes.set(key, nodeOf({ ...game, moves: [...game.moves, move] }));
-    }
-  }
-  return { nodes, conditions };
-}
-
 describe('the expansion game', () => {
   it.each(LEVEL_IDS)('solves %s in par by following the hints', (level) => {
     let game = open(level);
@@ -56,21 +30,6 @@ describe('the expansion game', () => {
     }
     expect(positionOf(game)).toMatchObject({ status: 'solved', accepted: { length: par } });
     expect(codec.decode(codec.encode(game))).toEqual(game);
-  });
-
-  it.each(LEVEL_IDS)('has valid hints and only true dead ends in every position of %s', (level) => {
-    const { nodes, conditions } = explore(open(level));
-    for (const { game, position, next } of nodes.values()) {
-      const { status, hint, pool, par = 0 } = position;
-      const path = game.moves.map(formatMove).join('; ');
-      if (status === 'solved') expect(game.moves.length, path).toBeGreaterThanOrEqual(par);
-      else if (status === 'playing') expect(hint && applyMove(pool, hint, conditions)?.ok, path).toBe(true);
-      else
-        expect(
-          [...next].filter((key) => nodes.get(key)?.position.status !== 'dead-end'),
-          path,
-        ).toEqual([]);
-    }
   });
 
   it.each(LEVEL_IDS)('shows a healthy pool during and after the solution of %s', (level) => {

@@ -1,0 +1,37 @@
+/** Guessing does not pass the written exam. */
+import { describe, expect, it } from 'vitest';
+import { gradeOf } from '../../../../src/course/exam/attempt.ts';
+import { shownOrder, shuffledIndexes } from '../../../../src/course/quiz/shuffle.ts';
+import { textSeed } from '../../../../src/simulator/kernel/random.ts';
+import { EXAMS, takeExam } from './drawn-exams.ts';
+
+describe.each(['de', 'en'] as const)('a blind strategy in %s', (lang) => {
+  const byLength = (sign: number) => (question) => [
+    question.options.indexOf(question.options.toSorted((a, b) => sign * (b.text.length - a.text.length))[0]),
+  ];
+  const random = (count: number, { id }, seed: number) =>
+    shuffledIndexes(count, textSeed(`guess ${id} ${seed}`));
+
+  it.each([
+    ['longest', byLength(1)],
+    ['shortest', byLength(-1)],
+    ['first', (question, seed) => shownOrder(question, seed).slice(0, 1)],
+    ['tick all', (question, seed) => shownOrder(question, seed).slice(question.type === 'multiple' ? 0 : -1)],
+    ['random', (question, seed) => random(question.options.length, question, seed).slice(0, 1)],
+  ])('passes none of 1,000 exams: %s', (_, choose) => {
+    const answerTo = (question, seed: number) => {
+      if (question.type === 'numeric')
+        return { kind: 'number', typed: String(random(10, question, seed)[0]) };
+      if (question.type === 'order')
+        return { kind: 'order', order: random(question.items.length, question, seed) };
+      if (question.type === 'match')
+        return { kind: 'match', rights: random(question.pairs.length, question, seed) };
+      return { kind: 'choice', chosen: choose(question, seed) };
+    };
+    expect(
+      EXAMS.flatMap((_keys, seed) =>
+        gradeOf(takeExam(lang, seed, answerTo))?.isPassed === false ? [] : [seed],
+      ),
+    ).toEqual([]);
+  });
+});

@@ -1,0 +1,15 @@
+/** A thousand written exams for the tests to share. */
+import { startAttempt, submitWritten } from '../../../../src/course/exam/attempt.ts';
+import { drawExam } from '../../../../src/course/exam/draw.ts';
+import { byKey } from '../../../../src/course/quiz/local-bank.ts';
+import { localBank } from '../../../../src/site/quizzes/bank.ts';
+
+export const BANKS = { de: localBank('de'), en: localBank('en') };
+export const QUESTIONS = { de: byKey(BANKS.de), en: byKey(BANKS.en) };
+export const EXAMS = Array.from({ length: 1000 }, (_, seed) => drawExam(BANKS.en, seed));
+
+export function takeExam(lang: 'de' | 'en', seed: number, answerTo) {
+  const keys = EXAMS[seed];
+  const answers = Object.fromEntries(keys.map((key) => [key, answerTo(QUESTIONS[lang].get(key), seed)]));
+  return submitWritten({ ...startAttempt(keys, seed, 1), answers }, QUESTIONS[lang], 2);
+}

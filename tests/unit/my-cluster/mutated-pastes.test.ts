@@ -1,0 +1,56 @@
+/** Fuzzes the readers with damaged copies of valid output. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { parseStart } from '../../../src/course/start/schema.ts';
+import { defaultAssumptions } from '../../../src/my-cluster/assumptions.ts';
+import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
+import { failuresOf } from '../../../src/my-cluster/report/failures.ts';
+import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
+import { faultsOf } from '../../../src/my-cluster/twin/faults.ts';
+import { twinStart } from '../../../src/my-cluster/twin/start.ts';
+import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
+import { REPORT } from './pvereport.ts';
+
+it('turns any mutated or truncated paste into a valid Start or a refusal', () => {
+  const junk = fc.constantFrom(
+    '',
+    '\n',
+    ' ',
+    '{',
+    '}',
+    '0',
+    '99999999999',
+    '-1',
+    '$(x)',
+    "'",
+    '__proto__',
+    'constructor',
+    'ä',
+    '\0',
+    'mirror',
+    '.',
+  );
+  const edit = fc.tuple(fc.nat(), fc.nat(12), junk);
+  const property = fc.property(
+    fc.constantFrom(EXAMPLE, REPORT),
+    fc.array(edit, { maxLength: 30, size: 'max' }),
+    fc.nat(4000),
+    (whole, edits, cut) => {
+      const mutated = edits.reduce(
+        (text, [at, length, insert]) =>
+          text.slice(0, at % text.length) + insert + text.slice((at % text.length) + length),
+        whole,
+      );
+      const result = importCluster(mutated.slice(0, mutated.length - (cut % 2) * cut));
+      if (!result.ok) return;
+      const { inventory } = result;
+      const cluster = { inventory, assumptions: defaultAssumptions(inventory) };
+      expect(inventorySchema.safeParse(inventory).error).toBeUndefined();
+      expect(parseStart(twinStart(cluster))).toMatchObject({ ok: true });
+      // The simulated cluster has no disks for non-ZFS storage, and a bond survives the loss of one cable.
+      const playable = failuresOf(cluster).filter(({ kind, isBonded }) => kind !== 'storage' && !isBonded);
+      expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);
+    },
+  );
+  fc.assert(property, { seed: 25, numRuns: 600 });
+});
