@@ -13,7 +13,7 @@ import { reportPath, reportTimes } from './times.ts';
 function vitest(name: string, mode: string, filters: readonly string[] = []): Step {
   const reporters = '--reporter minimal --reporter ./tools/test/vitest-times.ts';
   const files = filters.map((filter) => JSON.stringify(filter)).join(' ');
-  return { name, command: `npx vitest run --mode ${mode} ${reporters} ${files}` };
+  return { name, command: `npx vitest run --configLoader native --mode ${mode} ${reporters} ${files}` };
 }
 
 function playwright(name: string, options = ''): Step {
