@@ -17,6 +17,7 @@ const POOLS = {
     'DEGRADED',
     '    spare-1 DEGRADED 0 0 0\n      sdb FAULTED 0 0 0\n      sdc ONLINE 0 0 0',
   ),
+  resilvering: `pool: POOL\nstate: ONLINE\nscan: resilver in progress since Mon Jan  5 10:00:00 2026\nconfig:\nNAME STATE READ WRITE CKSUM\n${mirror('ONLINE', '    sdb ONLINE 0 0 0 (resilvering)')}`,
   fullPool: `${mirror('ONLINE', '    sdb ONLINE 0 0 0')}\nPOOL 1T 900G 100G - - 9% 90% 1.00x ONLINE -`,
 };
 

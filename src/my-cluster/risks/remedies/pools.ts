@@ -58,8 +58,8 @@ function mayBoot({ isRoot }: Pool, vdev: Vdev): boolean {
   );
 }
 
-/** The risks whose advice is to replace or add a disk, although they have no command for it. */
-const ADVISES_DISKS: readonly RiskCode[] = ['diskErrors', 'unhealthyPool', 'fullPool'];
+/** The risks at which a disk is replaced or added, although their fix has no command for it. */
+const ADVISES_DISKS: readonly RiskCode[] = ['diskErrors', 'unhealthyPool', 'fullPool', 'resilvering'];
 
 /** Returns a note for each boot pool that the advice would give another disk, including one that lacks room. */
 export function bootPoolNotes(

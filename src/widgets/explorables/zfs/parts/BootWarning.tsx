@@ -3,13 +3,14 @@ import de from '../../../../../content/i18n/boot-warning.de.json' with { type: '
 import en from '../../../../../content/i18n/boot-warning.en.json' with { type: 'json' };
 import type { Lang } from '../../../../i18n/language.ts';
 import { textsFor } from '../../../../i18n/texts.ts';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 
 export function BootWarning({ lang }: { readonly lang: Lang }) {
   const text = textsFor(lang, { de, en });
   return (
     <p class="widget-note boot-warning">
-      <strong>{text('title')}</strong> {text('text')}{' '}
+      <Status tone="degraded">{text('title')}</Status> {text('text')}{' '}
       <a href={pagePath(lang, 'how-to/replace-boot-disk')}>{text('link')}</a>
     </p>
   );
