@@ -91,6 +91,7 @@ describe('a guest', () => {
       'PMX1# systemctl stop pve-cluster\nPMX2# systemctl stop pve-cluster',
       false,
     ],
+    ['its disks are detached, but kept', 'PMX1# qm stop 100; qm set 100 --delete scsi0,scsi1', false],
     ['its disk is emptied', BLANK, true],
     ['it has booted from an empty disk', `${BLANK}; qm start 100\n@ advance 2m\nPMX1# qm stop 100`, true],
     [
@@ -100,6 +101,13 @@ describe('a guest', () => {
     ],
   ])('is checked for the loss of its whole disk when %s', (_, script, isLost) => {
     expect(wholeDiskLoss('vm:100', WORDING).isMet(stateAfter(script).world)).toBe(isLost);
+  });
+
+  it('is not reported to miss a disk or to be down beside the harm that explains it', () => {
+    expect(guestLosses(PAIR, WORDING).slice(0, 2)).toMatchObject([
+      { id: 'disk-gone', coveredBy: ['data-loss', 'original-lost', 'stranded'] },
+      { id: 'still-down', coveredBy: ['outage'] },
+    ]);
   });
 
   it('has lost nothing if it has never run', () => {
@@ -134,6 +142,10 @@ describe('a guest', () => {
         .harms.filter(({ id }) => id === 'unprotected')
         .map(({ text }) => /10\d/.exec(text)?.[0]);
     expect(protectedIn('PMX1# true')).toEqual([]);
+    expect(
+      protectedIn('PMX2# systemctl stop pve-cluster\nPMX1# systemctl stop pve-cluster; pmxcfs -l'),
+    ).toEqual(['100', '101']);
+    expect(protectedIn('PMX2# systemctl stop corosync\nPMX1# ha-manager add ct:101')).toEqual(['101']);
     expect(protectedIn('PMX1# ha-manager add vm:100; ha-manager add ct:101')).toEqual(['100', '101']);
     expect(protectedIn('PMX1# ha-manager add vm:100; systemctl stop pve-cluster')).toEqual(['100']);
   });

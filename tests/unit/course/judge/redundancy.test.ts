@@ -80,7 +80,12 @@ describe('votes and links', () => {
 
   it('are counted by the node that sees the most', () => {
     const start = stateOf(startCluster(3), { kind: 'power-off', host: 'n3' });
-    expect(lost(start, stateOf(startCluster(3), unplug('n3')))).toEqual([]);
+    for (const host of ['n1', 'n3']) expect(lost(start, stateOf(startCluster(3), unplug(host)))).toEqual([]);
+  });
+
+  it('count a dead link as configured', () => {
+    const broken = stateOf(startTwoLinks(2), unplug('n2', 'eno2'));
+    expect(lost(broken, stateOf(startCluster(2)))).toEqual(['fewer-links']);
   });
 
   it('need every link to every peer', () => {
@@ -114,6 +119,13 @@ it('finds a loss in another World only if that is at least as bad', () => {
     { text: expect.stringContaining('`tank` on PMX1'), coveredBy: ['single-disk', 'suspended'] },
   ]);
   expect([PAIR, offline].map((world) => harms[0]?.isMet(world))).toEqual([false, true]);
+});
+
+it.each([
+  ['PMX1# pvecm qdevice remove', ['dead-vote', 'node-removed', 'forced-quorum']],
+  ['PMX1# pvesr disable 100-0', ['unreplicated', 'stranded']],
+])('leaves the loss by "%s" to the harms that name its cause', (script, coveredBy) => {
+  expect(lostRedundancy(PAIR, stateAfter(script).world, WORDING)[0]).toMatchObject({ coveredBy });
 });
 
 it('counts the copies of a Ceph pool as configured and as written', () => {

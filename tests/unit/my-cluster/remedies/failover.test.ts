@@ -34,6 +34,11 @@ describe('adding a guest to HA', () => {
   it.each<[string, Facts, number[]]>([
     ['just enough RAM', { nodes: free(4096, 0) }, [100]],
     ['enough RAM only in the sum', { nodes: free(4095, 4095) }, []],
+    [
+      'RAM for one, beside two HA VMs',
+      { nodes: free(8192, 4096), guests: [plain(100), plain(101), onNas(200), onNas(201)] },
+      [100],
+    ],
     ['RAM for two', { nodes: free(4096, 4096) }, [100, 101]],
     ['RAM only where it has no replica', { nodes: free(0, 8192), guests: [replicated] }, []],
     ['no RAM for a container’s limit', { nodes: free(0, 0), guests: [plain(100, { type: 'ct' })] }, [100]],

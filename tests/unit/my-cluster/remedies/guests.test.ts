@@ -89,6 +89,16 @@ it('puts the wait for quorum before a command’s own condition', () => {
   expect(planOf('haDisarmed', { lacksQuorum: true }).steps[0]).toMatch(/^\[quorate,linksChecked\]/);
 });
 
+it('waits for quorum before it unlocks a container or adds a monitor', () => {
+  const facts = {
+    ...withGuest({ type: 'ct' }),
+    ceph: { messages: [], monitors: [], osds: [], pools: [] },
+    lacksQuorum: true,
+  };
+  expect(planOf('locked', facts, GUEST).steps.at(-1)).toMatch(/^\[quorate/);
+  expect(planOf('cephMonitors', facts).steps[0]).toMatch(/^\[quorate/);
+});
+
 describe('replication', () => {
   const storages = [zfsOf({ a: 900, b: 900, c: 900 })];
   const job = (node: string, more = {}) => replicaOn(node, { job: `100-${node === 'b' ? 0 : 1}`, ...more });
@@ -178,6 +188,13 @@ describe('replication', () => {
     expect(notesWith(300, [waiting])).toEqual(['noRoom 100']);
     expect(notesWith(300, [waiting, job('c')])).toEqual([]);
     expect(notesWith(300, [])).toEqual([]);
+  });
+
+  it('adds up a guest’s disks on two storages of one pool', () => {
+    const diskSizes = ['zfs', 'second'].map((storage) => ({ storage, gib: 400 }));
+    const guests = [guestOf(100, { type: 'ct', storages: ['zfs', 'second'], diskSizes })];
+    const facts = { storages: [...storages, zfsOf({ b: 900, c: 900 }, 'second')], guests };
+    expect(planOf('noReplica', facts, GUEST).notes).toEqual(['noRoom 100']);
   });
 
   it('puts a VM on the emptiest target, however full its source is', () => {

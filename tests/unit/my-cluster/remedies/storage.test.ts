@@ -74,6 +74,13 @@ describe('a ZFS pool', () => {
     });
   });
 
+  it.each(['xvda3', 'mmcblk0p2'])('may boot from the partition %s', (name) => {
+    expect(fix('noRedundancy', { vdevs: [vdevOf('data', name)] })).toMatchObject({
+      steps: [],
+      notes: ['bootMirror tank'],
+    });
+  });
+
   it('gets no command for a boot disk, but for the other disks of the root pool', () => {
     const log = vdevOf('log', 'sdc!');
     expect(fix('failedDisk', { isRoot: true, vdevs: [vdevOf('data', 'sda', 'sdb!'), log] })).toMatchObject({

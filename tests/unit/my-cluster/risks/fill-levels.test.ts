@@ -77,3 +77,7 @@ it.each([
     { severity: 'critical', findings: [{ usedPercent: 97 }] },
   ]);
 });
+
+it('shows Ceph as at most 100 % full', () => {
+  expect(fillLevelFindings(clusterWith(cephAt(1010)).inventory)).toMatchObject([{ usedPercent: 100 }]);
+});

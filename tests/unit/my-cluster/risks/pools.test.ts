@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Pool, Vdev } from '../../../../src/my-cluster/inventory.ts';
 import { isLoneDisk, poolFindings, poolLossCause } from '../../../../src/my-cluster/risks/pools.ts';
-import { linesOf, poolOf, vdevOf } from './support.ts';
+import { rowFindings } from '../../../../src/my-cluster/risks/table.ts';
+import { clusterWith, linesOf, poolOf, rowOf, vdevOf } from './support.ts';
 
 const MIRROR = vdevOf('data', 'sda', 'sdb');
 const BROKEN = vdevOf('data', 'sda', 'sdb!');
@@ -74,4 +75,10 @@ it.each<[string, Partial<Pool>, string]>([
   ['an assumed disk', { assumed: 'copy', vdevs: [vdevOf('data', 'sda')] }, 'noRedundancy a tank (assumed)'],
 ])('names the cause when a pool is lost with %s', (_, facts, expected) => {
   expect(linesOf([poolLossCause(poolOf(facts), ['sda', 'sdq'])])).toEqual([`critical ${expected}`]);
+});
+
+it('takes the disk that is lost from the row of the failure table', () => {
+  const pools = [poolOf({ state: 'DEGRADED', vdevs: [BROKEN, vdevOf('data', 'sdc')] })];
+  const row = rowOf({ kind: 'disk', disks: ['sdc'] }, { pools: [{ name: 'tank', state: 'SUSPENDED' }] });
+  expect(linesOf(rowFindings(clusterWith({ pools }), row))).toEqual(['critical loneDisk a tank']);
 });

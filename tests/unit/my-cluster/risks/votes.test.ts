@@ -83,6 +83,7 @@ it.each<[string, Facts, Row, string]>([
     'critical sharedSwitch',
   ],
   ['the link beside a dead one', DEAD_LINK, rowOf(cable([0])), 'critical linkDown b Link 1'],
+  ['the switch beside a dead link', DEAD_LINK, rowOf(switchOf([0])), 'critical linkDown b Link 1'],
   ['the last port of a bond', withDeadPort('eno2'), rowOf(cable([0])), 'critical linkDown a eno2'],
   [
     'a cable beside an unrelated dead port',

@@ -117,6 +117,33 @@ describe('corosync -t', () => {
   });
 });
 
+test.each([
+  ...['version', 'token_warning', 'token_retransmit', 'consensus', 'join', 'hold', 'merge', 'netmtu'].map(
+    (key) => ['totem', key],
+  ),
+  ...[
+    'expected_votes',
+    'wait_for_all',
+    'auto_tie_breaker',
+    'last_man_standing',
+    'last_man_standing_window',
+    'allow_downscale',
+  ].map((key) => ['quorum', key]),
+])('%s.%s must be a number', (name, key) => {
+  expect(parseCorosyncConfig(plus(name, `${key}: yes`)).ok).toBe(false);
+});
+
+test.each([
+  ...['none', 'aes128', 'aes192', 'aes256'].map((cipher) => `crypto_cipher: ${cipher}`),
+  ...['md5', 'sha1', 'sha256', 'sha384', 'sha512'].map((hash) => `crypto_hash: ${hash}`),
+  ...['ipv4', 'ipv6-4'].map((version) => `ip_version: ${version}`),
+  ...['active', 'rr'].map((mode) => `link_mode: ${mode}`),
+  'crypto_cipher: none; crypto_hash: none',
+  'interface {; knet_transport: sctp; }',
+])('corosync -t accepts %s', (lines) => {
+  expect(checkConfig(world, 'n1', totem(lines)).ok).toBe(true);
+});
+
 describe('votequorum', () => {
   const BOTH = { autoTieBreaker: true, lastManStanding: true };
 
@@ -149,6 +176,10 @@ test.each<[Partial<DeviceConfig>, string?]>([
   [{}],
   [{ tls: 'maybe' }, 'tls value is not valid'],
   [{ tls: 'required' }, "Can't init nss"],
+  [{ tls: 'yes' }, "Can't init nss"],
+  [{ tls: '1' }, "Can't init nss"],
+  [{ tls: 'no' }],
+  [{ tls: '0' }],
   [{ host: '' }, 'address is not defined'],
   [{ tieBreaker: '0' }, 'tie_breaker must be'],
   [{ tieBreaker: '12' }],
@@ -164,7 +195,7 @@ test('a new key has 2048 bits', () => {
 });
 
 describe('the settings', () => {
-  test('survive being written and read', () => {
+  test('that are simulated survive being written and read', () => {
     const config: CorosyncConfig = {
       ...clusterConfig(2),
       ...{ secauth: 'off', transport: 'knet', linkPriorities: { 0: 5 }, expectedVotes: 3 },
@@ -186,9 +217,9 @@ describe('the settings', () => {
         votes: 2,
       },
     };
-    expect(parse(formatCorosyncConfig({ ...config, nodes: config.nodes.toReversed() })).config).toEqual(
-      config,
-    );
+    const read = parse(formatCorosyncConfig({ ...config, nodes: config.nodes.toReversed() }));
+    expect(read.config).toEqual(config);
+    expect(ignoredCorosyncSettings(read.root)).toEqual([]);
   });
 
   test('have defaults, and older spellings', () => {

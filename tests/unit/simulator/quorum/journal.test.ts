@@ -92,6 +92,17 @@ test('a pulled cable loses the link, the token and the quorum, and all return wi
   ]);
 });
 
+test('only the last link and the late token are warnings', () => {
+  const actor = startCluster(2);
+  const lines = observe(actor, unplug('n2')).all.flatMap((event) =>
+    event.host === 'n1' ? linesFor(quorumLog, event, actor.world) : [],
+  );
+  expect(lines.filter(({ priority }) => !(priority > PRIORITY.warning))).toMatchObject([
+    { priority: PRIORITY.warning, text: expect.stringContaining('no active links') },
+    { priority: PRIORITY.warning, text: expect.stringContaining('Token has not') },
+  ]);
+});
+
 test('a shutdown is announced, so that nobody reports a failure', () => {
   const { journal } = observe(startCluster(3), (ctx) => stopUnit(ctx, 'n3', 'corosync'));
   const ANNOUNCED = '[CFG   ] Node 3 was shut down by sysadmin';

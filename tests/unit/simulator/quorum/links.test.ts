@@ -52,7 +52,7 @@ describe('with a token timeout of 30 s', () => {
     const { times } = observe(actor, repair, 30_000);
     const upMs = [...times('quorum.link-up'), ...times('quorum.link-up', 'n2')];
     expect(upMs).toEqual([between(least, most), between(least, most)]);
-    expect(times('quorum.membership')).toEqual([between(Math.max(...upMs), Math.max(...upMs) + 450)]);
+    expect(times('quorum.membership')).toEqual([between(Math.max(...upMs) + 150, Math.max(...upMs) + 450)]);
   });
 });
 
@@ -168,6 +168,31 @@ describe('two links', () => {
     for (const host of ['n1', 'n2'])
       expect(linkViews(actor.world, host).map(({ isConnected }) => isConnected)).toEqual([true, false]);
   });
+});
+
+test('a link carries nothing between addresses in different networks', () => {
+  const actor = startTwoLinks(2, { isIdle: true });
+  const config = twoLinkConfig(2);
+  const crossed = { 0: '10.0.1.2', 1: '10.0.0.2' };
+  const nodes = config.nodes.map((node) => (node.nodeId === 2 ? { ...node, addresses: crossed } : node));
+  writeConfig(actor, ['n1', 'n2'], { ...config, nodes });
+  observe(actor, start('n1'));
+  expect(observe(actor, START).data('quorum.link-up')).toEqual([]);
+});
+
+test('a peer has only the links for which it has an address, and peers are listed by id', () => {
+  const actor = startTwoLinks(1, { isIdle: true });
+  const config = twoLinkConfig(1);
+  const peers = [
+    { name: 'a', nodeId: 3, votes: 1, addresses: { 0: '10.0.0.3' } },
+    { name: 'b', nodeId: 2, votes: 1, addresses: { 1: '10.0.1.2' } },
+  ];
+  writeConfig(actor, ['n1'], { ...config, nodes: [...config.nodes, ...peers] });
+  observe(actor, start('n1'));
+  expect(linkViews(actor.world, 'n1')).toMatchObject([
+    { peerNodeId: 2, linkNumber: 1 },
+    { peerNodeId: 3, linkNumber: 0 },
+  ]);
 });
 
 test('a restored cable needs two replies to knet’s pings, whatever the seed', () => {

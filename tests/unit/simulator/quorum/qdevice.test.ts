@@ -7,7 +7,7 @@ import { reloadConfig } from '../../../../src/simulator/quorum/operations.ts';
 import { receiveAnswer } from '../../../../src/simulator/quorum/qdevice.ts';
 import { CERTIFICATES } from '../../../../src/simulator/quorum/qdevice-requirements.ts';
 import { nextAttemptMs } from '../../../../src/simulator/quorum/timing.ts';
-import { qdeviceView, qnetdView } from '../../../../src/simulator/quorum/views.ts';
+import { qdeviceView, qnetdView, quorumView } from '../../../../src/simulator/quorum/views.ts';
 import { clusterConfig, startCluster, viewOf } from './cluster.ts';
 import {
   type Action,
@@ -154,11 +154,26 @@ describe('corosync-qdevice', () => {
     expect(observe(actor, action).times('quorum.synchronized')).toEqual([between(least, most)]);
   });
 
+  test('is neither started nor stopped by another unit', () => {
+    const actor = pair();
+    observe(actor, stop('n2', 'corosync-qdevice'));
+    const { all } = observe(actor, (ctx) => {
+      for (const host of ['n1', 'n2', 'w']) expect(restartUnit(ctx, host, 'ssh').ok).toBe(true);
+    });
+    expect(all.filter(({ type }) => type.startsWith('quorum.'))).toEqual([]);
+  });
+
   test('registers only when corosync is ready', () => {
     const actor = startCluster(2, { device: 'ffsplit', isIdle: true });
     const { times } = observe(actor, start('n1', 'corosync-qdevice'));
     const [readyMs = 0] = times('quorum.corosync-ready');
     expect(times('quorum.device-registered')).toEqual([between(readyMs, readyMs + 200)]);
+  });
+
+  test('shows the address and port that it connects to', () => {
+    const { world } = pair({ host: 'n2', port: 5000 });
+    expect(qdeviceView(world, 'n1')).toMatchObject({ qnetdHost: '10.0.0.2', port: 5000 });
+    expect(quorumView(world, 'n1')?.members[1]?.addresses).toEqual({ 0: '10.0.0.2' });
   });
 
   test('fails with settings that it cannot use', () => {

@@ -32,11 +32,12 @@ describe('ffsplit', () => {
     ['highest', ['1 nack', '2 ack']],
   ])('decides a split by the tie breaker %s, while the membership waits', (tieBreaker, ballots) => {
     const actor = pair({ tieBreaker });
-    const { journal, times } = observe(actor, split(['n1'], ['n2']));
+    const { journal, times, data } = observe(actor, split(['n1'], ['n2']));
     const [formedMs = 0] = times('quorum.membership');
     expect(journal()).toContain('[VOTEQ ] waiting for quorum device Qdevice poll (but maximum for 30000 ms)');
     expect(times('quorum.synchronized')).toEqual([between(formedMs + 1, formedMs + 300)]);
     expect(ballotsOf(actor)).toEqual(ballots);
+    expect(['n1', 'n2'].flatMap((host) => data('quorum.lost', host))).toMatchObject([{ isSyncing: true }]);
     expect([1, 2].map((id) => `${id} ${viewOf(actor, id).isQuorate ? 'ack' : 'nack'}`)).toEqual(ballots);
     expect(observe(actor, () => {}, 30_000).journal()).toEqual([]);
   });
@@ -47,6 +48,7 @@ describe('ffsplit', () => {
     expect([ballotsOf(actor), isRegrouping(actor.world, 'n2')]).toEqual([['1 ack', '2 wait'], true]);
     const { data } = observe(actor, () => {});
     expect([ballotsOf(actor), data('quorum.lost', 'n2')]).toEqual([['2 ack'], []]);
+    expect(clientsOf(actor)).toMatchObject([{ isVotePushed: false }]);
     expect(data('quorum.synchronized', 'n2')).toMatchObject([
       { wasQuorate: true, isQuorate: true, votes: 2 },
     ]);
@@ -116,11 +118,16 @@ test('qnetd needs its certificate database, which is created only once', () => {
   const files = actor.world.os.w?.files ?? {};
   actor.act((ctx) => expect(createQnetdStore(ctx, 'w')).toBeUndefined());
   dropFile(files, CERTIFICATES.server);
-  actor.act((ctx) => expect(createQnetdStore(ctx, 'w')).toMatch(/^Creating new key/));
+  actor.act((ctx) =>
+    expect(createQnetdStore(ctx, 'w')).toMatch(
+      /^Creating new key.*noise.*new CA.*exported as \S+qnetd-cacert.crt\n$/s,
+    ),
+  );
   expect(files[CERTIFICATES.exported]).toMatchObject({
     content: files[CERTIFICATES.server]?.content,
     mode: 0o640,
   });
+  expect(files[CERTIFICATES.server]?.mode).toBe(0o640);
   for (const path of Object.keys(files)) if (path.startsWith(QNETD_STORE)) dropFile(files, path);
   observe(actor, (ctx) => restartUnit(ctx, 'w', 'corosync-qnetd'));
   expect(unitState(actor.world, 'w', 'corosync-qnetd')?.active).toBe('failed');
@@ -132,6 +139,15 @@ test('a power failure ends corosync, corosync-qdevice and qnetd', () => {
   for (const host of ['n1', 'w']) observe(actor, { kind: 'power-off', host }, 0);
   const { corosync, qdevices, qnetds } = actor.world.quorum;
   expect([corosync, qdevices, qnetds].map((running) => Object.keys(running))).toEqual([['n2'], ['n2'], []]);
+});
+
+test.each(['quorum.gained', 'quorum.lost'] as const)('a node tells qnetd of %s', (type) => {
+  const actor = pair();
+  observe(actor, stop('n2', 'corosync-qdevice'));
+  actor.act((ctx) =>
+    ctx.emit(type, { pid: 1, members: [1, 2], isSyncing: false, votes: 3, quorum: 2 }, 'n1'),
+  );
+  expect(clientsOf(actor)).toMatchObject([{ isVotePushed: false }]);
 });
 
 test('qnetd takes a node’s quorum status as a request of that node alone', () => {

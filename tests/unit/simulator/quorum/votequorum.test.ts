@@ -59,6 +59,10 @@ describe('the quorum', () => {
     expect(vq.quorum).toBe(quorum);
   });
 
+  test('follows expected_votes, if that is set', () => {
+    expect(voter(3, { expectedVotes: 7 }).ring('123')).toBe(false);
+  });
+
   test('rises with the votes present, and does not fall when they leave', () => {
     const { vq, ring } = voter(5, { expectedVotes: 1 });
     ring('12345');
