@@ -110,10 +110,14 @@ function characterDevice(path: string): Entry {
   return path.startsWith('/dev/') ? { device: { kind: 'character', major, minor } } : {};
 }
 
+function generatedEntries(ctx: ShellContext, host: string): Map<string, Entry> {
+  const files = Object.keys(FILES).filter((path) => path !== ARC_STATISTICS || zfsOf(ctx.world, host));
+  return new Map(files.map((path) => [path, characterDevice(path)]));
+}
+
 /** The generated files, plus the host's disks, partitions and volumes with their symlinks. */
 function allEntries(ctx: ShellContext, host: string): ReadonlyMap<string, Entry> {
-  const files = Object.keys(FILES).filter((path) => path !== ARC_STATISTICS || zfsOf(ctx.world, host));
-  const entries = new Map(files.map((path) => [path, characterDevice(path)]));
+  const entries = generatedEntries(ctx, host);
   for (const { path, major, minor, links } of flattenBlockNodes(blockNodes(ctx.world, host))) {
     entries.set(path, { device: { kind: 'block', major, minor } });
     for (const link of links) entries.set(link, { target: linkTarget(link, path) });
@@ -134,10 +138,9 @@ function modeOf(path: string, { device, target }: Entry, isDirectory: boolean): 
 }
 
 function statusOf(ctx: ShellContext, host: string, path: string): FileStat | undefined {
-  // Scripts redirect to /dev/null all the time, and listing the disks is slow.
-  const entries = Object.hasOwn(DEVICES, path)
-    ? new Map([[path, characterDevice(path)]])
-    : allEntries(ctx, host);
+  // Listing the disks is slow, and every path to a device leads through `/dev`.
+  const mayBeDisk = path.startsWith('/dev/') && !Object.hasOwn(DEVICES, path);
+  const entries = mayBeDisk ? allEntries(ctx, host) : generatedEntries(ctx, host);
   const isDirectory = [...entries.keys()].some((other) => other.startsWith(`${path}/`));
   const entry = entries.get(path);
   if (!isDirectory && entry === undefined) return undefined;
