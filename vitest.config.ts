@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { ALIAS_FILES } from './tools/check/aliases.mjs';
 
 // Node imports the plugin once. With a static import, Vite would bundle its 450 modules for the root and for each project.
 const { exercisesPlugin }: typeof import('./src/site/build/exercises.ts') = await import(
@@ -21,32 +22,43 @@ const SLOW = [
   'unit/course/advice/placement-guessing',
   'unit/course/assignment/grade-every-exercise',
   'unit/course/demo/clicked-demo',
+  'unit/course/demo/clicked-lines',
+  'unit/course/demo/data-loss',
   'unit/course/exam/blind-answers',
   'unit/course/exam/blind-fixes',
   'unit/course/exam/fairness',
   'unit/course/exam/practical',
+  'unit/course/judge/agreement',
   'unit/course/maker/record',
   'unit/course/models/expansion/every-position',
   'unit/course/models/expansion/random-drawings',
   'unit/course/models/expansion/shell',
   'unit/course/run/link-length',
   'unit/course/run/packing/packed-text',
+  'unit/course/script/endless-command',
   'unit/course/web-interface/guest-round-trips',
   'unit/course/web-interface/guest-wizards',
+  'unit/course/worlds/fault-table',
   'unit/course/worlds/years',
+  'unit/labs/click-detours',
   'unit/labs/click-help',
   'unit/labs/click-mode',
   'unit/labs/click-paths',
   'unit/labs/cluster-mistakes',
   'unit/labs/drills/clicked',
   'unit/labs/drills/clues',
+  'unit/labs/drills/directions',
   'unit/labs/drills/reading',
+  'unit/labs/exercise-check',
   'unit/labs/first-hour',
   'unit/labs/from-hints',
   'unit/labs/how-to-matrix',
   'unit/labs/mistakes/sweep',
   'unit/labs/releases',
+  'unit/labs/typed-run',
+  'unit/labs/watching',
   'unit/labs/zfs-labs',
+  'unit/my-cluster/fields/one-value',
   'unit/my-cluster/mutated-pastes',
   'unit/my-cluster/risk-fixes',
   'unit/my-cluster/round-trip',
@@ -77,11 +89,14 @@ const SLOW = [
  */
 const NATIVE = /\/src\/(i18n|availability|simulator|shell|course|my-cluster)\/.*\.ts$/;
 
+/** The exception: a deprecated alias may re-export from any layer. */
+const ALIASES = ALIAS_FILES.map((file) => new RegExp(`/${file}$`));
+
 /** Tests that call `vi.resetModules`, which has no effect on what Node has loaded. */
 const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.test.ts'];
 
 function projectsOf(mode: string) {
-  const native = { name: mode, server: { deps: { external: [NATIVE] } } };
+  const native = { name: mode, server: { deps: { external: [NATIVE], inline: ALIASES } } };
   if (mode === 'slow')
     return [
       { ...native, include: SLOW },

@@ -1,6 +1,5 @@
 /** Checks for every built-in exercise, in addition to those of `exercise check`. */
 import { describe, expect, it } from 'vitest';
-import { checkExercise } from '../../../src/cli/exercise/check.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { typographyErrors } from '../../../tools/content/typography.ts';
@@ -13,14 +12,8 @@ function leaves(value, path = '') {
   return Object.entries(value).flatMap(([key, inner]) => leaves(inner, `${path}/${key}`));
 }
 
-describe.each(written)('$id', ({ kind, folder, source }) => {
+describe.each(written)('$id', ({ source }) => {
   const texts = Object.entries(source.file.texts).map(([lang, tree]) => [lang, leaves(tree)]);
-
-  // tests/unit/drills checks the drills.
-  if (kind !== 'drill')
-    it('passes exercise check', async () => {
-      expect(await checkExercise(`labs/${folder}`)).toEqual([]);
-    });
 
   it('has every text in every language', () => {
     const places = texts.map(([lang, found]) => [lang, found.map(([path]) => path).sort()]);

@@ -1,7 +1,6 @@
 /** Checks that apply to every built-in ticket. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { checkExercise } from '../../../../src/cli/exercise/check.ts';
 import { incidentOf } from '../../../../src/course/drill/incident.ts';
 import { LANGUAGES } from '../../../../src/i18n/language.ts';
 import { LESSONS } from '../../../../src/site/course/course-map.ts';
@@ -13,10 +12,6 @@ import { beginIncident, incidentFor, LOADED_TICKETS, TICKETS } from './play.ts';
 const byLanguage = await Promise.all(LANGUAGES.map(loadTickets));
 
 describe.each(LOADED_TICKETS)('$path', ({ path, summary, compiled }) => {
-  it('passes exercise check', async () => {
-    expect(await checkExercise(path)).toEqual([]);
-  }, 180_000);
-
   it('has several causes, each with an existing lesson, and no custom check', () => {
     expect(summary.drills.length).toBeGreaterThan(1);
     for (const { lesson } of compiled.variants ?? []) expect(LESSONS.map(({ id }) => id)).toContain(lesson);
