@@ -4,13 +4,10 @@ import { stopUnit } from '../../../../src/simulator/os/units.ts';
 import { setExpectedVotes } from '../../../../src/simulator/quorum/operations.ts';
 import type { WorldDriver } from '../../../../tools/conformance/world-driver.ts';
 import { clusterConfig, inject, memberIds, startCluster, viewOf } from './cluster.ts';
-import { type Action, between, observe, plug, start, stop, unplug, writeConfig } from './observe.ts';
+import { between, cut, observe, plug, ringsOf, start, stop, unplug, writeConfig } from './observe.ts';
 
-const cut = (from: string, to: string): Action => ({ kind: 'cut-path', from, to, network: 'net' });
 const timersOf = ({ world }: WorldDriver) =>
   world.kernel.timers.filter(({ kind }) => kind.startsWith('quorum.'));
-const ringsOf = (seen: ReturnType<typeof observe>, host = 'n1') =>
-  seen.data('quorum.membership', host).map(({ ring }) => ring.members.join(''));
 
 test('two nodes that leave together cause one membership at once', () => {
   const seen = observe(startCluster(4), (ctx) => {

@@ -78,6 +78,10 @@ export function observe(actor: WorldDriver, action: Action, ms = 20_000) {
   };
 }
 
+/** The members of each ring that a host has formed, such as `123`. */
+export const ringsOf = (seen: ReturnType<typeof observe>, host = 'n1') =>
+  seen.data('quorum.membership', host).map(({ ring }) => ring.members.join(''));
+
 /** Matches a number from `least` to `most`. */
 export function between(least: number, most: number) {
   return expect.toSatisfy((value: number) => value >= least && value <= most, `${least} to ${most}`);
@@ -91,6 +95,7 @@ export function start(host: string, unit = 'corosync'): Action {
   return (ctx) => startUnit(ctx, host, unit);
 }
 
+export const cut = (from: string, to: string): Action => ({ kind: 'cut-path', from, to, network: 'net' });
 export const split = (...groups: string[][]): Action => ({ kind: 'partition', groups });
 
 /** A running pair of nodes with an ffsplit QDevice. */

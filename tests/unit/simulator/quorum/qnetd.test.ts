@@ -156,3 +156,17 @@ test('qnetd takes a node’s quorum status as a request of that node alone', () 
   receiveQuorum(actor.world, 'n2');
   expect(clientsOf(actor)?.map(({ isVotePushed }) => isVotePushed)).toEqual([true, false, true]);
 });
+
+test.each([
+  ['lms', 'again', [1, 2]],
+  ['ffsplit', 'no more', []],
+] as const)('%s decides %s after the nodes have exchanged their votes', (device, _, nodeIds) => {
+  const { all } = observe(startCluster(3, { device }), stop('n3'));
+  const exchanged = all.findLastIndex(({ type }) => type === 'quorum.synchronized');
+  const ballots = all
+    .slice(exchanged)
+    .flatMap(({ type, data }) => (type === 'quorum.qnetd-vote' ? [data] : []));
+  expect(exchanged).toBeGreaterThan(0);
+  expect(ballots).toHaveLength(nodeIds.length);
+  for (const nodeId of nodeIds) expect(ballots).toContainEqual({ cluster: 'test', nodeId, vote: 'ack' });
+});
