@@ -17,7 +17,9 @@ const POLL_MS = 1000;
  * commands in the journal.
  */
 function firstMark(lab: Exercise, { scenario, entries, endMs }: SavedRun, startMs: number): RunMark {
-  const setup = hasSetup(toStart(scenario)) ? [] : commandsOf(lab.setups[1] ?? []);
+  const setup = hasSetup(toStart(scenario))
+    ? []
+    : commandsOf(lab.setups[1] ?? lab.setups[lab.revision] ?? []);
   const lastLine = setup.at(-1)?.text;
   const matches = entries.flatMap(({ input }, index) =>
     input.kind === 'shell.line' && input.text === lastLine ? [index + 1] : [],

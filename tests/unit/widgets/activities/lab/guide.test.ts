@@ -153,7 +153,7 @@ describe('a saved attempt', () => {
 
   it('with the setup in its journal keeps the setup when the step is reset', async () => {
     const old = await openLab({ ...healBitRot, start: { cluster: healBitRot.start.cluster } });
-    runAtOnce(healBitRot.setups[1], old.stage);
+    runAtOnce(healBitRot.setups[healBitRot.revision], old.stage);
     old.type('PMX1', 'zpool destroy ztest');
     const { guide, view, type } = await openLab(healBitRot, { run: old.scene.save() ?? '', step: '0' });
     guide.resetStep();
