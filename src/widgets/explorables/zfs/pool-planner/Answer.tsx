@@ -2,10 +2,10 @@
 
 import type { Lang } from '../../../../i18n/language.ts';
 import type { PlanAnswer, PlanStep } from '../../../../simulator/zfs/planner/task.ts';
+import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
-import { BootWarning } from '../parts/BootWarning.tsx';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { builderTexts } from '../vdev-builder/texts.ts';
 import { obstacleText } from './answer-text.ts';

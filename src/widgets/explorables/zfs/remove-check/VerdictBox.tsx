@@ -4,9 +4,9 @@ import type { Verdict } from '../../../../course/models/remove-check/model.ts';
 import { poolName } from '../../../../course/models/remove-check/sample-pool.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { reasonText } from '../../../../shell/programs/zpool/refusal-text.ts';
+import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Verdict as Box, ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
-import { BootWarning } from '../parts/BootWarning.tsx';
 import { removeTexts } from './texts.ts';
 import { verdictSentence } from './verdict-text.ts';
 

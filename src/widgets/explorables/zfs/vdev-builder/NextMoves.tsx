@@ -6,8 +6,8 @@ import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { ShownMove } from '../../../../course/models/pool-design/model.ts';
 import { moveCommand } from '../../../../course/models/pool-design/move-command.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
-import { BootWarning } from '../parts/BootWarning.tsx';
 import { refusalText } from './refusal-text.ts';
 import { type BuilderText, builderTexts } from './texts.ts';
 
