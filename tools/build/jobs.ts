@@ -7,19 +7,22 @@ import { LANGUAGES, ROOT_LANGUAGE } from '../../src/i18n/language.ts';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
 import { CATALOG, labIds, loadExercise, loadSetup } from '../../src/site/exercises/index.ts';
 import { playedGuide } from '../../src/site/how-to/play-guide.ts';
+import { stepPaths } from '../../src/site/labs/step-paths.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { playSession } from '../../src/site/sessions/play-session.ts';
+import { workshopSlots } from '../../src/site/workshop/plan.ts';
+import { playedSteps } from '../../src/site/workshop/played-steps.ts';
 import { betRows } from '../../src/site/worlds/bet-rows.ts';
 import { preparedDemo } from '../../src/site/worlds/demo-steps.ts';
 import { lessonSessions } from './lesson-sessions.ts';
 
 function playSessions(): void {
-  for (const lang of LANGUAGES) for (const spec of lessonSessions(lang)) playSession(spec, lang);
+  for (const lang of LANGUAGES.toReversed()) for (const spec of lessonSessions(lang)) playSession(spec, lang);
 }
 
 async function playGuides(): Promise<void> {
-  for (const id of CATALOG.flatMap((entry) => guideOf(entry) ?? []))
-    for (const lang of LANGUAGES) await playedGuide(id, lang);
+  for (const lang of LANGUAGES.toReversed())
+    for (const id of CATALOG.flatMap((entry) => guideOf(entry) ?? [])) await playedGuide(id, lang);
 }
 
 async function playFaults(): Promise<void> {
@@ -44,15 +47,23 @@ async function playDemo(): Promise<void> {
   for (const lang of LANGUAGES) await preparedDemo(lang);
 }
 
-/**
- * Astro needs the demo first, and then the others from last to first. If it gets there early and starts computing too,
- * the two processes work towards each other instead of repeating each other's work.
- */
+async function playWorkshop(): Promise<void> {
+  for (const lang of LANGUAGES.toReversed()) {
+    for (const slot of await workshopSlots(lang)) {
+      if (slot.kind !== 'lab') continue;
+      await playedSteps(slot.lab);
+      await stepPaths(slot.lab, lang);
+    }
+  }
+}
+
+/** In the order in which Astro needs their results. It writes the English lessons before most German ones. */
 export const JOBS: readonly (() => unknown)[] = [
   playDemo,
-  playSessions,
-  playGuides,
+  setUpLabs,
   playFaults,
   computeQuestions,
-  setUpLabs,
+  playSessions,
+  playGuides,
+  playWorkshop,
 ];
