@@ -56,6 +56,8 @@ export async function buildSite({
     const writeStamp = args.length === 0 && !env ? beginBuild() : undefined;
     const [code] = await ended;
     if (code === 0) writeStamp?.();
+    if (code === 0 && second?.exitCode)
+      console.error('The build was slower than necessary. To see why, run: node tools/build/precompute.ts');
     return code ?? 1;
   } finally {
     for (const signal of STOP_SIGNALS) process.off(signal, stop);
