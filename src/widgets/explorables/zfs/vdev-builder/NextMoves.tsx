@@ -21,6 +21,7 @@ export function NextMoves({ lang, design, moves }: Props) {
   const text = builderTexts(lang);
   return (
     <>
+      <BootWarning lang={lang} />
       <ul class="vb-moves">
         {moves.map((move) => (
           <li key={`${move.kind}${move.vdev}`}>
@@ -41,7 +42,6 @@ export function NextMoves({ lang, design, moves }: Props) {
           </li>
         ))}
       </ul>
-      <BootWarning lang={lang} />
     </>
   );
 }
