@@ -13,8 +13,13 @@ const NOT_COPIED = ['.git', 'build', 'dist', 'docs', 'handout', 'node_modules', 
 const CACHES = ['node_modules/.astro', 'node_modules/.vite'];
 const env = { ...process.env, ...SUB_PATH_BUILD.env, BASE: SUB_PATH_BUILD.base };
 
+/** `rmSync` takes several times as long for the files of `node_modules`. */
+function removeCopy(): void {
+  execFileSync('rm', ['-rf', COPY]);
+}
+
 function copyCheckout(): void {
-  rmSync(COPY, { recursive: true, force: true });
+  removeCopy();
   mkdirSync(COPY);
   for (const name of readdirSync('.').filter((one) => !NOT_COPIED.includes(one)))
     cpSync(name, join(COPY, name), { recursive: true });
@@ -56,7 +61,7 @@ function changesInSite() {
   };
 }
 
-test.afterAll(() => rmSync(COPY, { recursive: true, force: true }));
+test.afterAll(removeCopy);
 
 test('a changed simulator rule and changed texts reach dist/ @rebuild', () => {
   test.setTimeout(900_000);
