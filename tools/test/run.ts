@@ -70,7 +70,7 @@ function stagesOf([suite = 'main', ...args]: readonly string[]): readonly Stage[
 }
 
 const [suite = 'main'] = process.argv.slice(2);
-if (suite === 'main') console.log('This takes about three minutes, and prints only failures and a summary.');
+if (suite === 'main') console.log('This takes a few minutes, and prints only failures and a summary.');
 const results = await runStages(stagesOf(process.argv.slice(2)));
 if (results.length > 1)
   reportTimes(
