@@ -57,19 +57,22 @@ modules:
     lessons:
       - id: L1.1
         slug: what-a-cluster-is
+        core: true
         title:
-          de: 'Was ein Cluster ist: Corosync und pmxcfs'
-          en: 'What a cluster is: Corosync and pmxcfs'
+          de: Was ein Cluster bringt
+          en: What a cluster gives you
       - id: L1.2
         slug: live-migration
+        core: true
         title:
           de: Live-Migration
           en: Live migration
       - id: L1.3
         slug: quorum
+        core: true
         title:
-          de: 'Quorum: Voraussetzung für HA'
-          en: 'Quorum: what HA rests on'
+          de: 'Quorum: Nur die Mehrheit darf handeln'
+          en: 'Quorum: only the majority may act'
       - id: L1.4
         slug: central-management
         title:
@@ -101,11 +104,13 @@ modules:
     lessons:
       - id: L2.1
         slug: formula
+        core: true
         title:
           de: Verfügbarkeit berechnen
           en: Calculating availability
       - id: L2.2
         slug: table
+        core: true
         title:
           de: Neunen und Ausfallzeit
           en: Nines and downtime
@@ -143,6 +148,7 @@ modules:
     lessons:
       - id: L3.1
         slug: three-stages
+        core: true
         title:
           de: Single Node, Dual Node, Ceph
           en: Single node, dual node, Ceph
@@ -182,9 +188,10 @@ modules:
     lessons:
       - id: L4.1
         slug: silent-corruption
+        core: true
         title:
-          de: Silent Data Corruption
-          en: Silent data corruption
+          de: RAID und Silent Data Corruption
+          en: RAID and silent data corruption
       - id: L4.2
         slug: write-hole
         title:
@@ -224,11 +231,18 @@ modules:
       - de: Alle Datasets teilen sich den freien Platz des **Pools**.
         en: All datasets share the free space of the **pool**.
     lessons:
+      - id: L5.5
+        slug: basics
+        core: true
+        title:
+          de: 'ZFS-Grundlagen: von den Disks zur VM'
+          en: 'ZFS basics: from disks to a VM'
       - id: L5.1
         slug: checksums
+        core: true
         title:
-          de: Prüfsummenbaum und Selbstheilung
-          en: Merkle tree and self-healing
+          de: Prüfsummen und Selbstheilung
+          en: Checksums and self-healing
       - id: L5.2
         slug: copy-on-write
         title:
@@ -236,9 +250,10 @@ modules:
           en: Copy-on-write and TXGs
       - id: L5.3
         slug: snapshots
+        core: true
         title:
-          de: Snapshots, Klone, send/receive
-          en: Snapshots, clones, send/receive
+          de: Snapshots und zfs send
+          en: Snapshots and zfs send
       - id: L5.4
         slug: pools
         title:
@@ -280,9 +295,10 @@ modules:
           en: 'Utilisation: the 80 per cent rule'
       - id: L6.3
         slug: growing
+        core: true
         title:
-          de: 'Pool erweitern: add, attach, replace'
-          en: 'Expanding a pool: add, attach, replace'
+          de: Pool füllen, verkleinern und erweitern
+          en: Filling, shrinking and expanding a pool
       - id: L6.4
         slug: shrinking
         title:
@@ -314,19 +330,28 @@ modules:
     lessons:
       - id: L7.1
         slug: architecture
+        core: true
         title:
           de: Architektur des Dual-Node-Clusters
           en: Dual-node architecture
       - id: L7.2
         slug: replication
+        core: true
         title:
           de: Replikation und RPO
           en: Replication and RPO
       - id: L7.3
         slug: qdevice
+        core: true
         title:
-          de: QDevice und Quorum
-          en: QDevice and quorum
+          de: 'QDevice: die dritte Stimme'
+          en: 'QDevice: the third vote'
+      - id: L7.5
+        slug: configuring-ha
+        core: true
+        title:
+          de: HA einrichten
+          en: Configuring HA
       - id: L7.4
         slug: fencing
         title:
@@ -368,9 +393,10 @@ modules:
           en: Storage, guests and replication
       - id: L8.3
         slug: failure
+        core: true
         title:
-          de: Ausfall, Fencing, Recovery, Failback
-          en: Failure, fencing, recovery, failback
+          de: Ein Failover, Phase für Phase
+          en: A failover, phase by phase
       - id: L8.4
         slug: screenshot
         title:
@@ -431,6 +457,7 @@ modules:
           en: Ceph in ten minutes
       - id: L10.2
         slug: zfs-or-ceph
+        core: true
         title:
           de: ZFS oder Ceph?
           en: ZFS or Ceph?

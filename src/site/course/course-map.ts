@@ -22,6 +22,9 @@ export const PLACEMENT_QUESTIONS = contentFile(COURSE_FILE, parsePlacement)();
 /** Every lesson in reading order. */
 export const LESSONS: readonly CourseLesson[] = COURSE.flatMap((module) => module.lessons);
 
+/** The lessons of the short route through the talk, in reading order. */
+export const CORE_LESSONS: readonly CourseLesson[] = LESSONS.filter(({ core }) => core);
+
 /** The page of a lesson below the language root, without slashes at the ends: `availability/formula`. */
 export function lessonSlug(module: CourseModule, lesson: CourseLesson): string {
   return `${module.slug}/${lesson.slug}`;

@@ -25,6 +25,8 @@ const lesson = z.strictObject(
       z.refine((one) => one !== 'index' && one !== 'quiz', 'index and quiz are pages of the module'),
     ),
     title: bothLanguages,
+    /** Whether the lesson belongs to the short route through the talk. The others are listed under "Go deeper". */
+    core: z.optional(z.boolean('expected true or false')),
   },
   'expected a lesson with id, slug and title',
 );
@@ -76,19 +78,18 @@ function checkIdsAndSlugs(modules: readonly CourseModule[], context: z.core.$Ref
   const check = (
     list: readonly (CourseModule | CourseLesson)[],
     path: readonly PropertyKey[],
-    idAt: (index: number) => string,
+    idAt?: (index: number) => string,
   ) => {
     for (const [index, { id, slug }] of list.entries()) {
       const report = (field: string, message: string) =>
         context.addIssue({ code: 'custom', path: [...path, index, field], message });
-      if (id !== idAt(index)) report('id', `expected ${idAt(index)} at this position`);
+      if (idAt && id !== idAt(index)) report('id', `expected ${idAt(index)} at this position`);
       const earlier = list.slice(0, index).find((other) => other.slug === slug);
       if (earlier) report('slug', `${earlier.id} already has the slug ${slug}`);
     }
   };
   check(modules, [], (index) => `M${index}`);
-  for (const [number, { lessons }] of modules.entries())
-    check(lessons, [number, 'lessons'], (index) => `L${number}.${index + 1}`);
+  for (const [number, { lessons }] of modules.entries()) check(lessons, [number, 'lessons']);
 }
 
 const course = z.strictObject(

@@ -3,6 +3,7 @@
 const WORDS_PER_MINUTE = 150;
 const MINUTES_PER_CHECK = 0.75;
 const MINUTES_PER_WIDGET = 2;
+const MINUTES_PER_SMALL_FIGURE = 0.5;
 const MINUTES_PER_COMMAND = 0.25;
 
 const OPTIONAL = /^<(Slide|InDepth)\b[\s\S]*?^<\/\1>/gm;
@@ -10,6 +11,8 @@ const TRANSCRIPT = /^<Session\b[\s\S]*?\/>$/gm;
 const EMPTY_ELEMENT = /^<([A-Z]\w*)\b[^>]*\/>$/gm;
 /** Self-closing MDX components that do not count as widgets in the estimate. */
 const NOT_WIDGETS = /^(?:Check|Command|Lab|Objectives|OldAnchor|PaperLab|Summary|Value)$/;
+/** Small figures have one control and are named like `QuorumFigure`. */
+const SMALL_FIGURE = /Figure$/;
 
 export function readingMinutes(source: string): number {
   const main = source.replace(OPTIONAL, '').replace(/^import .*/gm, '');
@@ -21,6 +24,7 @@ export function readingMinutes(source: string): number {
     words / WORDS_PER_MINUTE +
       commands * MINUTES_PER_COMMAND +
       names.filter((name) => name === 'Check').length * MINUTES_PER_CHECK +
-      names.filter((name) => !NOT_WIDGETS.test(name)).length * MINUTES_PER_WIDGET,
+      names.filter((name) => SMALL_FIGURE.test(name)).length * MINUTES_PER_SMALL_FIGURE +
+      names.filter((name) => !NOT_WIDGETS.test(name) && !SMALL_FIGURE.test(name)).length * MINUTES_PER_WIDGET,
   );
 }

@@ -1,0 +1,56 @@
+/**
+ * The frame of a lesson's small figure. The build draws every state, and radio buttons choose the visible one through
+ * CSS, so the figure needs no script. Print shows all states.
+ */
+import type { ComponentChildren } from 'preact';
+import '../../../widgets/ui/drawings/drawing.css';
+import './small-figure.css';
+
+/** The style sheet has one rule per state. */
+const MAX_STATES = 6;
+
+export interface FigureState {
+  /** The text of the button that selects this state. A figure with a single state has no buttons. */
+  readonly label?: string;
+  readonly picture: ComponentChildren;
+  /** One or two sentences that say what the picture shows. Screen readers announce them with the button. */
+  readonly caption: ComponentChildren;
+}
+
+interface Props {
+  /** Unique on the page. */
+  readonly id: string;
+  /** The figure's accessible name. */
+  readonly title: string;
+  readonly states: readonly FigureState[];
+}
+
+export function SmallFigure({ id, title, states }: Props) {
+  if (states.length > MAX_STATES) throw new Error(`The figure "${id}" has more than ${MAX_STATES} states.`);
+  const name = `figure-${id}`;
+  return (
+    <figure class="small-figure not-content" id={name} aria-label={title} data-pagefind-ignore>
+      {states.length > 1 && (
+        <div class="small-figure-choice" role="radiogroup" aria-label={title}>
+          {states.map(({ label }, at) => (
+            <label key={label}>
+              <input type="radio" name={name} checked={at === 0} aria-describedby={`${name}-${at}`} />
+              <span>{label}</span>
+            </label>
+          ))}
+        </div>
+      )}
+      <div class="small-figure-states">
+        {states.map(({ label, picture, caption }, at) => (
+          <div class="small-figure-state" key={label}>
+            {label && <p class="small-figure-label">{label}</p>}
+            <div class="small-figure-picture drawing">{picture}</div>
+            <p class="small-figure-caption" id={`${name}-${at}`}>
+              {caption}
+            </p>
+          </div>
+        ))}
+      </div>
+    </figure>
+  );
+}
