@@ -7,3 +7,6 @@ export const FAILOVER_SECONDS = { other: 140, master: 190 } as const;
 
 /** How long the course assumes that a guest takes to boot. */
 export const BOOT_SECONDS = 40;
+
+/** The one figure that the course teaches: whole minutes until the guest responds again, in the slower case. */
+export const PLANNED_FAILOVER_MINUTES = Math.ceil((FAILOVER_SECONDS.master + BOOT_SECONDS) / 60);
