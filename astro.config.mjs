@@ -14,6 +14,7 @@ import { lessonImports } from './src/site/build/lesson-imports.ts';
 import { linksValidator } from './src/site/build/links-validator.ts';
 import { nativeLayersPlugin } from './src/site/build/native-layers.ts';
 import { noWrapPlugin } from './src/site/build/no-wrap.ts';
+import { oldAnchorPlugins } from './src/site/build/old-anchors.ts';
 import { preactIslands } from './src/site/build/preact.ts';
 import { siteRoutes } from './src/site/build/routes.ts';
 import { buildSettings } from './src/site/build/settings.ts';
@@ -44,7 +45,7 @@ export default defineConfig({
     processor: satteri({
       features: { math: true, directive: true },
       mdastPlugins: [glossaryPlugin(base), baseLinksPlugin(base), katexPlugin],
-      hastPlugins: [tablePlugin, noWrapPlugin],
+      hastPlugins: [tablePlugin, noWrapPlugin, ...oldAnchorPlugins],
     }),
   },
   vite: {

@@ -9,8 +9,8 @@ const WATCHED = [
   { data: 'content/course.yaml', readers: 'src/site/course/course-map.ts' },
   { data: 'content/quizzes/**/*.yaml', readers: 'src/site/quizzes/bank.ts' },
   { data: 'content/cards.yaml', readers: 'src/site/quizzes/fact-cards.ts' },
-  // Glossary terms are marked when a lesson is compiled.
-  { data: 'content/{course,glossary}.yaml', readers: 'content/docs/**/*.mdx' },
+  // Glossary terms are marked, and old anchors inserted, when a lesson is compiled.
+  { data: 'content/{course,glossary,old-anchors}.yaml', readers: 'content/docs/**/*.mdx' },
   { data: 'labs/**/*.yaml', readers: 'src/site/exercises/index.ts' },
   { data: '{labs,content/docs,content/docs/*}/how-to/**', readers: 'src/site/how-to/files.ts' },
 ];

@@ -21,10 +21,11 @@ const lesson = z.object({
   slide: z.union([z.number(), z.string()], SLIDE).refine((slide) => SLIDES.test(String(slide)), SLIDE),
   /** The lesson's duration. Still accepted in older lessons, but the page shows the estimate of `readingMinutes`. */
   minutes: z.int(MINUTES).min(3, MINUTES).max(40, MINUTES).optional(),
-  /** The learning objectives, as verb phrases. */
+  /** The learning objectives, as verb phrases. A lesson shows them only with `<Objectives />`. */
   objectives: z
-    .array(sentence('An objective'), 'A lesson lists its objectives')
-    .min(1, 'A lesson has at least one objective'),
+    .array(sentence('An objective'), 'The objectives are a list')
+    .min(1, 'List at least one objective, or leave the field out')
+    .optional(),
   /** The whole lesson in one sentence. */
   summary: sentence('The summary'),
   /** A remark on the talk's claims about the subject, if the lesson does not cover them. Shown with the sources. */

@@ -4,6 +4,7 @@ import { getEntry, render } from 'astro:content';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { type Lang, languageFolder } from '../../i18n/language.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
+import { oldAnchorsOf, targetOf } from '../course/old-anchors.ts';
 
 const LESSONS = new Map(
   COURSE.flatMap((module) =>
@@ -21,8 +22,12 @@ export async function withLessonSection(question: LocalQuestion, lang: Lang): Pr
   const entry = found && (await getEntry('docs', languageFolder(lang) + found.slug));
   if (!found || !entry) return question;
   const { lesson, slug } = found;
-  const heading = (await render(entry)).headings.find((one) => `#${one.slug}` === anchor)?.text;
-  if (anchor !== '' && heading === undefined && !entry.body?.includes(`<OldAnchor slug="${anchor.slice(1)}"`))
+  const target = targetOf(oldAnchorsOf(lang, slug), anchor.slice(1));
+  const heading = (await render(entry)).headings.find(
+    (one) => one.slug === (target ?? anchor.slice(1)),
+  )?.text;
+  const isOld = target !== undefined || entry.body?.includes(`<OldAnchor slug="${anchor.slice(1)}"`);
+  if (anchor !== '' && heading === undefined && !isOld)
     throw new Error(`${id} is to be read at ${slug}${anchor}, which does not exist.`);
   const title = `${lesson.id.slice(1)} ${lesson.title[lang]}`;
   return { ...question, place: { slug, name: heading === undefined ? title : `${title} › ${heading}` } };

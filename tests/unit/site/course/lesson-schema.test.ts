@@ -38,7 +38,7 @@ describe('the front matter of a lesson', () => {
     [{ slide: 17 }, 'slide: Slides look like 6 or "1–4"'],
     [{ slide: '1-4' }, 'slide: Slides look like 6 or "1–4"'],
     [{ minutes: 90 }, 'minutes: A lesson takes 3 to 40 minutes'],
-    [{ objectives: [] }, 'objectives: A lesson has at least one objective'],
+    [{ objectives: [] }, 'objectives: List at least one objective, or leave the field out'],
     [
       { sources: [{ title: 'x', url: 'www' }] },
       'sources.0.url: The url of a source must be a full address with https://',

@@ -1,0 +1,502 @@
+# Keeps links to renamed or removed headings working. See docs/authoring/lessons.md.
+# By page and language: the slug of a current heading, `_top` or `_end`, and the old slugs that lead there.
+
+availability/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+ceph/index:
+  en:
+    lessons: [the-lessons]
+    what-you-will-learn: [afterwards-you-can]
+
+clustering/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+dual-node/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+exam/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+getting-started/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+index:
+  de:
+    zwölf-module: [zwölf-stationen, für-wen-und-wie-lange]
+    _end: [folie-heute-nachgerechnet, der-vortrag-und-was-sich-seitdem-geändert-hat]
+  en:
+    twelve-modules: [twelve-stations, who-it-is-for-and-how-long-it-takes]
+    _end: [the-slide-today-and-the-sums, the-talk-and-what-has-changed-since]
+
+live-demo/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+nested-lab:
+  de:
+    der-qdevice-host: [der-zeuge]
+    snapshot-vor-der-ersten-übung: [vor-der-ersten-übung]
+  en:
+    the-qdevice-host: [the-witness]
+    take-a-snapshot-before-the-first-lab: [before-the-first-exercise]
+    further-reading: [read-on]
+
+raid/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+sources/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+stages/index:
+  en:
+    lessons: [the-lessons]
+    what-you-will-learn: [afterwards-you-can]
+
+zfs-limits/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+zfs/index:
+  en:
+    what-you-will-learn: [afterwards-you-can]
+
+getting-started/arriving:
+  de:
+    _top: [was-auf-den-ersten-vier-folien-steht]
+    rto-rpo-und-verfügbarkeit: [zwei-zahlen-zwei-fragen]
+    verbreitete-irrtümer: [drei-sätze-die-sie-schon-gehört-haben]
+    befehle-auf-der-konsole: [sich-auf-der-konsole-zurechtfinden, erste-befehle-auf-der-konsole]
+    _end: [weiter]
+  en:
+    _top: [what-the-first-four-slides-say]
+    rto-rpo-and-availability: [two-figures-two-questions]
+    common-misconceptions: [three-sentences-you-have-heard-before]
+    console-commands: [finding-your-way-round-the-console, your-first-console-commands]
+    _end: [next]
+
+getting-started/route-map:
+  de:
+    was-ein-failover-voraussetzt: [kein-häkchen-sondern-eine-kette]
+    die-module-des-kurses: [sieben-zeilen-agenda]
+    so-arbeiten-sie-den-kurs-durch: [ihr-weg-durch-den-kurs, wo-sie-anfangen]
+    _end: [weiter]
+  en:
+    what-a-failover-requires: [not-a-checkbox-but-a-chain]
+    the-modules-of-the-course: [seven-lines-of-agenda]
+    how-to-work-through-the-course: [your-route-through-the-course, where-to-start]
+    _end: [next]
+
+clustering/what-a-cluster-is:
+  de:
+    corosync-verbindet-die-nodes: [corosync-wer-ist-da]
+    pmxcfs-verteilt-die-konfiguration: [pmxcfs-was-gilt]
+    aus-zwei-servern-wird-ein-cluster: [durchgezählt]
+  en:
+    corosync-connects-the-nodes: [corosync-who-is-there]
+    pmxcfs-replicates-the-configuration: [pmxcfs-what-is-in-force]
+    two-servers-become-a-cluster: [worked-through]
+
+clustering/live-migration:
+  de:
+    pre-copy-den-arbeitsspeicher-in-runden-kopieren: [kopieren-während-sich-das-original-ändert]
+    dauer-und-konvergenz: [wie-lange-dauert-das, wenn-es-nie-fertig-wird, durchgerechnet]
+    voraussetzungen-für-die-live-migration: [was-der-umzug-voraussetzt]
+    verbreitete-irrtümer: [umzug-oder-neustart]
+  en:
+    pre-copy-sending-memory-in-rounds: [copying-an-original-that-keeps-changing]
+    duration-and-convergence: [how-long-does-it-take, when-it-never-ends, worked-through]
+    requirements-for-live-migration: [what-the-move-requires]
+    common-misconceptions: [move-or-restart]
+
+clustering/quorum:
+  de:
+    node-ausgefallen-oder-verbindung-gestört: [tot-oder-nur-nicht-zu-hören]
+    nur-eine-partition-kann-das-quorum-haben: [wer-darf-nach-der-trennung-handeln, durchgerechnet]
+    nur-im-notfall-pvecm-expected-1: [der-notausgang]
+  en:
+    failed-node-or-broken-link: [dead-or-merely-out-of-earshot]
+    only-one-partition-can-have-quorum: [who-may-act-after-a-split, worked-through]
+    the-last-resort-pvecm-expected-1: [the-emergency-exit]
+
+clustering/central-management:
+  de:
+    _top: [klicken-oder-tippen]
+    die-weboberfläche-läuft-auf-jedem-node: [jeder-node-ist-die-zentrale]
+    clusterweite-und-lokale-einstellungen: [was-für-alle-gilt-und-was-nicht]
+    server--ordner--pool--und-tag-ansicht: [vier-blicke-auf-denselben-baum, durchgezählt]
+    _end: [übung, weiter]
+  en:
+    _top: [click-or-type]
+    the-web-interface-runs-on-every-node: [every-node-is-headquarters]
+    cluster-wide-and-local-settings: [what-applies-to-all-and-what-does-not]
+    server-folder-pool-and-tag-view: [four-views-of-one-tree, worked-through]
+    _end: [lab, next]
+
+availability/formula:
+  de:
+    mtbf-und-mttr: [ein-server-drei-jahre, wessen-wiederherstellung, durchgerechnet]
+    mtbf-oder-mttf: [zwei-lesarten-von-mtbf]
+  en:
+    mtbf-and-mttr: [one-server-three-years, whose-recovery, worked-through]
+    mtbf-or-mttf: [two-readings-of-mtbf]
+
+availability/table:
+  de:
+    von-prozent-zu-ausfallzeit: [ein-jahr-in-stunden, wie-lang-ist-ein-jahr]
+    pro-jahr-oder-pro-monat: [durchgerechnet]
+    verfügbarkeitsklassen: [namen-sind-keine-norm]
+  en:
+    from-percentage-to-downtime: [a-year-in-hours, how-long-is-a-year]
+    per-year-or-per-month: [worked-through]
+    availability-classes: [names-are-no-standard]
+
+availability/series-parallel:
+  de:
+    komponenten-in-serie: [was-der-anwender-wirklich-benutzt]
+    redundanz-parallel-und-k-aus-n: [nebeneinander]
+    gemeinsame-ausfallursachen: [gemeinsame-ursachen, durchgerechnet]
+    _end: [weiter]
+  en:
+    components-in-series: [what-your-users-really-use]
+    redundancy-parallel-and-k-of-n: [side-by-side]
+    common-cause-failures: [common-causes, worked-through]
+    _end: [next]
+
+availability/mttr:
+  de:
+    so-lange-dauert-ein-failover: [zwei-minuten-in-zeitlupe, warum-nicht-schneller]
+    wie-viele-failover-passen-ins-jahresbudget: [was-ins-budget-passt, durchgerechnet]
+    die-mttr-messen-die-mttf-schätzen: [wie-sicher-ist-das]
+    _end: [übung, weiter]
+  en:
+    how-long-a-failover-takes: [two-minutes-in-slow-motion, why-not-faster]
+    how-many-failovers-fit-in-the-annual-budget: [what-fits-into-the-budget, worked-through]
+    measuring-mttr-estimating-mttf: [how-sure-can-you-be]
+    _end: [lab, next]
+
+stages/three-stages:
+  de:
+    single-points-of-failure-finden: [kein-spof--wenn-]
+    ausfallzeit-und-datenverlust-rto-und-rpo: [was-die-stufe-ändert--und-was-nicht, durchgerechnet, was-die-folie-verspricht]
+  en:
+    find-the-single-points-of-failure: [no-spof--provided-that-]
+    downtime-and-data-loss-rto-and-rpo: [what-the-stage-changes--and-what-it-does-not, worked-through, what-the-slide-promises]
+
+stages/same-faults:
+  de:
+    ausfallzeit-und-datenverlust-messen: [elf-fehler-drei-aufbauten]
+    datenverlust-bei-der-replikation: [f3-und-f8-wie-alt-ist-die-kopie, durchgerechnet]
+    unbemerkte-fehler: [f5-der-fehler-den-niemand-spürt, f9-zwei-harmlose-fehler-ein-stillstand, f10-der-falsche-kommt-zuerst-zurück]
+    verfügbarkeit-über-tausend-jahre: [tausend-jahre-zufall]
+    verbreitete-irrtümer: [übung]
+    _end: [weiter]
+  en:
+    measure-downtime-and-data-loss: [eleven-faults-three-set-ups]
+    data-loss-with-replication: [f3-and-f8-how-old-is-the-copy, worked-through]
+    faults-that-go-unnoticed: [f5-the-fault-nobody-feels, f9-two-harmless-faults-one-standstill, f10-the-wrong-one-comes-back-first]
+    availability-over-a-thousand-years: [a-thousand-years-of-chance]
+    common-misconceptions: [lab]
+    _end: [next]
+
+stages/choosing:
+  de:
+    rto-und-rpo-festlegen: [zwei-zahlen-zuerst]
+    drei-fälle-drei-empfehlungen: [drei-fälle, durchgerechnet]
+    reserve-einplanen-n1: [was-reserve-kostet]
+    verbreitete-irrtümer: [übung]
+    _end: [weiter]
+  en:
+    set-your-rto-and-rpo: [two-figures-first]
+    three-cases-three-recommendations: [three-cases, worked-through]
+    plan-spare-capacity-n1: [what-reserve-costs]
+    common-misconceptions: [lab]
+    _end: [next]
+
+raid/silent-corruption:
+  de:
+    ein-bit-kippt-raid-1-und-zfs-im-vergleich: [zwei-zeugen-kein-richter]
+    lesefehler-und-stille-datenfehler: [laut-und-still, was-gemessen-wurde, durchgerechnet]
+    stille-fehler-mit-zpool-scrub-finden: [die-gegenprobe-mit-zfs]
+  en:
+    a-bit-flips-raid-1-versus-zfs: [two-witnesses-no-judge]
+    read-errors-and-silent-corruption: [loud-and-silent, what-was-measured, worked-through]
+    finding-silent-corruption-with-zpool-scrub: [the-cross-check-with-zfs]
+
+raid/write-hole:
+  de:
+    stromausfall-zwischen-daten-und-parität: [zwei-schreibvorgänge]
+    parität-mit-xor-berechnen: [parität-ist-ein-xor]
+    warum-das-write-hole-unbemerkt-bleibt: [warum-es-niemand-merkt]
+    gegenmittel-cache-journal-ppl-und-raidz: [was-die-lücke-schließt, durchgerechnet]
+    _end: [übung, weiter]
+  en:
+    a-power-cut-between-data-and-parity: [two-writes]
+    calculating-parity-with-xor: [parity-is-an-xor]
+    why-the-write-hole-goes-unnoticed: [why-nobody-notices]
+    remedies-cache-journal-ppl-and-raidz: [what-closes-the-gap, worked-through]
+    _end: [lab, next]
+
+raid/rebuild:
+  de:
+    die-ure-wahrscheinlichkeit-berechnen: [die-berühmte-rechnung, was-die-rechnung-verschweigt, durchgerechnet]
+    rebuild-und-resilver-was-ein-lesefehler-kostet: [was-ein-fehler-kostet]
+    wie-lange-ein-rebuild-dauert: [wie-lange-es-dauert]
+    _end: [übung, weiter]
+  en:
+    calculating-the-probability-of-a-ure: [the-famous-calculation, what-the-calculation-leaves-out, worked-through]
+    rebuild-versus-resilver-what-a-read-error-costs: [what-an-error-costs]
+    how-long-a-rebuild-takes: [how-long-it-takes]
+    _end: [lab, next]
+
+raid/layers:
+  de:
+    welche-schicht-bemerkt-den-fehler: [wer-merkt-was]
+    dateisystem-volume-manager-und-raid: [schichten-die-sich-nicht-kennen]
+    hba-statt-raid-controller: [hardware-von-der-man-abhängt, durchgerechnet]
+    _end: [übung, weiter]
+  en:
+    which-layer-notices-the-fault: [who-notices-what]
+    file-system-volume-manager-and-raid: [layers-that-do-not-know-each-other]
+    use-an-hba-instead-of-a-raid-controller: [hardware-you-depend-on, worked-through]
+    _end: [lab, next]
+
+zfs/checksums:
+  de:
+    die-prüfsumme-steht-im-elternblock: [wo-die-prüfsumme-steht]
+    selbstheilung-beim-lesen-und-beim-scrub: [beim-lesen-geheilt, der-scrub]
+    zpool-status-read-write-und-cksum: [den-status-lesen]
+    ohne-redundanz-erkennen-aber-nicht-reparieren: [ohne-zweite-kopie, durchgerechnet, wo-die-kette-beginnt]
+  en:
+    the-checksum-is-in-the-parent-block: [where-the-checksum-lives]
+    self-healing-during-reads-and-scrubs: [healed-on-reading, the-scrub]
+    zpool-status-read-write-and-cksum: [reading-the-status]
+    without-redundancy-detection-but-no-repair: [without-a-second-copy, worked-through, where-the-chain-begins]
+
+zfs/copy-on-write:
+  de:
+    copy-on-write-änderungen-gehen-an-freie-stellen: [nichts-wird-überschrieben]
+    transaktionsgruppen-und-datenverlust: [alle-paar-sekunden-ein-neuer-stand, was-der-stromausfall-kostet]
+    synchrone-schreibvorgänge-zil-und-slog: [synchron-heißt-erst-danach-weiter, durchgerechnet]
+    _end: [übung, weiter]
+  en:
+    copy-on-write-changes-go-to-free-space: [nothing-is-overwritten]
+    transaction-groups-and-data-loss: [a-new-state-every-few-seconds, what-a-power-cut-costs]
+    synchronous-writes-zil-and-slog: [synchronous-means-wait-for-it, worked-through]
+    _end: [lab, next]
+
+zfs/snapshots:
+  de:
+    snapshots-teilen-blöcke-mit-dem-dataset: [ein-snapshot-ist-ein-verzicht]
+    rollback-und-klon: [zurück-und-daneben]
+    inkrementell-senden-mit-zfs-send--i: [nur-das-delta, was-receive-verlangt, durchgerechnet]
+  en:
+    snapshots-share-blocks-with-the-dataset: [a-snapshot-is-something-not-done]
+    rollback-and-clones: [back-and-sideways]
+    incremental-send-with-zfs-send--i: [only-the-delta, what-receive-insists-on, worked-through]
+
+zfs/pools:
+  de:
+    datasets-teilen-sich-den-freien-platz: [ein-vorrat-für-alle]
+    arc-l2arc-slog-und-special-vdev: [ram-und-zusatzgeräte, durchgerechnet, kompression]
+    sechs-raid-probleme-und-ihre-lösung-in-zfs: [sechs-probleme-sechs-antworten]
+    _end: [übung, weiter]
+  en:
+    datasets-share-the-free-space: [one-supply-for-all]
+    arc-l2arc-slog-and-special-vdevs: [ram-and-extra-devices, worked-through, compression]
+    six-raid-problems-and-how-zfs-solves-them: [six-problems-six-answers]
+    _end: [lab, next]
+
+zfs-limits/usable-capacity:
+  de:
+    parität-und-padding-bei-raidz: [mirror-der-leichte-fall, raidz-jeder-block-für-sich]
+    blockgröße-volblocksize-und-recordsize: [die-blockgröße-entscheidet]
+    zpool-list-und-zfs-list: [was-welche-anzeige-meint, slop, durchgerechnet-drei-entwürfe]
+    _end: [übung, weiter]
+  en:
+    parity-and-padding-on-raidz: [mirrors-the-easy-case, raidz-each-block-for-itself]
+    block-size-volblocksize-and-recordsize: [the-block-size-decides]
+    zpool-list-and-zfs-list: [which-display-means-what, slop, worked-through-three-designs]
+    _end: [lab, next]
+
+zfs-limits/utilisation:
+  de:
+    wie-zfs-freien-platz-sucht: [der-allocator-und-seine-vier-prozent]
+    woher-die-80-prozent-kommen: [vier-marken-statt-einer, woher-die-achtzig-kommt, durchgerechnet-der-kalender]
+    cap-frag-und-avail: [was-frag-misst]
+    wenn-der-pool-voll-ist: [was-am-ende-geschieht, wege-zurück]
+    _end: [weiter]
+  en:
+    how-zfs-finds-free-space: [the-allocator-and-its-four-per-cent]
+    where-the-80-per-cent-rule-comes-from: [four-marks-instead-of-one, where-the-eighty-comes-from, worked-through-the-calendar]
+    cap-frag-and-avail: [what-frag-measures]
+    when-the-pool-is-full: [what-happens-in-the-end, ways-back]
+    _end: [next]
+
+zfs-limits/growing:
+  de:
+    add-attach-oder-replace: [drei-verben, der-klassische-unfall, größere-platten]
+    raidz-erweiterung: [raid-z-wächst-um-eine-platte, alte-blöcke-behalten-ihr-verhältnis, durchgerechnet-drei-platten-werden-vier]
+  en:
+    add-attach-or-replace: [three-verbs, the-classic-accident, larger-disks]
+    raidz-expansion: [raid-z-grows-by-one-disk, old-blocks-keep-their-ratio, worked-through-three-disks-become-four]
+
+zfs-limits/shrinking:
+  de:
+    bedingungen-für-zpool-remove: [wer-gehen-darf, die-bedingungen, durchgerechnet, was-beim-entfernen-geschieht]
+    umzug-auf-einen-neuen-pool: [der-umweg]
+    _end: [übung, weiter]
+  en:
+    requirements-for-zpool-remove: [who-may-go, the-conditions, worked-through, what-happens-during-removal]
+    moving-to-a-new-pool: [the-detour]
+    _end: [lab, next]
+
+dual-node/architecture:
+  de:
+    den-dual-node-cluster-testen: [durchgerechnet, den-dual-node-testen]
+    eigene-netze-für-corosync: [drei-arten-von-verkehr]
+    storage-replikation-und-qdevice: [was-im-bild-steckt, platz-für-den-ernstfall]
+  en:
+    test-the-dual-node-cluster: [worked-through, test-the-dual-node]
+    dedicated-networks-for-corosync: [three-kinds-of-traffic]
+    storage-replication-and-the-qdevice: [what-is-in-the-picture, room-for-the-emergency]
+
+dual-node/replication:
+  de:
+    datenverlust-und-rpo: [wie-alt-ist-die-kopie]
+    fehlgeschlagene-läufe-erkennen-pvesr-status: [wenn-ein-lauf-scheitert, durchgerechnet]
+    so-arbeitet-die-replikation: [was-ein-lauf-tut, was-nicht-mitkommt]
+  en:
+    data-loss-and-rpo: [how-old-is-the-copy]
+    spotting-failed-runs-with-pvesr-status: [when-a-run-fails, worked-through]
+    how-replication-works: [what-a-run-does, what-does-not-come-along]
+
+dual-node/qdevice:
+  de:
+    so-vergibt-ffsplit-die-stimme: [wem-gehört-die-stimme]
+    wenn-das-qdevice-ausfällt: [wenn-der-zeuge-fehlt, durchgerechnet]
+    kein-qdevice-bei-ungerader-node-zahl: [wann-man-keins-nimmt]
+  en:
+    how-ffsplit-breaks-a-tie: [whose-vote-is-it]
+    when-the-qdevice-fails: [when-the-witness-is-missing, worked-through]
+    avoid-a-qdevice-with-an-odd-number-of-nodes: [when-not-to-have-one]
+
+dual-node/fencing:
+  de:
+    self-fencing-mit-watchdog-und-lock: [fencing-heißt-beweisen, durchgerechnet]
+    die-recovery-schritt-für-schritt: [zwei-spuren]
+    wenn-der-ha-master-ausfällt: [wenn-der-master-stirbt, wenn-der-crm-master-ausfällt]
+    fencing-ohne-qdevice: [ohne-dritte-stimme]
+    _end: [übung, weiter]
+  en:
+    self-fencing-with-a-watchdog-and-a-lock: [fencing-means-proving, worked-through]
+    recovery-step-by-step: [two-lanes]
+    when-the-ha-master-fails: [when-the-master-dies, when-the-crm-master-fails]
+    fencing-without-a-qdevice: [without-a-third-vote]
+    _end: [lab, next]
+
+live-demo/setting-up:
+  de:
+    cluster-anlegen-und-beitreten: [was-die-schritte-tun, die-bühne]
+    das-qdevice-einrichten: [die-dritte-stimme]
+    _end: [weiter]
+  en:
+    creating-and-joining-the-cluster: [what-the-steps-do, the-stage]
+    setting-up-the-qdevice: [the-third-vote]
+    _end: [next]
+
+live-demo/operation:
+  de:
+    pools-und-storage-anlegen: [zwei-pools-ein-name, ein-eintrag-für-beide, zwei-gäste-und-ein-herzschlag]
+    replikation-einrichten: [die-daten-müssen-hinüber]
+    live-migration-mit-lokalen-disks: [umziehen-während-sie-läuft, durchgerechnet]
+    _end: [weiter]
+  en:
+    creating-the-pools-and-storage: [two-pools-one-name, one-entry-for-both, two-guests-and-a-heartbeat]
+    setting-up-replication: [the-data-has-to-get-across]
+    live-migration-with-local-disks: [moving-while-it-runs, worked-through]
+    _end: [next]
+
+live-demo/failure:
+  de:
+    der-failover-im-log: [der-stecker]
+    ausfallzeit-und-datenverlust-messen: [messen, scharf-stellen, durchgerechnet]
+    nicht-replizierte-daten-retten: [die-luft-anhalten, zurück]
+  en:
+    the-failover-in-the-log: [the-plug]
+    measuring-downtime-and-data-loss: [measuring, arming, worked-through]
+    rescuing-unreplicated-data: [holding-ones-breath, back]
+
+live-demo/screenshot:
+  de:
+    den-ressourcenbaum-lesen: [fünf-tatsachen]
+    was-quorate-yes-bedeutet: [was-der-haken-sagt, durchgerechnet]
+    _end: [weiter]
+  en:
+    reading-the-resource-tree: [five-facts]
+    what-quorate-yes-means: [what-the-check-says, worked-through]
+    _end: [next]
+
+sources/checking-sources:
+  de:
+    welche-quelle-entscheidet: [wem-glaubt-man]
+    zuerst-die-manpage: [durchgerechnet]
+    drei-weitere-behauptungen: [vier-behauptungen, wenn-die-dokumentation-vereinfacht]
+    _end: [weiter]
+  en:
+    which-source-should-you-trust: [whom-to-believe]
+    check-the-man-page-first: [worked-through]
+    three-more-claims: [four-claims, when-documentation-simplifies]
+    _end: [next]
+
+ceph/ceph-in-ten-minutes:
+  de:
+    crush-size-und-min_size: [kopien-mit-regel]
+    die-komponenten-von-ceph: [ein-speicher-ohne-ort, durchgerechnet]
+    _end: [übung, weiter]
+  en:
+    the-write-path: [the-way-of-a-write]
+    crush-size-and-min_size: [copies-by-rule]
+    cephs-components: [a-storage-without-a-place, worked-through]
+    _end: [lab, next]
+
+ceph/zfs-or-ceph:
+  de:
+    wann-genügt-zfs-wann-brauchen-sie-ceph: [durchgerechnet]
+    asynchrone-und-synchrone-replikation: [zwei-arten-zu-kopieren]
+    nutzbare-kapazität: [platz-für-dieselben-disks, was-nicht-im-datenblatt-steht]
+  en:
+    when-is-zfs-enough-and-when-do-you-need-ceph: [worked-through]
+    asynchronous-and-synchronous-replication: [two-ways-to-copy]
+    usable-capacity: [room-on-the-same-disks, what-no-data-sheet-says]
+
+ceph/failure-test:
+  de:
+    der-zweite-node-fällt-aus: [drei-zähler-die-man-verwechselt, durchgerechnet]
+    warum-min_size-1-gefährlich-ist: [die-versuchung]
+    _end: [übung, weiter]
+  en:
+    the-second-node-fails: [three-counters-that-get-mixed-up, worked-through]
+    why-min_size-1-is-dangerous: [the-temptation]
+    _end: [lab, next]
+
+exam/summary-and-exam:
+  de:
+    fünf-risiken-fünf-schutzmaßnahmen: [fünf-risiken-fünf-werkzeuge]
+    kennzahlen-zu-verfügbarkeit-und-failover: [zahlen-die-man-behalten-sollte, durchgerechnet]
+    nach-dem-failover-erst-daten-retten-dann-replizieren: [zurück-nach-dem-failover]
+    was-sich-seit-2022-geändert-hat: [was-an-den-folien-heute-anders-ist, was-sich-seit-dem-vortrag-geändert-hat]
+    _end: [weiter]
+  en:
+    five-risks-five-safeguards: [five-risks-five-tools]
+    key-figures-for-availability-and-failover: [figures-worth-keeping, worked-through]
+    after-a-failover-rescue-the-data-before-you-replicate: [back-after-the-failover]
+    what-has-changed-since-2022: [what-is-different-about-the-slides-today, what-has-changed-since-the-talk]
+    _end: [next]

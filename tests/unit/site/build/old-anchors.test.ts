@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { mdxToJs } from 'satteri';
+import { describe, expect, it } from 'vitest';
+import { LANGUAGES, languageFolder } from '../../../../src/i18n/language.ts';
+import { noWrapPlugin } from '../../../../src/site/build/no-wrap.ts';
+import { oldAnchorPlugins } from '../../../../src/site/build/old-anchors.ts';
+import { withoutSlides } from '../../../../src/site/build/slides.ts';
+import {
+  anchorProblems,
+  oldAnchorsOf,
+  parseOldAnchors,
+  readOldAnchors,
+  targetOf,
+} from '../../../../src/site/course/old-anchors.ts';
+
+async function compiledIds(file: string, source = readFileSync(file, 'utf8')) {
+  const { code } = await mdxToJs(withoutSlides(source), {
+    fileURL: pathToFileURL(file),
+    features: { math: true, directive: true },
+    hastPlugins: [noWrapPlugin, ...oldAnchorPlugins],
+  });
+  return [...code.matchAll(/\bid: "([^"]+)"/g)].map(([, id]) => id);
+}
+
+describe('the file of old anchors', () => {
+  const pages = Object.keys(readOldAnchors()).flatMap((page) => LANGUAGES.map((lang) => ({ page, lang })));
+
+  it.each(pages)('puts the anchors of $page ($lang) before their headings', async ({ page, lang }) => {
+    const ids = await compiledIds(`content/docs/${languageFolder(lang)}${page}.mdx`);
+    for (const [target, slugs] of Object.entries(oldAnchorsOf(lang, page))) {
+      const expected = target.startsWith('_') ? slugs : [...slugs, target];
+      const start = ids.indexOf(slugs[0]);
+      expect(ids.slice(start, start + expected.length)).toEqual(expected);
+    }
+  });
+
+  it('stops the build when a target heading is gone', async () => {
+    await expect(compiledIds('content/docs/en/zfs/pools.mdx', '## Other')).rejects.toThrow(
+      /old-anchors\.yaml, zfs\/pools \(en\): The heading '.+' no longer exists.+_top, other, _end/,
+    );
+  });
+
+  it('refuses an old slug that is current or listed twice', () => {
+    expect(anchorProblems({ _top: ['a'], now: ['b'], _end: ['c'] }, ['now'])).toEqual([]);
+    expect(anchorProblems({ _top: ['now'] }, ['now'])).toEqual([expect.stringContaining('a current one')]);
+    expect(anchorProblems({ _top: ['a'], now: ['a'] }, ['now'])).toEqual([expect.stringContaining('twice')]);
+  });
+
+  it('refuses an unknown page, an unknown language and a slug with #', () => {
+    expect(() => parseOldAnchors('zfs/gone: { en: { _top: [a] } }')).toThrow(
+      'en/zfs/gone.mdx does not exist',
+    );
+    expect(() => parseOldAnchors('zfs/pools: { fr: { _top: [a] } }')).toThrow('fr');
+    expect(() => parseOldAnchors('zfs/pools: { en: { _top: ["#a"] } }')).toThrow('no #');
+  });
+
+  it('finds the target of an old slug', () => {
+    expect(targetOf({ _top: ['a'], now: ['b'] }, 'b')).toBe('now');
+    expect(targetOf({ now: ['b'] }, 'now')).toBeUndefined();
+  });
+});
