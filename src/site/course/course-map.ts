@@ -25,6 +25,9 @@ export const LESSONS: readonly CourseLesson[] = COURSE.flatMap((module) => modul
 /** The lessons of the short route through the talk, in reading order. */
 export const CORE_LESSONS: readonly CourseLesson[] = LESSONS.filter(({ core }) => core);
 
+/** The page of the quiz that ends the core, below the language root. */
+export const CORE_QUIZ_SLUG = 'course/quiz';
+
 /** The page of a lesson below the language root, without slashes at the ends: `availability/formula`. */
 export function lessonSlug(module: CourseModule, lesson: CourseLesson): string {
   return `${module.slug}/${lesson.slug}`;

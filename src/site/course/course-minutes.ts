@@ -4,11 +4,14 @@
  */
 
 import { getCollection } from 'astro:content';
+import { CORE_QUIZ_SIZE } from '../../course/quiz/draw.ts';
+import { type CoreOutline, coreProgress } from '../../course/record/core-progress.ts';
+import { EMPTY_RECORD } from '../../course/record/record.ts';
 import { LANGUAGES, languageFolder } from '../../i18n/language.ts';
 import { LESSON_LABS, minutesOf } from '../labs/catalog.ts';
 import type { siteTexts } from '../lang.ts';
-import { COURSE, type CourseModule, lessonSlug } from './course-map.ts';
-import { readingMinutes } from './reading-minutes.ts';
+import { CORE_LESSONS, COURSE, type CourseModule, lessonSlug } from './course-map.ts';
+import { MINUTES_PER_CHECK, readingMinutes } from './reading-minutes.ts';
 
 const sources = new Map((await getCollection('docs')).map(({ id, body }) => [id, body ?? '']));
 
@@ -28,6 +31,15 @@ for (const { id, lesson } of LESSON_LABS)
 
 /** Returns a lesson's reading time in minutes, excluding its labs. */
 export const lessonMinutes = (id: string): number => reading.get(id) ?? 0;
+
+/** The durations of the core's lessons and of its closing quiz. Labs are not part of the core. */
+export const CORE_OUTLINE: CoreOutline = {
+  lessons: CORE_LESSONS.map(({ id }) => ({ id, minutes: lessonMinutes(id) })),
+  quizMinutes: Math.ceil(CORE_QUIZ_SIZE * MINUTES_PER_CHECK),
+};
+
+/** The duration of the whole core, including its quiz. */
+export const CORE_MINUTES = coreProgress(EMPTY_RECORD, CORE_OUTLINE).minutesLeft;
 
 export function moduleMinutes({ lessons }: CourseModule): number {
   return lessons.reduce((sum, { id }) => sum + (reading.get(id) ?? 0) + (labs.get(id) ?? 0), 0);

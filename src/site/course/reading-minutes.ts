@@ -1,7 +1,7 @@
 /** Estimates the time for a lesson from its MDX source. Slides, "In depth" sections and the lab are not included. */
 
 const WORDS_PER_MINUTE = 150;
-const MINUTES_PER_CHECK = 0.75;
+export const MINUTES_PER_CHECK = 0.75;
 const MINUTES_PER_WIDGET = 2;
 const MINUTES_PER_SMALL_FIGURE = 0.5;
 const MINUTES_PER_COMMAND = 0.25;
