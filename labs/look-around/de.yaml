@@ -1,5 +1,5 @@
 title: Einen fremden Server kennenlernen
-intro: Sie übernehmen den Server PMX1, auf dem angeblich alles läuft. Prüfen Sie Version und Storage. Die Hosts PMX2 und zeuge brauchen Sie erst in späteren Labs; zeuge liefert dort die dritte Stimme des Clusters.
+intro: Sie übernehmen den Server PMX1, auf dem angeblich alles läuft. Prüfen Sie Version und Storage. Die Hosts PMX2 und zeuge, aus denen in der ersten Stunde der zweite Node und die dritte Stimme werden, brauchen Sie hier nicht.
 onHardware: Die Befehle sind dieselben. Bleibt die Disk danach OFFLINE oder REMOVED, hilft `zpool online POOL DISK`.
 steps:
   version:

@@ -1,5 +1,5 @@
 title: Get to know a server
-intro: You have inherited the server PMX1 and are told that all is well. Check its version and storage. The hosts PMX2 and zeuge (German for “witness”) are only needed in later labs.
+intro: You have inherited the server PMX1 and are told that all is well. Check its version and storage. You do not need the hosts PMX2 and zeuge (German for “witness”) here. In the first hour, they become the second node and the third vote.
 onHardware: The commands are the same. If the disk stays OFFLINE or REMOVED afterwards, `zpool online POOL DISK` helps.
 steps:
   version:

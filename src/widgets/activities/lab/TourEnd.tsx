@@ -1,4 +1,4 @@
-/** The end of a guided lab: the downtime and data loss caused by the learner's power cut. */
+/** The end of a guided lab: the downtime and data loss caused by the learner's power cut, and what comes next. */
 import de from '../../../../content/i18n/tour-end.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/tour-end.en.json' with { type: 'json' };
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
@@ -9,19 +9,22 @@ import './tour-end.css';
 
 const FIGURES = ['downtimeMs', 'lostMs'] as const;
 
-export function TourEnd({ lang, scene }: GuideProps) {
+export function TourEnd({ lang, scene, guide }: GuideProps) {
   const text = textsFor(lang, { de, en });
   const cut = scene.world && measurePowerCut(scene.world);
   if (!cut) return null;
   return (
-    <dl class="tour-end">
-      {FIGURES.map((figure) => (
-        <div key={figure}>
-          <dt>{text(figure)}</dt>
-          <dd class="tour-figure">{spanText(cut[figure], lang)}</dd>
-          <dd>{text(`${figure}.why`)}</dd>
-        </div>
-      ))}
-    </dl>
+    <>
+      <dl class="tour-end">
+        {FIGURES.map((figure) => (
+          <div key={figure}>
+            <dt>{text(figure)}</dt>
+            <dd class="tour-figure">{spanText(cut[figure], lang)}</dd>
+            <dd>{text(`${figure}.why`)}</dd>
+          </div>
+        ))}
+      </dl>
+      {guide.lab.id === 'first-hour' ? <p class="tour-next">{text('next')}</p> : null}
+    </>
   );
 }

@@ -1,12 +1,15 @@
 /**
  * Asks the learner to bet on the downtime and data loss after a power cut. The bet is saved in the learner record, so
- * that later simulations can show it too.
+ * that later simulations can show it too. A learner who measured both in the first hour sees those figures instead.
  */
+import { readEntry } from '../../../course/record/record.ts';
 import { type Architecture, architectures } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { WidgetFrame } from '../../ui/frame/WidgetFrame.tsx';
+import { useRecord } from '../../ui/record/useRecord.ts';
 import { BetForm } from './BetForm.tsx';
+import { FirstHourFigures } from './FirstHourFigures.tsx';
 import { type Answers, type BetDraft, guessKinds } from './model.ts';
 import { PlacedBet } from './PlacedBet.tsx';
 import { betTexts } from './texts.ts';
@@ -33,6 +36,18 @@ function Wager({ lang, id = 'wager', answers }: WagerProps) {
     reopen,
     forget,
   } = useBet(answers ? ['dual-node'] : architectures);
+  const measured = readEntry(useRecord().record, 'measurements', 'first-hour');
+  if (answers && measured && !placed)
+    return (
+      <WidgetFrame
+        lang={lang}
+        id={id}
+        title={text('firstHour.title')}
+        question={text('question')}
+        stage={<FirstHourFigures {...{ lang, measured, answers }} />}
+        summary={text('firstHour.summary')}
+      />
+    );
   return (
     <WidgetFrame
       lang={lang}

@@ -50,9 +50,12 @@ function betOf(record: LearnerRecord): Measurement | undefined {
 function Comparison({ lang, reference, record }: Props & { readonly record: LearnerRecord }) {
   const text = progressTexts(lang);
   const [figure, setFigure] = useState<keyof Measurement>('downtimeS');
+  const bet = betOf(record);
+  const firstHour = readEntry(record, 'measurements', 'first-hour');
   const rows = [
-    ['bet', betOf(record)],
-    ['firstHour', readEntry(record, 'measurements', 'first-hour')],
+    // After the first hour, the lesson no longer asks for a bet.
+    ...(firstHour && !bet ? [] : [['bet', bet] as const]),
+    ['firstHour', firstHour],
     ['lab', readEntry(record, 'measurements', 'lab')],
     ['exam', readEntry(record, 'measurements', 'exam')],
     ['reference', reference],
