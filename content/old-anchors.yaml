@@ -28,10 +28,10 @@ getting-started/index:
 
 index:
   de:
-    zwölf-module: [zwölf-stationen, für-wen-und-wie-lange]
+    über-den-kurs: [zwölf-module, zwölf-stationen, für-wen-und-wie-lange]
     _end: [folie-heute-nachgerechnet, der-vortrag-und-was-sich-seitdem-geändert-hat]
   en:
-    twelve-modules: [twelve-stations, who-it-is-for-and-how-long-it-takes]
+    about-the-course: [twelve-modules, twelve-stations, who-it-is-for-and-how-long-it-takes]
     _end: [the-slide-today-and-the-sums, the-talk-and-what-has-changed-since]
 
 live-demo/index:

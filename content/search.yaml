@@ -72,6 +72,9 @@ kept: down off
 
 # Further terms for pages that are no guides, by address. A ticket's terms name its symptom, never a cause.
 pages:
+  course/:
+    en: [webinar, talk, two hours, course overview, short route]
+    de: [Webinar, Vortrag, zwei Stunden, Kursübersicht, kurzer Weg]
   drills/#vm-start:
     en: [VM does not start, start failed]
     de: [VM startet nicht, Start fehlgeschlagen]

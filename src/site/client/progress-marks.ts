@@ -1,19 +1,14 @@
-/**
- * Shows progress marks on links: to lessons that were read or can be skipped, and to the guided first hour once it is
- * finished.
- */
-import { FIRST_HOUR_ID, skippableLessons } from '../../course/record/progress.ts';
+/** Shows the marks of `ItemLink.astro`: on finished lessons, labs and quizzes, and on lessons that can be skipped. */
+import { skippableLessons } from '../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../course/record/record.ts';
-
-function mark(selector: string, isMarked: (lesson: string) => boolean): void {
-  for (const link of document.querySelectorAll<HTMLElement>('[data-lesson]'))
-    link.querySelector(selector)?.toggleAttribute('hidden', !isMarked(link.dataset.lesson ?? ''));
-}
+import type { Section } from '../../course/record/sections.ts';
 
 export function drawProgress(record: LearnerRecord): void {
-  const isDone = (id: string): boolean =>
-    readEntry(record, id === FIRST_HOUR_ID ? 'labs' : 'lessons', id) !== undefined;
   const skipped = skippableLessons(record);
-  mark('.read-mark', isDone);
-  mark('.skip-mark', (lesson) => skipped.includes(lesson) && !isDone(lesson));
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-lesson]')) {
+    const { lesson: id = '', section = 'lessons' } = link.dataset;
+    const isDone = readEntry(record, section as Section, id) !== undefined;
+    link.querySelector('.read-mark')?.toggleAttribute('hidden', !isDone);
+    link.querySelector('.skip-mark')?.toggleAttribute('hidden', isDone || !skipped.includes(id));
+  }
 }

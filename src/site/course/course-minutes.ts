@@ -41,7 +41,7 @@ export const CORE_OUTLINE: CoreOutline = {
 /** The duration of the whole core, including its quiz. */
 export const CORE_MINUTES = coreProgress(EMPTY_RECORD, CORE_OUTLINE).minutesLeft;
 
-export function moduleMinutes({ lessons }: CourseModule): number {
+function moduleMinutes({ lessons }: CourseModule): number {
   return lessons.reduce((sum, { id }) => sum + (reading.get(id) ?? 0) + (labs.get(id) ?? 0), 0);
 }
 

@@ -6,7 +6,7 @@ import { lessonSlug } from './course-map.ts';
 const slugs = new Set((await getCollection('docs')).map((entry) => entry.id));
 
 /** Whether the lesson's page exists. The German page is enough: English falls back to it with a notice. */
-export function isWritten(module: CourseModule, lesson: CourseLesson): boolean {
+function isWritten(module: CourseModule, lesson: CourseLesson): boolean {
   return slugs.has(lessonSlug(module, lesson));
 }
 

@@ -9,6 +9,7 @@ import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { COURSE, lessonSlug } from '../course/course-map.ts';
 import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../exercises/catalog.ts';
 import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
+import { OVERVIEW_SLUG } from '../navigation/sections.ts';
 
 /** The labs that belong to a lesson, in course order. */
 export const LESSON_LABS = COURSE.flatMap((module) =>
@@ -36,7 +37,7 @@ export function lessonLink(lang: Lang, id: string): LessonLink {
     return { path: guide, href: guide, label: text('howTo'), isHowTo: true };
   }
   if (id === FIRST_HOUR_ID) {
-    const course = pagePath(lang, 'getting-started');
+    const course = pagePath(lang, OVERVIEW_SLUG);
     return { path: course, href: course, label: text('wholeCourse') };
   }
   if (id === DUAL_NODE_ID) {

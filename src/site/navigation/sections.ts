@@ -23,6 +23,9 @@ interface Section {
   readonly unlisted?: readonly string[];
 }
 
+/** The course overview, which lists the core and everything that goes deeper. */
+export const OVERVIEW_SLUG = 'course';
+
 export const FOOTER_PAGES: readonly PageLink[] = [
   { slug: 'about', label: 'about' },
   { slug: 'references', label: 'sources' },
@@ -32,7 +35,7 @@ export const FOOTER_PAGES: readonly PageLink[] = [
 export const SECTIONS: readonly Section[] = [
   {
     id: 'course',
-    home: 'getting-started',
+    home: OVERVIEW_SLUG,
     entries: [
       { slug: 'first-hour', label: 'firstHour' },
       { slug: 'demo', label: 'demo' },
