@@ -1,6 +1,7 @@
 /** The course on an intranet address without TLS, where browsers withhold the secure-context APIs. */
 import { expect, test } from '@playwright/test';
 import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
+import { chooseWidgetAction, waitForWidget } from './support/widgets.ts';
 
 const HOST = 'intranet.test';
 
@@ -37,10 +38,12 @@ test('copying a link works on plain http, and the offline copy reports that it n
   baseURL,
 }) => {
   await page.goto(insecure('/en/availability/table/', baseURL));
-  const copy = page.getByRole('button', { name: /Copy link/ }).first();
-  await copy.scrollIntoViewIfNeeded();
-  await expect(page.locator('astro-island:not([ssr])').filter({ has: copy }).first()).toBeAttached();
-  await copy.click();
+  const widget = await waitForWidget(
+    page,
+    (await page.locator('[data-embed]').first().getAttribute('id')) ?? '',
+  );
+  await chooseWidgetAction(widget, 'Copy link');
+  await expect(widget.locator('.widget-copied')).toContainText('Link copied');
 
   await page.goto(insecure('/en/presenter/', baseURL));
   await expect(page.locator('[data-copy=en][data-status=insecure]')).toContainText('HTTPS');

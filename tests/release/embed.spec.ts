@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { readSite } from '../../src/site/build/site-files.ts';
 import { expectNoViolations } from '../browser/support/accessibility.ts';
 import { collectPageErrors } from '../browser/support/page-errors.ts';
+import { chooseWidgetAction } from '../browser/support/widgets.ts';
 import { test } from './support/servers.ts';
 
 test('copied code shows the calculator on another site, with its settings and its height', async ({
@@ -17,8 +18,8 @@ test('copied code shows the calculator on another site, with its settings and it
   await widget.getByRole('textbox').first().fill('1234');
   await expect(widget.locator('.calc-result')).not.toHaveText(initial, { useInnerText: true });
   const result = await widget.locator('.calc-result').innerText();
-  await widget.locator('.widget-embed button').click();
-  await expect(widget.locator('.widget-embed [role=status]')).not.toBeEmpty();
+  await chooseWidgetAction(widget, /embed code|Einbettungscode/);
+  await expect(widget.locator('.widget-copied')).not.toBeEmpty();
   const code = await page.evaluate(() => navigator.clipboard.readText());
 
   const host = await serve(() => `<!doctype html><title>Wiki</title><p style="height:800px">Text</p>${code}`);

@@ -1,5 +1,13 @@
 import { expect, test } from '@playwright/test';
-import { expandSection, openWidget, showMore, tabTo, typeOver, waitForWidget } from '../support/widgets.ts';
+import {
+  expandSection,
+  openWidget,
+  resetWidget,
+  showMore,
+  tabTo,
+  typeOver,
+  waitForWidget,
+} from '../support/widgets.ts';
 
 test('calculator: a target availability entered by keyboard gives the required MTTR', async ({ page }) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
@@ -16,6 +24,8 @@ test('calculator: a target availability entered by keyboard gives the required M
   await page.reload();
   await waitForWidget(page, 'calculator');
   await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeVisible();
+  await tabTo(page, widget.getByRole('button', { name: 'Weitere Aktionen' }));
+  await page.keyboard.press('Enter');
   await tabTo(page, widget.getByRole('button', { name: 'Zurücksetzen' }));
   await page.keyboard.press('Enter');
   await expect(widget).toContainText(/99,9696.%/);
@@ -116,8 +126,7 @@ test('bet: placed, restored after a reload, changed and deleted by keyboard', as
   await tabTo(page, again.getByRole('button', { name: 'Change your bet' }));
   await page.keyboard.press('Enter');
   await expect(again.getByRole('textbox').first()).toHaveValue(/2\.5.min/);
-  await tabTo(page, again.getByRole('button', { name: 'Reset' }));
-  await page.keyboard.press('Enter');
+  await resetWidget(again);
   await expect(again).toContainText('Your bet has been deleted');
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dual-node');
 });

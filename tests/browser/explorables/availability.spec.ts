@@ -1,6 +1,6 @@
 import { expect, type Locator, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { expandSection, expectStageFits, openWidget, showMore } from '../support/widgets.ts';
+import { expandSection, expectStageFits, openWidget, resetWidget, showMore } from '../support/widgets.ts';
 
 type Lang = (typeof LANGUAGES)[number]['lang'];
 
@@ -204,7 +204,7 @@ for (const { id, slug, first, states, damaged } of WIDGETS) {
         const widget = await openWidget(page, root + slug, id);
         await expect(widget).toContainText(first);
         for (const state of [undefined, ...states]) {
-          await widget.getByRole('button', { name: /^(Zurücksetzen|Reset)$/ }).click();
+          await resetWidget(widget);
           await showMore(widget);
           await state?.reach(widget);
           if (state) await expect(widget).toContainText(state.says[lang]);
@@ -246,7 +246,7 @@ for (const { id, slug, first, states, damaged } of WIDGETS) {
         (await one.locator('.widget-stage').textContent()).replace(/„[^“]+“ verdoppeln/, '');
       const widget = await openWidget(page, `/${slug}`, id);
       for (const state of states.filter(({ isUnlinked }) => !isUnlinked)) {
-        await widget.getByRole('button', { name: 'Zurücksetzen' }).click();
+        await resetWidget(widget);
         await showMore(widget);
         await state.reach(widget);
         const stage = await linkedText(widget);

@@ -4,6 +4,7 @@ import {
   expandSection,
   expectStageFits,
   openWidget,
+  resetWidget,
   revealWidget,
   tabTo,
   typeOver,
@@ -249,8 +250,7 @@ test('vdev builder: disks are moved and the vdev type is changed by keyboard', a
   await widget.getByRole('combobox', { name: 'Edit vdev' }).selectOption('mirror-1');
   await widget.getByRole('combobox', { name: 'Type', exact: true }).selectOption('RAIDZ2');
   await expect(widget).toContainText('raidz2 needs at least 3 disks');
-  await tabTo(page, widget.getByRole('button', { name: 'Reset' }));
-  await page.keyboard.press('Enter');
+  await resetWidget(widget);
   await expect(widget).toContainText(/RAIDZ2 of 6 disks: 14\.41/);
 });
 
@@ -332,7 +332,7 @@ test('removal checker: vdevs and disks are checked by keyboard', async ({ page }
   await tabTo(page, widget.getByRole('button', { name: 'Log, cache, spare' }));
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('mirror-1 can be removed. A log holds nothing permanent');
-  await widget.getByRole('button', { name: 'Reset' }).press('Enter');
+  await resetWidget(widget);
   await widget.getByRole('button', { name: /^About 50/ }).press('Enter');
   await widget.getByRole('slider', { name: 'Usage' }).press('End');
   await expect(widget).toContainText('cannot remove mirror-1: out of space');

@@ -55,3 +55,11 @@ export async function showMore(widget: Locator): Promise<void> {
   for (const button of await widget.locator('.widget-more > button[aria-expanded="false"]').all())
     await button.press('Enter');
 }
+
+/** Chooses an action from the widget's menu, by keyboard. */
+export async function chooseWidgetAction(widget: Locator, name: string | RegExp): Promise<void> {
+  await widget.locator('.widget-menu > button').press('Enter');
+  await widget.locator('.widget-menu .menu-items').getByRole('button', { name }).press('Enter');
+}
+
+export const resetWidget = (widget: Locator) => chooseWidgetAction(widget, /^(Zurücksetzen|Reset)$/);

@@ -28,7 +28,8 @@ export function Guess({
   reason,
   isOffTrack,
   onGuess,
-}: GuessProps & { readonly lang: Lang }) {
+  onReset,
+}: GuessProps & { readonly lang: Lang; readonly onReset: () => void }) {
   const text = frameTexts(lang);
   const [guess, setGuess] = useState<string>();
   const first = useRef<string | undefined>(undefined);
@@ -64,6 +65,11 @@ export function Guess({
         {verdict()}
         {answer !== undefined && reason ? <span> {reason}</span> : null}
       </p>
+      {answer === undefined && isOffTrack ? (
+        <button type="button" class="button-link" onClick={onReset}>
+          {text('reset')}
+        </button>
+      ) : null}
     </fieldset>
   );
 }

@@ -1,6 +1,6 @@
 /**
  * A `WidgetFrame` for a widget whose settings are stored in the URL. It adds a notice for an unreadable URL, the
- * Reset and Copy link buttons, and the debounced summary.
+ * menu's actions, and the debounced summary.
  */
 
 import type { ComponentChildren } from 'preact';
@@ -55,6 +55,17 @@ export function LinkedFrame<Settings>(props: Props<Settings> & SummaryProps) {
     ...frame
   } = props;
   const summary = useDebouncedSentence(props.summary ?? props.happened);
+  const reset = () => {
+    onReset?.();
+    linked.reset();
+  };
+  const restartGuess = () => {
+    reset();
+    // The reset replaces the guess, and with it the button that had the focus.
+    requestAnimationFrame(() =>
+      document.getElementById(linked.id)?.querySelector<HTMLElement>('.widget-guess button')?.focus(),
+    );
+  };
   return (
     <WidgetFrame
       {...frame}
@@ -68,6 +79,7 @@ export function LinkedFrame<Settings>(props: Props<Settings> & SummaryProps) {
             key={linked.round}
             lang={frame.lang}
             {...guess}
+            onReset={restartGuess}
             outcome={linked.phase === 'changed' ? guess.outcome : undefined}
           />
         ) : null
@@ -82,10 +94,7 @@ export function LinkedFrame<Settings>(props: Props<Settings> & SummaryProps) {
         </div>
       }
       summary={summary}
-      onReset={() => {
-        onReset?.();
-        linked.reset();
-      }}
+      onReset={reset}
       link={linked.link}
     />
   );

@@ -1,10 +1,8 @@
 /**
  * The layout shared by all widgets, so that readers learn it once: question, main content (`stage`), controls, live
- * summary, and a footer with Reset, Copy link and the sandbox link.
+ * summary, and a footer with the sandbox link and the menu.
  */
 import type { ComponentChildren } from 'preact';
-import { CopyEmbed } from './CopyEmbed.tsx';
-import { CopyLink } from './CopyLink.tsx';
 import { withErrorBoundary } from './ErrorBoundary.tsx';
 import { frameTexts } from './frame-texts.ts';
 import './frame.css';
@@ -14,6 +12,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
 import type { SettingsPhase } from './useLinkedSettings.ts';
+import { WidgetMenu } from './WidgetMenu.tsx';
 
 export type SummaryProps =
   | {
@@ -101,16 +100,8 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
       ) : null}
       <footer class="widget-foot">
         {props.actions}
-        {props.onReset ? (
-          <button type="button" class="button" onClick={props.onReset}>
-            {text('reset')}
-          </button>
-        ) : null}
-        {props.link ? <CopyLink lang={props.lang} link={props.link} /> : null}
-        {props.link ? (
-          <CopyEmbed lang={props.lang} id={props.id} title={props.title} link={props.link} />
-        ) : null}
         {props.terminal ? <TryInTerminal lang={props.lang} {...props.terminal} /> : null}
+        {props.onReset || props.link ? <WidgetMenu {...props} /> : null}
       </footer>
     </section>
   );
