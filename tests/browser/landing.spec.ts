@@ -68,11 +68,14 @@ for (const { lang, root } of LANGUAGES) {
     await expect(primary).toHaveAttribute('href', `${root}first-hour/`);
     await expect(progress).toBeHidden();
 
-    await page.goto(`${root}getting-started/arriving/`);
+    await page.getByRole('link', { name: /two hours|zwei Stunden/ }).click();
+    await page.waitForURL(`**${root}course/`);
+    await primary.click();
+    await page.waitForURL(/what-a-cluster-is/, { waitUntil: 'networkidle' });
     await page.locator('a[data-next-step]').click();
-    await page.waitForURL(/route-map/);
+    await page.waitForURL(/live-migration/);
     await expectShortPage();
-    await expect(primary).toHaveAttribute('href', `${root}getting-started/route-map/`);
+    await expect(primary).toHaveAttribute('href', `${root}clustering/live-migration/`);
     await expect(progress).toHaveText(/^[1-9]\s%$/);
   });
 }

@@ -12,7 +12,7 @@ const sidebarOf = (page: Page): Locator => page.locator('.section-pages');
 test('each of the five sections is marked and has its own sidebar', async ({ page }) => {
   await page.goto('/en/');
   for (const [name, entries] of Object.entries({
-    Course: ['The first hour', 'demo', 'Placement test', 'Overview', /^\s*0\.1 /, /^\s*0\.2 /, 'Quiz'],
+    Course: ['The talk in two hours', 'Quiz on the talk', 'The first hour', 'demo', 'Placement test'],
     Practice: ['Labs', 'Incident drills', 'Sandbox', 'Review', 'Final exam'],
     Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
     Tools: ['Overview', 'Availability calculator', 'ZFS pools', 'My cluster'],

@@ -59,10 +59,10 @@ async function expectProgress(page: Page, { expected: { kept } }: Sample) {
   const openedLast = page.locator('.progress-steps li', { hasText: 'opened last' }).locator('a');
   await expect(openedLast).toHaveAttribute('href', `/en${kept.goesOnAt}`);
   await page.goto('/en/getting-started/');
-  const read = page.locator('a[data-lesson]:has(.read-mark:not([hidden]))');
+  const read = page.locator('a[data-lesson]:not([data-section=scores]):has(.read-mark:not([hidden]))');
   await expect
-    .poll(() => read.evaluateAll((links) => links.map((link) => link.getAttribute('href'))))
-    .toEqual(kept.read?.map((path) => `/en${path}`));
+    .poll(() => read.evaluateAll((links) => links.map((link) => link.getAttribute('href')).sort()))
+    .toEqual(kept.read?.map((path) => `/en${path}`).sort());
   await page.goto(address);
 }
 

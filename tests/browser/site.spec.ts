@@ -17,18 +17,6 @@ for (const { lang, root } of LANGUAGES) {
       expect(hrefs.length).toBeGreaterThan(6);
       for (const href of hrefs) expect((await request.get(href ?? '')).status(), href ?? '').toBe(200);
     });
-
-    test('the landing page shows the whole course map with durations', async ({ page }) => {
-      await page.goto(root);
-      await expect(page.locator('.station')).toHaveCount(COURSE.length);
-      const lengths = await page.locator('.station-facts > .num:first-child').allInnerTexts();
-      expect(lengths.filter((length) => /^[1-9]\d*\smin$/.test(length))).toHaveLength(COURSE.length);
-      const minutes = lengths.reduce((sum, length) => sum + Number.parseInt(length, 10), 0);
-      await expect(page.getByRole('main')).toContainText(
-        new RegExp(`\\b${Math.round(minutes / 60)}\\s(hours|Stunden)`),
-      );
-      await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    });
   });
 }
 
@@ -67,10 +55,9 @@ test.describe('reading progress', () => {
     await mark(page).click();
     await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
     await page.goto('/');
-    await expect(page.locator('.station').nth(2)).toContainText(/8\s% erledigt/);
     await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/first-hour/');
-    await page.goto('/en/');
-    await expect(page.locator('.station').nth(2)).toContainText(/8\s% done/);
+    await page.goto('/en/course/');
+    await expect(page.locator('.course-map [data-lesson="L2.1"] .read-mark')).toBeVisible();
   });
 
   test('marks a lesson as read once its end has been in view for a while, but not immediately', async ({
@@ -207,8 +194,8 @@ test('the 404 page uses the language of the URL', async ({ page }) => {
   await expectNoViolations(page);
   await page.goto('/keine-lektion/');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Diese Seite gibt es nicht');
-  await page.getByRole('link', { name: 'Zur Kurskarte' }).click();
-  await expect(page.locator('.course-map')).toBeVisible();
+  await page.getByRole('link', { name: 'Zur Kursübersicht' }).click();
+  await expect(page.locator('.course-map').first()).toBeVisible();
 });
 
 test('the search finds a lesson by keyboard, and loads only on demand', async ({ page }) => {

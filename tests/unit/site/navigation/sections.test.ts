@@ -16,6 +16,8 @@ it('puts every page except the landing page into a section', () => {
 });
 
 it.each([
+  ['course', 'course'],
+  ['course/quiz', 'course'],
   ['first-hour', 'course'],
   ['offline', 'course'],
   ['exam/quiz', 'course'],

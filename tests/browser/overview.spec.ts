@@ -1,0 +1,104 @@
+/** Tests the course overview, the course's sidebar, and what a returning learner sees. */
+import { expect, type Page, test } from '@playwright/test';
+import { formatRecord } from '../../src/course/record/format.ts';
+import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/record/record.ts';
+import { CORE_LESSONS, COURSE, LESSONS } from '../../src/site/course/course-map.ts';
+import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+
+const FIRST_MODULE = CORE_LESSONS.filter(({ id }) => id.startsWith('L1.'));
+const AFTER_FIRST_HOUR = withEntry(
+  EMPTY_RECORD,
+  'labs',
+  'first-hour',
+  { finishedAt: 1, hints: 0, solutions: 0 },
+  1,
+);
+const AFTER_FIRST_MODULE = FIRST_MODULE.reduce(
+  (record, { id }, index) => withEntry(record, 'lessons', id, true, 2 + index),
+  AFTER_FIRST_HOUR,
+);
+
+async function store(page: Page, record: LearnerRecord): Promise<void> {
+  await page.addInitScript((text) => localStorage.setItem('quorate.progress', text), formatRecord(record));
+}
+
+const sum = (texts: readonly string[]): number =>
+  texts.reduce((all, text) => all + Number.parseInt(text, 10), 0);
+
+for (const { lang, root } of LANGUAGES) {
+  test(`the overview shows the core, folds the rest and adds up the minutes (${lang})`, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    await page.goto(`${root}course/`);
+    const main = page.getByRole('main');
+    await expect(main.locator('.map-items a[data-lesson^=L]:visible')).toContainText(
+      CORE_LESSONS.map(({ title }) => title[lang]),
+    );
+    await expect(main.locator('.map-items a:visible')).toHaveCount(CORE_LESSONS.length + 1);
+    await expect(main.locator('.map-items a:not([data-section])')).toHaveCount(LESSONS.length);
+    await expect(main.locator('.map-module h3 a')).toHaveCount(COURSE.length);
+    const minutes = sum(await main.locator('.map-items .num:visible').allInnerTexts());
+    await expect(main).toContainText(new RegExp(`\\b${minutes}\\s(minutes|Minuten)`));
+    await expect(main.locator('.button-primary')).toHaveAttribute(
+      'href',
+      `${root}clustering/what-a-cluster-is/`,
+    );
+
+    await main.locator('summary').first().press('Enter');
+    await expect(main.locator(`a[href="${root}clustering/quiz/"]`)).toBeVisible();
+    await expectNoSidewaysScroll(page);
+    await expectNoViolations(page);
+  });
+}
+
+test('the sidebar and the overview show the progress through the core', async ({ page }) => {
+  await store(page, AFTER_FIRST_MODULE);
+  await page.goto('/en/course/');
+  const open = page.locator('.map-items li:visible:has(.read-mark[hidden]) .num');
+  await expect(open).toHaveCount(CORE_LESSONS.length + 1 - FIRST_MODULE.length);
+  await expect(page.locator('.core-heading p')).toHaveText(
+    `${FIRST_MODULE.length} of ${CORE_LESSONS.length} lessons · ${sum(await open.allInnerTexts())} min left`,
+  );
+  await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/Clustering/]);
+  await expect(page.locator('.button-primary')).toHaveAttribute('href', '/en/availability/formula/');
+});
+
+test('the landing page gives a returning learner a recap and their due cards', async ({ page }) => {
+  await store(page, withEntry(AFTER_FIRST_MODULE, 'cards', 'term:quorum', { due: 1 }, 1));
+  await page.goto('/en/');
+  await expect(page.locator('.button-primary')).toHaveAttribute('href', '/en/availability/formula/');
+  await expect(page.locator('.recap')).toContainText(/You last read “.*Quorum.*”: .{20}/);
+  await expect(page.locator('.first-hour-note')).toBeHidden();
+  await page.getByRole('link', { name: 'One flash card is due.' }).click();
+  await expect(page).toHaveURL(/\/en\/flash-cards\/$/);
+});
+
+test('after the first hour, the bet quotes the measured figures and asks for none', async ({ page }) => {
+  await store(
+    page,
+    withEntry(AFTER_FIRST_HOUR, 'measurements', 'first-hour', { downtimeS: 171, lostS: 47 }, 1),
+  );
+  await page.goto('/en/getting-started/arriving/');
+  const bet = page.locator('#wager');
+  await bet.scrollIntoViewIfNeeded();
+  await expect(bet.getByRole('row', { name: /first hour/ }).getByRole('cell')).toHaveText([
+    /2\smin\s51\ss/,
+    /47\ss/,
+  ]);
+  await expect(bet.getByRole('textbox')).toHaveCount(0);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('"Go deeper" opens by keyboard, and is open on a page within it', async ({ page }) => {
+    await page.goto('/en/zfs/checksums/');
+    const sidebar = page.locator('.agenda');
+    const deeper = sidebar.getByRole('link', { name: 'Copy-on-write' });
+    await expect(sidebar).toContainText(new RegExp(`${CORE_LESSONS.length} lessons · \\d+\\smin`));
+    await expect(deeper).toBeHidden();
+    await sidebar.locator('.sidebar-module[open] summary', { hasText: 'Go deeper' }).press('Enter');
+    await deeper.click();
+    await expect(sidebar.locator('[aria-current]')).toHaveText(/Copy-on-write/);
+    await expect(deeper).toBeVisible();
+  });
+});

@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../../../src/course/record/record.ts';
+import { dueCardsText, recapText } from '../../../../src/site/landing/recap.ts';
+
+const LESSONS = [
+  { id: 'L1.1', title: 'Clusters', summary: 'Nodes share one configuration.' },
+  { id: 'L1.3', title: 'Quorum', summary: 'Only a majority may act.' },
+];
+
+const withLesson = (record: LearnerRecord, id: string, atMs: number) =>
+  withEntry(record, 'lessons', id, true, atMs);
+const withFirstHour = (record: LearnerRecord, atMs: number) =>
+  withEntry(record, 'labs', 'first-hour', { finishedAt: atMs, hints: 0, solutions: 0 }, atMs);
+
+it('has no recap before anything is finished', () => {
+  expect(recapText('en', withEntry(EMPTY_RECORD, 'visits', 'L1.1', 5, 5), LESSONS)).toBe('');
+});
+
+it('quotes the lesson that was read last, not the furthest one', () => {
+  const record = withLesson(withLesson(EMPTY_RECORD, 'L1.3', 10), 'L1.1', 20);
+  expect(recapText('en', record, LESSONS)).toBe('You last read “Clusters”: Nodes share one configuration.');
+});
+
+it('names the first hour until a lesson is read after it', () => {
+  expect(recapText('de', withFirstHour(EMPTY_RECORD, 20), LESSONS)).toContain('ersten Stunde');
+  const record = withFirstHour(withLesson(EMPTY_RECORD, 'L1.1', 10), 20);
+  expect(recapText('en', record, LESSONS)).toContain('first hour');
+  expect(recapText('en', withLesson(record, 'L1.3', 30), LESSONS)).toContain('Quorum');
+});
+
+it.each([
+  [99, ''],
+  [100, 'One flash card is due.'],
+  [200, '2 flash cards are due.'],
+])('counts only the cards that are due at %i', (nowMs, text) => {
+  const record = withEntry(
+    withEntry(EMPTY_RECORD, 'cards', 'a', { due: 100 }, 1),
+    'cards',
+    'b',
+    { due: 200 },
+    1,
+  );
+  expect(dueCardsText('en', record, nowMs)).toBe(text);
+});
