@@ -33,7 +33,12 @@ const insertAnchors: HastPluginEntry = ({ fileURL }) => {
       for (const [slug, heading] of headings)
         if (anchors[slug]) context.insertBefore(heading, elementsFor(slug));
       if (anchors[PAGE_TOP]) context.prependChild(root, elementsFor(PAGE_TOP));
-      if (anchors[PAGE_END]) context.appendChild(root, elementsFor(PAGE_END));
+      if (!anchors[PAGE_END]) return;
+      const summary = root.children.find(
+        (node) => node.type === 'mdxJsxFlowElement' && node.name === 'Summary',
+      );
+      if (summary) context.insertBefore(summary, elementsFor(PAGE_END));
+      else context.appendChild(root, elementsFor(PAGE_END));
     },
   });
 };

@@ -4,8 +4,10 @@ import { parseFragment, trimPunctuation } from '../../widgets/ui/frame/fragment.
 function openLinkedSections(): void {
   const { anchor, parts } = parseFragment(trimPunctuation(location.hash));
   for (const element of document.querySelectorAll('.in-depth:not([open]) [id]')) {
-    if (encodeURIComponent(element.id) === anchor || parts.has(element.id))
-      element.closest('.in-depth')?.setAttribute('open', '');
+    if (encodeURIComponent(element.id) !== anchor && !parts.has(element.id)) continue;
+    element.closest('.in-depth')?.setAttribute('open', '');
+    // Without an anchor nothing else would scroll, and the widget loads only once it is in view.
+    if (!anchor) element.scrollIntoView();
   }
 }
 
