@@ -89,7 +89,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await press(next, next.getByRole('button', { name: 'Answer and show the debrief' }));
   await expect(next.getByRole('heading', { name: 'Incident resolved' })).toBeFocused();
   await expect(next.locator('.drill-help')).toHaveText(/^With help.*: 1× hint\.$/);
-  await expect(next.locator('.drill-answer')).toContainText('Your answer was right');
+  await expect(next.locator('.drill-answer')).toContainText('Correct.');
   await expect(next.locator('.drill-debrief')).toContainText('Both Corosync links were down');
   await expectAccessible(next);
   await press(next, next.getByRole('button', { name: 'Next: Clues' }));
@@ -148,7 +148,7 @@ test('a solution that was shown counts as help after a reset and a reload', asyn
   await answer('A quota was limiting the whole pool.');
   await page.reload();
   await expect(page.locator('.drill-help')).toContainText('1× solution shown', PATIENT);
-  await expect(page.locator('.drill-answer')).toContainText('Your answer was wrong');
+  await expect(page.locator('.drill-answer')).toContainText('Not quite.');
   await button('Next: Clues').click();
   await expect(page.locator('.drill-clues [data-status=found]')).toHaveCount(1);
 });

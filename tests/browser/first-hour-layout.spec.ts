@@ -49,7 +49,7 @@ for (const [lang, mode] of [
       for (const _ of step.questions) {
         await helpUntil(page, /Antwort zeigen|show the answer/);
         await page
-          .getByRole('radio', { name: await page.locator('.lab-answered strong').innerText() })
+          .getByRole('radio', { name: await page.locator('.lab-answered .answer-text').innerText() })
           .check();
         await page.keyboard.press('Enter');
       }

@@ -51,7 +51,7 @@ async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean)
     case 'order':
       throw new Error('there is no such question in this quiz');
     default:
-      for (const [digit, option] of (await quiz.locator('.question-option').allInnerTexts()).entries()) {
+      for (const [digit, option] of (await quiz.locator('.answer-text').allInnerTexts()).entries()) {
         const chosen = question.options.find(({ text }) => option.endsWith(text.replaceAll('`', '')));
         if (chosen?.right === isRight) {
           await page.keyboard.press(String(digit + 1));
@@ -63,6 +63,7 @@ async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean)
   await expect(quiz.locator('form')).toHaveAttribute('data-verdict', isRight ? 'right' : 'wrong');
   await expect(quiz.locator('.quiz-actions button').first()).toBeFocused();
   await expect(quiz.locator('.quiz-actions button').first()).toBeInViewport({ ratio: 1 });
+  await expect(quiz.locator('.question-verdict')).toBeInViewport();
 }
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
@@ -149,7 +150,7 @@ async function answerAnyhow(quiz: Locator): Promise<void> {
   for (let at = 0; at < count; at++) await selects.nth(at).selectOption(String(at));
   const field = quiz.locator('.question-number input');
   if ((await field.count()) > 0) await field.fill('1');
-  const options = quiz.locator('.question-option input');
+  const options = quiz.locator('.answer-card input');
   if ((await options.count()) > 0) await options.first().check();
   await quiz.locator('.quiz-actions button').click();
 }
@@ -183,8 +184,8 @@ test('a wrong match shows the choice beside the correct entry', async ({ page })
   const quiz = await openRound(page, '/en/', ['M3-Q1@2']);
   for (const select of await quiz.locator('select').all()) await select.selectOption('0');
   await quiz.getByRole('button').click();
-  await expect(quiz.locator('.quiz-solution li').nth(1)).toContainText(
-    /Your choice: Down until repaired.*Correct: Down for minutes, latest data missing/,
+  await expect(quiz.locator('.answer-card').nth(1)).toContainText(
+    /Your choice, incorrect: Down until repaired.*Correct answer: Down for minutes, latest data missing/,
   );
 });
 

@@ -144,8 +144,14 @@ test.describe('check questions', () => {
     await check.locator(`input:not([value="${right}"])`).first().check();
     await expect(check.getByRole('status')).toBeEmpty();
     await check.getByRole('button').click();
-    await expect(check.getByRole('status')).toContainText('Das stimmt nicht.');
+    await expect(check.getByRole('status')).toContainText('Nicht ganz.');
+    await expect(check.locator('.answer-card:has(:checked)')).toContainText('Ihre Wahl, falsch:');
+    await expect(check.locator(`.answer-card:has([value="${right}"])`)).toContainText('Richtige Antwort:');
+    await expect(check.locator('.answer-why:visible')).toHaveCount(2);
     await expectNoViolations(page);
+    await check.locator(':checked').press('ArrowDown');
+    await expect(check.getByRole('status')).toBeEmpty();
+    await expect(check.locator('.answer-why:visible')).toHaveCount(0);
   });
 
   test('accept numbers in either notation and explain invalid input', async ({ page }) => {

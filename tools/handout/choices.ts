@@ -11,7 +11,7 @@ export function replaceDropDowns(): void {
       choice.append(text);
       choices.append(choice);
     }
-    lists.at(-1)?.closest('label')?.after(choices);
+    lists.at(-1)?.closest('.answer-card')?.after(choices);
     for (const list of lists) {
       const line = document.createElement('span');
       line.className = 'paper-line';

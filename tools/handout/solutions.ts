@@ -32,7 +32,7 @@ export function moveSolutions(heading: string | undefined): void {
   const extractQuestionSolutions = (article: Element): readonly Node[] => {
     const questions = [...article.querySelectorAll('.check')];
     for (const [index, question] of questions.entries())
-      question.querySelector('.question-label')?.append(` · ${index + 1}`);
+      question.querySelector('legend')?.prepend(`${index + 1}. `);
     const answers = questions.map((question) => make('li', ...extractAnswers(question)));
     return answers.length > 0 ? [make('ol', ...answers)] : [];
   };

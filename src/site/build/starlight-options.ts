@@ -53,7 +53,6 @@ export function starlightOptions(): StarlightUserConfig {
         'lesson',
         'gloss',
         'question',
-        'check',
         'lab',
         'workbench',
         'print',

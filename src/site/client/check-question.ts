@@ -1,15 +1,23 @@
 /** Gives immediate feedback on a lesson's check questions. Without this script, the button leads to the solution. */
 
 import { isObject } from '../../course/base/json.ts';
-import { type Answer, type Grade, grade, type Note } from '../../course/quiz/grade.ts';
+import { type Answer, type Grade, grade } from '../../course/quiz/grade.ts';
 import { isTooHigh } from '../../course/quiz/grade-number.ts';
 import { idOfKey } from '../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { toLang } from '../../i18n/language.ts';
+import { type AnswerState, optionState } from '../../widgets/study/quiz/answer-state.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
-import { mapCode } from '../../widgets/ui/text/backticks.ts';
+import { mapCode, plain } from '../../widgets/ui/text/backticks.ts';
+
+type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
+
+/** The texts that the page passes in, so that the script contains none. */
+export interface CheckMessages extends Record<Reason | 'right' | 'wrong' | 'tooHigh' | 'tooLow', string> {
+  readonly marks: Record<AnswerState, string>;
+}
 
 class CheckQuestion extends HTMLElement {
   connectedCallback() {
@@ -19,24 +27,34 @@ class CheckQuestion extends HTMLElement {
     if (!form || !place || !data) return;
     const question: LocalQuestion = JSON.parse(data);
     const id = idOfKey(question.id);
+    const messages: CheckMessages = JSON.parse(this.dataset.messages ?? '');
     const show = () => {
       const lang = toLang(this.lang);
       const answer = answerOf(question, form);
       const graded = grade(question, answer, lang);
-      this.dataset.verdict = graded.verdict;
-      place.replaceChildren(...feedbackOf(graded, form, this.dataset));
+      const { verdict } = graded;
+      this.dataset.verdict = place.dataset.state = verdict;
+      markCards(form, graded, messages);
+      if (verdict === 'unclear') place.replaceChildren(messages[graded.reason]);
+      else place.replaceChildren(element('strong', messages[verdict]));
       if (question.type === 'numeric' && answer.kind === 'number') {
-        const hint = this.dataset[isTooHigh(answer.typed, question, lang) ? 'tooHigh' : 'tooLow'];
-        if (hint && graded.verdict === 'wrong' && graded.why === '') place.append(paragraph(hint));
-        const note = answerNote(answer.typed, lang, question.unit);
-        if (note) place.append(paragraph(note));
+        // A wrong number gets a hint and another try; the solution is one click away.
+        if (verdict === 'wrong') {
+          const hint = graded.why || messages[isTooHigh(answer.typed, question, lang) ? 'tooHigh' : 'tooLow'];
+          place.append(' ', ...mapCode(hint, (code) => element('code', code)));
+        }
+        place.append(' ', answerNote(answer.typed, lang, question.unit) ?? '');
+      } else if (verdict !== 'unclear') {
+        // The cards show the reason; a screen reader hears it with the verdict.
+        place.append(element('span', ` ${plain(graded.why)}`, 'sr-only'));
       }
-      return { answer, verdict: graded.verdict };
+      return { answer, verdict };
     };
     if (restore(form, question.id, recordStore.get('answers', id))) show();
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       const { answer, verdict } = show();
+      place.scrollIntoView({ block: 'nearest' });
       if (verdict === 'unclear') return;
       const before = recordStore.get('answers', id);
       const missed = before && (before.wasMissed || !before.isRight) ? { wasMissed: true } : {};
@@ -46,6 +64,7 @@ class CheckQuestion extends HTMLElement {
     form.addEventListener('input', () => {
       delete this.dataset.verdict;
       place.replaceChildren();
+      markCards(form, undefined, messages);
     });
   }
 }
@@ -82,53 +101,25 @@ function answerOf(question: LocalQuestion, form: HTMLFormElement): Answer {
   }
 }
 
-/**
- * Builds the verdict sentence and the feedback on each part. A wrong answer does not reveal the right one: for order
- * and match questions, it only shows which positions are correct.
- */
-function feedbackOf(graded: Grade, form: HTMLFormElement, messages: DOMStringMap): readonly HTMLElement[] {
-  const unclear: Record<string, string> = JSON.parse(messages.unclear ?? '{}');
-  if (graded.verdict === 'unclear') return [paragraph(unclear[graded.reason] ?? '')];
-  const { verdict, why, notes } = graded;
-  const places = [...form.querySelectorAll('.check-select > span')].map(({ textContent }) => textContent);
-  const checked = [...form.querySelectorAll<HTMLInputElement>('[type="checkbox"]:checked')];
-  const ticked = notes.filter((_, at) => checked.some(({ value }) => Number(value) === at));
-  const parts = places.map((place, at) => ({
-    ...notes[at],
-    text: `${place}: ${notes[at]?.chosen ?? ''}`,
-    ...(verdict === 'right' ? {} : { why: '' }),
-  }));
-  const shown = places.length > 0 ? parts : verdict === 'right' ? notes : ticked;
-  const isMissing = verdict === 'wrong' && ticked.length > 0 && ticked.every(({ isRight }) => isRight);
-  const reason = shown.length === 0 || (verdict === 'right' && places.length > 0) ? why : '';
-  const head = paragraph(`${messages[verdict] ?? ''} ${isMissing ? unclear.incomplete : reason}`);
-  return shown.length === 0 ? [head] : [head, list(shown, messages)];
-}
+const element = (tag: string, textContent: string, className = '') =>
+  Object.assign(document.createElement(tag), { textContent, className });
 
-const withCode = (text: string) =>
-  mapCode(text, (textContent) => Object.assign(document.createElement('code'), { textContent }));
-
-function paragraph(text: string): HTMLElement {
-  const element = document.createElement('p');
-  element.append(...withCode(text.trim()));
-  return element;
-}
-
-function list(
-  notes: readonly Partial<Note>[],
-  { partRight = '', partWrong = '' }: DOMStringMap,
-): HTMLElement {
-  const element = document.createElement('ul');
-  element.className = 'question-parts';
-  for (const { text = '', isRight = false, why = '' } of notes) {
-    const item = document.createElement('li');
-    item.dataset.state = isRight ? 'right' : 'wrong';
-    const label = document.createElement('strong');
-    label.append(...withCode(text));
-    item.append(label, ...withCode(` (${isRight ? partRight : partWrong}) ${why}`));
-    element.append(item);
+/** Sets the state of each answer card and shows its reason. Without a verdict, it clears them. */
+function markCards(form: HTMLFormElement, graded: Grade | undefined, { marks }: CheckMessages): void {
+  const settled = graded?.verdict === 'unclear' ? undefined : graded;
+  const show = (parent: Element, selector: string, isShown: unknown) =>
+    parent.querySelector(selector)?.toggleAttribute('hidden', !isShown);
+  show(form, '.answer-cards > .answer-why', settled);
+  for (const [row, card] of form.querySelectorAll<HTMLElement>('.answer-card').entries()) {
+    const option = card.querySelector<HTMLInputElement>('input:not([type="text"])');
+    const note = settled?.notes[Number(option?.value ?? row)];
+    const state = note ? optionState(note.isRight, option?.checked ?? true) : settled?.verdict;
+    if (state) card.dataset.state = state;
+    else delete card.dataset.state;
+    card.querySelector('.answer-mark')?.replaceChildren(state && note ? marks[state] : '');
+    show(card, '.answer-solution', state === 'wrong');
+    show(card, '.answer-why', note ? state : state === 'right');
   }
-  return element;
 }
 
 customElements.define('quorate-check', CheckQuestion);

@@ -5,8 +5,8 @@
 import { useId, useState } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { drillTexts } from './texts.ts';
 
@@ -39,9 +39,9 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
       }
     >
       <form id={form} onSubmit={submit}>
-        <div class="drill-choices" role="radiogroup" aria-label={text('question')}>
+        <div class="answer-cards" role="radiogroup" aria-label={text('question')}>
           {[...incident.choices, { id: '', text: text('unsure') }].map((choice) => (
-            <label key={choice.id}>
+            <AnswerCard key={choice.id} lang={lang} text={choice.text}>
               <input
                 type="radio"
                 name="cause"
@@ -49,10 +49,7 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
                 checked={chosen === choice.id}
                 onChange={() => setChosen(choice.id)}
               />
-              <span>
-                <InlineMarkdown text={choice.text} />
-              </span>
-            </label>
+            </AnswerCard>
           ))}
         </div>
       </form>

@@ -2,9 +2,9 @@
  * The review shown after the learner closes a drill's ticket. It has three pages: the result and cause, the clues
  * that pointed to the cause, and the fix.
  */
-import { CircleCheck, CircleX } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { AnswerCard, Verdict } from '../../study/quiz/AnswerCard.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
@@ -27,25 +27,34 @@ interface Props extends CaseProps {
   readonly exit: (isPrimary: boolean) => ComponentChildren;
 }
 
-function Answer({ lang, incident, closing: { answer } }: Props) {
-  if (answer === undefined) return null;
-  const text = drillTexts(lang);
-  const isRight = answer === incident.cause.id;
-  const named = incident.choices.find(({ id }) => id === answer)?.text;
+function Cause({ lang, incident: { cause, choices }, closing: { answer } }: Props) {
+  const actual = choices.find(({ id }) => id === cause.id);
+  if (answer === undefined || !actual)
+    return (
+      <p>
+        <InlineMarkdown text={cause.text} />
+      </p>
+    );
+  const named = choices.find(({ id }) => id === answer);
+  const verdict = named && (named === actual ? 'right' : 'wrong');
   return (
-    <p class="drill-answer" data-result={isRight ? 'solved' : 'unsolved'}>
-      {isRight ? <CircleCheck /> : <CircleX />}{' '}
-      <span>
-        <InlineMarkdown
-          text={named ? text(isRight ? 'answer.right' : 'answer.wrong', { named }) : text('answer.none')}
+    <div class="drill-answer">
+      <Verdict lang={lang} verdict={verdict} hint={named ? undefined : drillTexts(lang)('answer.none')} />
+      <div class="answer-cards">
+        {named && named !== actual ? <AnswerCard lang={lang} state="wrong" text={named.text} /> : null}
+        <AnswerCard
+          lang={lang}
+          state={named === actual ? 'right' : 'missed'}
+          text={actual.text}
+          why={cause.text}
         />
-      </span>
-    </p>
+      </div>
+    </div>
   );
 }
 
 function Result(props: Props) {
-  const { lang, incident, closing, grade, earlier } = props;
+  const { lang, closing, grade, earlier } = props;
   return (
     <>
       {grade ? (
@@ -55,10 +64,7 @@ function Result(props: Props) {
       ) : null}
       <TicketResult {...{ lang, closing }} />
       <h3>{drillTexts(lang)('cause')}</h3>
-      <Answer {...props} />
-      <p>
-        <InlineMarkdown text={incident.cause.text} />
-      </p>
+      <Cause {...props} />
       {earlier ? <EarlierAttempt lang={lang} fields={earlier} /> : null}
     </>
   );

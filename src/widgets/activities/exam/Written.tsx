@@ -5,7 +5,7 @@ import type { Attempt } from '../../../course/exam/attempt.ts';
 import { type Answer, grade, matchesQuestionType } from '../../../course/quiz/grade.ts';
 import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { verdictSentence } from '../../study/quiz/model.ts';
+import { ungradableMessage } from '../../study/quiz/model.ts';
 import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { Navigator } from './Navigator.tsx';
@@ -45,7 +45,7 @@ function Question(props: Props & { readonly questionKey: string }) {
     <>
       <QuestionFields {...{ lang, question, label, answer }} id="exam" seed={attempt.seed} onChange={save} />
       <p class="question-hint" id="exam-verdict" role="status">
-        {isUnreadable ? verdictSentence(question, graded, lang) : ''}
+        {isUnreadable ? ungradableMessage(question, graded, lang) : ''}
       </p>
     </>
   );

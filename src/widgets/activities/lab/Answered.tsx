@@ -2,6 +2,8 @@
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
+import { quizTexts } from '../../study/quiz/texts.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 
 function answerParts(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
@@ -22,20 +24,24 @@ function answerParts(question: LocalQuestion, lang: Lang): readonly { text: stri
   }
 }
 
-export function Answered({ lang, question }: { readonly lang: Lang; readonly question: LocalQuestion }) {
+interface Props {
+  readonly lang: Lang;
+  readonly question: LocalQuestion;
+  /** Set if the learner asked to see the answer and has not given it yet. */
+  readonly isRevealed?: boolean;
+}
+
+export function Answered({ lang, question, isRevealed }: Props) {
+  const state = isRevealed ? 'missed' : 'right';
+  const mark = quizTexts(lang)(isRevealed ? 'mark.missed' : 'right');
   return (
-    <dl class="lab-answered">
-      <dt>
+    <div class="lab-answered answer-cards">
+      <p>
         <InlineMarkdown text={question.question} />
-      </dt>
-      {answerParts(question, lang).map(({ text, why }) => (
-        <dd key={text}>
-          <strong>
-            <InlineMarkdown text={text} />
-          </strong>
-          <InlineMarkdown text={why && ` – ${why}`} />
-        </dd>
+      </p>
+      {answerParts(question, lang).map(({ text, why }, at) => (
+        <AnswerCard key={text} {...{ lang, state, text, why }} mark={at === 0 ? mark : ''} />
       ))}
-    </dl>
+    </div>
   );
 }

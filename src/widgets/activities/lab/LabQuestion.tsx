@@ -1,11 +1,12 @@
 /** A lab question with unlimited retries. A wrong answer gets feedback on the likely misconception. */
 
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { Verdict } from '../../study/quiz/AnswerCard.tsx';
 import { Entry } from '../../study/quiz/Entry.tsx';
-import { blankAnswer, verdictSentence } from '../../study/quiz/model.ts';
+import { blankAnswer, ungradableMessage } from '../../study/quiz/model.ts';
 import '../../study/quiz/quiz.css';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -40,6 +41,9 @@ export function CheckButton({ lang, isPrimary }: { readonly lang: Lang; readonly
 export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: Props) {
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
   const [feedback, setFeedback] = useState<Grade>();
+  useLayoutEffect(() => {
+    if (feedback) reveal(document.getElementById(`${id}-verdict`));
+  }, [feedback]);
   const check = () => {
     const graded = grade(question, draft, lang);
     setFeedback(graded);
@@ -62,6 +66,16 @@ export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: 
         <legend>
           <InlineMarkdown text={question.question} />
         </legend>
+        <Verdict
+          lang={lang}
+          id={`${id}-verdict`}
+          verdict={feedback?.verdict}
+          hint={
+            feedback?.verdict === 'wrong'
+              ? wrongAnswerFeedback(question, draft, feedback, labTexts(lang))
+              : ungradableMessage(question, feedback, lang)
+          }
+        />
         <Entry
           lang={lang}
           id={id}
@@ -69,19 +83,13 @@ export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: 
           seed={SEED}
           answer={draft}
           graded={undefined}
+          isRejected={feedback?.verdict === 'wrong'}
           onChange={(answer) => {
             setDraft(answer);
             setFeedback(undefined);
           }}
         />
       </fieldset>
-
-      <p class="question-verdict" id={`${id}-verdict`} role="status" ref={feedback ? reveal : null}>
-        {feedback ? verdictSentence(question, feedback, lang) : ''}
-        {feedback?.verdict === 'wrong' ? (
-          <InlineMarkdown text={` ${wrongAnswerFeedback(question, draft, feedback, labTexts(lang))}`} />
-        ) : null}
-      </p>
     </form>
   );
 }

@@ -6,6 +6,8 @@ import { useState } from 'preact/hooks';
 import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
+import { quizTexts } from '../../study/quiz/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { labTexts } from './texts.ts';
@@ -50,20 +52,19 @@ export function Predict({
         <legend>
           <InlineMarkdown text={`${text('predict')} ${prediction.text}`} />
         </legend>
-        {prediction.options.map((option) => (
-          <label key={option.id} class="question-option">
-            <input
-              type="radio"
-              name="prediction"
-              required
-              checked={option.id === chosen}
-              onChange={() => setChosen(option.id)}
-            />
-            <span>
-              <InlineMarkdown text={option.text} />
-            </span>
-          </label>
-        ))}
+        <div class="answer-cards">
+          {prediction.options.map((option) => (
+            <AnswerCard key={option.id} lang={lang} text={option.text}>
+              <input
+                type="radio"
+                name="prediction"
+                required
+                checked={option.id === chosen}
+                onChange={() => setChosen(option.id)}
+              />
+            </AnswerCard>
+          ))}
+        </div>
       </fieldset>
     </form>
   );
@@ -89,32 +90,32 @@ export function PredictionResult({ lang, prediction, predicted, outcome }: Resul
   const predictedOption = prediction.options.find(({ id }) => id === predicted);
   const options = outcome && 'options' in outcome ? outcome.options : [];
   const actualOption = options.find(({ right }) => right);
-  const isRight = verdictOf({ prediction, predicted, outcome }) === 'right';
+  const verdict = verdictOf({ prediction, predicted, outcome });
+  const marks = { right: text('predict.right'), wrong: `${quizTexts(lang)('wrong')} ${text('predict.own')}` };
   if (!predictedOption && !actualOption) return null;
   return (
-    <dl
-      class="lab-answered lab-prediction"
-      data-right={predictedOption && actualOption ? isRight : undefined}
-    >
-      <dt>
+    <div class="lab-answered answer-cards">
+      <p>
         <InlineMarkdown text={prediction.text} />
-      </dt>
+      </p>
       {predictedOption ? (
-        <dd>
-          <strong>{text(isRight ? 'predict.right' : 'predict.own')}</strong>{' '}
-          <InlineMarkdown text={predictedOption.text} />
-        </dd>
+        <AnswerCard
+          lang={lang}
+          state={verdict}
+          mark={verdict ? marks[verdict] : text('predict.own')}
+          text={predictedOption.text}
+          why={verdict === 'right' ? actualOption?.why : undefined}
+        />
       ) : null}
-      {actualOption && !isRight ? (
-        <dd>
-          <strong>{text('predict.happened')}</strong> <InlineMarkdown text={actualOption.text} />
-        </dd>
+      {actualOption && verdict !== 'right' ? (
+        <AnswerCard
+          lang={lang}
+          state="missed"
+          mark={text('predict.happened')}
+          text={actualOption.text}
+          why={actualOption.why}
+        />
       ) : null}
-      {actualOption?.why ? (
-        <dd>
-          <InlineMarkdown text={actualOption.why} />
-        </dd>
-      ) : null}
-    </dl>
+    </div>
   );
 }

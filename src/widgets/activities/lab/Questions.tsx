@@ -45,7 +45,7 @@ export function Questions({ lang, id, questions, answered, revealed, isInView, o
       <div role="status">
         {open && open.id === revealed ? (
           <div ref={reveal}>
-            <Answered lang={lang} question={open} />
+            <Answered lang={lang} question={open} isRevealed />
           </div>
         ) : null}
       </div>

@@ -1,57 +1,56 @@
 /**
- * The input for a numeric question. After grading, it shows the correct value, its derivation and the likely mistake.
+ * The input for a numeric question. After grading, it shows the likely mistake, the correct value and its derivation.
  */
+import type { SettledGrade } from '../../../course/quiz/grade.ts';
 import { answerNote } from '../../ui/controls/reading-note.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { AnswerCard } from './AnswerCard.tsx';
 import type { EntryProps } from './entry.ts';
-import { valueText } from './model.ts';
+import { typedText, valueText } from './model.ts';
 import { quizTexts } from './texts.ts';
 
-export function NumberEntry({
-  lang,
-  question,
-  answer,
-  id,
-  graded,
-  onChange,
-}: EntryProps<'numeric', 'number'>) {
+type Props = EntryProps<'numeric', 'number'>;
+
+function NumberFeedback({ lang, question, answer, graded }: Props & { readonly graded: SettledGrade }) {
+  const { value, unit, why } = question;
+  const typed = typedText(answer.typed, unit);
+  return (
+    <div class="answer-cards">
+      {typed ? <AnswerCard lang={lang} state={graded.verdict} text={typed} why={graded.why} /> : null}
+      {graded.verdict === 'wrong' ? (
+        <AnswerCard lang={lang} state="missed" text={valueText(value, unit, lang)} why={why} />
+      ) : null}
+    </div>
+  );
+}
+
+export function NumberEntry(props: Props) {
+  const { lang, question, answer, id, graded, onChange } = props;
   const text = quizTexts(lang);
-  const { value, unit } = question;
+  const { unit } = question;
   const note = answerNote(answer.typed, lang, unit);
-  const likelyMistake = graded?.verdict === 'wrong' ? graded.why : '';
   return (
     <>
-      <div class="question-number">
-        <label for={`${id}-number`}>{unit === '' ? text('answer') : text('answerIn', { unit })}</label>
-        <input
-          id={`${id}-number`}
-          class="input"
-          type="text"
-          inputMode={unit === '' ? 'text' : 'decimal'}
-          autocomplete="off"
-          spellcheck={false}
-          readOnly={graded !== undefined}
-          value={answer.typed}
-          aria-describedby={`${id}-reading ${id}-verdict`}
-          onInput={(event) => onChange({ kind: 'number', typed: event.currentTarget.value })}
-        />
-      </div>
+      {graded ? (
+        <NumberFeedback {...props} graded={graded} />
+      ) : (
+        <div class="question-number">
+          <label for={`${id}-number`}>{unit === '' ? text('answer') : text('answerIn', { unit })}</label>
+          <input
+            id={`${id}-number`}
+            class="input"
+            type="text"
+            inputMode={unit === '' ? 'text' : 'decimal'}
+            autocomplete="off"
+            spellcheck={false}
+            value={answer.typed}
+            aria-describedby={`${id}-reading ${id}-verdict`}
+            onInput={(event) => onChange({ kind: 'number', typed: event.currentTarget.value })}
+          />
+        </div>
+      )}
       <div id={`${id}-reading`} aria-live="polite">
         {note && <p class="question-hint">{note}</p>}
       </div>
-      {likelyMistake !== '' ? (
-        <p class="quiz-why">
-          <InlineMarkdown text={likelyMistake} />
-        </p>
-      ) : null}
-      {graded ? (
-        <p class="quiz-why">
-          {graded.verdict === 'right' ? null : (
-            <strong>{text('solutionIs', { value: valueText(value, unit, lang) })} </strong>
-          )}
-          <InlineMarkdown text={question.why} />
-        </p>
-      ) : null}
     </>
   );
 }

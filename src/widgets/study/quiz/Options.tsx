@@ -1,61 +1,50 @@
-/** The options of a choice question, numbered for keyboard shortcuts. After grading, each shows its explanation. */
-import type { LocalOption } from '../../../course/quiz/local-question.ts';
+/** The options of a choice question, numbered for keyboard shortcuts. */
 import { shownOrder } from '../../../course/quiz/shuffle.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { AnswerCard } from './AnswerCard.tsx';
+import { optionState } from './answer-state.ts';
 import type { ChoiceType, EntryProps } from './entry.ts';
 import { withOption } from './model.ts';
 import { quizTexts } from './texts.ts';
 
 export function Options(props: EntryProps<ChoiceType, 'choice'>) {
-  const { lang, question, seed, id, graded, onChange } = props;
+  const { lang, question, seed, id, graded, isRejected, onChange } = props;
   const { chosen } = props.answer;
   const allowsMultipleAnswers = question.type === 'multiple';
-  const text = quizTexts(lang);
   return (
     <>
-      {allowsMultipleAnswers ? <p class="question-hint">{text('multiple')}</p> : null}
-      <ol class="quiz-options">
+      {allowsMultipleAnswers && !graded ? <p class="question-hint">{quizTexts(lang)('multiple')}</p> : null}
+      <div class="answer-cards">
         {shownOrder(question, seed).map((optionIndex, at) => {
           const option = question.options[optionIndex];
           if (!option) return null;
           const isChosen = chosen.includes(optionIndex);
+          const isMarked = graded !== undefined || (isRejected && isChosen && !option.right);
           return (
-            <li key={optionIndex} data-state={graded ? stateOf(option, isChosen) : undefined}>
-              <label class="question-option">
-                <input
-                  type={allowsMultipleAnswers ? 'checkbox' : 'radio'}
-                  name={id}
-                  value={optionIndex}
-                  checked={isChosen}
-                  disabled={graded !== undefined}
-                  data-digit={at + 1}
-                  onChange={() => onChange(withOption(chosen, optionIndex, allowsMultipleAnswers))}
-                />
+            <AnswerCard
+              key={optionIndex}
+              lang={lang}
+              text={option.text}
+              state={isMarked ? optionState(option.right, isChosen) : undefined}
+              why={graded && option.why}
+            >
+              <input
+                type={allowsMultipleAnswers ? 'checkbox' : 'radio'}
+                name={id}
+                value={optionIndex}
+                checked={isChosen}
+                disabled={graded !== undefined}
+                data-digit={at + 1}
+                onChange={() => onChange(withOption(chosen, optionIndex, allowsMultipleAnswers))}
+              />
+              {graded ? null : (
                 <span class="quiz-digit" aria-hidden="true">
                   {at + 1}
                 </span>
-                <span>
-                  <InlineMarkdown text={option.text} />
-                </span>
-              </label>
-              {graded ? (
-                <p class="quiz-why">
-                  <strong>
-                    {text(option.right ? 'isRight' : 'isWrong')}
-                    {isChosen ? `, ${text('chosen')}` : ''}:
-                  </strong>{' '}
-                  <InlineMarkdown text={option.why} />
-                </p>
-              ) : null}
-            </li>
+              )}
+            </AnswerCard>
           );
         })}
-      </ol>
+      </div>
     </>
   );
-}
-
-function stateOf({ right }: LocalOption, isChosen: boolean): string {
-  if (right) return 'right';
-  return isChosen ? 'wrong' : 'rest';
 }

@@ -1,4 +1,5 @@
 /** A question and the fields for its answer. It shows no feedback unless it is given a grade. */
+import type { ComponentChildren } from 'preact';
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
 import { Entry } from './Entry.tsx';
 import type { QuestionProps } from './entry.ts';
@@ -14,10 +15,12 @@ interface Props extends QuestionProps {
   /** The current answer; undefined until the learner has entered something. */
   readonly answer: Answer | undefined;
   readonly graded?: SettledGrade | undefined;
+  /** The verdict, shown between the question and the answers. */
+  readonly children?: ComponentChildren;
   readonly onChange: (answer: Answer) => void;
 }
 
-export function QuestionFields({ label, answer, graded, ...props }: Props) {
+export function QuestionFields({ label, answer, graded, children, ...props }: Props) {
   const { lang, question, seed } = props;
   return (
     <fieldset onKeyDown={chooseByDigit}>
@@ -30,6 +33,7 @@ export function QuestionFields({ label, answer, graded, ...props }: Props) {
       {question.type === 'read-output' ? (
         <TerminalText label={quizTexts(lang)('output')} output={question.output} />
       ) : null}
+      {children}
       <Entry {...props} answer={answer ?? blankAnswer(question, seed)} graded={graded} />
     </fieldset>
   );

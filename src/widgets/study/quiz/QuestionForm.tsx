@@ -2,8 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
+import { Verdict } from './AnswerCard.tsx';
 import type { QuestionProps } from './entry.ts';
-import { blankAnswer, verdictSentence } from './model.ts';
+import { blankAnswer, ungradableMessage } from './model.ts';
 import { QuestionFields } from './QuestionFields.tsx';
 import { QuestionLinks } from './QuestionLinks.tsx';
 import { quizTexts } from './texts.ts';
@@ -23,18 +24,23 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, seed));
   const [unclear, setUnclear] = useState<Grade>();
   const actionsRef = useRef<HTMLDivElement>(null);
+  const formRef = useRef<HTMLFormElement>(null);
   const wasJustSubmitted = useRef(false);
   const submittedGrade = settled && grade(question, settled, lang);
   const graded = submittedGrade?.verdict === 'unclear' ? undefined : submittedGrade;
+  const revealVerdict = () =>
+    formRef.current?.querySelector('.question-verdict')?.scrollIntoView({ block: 'nearest' });
   // Move the focus from Check to the button that replaces it, so that Enter continues.
   useLayoutEffect(() => {
     if (!settled || !wasJustSubmitted.current) return;
     wasJustSubmitted.current = false;
-    actionsRef.current?.querySelector('button')?.focus();
-    // Scroll explicitly: the explanations push the verdict down, and focusing an already focused button does not
-    // scroll.
-    actionsRef.current?.scrollIntoView({ block: 'nearest' });
+    actionsRef.current?.querySelector('button')?.focus({ preventScroll: true });
+    formRef.current?.scrollIntoView({ block: 'nearest' });
+    revealVerdict();
   }, [settled]);
+  useLayoutEffect(() => {
+    if (unclear) revealVerdict();
+  }, [unclear]);
 
   const change = (answer: Answer) => {
     setDraft(answer);
@@ -50,6 +56,7 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
   return (
     <form
       class="question"
+      ref={formRef}
       noValidate
       data-verdict={shownGrade?.verdict}
       onSubmit={(event) => {
@@ -66,10 +73,14 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
         answer={settled ?? draft}
         graded={graded}
         onChange={change}
-      />
-      <p class="question-verdict" id={`${id}-verdict`} role="status">
-        {shownGrade ? verdictSentence(question, shownGrade, lang) : ''}
-      </p>
+      >
+        <Verdict
+          lang={lang}
+          id={`${id}-verdict`}
+          verdict={shownGrade?.verdict}
+          hint={ungradableMessage(question, shownGrade, lang)}
+        />
+      </QuestionFields>
       {graded ? <QuestionLinks lang={lang} question={question} /> : null}
       <div class="quiz-actions" ref={actionsRef}>
         {settled ? (

@@ -5,6 +5,8 @@
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { AnswerCard } from './AnswerCard.tsx';
+import { optionState } from './answer-state.ts';
 import { quizTexts } from './texts.ts';
 
 interface Props {
@@ -13,35 +15,22 @@ interface Props {
 }
 
 export function RowFeedback({ lang, graded }: Props) {
-  const text = quizTexts(lang);
   return (
-    <>
-      <ol class="quiz-solution">
-        {graded.notes.map((note, at) => (
-          <li key={note.text}>
-            <p class="quiz-part">
-              <InlineMarkdown text={note.label ?? text('step', { n: at + 1 })} />
-            </p>
-            <div>
-              <p data-state={note.isRight ? 'right' : 'wrong'}>
-                <strong>{text(note.isRight ? 'yourRightChoice' : 'yourChoice')}:</strong>{' '}
-                <InlineMarkdown text={note.chosen || text('noChoice')} />
-              </p>
-              {note.isRight ? null : (
-                <p data-state="right">
-                  <strong>{text('correct')}:</strong> <InlineMarkdown text={note.text} />
-                </p>
-              )}
-              <p class="quiz-why">
-                <InlineMarkdown text={note.why} />
-              </p>
-            </div>
-          </li>
-        ))}
-      </ol>
-      <p class="quiz-why">
+    <div class="answer-cards">
+      {graded.notes.map(({ label, text, chosen, isRight, why }, at) => (
+        <AnswerCard
+          key={text}
+          lang={lang}
+          part={label ?? quizTexts(lang)('step', { n: at + 1 })}
+          text={chosen || text}
+          state={chosen ? optionState(isRight, true) : 'missed'}
+          solution={chosen && !isRight ? text : undefined}
+          why={why}
+        />
+      ))}
+      <p class="answer-why">
         <InlineMarkdown text={graded.why} />
       </p>
-    </>
+    </div>
   );
 }

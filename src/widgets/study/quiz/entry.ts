@@ -18,6 +18,8 @@ export interface EntryProps<Type extends LocalQuestion['type'], Kind extends Ans
   readonly answer: Extract<Answer, { kind: Kind }>;
   /** The answer's grade, set once the answer is final. The input is then read-only. */
   readonly graded: SettledGrade | undefined;
+  /** Set after a wrong answer that may be retried. It marks the wrong choices and does not reveal the right one. */
+  readonly isRejected?: boolean;
   readonly onChange: (answer: Answer) => void;
 }
 

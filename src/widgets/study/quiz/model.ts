@@ -49,11 +49,20 @@ export function withPair(rights: readonly number[], left: number, right: number)
   return { kind: 'match', rights: rights.map((one, at) => (at === left ? right : one)) };
 }
 
-/** Formats the correct value with its unit for the language. */
-export function valueText(value: number, unit: string, lang: Lang): string {
-  const number = formatNumber(value, lang, exact);
+function withUnit(number: string, unit: string): string {
   if (unit === '') return number;
   return `${number}${unit === '%' ? narrowNoBreakSpace : noBreakSpace}${unit}`;
+}
+
+/** Formats the correct value with its unit for the language. */
+export function valueText(value: number, unit: string, lang: Lang): string {
+  return withUnit(formatNumber(value, lang, exact), unit);
+}
+
+/** Returns what the learner typed, with the question's unit if they typed a bare number. */
+export function typedText(typed: string, unit: string): string {
+  const text = typed.trim();
+  return /^[-+\d.,\s]+$/.test(text) ? withUnit(text, unit) : text;
 }
 
 type Reason = Extract<Grade, { verdict: 'unclear' }>['reason'];
@@ -71,9 +80,11 @@ export function ungradableAnswerMessages(question: LocalQuestion, lang: Lang): R
   };
 }
 
-/** Returns the live region's text for a grade. */
-export function verdictSentence(question: LocalQuestion, graded: Grade, lang: Lang): string {
-  return graded.verdict === 'unclear'
-    ? ungradableAnswerMessages(question, lang)[graded.reason]
-    : quizTexts(lang)(graded.verdict);
+/** Says why an answer cannot be graded yet; undefined if it can. */
+export function ungradableMessage(
+  question: LocalQuestion,
+  graded: Grade | undefined,
+  lang: Lang,
+): string | undefined {
+  return graded?.verdict === 'unclear' ? ungradableAnswerMessages(question, lang)[graded.reason] : undefined;
 }

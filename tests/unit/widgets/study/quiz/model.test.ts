@@ -5,8 +5,9 @@ import { byKey } from '../../../../../src/course/quiz/local-bank.ts';
 import { retiredBank } from '../../../../../src/site/quizzes/bank.ts';
 import {
   blankAnswer,
+  typedText,
+  ungradableMessage,
   valueText,
-  verdictSentence,
   withMove,
   withOption,
   withPair,
@@ -55,7 +56,7 @@ describe('a blank answer', () => {
     const question = RELEASED.get(id);
     const graded = grade(question, blankAnswer(question, 1), 'de');
     expect(graded.verdict).toBe('unclear');
-    expect(verdictSentence(question, graded, 'de')).toMatch(/\.$/);
+    expect(ungradableMessage(question, graded, 'de')).toMatch(/\.$/);
   });
 
   it('to an ordering question is never the solution', () => {
@@ -66,6 +67,12 @@ describe('a blank answer', () => {
       }),
     );
   });
+});
+
+it('adds the unit to a typed number only if it has none', () => {
+  expect(typedText(' 8,76 ', 'h')).toBe('8,76\u00a0h');
+  expect(typedText('90 min', 'h')).toBe('90 min');
+  expect(typedText(' ', 'h')).toBe('');
 });
 
 describe('valueText', () => {
