@@ -4,9 +4,12 @@ import de from '../../../content/i18n/figures.de.json' with { type: 'json' };
 import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
 import { fillPlaceholders } from '../../../src/i18n/placeholders.ts';
 
+/** Small figures have their own frame and their own tests. */
+const isSmallFigure = (file: string) => readFileSync(file, 'utf8').includes('viewOf(');
+
 const drawings = [
   ...globSync('src/site/figures/*.astro').filter(
-    (file) => !/\b(Frame|FigureFrame|Value|RaidzEfficiency)\./.test(file),
+    (file) => !/\b(Frame|FigureFrame|Value|RaidzEfficiency)\./.test(file) && !isSmallFigure(file),
   ),
   ...globSync('src/compat/components/*.astro').filter((file) =>
     readFileSync(file, 'utf8').includes('<FigureFrame'),

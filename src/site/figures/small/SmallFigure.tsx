@@ -13,6 +13,8 @@ export interface FigureState {
   /** The text of the button that selects this state. A figure with a single state has no buttons. */
   readonly label?: string;
   readonly picture: ComponentChildren;
+  /** A short sentence that opens the caption in bold. */
+  readonly result?: string;
   /** One or two sentences that say what the picture shows. Screen readers announce them with the button. */
   readonly caption: ComponentChildren;
 }
@@ -41,11 +43,12 @@ export function SmallFigure({ id, title, states }: Props) {
         </div>
       )}
       <div class="small-figure-states">
-        {states.map(({ label, picture, caption }, at) => (
+        {states.map(({ label, picture, result, caption }, at) => (
           <div class="small-figure-state" key={label}>
             {label && <p class="small-figure-label">{label}</p>}
             <div class="small-figure-picture drawing">{picture}</div>
             <p class="small-figure-caption" id={`${name}-${at}`}>
+              {result && <b>{result} </b>}
               {caption}
             </p>
           </div>
