@@ -3,39 +3,9 @@ import { MoveRight } from 'lucide-preact';
 import type { Lang } from '../../../../i18n/language.ts';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
-import { COLUMNS, type MigrationState, type Page, ROWS } from './model.ts';
+import { COLUMNS, type MigrationState, ROWS } from './model.ts';
+import { PAGE_STATES, Pages } from './Pages.tsx';
 import { migrationTexts } from './texts.ts';
-
-const CELL = 10;
-const SQUARE = 'm1 1h8v8h-8z';
-const STATES = [
-  { state: 'current', tone: 'healthy', shape: SQUARE },
-  { state: 'dirty', tone: 'degraded', shape: 'm5 1l4.5 8h-9z' },
-  { state: 'missing', tone: 'unknown', shape: 'm4 4h2v2h-2z' },
-] as const;
-
-function Pages({
-  pages,
-  columns,
-  rows,
-}: {
-  readonly pages: readonly Page[];
-  readonly columns: number;
-  readonly rows: number;
-}) {
-  const corner = (page: number) => `M${(page % columns) * CELL} ${Math.floor(page / columns) * CELL}`;
-  return (
-    <svg class="mx-pages" viewBox={`0 0 ${columns * CELL} ${rows * CELL}`} aria-hidden="true">
-      {STATES.map(({ state, tone, shape }) => (
-        <path
-          key={state}
-          data-tone={tone}
-          d={pages.map((one, page) => (one === state ? corner(page) + shape : '')).join('')}
-        />
-      ))}
-    </svg>
-  );
-}
 
 export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment: MigrationState }) {
   const text = migrationTexts(lang);
@@ -61,7 +31,7 @@ export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment:
           {text(`phase.${phase}`, { round: moment.round + 1 })}
           <MoveRight aria-hidden="true" />
         </b>
-        {STATES.map(({ state }) => (
+        {PAGE_STATES.map(({ state }) => (
           <span key={state}>
             <Pages pages={[state]} columns={1} rows={1} />
             {text(`page.${state}`)}
