@@ -35,6 +35,8 @@ export interface SketchLink {
   readonly tone?: Tone | undefined;
   /** Draws the link as a dashed replication arrow that points to this side. */
   readonly arrow?: 'left' | 'right';
+  /** Drawn on top of the wire. */
+  readonly traffic?: ComponentChildren;
   /** Keeps the link's space free, so that nothing moves when another state shows it. */
   readonly isHidden?: boolean;
 }
@@ -57,6 +59,8 @@ interface Props {
   readonly qdevice?: SketchQDevice | undefined;
   /** The number of guests that each node keeps space for. */
   readonly guestRows?: number;
+  /** Further parts, which place themselves in the sketch's grid. */
+  readonly children?: ComponentChildren;
 }
 
 /** The course's running example, VM 100. */
@@ -129,7 +133,7 @@ function Links({ lang, nodes, links = [] }: Props) {
   const isDown = (end: SketchNode | undefined) => (isPair ? !nodes.every(isOn) : !isOn(end));
   return (
     <div class="sketch-links">
-      {links.map(({ label, isCut = false, tone, arrow, isHidden }, at) => (
+      {links.map(({ label, isCut = false, tone, arrow, traffic, isHidden }, at) => (
         <div
           key={at}
           class="sketch-link"
@@ -149,6 +153,7 @@ function Links({ lang, nodes, links = [] }: Props) {
             )}
           </span>
           <span class="sketch-link-label">{label}</span>
+          {traffic}
         </div>
       ))}
     </div>
@@ -176,7 +181,7 @@ function QDevice({ lang, nodes, qdevice = {} }: Props) {
 }
 
 export function ClusterSketch(props: Props) {
-  const { lang, nodes, links = [], qdevice, guestRows = 1 } = props;
+  const { lang, nodes, links = [], qdevice, guestRows = 1, children } = props;
   return (
     <div
       class="sketch"
@@ -188,6 +193,7 @@ export function ClusterSketch(props: Props) {
       ))}
       {links.length > 0 && <Links {...props} />}
       {qdevice && <QDevice {...props} />}
+      {children}
     </div>
   );
 }
