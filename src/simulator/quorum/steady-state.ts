@@ -30,6 +30,8 @@ export interface Split {
   readonly previous: readonly number[];
   /** Isolated nodes on which `pvecm expected 1` was run. */
   readonly forced: readonly number[];
+  /** Whether corosync.conf has `two_node: 1`. */
+  readonly twoNode?: boolean;
 }
 
 /** The vote count as one node sees it. */
@@ -56,13 +58,20 @@ export interface SteadyState {
 }
 
 /** The configuration that `pvecm` writes for these nodes. */
-function configOf({ votes, hasDevice }: Split): CorosyncConfig {
+function configOf({ votes, hasDevice, twoNode = false }: Split): CorosyncConfig {
   const device: DeviceConfig =
     votes.length % 2 === 0
       ? { host: '', tls: 'on', algorithm: 'ffsplit', votes: 1 }
       : { host: '', tls: 'on', algorithm: 'lms' };
   const nodes = votes.map((count, at) => ({ name: '', nodeId: at + 1, votes: count, addresses: {} }));
-  return { clusterName: '', configVersion: 1, linkNumbers: [0], nodes, ...(hasDevice ? { device } : {}) };
+  return {
+    clusterName: '',
+    configVersion: 1,
+    linkNumbers: [0],
+    nodes,
+    twoNode,
+    ...(hasDevice ? { device } : {}),
+  };
 }
 
 function chosenByDevice({ device, nodes }: CorosyncConfig, split: Split): readonly number[] {
