@@ -234,6 +234,7 @@ modules:
       - id: L5.5
         slug: basics
         core: true
+        added: true
         title:
           de: 'ZFS-Grundlagen: von den Disks zur VM'
           en: 'ZFS basics: from disks to a VM'
@@ -349,6 +350,7 @@ modules:
       - id: L7.5
         slug: configuring-ha
         core: true
+        added: true
         title:
           de: HA einrichten
           en: Configuring HA

@@ -12,7 +12,7 @@ import { BASE_PLACEHOLDER } from '../../src/site/build/placeholder.ts';
 import { escapeMarkup, rewriteSite, withOperatorLinks } from '../../src/site/build/portable.ts';
 import type { HostingSettings } from '../../src/site/build/settings.ts';
 import { filesOfLanguage, type SiteFiles } from '../../src/site/build/site-files.ts';
-import { COURSE, type CourseModule, LESSONS } from '../../src/site/course/course-map.ts';
+import { COURSE, type CourseModule } from '../../src/site/course/course-map.ts';
 import { moduleOutline } from '../../src/site/course/progress-outline.ts';
 import { hostingTexts } from '../../src/site/hosting-texts.ts';
 import { COMPLETION_RULES, type Course } from '../../src/site/lms/result.ts';
@@ -83,8 +83,10 @@ function titleOf({ lang, module }: Package): string {
 }
 
 function courseOf({ completion, module }: Package): Course {
-  const lessonIds = (module?.lessons ?? LESSONS).map(({ id }) => id);
-  return { completion, lessonIds, module: module && moduleOutline(module) };
+  const lessons = (module ? [module] : COURSE).map((one) =>
+    one.lessons.map(({ id, added }) => ({ id, added })),
+  );
+  return { completion, lessons, module: module && moduleOutline(module) };
 }
 
 /** A banner that explains how a module's package is scored, because every package contains the whole site. */

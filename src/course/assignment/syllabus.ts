@@ -14,14 +14,15 @@ interface Titled {
 export interface Syllabus {
   /** The modules that have quiz questions. */
   readonly modules: readonly Titled[];
-  readonly lessons: readonly (Titled & { readonly href: string })[];
+  /** `required`: the added lessons that reading this one makes required. */
+  readonly lessons: readonly (Titled & { readonly href: string; readonly required?: readonly string[] })[];
   readonly labs: readonly Titled[];
   readonly tickets: readonly (Titled & TicketEntry)[];
 }
 
 export interface TrainerSyllabus extends Syllabus {
   readonly lessons: readonly (Titled & { readonly href: string; readonly minutes: number })[];
-  /** `place`: the lesson or page that the lab belongs to. */
+  /** `place`: the lab's number, or the page that it belongs to. */
   readonly labs: readonly (Titled & {
     readonly revision: number;
     readonly place: string;

@@ -39,7 +39,7 @@ const common = {
   /** Where the answer is taught. */
   lesson: z
     .string('expected a lesson, e.g. L4.1')
-    .check(z.regex(/^L\d{1,2}\.\d$/, 'expected a lesson, e.g. L4.1')),
+    .check(z.regex(/^L\d+\.\d+$/, 'expected a lesson, e.g. L4.1')),
   slide: z.optional(z.int(SLIDE).check(z.minimum(1, SLIDE), z.maximum(16, SLIDE))),
   source,
   /** The heading in that lesson under which the answer is explained. */

@@ -11,6 +11,7 @@ const KINDS = {
   grades: 'grades',
   exams: 'exams',
   lessons: 'lessons',
+  required: 'required',
   labs: 'labs',
   drills: 'drills',
   help: 'help',

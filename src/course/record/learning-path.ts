@@ -2,17 +2,30 @@
 
 import { isObject } from '../base/json.ts';
 import { PASS_PERCENT, skippableLessons } from './progress.ts';
-import { type LearnerRecord, readEntry, readSection, writtenAt } from './record.ts';
+import { type LearnerRecord, readEntry, readSection, withEntry, writtenAt } from './record.ts';
 import type { Section } from './sections.ts';
 import { bestExam } from './standing.ts';
 
 export interface LearningStep {
-  readonly kind: 'first-hour' | 'placement' | 'lesson' | 'quiz' | 'drills' | 'exam' | 'done';
+  readonly kind:
+    | 'first-hour'
+    | 'placement'
+    | 'lesson'
+    | 'core-quiz'
+    | 'quiz'
+    | 'labs'
+    | 'drills'
+    | 'exam'
+    | 'done';
   /** Its id in the learner record. A quiz has its module's slug. */
   readonly id: string;
   /** Its page, below the language root. */
   readonly slug: string;
   readonly label: string;
+  /** Set on the lessons of the core, the short route through the talk. */
+  readonly core?: boolean | undefined;
+  /** Set on lessons that were added to a released module. */
+  readonly added?: boolean | undefined;
 }
 
 export interface LearningPath {
@@ -20,11 +33,14 @@ export interface LearningPath {
   readonly placement: LearningStep;
   /** Each module's lessons and then its quiz, in course order. */
   readonly steps: readonly LearningStep[];
+  readonly coreQuiz: LearningStep;
+  readonly labs: LearningStep;
   readonly drills: LearningStep;
   readonly exam: LearningStep;
   readonly done: LearningStep;
 }
 
+const LABS_BEFORE_DRILLS = 3;
 const DRILLS_BEFORE_EXAM = 3;
 /**
  * The number of results elsewhere after which the introductory "first hour" counts as abandoned. One is not enough,
@@ -54,7 +70,8 @@ function isFirstHourOpen(record: LearnerRecord, path: LearningPath): boolean {
   if (readEntry(record, 'labs', path.firstHour.id)) return false;
   const sinceMs = firstHourTime(record, path);
   const isPlaced = skippableLessons(record).length > 0 && timeOf(record, 'placement', 'result') > sinceMs;
-  const hasBegunReading = timeOf(record, 'lessons', path.steps[0]?.id ?? '') > sinceMs;
+  const openings = [path.steps[0], path.steps.find(({ core }) => core)];
+  const hasBegunReading = openings.some((step) => step && timeOf(record, 'lessons', step.id) > sinceMs);
   return !isPlaced && !hasBegunReading && countResultsSince(record, sinceMs) < RESULTS_TO_LEAVE_FIRST_HOUR;
 }
 
@@ -81,53 +98,100 @@ function interruptedStep(record: LearnerRecord, path: LearningPath): LearningSte
   return begun.filter(({ atMs }) => atMs !== NEVER).toSorted((a, b) => b.atMs - a.atMs)[0]?.step;
 }
 
+/** The slug of the module that a lesson or quiz belongs to. */
+const moduleOf = ({ slug }: LearningStep) => slug.split('/')[0];
+
+const lastRead = (record: LearnerRecord, steps: readonly LearningStep[]): number =>
+  Math.max(NEVER, ...steps.map(({ id }) => timeOf(record, 'lessons', id)));
+
 /**
- * Whether a module's quiz should be suggested: from when one of its lessons is read until the quiz is taken or the
- * learner reads a later module.
+ * Whether the placement test lets the learner skip a lesson. A lesson that was added after the test is skipped along
+ * with the rest of its module.
  */
-function isQuizOpen(record: LearnerRecord, { steps }: LearningPath, quiz: LearningStep): boolean {
-  const lastRead = (among: readonly LearningStep[]): number =>
-    Math.max(NEVER, ...among.map(({ id }) => timeOf(record, 'lessons', id)));
-  const own = steps.filter(({ slug }) => slug.startsWith(`${quiz.id}/`));
-  return !readEntry(record, 'scores', quiz.id) && lastRead(own) > lastRead(steps.slice(steps.indexOf(quiz)));
+function isSkipped(record: LearnerRecord, { steps }: LearningPath, lesson: LearningStep): boolean {
+  const result = readEntry(record, 'placement', 'result');
+  const tested =
+    lesson.added && !result?.added?.includes(lesson.id)
+      ? steps.filter((step) => step.kind === 'lesson' && !step.added && moduleOf(step) === moduleOf(lesson))
+      : [lesson];
+  return tested.length > 0 && tested.every(({ id }) => result?.skipped.includes(id));
 }
 
-function firstOpenStep(record: LearnerRecord, path: LearningPath, from: number): LearningStep | undefined {
-  const skipped = skippableLessons(record);
-  return path.steps
-    .slice(from)
-    .find((step) =>
-      step.kind === 'quiz'
-        ? isQuizOpen(record, path, step)
-        : !readEntry(record, 'lessons', step.id) && !skipped.includes(step.id),
-    );
+/**
+ * Whether a step should be suggested. A quiz is, from when one of its lessons is read until it is taken or the learner
+ * reads on outside the core: in a later module or, for the core's quiz, anywhere.
+ */
+function isOpen(record: LearnerRecord, path: LearningPath, step: LearningStep): boolean {
+  if (step.kind === 'lesson') return !readEntry(record, 'lessons', step.id) && !isSkipped(record, path, step);
+  const { steps } = path;
+  const own = steps.filter((one) => (step.kind === 'quiz' ? moduleOf(one) === step.id : one.core));
+  const later = steps.slice(steps.indexOf(step) + 1).filter(({ core }) => !core);
+  return !readEntry(record, 'scores', step.id) && lastRead(record, own) > lastRead(record, later);
 }
 
 function finalStep(record: LearnerRecord, path: LearningPath): LearningStep {
   const exam = bestExam(record);
   if (exam) return exam.isPassed ? path.done : path.exam;
-  const solved = [...readSection(record, 'drills').values()].filter(({ isSolved }) => isSolved);
-  return solved.length < DRILLS_BEFORE_EXAM ? path.drills : path.exam;
+  const drills = [...readSection(record, 'drills').values()];
+  const labs = [...readSection(record, 'labs').keys()].filter((id) => id !== path.firstHour.id);
+  if (drills.length === 0 && labs.length < LABS_BEFORE_DRILLS) return path.labs;
+  return drills.filter(({ isSolved }) => isSolved).length < DRILLS_BEFORE_EXAM ? path.drills : path.exam;
 }
 
 /**
- * Returns the first open step from an index in `path.steps`. If there is none, it returns an earlier open step, and
- * then the drills or the exam.
+ * Returns the first open step of the route: the core, its quiz, the other lessons and quizzes, and then labs, drills
+ * and the exam.
+ * @param from The index in `path.steps` at which the search beyond the core starts; earlier steps come last. By
+ * default it is the first core lesson, so that the introduction before it does not repeat the first hour.
+ * @param left The quiz that the learner is skipping.
  */
-export function stepFrom(record: LearnerRecord, path: LearningPath, from: number): LearningStep {
-  return firstOpenStep(record, path, from) ?? firstOpenStep(record, path, 0) ?? finalStep(record, path);
+export function routeStep(
+  record: LearnerRecord,
+  path: LearningPath,
+  from?: number,
+  left?: LearningStep,
+): LearningStep {
+  const { steps } = path;
+  const core = steps.filter((step) => step.core);
+  const start =
+    from ??
+    Math.max(
+      0,
+      steps.findIndex((step) => step.core),
+    );
+  const route = [...core, path.coreQuiz, ...steps.slice(start), ...steps];
+  return route.find((step) => step !== left && isOpen(record, path, step)) ?? finalStep(record, path);
 }
 
-/**
- * Returns the step that the learner should take next. A lesson page passes the index after its own as `from`, so that
- * the suggestion does not jump back.
- */
-export function nextStep(record: LearnerRecord, path: LearningPath, from?: number): LearningStep {
+/** Returns the step that the learner should take next. */
+export function nextStep(record: LearnerRecord, path: LearningPath): LearningStep {
   const interrupted = interruptedStep(record, path);
   if (interrupted) return interrupted;
-  if (from !== undefined) return stepFrom(record, path, from);
   if (bestExam(record)?.isPassed) return path.done;
-  return isFirstHourOpen(record, path) ? path.firstHour : stepFrom(record, path, 0);
+  return isFirstHourOpen(record, path) ? path.firstHour : routeStep(record, path);
+}
+
+/** Returns the one way on from the end of a page: a lesson, a quiz, or the overview of a module or of the course. */
+export function stepAfter(record: LearnerRecord, path: LearningPath, page: string): LearningStep {
+  const { steps } = path;
+  const index = steps.findIndex(({ slug }) => slug === page);
+  const step = steps[index];
+  if (page === path.coreQuiz.slug) return routeStep(record, path, undefined, path.coreQuiz);
+  if (!step) {
+    const open = steps.filter((one) => moduleOf(one) === page && isOpen(record, path, one));
+    return open.find(({ core }) => core) ?? open[0] ?? routeStep(record, path);
+  }
+  if (step.kind === 'quiz') return routeStep(record, path, index, step);
+  // Following the link marks the lesson as read.
+  const read = withEntry(record, 'lessons', step.id, true, Date.now());
+  const onward = steps
+    .slice(index + 1)
+    .find((one) =>
+      step.core
+        ? one.core && !isSkipped(read, path, one)
+        : one.kind === 'lesson' && !one.core && moduleOf(one) === moduleOf(step) && isOpen(read, path, one),
+    );
+  return interruptedStep(read, path) ?? onward ?? routeStep(read, path, step.core ? undefined : index);
 }
 
 /** Whether the learner's next step is the first hour and they have not begun it. */

@@ -1,11 +1,12 @@
 /** How much of the course a learner has worked through. What they can do is assessed in `advice/`. */
+import { type ModuleLesson, waivedLessons } from './added-lessons.ts';
 import { type LearnerRecord, readEntry, readSection } from './record.ts';
 import type { Score } from './sections.ts';
 
 export interface ModuleOutline {
   /** The module's slug, which is also the name of its quiz. */
   readonly slug: string;
-  readonly lessons: readonly { readonly id: string; readonly labs: readonly { readonly id: string }[] }[];
+  readonly lessons: readonly (ModuleLesson & { readonly labs: readonly { readonly id: string }[] })[];
 }
 
 export interface Count {
@@ -17,7 +18,7 @@ export interface Completion {
   readonly lessons: Count;
   readonly labs: Count;
   readonly quiz: Score | undefined;
-  /** The module's completion in percent. It is 100 only when nothing is left to do. */
+  /** The module's completion in percent. It is 100 only when nothing but waived lessons is left to do. */
   readonly percent: number;
 }
 
@@ -46,7 +47,8 @@ export function completionOf(record: LearnerRecord, module: ModuleOutline): Comp
     module.lessons.flatMap(({ labs }) => labs.map(({ id }) => id)),
   );
   const quiz = readEntry(record, 'scores', module.slug);
-  const shares = [lessons, labs].filter(({ total }) => total > 0).map(({ done, total }) => done / total);
+  const needed = { ...lessons, total: lessons.total - waivedLessons(record, module.lessons).length };
+  const shares = [needed, labs].filter(({ total }) => total > 0).map(({ done, total }) => done / total);
   const sum = shares.reduce((all, share) => all + share, quizShare(quiz));
   return { lessons, labs, quiz, percent: Math.floor((sum * 100) / (shares.length + 1)) };
 }

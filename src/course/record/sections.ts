@@ -52,6 +52,8 @@ export interface PlacementResult {
   readonly unknown: readonly string[];
   /** The ids of the lessons that the learner can skip. */
   readonly skipped: readonly string[];
+  /** The added lessons that the course had when the test was taken. Older results lack the field. */
+  readonly added?: readonly string[];
   /** The saved round, with the answers that were given. Older results lack it. */
   readonly round?: unknown;
 }
@@ -77,6 +79,8 @@ export interface PastedResult {
 export interface Values {
   /** Marks the lessons that were read, by lesson id. */
   readonly lessons: true;
+  /** Marks the added lessons that this learner needs, by lesson id. See `added-lessons.ts`. */
+  readonly required: true;
   /** The id of the lesson that was opened last, under the key `lesson`. */
   readonly place: string;
   /** When each lesson was last opened, by lesson id. */
@@ -146,6 +150,7 @@ const isScore = (value: unknown): value is Score =>
 
 const CHECKS: Readonly<Record<Section, Check>> = {
   lessons: (value) => value === true,
+  required: (value) => value === true,
   place: isText,
   visits: isCount,
   answers: shape({ isRight: isFlag }),
@@ -156,6 +161,7 @@ const CHECKS: Readonly<Record<Section, Check>> = {
     wrong: isTextList,
     unknown: isTextList,
     skipped: isTextList,
+    added: (value) => value === undefined || isTextList(value),
   }),
   labs: shape({ finishedAt: isCount, hints: isCount, solutions: isCount }),
   runs: (value) => isObject(value) && Object.values(value).every(isText),

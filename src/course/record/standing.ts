@@ -1,11 +1,14 @@
-/** A learner's overall progress: the share of lessons read, and the best exam result. */
-import { type LearnerRecord, readSection } from './record.ts';
+/** A learner's overall progress: whether the lessons are read, and the best exam result. */
+import { type ModuleLesson, waivedLessons } from './added-lessons.ts';
+import { type LearnerRecord, readEntry, readSection } from './record.ts';
 import type { ExamResult } from './sections.ts';
 
-/** The share of these lessons that were read, from 0 to 1. */
-export function completion(record: LearnerRecord, lessonIds: readonly string[]): number {
-  const read = readSection(record, 'lessons');
-  return lessonIds.filter((id) => read.has(id)).length / Math.max(1, lessonIds.length);
+/** Whether the learner has read every lesson that they need. `modules` lists the lessons of each module. */
+export function hasReadAll(record: LearnerRecord, modules: readonly (readonly ModuleLesson[])[]): boolean {
+  return modules.every((lessons) => {
+    const waived = waivedLessons(record, lessons);
+    return lessons.every(({ id }) => readEntry(record, 'lessons', id) || waived.includes(id));
+  });
 }
 
 /** The best finished exam with its id: a passed one if there is any. */

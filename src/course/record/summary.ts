@@ -15,6 +15,7 @@ const UNPACKED_BYTES_MAX = 5_000_000;
 const FIELDS: readonly (readonly [Section, readonly string[]])[] = [
   ['grades', ['finishedAt', 'percent', 'isPassed']],
   ['place', []],
+  ['required', []],
   ['lessons', []],
   ['labs', ['finishedAt', 'hints', 'solutions', 'undos', 'resets', 'retries']],
   ['scores', ['right', 'total']],

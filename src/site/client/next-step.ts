@@ -1,7 +1,7 @@
 /** Updates the "next step" links of `NextLink.astro` whenever the learner's progress changes. */
 import type { LearningPath } from '../../course/record/learning-path.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { nextLink } from '../../widgets/study/progress/next-link.ts';
+import { nextLink, pathInPackage } from '../../widgets/study/progress/next-link.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 
 interface LinkData {
@@ -15,7 +15,7 @@ export function initNextStepLinks(): void {
     const { lang, path, page }: LinkData = JSON.parse(link.dataset.nextStep ?? '');
     let shown: string | undefined;
     const draw = (): void => {
-      const { href, label, kind } = nextLink(lang, recordStore.record, path, page);
+      const { href, label, kind } = nextLink(lang, recordStore.record, pathInPackage(path), page);
       link.dataset.kind = kind;
       if (link.textContent !== label) link.textContent = label;
       // Set `href` only if the target changed. A SCORM package rewrites the URL during a click, and the same click

@@ -2,6 +2,7 @@
  * Marks a lesson as read when the learner presses the button, follows the link to the next step, or reaches its end
  * after some reading time.
  */
+import { withLessonRead } from '../../course/record/added-lessons.ts';
 import { withEntry } from '../../course/record/record.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 import { drawProgress } from './progress-marks.ts';
@@ -44,13 +45,16 @@ function trackLesson(lessonEnd: HTMLElement): void {
   recordStore.update((record) =>
     withEntry(withEntry(record, 'place', 'lesson', lesson, nowMs), 'visits', lesson, nowMs, nowMs),
   );
+  const required: readonly string[] = JSON.parse(lessonEnd.dataset.added ?? '[]');
+  const mark = (): void => {
+    if (!isUnmarkedByUser)
+      recordStore.update((record) => withLessonRead(record, lesson, required, Date.now()));
+  };
   lessonEnd.querySelector('button')?.addEventListener('click', () => {
     isUnmarkedByUser = recordStore.get('lessons', lesson) === true;
-    recordStore.set('lessons', lesson, isUnmarkedByUser ? undefined : true);
+    if (isUnmarkedByUser) recordStore.set('lessons', lesson, undefined);
+    else mark();
   });
-  const mark = (): void => {
-    if (!isUnmarkedByUser) recordStore.set('lessons', lesson, true);
-  };
   markWhenSeen(lessonEnd, mark);
   const next = lessonEnd.parentElement?.querySelector<HTMLElement>('[data-next-step]');
   next?.addEventListener('click', () => {

@@ -1,4 +1,5 @@
 /** The modules and lessons of `content/course.yaml`: the one list that sidebar, landing page, progress and checks read. */
+import { requiredWith } from '../../course/record/added-lessons.ts';
 import { contentFile } from '../build/content-file.ts';
 import {
   COURSE_FILE,
@@ -24,6 +25,12 @@ export const LESSONS: readonly CourseLesson[] = COURSE.flatMap((module) => modul
 
 /** The lessons of the short route through the talk, in reading order. */
 export const CORE_LESSONS: readonly CourseLesson[] = LESSONS.filter(({ core }) => core);
+
+/** The added lessons that become required when a learner reads this lesson. */
+export function requiredWithLesson(id: string): readonly string[] {
+  const module = COURSE.find(({ lessons }) => lessons.some((lesson) => lesson.id === id));
+  return requiredWith(module?.lessons ?? [], id);
+}
 
 /** The page of the quiz that ends the core, below the language root. */
 export const CORE_QUIZ_SLUG = 'course/quiz';

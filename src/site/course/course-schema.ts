@@ -17,16 +17,16 @@ const placement = z.optional(z.array(text, 'expected a list of question ids'));
 
 const lesson = z.strictObject(
   {
-    /** The lesson's id, as in its front matter, such as `L2.1`. */
-    id: z
-      .string('expected an id such as L2.1')
-      .check(z.regex(/^L\d{1,2}\.\d$/, 'expected an id such as L2.1')),
+    /** The lesson's id, as in its front matter, such as `L2.1`. It never changes and implies no position. */
+    id: z.string('expected an id such as L2.1').check(z.regex(/^L\d+\.\d+$/, 'expected an id such as L2.1')),
     slug: slug.check(
       z.refine((one) => one !== 'index' && one !== 'quiz', 'index and quiz are pages of the module'),
     ),
     title: bothLanguages,
     /** Whether the lesson belongs to the short route through the talk. The others are listed under "Go deeper". */
     core: z.optional(z.boolean('expected true or false')),
+    /** Whether the lesson was added to a released module. Learners who had finished the module do not need it. */
+    added: z.optional(z.boolean('expected true or false')),
   },
   'expected a lesson with id, slug and title',
 );
@@ -71,25 +71,31 @@ export type CourseLesson = z.infer<typeof lesson>;
 export type CourseModule = z.infer<typeof module>;
 
 /**
- * Checks that ids match their positions, because they are shown as numbers, and that slugs are unique, because they
- * become URLs.
+ * Checks that modules are numbered by position, because their numbers are shown; that lesson ids are unique, because
+ * progress is stored by them; and that slugs are unique, because they become URLs.
  */
 function checkIdsAndSlugs(modules: readonly CourseModule[], context: z.core.$RefinementCtx): void {
-  const check = (
-    list: readonly (CourseModule | CourseLesson)[],
-    path: readonly PropertyKey[],
-    idAt?: (index: number) => string,
-  ) => {
-    for (const [index, { id, slug }] of list.entries()) {
-      const report = (field: string, message: string) =>
-        context.addIssue({ code: 'custom', path: [...path, index, field], message });
-      if (idAt && id !== idAt(index)) report('id', `expected ${idAt(index)} at this position`);
+  const report = (path: PropertyKey[], message: string) =>
+    context.addIssue({ code: 'custom', path, message });
+  const checkSlugs = (list: readonly (CourseModule | CourseLesson)[], path: readonly PropertyKey[]) => {
+    for (const [index, { slug }] of list.entries()) {
       const earlier = list.slice(0, index).find((other) => other.slug === slug);
-      if (earlier) report('slug', `${earlier.id} already has the slug ${slug}`);
+      if (earlier) report([...path, index, 'slug'], `${earlier.id} already has the slug ${slug}`);
     }
   };
-  check(modules, [], (index) => `M${index}`);
-  for (const [number, { lessons }] of modules.entries()) check(lessons, [number, 'lessons']);
+  checkSlugs(modules, []);
+  const pages = new Map<string, string>();
+  for (const [number, module] of modules.entries()) {
+    if (module.id !== `M${number}`) report([number, 'id'], `expected M${number} at this position`);
+    if (module.slug === 'course') report([number, 'slug'], 'course is the overview of the course');
+    checkSlugs(module.lessons, [number, 'lessons']);
+    for (const [index, { id, slug }] of module.lessons.entries()) {
+      const owner = pages.get(id);
+      if (owner)
+        report([number, 'lessons', index, 'id'], `${owner} already has the id ${id}; choose an unused one`);
+      else pages.set(id, `${module.slug}/${slug}`);
+    }
+  }
 }
 
 const course = z.strictObject(

@@ -2,7 +2,7 @@ import type { Lang } from '../../i18n/language.ts';
 import { pagePath } from '../lang.ts';
 import { COURSE, lessonSlug } from './course-map.ts';
 
-/** Returns each lesson's URL and numbered title, keyed by lesson id, for the debrief of an incident. */
+/** Returns each lesson's URL and title, keyed by lesson id, for the debrief of an incident. */
 export function lessonLinks(lang: Lang) {
   return Object.fromEntries(
     COURSE.flatMap((module) =>
@@ -10,7 +10,7 @@ export function lessonLinks(lang: Lang) {
         lesson.id,
         {
           href: pagePath(lang, lessonSlug(module, lesson)),
-          label: `${lesson.id.slice(1)} ${lesson.title[lang]}`,
+          label: lesson.title[lang],
         },
       ]),
     ),

@@ -15,7 +15,7 @@ const SLIDES = /^([1-9]|1[0-6])(–([2-9]|1[0-6]))?$/;
 const SLIDE = 'Slides look like 6 or "1–4"';
 
 const lesson = z.object({
-  id: z.string('A lesson needs its id, e.g. L2.1').regex(/^L\d{1,2}\.\d$/, 'A lesson id looks like L2.1'),
+  id: z.string('A lesson needs its id, e.g. L2.1').regex(/^L\d+\.\d+$/, 'A lesson id looks like L2.1'),
   module: z.string('A lesson needs its module, e.g. M2').regex(/^M\d{1,2}$/, 'A module id looks like M2'),
   /** Slide or slides of the talk. */
   slide: z.union([z.number(), z.string()], SLIDE).refine((slide) => SLIDES.test(String(slide)), SLIDE),

@@ -14,7 +14,7 @@ const labsOf = (lessonId: string) =>
   LESSON_LABS.filter(({ lesson }) => lesson.id === lessonId).map(({ id }) => ({ id }));
 
 export function moduleOutline({ slug, lessons }: CourseModule): ModuleOutline {
-  return { slug, lessons: lessons.map(({ id }) => ({ id, labs: labsOf(id) })) };
+  return { slug, lessons: lessons.map(({ id, added }) => ({ id, added, labs: labsOf(id) })) };
 }
 
 function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
@@ -23,12 +23,12 @@ function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
       slug: module.slug,
       title: module.title[lang],
       lessons: await Promise.all(
-        module.lessons.map(async ({ id, slug, title }) => {
+        module.lessons.map(async ({ id, added, slug, title }) => {
           const labs = labsOf(id).map(async (lab) => ({
             ...lab,
             title: (await loadExercise(lab.id, lang)).title,
           }));
-          return { id, slug, title: title[lang], labs: await Promise.all(labs) };
+          return { id, added, slug, title: title[lang], labs: await Promise.all(labs) };
         }),
       ),
     })),

@@ -7,7 +7,7 @@ import { labIds, loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import { LESSON_LABS, lessonLink, minutesOf } from '../labs/catalog.ts';
 import { localBank } from '../quizzes/bank.ts';
-import { COURSE } from './course-map.ts';
+import { COURSE, requiredWithLesson } from './course-map.ts';
 import { lessonMinutes } from './course-minutes.ts';
 import { lessonLinks } from './lesson-links.ts';
 
@@ -18,8 +18,7 @@ const plain = (text: string) => text.replaceAll('`', '');
 async function labOf(id: string, lang: Lang) {
   const { title, start, revision } = await loadExercise(id, lang);
   const { label, isHowTo } = lessonLink(lang, id);
-  const lesson = LESSON_LABS.find((lab) => lab.id === id)?.lesson;
-  const place = lesson?.id.slice(1) ?? (isHowTo ? label : '');
+  const place = LESSON_LABS.find((lab) => lab.id === id)?.number ?? (isHowTo ? label : '');
   return { id, title: plain(title), revision, place, start, minutes: await minutesOf(id) };
 }
 
@@ -53,7 +52,7 @@ export async function learnerSyllabus(lang: Lang): Promise<Syllabus> {
   const { modules, lessons, labs, tickets } = await trainerSyllabus(lang);
   return {
     modules,
-    lessons: lessons.map(({ id, title, href }) => ({ id, title, href })),
+    lessons: lessons.map(({ id, title, href }) => ({ id, title, href, required: requiredWithLesson(id) })),
     labs: labs.map(({ id, title }) => ({ id, title })),
     tickets: tickets.map(({ id, title, position, drills }) => ({ id, title, position, drills })),
   };

@@ -17,7 +17,7 @@ export function glossaryCards(entries: readonly GlossaryEntry[], lang: Lang): re
   return COURSE.flatMap((module) =>
     module.lessons.flatMap((lesson) => {
       const slug = lessonSlug(module, lesson);
-      const name = text('lesson.named', { id: lesson.id.slice(1), title: lesson.title[lang] });
+      const name = text('lesson.named', { title: lesson.title[lang] });
       return entries
         .filter((entry) => entry.lesson === slug)
         .map((entry) => ({

@@ -11,11 +11,12 @@ import { DUAL_NODE_ID, FIRST_HOUR_ID, guideOf, isLessonLab, labSlug } from '../e
 import { CATALOG, labName, loadExercise } from '../exercises/index.ts';
 import { OVERVIEW_SLUG } from '../navigation/sections.ts';
 
-/** The labs that belong to a lesson, in course order. */
+/** The labs that belong to a lesson, in course order. A lab's `number` is its lesson's id without the L. */
 export const LESSON_LABS = COURSE.flatMap((module) =>
   module.lessons.flatMap((lesson) =>
     CATALOG.filter((entry) => isLessonLab(entry) && entry.lesson === lesson.id).map(({ id }) => ({
       id,
+      number: lesson.id.slice(1),
       module,
       lesson,
     })),
@@ -50,7 +51,7 @@ export function lessonLink(lang: Lang, id: string): LessonLink {
   return {
     path,
     href: `${path}#${labName(id)}-card`,
-    label: text('lesson', { lesson: found.lesson.id.slice(1) }),
+    label: text('lesson', { title: found.lesson.title[lang] }),
   };
 }
 
@@ -66,7 +67,7 @@ export function stepLessons({ id, lang, steps }: Exercise): StepLessons {
       const found = all.find(({ lesson }) => lesson.id === named);
       if (!found) throw new RangeError(`A step of '${id}' names the lesson ${named}, which does not exist.`);
       const href = pagePath(lang, lessonSlug(found.module, found.lesson));
-      return [named, { href, label: labTexts(lang)('lesson', { lesson: named.slice(1) }) }] as const;
+      return [named, { href, label: labTexts(lang)('lesson', { title: found.lesson.title[lang] }) }] as const;
     });
   return Object.fromEntries(links);
 }

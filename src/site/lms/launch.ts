@@ -19,8 +19,10 @@ window.quorateRoot = root.slice(0, -1);
 
 const { home = '', course = '', pages = '', packageId = '' } = document.body.dataset;
 const isPage = (path: string) => pages.split(' ').includes(path);
+const scored = JSON.parse(course) as Course;
+window.quorateIsModulePackage = scored.module !== undefined;
 const api = findApi(window);
-const session = api && ScormSession.start(api, JSON.parse(course) as Course, Date.now);
+const session = api && ScormSession.start(api, scored, Date.now);
 const suspendData = session?.get('cmi.suspend_data') ?? '';
 let page = session && isPage(session.lastPage) ? session.lastPage : home;
 

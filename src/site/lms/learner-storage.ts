@@ -14,6 +14,8 @@ declare global {
     quorateLearnerStorage?: LearnerStorage;
     /** Path of the package on the LMS, without the last slash. */
     quorateRoot?: string;
+    /** Whether the SCORM package covers one module rather than the whole course. */
+    quorateIsModulePackage?: boolean;
     /** Replaces `location.assign` in a SCORM package. */
     quorateOpen?: (address: string) => void;
   }

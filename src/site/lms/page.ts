@@ -38,7 +38,9 @@ function tabStorage(): LearnerStorage {
   return { localStorage: isDeck ? withPresenterKeys(local) : local, sessionStorage: inTab('') };
 }
 
-installStorage(launchPageStorage() ?? tabStorage());
+const launchStorage = launchPageStorage();
+installStorage(launchStorage ?? tabStorage());
+if (launchStorage) window.quorateIsModulePackage = parent.quorateIsModulePackage === true;
 
 /**
  * Appends `index.html` to a folder URL, because an LMS has no directory indexes. Only links created by scripts need

@@ -1,4 +1,5 @@
 /** The status and the score that a learner record earns in an LMS. */
+import type { ModuleLesson } from '../../course/record/added-lessons.ts';
 import {
   completionOf,
   isQuizPassed,
@@ -6,14 +7,15 @@ import {
   PASS_PERCENT,
 } from '../../course/record/progress.ts';
 import type { LearnerRecord } from '../../course/record/record.ts';
-import { bestExam, completion } from '../../course/record/standing.ts';
+import { bestExam, hasReadAll } from '../../course/record/standing.ts';
 
 export const COMPLETION_RULES = ['exam', 'reading'] as const;
 
 export interface Course {
   /** With `reading`, a learner who has read every lesson has completed the course. */
   readonly completion: (typeof COMPLETION_RULES)[number];
-  readonly lessonIds: readonly string[];
+  /** The lessons of each module in the package. */
+  readonly lessons: readonly (readonly ModuleLesson[])[];
   /** In the package of one module, its quiz and labs take the place of the exam. */
   readonly module?: ModuleOutline | undefined;
 }
@@ -65,7 +67,7 @@ export function improvedResultValues(
 ): CmiValues {
   const result = course.module ? moduleResult(record, course.module) : examResult(record);
   const isPassed = result.status === 'passed';
-  const isRead = course.completion === 'reading' && completion(record, course.lessonIds) === 1;
+  const isRead = course.completion === 'reading' && hasReadAll(record, course.lessons);
   const status = isRead && !isPassed ? 'completed' : result.status;
   const gain = STATUSES.indexOf(status) - STATUSES.indexOf(readLmsValue('cmi.core.lesson_status'));
   const score = result.score === undefined ? undefined : Math.round(result.score * 100) / 100;

@@ -56,7 +56,7 @@ const overviewOf = (lang: Lang, { slug }: CourseModule) =>
 function fromLessons(lang: Lang, module: CourseModule, field: 'description' | 'summary') {
   return module.lessons.flatMap((lesson) => {
     const value: unknown = readPage(lang, lessonSlug(module, lesson)).frontmatter[field];
-    return typeof value === 'string' ? { number: lesson.id.slice(1), text: escapeMdx(value) } : [];
+    return typeof value === 'string' ? { title: escapeMdx(lesson.title[lang]), text: escapeMdx(value) } : [];
   });
 }
 
@@ -83,7 +83,7 @@ const goalsSlide: Drafter = (lang, module) => {
     body: `<ModuleGoals>\n\n${list(points)}\n\n</ModuleGoals>`,
     spoken: [
       text('goals.lead'),
-      ...lessons.map(({ number, text: description }) => text('goals.lesson', { number, description })),
+      ...lessons.map(({ title, text: description }) => text('goals.lesson', { title, description })),
     ],
     cue: text('goals.cue'),
   };

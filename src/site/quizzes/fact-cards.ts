@@ -32,7 +32,7 @@ export function factCards(lang: Lang): readonly CardFace[] {
     const lesson = module?.lessons.find((one) => one.id === lessonId);
     if (!module || !lesson)
       throw new Error(`content/cards.yaml: ${id}: the course has no lesson ${lessonId}`);
-    const name = siteTexts(lang)('lesson.named', { id: lessonId.slice(1), title: lesson.title[lang] });
+    const name = siteTexts(lang)('lesson.named', { title: lesson.title[lang] });
     return {
       id,
       kind,

@@ -29,6 +29,6 @@ export async function withLessonSection(question: LocalQuestion, lang: Lang): Pr
   const isOld = target !== undefined || entry.body?.includes(`<OldAnchor slug="${anchor.slice(1)}"`);
   if (anchor !== '' && heading === undefined && !isOld)
     throw new Error(`${id} is to be read at ${slug}${anchor}, which does not exist.`);
-  const title = `${lesson.id.slice(1)} ${lesson.title[lang]}`;
+  const title = lesson.title[lang];
   return { ...question, place: { slug, name: heading === undefined ? title : `${title} › ${heading}` } };
 }

@@ -25,14 +25,14 @@ function Modules({ lang, course, result }: Props): JSX.Element {
       {course.modules.map(({ slug, title, lessons }, number) => {
         const ids = lessons.map(({ id }) => id);
         const score = placementScore(ids, result, (key) => course.lessonOf.question[idOfKey(key)]);
-        const skipped = ids.filter((id) => result.skipped.includes(id)).map((id) => id.slice(1));
+        const skipped = lessons.filter(({ id }) => result.skipped.includes(id)).map((lesson) => lesson.title);
         return (
           <li key={slug} data-skipped={skipped.length > 0}>
             {skipped.length > 0 ? <SkipForward /> : <BookOpen />}
             <div>
               <strong>{`${number} ${title}`}</strong>{' '}
               <p>{score.total > 0 ? text('score', { ...score }) : text('notTested')}</p>{' '}
-              {skipped.length > 0 ? <p>{text('skip', { lessons: skipped.join(', ') })}</p> : null}
+              {skipped.length > 0 ? <p>{text('skip', { lessons: skipped.join(' · ') })}</p> : null}
             </div>
           </li>
         );
@@ -44,7 +44,10 @@ function Modules({ lang, course, result }: Props): JSX.Element {
 export function PlacementResult({ lang, course, result }: Props): JSX.Element {
   const text = placementTexts(lang);
   const { right, wrong, unknown, skipped } = result;
-  const total = course.modules.flatMap(({ lessons }) => lessons).length;
+  // The total is that of the course at the time of the test.
+  const total = course.modules
+    .flatMap(({ lessons }) => lessons)
+    .filter(({ id, added }) => !added || result.added?.includes(id)).length;
   const saved = parseRound(result.round);
   const round = saved.kind === 'found' ? saved.round : undefined;
   return (

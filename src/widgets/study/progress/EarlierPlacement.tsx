@@ -6,35 +6,33 @@ import { placementScore } from '../../../course/advice/placement.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import type { TitledCourse } from './outline.ts';
 import { progressTexts } from './texts.ts';
 
-const GROUPS: readonly string[] = [
-  '1.1, 1.2, 1.4, 8.1',
-  '1.3, 7.3',
-  '0.1, 0.2, 2.1, 2.2, 2.3, 2.4, 3.1, 3.2, 3.3',
-  '4.1, 4.2, 4.3, 4.4, 5.1, 5.2',
-  '5.4, 6.1, 6.2, 6.3, 6.4',
-  '5.3, 7.2, 8.2',
-  '7.1, 7.4, 8.3',
-  '8.4, 10.1, 10.2, 10.3',
-];
+/** The topics of that test, each with the ids of its questions. */
+const TOPICS = [
+  ['cluster', 'M1-Q1 M1-Q2 M1-Q5 M1-Q19 M1-Q20 M8-Q2 M8-Q3'],
+  ['quorum', 'M1-Q11 M1-Q16 M1-Q17 M7-Q2 M7-Q12 M7-Q21'],
+  ['availability', 'M0-Q4 M0-Q9 M0-Q12 M2-Q8 M2-Q19 M2-Q20 M3-Q2 M3-Q8 M3-Q12 M3-Q15'],
+  ['integrity', 'M4-Q1 M4-Q10 M4-Q13 M4-Q14 M5-Q1 M5-Q2 M5-Q16 M5-Q17'],
+  ['pools', 'M5-Q10 M5-Q20 M6-Q6 M6-Q7 M6-Q11 M6-Q17 M6-Q19 M6-Q21'],
+  ['replication', 'M5-Q6 M5-Q19 M7-Q9 M7-Q23 M8-Q13 M8-Q14'],
+  ['ha', 'M7-Q4 M7-Q14 M7-Q15 M7-Q22 M8-Q8 M8-Q16'],
+  ['ceph', 'M10-Q2 M10-Q4 M10-Q7 M10-Q9 M10-Q13 M10-Q15 M10-Q16'],
+] as const;
 
 interface Props {
   readonly lang: Lang;
-  readonly course: TitledCourse;
   readonly record: LearnerRecord;
 }
 
-export function EarlierPlacement({ lang, course, record }: Props) {
+export function EarlierPlacement({ lang, record }: Props) {
   const text = progressTexts(lang);
   const result = readEntry(record, 'placement', 'result');
   // Only results from version 0.3.0 lack a `round`.
   if (!result || result.round) return null;
-  const scores = GROUPS.flatMap((lessons) => {
-    const ids = lessons.split(', ').map((number) => `L${number}`);
-    const score = placementScore(ids, result, (key) => course.lessonOf.question[idOfKey(key)]);
-    return score.total > 0 ? text('earlierScore', { ...score, lessons }) : [];
+  const scores = TOPICS.flatMap(([topic, questions]) => {
+    const score = placementScore(questions.split(' '), result, idOfKey);
+    return score.total > 0 ? text('earlierScore', { ...score, topic: text(`earlierTopic.${topic}`) }) : [];
   });
   return scores.length > 0 ? (
     <p class="progress-note">{text('earlierPlacement', { scores: scores.join('; ') })}</p>

@@ -11,6 +11,7 @@ import {
 import type { Evidence } from '../../../course/advice/evidence.ts';
 import { moduleLevel } from '../../../course/advice/levels.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
+import { waivedLessons } from '../../../course/record/added-lessons.ts';
 import { completionOf, isQuizPassed, skippableLessons } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -62,6 +63,7 @@ export function ModuleRow({ lang, course, module, number, record, evidence }: Pr
   const notesOn = ({ kind, id }: StepLink): readonly string[] =>
     kind === 'lesson'
       ? [
+          ...(waivedLessons(record, module.lessons).includes(id) ? [text('waived')] : []),
           ...(gaps.includes(id) ? [text('gap')] : []),
           ...(readEntry(record, 'place', 'lesson') === id ? [text('openedLast')] : []),
         ]

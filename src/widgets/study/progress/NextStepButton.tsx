@@ -6,7 +6,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { type LabOrigin, linkAfterActivity } from './next-link.ts';
+import { type LabOrigin, linkAfterActivity, pathInPackage } from './next-link.ts';
 import { pathTexts } from './path-texts.ts';
 
 interface Props {
@@ -35,7 +35,7 @@ export function NextStepButton({ lang, from, path: known }: Props): JSX.Element 
     if (!known) loadPath(lang).then(setPath, () => setPath(undefined));
   }, [lang]);
   const { href, label } = path
-    ? linkAfterActivity(lang, record, path, isLoaded ? location.pathname : '', from)
+    ? linkAfterActivity(lang, record, pathInPackage(path), isLoaded ? location.pathname : '', from)
     : { href: pagePath(lang, 'progress'), label: pathTexts(lang)('unknown') };
   return (
     <LinkButton isPrimary href={href} data-control="next-step">

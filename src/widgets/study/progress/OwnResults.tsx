@@ -118,11 +118,7 @@ function OwnResults(props: Props) {
         {props.tools.map(({ name, lesson, lessonPath, lab, labPath }) => (
           <li key={name} data-done={readEntry(record, 'labs', lab) !== undefined}>
             <strong>{text(`tool.${name}`)}</strong> <span>{text(`risk.${name}`)}</span>{' '}
-            {link(
-              lessonPath,
-              text('own.lesson', { number: lesson.slice(1) }),
-              readEntry(record, 'lessons', lesson) === true,
-            )}{' '}
+            {link(lessonPath, text('own.lesson'), readEntry(record, 'lessons', lesson) === true)}{' '}
             {link(labPath, text('own.practice'), readEntry(record, 'labs', lab) !== undefined)}
           </li>
         ))}

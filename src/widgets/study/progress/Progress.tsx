@@ -38,7 +38,7 @@ function Progress({ lang, course }: Props) {
             <ModuleRow key={module.slug} {...{ lang, course, module, number, record, evidence }} />
           ))}
         </ol>
-        <EarlierPlacement {...{ lang, course, record }} />
+        <EarlierPlacement {...{ lang, record }} />
         <p class="progress-note">{progressTexts(lang)('levelRule')}</p>
       </section>
     </div>

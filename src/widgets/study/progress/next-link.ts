@@ -4,9 +4,10 @@ import {
   type LearningPath,
   type LearningStep,
   nextStep,
-  stepFrom,
+  routeStep,
+  stepAfter,
 } from '../../../course/record/learning-path.ts';
-import { type LearnerRecord, readEntry, withEntry } from '../../../course/record/record.ts';
+import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';
@@ -28,19 +29,15 @@ function linkTo(lang: Lang, { kind, slug, label }: LearningStep): NextLink {
   return { kind, href: pagePath(lang, slug), label: pathTexts(lang)('continue', { step: label }) };
 }
 
-function stepAfter(record: LearnerRecord, path: LearningPath, page: string): LearningStep {
-  const index = path.steps.findIndex(({ slug }) => slug === page || slug.startsWith(`${page}/`));
-  const step = path.steps[index];
-  if (step?.slug !== page) return stepFrom(record, path, Math.max(0, index));
-  if (step.kind === 'quiz')
-    return stepFrom(record, { ...path, steps: path.steps.toSpliced(index, 1) }, index);
-  // Following the link marks the lesson as read.
-  return nextStep(withEntry(record, 'lessons', step.id, true, Date.now()), path, index + 1);
+/** The LMS package of one module is scored on that module, so there the route follows the order of its lessons. */
+export function pathInPackage(path: LearningPath): LearningPath {
+  if (typeof window === 'undefined' || !window.quorateIsModulePackage) return path;
+  return { ...path, steps: path.steps.map((step) => ({ ...step, core: false })) };
 }
 
 /**
  * Returns the link to the learner's next step.
- * @param page The slug of the lesson, module or quiz at whose end the link appears.
+ * @param page The slug of the lesson, quiz or overview at whose end the link appears.
  */
 export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
   if (page !== undefined) {
@@ -66,8 +63,8 @@ export function linkAfterActivity(
   if (from?.isHowTo) return { href: from.href, label: text('backToGuide') };
   const lesson = path.steps.find(({ slug }) => from?.path.includes(`/${slug}/`));
   if (from && lesson && !readEntry(record, 'lessons', lesson.id))
-    return { href: from.href, label: text('back', { number: lesson.id.slice(1) }) };
+    return { href: from.href, label: text('back') };
   const link = nextLink(lang, record, path);
   // A run from a shared link earns no credit, so the activity that has just ended may still count as unfinished.
-  return pathname.startsWith(link.href) ? linkTo(lang, stepFrom(record, path, 0)) : link;
+  return pathname.startsWith(link.href) ? linkTo(lang, routeStep(record, path)) : link;
 }

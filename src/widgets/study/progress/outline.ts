@@ -12,6 +12,7 @@ export interface TitledModule {
   readonly title: string;
   readonly lessons: readonly {
     readonly id: string;
+    readonly added?: boolean | undefined;
     readonly slug: string;
     readonly title: string;
     readonly labs: readonly { readonly id: string; readonly title: string }[];
@@ -37,7 +38,7 @@ export function stepLinks(lang: Lang, module: TitledModule): readonly StepLink[]
   const link = (kind: StepLink['kind'], id: string, title: string, slug: string): StepLink => ({
     kind,
     id,
-    label: text(`step.${kind}`, { number: id.slice(1), title }),
+    label: text(`step.${kind}`, { title }),
     href: pagePath(lang, slug),
   });
   return [

@@ -3,7 +3,7 @@
  * another browser tab show up at once.
  */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { drawQuiz } from '../../../course/quiz/draw.ts';
+import { drawAcrossLessons, drawQuiz } from '../../../course/quiz/draw.ts';
 import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
 import { idOfKey } from '../../../course/quiz/key.ts';
 import { byKey } from '../../../course/quiz/local-bank.ts';
@@ -27,10 +27,12 @@ import { addMissedCard } from './missed.ts';
 
 export interface QuizSpec {
   readonly lang: Lang;
-  /** The quiz's id in the learner record: the module's slug, or `mixed`. */
+  /** The quiz's id in the learner record: the module's slug, `course` or `mixed`. */
   readonly quiz: string;
   /** The ids of the modules from which the questions are drawn. */
   readonly modules: readonly string[];
+  /** If given, the questions are drawn from these lessons only, spread over all of them. */
+  readonly lessons?: readonly string[] | undefined;
   readonly size: number;
 }
 
@@ -46,7 +48,7 @@ interface Loaded {
   readonly questions: Questions;
 }
 
-export function useRound({ lang, quiz, modules, size }: QuizSpec) {
+export function useRound({ lang, quiz, modules, lessons, size }: QuizSpec) {
   const { record, isLoaded } = useRecord();
   const entry = readEntry(record, 'quizzes', quiz);
   const saved = useMemo(() => parseRound(entry), [entry]);
@@ -81,7 +83,7 @@ export function useRound({ lang, quiz, modules, size }: QuizSpec) {
     const bank = await loadBank(lang, modules).catch(() => setFailed(true));
     if (!bank) return;
     const [seed = 1] = crypto.getRandomValues(new Int32Array(1));
-    const drawn = drawQuiz(bank, seed, size);
+    const drawn = lessons ? drawAcrossLessons(bank, lessons, seed, size) : drawQuiz(bank, seed, size);
     setLoaded({ keys: [...needed, ...drawn], questions: new Map([...questions, ...byKey(bank)]) });
     save(startRound(drawn, seed));
   };

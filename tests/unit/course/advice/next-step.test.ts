@@ -1,10 +1,15 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { nextStep } from '../../../../src/course/record/learning-path.ts';
 import { coursePercent } from '../../../../src/course/record/progress.ts';
 import { EMPTY_RECORD } from '../../../../src/course/record/record.ts';
 import { summarize, withSummary } from '../../../../src/course/record/summary.ts';
-import { linkAfterActivity, nextLink } from '../../../../src/widgets/study/progress/next-link.ts';
+import { CORE_LESSONS } from '../../../../src/site/course/course-map.ts';
+import {
+  linkAfterActivity,
+  nextLink,
+  pathInPackage,
+} from '../../../../src/widgets/study/progress/next-link.ts';
 import {
   answerCorrectly,
   course,
@@ -25,11 +30,13 @@ import {
 
 const { path } = course;
 const MODULE_0 = course.modules[0].lessons.map(({ id }) => id);
-const lastPageOf = (module: string) =>
-  `${module}/${course.modules.find(({ slug }) => slug === module).lessons.at(-1).slug}`;
-/** The first lesson that the placement test does not ask about in these modules. */
+const CORE = CORE_LESSONS.map(({ id }) => id);
+const CORE_DONE = [...read(...CORE), score('course', 5)];
+/** The lessons in the order of the route, which ends with the introduction. */
+const ROUTE = [...new Set([...CORE, ...LESSONS.filter((id) => !MODULE_0.includes(id)), ...MODULE_0])];
+/** The first lesson of the route that the placement test does not ask about in these modules. */
 const firstUntested = (modules: typeof MODULES) =>
-  LESSONS.find((id) => !modules.some(({ lessons }) => lessons.includes(id)));
+  ROUTE.find((id) => !modules.some(({ lessons }) => lessons.includes(id)));
 const FIRST_HOUR = [lab('first-hour', { solutions: 19 })];
 const BEGUN = [['runs', 'lab:first-hour', { done: 'create' }]];
 const TESTING = [['quizzes', 'placement', {}]];
@@ -50,19 +57,22 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['first-hour', 'after a placement test without any knowledge', [placementEntries(placementResultFor())]],
   ['first-hour', 'while it is unfinished', [read('L0.1'), BEGUN]],
   ['first-hour', 'after reading one of the lessons that it links to', [BEGUN, read('L7.3')]],
-  ['L0.1', 'after the first hour', [read('L7.3'), FIRST_HOUR]],
-  ['L0.2', 'for someone who began with the lessons', [read('L0.1')]],
-  ['L0.1', 'for someone who gave up the first hour', [BEGUN, read('L4.1', 'L4.2')]],
-  ['L0.1', 'for someone who solves drills', [DRILLS]],
-  ['getting-started', 'after the lessons of a module', [read(...MODULE_0)]],
-  ['L1.1', 'after the quiz, whatever its score', [read(...MODULE_0), [score('getting-started', 1)]]],
-  ['L1.2', 'after reading on without the quiz', [read(...MODULE_0), read('L1.1')]],
+  ['L1.1', 'after the first hour', [read('L7.3'), FIRST_HOUR]],
+  ['L1.1', 'for someone who began with the introduction', [read('L0.1')]],
+  ['L1.2', 'for someone who began with the core', [BEGUN, read('L1.1')]],
+  ['L1.1', 'for someone who gave up the first hour', [BEGUN, read('L4.1', 'L4.2')]],
+  ['L1.1', 'for someone who solves drills', [DRILLS]],
+  ['L3.1', 'halfway through the earlier order', [read(...LESSONS.slice(0, LESSONS.indexOf('L2.4')))]],
+  ['course', 'after the core lessons', [read(...CORE)]],
+  ['L1.4', 'after their quiz, whatever its score', [read(...CORE), [score('course', 1)]]],
+  ['clustering', 'after the deeper lessons of a module', [CORE_DONE, read('L1.4')]],
+  ['L2.4', 'after reading on without the quizzes', [read(...CORE), read('L1.4'), read('L2.3')]],
   ['placement', 'while the test is running', [BEGUN, TESTING]],
-  ['L0.2', 'when the test was abandoned', [TESTING, read('L0.1')]],
+  ['L1.1', 'when the test was abandoned', [TESTING, read('L0.1')]],
   [
-    firstUntested(MODULES.filter(({ id }) => id === 'M0')),
+    firstUntested(MODULES.filter(({ id }) => id === 'M1')),
     'when later modules can be skipped',
-    [BEGUN, placementEntries(placementResultFor('M0', 'M2', 'M3'))],
+    [BEGUN, placementEntries(placementResultFor('M1', 'M3', 'M4'))],
   ],
   [
     firstUntested(MODULES),
@@ -71,7 +81,8 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ],
   ['exam', 'while a part is open', [[['exams', '1', { clock: {} }]]]],
   ['exam', 'after a failed practical part', [failed(90)]],
-  ['L0.2', 'after a failed written part', [read('L0.1'), failed(20)]],
+  ['L1.1', 'after a failed written part', [read('L0.1'), failed(20)]],
+  ['labs', 'after all lessons and quizzes', [EVERYTHING.filter(([section]) => section !== 'labs')]],
   ['drills', 'at the end of the course', [EVERYTHING]],
   ['exam', 'after three drills', [EVERYTHING, DRILLS]],
   ['done', 'after the exam', [[PASS]]],
@@ -84,11 +95,11 @@ describe('the next step', () => {
       expect(nextStep(recordOf(...sessions, open(lesson)), path).id).toBe(expected);
   });
 
-  it('is never a lesson beyond the first unread one', () => {
+  it('is never a lesson beyond the first unread one of the route', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(LESSONS), (lessons) => {
         const { kind, id } = nextStep(recordOf(FIRST_HOUR, ...lessons.map((one) => read(one))), path);
-        if (kind === 'lesson') expect(id).toBe(LESSONS.find((one) => !lessons.includes(one)));
+        if (kind === 'lesson') expect(id).toBe(ROUTE.find((one) => !lessons.includes(one)));
       }),
     );
   });
@@ -100,27 +111,62 @@ describe('the next step', () => {
 });
 
 describe('the button', () => {
-  it('leads through every lesson and quiz, and agrees with the landing page all the way', () => {
+  it('leads through the core, its quiz and then every other step, and agrees with the landing page', () => {
     const sessions: unknown[][] = [FIRST_HOUR];
-    for (const { kind, id, slug } of path.steps) {
-      expect(nextLink('en', recordOf(...sessions), path).href).toBe(`/en/${slug}/`);
+    const visited: string[] = [];
+    for (const _ of [...path.steps, path.coreQuiz]) {
+      const { kind, id, slug } = nextStep(recordOf(...sessions), path);
       const atEnd = nextLink('en', recordOf(...sessions), path, slug);
-      sessions.push(kind === 'quiz' ? [score(id, 8)] : read(id));
+      visited.push(id);
+      sessions.push(kind === 'lesson' ? read(id) : [score(id, 8)]);
       expect(atEnd.href).toBe(nextLink('en', recordOf(...sessions), path).href);
     }
+    expect(visited.slice(0, CORE.length + 1)).toEqual([...CORE, 'course']);
+    expect(visited.slice(CORE.length + 1).filter((id) => LESSONS.includes(id))).toEqual(
+      ROUTE.slice(CORE.length),
+    );
+    expect(new Set(visited).size).toBe(path.steps.length + 1);
+    expect(nextStep(recordOf(...sessions), path).id).toBe('labs');
   });
 
   it.each([
     [undefined, [], 'Start the first hour'],
     [undefined, BEGUN, 'Continue: The first hour'],
     ['dual-node/qdevice', BEGUN, 'Continue: The first hour'],
-    ['dual-node/qdevice', [], 'Continue: 7.4'],
-    [lastPageOf('dual-node'), [], 'Continue: Quiz on module 7'],
-    ['zfs', read('L5.1'), 'Continue: 5.2'],
+    ['clustering/what-a-cluster-is', [], `Continue: ${CORE_LESSONS[1].title.en}`],
+    ['ceph/zfs-or-ceph', read(...CORE), 'Continue: Quiz on the talk'],
     ['zfs/quiz', [], 'Skip the quiz'],
-    [lastPageOf('exam'), [score('exam', 8)], 'Continue: 0.1'],
+    ['course/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
-    expect(nextLink('en', recordOf(entries), path, page).label).toContain(label);
+    expect(nextLink('en', recordOf(entries), path, page).label).toBe(label);
+  });
+
+  it.each([
+    ['dual-node/qdevice', [], 'dual-node/configuring-ha'],
+    ['clustering/quorum', read(...LESSONS), 'availability/formula'],
+    ['ceph/zfs-or-ceph', [], 'clustering/what-a-cluster-is'],
+    ['zfs/copy-on-write', [], 'zfs/pools'],
+    ['zfs/pools', read('L1.1'), 'clustering/live-migration'],
+    ['zfs/pools', CORE_DONE, 'zfs/quiz'],
+    ['zfs/quiz', CORE_DONE, 'zfs-limits/usable-capacity'],
+    ['course/quiz', read(...CORE), 'clustering/central-management'],
+    ['course', [], 'clustering/what-a-cluster-is'],
+    ['zfs-limits', [], 'zfs-limits/growing'],
+    ['zfs-limits', read('L6.3'), 'zfs-limits/usable-capacity'],
+    ['getting-started/route-map', read('L0.1'), 'clustering/what-a-cluster-is'],
+  ])('leads on from %s (%#)', (page, entries, target) => {
+    expect(nextLink('en', recordOf(entries), path, page).href).toBe(`/en/${target}/`);
+  });
+
+  it('stays in the module until its quiz in the LMS package of one module', () => {
+    vi.stubGlobal('window', { quorateIsModulePackage: true });
+    const inPackage = pathInPackage(path);
+    vi.unstubAllGlobals();
+    const own = path.steps.filter(({ slug }) => slug.startsWith('zfs/'));
+    for (const [at, { slug }] of own.entries()) {
+      const record = recordOf(...own.slice(0, at).map(({ id }) => read(id)));
+      expect(nextLink('en', record, inPackage, own[at - 1]?.slug ?? 'zfs').href).toBe(`/en/${slug}/`);
+    }
   });
 
   it('leads from a lab back to its lesson until that is read', () => {
@@ -128,11 +174,13 @@ describe('the button', () => {
     const hrefWith = (entries: unknown[]): string =>
       linkAfterActivity('en', recordOf(entries), path, '/en/labs/l0-1/', from).href;
     expect(hrefWith([])).toBe(from.href);
-    expect(hrefWith(read('L0.1'))).toBe('/en/getting-started/route-map/');
+    expect(hrefWith(read('L0.1'))).toBe('/en/clustering/what-a-cluster-is/');
   });
 
-  it('leads from the end of the first hour to lesson 0.1', () => {
-    expect(linkAfterActivity('en', EMPTY_RECORD, path, '/en/first-hour/').label).toContain('0.1');
+  it('leads from the end of the first hour to the first core lesson', () => {
+    expect(linkAfterActivity('en', EMPTY_RECORD, path, '/en/first-hour/').href).toBe(
+      '/en/clustering/what-a-cluster-is/',
+    );
   });
 });
 

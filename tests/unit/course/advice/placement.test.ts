@@ -9,7 +9,7 @@ import {
 import { idOfKey } from '../../../../src/course/quiz/key.ts';
 import { startRound } from '../../../../src/course/quiz/round.ts';
 import { parseRound } from '../../../../src/course/quiz/saved-round.ts';
-import { completion } from '../../../../src/course/record/standing.ts';
+import { hasReadAll } from '../../../../src/course/record/standing.ts';
 import { summarize } from '../../../../src/course/record/summary.ts';
 import { textSeed } from '../../../../src/simulator/kernel/random.ts';
 import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../../../src/site/course/course-map.ts';
@@ -109,12 +109,7 @@ describe('the placement result', () => {
 
   it('does not affect the data reported to an LMS', () => {
     const record = recordOf([['placement', 'result', takePlacement(answerCorrectly)]]);
-    expect(
-      completion(
-        record,
-        LESSONS.map(({ id }) => id),
-      ),
-    ).toBe(0);
+    expect(LESSONS.filter(({ id }) => hasReadAll(record, [[{ id }]]))).toEqual([]);
     expect(summarize(record)).toBe('{}');
   });
 });

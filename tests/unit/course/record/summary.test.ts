@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fingerprintOf } from '../../../../src/course/base/fingerprint.ts';
 import { EMPTY_RECORD, readSection, recordOf } from '../../../../src/course/record/record.ts';
 import type { Section } from '../../../../src/course/record/sections.ts';
-import { bestExam, completion } from '../../../../src/course/record/standing.ts';
+import { bestExam, hasReadAll } from '../../../../src/course/record/standing.ts';
 import { SUMMARY_LENGTH, summarize, withSummary } from '../../../../src/course/record/summary.ts';
 import { COURSE, LESSONS } from '../../../../src/site/course/course-map.ts';
 import { labIds } from '../../../../src/site/exercises/index.ts';
@@ -67,7 +67,7 @@ it.each([0, 0.4])(
     for (const section of ['lessons', 'labs', 'scores', 'drills', 'measurements', 'place', 'bet'] as const)
       expect(readSection(restored, section)).toEqual(readSection(record, section));
     expect(bestExam(restored)).toEqual({ id: 'passed', finishedAt: time(1), percent: 77.5, isPassed: true });
-    expect(completion(restored, ['L1.1', 'L99.9'])).toBe(0.5);
+    expect(['L1.1', 'L99.9'].map((id) => hasReadAll(restored, [[{ id }]]))).toEqual([true, false]);
     expect(withSummary(record, summary)).toEqual(record);
   },
 );
@@ -76,7 +76,7 @@ it('keeps the exam and the lessons when not everything fits', () => {
   const summary = summarize(completed(5));
   const restored = withSummary(EMPTY_RECORD, summary);
   expect(summary.length).toBeLessThan(SUMMARY_LENGTH);
-  expect([bestExam(restored)?.id, completion(restored, lessonIds)]).toEqual(['passed', 1]);
+  expect([bestExam(restored)?.id, hasReadAll(restored, [LESSONS])]).toEqual(['passed', true]);
 });
 
 it('reads and writes a short summary as released packages did', () => {

@@ -3,14 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { COURSE, findLesson, lessonSlug } from '../../../../src/site/course/course-map.ts';
 
 describe('the course map', () => {
-  it('numbers modules and lessons in order', () => {
+  it('numbers modules in order', () => {
     expect(COURSE.map((module) => module.id)).toEqual(COURSE.map((_, n) => `M${n}`));
-    for (const module of COURSE) {
-      const number = module.id.slice(1);
-      expect(module.lessons.map((lesson) => lesson.id)).toEqual(
-        module.lessons.map((_, at) => `L${number}.${at + 1}`),
-      );
-    }
   });
 
   it('has a unique, well-formed slug for each lesson', () => {

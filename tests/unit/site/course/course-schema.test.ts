@@ -23,12 +23,24 @@ describe('the course file', () => {
     expect(module?.lessons.map(({ title }) => title.en)).toEqual(['One', 'Two']);
   });
 
+  it('takes any unused lesson id at any position', () => {
+    const [module] = parseCourse(COURSE.replace('L0.1', 'L5.10'));
+    expect(module?.lessons.map(({ id }) => id)).toEqual(['L5.10', 'L0.2']);
+  });
+
+  it('rejects a lesson id that another module uses', () => {
+    const second = COURSE.replace('modules:\n', '').replace('M0', 'M1').replace('start', 'more');
+    expect(() => parseCourse(COURSE + second)).toThrow('start/first already has the id L0.1');
+  });
+
   it.each([
     [', en: Two', '', '13: title.en: expected a text'],
     ['slug: second', 'slug: Second one', '12: slug: expected lower-case English words'],
     ['slug: second', 'slug: first', '12: slug: L0.1 already has the slug first'],
     ['slug: second', 'slug: quiz', '12: slug: index and quiz are pages of the module'],
-    ['L0.2', 'L0.3', '11: id: expected L0.2 at this position'],
+    ['L0.2', 'L0.1', '11: id: start/first already has the id L0.1; choose an unused one'],
+    ['L0.2', '0.2', '11: id: expected an id such as L2.1'],
+    ['slug: start', 'slug: course', '3: slug: course is the overview of the course'],
     ['id: M0', 'id: M1', '2: id: expected M0 at this position'],
     ['slides: 5', 'slides: 5\n    colour: red', '5: colour: there is no such field'],
     ['slides: 5', 'slug: again', '4: Map keys must be unique'],

@@ -16,7 +16,7 @@ const withQuiz = (record, right, slug = 'zfs') => withEntry(record, 'scores', sl
 const work = (right, labs) => withLabs(withQuiz(EMPTY_RECORD, right), labs);
 
 function reported(record, { module = MODULE, completion = 'exam', held = {} } = {}) {
-  const course = { completion, lessonIds: ['L5.1'], module };
+  const course = { completion, lessons: [module.lessons], module };
   const values = { ...held, ...improvedResultValues(record, course, (element) => held[element] ?? '') };
   return [values[STATUS], values[SCORE]];
 }

@@ -27,7 +27,8 @@ function lms(completion = 'exam', stored = {}) {
       if (outcome !== 'refused') server.history.push({ ...Object.assign(server.values, changes) });
       return outcome === 'ok';
     });
-  const launch = (api = runtime()) => ScormSession.start(api, { completion, lessonIds: LESSONS }, () => 0);
+  const launch = (api = runtime()) =>
+    ScormSession.start(api, { completion, lessons: [LESSONS.map((id) => ({ id }))] }, () => 0);
   const resultOf = (record) => {
     expect(launch().report(record, 'index.html')).toBe(true);
     return [server.values[STATUS], server.values[SCORE]];
@@ -187,7 +188,7 @@ it('resumes from released suspend data and sends all of it back', () => {
 it('works with the scorm-again runtime, and finishes with the time spent', () => {
   let now = 0;
   const api = new Scorm12API({ logLevel: 5 });
-  const session = ScormSession.start(api, { completion: 'exam', lessonIds: LESSONS }, () => now);
+  const session = ScormSession.start(api, { completion: 'exam', lessons: [] }, () => now);
   expect(session.report(graded(80, true), 'index.html')).toBe(true);
   now = 3_725_000;
   session.finish(graded(80, true), 'index.html');

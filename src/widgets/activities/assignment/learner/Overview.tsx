@@ -3,6 +3,7 @@
  * the form for handing in.
  */
 import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-preact';
+import { withLessonRead } from '../../../../course/record/added-lessons.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { recordStore } from '../../../ui/record/store.ts';
@@ -15,7 +16,7 @@ const ICONS = { new: Circle, started: CircleDot, done: CircleCheck, failed: Circ
 
 function Status({
   lang,
-  row: { task, title, status, isFailed },
+  row: { task, title, status, isFailed, required = [] },
 }: {
   readonly lang: Lang;
   readonly row: TaskRow;
@@ -31,7 +32,11 @@ function Status({
           </>
         }
         value={status === 'done'}
-        onChange={(isRead) => recordStore.set('lessons', task.lesson, isRead || undefined)}
+        onChange={(isRead) =>
+          isRead
+            ? recordStore.update((record) => withLessonRead(record, task.lesson, required, Date.now()))
+            : recordStore.set('lessons', task.lesson, undefined)
+        }
       />
     );
   const shown = isFailed ? 'failed' : status;

@@ -14,6 +14,8 @@ export interface TaskRow {
   readonly status: TaskProgress | 'unknown';
   readonly isFailed?: boolean;
   readonly href: string | undefined;
+  /** For a lesson, the added lessons that reading it makes required. */
+  readonly required?: readonly string[] | undefined;
 }
 
 /** A saved assignment with the data needed to display it. */
@@ -43,6 +45,8 @@ export function taskRows(context: AssignmentContext): readonly TaskRow[] {
           status: progressOf(record, id, task),
           isFailed: hasFailed(record, id, task),
           href: hrefOf(task, context),
+          required: syllabus.lessons.find((one) => task.kind === 'lesson' && one.id === task.lesson)
+            ?.required,
         };
   });
 }

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { CORE_QUIZ, coreProgress, lastFinishedLesson } from '../../../../src/course/record/core-progress.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+
+const lessons = [
+  { id: 'L1.1', minutes: 5 },
+  { id: 'L5.5', minutes: 7 },
+  { id: 'L5.1', minutes: 9 },
+];
+const CORE = { lessons, quizMinutes: 6 };
+const withRead = (record, id: string, atMs: number) => withEntry(record, 'lessons', id, true, atMs);
+
+it('counts the core lessons that are read, and the minutes of those that are neither read nor skipped', () => {
+  expect(coreProgress(EMPTY_RECORD, CORE).minutesLeft).toBe(27);
+  const result = { finishedAt: 1, right: [], wrong: [], unknown: [], skipped: ['L5.1'] };
+  const record = withEntry(
+    withRead(withRead(EMPTY_RECORD, 'L1.1', 1), 'L1.4', 1),
+    'placement',
+    'result',
+    result,
+    1,
+  );
+  expect(coreProgress(record, CORE)).toEqual({
+    lessons: { done: 1, total: 3 },
+    isQuizTaken: false,
+    minutesLeft: 13,
+  });
+  const taken = withEntry(record, 'scores', CORE_QUIZ, { right: 0, total: 8 }, 1);
+  expect(coreProgress(taken, CORE)).toMatchObject({ isQuizTaken: true, minutesLeft: 7 });
+});
+
+it('finds the lesson finished last, by reading order if the times are equal', () => {
+  expect(lastFinishedLesson(EMPTY_RECORD, lessons)).toBeUndefined();
+  const restored = withRead(withRead(EMPTY_RECORD, 'L5.1', 0), 'L5.5', 0);
+  expect(lastFinishedLesson(restored, lessons)?.id).toBe('L5.1');
+  expect(lastFinishedLesson(withRead(restored, 'L1.1', 5), lessons)?.id).toBe('L1.1');
+});
