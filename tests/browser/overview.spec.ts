@@ -19,7 +19,7 @@ const AFTER_FIRST_MODULE = FIRST_MODULE.reduce(
 );
 
 async function store(page: Page, record: LearnerRecord): Promise<void> {
-  await page.addInitScript((text) => localStorage.setItem('quorate.progress', text), formatRecord(record));
+  await page.addInitScript((text) => localStorage.setItem('quorate-record', text), formatRecord(record));
 }
 
 const sum = (texts: readonly string[]): number =>
@@ -42,6 +42,7 @@ for (const { lang, root } of LANGUAGES) {
       'href',
       `${root}clustering/what-a-cluster-is/`,
     );
+    await expect(main.locator('.button-primary')).toHaveText(/^(Start|Beginnen): /);
 
     await main.locator('summary').first().press('Enter');
     await expect(main.locator(`a[href="${root}clustering/quiz/"]`)).toBeVisible();

@@ -7,7 +7,7 @@ import {
   routeStep,
   stepAfter,
 } from '../../../course/record/learning-path.ts';
-import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
+import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { pathTexts } from './path-texts.ts';
@@ -25,8 +25,12 @@ export interface LabOrigin {
   readonly isHowTo?: boolean;
 }
 
-function linkTo(lang: Lang, { kind, slug, label }: LearningStep): NextLink {
-  return { kind, href: pagePath(lang, slug), label: pathTexts(lang)('continue', { step: label }) };
+function linkTo(lang: Lang, { kind, slug, label }: LearningStep, isStart = false): NextLink {
+  return {
+    kind,
+    href: pagePath(lang, slug),
+    label: pathTexts(lang)(isStart ? 'begin' : 'continue', { step: label }),
+  };
 }
 
 /** The LMS package of one module is scored on that module, so there the route follows the order of its lessons. */
@@ -41,7 +45,8 @@ export function pathInPackage(path: LearningPath): LearningPath {
  */
 export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
   if (page !== undefined) {
-    const onward = linkTo(lang, stepAfter(record, path, page));
+    const isStart = page === 'course' && readSection(record, 'lessons').size === 0;
+    const onward = linkTo(lang, stepAfter(record, path, page), isStart);
     return page.endsWith('/quiz') ? { ...onward, label: pathTexts(lang)('skipQuiz') } : onward;
   }
   const link = linkTo(lang, nextStep(record, path));
