@@ -1,7 +1,11 @@
 /** Models a write interrupted by a power cut: in place on RAID-5, and with copy-on-write on ZFS. */
 
 const sum = (blocks: readonly number[]) => blocks.reduce((total, block) => total + block, 0);
-const withParity = (data: readonly number[]): readonly number[] => [...data, sum(data)];
+export const withParity = (data: readonly number[]): readonly number[] => [...data, sum(data)];
+
+/** Computes the data block of a failed disk from the other blocks of a stripe, whose last block is the parity. */
+export const rebuildBlock = (stripe: readonly number[], disk: number): number =>
+  (stripe.at(-1) ?? 0) - sum(stripe.slice(0, -1).toSpliced(disk, 1));
 
 /**
  * The stripe before the write, with one number per disk: three of data, then the parity. A sum replaces XOR, so that
@@ -41,9 +45,7 @@ function isWritten({ step, isParityFirst }: StripeFailure, disk: number): boolea
 function readStripe(stripe: readonly number[], failedDisk: number | undefined): StripeRead {
   const stored = stripe.slice(0, PARITY_DISK);
   const parity = stripe[PARITY_DISK] ?? 0;
-  const data = stored.map((block, disk) =>
-    disk === failedDisk ? parity - sum(stored.toSpliced(disk, 1)) : block,
-  );
+  const data = stored.map((block, disk) => (disk === failedDisk ? rebuildBlock(stripe, disk) : block));
   const equals = (blocks: readonly number[]) => data.every((block, disk) => block === blocks[disk]);
   if (!equals(OLD_STRIPE) && !equals(NEW_STRIPE)) return { stripe, data, outcome: 'corrupt' };
   if (failedDisk === undefined && sum(stored) !== parity) return { stripe, data, outcome: 'stale-parity' };
