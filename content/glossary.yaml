@@ -12,7 +12,7 @@
     forms: ['availability']
     definition: 'The proportion of time that a service is usable: uptime divided by total time.'
 - id: downtime
-  lesson: availability/table
+  lesson: availability/formula
   de:
     term: 'Ausfallzeit'
     forms: ['Ausfallzeit', 'Ausfallzeiten']
@@ -56,7 +56,7 @@
     forms: ['MTBF']
     definition: 'Either the MTTF or, by another convention, the time from one failure to the next (MTTF plus MTTR).'
 - id: mttr
-  lesson: availability/mttr
+  lesson: availability/formula
   de:
     term: 'MTTR'
     full: 'Mean Time To Recovery'
@@ -80,7 +80,7 @@
     forms: ['RTO']
     definition: 'The longest downtime that is acceptable for a service.'
 - id: rpo
-  lesson: getting-started/arriving
+  lesson: dual-node/replication
   de:
     term: 'RPO'
     full: 'Recovery Point Objective'
@@ -103,6 +103,26 @@
     full: 'SPoF'
     forms: ['single point of failure', 'single points of failure', 'SPoF', 'SPoFs']
     definition: 'A component whose failure is enough to stop the whole service.'
+- id: dual-node
+  lesson: stages/three-stages
+  de:
+    term: 'Dual Node'
+    forms: ['Dual Node', 'Dual Nodes']
+    definition: 'Ein Cluster aus zwei Nodes mit jeweils eigenen Disks, die ihre Gäste zueinander replizieren.'
+  en:
+    term: 'dual node'
+    forms: ['dual node', 'dual nodes']
+    definition: 'A cluster of two nodes, each with its own disks, that replicate their guests to each other.'
+- id: ceph
+  lesson: stages/three-stages
+  de:
+    term: 'Ceph'
+    forms: ['Ceph']
+    definition: 'Ein verteilter Storage, der jede Änderung auf mehrere Nodes schreibt, bevor er sie bestätigt. Er braucht mindestens drei.'
+  en:
+    term: 'Ceph'
+    forms: ['Ceph']
+    definition: 'Distributed storage that writes each change to several nodes before confirming it. It needs at least three.'
 - id: common-cause
   lesson: availability/series-parallel
   de:
@@ -133,6 +153,16 @@
     term: 'node'
     forms: ['node', 'nodes']
     definition: 'A server that is a member of the cluster and can run guests.'
+- id: guest
+  lesson: clustering/what-a-cluster-is
+  de:
+    term: 'Gast'
+    forms: ['Gast', 'Gasts', 'Gastes', 'Gäste', 'Gästen']
+    definition: 'Der Oberbegriff von Proxmox VE für virtuelle Maschinen und Container.'
+  en:
+    term: 'guest'
+    forms: ['guest', 'guests']
+    definition: 'The word that Proxmox VE uses for both virtual machines and containers.'
 - id: corosync
   lesson: clustering/what-a-cluster-is
   de:
@@ -155,6 +185,19 @@
     full: 'Proxmox cluster file system'
     forms: ['pmxcfs']
     definition: 'The file system at /etc/pve. It keeps the configuration the same on all nodes and needs quorum to write.'
+- id: ha
+  lesson: clustering/what-a-cluster-is
+  notIn: ['availability']
+  de:
+    term: 'HA'
+    full: 'Hochverfügbarkeit'
+    forms: ['HA', 'Hochverfügbarkeit']
+    definition: 'Der Cluster startet einen Gast automatisch auf einem anderen Node neu, wenn dessen Node ausgefallen ist.'
+  en:
+    term: 'HA'
+    full: 'high availability'
+    forms: ['HA', 'high availability']
+    definition: 'The cluster automatically restarts a guest on another node after its own node has failed.'
 - id: quorum
   lesson: clustering/quorum
   de:
@@ -231,7 +274,7 @@
     forms: ['token timeout', 'token timeouts']
     definition: 'How long Corosync waits for the circulating token before it assumes that a node has failed.'
 - id: fencing
-  lesson: dual-node/fencing
+  lesson: clustering/quorum
   de:
     term: 'Fencing'
     forms: ['Fencing']
@@ -241,7 +284,7 @@
     forms: ['fencing']
     definition: 'Ensuring that an unreachable node has stopped its guests before they are started on another one.'
 - id: watchdog
-  lesson: dual-node/fencing
+  lesson: live-demo/failure
   de:
     term: 'Watchdog'
     forms: ['Watchdog', 'Watchdogs']
@@ -250,6 +293,16 @@
     term: 'watchdog'
     forms: ['watchdog', 'watchdogs']
     definition: 'A timer that resets the node unless the HA services update it regularly.'
+- id: ha-master
+  lesson: live-demo/failure
+  de:
+    term: 'HA-Master'
+    forms: ['HA-Master', 'HA-Masters']
+    definition: 'Der Node, der gerade entscheidet, wo die HA-Ressourcen laufen. Fällt er aus, übernimmt ein anderer die Rolle.'
+  en:
+    term: 'HA master'
+    forms: ['HA master']
+    definition: 'The node that currently decides where HA resources run. If it fails, another node takes over the role.'
 - id: crm
   lesson: dual-node/fencing
   de:
@@ -275,7 +328,7 @@
     forms: ['LRM']
     definition: 'The HA service on each node that carries out the CRM’s decisions.'
 - id: ha-resource
-  lesson: live-demo/operation
+  lesson: dual-node/configuring-ha
   de:
     term: 'HA-Ressource'
     forms: ['HA-Ressource', 'HA-Ressourcen']
@@ -285,7 +338,7 @@
     forms: ['HA resource', 'HA resources']
     definition: 'A guest that HA manages, such as vm:100. Only these guests are restarted on another node.'
 - id: ha-rule
-  lesson: live-demo/operation
+  lesson: dual-node/configuring-ha
   de:
     term: 'HA-Regel'
     forms: ['HA-Regel', 'HA-Regeln']
@@ -295,7 +348,7 @@
     forms: ['HA rule', 'HA rules']
     definition: 'Defines which nodes a guest should run on, or which guests belong together. Rules replace HA groups in PVE 9.'
 - id: failover
-  lesson: clustering/live-migration
+  lesson: availability/formula
   de:
     term: 'Failover'
     forms: ['Failover', 'Failovers']
@@ -305,7 +358,7 @@
     forms: ['failover', 'failovers']
     definition: 'The unplanned restart of a guest on another node. What was only in RAM is lost.'
 - id: failback
-  lesson: live-demo/failure
+  lesson: dual-node/configuring-ha
   de:
     term: 'Failback'
     forms: ['Failback', 'Failbacks']
@@ -325,7 +378,7 @@
     forms: ['live migration', 'live migrations']
     definition: 'Moving a running VM to another node with a pause well below a second.'
 - id: maintenance-mode
-  lesson: live-demo/operation
+  lesson: dual-node/configuring-ha
   de:
     term: 'Wartungsmodus'
     forms: ['Wartungsmodus']
@@ -335,7 +388,7 @@
     forms: ['maintenance mode']
     definition: 'A state in which a node migrates its HA guests to other nodes and accepts no new ones.'
 - id: replication
-  lesson: dual-node/replication
+  lesson: stages/three-stages
   notIn: [ceph, clustering]
   de:
     term: 'Replikation'
@@ -345,8 +398,39 @@
     term: 'replication'
     forms: ['replication']
     definition: 'Sends snapshots of a guest to another node on a schedule, so the replica always lags behind.'
-- id: data-delta
+- id: storage-id
+  lesson: dual-node/architecture
+  de:
+    term: 'Storage-ID'
+    forms: ['Storage-ID', 'Storage-IDs']
+    definition: 'Der clusterweite Name eines Storage. Bei lokalem ZFS meint jeder Node damit seinen eigenen Pool.'
+  en:
+    term: 'storage ID'
+    forms: ['storage ID', 'storage IDs']
+    definition: 'The cluster-wide name of a storage. With local ZFS, it refers to each node’s own pool.'
+- id: replica
+  lesson: dual-node/architecture
+  notIn: ['ceph']
+  de:
+    term: 'Replikat'
+    forms: ['Replikat', 'Replikats', 'Replikate', 'Replikaten']
+    definition: 'Die Kopie der Disk eines Gasts auf einem anderen Node, mit dem Stand der letzten Übertragung.'
+  en:
+    term: 'replica'
+    forms: ['replica', 'replicas']
+    definition: 'The copy of a guest’s disk on another node, as it was at the last transfer.'
+- id: replication-job
   lesson: dual-node/replication
+  de:
+    term: 'Replikationsjob'
+    forms: ['Replikationsjob', 'Replikationsjobs']
+    definition: 'Legt fest, zu welchem Node und nach welchem Zeitplan die Disks eines Gasts übertragen werden.'
+  en:
+    term: 'replication job'
+    forms: ['replication job', 'replication jobs']
+    definition: 'Defines to which node, and on which schedule, the disks of one guest are sent.'
+- id: data-delta
+  lesson: stages/three-stages
   de:
     term: 'Datendelta'
     forms: ['Datendelta', 'Datendeltas']
@@ -388,7 +472,7 @@
     forms: ['URE', 'UREs']
     definition: 'A read error that the drive cannot correct by itself and therefore reports.'
 - id: write-hole
-  lesson: raid/write-hole
+  lesson: raid/silent-corruption
   de:
     term: 'Write Hole'
     forms: ['Write Hole', 'Write Holes']
@@ -398,7 +482,7 @@
     forms: ['write hole', 'write holes']
     definition: 'Parity that no longer matches the data after an interrupted write.'
 - id: parity
-  lesson: raid/write-hole
+  lesson: raid/silent-corruption
   de:
     term: 'Parität'
     forms: ['Parität', 'Paritäten']
@@ -459,7 +543,7 @@
     forms: ['resilver', 'resilvers', 'resilvering']
     definition: 'The ZFS term for a rebuild. It restores redundancy by copying only the allocated blocks.'
 - id: copy-on-write
-  lesson: zfs/copy-on-write
+  lesson: zfs/snapshots
   de:
     term: 'Copy-on-Write'
     forms: ['Copy-on-Write']
@@ -502,8 +586,18 @@
     full: 'ZFS intent log, separate log'
     forms: ['ZIL', 'SLOG']
     definition: 'The log of synchronous writes. When it has a device of its own, that is called a SLOG.'
+- id: zfs
+  lesson: zfs/basics
+  de:
+    term: 'ZFS'
+    forms: ['ZFS']
+    definition: 'Ein Dateisystem, das auch die Aufgabe des RAID-Controllers übernimmt, jeden Block prüft und Änderungen an andere Server senden kann.'
+  en:
+    term: 'ZFS'
+    forms: ['ZFS']
+    definition: 'A file system that also does the job of a RAID controller, verifies every block and can send changes to other servers.'
 - id: pool
-  lesson: zfs/pools
+  lesson: zfs/basics
   notIn: [ceph, clustering, live-demo, exam]
   de:
     term: 'Pool'
@@ -516,7 +610,7 @@
     forms: ['pool', 'pools']
     definition: 'Combines vdevs into storage space that all datasets share.'
 - id: vdev
-  lesson: zfs/pools
+  lesson: zfs/basics
   de:
     term: 'vdev'
     full: 'virtual device'
@@ -527,8 +621,18 @@
     full: 'virtual device'
     forms: ['vdev', 'vdevs']
     definition: 'The building block of a pool: a disk, mirror, RAIDZ or dRAID. Redundancy exists only within a vdev.'
+- id: mirror
+  lesson: zfs/basics
+  de:
+    term: 'Mirror'
+    forms: ['Mirror', 'Mirrors']
+    definition: 'Eine Gruppe von Disks, die alle dieselben Daten enthalten, wie bei RAID-1.'
+  en:
+    term: 'mirror'
+    forms: ['mirror', 'mirrors']
+    definition: 'A group of disks that all hold the same data, as in RAID-1.'
 - id: raidz
-  lesson: zfs-limits/usable-capacity
+  lesson: zfs/basics
   de:
     term: 'RAIDZ'
     forms: ['RAID-Z', 'RAIDZ']
@@ -588,7 +692,7 @@
     forms: ['metaslab', 'metaslabs']
     definition: 'One of about 200 regions in which a vdev tracks its free space.'
 - id: fragmentation
-  lesson: zfs-limits/utilisation
+  lesson: zfs-limits/growing
   de:
     term: 'Fragmentierung'
     full: 'FRAG'
@@ -600,7 +704,7 @@
     forms: ['fragmentation', 'FRAG']
     definition: 'Measures how scattered the free space of a pool is, not the files in it.'
 - id: dataset
-  lesson: zfs/pools
+  lesson: zfs/basics
   de:
     term: 'Dataset / Zvol'
     forms: ['Dataset', 'Datasets', 'Zvol', 'Zvols']

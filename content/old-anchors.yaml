@@ -96,35 +96,43 @@ getting-started/route-map:
 
 clustering/what-a-cluster-is:
   de:
-    corosync-verbindet-die-nodes: [corosync-wer-ist-da]
-    pmxcfs-verteilt-die-konfiguration: [pmxcfs-was-gilt]
-    aus-zwei-servern-wird-ein-cluster: [durchgezählt]
+    corosync-verbindet-server-zum-cluster: [corosync-verbindet-die-nodes, aus-zwei-servern-wird-ein-cluster, corosync-wer-ist-da, durchgezählt]
+    jeder-node-hat-dieselbe-konfiguration: [pmxcfs-verteilt-die-konfiguration, die-datei-verschieben-heißt-den-gast-verschieben, pmxcfs-was-gilt]
+    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    _end: [übung, weiter]
   en:
-    corosync-connects-the-nodes: [corosync-who-is-there]
-    pmxcfs-replicates-the-configuration: [pmxcfs-what-is-in-force]
-    two-servers-become-a-cluster: [worked-through]
+    corosync-joins-servers-into-a-cluster: [corosync-connects-the-nodes, two-servers-become-a-cluster, corosync-who-is-there, worked-through]
+    every-node-has-the-same-configuration: [pmxcfs-replicates-the-configuration, moving-the-file-is-moving-the-guest, pmxcfs-what-is-in-force]
+    check-yourself: [common-misconceptions, two-questions]
+    _end: [lab, next]
 
 clustering/live-migration:
   de:
-    pre-copy-den-arbeitsspeicher-in-runden-kopieren: [kopieren-während-sich-das-original-ändert]
-    dauer-und-konvergenz: [wie-lange-dauert-das, wenn-es-nie-fertig-wird, durchgerechnet]
-    voraussetzungen-für-die-live-migration: [was-der-umzug-voraussetzt]
-    verbreitete-irrtümer: [umzug-oder-neustart]
+    den-arbeitsspeicher-im-betrieb-kopieren: [pre-copy-den-arbeitsspeicher-in-runden-kopieren, kopieren-während-sich-das-original-ändert]
+    das-netz-muss-schneller-sein-als-die-vm: [dauer-und-konvergenz, wie-lange-dauert-das, wenn-es-nie-fertig-wird, durchgerechnet]
+    was-die-live-migration-braucht: [voraussetzungen-für-die-live-migration, was-der-umzug-voraussetzt]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen, umzug-oder-neustart]
+    _end: [übung, weiter]
   en:
-    pre-copy-sending-memory-in-rounds: [copying-an-original-that-keeps-changing]
-    duration-and-convergence: [how-long-does-it-take, when-it-never-ends, worked-through]
-    requirements-for-live-migration: [what-the-move-requires]
-    common-misconceptions: [move-or-restart]
+    copy-the-memory-while-the-vm-runs: [pre-copy-sending-memory-in-rounds, copying-an-original-that-keeps-changing]
+    the-network-must-be-faster-than-the-vm: [duration-and-convergence, how-long-does-it-take, when-it-never-ends, worked-through]
+    what-live-migration-needs: [requirements-for-live-migration, what-the-move-requires]
+    check-yourself: [common-misconceptions, three-questions, move-or-restart]
+    _end: [lab, next]
 
 clustering/quorum:
   de:
     node-ausgefallen-oder-verbindung-gestört: [tot-oder-nur-nicht-zu-hören]
-    nur-eine-partition-kann-das-quorum-haben: [wer-darf-nach-der-trennung-handeln, durchgerechnet]
-    nur-im-notfall-pvecm-expected-1: [der-notausgang]
+    quorum-heißt-mehr-als-die-hälfte-der-stimmen: [nur-eine-partition-kann-das-quorum-haben, was-ohne-quorum-geschieht, wer-darf-nach-der-trennung-handeln, durchgerechnet]
+    eine-dritte-stimme-entscheidet: [nur-im-notfall-pvecm-expected-1, der-notausgang]
+    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    _end: [übung, weiter]
   en:
     failed-node-or-broken-link: [dead-or-merely-out-of-earshot]
-    only-one-partition-can-have-quorum: [who-may-act-after-a-split, worked-through]
-    the-last-resort-pvecm-expected-1: [the-emergency-exit]
+    quorum-means-more-than-half-of-the-votes: [only-one-partition-can-have-quorum, what-happens-without-quorum, who-may-act-after-a-split, worked-through]
+    a-third-vote-decides: [the-last-resort-pvecm-expected-1, the-emergency-exit]
+    check-yourself: [common-misconceptions, two-questions]
+    _end: [lab, next]
 
 clustering/central-management:
   de:
@@ -142,21 +150,25 @@ clustering/central-management:
 
 availability/formula:
   de:
-    mtbf-und-mttr: [ein-server-drei-jahre, wessen-wiederherstellung, durchgerechnet]
-    mtbf-oder-mttf: [zwei-lesarten-von-mtbf]
+    mtbf-und-mttr: [mtbf-oder-mttf, ein-server-drei-jahre, wessen-wiederherstellung, durchgerechnet, zwei-lesarten-von-mtbf]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [weiter]
   en:
-    mtbf-and-mttr: [one-server-three-years, whose-recovery, worked-through]
-    mtbf-or-mttf: [two-readings-of-mtbf]
+    mtbf-and-mttr: [mtbf-or-mttf, one-server-three-years, whose-recovery, worked-through, two-readings-of-mtbf]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [next]
 
 availability/table:
   de:
-    von-prozent-zu-ausfallzeit: [ein-jahr-in-stunden, wie-lang-ist-ein-jahr]
-    pro-jahr-oder-pro-monat: [durchgerechnet]
-    verfügbarkeitsklassen: [namen-sind-keine-norm]
+    vom-prozentwert-zur-ausfallzeit: [von-prozent-zu-ausfallzeit, ein-jahr-in-stunden, wie-lang-ist-ein-jahr]
+    die-tabelle-des-vortrags-und-ihr-fehler: [pro-jahr-oder-pro-monat, verfügbarkeitsklassen, durchgerechnet, namen-sind-keine-norm]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [weiter]
   en:
     from-percentage-to-downtime: [a-year-in-hours, how-long-is-a-year]
-    per-year-or-per-month: [worked-through]
-    availability-classes: [names-are-no-standard]
+    the-talks-table-and-a-slip-in-it: [per-year-or-per-month, availability-classes, worked-through, names-are-no-standard]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [next]
 
 availability/series-parallel:
   de:
@@ -184,11 +196,15 @@ availability/mttr:
 
 stages/three-stages:
   de:
-    single-points-of-failure-finden: [kein-spof--wenn-]
-    ausfallzeit-und-datenverlust-rto-und-rpo: [was-die-stufe-ändert--und-was-nicht, durchgerechnet, was-die-folie-verspricht]
+    single-node: [single-points-of-failure-finden, kein-spof--wenn-]
+    die-drei-ausbaustufen-im-vergleich: [ausfallzeit-und-datenverlust-rto-und-rpo, was-die-stufe-ändert--und-was-nicht, durchgerechnet, was-die-folie-verspricht]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    find-the-single-points-of-failure: [no-spof--provided-that-]
-    downtime-and-data-loss-rto-and-rpo: [what-the-stage-changes--and-what-it-does-not, worked-through, what-the-slide-promises]
+    single-node: [find-the-single-points-of-failure, no-spof--provided-that-]
+    the-three-architectures-compared: [downtime-and-data-loss-rto-and-rpo, what-the-stage-changes--and-what-it-does-not, worked-through, what-the-slide-promises]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 stages/same-faults:
   de:
@@ -222,13 +238,13 @@ stages/choosing:
 
 raid/silent-corruption:
   de:
-    ein-bit-kippt-raid-1-und-zfs-im-vergleich: [zwei-zeugen-kein-richter]
-    lesefehler-und-stille-datenfehler: [laut-und-still, was-gemessen-wurde, durchgerechnet]
-    stille-fehler-mit-zpool-scrub-finden: [die-gegenprobe-mit-zfs]
+    silent-data-corruption: [ein-bit-kippt-raid-1-und-zfs-im-vergleich, lesefehler-und-stille-datenfehler, stille-fehler-mit-zpool-scrub-finden, zwei-zeugen-kein-richter, laut-und-still, was-gemessen-wurde, durchgerechnet, die-gegenprobe-mit-zfs]
+    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    _end: [übung, weiter]
   en:
-    a-bit-flips-raid-1-versus-zfs: [two-witnesses-no-judge]
-    read-errors-and-silent-corruption: [loud-and-silent, what-was-measured, worked-through]
-    finding-silent-corruption-with-zpool-scrub: [the-cross-check-with-zfs]
+    silent-data-corruption: [a-bit-flips-raid-1-versus-zfs, read-errors-and-silent-corruption, finding-silent-corruption-with-zpool-scrub, two-witnesses-no-judge, loud-and-silent, what-was-measured, worked-through, the-cross-check-with-zfs]
+    check-yourself: [common-misconceptions, two-questions]
+    _end: [lab, next]
 
 raid/write-hole:
   de:
@@ -270,15 +286,17 @@ raid/layers:
 
 zfs/checksums:
   de:
-    die-prüfsumme-steht-im-elternblock: [wo-die-prüfsumme-steht]
-    selbstheilung-beim-lesen-und-beim-scrub: [beim-lesen-geheilt, der-scrub]
-    zpool-status-read-write-und-cksum: [den-status-lesen]
-    ohne-redundanz-erkennen-aber-nicht-reparieren: [ohne-zweite-kopie, durchgerechnet, wo-die-kette-beginnt]
+    die-prüfsumme-verrät-den-schaden: [die-prüfsumme-steht-im-elternblock, wo-die-prüfsumme-steht]
+    selbstheilung-aus-der-anderen-kopie: [selbstheilung-beim-lesen-und-beim-scrub, ohne-redundanz-erkennen-aber-nicht-reparieren, beim-lesen-geheilt, der-scrub, ohne-zweite-kopie, durchgerechnet, wo-die-kette-beginnt]
+    ein-scrub-prüft-was-niemand-liest: [zpool-status-read-write-und-cksum, den-status-lesen]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    the-checksum-is-in-the-parent-block: [where-the-checksum-lives]
-    self-healing-during-reads-and-scrubs: [healed-on-reading, the-scrub]
-    zpool-status-read-write-and-cksum: [reading-the-status]
-    without-redundancy-detection-but-no-repair: [without-a-second-copy, worked-through, where-the-chain-begins]
+    a-checksum-reveals-the-damage: [the-checksum-is-in-the-parent-block, where-the-checksum-lives]
+    self-healing-from-the-other-copy: [self-healing-during-reads-and-scrubs, without-redundancy-detection-but-no-repair, healed-on-reading, the-scrub, without-a-second-copy, worked-through, where-the-chain-begins]
+    a-scrub-checks-what-nobody-reads: [zpool-status-read-write-and-cksum, reading-the-status]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 zfs/copy-on-write:
   de:
@@ -294,13 +312,15 @@ zfs/copy-on-write:
 
 zfs/snapshots:
   de:
-    snapshots-teilen-blöcke-mit-dem-dataset: [ein-snapshot-ist-ein-verzicht]
-    rollback-und-klon: [zurück-und-daneben]
-    inkrementell-senden-mit-zfs-send--i: [nur-das-delta, was-receive-verlangt, durchgerechnet]
+    ein-snapshot-behält-die-alten-blöcke: [snapshots-teilen-blöcke-mit-dem-dataset, rollback-und-klon, ein-snapshot-ist-ein-verzicht, zurück-und-daneben]
+    zfs-send-überträgt-nur-die-differenz: [inkrementell-senden-mit-zfs-send--i, nur-das-delta, was-receive-verlangt, durchgerechnet]
+    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    _end: [übung, weiter]
   en:
-    snapshots-share-blocks-with-the-dataset: [a-snapshot-is-something-not-done]
-    rollback-and-clones: [back-and-sideways]
-    incremental-send-with-zfs-send--i: [only-the-delta, what-receive-insists-on, worked-through]
+    a-snapshot-keeps-the-old-blocks: [snapshots-share-blocks-with-the-dataset, rollback-and-clones, a-snapshot-is-something-not-done, back-and-sideways]
+    zfs-send-transfers-only-the-difference: [incremental-send-with-zfs-send--i, only-the-delta, what-receive-insists-on, worked-through]
+    check-yourself: [common-misconceptions, two-questions]
+    _end: [lab, next]
 
 zfs/pools:
   de:
@@ -342,11 +362,13 @@ zfs-limits/utilisation:
 
 zfs-limits/growing:
   de:
-    add-attach-oder-replace: [drei-verben, der-klassische-unfall, größere-platten]
-    raidz-erweiterung: [raid-z-wächst-um-eine-platte, alte-blöcke-behalten-ihr-verhältnis, durchgerechnet-drei-platten-werden-vier]
+    pool-erweitern-add-attach-oder-replace: [add-attach-oder-replace, raidz-erweiterung, drei-verben, der-klassische-unfall, größere-platten, raid-z-wächst-um-eine-platte, alte-blöcke-behalten-ihr-verhältnis, durchgerechnet-drei-platten-werden-vier]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    add-attach-or-replace: [three-verbs, the-classic-accident, larger-disks]
-    raidz-expansion: [raid-z-grows-by-one-disk, old-blocks-keep-their-ratio, worked-through-three-disks-become-four]
+    expanding-a-pool-add-attach-or-replace: [add-attach-or-replace, raidz-expansion, three-verbs, the-classic-accident, larger-disks, raid-z-grows-by-one-disk, old-blocks-keep-their-ratio, worked-through-three-disks-become-four]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 zfs-limits/shrinking:
   de:
@@ -360,33 +382,41 @@ zfs-limits/shrinking:
 
 dual-node/architecture:
   de:
-    den-dual-node-cluster-testen: [durchgerechnet, den-dual-node-testen]
-    eigene-netze-für-corosync: [drei-arten-von-verkehr]
-    storage-replikation-und-qdevice: [was-im-bild-steckt, platz-für-den-ernstfall]
+    _top: [den-dual-node-cluster-testen, durchgerechnet, den-dual-node-testen]
+    jeder-node-hat-seinen-eigenen-pool: [storage-replikation-und-qdevice, was-im-bild-steckt, platz-für-den-ernstfall]
+    corosync-braucht-eigene-netze: [eigene-netze-für-corosync, drei-arten-von-verkehr]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    test-the-dual-node-cluster: [worked-through, test-the-dual-node]
-    dedicated-networks-for-corosync: [three-kinds-of-traffic]
-    storage-replication-and-the-qdevice: [what-is-in-the-picture, room-for-the-emergency]
+    _top: [test-the-dual-node-cluster, worked-through, test-the-dual-node]
+    each-node-has-its-own-pool: [storage-replication-and-the-qdevice, what-is-in-the-picture, room-for-the-emergency]
+    corosync-needs-networks-of-its-own: [dedicated-networks-for-corosync, three-kinds-of-traffic]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 dual-node/replication:
   de:
-    datenverlust-und-rpo: [wie-alt-ist-die-kopie]
-    fehlgeschlagene-läufe-erkennen-pvesr-status: [wenn-ein-lauf-scheitert, durchgerechnet]
-    so-arbeitet-die-replikation: [was-ein-lauf-tut, was-nicht-mitkommt]
+    ein-replikationsjob-läuft-nach-zeitplan: [so-arbeitet-die-replikation, was-ein-lauf-tut, was-nicht-mitkommt]
+    was-ein-absturz-kostet: [datenverlust-und-rpo, wie-alt-ist-die-kopie]
+    gescheiterte-läufe-lassen-das-replikat-altern: [fehlgeschlagene-läufe-erkennen-pvesr-status, wenn-ein-lauf-scheitert, durchgerechnet]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    data-loss-and-rpo: [how-old-is-the-copy]
-    spotting-failed-runs-with-pvesr-status: [when-a-run-fails, worked-through]
-    how-replication-works: [what-a-run-does, what-does-not-come-along]
+    a-replication-job-runs-on-a-schedule: [how-replication-works, what-a-run-does, what-does-not-come-along]
+    what-a-crash-loses: [data-loss-and-rpo, how-old-is-the-copy]
+    failed-runs-make-the-replica-older: [spotting-failed-runs-with-pvesr-status, when-a-run-fails, worked-through]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 dual-node/qdevice:
   de:
-    so-vergibt-ffsplit-die-stimme: [wem-gehört-die-stimme]
-    wenn-das-qdevice-ausfällt: [wenn-der-zeuge-fehlt, durchgerechnet]
-    kein-qdevice-bei-ungerader-node-zahl: [wann-man-keins-nimmt]
+    das-qdevice-liefert-die-dritte-stimme: [drei-stimmen-statt-zwei, so-vergibt-ffsplit-die-stimme, wenn-das-qdevice-ausfällt, ein-qdevice-einrichten, kein-qdevice-bei-ungerader-node-zahl, wem-gehört-die-stimme, wenn-der-zeuge-fehlt, durchgerechnet, wann-man-keins-nimmt]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    how-ffsplit-breaks-a-tie: [whose-vote-is-it]
-    when-the-qdevice-fails: [when-the-witness-is-missing, worked-through]
-    avoid-a-qdevice-with-an-odd-number-of-nodes: [when-not-to-have-one]
+    the-qdevice-casts-the-third-vote: [three-votes-instead-of-two, how-ffsplit-breaks-a-tie, when-the-qdevice-fails, setting-up-a-qdevice, avoid-a-qdevice-with-an-odd-number-of-nodes, whose-vote-is-it, when-the-witness-is-missing, worked-through, when-not-to-have-one]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 dual-node/fencing:
   de:
@@ -426,13 +456,15 @@ live-demo/operation:
 
 live-demo/failure:
   de:
-    der-failover-im-log: [der-stecker]
-    ausfallzeit-und-datenverlust-messen: [messen, scharf-stellen, durchgerechnet]
-    nicht-replizierte-daten-retten: [die-luft-anhalten, zurück]
+    die-phasen-eines-failovers: [der-failover-im-log, ausfallzeit-und-datenverlust-messen, der-stecker, messen, scharf-stellen, durchgerechnet]
+    bevor-der-ausgefallene-node-zurückkehrt: [nicht-replizierte-daten-retten, die-luft-anhalten, zurück]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    the-failover-in-the-log: [the-plug]
-    measuring-downtime-and-data-loss: [measuring, arming, worked-through]
-    rescuing-unreplicated-data: [holding-ones-breath, back]
+    the-phases-of-a-failover: [the-failover-in-the-log, measuring-downtime-and-data-loss, the-plug, measuring, arming, worked-through]
+    before-the-failed-node-returns: [rescuing-unreplicated-data, holding-ones-breath, back]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 live-demo/screenshot:
   de:
@@ -469,13 +501,15 @@ ceph/ceph-in-ten-minutes:
 
 ceph/zfs-or-ceph:
   de:
-    wann-genügt-zfs-wann-brauchen-sie-ceph: [durchgerechnet]
-    asynchrone-und-synchrone-replikation: [zwei-arten-zu-kopieren]
-    nutzbare-kapazität: [platz-für-dieselben-disks, was-nicht-im-datenblatt-steht]
+    ceph-wartet-auf-jede-kopie: [asynchrone-und-synchrone-replikation, zwei-arten-zu-kopieren]
+    was-sollten-sie-wählen: [wann-genügt-zfs-wann-brauchen-sie-ceph, nutzbare-kapazität, durchgerechnet, platz-für-dieselben-disks, was-nicht-im-datenblatt-steht]
+    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    _end: [übung, weiter]
   en:
-    when-is-zfs-enough-and-when-do-you-need-ceph: [worked-through]
-    asynchronous-and-synchronous-replication: [two-ways-to-copy]
-    usable-capacity: [room-on-the-same-disks, what-no-data-sheet-says]
+    ceph-waits-for-every-copy: [asynchronous-and-synchronous-replication, two-ways-to-copy]
+    which-one-should-you-choose: [when-is-zfs-enough-and-when-do-you-need-ceph, usable-capacity, worked-through, room-on-the-same-disks, what-no-data-sheet-says]
+    check-yourself: [common-misconceptions, three-questions]
+    _end: [lab, next]
 
 ceph/failure-test:
   de:

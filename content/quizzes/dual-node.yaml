@@ -859,3 +859,75 @@
       why:
         de: Die Replikation kann auch in einem Cluster mit Quorum scheitern.
         en: Replication can also fail in a cluster that has quorum.
+
+- id: M7-Q24
+  type: single
+  level: apply
+  lesson: L7.5
+  source:
+    title: 'Proxmox VE Administration Guide: High Availability'
+    url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
+  read:
+    de: '#die-vm-als-ha-ressource-eintragen'
+    en: '#add-the-vm-as-an-ha-resource'
+  question:
+    de: Sie legen auf PMX1 eine weitere VM an und richten ihre Replikation ein. Als PMX1 ausfällt, startet der Shop auf PMX2, die neue VM aber nicht. Warum?
+    en: You create another VM on PMX1 and set up its replication. When PMX1 fails, the shop restarts on PMX2, but the new VM does not. Why?
+  options:
+    - de: Sie ist keine HA-Ressource.
+      en: It is not an HA resource.
+      right: true
+      why:
+        de: HA gilt nie für den ganzen Cluster. Sie tragen jeden Gast einzeln ein.
+        en: HA never applies to the whole cluster. You add each guest separately.
+    - de: Ihr fehlt eine HA-Regel.
+      en: It has no HA rule.
+      why:
+        de: Eine Regel legt nur den bevorzugten Node fest. HA startet einen Gast auch ohne sie.
+        en: A rule only sets the preferred node. HA restarts a guest without one too.
+    - de: PMX2 hat kein Quorum.
+      en: PMX2 has no quorum.
+      why:
+        de: Ohne Quorum hätte PMX2 auch den Shop nicht starten können.
+        en: Without quorum, PMX2 could not have started the shop either.
+    - de: PMX1 war nicht im Wartungsmodus.
+      en: PMX1 was not in maintenance mode.
+      why:
+        de: Der Wartungsmodus ist für geplante Arbeiten da. Ein Failover braucht ihn nicht.
+        en: Maintenance mode is for planned work. A failover does not need it.
+
+- id: M7-Q25
+  type: single
+  level: apply
+  lesson: L7.5
+  source:
+    title: 'Proxmox VE Administration Guide: High Availability'
+    url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
+  read:
+    de: '#wartungsmodus-für-geplante-arbeiten'
+    en: '#use-maintenance-mode-for-planned-work'
+  question:
+    de: Auf PMX1 laufen der Shop als HA-Ressource und eine Test-VM ohne HA. Sie schalten den Wartungsmodus für PMX1 ein. Was wird migriert?
+    en: PMX1 runs the shop as an HA resource, and a test VM without HA. You put PMX1 into maintenance mode. What is migrated?
+  options:
+    - de: Nur der Shop
+      en: Only the shop
+      right: true
+      why:
+        de: Der Wartungsmodus verschiebt nur HA-Ressourcen. Die Test-VM migrieren Sie selbst.
+        en: Maintenance mode moves only HA resources. You migrate the test VM yourself.
+    - de: Beide VMs
+      en: Both VMs
+      why:
+        de: Gäste ohne HA bleiben auf dem Node, bis Sie sie selbst migrieren.
+        en: Guests without HA stay on the node until you migrate them yourself.
+    - de: Nur die Test-VM
+      en: Only the test VM
+      why:
+        de: Es ist umgekehrt, denn der Wartungsmodus ist eine Funktion von HA.
+        en: It is the other way round, because maintenance mode is a feature of HA.
+    - de: Nichts, bis Sie PMX1 ausschalten
+      en: Nothing, until you power off PMX1
+      why:
+        de: Die Migration beginnt gleich nach dem Befehl, solange PMX1 noch läuft.
+        en: The migration begins right after the command, while PMX1 is still running.

@@ -752,3 +752,75 @@
       why:
         de: Lesen verändert die Blöcke auf der Disk nicht.
         en: Reading does not change the blocks on disk.
+
+- id: M5-Q21
+  type: single
+  level: understand
+  lesson: L5.5
+  source:
+    title: 'OpenZFS: Man Pages'
+    url: https://openzfs.github.io/openzfs-docs/man/index.html
+  read:
+    de: '#aus-vdevs-wird-ein-pool'
+    en: '#vdevs-make-a-pool'
+  question:
+    de: Ihr Pool besteht aus drei Mirrors mit je zwei Disks. In einem davon fallen beide Disks aus. Was geschieht?
+    en: Your pool consists of three mirrors with two disks each. Both disks of one mirror fail. What happens?
+  options:
+    - de: Der ganze Pool ist verloren.
+      en: The whole pool is lost.
+      right: true
+      why:
+        de: ZFS verteilt die Daten auf alle vdevs, und kein vdev kann für einen anderen einspringen.
+        en: ZFS spreads the data over all vdevs, and no vdev can stand in for another.
+    - de: Die beiden anderen Mirrors übernehmen.
+      en: The other two mirrors take over.
+      why:
+        de: Sie enthalten andere Blöcke. Die zweite Kopie eines Blocks liegt immer im selben Mirror.
+        en: They hold different blocks. The second copy of a block is always in the same mirror.
+    - de: Ein Drittel der VMs fällt aus.
+      en: A third of the VMs stop.
+      why:
+        de: Eine VM gehört zu keinem bestimmten Mirror. Ihre Blöcke sind über alle verteilt.
+        en: A VM does not belong to one mirror. Its blocks are spread over all of them.
+    - de: ZFS errechnet die Daten aus der Parität.
+      en: ZFS rebuilds the data from parity.
+      why:
+        de: Parität gibt es nur innerhalb eines RAIDZ, nie zwischen verschiedenen vdevs.
+        en: Parity exists only within a RAIDZ, and never between different vdevs.
+
+- id: M5-Q22
+  type: single
+  level: understand
+  lesson: L5.5
+  source:
+    title: 'Proxmox VE Administration Guide: ZFS on Linux'
+    url: https://pve.proxmox.com/wiki/ZFS_on_Linux
+  read:
+    de: '#die-disk-einer-vm-ist-ein-zvol'
+    en: '#a-vms-disk-is-a-zvol'
+  question:
+    de: Ein Kollege sucht auf dem ZFS-Pool die VMDK-Datei einer VM und findet keine. Was entspricht ihr dort?
+    en: A colleague looks for a VM’s VMDK file on the ZFS pool and cannot find one. What takes its place there?
+  options:
+    - de: Ein Zvol
+      en: A zvol
+      right: true
+      why:
+        de: ZFS stellt die virtuelle Disk direkt aus dem Pool bereit, ohne eine Datei dafür anzulegen.
+        en: ZFS provides the virtual disk directly from the pool, without creating a file for it.
+    - de: Ein vdev
+      en: A vdev
+      why:
+        de: Ein vdev ist eine Gruppe physischer Disks und liegt unter dem Pool.
+        en: A vdev is a group of physical disks, and it lies underneath the pool.
+    - de: Ein Mirror
+      en: A mirror
+      why:
+        de: Ein Mirror besteht aus physischen Disks, die sich alle VMs teilen.
+        en: A mirror consists of physical disks, which all VMs share.
+    - de: Ein eigener Pool
+      en: A pool of its own
+      why:
+        de: Der Pool entspricht dem Datastore und enthält die Disks vieler VMs.
+        en: The pool corresponds to the datastore, and it holds the disks of many VMs.

@@ -7,9 +7,12 @@ import { mttfConfidence } from '../../../availability/confidence.ts';
 import { downtimeIn, yearHours } from '../../../availability/downtime.ts';
 import { requiredMtbf } from '../../../availability/required.ts';
 import { fromAvailability } from '../../../availability/step.ts';
-import { FAILOVER_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
+import {
+  FAILOVER_SECONDS,
+  PLANNED_FAILOVER_MINUTES,
+} from '../../../course/models/cluster/failover-seconds.ts';
 import { BOOT_SECONDS } from './failover-plan.ts';
-import { hours, percent, plain, seconds, type WorkedValue } from './worked-value.ts';
+import { hours, minutes, percent, plain, seconds, type WorkedValue } from './worked-value.ts';
 
 const GOALS = { 'four-nines': 0.9999, 'five-nines': 0.99999 } as const;
 const MONTH_HOURS = yearHours.common / 12;
@@ -50,6 +53,7 @@ const threeFailures = mttfConfidence({ failures: 3, observedHours: 10 * yearHour
 const noFailure = mttfConfidence({ failures: 0, observedHours: 5 * yearHours.common });
 
 export const mttrValues = {
+  'planned.minutes': minutes(PLANNED_FAILOVER_MINUTES / 60, 0),
   'other.seconds': seconds(FAILOVER_SECONDS.other / 3600, 0),
   'master.seconds': seconds(FAILOVER_SECONDS.master / 3600, 0),
   'boot.seconds': seconds(BOOT_SECONDS / 3600, 0),
