@@ -1,11 +1,8 @@
-/**
- * Checks the word count per lesson and language: no lesson may be too short, too long, or written in one language
- * only.
- */
+/** Checks that each lesson exists in both languages, at about the same length. */
 import { lengthProblems, lengthTable, lessonLengths } from '../content/lesson-words.ts';
 import type { CheckResult } from './sizes.ts';
 
-/** Returns the table of lengths, and an error line for each lesson outside the limits. */
+/** Returns the table of lengths, and an error line for each lesson whose languages differ too much. */
 export function checkLessonWords(): CheckResult {
   const lengths = lessonLengths();
   const problems = lengths.flatMap(lengthProblems);

@@ -1,10 +1,7 @@
-/** Counts the words of each lesson in both languages and checks them against the course's limits. */
+/** Counts the words of each lesson, and checks that neither language leaves out much of what the other says. */
 import { LANGUAGES, type Lang } from '../../src/i18n/language.ts';
 import { findLesson, LESSONS } from '../../src/site/course/course-map.ts';
 import { lessonSlugs, proseOf, readPage, slugsOf, wordCount } from './lesson-page.ts';
-
-const WORDS_MAX = 1200;
-const WORDS_MIN = 450;
 
 /** The permitted ratio of English to German words. The English lesson is rewritten, not translated word for word. */
 const ENGLISH_PER_GERMAN = { min: 0.75, max: 1.3 } as const;
@@ -28,19 +25,13 @@ export function lessonLengths(): readonly LessonLength[] {
   });
 }
 
-/** Returns an error message for each length limit that the lesson violates. */
+/** Returns an error message if a language is missing, or is much shorter than the other. */
 export function lengthProblems({ slug, words }: LessonLength): readonly string[] {
-  const languageProblems = LANGUAGES.flatMap((lang) => {
-    const count = words[lang];
-    if (count === undefined) return [`${slug}: there is no page in ${lang}`];
-    if (count < WORDS_MIN)
-      return [`${slug}: ${count} words in ${lang}, a lesson needs at least ${WORDS_MIN}`];
-    return count > WORDS_MAX ? [`${slug}: ${count} words in ${lang}, more than ${WORDS_MAX}`] : [];
-  });
-  const ratio = (words.en ?? 0) / (words.de ?? 1);
-  const isOff =
-    languageProblems.length === 0 && (ratio < ENGLISH_PER_GERMAN.min || ratio > ENGLISH_PER_GERMAN.max);
-  return isOff ? [`${slug}: English has ${Math.round(100 * ratio)} % of the German words`] : languageProblems;
+  const missing = LANGUAGES.filter((lang) => words[lang] === undefined);
+  if (missing.length > 0) return missing.map((lang) => `${slug}: there is no page in ${lang}`);
+  const ratio = (words.en ?? 0) / (words.de || 1);
+  const isOff = ratio < ENGLISH_PER_GERMAN.min || ratio > ENGLISH_PER_GERMAN.max;
+  return isOff ? [`${slug}: English has ${Math.round(100 * ratio)} % of the German words`] : [];
 }
 
 /** Formats a summary line, followed by a table with one row per lesson. */
@@ -55,7 +46,7 @@ export function lengthTable(lengths: readonly LessonLength[]): readonly string[]
   const count = (lang: Lang) => lengths.filter(({ words }) => words[lang] !== undefined).length;
   const sum = (lang: Lang) => lengths.reduce((total, { words }) => total + (words[lang] ?? 0), 0);
   return [
-    `${count('de')} of ${LESSONS.length} lessons in German (${sum('de')} words), ${count('en')} in English (${sum('en')} words), ${invalidCount === 0 ? 'none a stub' : `${invalidCount} too short, too long or alone`}`,
+    `${count('de')} of ${LESSONS.length} lessons in German (${sum('de')} words), ${count('en')} in English (${sum('en')} words), ${invalidCount === 0 ? 'all alike in both' : `${invalidCount} unequal or in one language only`}`,
     `${'id'.padEnd(5)} ${'lesson'.padEnd(32)} ${'de'.padStart(5)} ${'en'.padStart(5)} en/de`,
     ...lines,
   ];

@@ -25,7 +25,7 @@ function spellings(lang: Lang, form: string): readonly string[] {
   return lang === 'de' ? [form] : [form, form.charAt(0).toUpperCase() + form.slice(1)];
 }
 
-function escapeRegExp(text: string): string {
+export function escapeRegExp(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }
 

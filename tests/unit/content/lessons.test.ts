@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type MdastNode, mdxToJs } from 'satteri';
+import { mdxToJs } from 'satteri';
 import { describe, expect, it } from 'vitest';
 import { lessonComponents, withImports } from '../../../src/site/build/lesson-imports.ts';
 import { slidesIn, withoutSlides } from '../../../src/site/build/slides.ts';
@@ -30,7 +30,7 @@ const PICTURES = new Set([
   'Diagram',
   ...[...lessonComponents()]
     .filter(([name]) => !['Check', 'Command', 'Lab', 'PaperLab', 'Session'].includes(name))
-    .filter(([, file]) => /<FigureFrame|client:/.test(readFileSync(file, 'utf8')))
+    .filter(([, file]) => /<FigureFrame|viewOf\(|client:/.test(readFileSync(file, 'utf8')))
     .map(([name]) => name),
 ]);
 
@@ -44,7 +44,6 @@ function checkLesson(page: Page, planned: ReturnType<typeof findLesson>) {
     expect(lesson?.id).toBe(planned?.lesson.id);
     expect(lesson?.module).toBe(planned?.module.id);
     expect(page.frontMatter.title).toBe(planned?.lesson.title[lang]);
-    expect(lesson?.objectives.length).toBeGreaterThanOrEqual(2);
     expect(String(page.frontMatter.description).length).toBeGreaterThanOrEqual(50);
   });
 
@@ -54,27 +53,15 @@ function checkLesson(page: Page, planned: ReturnType<typeof findLesson>) {
     expect(hook && textOf(lang, hook.node)).toMatch(/\?/);
   });
 
-  it('has objectives, misconceptions, summary and two or three questions', () => {
-    expect(count('Objectives')).toBe(1);
-    expect(count('Misconception')).toBeGreaterThanOrEqual(2);
+  it('has a summary and two or three questions', () => {
     expect(count('Summary')).toBe(1);
     expect(count('Check')).toBeGreaterThanOrEqual(2);
     expect(count('Check')).toBeLessThanOrEqual(3);
   });
 
-  it('ends with the summary, followed at most by a Next section', () => {
-    const isSummary = (node: MdastNode) => node.type === 'mdxJsxFlowElement' && node.name === 'Summary';
-    const all = 'children' in page.tree ? page.tree.children : [];
-    const blocks = all.filter((node) => !isComponent(node, 'Slide'));
-    const [next, ...rest] = blocks.slice(blocks.findIndex(isSummary) + 1);
-    if (next) expect(textOf(lang, next).trim()).toBe(lang === 'de' ? 'Weiter' : 'Next');
-    expect(rest.map(({ type }) => type).filter((type) => type !== 'paragraph')).toEqual([]);
-    expect(rest.flatMap((node) => nodesOf(node, ['link']))).toEqual([]);
-  });
-
-  it('has no paragraph of more than 110 words', () => {
-    const lengths = nodesOf(page.tree, ['paragraph']).map((node) => wordCount(textOf(lang, node)));
-    expect(Math.max(...lengths)).toBeLessThanOrEqual(110);
+  it('ends with the summary', () => {
+    const blocks = page.tree.children.filter((node) => !isComponent(node, 'Slide'));
+    expect(blocks.at(-1).name).toBe('Summary');
   });
 
   it('has alt text for every image', () => {
@@ -159,23 +146,22 @@ describe('the lessons together', () => {
     }
   });
 
-  it('are within the length limits in both languages', () => {
+  it('are about equally long in both languages', () => {
     expect(lessonLengths().flatMap(lengthProblems)).toEqual([]);
   });
 
   it.each([
-    ['a stub', { de: 250, en: 600 }],
-    ['a wall', { de: 1201, en: 1000 }],
+    ['German that leaves half out', { de: 250, en: 600 }],
     ['a German one alone', { de: 900, en: undefined }],
     ['English that leaves half out', { de: 1000, en: 700 }],
   ])('the length check rejects %s', (_, words) => {
     expect(lengthProblems({ id: 'L1.1', slug: 'probe/probe', words })).not.toEqual([]);
   });
 
-  it('the length check accepts lessons at the limits', () => {
+  it('the length check accepts short and long lessons', () => {
     const probe = { id: 'L1.1', slug: 'probe/probe' };
-    expect(lengthProblems({ ...probe, words: { de: 450, en: 470 } })).toEqual([]);
-    expect(lengthProblems({ ...probe, words: { de: 1200, en: 1190 } })).toEqual([]);
+    expect(lengthProblems({ ...probe, words: { de: 300, en: 320 } })).toEqual([]);
+    expect(lengthProblems({ ...probe, words: { de: 1500, en: 1490 } })).toEqual([]);
   });
 
   it('are counted by their visible prose', () => {

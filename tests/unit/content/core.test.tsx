@@ -1,0 +1,167 @@
+/** The core lessons, read in order and without opening a fold. */
+import { readFileSync } from 'node:fs';
+import { render } from 'preact-render-to-string';
+import { describe, expect, it } from 'vitest';
+import { localQuestion } from '../../../src/course/quiz/local-question.ts';
+import { LANGUAGES } from '../../../src/i18n/language.ts';
+import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
+import { findLesson } from '../../../src/site/course/course-map.ts';
+import { viewOf } from '../../../src/site/figures/small/view.ts';
+import { GLOSSARY } from '../../../src/site/glossary/catalogue.ts';
+import { questionOf } from '../../../src/site/quizzes/bank.ts';
+import {
+  elementsOf,
+  lessonSlugs,
+  parsePage,
+  readPage,
+  stringsIn,
+  textOf,
+} from '../../../tools/content/lesson-page.ts';
+import { termOrderProblems, unfoldedBlocks } from '../../../tools/content/term-order.ts';
+
+const FIGURES = '../../../src/site/figures/';
+const VIEW_MODULES = import.meta.glob('../../../src/site/figures/small/**/*views.tsx', { eager: true });
+const SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
+
+const isFigure = ({ name }) => name.endsWith('Figure');
+const unfoldedElements = (page) => unfoldedBlocks(page).flatMap(elementsOf);
+
+function figureText(name, view, lang) {
+  const [, path] = /import \{ VIEWS \} from '\.\/(.+)'/.exec(
+    readFileSync(lessonComponents().get(name), 'utf8'),
+  );
+  const View = viewOf(name, VIEW_MODULES[FIGURES + path].VIEWS, view);
+  return render(<View lang={lang} />).replace(/<[^>]*>/g, ' ');
+}
+
+function questionText(id, lang) {
+  const { question, options, items, pairs, why, typical } = localQuestion(questionOf(id), lang);
+  return stringsIn({ question, options, items, pairs, why, typical })
+    .join('\n')
+    .replace(/`[^`]*`/g, '');
+}
+
+/** Every point on the talk's slides 5 to 14, as a pattern for German and for English. */
+const TALK = {
+  5: [
+    ['Live-Migration', 'live migration'],
+    ['Voraussetzung für Hochverfügbarkeit', 'prerequisite for high availability'],
+    ['zentrale Verwaltungsoberfläche', 'central management interface'],
+    ['globales Server-Management', 'global server management'],
+  ],
+  6: [
+    [String.raw`\\frac\{\\text\{MTBF\}\}\{\\text\{MTBF\} \+ \\text\{MTTR\}\}`],
+    ['Einfache Verfügbarkeit 99,5 % 43,8 h', 'basic availability 99.5 % 43.8 h'],
+    ['Erhöhte Verfügbarkeit 99,9 % 8,8 h', 'increased availability 99.9 % 8.8 h'],
+    ['Cluster-Verfügbarkeit 99,99 % 0,53 h', 'cluster availability 99.99 % 0.53 h'],
+    ['Hochverfügbarkeit 99,999 % 0,08 h', 'high availability 99.999 % 0.08 h'],
+  ],
+  7: [
+    ['Single Node ZFS Dual Node Ceph.Cluster'],
+    ['SPoF ja nein nein', 'SPoF yes no no'],
+    ['Redundanz Disks Hardware alle Ebenen', 'redundancy disks hardware all levels'],
+    ['Wartung mit Downtime im Betrieb im Betrieb', 'maintenance with downtime while running while running'],
+    [
+      'hohe Wahrscheinlichkeit .* asynchrone .* kein Datendelta',
+      'high probability .* asynchronous .* no data delta',
+    ],
+    ['Einfache Verfügbarkeit Cluster-Verfügbarkeit Hochv', 'basic availability cluster availability high av'],
+  ],
+  8: [
+    ['silent data corruption'],
+    ['storage.manager'],
+    ['storage.hardware'],
+    ['Datenkapazität', 'data capacity'],
+    ['RAID-5 write hole'],
+    ['viele Fehlerquellen', 'many sources of error'],
+  ],
+  9: [['ZFS.Features']],
+  10: [
+    ['Auslastung', 'utilisation'],
+    ['Verkleinerung', 'shrinking'],
+    ['Erweiterung nur in vdevs', 'expansion only by vdevs'],
+  ],
+  11: [['ZFS dual.node cluster']],
+  12: [['live.demo'], ['Quorate: Yes']],
+  '13–14': [
+    ['Gonzalez.*Toponce.*dual.node.*cluster file ?system.*cluster manager'],
+    ['hyperconverged.*round-?up.*Ceph.*ZFS.*Ceph'],
+    [
+      'Einrichtung, Hochverfügbarkeit mit Ceph und Ausfalltest',
+      'setup, high availability with Ceph, and a failure test',
+    ],
+  ],
+};
+
+describe.each(LANGUAGES)('the core (%s)', (lang) => {
+  const pages = SLUGS.map((slug) => readPage(lang, slug));
+  const componentText = (name, { id, view }) => {
+    if (name === 'Check') return questionText(id, lang);
+    return isFigure({ name }) ? figureText(name, view, lang) : '';
+  };
+
+  it('explains each glossary term before its text, figures or questions use it', () => {
+    expect(termOrderProblems(pages, GLOSSARY, componentText)).toEqual([]);
+  });
+
+  it.each(pages)('$slug shows at least two figures', (page) => {
+    expect(unfoldedElements(page).filter(isFigure).length).toBeGreaterThanOrEqual(2);
+  });
+
+  it.each(pages)('$slug asks only questions that its unfolded sections answer', (page) => {
+    const checks = unfoldedElements(page).filter(({ name }) => name === 'Check');
+    const lessons = checks.map(({ attributes }) => questionOf(attributes.id).lesson);
+    expect(new Set(lessons)).toEqual(new Set([page.frontMatter.id]));
+  });
+
+  it.each(Object.entries(TALK))('quotes every point of slide %s', (slide, points) => {
+    const quoted = pages
+      .flatMap((page) => unfoldedElements(page).map((element) => ({ ...element, page })))
+      .filter(({ name, attributes }) => name === 'TalkSlide' && attributes.n === slide)
+      .map(({ node }) => `${textOf(lang, node)} ${node.children.map(({ value }) => value).join(' ')}`)
+      .join(' ')
+      .replace(/\s+/g, ' ');
+    for (const [de, en = de] of points) expect(quoted).toMatch(new RegExp({ de, en }[lang], 'i'));
+  });
+
+  it('marks its corrections to the availability table and to the limits of ZFS', () => {
+    const notes = (component) =>
+      pages
+        .flatMap(unfoldedElements)
+        .flatMap(({ name, node }) => (name === component ? textOf(lang, node) : []))
+        .join('\n');
+    expect(notes('Recomputed')).toMatch(/0[.,]88\sh/);
+    expect(notes('Stand')).toMatch(/zpool attach.*RAIDZ/);
+  });
+});
+
+describe('the check of the order of terms', () => {
+  const problems = (...texts) => {
+    const pages = texts.map(([slug, text]) => parsePage('en', slug, text));
+    return termOrderProblems(pages, GLOSSARY, (name) => (name === 'Check' ? 'What is a vdev?' : ''));
+  };
+  const explanation = ['zfs/basics', 'This is a **vdev**.'];
+
+  it.each([
+    ['in the text', 'Add two vdevs.'],
+    ['in a compound', 'Add a per-vdev limit.'],
+    ['in a table', '| a |\n| - |\n| vdev |'],
+    ['in a question', '<Check id="M5-Q21" />'],
+  ])('finds a term that comes too early %s', (_, text) => {
+    expect(problems(['raid/layers', text], explanation)).toEqual([
+      'raid/layers: "vdev" is used before its explanation',
+    ]);
+    expect(problems(explanation, ['raid/layers', text])).toEqual([]);
+  });
+
+  it('accepts a preview and a fold', () => {
+    expect(problems(['raid/layers', 'A <Preview>vdev</Preview> comes later.'], explanation)).toEqual([]);
+    expect(problems(['raid/layers', '<InDepth title="More">\n\nA vdev.\n\n</InDepth>'])).toEqual([]);
+  });
+
+  it('does not count a mention or a fold as the explanation', () => {
+    expect(problems(['zfs/basics', 'Add a vdev.'])).toEqual(['zfs/basics: "vdev" is not introduced in bold']);
+    const folded = ['zfs/basics', '<InDepth title="More">\n\nA **vdev**.\n\n</InDepth>'];
+    expect(problems(folded, ['zfs/pools', 'Add a vdev.'])).toHaveLength(1);
+  });
+});
