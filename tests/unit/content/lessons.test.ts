@@ -106,7 +106,7 @@ describe.each(['de', 'en'] as const)('the example in the manual (%s)', (lang) =>
 
   it('compiles with an import for every component, and gives the deck a slide', async () => {
     const { code } = await mdxToJs(withImports(withoutSlides(source), lessonComponents()));
-    expect(code).toContain('QuorumExplorer.astro');
+    expect(code).toContain('QuorumFigure.astro');
     expect(code).not.toContain('_missingMdxReference');
     expect(slidesIn(source, slug)).toContain('<Slide lesson="L1.5"');
   });
