@@ -193,8 +193,8 @@ test('a newcomer clicks through the first hour and keeps the result', async ({ p
   await changeLanguage(page, 'Deutsch');
   await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit', LONG_TIMEOUT);
   await expect(figures).toHaveText(measured);
-  await page.getByRole('link', { name: /^Weiter: 0\.1/ }).press('Enter');
-  await expect(page).toHaveURL(/\/getting-started\/.+/);
+  await page.getByRole('link', { name: /^Weiter: / }).press('Enter');
+  await expect(page).toHaveURL(/\/clustering\/what-a-cluster-is\//);
   await page.goto('/en/labs/lab-01/');
   await expect(admin.tree).toBeVisible(LONG_TIMEOUT);
   expect(complaints).toEqual([]);

@@ -67,7 +67,7 @@ test('an attempt survives a reload, a link to the lesson and a change of languag
   await page.getByRole('button', { name: 'Korrektur vorführen' }).click(PATIENT);
   await expect(page.locator('.guide h2')).toHaveText(joinCluster.mistake.wayBack.title);
   await changeLanguage(page, 'English');
-  await page.getByRole('link', { name: /^Back to lesson/ }).click(PATIENT);
+  await page.getByRole('link', { name: 'Back to the lesson' }).click(PATIENT);
   await page.getByRole('link', { name: 'Continue lab' }).click();
   await expect(page.locator('.lab-figures')).toHaveText(`Cluster time: ${figures?.[0]} · Inputs: 6`, PATIENT);
 });

@@ -1,11 +1,14 @@
 import { expect, test } from '@playwright/test';
-import { formatRecord } from '../../src/course/record/format.ts';
-import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
-import { COURSE } from '../../src/site/course/course-map.ts';
+import { formatRecord, parseRecord } from '../../src/course/record/format.ts';
+import { EMPTY_RECORD, readSection, withEntry } from '../../src/course/record/record.ts';
+import { CORE_LESSONS, COURSE } from '../../src/site/course/course-map.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 
-test('one button leads from the finished first hour through module 0 into module 1', async ({ page }) => {
+test('one button leads from the finished first hour through the core to the deeper lessons', async ({
+  page,
+}) => {
+  test.setTimeout(180_000);
   const complaints = collectPageErrors(page);
   const record = withEntry(EMPTY_RECORD, 'labs', 'first-hour', { finishedAt: 1, hints: 2, solutions: 3 }, 1);
   await page.goto('/en/about/');
@@ -20,16 +23,18 @@ test('one button leads from the finished first hour through module 0 into module
   await expectNoViolations(page);
 
   const next = page.getByRole('link', { name: /^Continue: / });
-  for (const slug of [...COURSE[0].lessons.map((lesson) => lesson.slug), 'quiz']) {
+  for (const { slug } of CORE_LESSONS) {
     await next.press('Enter');
-    await page.waitForURL(`**/en/getting-started/${slug}/`);
-    await expect(page.locator('main a[href*="first-hour"]')).toHaveCount(0);
+    await page.waitForURL(`**/${slug}/`);
   }
-  await page.getByRole('link', { name: 'Skip the quiz' }).press('Enter');
-  await page.waitForURL('**/en/clustering/what-a-cluster-is/');
   await next.press('Enter');
-  await page.waitForURL('**/en/clustering/live-migration/');
-  await page.goto('/en/');
-  await expect(next).toHaveText('Continue: 1.2 Live migration');
+  await page.waitForURL('**/en/course/quiz/');
+  await expect(page.locator('.quiz-start')).toContainText('8');
+  await expectNoViolations(page);
+  await page.getByRole('link', { name: 'Skip the quiz' }).press('Enter');
+  await page.waitForURL('**/en/clustering/central-management/');
+
+  const stored = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /'))).record;
+  expect([...readSection(stored, 'required').keys()]).toEqual(['L5.5', 'L7.5']);
   expect(complaints).toEqual([]);
 });

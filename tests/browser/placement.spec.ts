@@ -4,7 +4,7 @@ import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { shownOrder } from '../../src/course/quiz/shuffle.ts';
 import { parseRecord } from '../../src/course/record/format.ts';
 import { readEntry } from '../../src/course/record/record.ts';
-import { COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../src/site/course/course-map.ts';
+import { CORE_LESSONS, COURSE, LESSONS, PLACEMENT_QUESTIONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../src/site/quizzes/placement.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
@@ -66,7 +66,7 @@ test('the placement test works by keyboard, survives a reload and moves the star
     `You can skip ${SKIPPED.length} of ${LESSONS.length} lessons.`,
   );
   const next = await page.locator('[data-control=next-step]').innerText();
-  expect(next).toContain(`Continue: ${LESSONS.find(({ id }) => !SKIPPED.includes(id)).id.slice(1)}`);
+  expect(next).toContain(`Continue: ${CORE_LESSONS.find(({ id }) => !SKIPPED.includes(id)).title.en}`);
   await expect(page.locator('.answer-review summary')).toHaveCount(keys.filter((key) => key === '0').length);
   await page.locator('.answer-review summary').first().press('Enter');
   await expect(page.locator('.answer-review .question')).toBeVisible();
