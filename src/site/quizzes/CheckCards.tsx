@@ -31,8 +31,8 @@ function Rows({ lang, question }: Props<Extract<LocalQuestion, { type: 'order' |
   return (
     <>
       {rows.map(({ left, right, why }) => (
-        <AnswerCard key={left} lang={lang} text={left} solution={right} why={why}>
-          <select class="input" autocomplete="off">
+        <AnswerCard key={left} lang={lang} part={left} text="" solution={right} why={why}>
+          <select class="input" aria-label={plain(left)} autocomplete="off">
             <option value="-1">{text('matchNone')}</option>
             {shownOrder(question, 0).map((at) => (
               <option key={at} value={at}>
