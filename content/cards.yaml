@@ -13,7 +13,7 @@
 
 - id: qm-migrate
   kind: command
-  lesson: L1.2
+  lesson: L1.4
   front:
     de: Wie migrieren Sie die laufende VM 100 mit lokalen Disks auf PMX2?
     en: How do you migrate running VM 100, which has local disks, to PMX2?
@@ -23,7 +23,7 @@
 
 - id: pct-migrate
   kind: command
-  lesson: L1.2
+  lesson: L1.4
   front:
     de: Wie migrieren Sie den laufenden Container 101 auf PMX2?
     en: How do you migrate running container 101 to PMX2?
@@ -43,7 +43,7 @@
 
 - id: maintenance
   kind: command
-  lesson: L3.1
+  lesson: L7.5
   front:
     de: Wie ziehen Sie vor einer Wartung alle HA-Gäste von PMX2 ab?
     en: How do you move all HA guests off PMX2 before maintenance?
@@ -255,11 +255,11 @@
   kind: figure
   lesson: L2.1
   front:
-    de: Wie ergibt sich die Verfügbarkeit aus MTTF und MTTR?
-    en: How do you calculate availability from MTTF and MTTR?
+    de: Wie ergibt sich die Verfügbarkeit aus MTBF und MTTR?
+    en: How do you calculate availability from MTBF and MTTR?
   back:
-    de: MTTF / (MTTF + MTTR)
-    en: MTTF / (MTTF + MTTR)
+    de: MTBF / (MTBF + MTTR)
+    en: MTBF / (MTBF + MTTR)
 
 - id: three-nines
   kind: figure
@@ -403,7 +403,7 @@
 
 - id: ceph-usable
   kind: figure
-  lesson: L10.2
+  lesson: L10.1
   front:
     de: Welcher Anteil der Rohkapazität bleibt bei Ceph mit `size 3` nutzbar?
     en: What share of the raw capacity is usable in Ceph with `size 3`?

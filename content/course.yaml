@@ -35,7 +35,7 @@ modules:
   - id: M1
     slug: clustering
     slides: '5'
-    placement: [M1-Q1, M1-Q2, M1-Q4, M1-Q5, M1-Q9, M1-Q11, M1-Q16, M1-Q17, M1-Q19, M1-Q20]
+    placement: [M1-Q1, M1-Q2, M1-Q4, M1-Q5, M1-Q9, M1-Q11, M1-Q16, M1-Q17, M1-Q19, M1-Q20, M1-Q22]
     title:
       de: 'Clustering: die Vorteile'
       en: 'Clustering: the benefits'
@@ -99,8 +99,8 @@ modules:
         en: Each extra **nine** divides the permitted downtime by ten.
       - de: '**Redundanz** hilft nur, solange keine gemeinsame Ursache beide Seiten trifft.'
         en: '**Redundancy** helps only as long as no common cause affects both sides.'
-      - de: Ein Failover dauert **zwei bis drei Minuten** plus Bootzeit.
-        en: A failover takes **two to three minutes** plus boot time.
+      - de: Bei einem Failover antwortet der Gast nach **etwa vier Minuten** wieder.
+        en: A failover takes **about four minutes** until the guest responds again.
     lessons:
       - id: L2.1
         slug: formula

@@ -22,7 +22,7 @@
     forms: ['downtime']
     definition: 'The time during which a service is unusable. The service agreement defines whether planned maintenance counts.'
 - id: reliability
-  lesson: availability/formula
+  lesson: availability/mttr
   de:
     term: 'Zuverlässigkeit'
     forms: ['Zuverlässigkeit']
@@ -32,7 +32,7 @@
     forms: ['reliability']
     definition: 'The probability of getting through a period without any failure. Not the same as availability.'
 - id: mttf
-  lesson: availability/formula
+  lesson: availability/mttr
   de:
     term: 'MTTF'
     full: 'Mean Time To Failure'
@@ -209,7 +209,7 @@
     forms: ['quorum']
     definition: 'The minimum number of votes that a part of the cluster needs in order to act: more than half of the total.'
 - id: partition
-  lesson: clustering/quorum
+  lesson: clustering/central-management
   notIn: [raid, zfs, zfs-limits]
   de:
     term: 'Partition'

@@ -8,7 +8,7 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#von-prozent-zu-ausfallzeit'
+    de: '#vom-prozentwert-zur-ausfallzeit'
     en: '#from-percentage-to-downtime'
   question:
     de: Ein Vertrag verlangt {goal} % Verfügbarkeit im Jahr (8.760 h). Wie viele Minuten darf der Dienst insgesamt ausfallen?
@@ -55,8 +55,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#mtbf-oder-mttf'
-    en: '#mtbf-or-mttf'
+    de: '#mtbf-und-mttr'
+    en: '#mtbf-and-mttr'
   question:
     de: Ein Datenblatt nennt eine MTBF, und Sie wollen mit MTBF / (MTBF + MTTR) rechnen. Was muss die MTBF bedeuten, damit das exakt stimmt?
     en: A data sheet gives an MTBF, and you want to use MTBF / (MTBF + MTTR). What must the MTBF mean for the result to be exact?
@@ -65,8 +65,8 @@
       en: The mean operating time until the next failure
       right: true
       why:
-        de: Dann ist sie die MTTF, und der Nenner ist ein ganzer Zyklus aus Betrieb und Reparatur.
-        en: It is then the MTTF, and the denominator is one full cycle of operation and repair.
+        de: Dann ist der Nenner ein ganzer Zyklus aus Betrieb und Reparatur.
+        en: The denominator is then one full cycle of operation and repair.
     - de: Die mittlere Zeit von Ausfall zu Ausfall
       en: The mean time from one failure to the next
       why:
@@ -145,8 +145,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#mtbf-und-mttr'
-    en: '#mtbf-and-mttr'
+    de: '#bessere-hardware-oder-schnellere-wiederherstellung'
+    en: '#better-hardware-or-faster-recovery'
   question:
     de: Ein teurerer Server würde dreimal so lange ohne Ausfall laufen wie Ihr jetziger. Welche Maßnahme bringt dieselbe Verfügbarkeit?
     en: A more expensive server would run three times as long between failures as your current one. Which measure gives you the same availability?
@@ -155,8 +155,8 @@
       en: Cutting the repair time from 12 to 4 hours
       right: true
       why:
-        de: Es zählt nur das Verhältnis von MTTR zu MTTF. Ein Drittel der MTTR wirkt wie die dreifache MTTF.
-        en: Only the ratio of MTTR to MTTF counts. A third of the MTTR has the same effect as three times the MTTF.
+        de: Es zählt nur das Verhältnis von MTTR zu MTBF. Ein Drittel der MTTR wirkt wie die dreifache MTBF.
+        en: Only the ratio of MTTR to MTBF counts. A third of the MTTR has the same effect as three times the MTBF.
     - de: Die Reparatur von 12 auf 9 Stunden verkürzen
       en: Cutting the repair time from 12 to 9 hours
       why:
@@ -167,11 +167,11 @@
       why:
         de: Häufigere Backups senken den Datenverlust, aber nicht die Ausfallzeit.
         en: More frequent backups reduce data loss, but not downtime.
-    - de: Den Server nach einem Drittel der MTTF vorsorglich tauschen
-      en: Replacing the server after a third of its MTTF
+    - de: Den Server nach einem Drittel der MTBF vorsorglich tauschen
+      en: Replacing the server after a third of its MTBF
       why:
-        de: Die MTTF ist keine Lebensdauer. Ein neues Gerät hat dieselbe Ausfallrate.
-        en: The MTTF is not a lifetime, and a new device has the same failure rate.
+        de: Die MTBF ist keine Lebensdauer. Ein neues Gerät hat dieselbe Ausfallrate.
+        en: The MTBF is not a lifetime, and a new device has the same failure rate.
 
 - id: M2-Q7
   revision: 3
@@ -182,8 +182,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#von-prozent-zu-ausfallzeit'
-    en: '#from-percentage-to-downtime'
+    de: '#die-tabelle-des-vortrags-und-ihr-fehler'
+    en: '#the-talks-table-and-a-slip-in-it'
   question:
     de: Vier Angebote messen die Verfügbarkeit über verschiedene Zeiträume. Wie lange darf ein einzelner Ausfall jeweils höchstens dauern?
     en: Four offers measure availability over different periods. What is the longest single outage that each allows?
@@ -270,13 +270,13 @@
   revision: 2
   type: multiple
   level: understand
-  lesson: L2.2
+  lesson: L2.4
   source:
     title: BSI HV-Kompendium; Harvard Research Group, AEC
     url: https://web.archive.org/web/20080420200257/http:/www.tecchannel.de/test_technik/grundlagen/430342/index12.html
   read:
-    de: '#verfügbarkeitsklassen'
-    en: '#availability-classes'
+    de: '#verfügbarkeit-im-vertrag'
+    en: '#availability-in-a-contract'
   question:
     de: Eine Ausschreibung verlangt nur „Hochverfügbarkeit, Klasse 4“. Was müssen Sie klären, bevor Sie zusagen?
     en: A tender only asks for “high availability, class 4”. What do you need to clarify before you commit?
@@ -402,8 +402,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#pro-jahr-oder-pro-monat'
-    en: '#per-year-or-per-month'
+    de: '#die-tabelle-des-vortrags-und-ihr-fehler'
+    en: '#the-talks-table-and-a-slip-in-it'
   question:
     de: Ihr Vertrag sagt {goal} % je Monat (730 h) zu. Wie viele Minuten darf ein einzelner Ausfall höchstens dauern?
     en: Your contract promises {goal} % per month (730 h). What is the longest single outage you can afford, in minutes?
@@ -452,23 +452,23 @@
     de: '#mtbf-und-mttr'
     en: '#mtbf-and-mttr'
   question:
-    de: Ein Server hat eine MTTF von {mttf} h und soll {goal} % erreichen. Wie viele Stunden darf eine Reparatur im Mittel dauern?
-    en: A server has an MTTF of {mttf} h and has to reach {goal} %. How many hours may a repair take on average?
+    de: Ein Server hat eine MTBF von {mttf} h und soll {goal} % erreichen. Wie viele Stunden darf eine Reparatur im Mittel dauern?
+    en: A server has an MTBF of {mttf} h and has to reach {goal} %. How many hours may a repair take on average?
   answer: { value: '{answer}', unit: h, tolerance: 0.1 }
   why:
-    de: MTTR = MTTF · (1 − A) / A, also etwa {mttf} h · {share} = {answer} h.
-    en: MTTR = MTTF · (1 − A) / A, which is about {mttf} h · {share} = {answer} h.
+    de: Stellen Sie die Formel für die Verfügbarkeit A um. Dann ist MTTR = MTBF · (1 − A) / A, also etwa {mttf} h · {share} = {answer} h.
+    en: Rearranging the formula for the availability A gives MTTR = MTBF · (1 − A) / A, which is about {mttf} h · {share} = {answer} h.
 
 - id: M2-Q16
   type: numeric
   level: apply
   template: fleet-failures
-  lesson: L2.1
+  lesson: L2.4
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#verbreitete-irrtümer'
-    en: '#common-misconceptions'
+    de: '#die-mtbf-im-datenblatt'
+    en: '#mtbf-on-a-data-sheet'
   question:
     de: Sie betreiben {disks} Disks mit einer MTBF von {mtbf} h rund um die Uhr. Mit wie vielen Ausfällen im Jahr rechnen Sie laut Datenblatt, auf eine Nachkommastelle?
     en: You run {disks} disks with an MTBF of {mtbf} h around the clock. According to the data sheet, how many failures a year should you expect, to one decimal place?
@@ -553,8 +553,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#mtbf-und-mttr'
-    en: '#mtbf-and-mttr'
+    de: '#bessere-hardware-oder-schnellere-wiederherstellung'
+    en: '#better-hardware-or-faster-recovery'
   question:
     de: Ein Node fällt aus. Seine VM läuft nach vier Minuten auf dem anderen Node, das Mainboard wird nach zwei Tagen getauscht. Welche Zeit zählt als MTTR für die Verfügbarkeit des Dienstes?
     en: A node fails. Its VM is running on the other node after four minutes, and the mainboard is replaced after two days. Which time counts as the MTTR for the service’s availability?
@@ -588,8 +588,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#pro-jahr-oder-pro-monat'
-    en: '#per-year-or-per-month'
+    de: '#vom-prozentwert-zur-ausfallzeit'
+    en: '#from-percentage-to-downtime'
   question:
     de: Zwei Dienste hatten im letzten Jahr beide 99,9 % Verfügbarkeit. Was wissen Sie damit sicher?
     en: Two services both had 99.9 % availability last year. What does that tell you for certain?

@@ -178,13 +178,13 @@
   type: numeric
   level: apply
   template: ceph-capacity
-  lesson: L10.2
+  lesson: L10.1
   source:
     title: 'Proxmox VE: Deploy Hyper-Converged Ceph Cluster'
     url: https://pve.proxmox.com/wiki/Deploy_Hyper-Converged_Ceph_Cluster
   read:
-    de: '#nutzbare-kapazität'
-    en: '#usable-capacity'
+    de: '#nutzkapazität-von-ceph-und-zfs'
+    en: '#usable-capacity-of-ceph-and-zfs'
   question:
     de: Ihr Ceph-Cluster hat {nodes} Nodes mit je {disks} SSDs zu {size} TB. Wie viele TB an Daten passen bei `size 3` hinein, ohne Reserve gerechnet?
     en: Your Ceph cluster has {nodes} nodes, each with {disks} SSDs of {size} TB. How many TB of data fit with `size 3`, before any reserve?
@@ -211,8 +211,8 @@
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#asynchrone-und-synchrone-replikation'
-    en: '#asynchronous-and-synchronous-replication'
+    de: '#drei-nodes-verkraften-einen-ausfall'
+    en: '#three-nodes-tolerate-one-failure'
   question:
     de: Sie wechseln von ZFS-Replikation zu Ceph. Was bleibt dabei gleich?
     en: You switch from ZFS replication to Ceph. What stays the same?
@@ -221,23 +221,23 @@
       en: The wait in a failover
       right: true
       why:
-        de: Watchdog und Locks arbeiten unabhängig vom Storage.
-        en: The watchdog and the locks work independently of the storage.
+        de: Das Fencing arbeitet mit jedem Storage auf dieselbe Weise.
+        en: Fencing works in the same way with any storage.
     - de: Der Datenverlust bei einem Node-Ausfall
       en: The data loss when a node fails
       why:
         de: Mit Ceph geht kein bestätigter Schreibvorgang mehr verloren.
         en: With Ceph, no acknowledged write is lost any more.
-    - de: Die Latenz synchroner Schreibvorgänge
-      en: The latency of synchronous writes
+    - de: Die Dauer eines Schreibvorgangs
+      en: The time it takes to confirm a write
       why:
         de: Sie steigt, weil jeder Schreibvorgang auf das Netz wartet.
         en: It rises, because every write has to wait for the network.
     - de: Die Datenmenge bei einer Live-Migration einer VM
       en: The amount of data sent in a live migration
       why:
-        de: Mit Ceph entfällt das Delta der Disk, übertragen wird nur der RAM.
-        en: With Ceph there is no disk delta to send, only the RAM.
+        de: Mit Ceph sehen alle Nodes die Disk bereits, übertragen wird nur der Arbeitsspeicher.
+        en: With Ceph, all nodes already see the disk, so only the memory is sent.
 
 - id: M10-Q7
   revision: 2
@@ -285,8 +285,8 @@
     title: 'Proxmox VE: Deploy Hyper-Converged Ceph Cluster'
     url: https://pve.proxmox.com/wiki/Deploy_Hyper-Converged_Ceph_Cluster
   read:
-    de: '#wann-genügt-zfs-wann-brauchen-sie-ceph'
-    en: '#when-is-zfs-enough-and-when-do-you-need-ceph'
+    de: '#was-sollten-sie-wählen'
+    en: '#which-one-should-you-choose'
   question:
     de: Ein Kunde schwankt zwischen ZFS-Replikation und Ceph. Welche Umstände sprechen für ZFS?
     en: A customer is torn between ZFS replication and Ceph. Which circumstances favour ZFS?
@@ -403,8 +403,8 @@
     title: 'Proxmox VE: Deploy Hyper-Converged Ceph Cluster'
     url: https://pve.proxmox.com/wiki/Deploy_Hyper-Converged_Ceph_Cluster
   read:
-    de: '#die-komponenten-von-ceph'
-    en: '#cephs-components'
+    de: '#nutzkapazität-von-ceph-und-zfs'
+    en: '#usable-capacity-of-ceph-and-zfs'
   question:
     de: Ein Ceph-Cluster mit `size 3` hat {raw} TB Rohkapazität und warnt ab 85 % Füllstand. Bei wie vielen TB an Gastdaten ist diese Schwelle spätestens erreicht?
     en: A Ceph cluster with `size 3` has {raw} TB of raw capacity and warns when it is 85 % full. At how many TB of guest data does it reach this threshold at the latest?
@@ -422,13 +422,13 @@
   type: numeric
   level: apply
   template: dual-node-capacity
-  lesson: L10.2
+  lesson: L10.1
   source:
     title: 'Proxmox VE: Deploy Hyper-Converged Ceph Cluster'
     url: https://pve.proxmox.com/wiki/Deploy_Hyper-Converged_Ceph_Cluster
   read:
-    de: '#nutzbare-kapazität'
-    en: '#usable-capacity'
+    de: '#nutzkapazität-von-ceph-und-zfs'
+    en: '#usable-capacity-of-ceph-and-zfs'
   question:
     de: 'Zum Vergleich mit Ceph rechnen Sie zwei Nodes durch: Jeder hat {disks} SSDs zu {size} TB in Zweier-Mirrors, und alle Gäste werden repliziert. Wie viele TB an Gastdaten passen insgesamt hinein, ohne Reserve?'
     en: 'For a comparison with Ceph, you size two nodes: each has {disks} SSDs of {size} TB in two-way mirrors, and all guests are replicated. How many TB of guest data fit in total, before any reserve?'
@@ -522,8 +522,8 @@
     title: 'Proxmox VE: Deploy Hyper-Converged Ceph Cluster'
     url: https://pve.proxmox.com/wiki/Deploy_Hyper-Converged_Ceph_Cluster
   read:
-    de: '#asynchrone-und-synchrone-replikation'
-    en: '#asynchronous-and-synchronous-replication'
+    de: '#ceph-wartet-auf-jede-kopie'
+    en: '#ceph-waits-for-every-copy'
   question:
     de: Nach dem Umzug von lokalem ZFS auf Ceph mit denselben SSDs schafft eine Datenbank weniger Commits pro Sekunde. Der Cluster ist gesund. Woran liegt das?
     en: After moving from local ZFS to Ceph on the same SSDs, a database manages fewer commits per second. The cluster is healthy. Why is that?
@@ -534,21 +534,21 @@
       why:
         de: Ceph schreibt synchron über das Netz. Das ist der Preis dafür, dass kein Datendelta entsteht.
         en: Ceph writes synchronously over the network, which is the price of having no data delta.
-    - de: Jeder Commit läuft über die Monitore.
-      en: Every commit passes through the monitors.
+    - de: Jeder Commit läuft über die Verwaltungsdienste von Ceph.
+      en: Every commit passes through Ceph’s management services.
       why:
-        de: Der Client berechnet den Ort selbst und spricht direkt mit den OSDs.
-        en: The client calculates the location itself and talks directly to the OSDs.
+        de: Die Daten gehen ohne Umweg an die Nodes, die sie speichern.
+        en: The data goes directly to the nodes that store it.
     - de: Jeder Commit läuft über Corosync.
       en: Every commit goes via Corosync.
       why:
         de: Corosync verteilt nur Konfiguration und keine Daten von Gästen.
         en: Corosync distributes only configuration, never guest data.
-    - de: Jeder Commit wartet auf den Metadatenserver.
-      en: Every commit waits for the MDS.
+    - de: Jeder Commit wartet auf einen Server für Dateinamen.
+      en: Every commit waits for a server that tracks file names.
       why:
-        de: VM-Disks sind Blockgeräte und kommen ohne Metadatenserver aus.
-        en: VM disks are block devices and need no metadata server.
+        de: Ceph speichert die Disk einer VM als Blöcke und kennt die Dateien darauf nicht.
+        en: Ceph stores a VM’s disk as blocks and knows nothing about the files on it.
 
 - id: M10-Q16
   type: single
@@ -558,8 +558,8 @@
     title: 'Proxmox VE: Deploy Hyper-Converged Ceph Cluster'
     url: https://pve.proxmox.com/wiki/Deploy_Hyper-Converged_Ceph_Cluster
   read:
-    de: '#asynchrone-und-synchrone-replikation'
-    en: '#asynchronous-and-synchronous-replication'
+    de: '#ceph-wartet-auf-jede-kopie'
+    en: '#ceph-waits-for-every-copy'
   question:
     de: In Ihrem Cluster fällt das Storage-Netz aus, Corosync hat eigene Netze. Wie unterscheidet sich die Folge bei Ceph und bei ZFS-Replikation?
     en: The storage network in your cluster fails, while Corosync has its own networks. How does the effect differ between Ceph and ZFS replication?

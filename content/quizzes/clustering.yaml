@@ -44,8 +44,8 @@
     title: 'Proxmox VE Administration Guide: Proxmox Cluster File System (pmxcfs)'
     url: https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
   read:
-    de: '#pmxcfs-verteilt-die-konfiguration'
-    en: '#pmxcfs-replicates-the-configuration'
+    de: '#jeder-node-hat-dieselbe-konfiguration'
+    en: '#every-node-has-the-same-configuration'
   question:
     de: Sie ändern auf PMX1 eine Datei in `/etc/pve` und sehen die Änderung sofort auf PMX2. Wie ist sie dorthin gekommen?
     en: You edit a file in `/etc/pve` on PMX1 and see the change on PMX2 straight away. How did it get there?
@@ -54,23 +54,23 @@
       en: pmxcfs distributed it through Corosync.
       right: true
       why:
-        de: Jeder Node hält eine vollständige Kopie und wendet jede Änderung in derselben Reihenfolge an.
-        en: Every node keeps a full copy and applies every change in the same order.
+        de: Jeder Node hält eine vollständige Kopie und erhält jede Änderung sofort.
+        en: Every node keeps a full copy and receives every change straight away.
     - de: PMX2 bindet das Verzeichnis von PMX1 per NFS ein.
       en: PMX2 mounts the directory from PMX1 over NFS.
       why:
         de: Dann wäre PMX1 unverzichtbar. Tatsächlich hat jeder Node eine eigene Kopie.
         en: That would make PMX1 indispensable. In fact, every node has its own copy.
-    - de: Ein Replikationsjob hat sie mit ZFS gesendet.
-      en: A replication job sent it with ZFS.
+    - de: Ein regelmäßiger Kopierjob hat sie gesendet.
+      en: A scheduled copy job sent it over.
       why:
-        de: Replikationsjobs kopieren nur Disks von Gästen, und das höchstens einmal pro Minute.
-        en: Replication jobs copy only guest disks, and no more than once a minute.
+        de: Ein Job nach Zeitplan käme erst später. Die Konfiguration wird bei jeder Änderung verteilt.
+        en: A scheduled job would run only later. The configuration is distributed with every change.
     - de: Sie liegt auf gemeinsamem Storage.
       en: It is kept on shared storage.
       why:
-        de: Der Cluster braucht keinen gemeinsamen Storage. Die Datenbank liegt auf der Systemdisk jedes Nodes.
-        en: A cluster needs no shared storage. The database is on each node’s system disk.
+        de: Der Cluster braucht keinen gemeinsamen Storage. Jeder Node speichert die Konfiguration selbst.
+        en: A cluster needs no shared storage. Each node stores the configuration itself.
 
 - id: M1-Q3
   revision: 2
@@ -81,19 +81,19 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#pre-copy-den-arbeitsspeicher-in-runden-kopieren'
-    en: '#pre-copy-sending-memory-in-rounds'
+    de: '#änderungen-in-immer-kürzeren-runden-senden'
+    en: '#send-the-changes-in-ever-shorter-rounds'
   question:
     de: Sie migrieren eine laufende VM mit lokaler Disk. In welcher Reihenfolge geschieht Folgendes?
     en: You migrate a running VM that has a local disk. In what order do these steps happen?
   items:
-    - de: Auf dem Ziel startet eine angehaltene VM.
-      en: A paused VM starts on the target.
+    - de: Das Ziel bereitet eine leere VM vor.
+      en: The target prepares an empty VM.
       why:
         de: Sie muss bereitstehen, um Disk und Arbeitsspeicher zu empfangen.
         en: It has to be there to receive the disk and the memory.
-    - de: Die Disk wird abgeglichen.
-      en: The disk is synchronised.
+    - de: Die Disk wird kopiert.
+      en: The disk is copied.
       why:
         de: Das dauert meist am längsten und geschieht deshalb vor dem Arbeitsspeicher.
         en: This usually takes longest, so it comes before the memory.
@@ -105,8 +105,8 @@
     - de: Die VM pausiert, und der Rest wird übertragen.
       en: The VM pauses and the remainder is sent.
       why:
-        de: Nur im Stillstand ändern sich keine weiteren Seiten mehr.
-        en: Pages stop changing only when the VM is paused.
+        de: Nur im Stillstand ändert sich der Arbeitsspeicher nicht mehr.
+        en: The memory stops changing only when the VM is paused.
     - de: Die VM läuft auf dem Ziel weiter.
       en: The VM resumes on the target.
       why:
@@ -122,12 +122,12 @@
   level: apply
   topics: [migration-duration]
   template: pre-copy
-  lesson: L1.2
+  lesson: L1.4
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#dauer-und-konvergenz'
-    en: '#duration-and-convergence'
+    de: '#wie-lange-eine-live-migration-dauert'
+    en: '#how-long-a-live-migration-takes'
   question:
     de: Sie migrieren eine VM mit {ram} GiB belegtem Arbeitsspeicher. Das Netz überträgt {bandwidth} GiB/s, und der Gast ändert {dirty} GiB/s. Wie viele Sekunden dauert das Kopieren ungefähr?
     en: You migrate a VM that uses {ram} GiB of memory. The network carries {bandwidth} GiB/s, and the guest changes {dirty} GiB/s. About how many seconds does the copying take?
@@ -150,14 +150,14 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#dauer-und-konvergenz'
-    en: '#duration-and-convergence'
+    de: '#das-netz-muss-schneller-sein-als-die-vm'
+    en: '#the-network-must-be-faster-than-the-vm'
   question:
     de: Die Live-Migration eines Datenbankservers kopiert Runde um Runde, doch die Restmenge wird nicht kleiner. Was ist die Ursache?
     en: The live migration of a database server copies round after round, but the remainder does not shrink. What is the cause?
   options:
-    - de: Der Gast ändert seine Seiten schneller, als das Netz sie übertragen kann.
-      en: The guest changes pages faster than the network can send them.
+    - de: Der Gast ändert seinen Speicher schneller, als das Netz ihn übertragen kann.
+      en: The guest changes memory faster than the network can send it.
       right: true
       why:
         de: Dann hinterlässt jede Runde wieder so viel, wie sie kopiert hat. Es hilft ein schnelleres Netz oder weniger Last.
@@ -188,11 +188,11 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#nur-eine-partition-kann-das-quorum-haben'
-    en: '#only-one-partition-can-have-quorum'
+    de: '#quorum-heißt-mehr-als-die-hälfte-der-stimmen'
+    en: '#quorum-means-more-than-half-of-the-votes'
   question:
-    de: Ihr Cluster hat {nodes} Nodes mit je einer Stimme und kein QDevice. Wie viele Nodes müssen einander erreichen, damit Sie noch Gäste starten können?
-    en: Your cluster has {nodes} nodes with one vote each and no QDevice. How many nodes must be able to reach each other for you to start guests?
+    de: Ihr Cluster hat {nodes} Nodes mit je einer Stimme. Wie viele Nodes müssen einander erreichen, damit Sie noch Gäste starten können?
+    en: Your cluster has {nodes} nodes with one vote each. How many nodes must be able to reach each other for you to start guests?
   answer: { value: '{answer}', tolerance: 0 }
   why:
     de: 'Das Quorum verlangt mehr als die Hälfte der Stimmen: {half} + 1 = {answer}.'
@@ -213,8 +213,8 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#was-ohne-quorum-geschieht'
-    en: '#what-happens-without-quorum'
+    de: '#quorum-heißt-mehr-als-die-hälfte-der-stimmen'
+    en: '#quorum-means-more-than-half-of-the-votes'
   question:
     de: Mehrere Nodes sind ausgefallen. Auf PMX1 laufen VMs ohne HA. Was gilt dort jetzt?
     en: Several nodes have failed. PMX1 runs VMs that are not managed by HA. What is the situation on PMX1 now?
@@ -253,13 +253,13 @@
   revision: 2
   type: multiple
   level: understand
-  lesson: L1.2
+  lesson: L1.4
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#voraussetzungen-für-die-live-migration'
-    en: '#requirements-for-live-migration'
+    de: '#gäste-mit-qm-migrate-und-pct-migrate-verschieben'
+    en: '#move-guests-with-qm-migrate-and-pct-migrate'
   question:
     de: Vor einer Wartung wollen Sie einen laufenden Container auf einen anderen Node verschieben. Womit müssen Sie rechnen?
     en: Before maintenance, you want to move a running container to another node. What should you expect?
@@ -328,13 +328,13 @@
   revision: 2
   type: single
   level: analyse
-  lesson: L1.1
+  lesson: L1.4
   source:
     title: 'Proxmox-Wiki: Proxmox Cluster File System (pmxcfs)'
     url: https://pve.proxmox.com/wiki/Proxmox_Cluster_File_System_(pmxcfs)
   read:
-    de: '#die-datei-verschieben-heißt-den-gast-verschieben'
-    en: '#moving-the-file-is-moving-the-guest'
+    de: '#so-erreicht-etcpve-jeden-node'
+    en: '#how-etcpve-reaches-every-node'
   question:
     de: PMX1 ist sicher ausgeschaltet, der Cluster hat Quorum. Sie verschieben `100.conf` in `/etc/pve/nodes` vom Verzeichnis von PMX1 in das von PMX2. Was bewirkt das?
     en: PMX1 is definitely powered off, and the cluster has quorum. In `/etc/pve/nodes`, you move `100.conf` from the directory of PMX1 to that of PMX2. What does this do?
@@ -371,11 +371,11 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#nur-eine-partition-kann-das-quorum-haben'
-    en: '#only-one-partition-can-have-quorum'
+    de: '#quorum-heißt-mehr-als-die-hälfte-der-stimmen'
+    en: '#quorum-means-more-than-half-of-the-votes'
   question:
-    de: 'Ein defekter Switch teilt einen Cluster aus {nodes} Nodes ohne QDevice in zwei Gruppen: {first} auf der Seite von PMX1, {second} auf der anderen. Wo können Sie noch Gäste starten?'
-    en: 'A faulty switch splits a cluster of {nodes} nodes without a QDevice into two groups: {first} on the side of PMX1 and {second} on the other. Where can you still start guests?'
+    de: 'Ein defekter Switch teilt einen Cluster aus {nodes} Nodes mit je einer Stimme in zwei Gruppen: {first} auf der Seite von PMX1, {second} auf der anderen. Wo können Sie noch Gäste starten?'
+    en: 'A faulty switch splits a cluster of {nodes} nodes with one vote each into two groups: {first} on the side of PMX1 and {second} on the other. Where can you still start guests?'
   watch: '{watch}'
   options:
     - de: Nur auf der Seite von PMX1
@@ -416,8 +416,8 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#nur-eine-partition-kann-das-quorum-haben'
-    en: '#only-one-partition-can-have-quorum'
+    de: '#quorum-heißt-mehr-als-die-hälfte-der-stimmen'
+    en: '#quorum-means-more-than-half-of-the-votes'
   question:
     de: Ihr Cluster hat {nodes} Nodes mit je einer Stimme. Wie viele darf ein Switch-Ausfall höchstens abtrennen, damit der Rest Quorum behält?
     en: Your cluster has {nodes} nodes with one vote each. How many can a switch failure cut off, at most, without the rest losing quorum?
@@ -440,13 +440,13 @@
   level: apply
   topics: [migration-duration]
   template: migration-bandwidth
-  lesson: L1.2
+  lesson: L1.4
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#dauer-und-konvergenz'
-    en: '#duration-and-convergence'
+    de: '#wie-lange-eine-live-migration-dauert'
+    en: '#how-long-a-live-migration-takes'
   question:
     de: Eine VM belegt {ram} GiB Arbeitsspeicher und ändert davon {dirty} GiB/s. Wie viele GiB/s muss das Netz übertragen, damit die Live-Migration in {seconds} s fertig ist?
     en: A VM uses {ram} GiB of memory and changes {dirty} GiB/s of it. How many GiB/s must the network carry for a live migration to finish in {seconds} s?
@@ -544,13 +544,13 @@
   type: single
   level: analyse
   topics: [quorum-partition]
-  lesson: L1.3
+  lesson: L1.4
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#nur-im-notfall-pvecm-expected-1'
-    en: '#the-last-resort-pvecm-expected-1'
+    de: '#ohne-quorum-ist-etcpve-schreibgeschützt'
+    en: '#without-quorum-etcpve-is-read-only'
   question:
     de: In einem Cluster aus zwei Nodes ohne QDevice antwortet PMX2 nicht mehr. Sie erwägen `pvecm expected 1` auf PMX1. Was müssen Sie vorher sicher wissen?
     en: In a two-node cluster without a QDevice, PMX2 has stopped responding. You are considering `pvecm expected 1` on PMX1. What must you know for certain first?
@@ -585,11 +585,11 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#nur-eine-partition-kann-das-quorum-haben'
-    en: '#only-one-partition-can-have-quorum'
+    de: '#quorum-heißt-mehr-als-die-hälfte-der-stimmen'
+    en: '#quorum-means-more-than-half-of-the-votes'
   question:
-    de: Sie erweitern einen Cluster von drei auf vier Nodes, ohne QDevice. Wie viele Node-Ausfälle übersteht er danach, ohne das Quorum zu verlieren?
-    en: You expand a cluster from three nodes to four, without a QDevice. How many node failures can it then survive without losing quorum?
+    de: Sie erweitern einen Cluster von drei auf vier Nodes mit je einer Stimme. Wie viele Node-Ausfälle übersteht er danach, ohne das Quorum zu verlieren?
+    en: You expand a cluster from three nodes to four, with one vote each. How many node failures can it then survive without losing quorum?
   options:
     - de: Einen, genau wie vorher
       en: One, the same as before
@@ -616,13 +616,13 @@
 - id: M1-Q18
   type: multiple
   level: understand
-  lesson: L1.2
+  lesson: L1.3
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#voraussetzungen-für-die-live-migration'
-    en: '#requirements-for-live-migration'
+    de: '#quorum-heißt-mehr-als-die-hälfte-der-stimmen'
+    en: '#quorum-means-more-than-half-of-the-votes'
   question:
     de: Welche dieser Umstände verhindern die Live-Migration einer VM?
     en: Which of these conditions prevent the live migration of a VM?
@@ -631,8 +631,8 @@
       en: An ordinary PCI card is passed through to the VM.
       right: true
       why:
-        de: Ihr Zustand lässt sich nicht mitnehmen. Das geht nur, experimentell, bei besonderen Geräten mit einem Mapping, das als `live-migration-capable` markiert ist.
-        en: Its state cannot be transferred. That works only for special devices whose mapping is marked `live-migration-capable`, and it is experimental.
+        de: Die Karte steckt im alten Node und kann der VM nicht folgen.
+        en: The card is inside the old node and cannot follow the VM.
     - de: Der Quell-Node hat kein Quorum.
       en: The source node has no quorum.
       right: true
@@ -645,13 +645,13 @@
       why:
         de: Ohne laufende Quelle gibt es keinen Arbeitsspeicher mehr zu kopieren.
         en: Without a running source, there is no memory left to copy.
-    - de: Die Disk der VM liegt auf lokalem ZFS.
-      en: The VM’s disk is on local ZFS.
+    - de: Die Disk der VM liegt im Quell-Node selbst.
+      en: The VM’s disk is inside the source node.
       why:
-        de: Lokale Disks ziehen mit um, wenn Sie `--with-local-disks` angeben.
-        en: Local disks are migrated too if you pass `--with-local-disks`.
-    - de: Die VM ist keine HA-Ressource.
-      en: The VM is not an HA resource.
+        de: Eine lokale Disk wird mitkopiert, die Migration dauert nur länger.
+        en: A local disk is copied too, so the migration only takes longer.
+    - de: Für die VM ist HA nicht eingeschaltet.
+      en: HA is not turned on for the VM.
       why:
         de: Eine Live-Migration funktioniert in jedem Cluster, auch ganz ohne HA.
         en: Live migration works in any cluster, with or without HA.
@@ -659,13 +659,13 @@
 - id: M1-Q19
   type: single
   level: understand
-  lesson: L1.1
+  lesson: L1.4
   source:
     title: 'Proxmox VE Administration Guide: Proxmox Cluster File System (pmxcfs)'
     url: https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
   read:
-    de: '#corosync-verbindet-die-nodes'
-    en: '#corosync-connects-the-nodes'
+    de: '#so-erreicht-etcpve-jeden-node'
+    en: '#how-etcpve-reaches-every-node'
   question:
     de: Sie planen das Netz für Corosync und haben die Wahl. Welches ist am besten geeignet?
     en: You are planning the network for Corosync. Which of these is the best choice?
@@ -700,30 +700,102 @@
     title: 'Proxmox VE Administration Guide: Proxmox Cluster File System (pmxcfs)'
     url: https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
   read:
-    de: '#verbreitete-irrtümer'
-    en: '#common-misconceptions'
+    de: '#corosync-verbindet-server-zum-cluster'
+    en: '#corosync-joins-servers-into-a-cluster'
   question:
-    de: Ein Kollege will den Node, auf dem `pvecm create` lief, niemals neu starten, weil er „der Master“ sei. Welche Rolle hat dieser Node wirklich?
-    en: A colleague refuses to reboot the node on which `pvecm create` was run, because it is “the master”. What role does this node really have?
+    de: Ein Kollege will den Node, auf dem der Cluster angelegt wurde, niemals neu starten, weil er „der Master“ sei. Welche Rolle hat dieser Node wirklich?
+    en: A colleague refuses to reboot the node on which the cluster was created, because it is “the master”. What role does this node really have?
   options:
     - de: Er ist ein normales Mitglied.
       en: It is an ordinary member.
       right: true
       why:
-        de: 'Der Cluster ist Multi-Master: Jeder Node hat eine Stimme und die ganze Konfiguration.'
-        en: 'The cluster is multi-master: every node has one vote and the whole configuration.'
+        de: 'Kein Node steht über den anderen, und jeder hat die ganze Konfiguration.'
+        en: 'No node is in charge of the others, and each has the whole configuration.'
     - de: Er hält das Original von `/etc/pve`.
       en: It holds the original of `/etc/pve`.
       why:
         de: Alle Kopien sind gleichwertig, ein Original gibt es nicht.
         en: All copies are equal, and there is no original.
-    - de: Er hat eine zusätzliche Stimme.
-      en: It has an additional vote.
+    - de: Er zählt bei Entscheidungen mehr.
+      en: It has more say in decisions.
       why:
-        de: Jeder Node bekommt standardmäßig genau eine Stimme, auch der erste.
-        en: By default, every node gets exactly one vote, including the first.
-    - de: Er ist dauerhaft der Master des HA-Managers.
-      en: It is the permanent HA master.
+        de: Alle Nodes sind gleichberechtigt, auch der erste hat keinen Vorrang.
+        en: All nodes are equal, and the first has no special status.
+    - de: Er ist dauerhaft für HA zuständig.
+      en: It is always in charge of HA.
       why:
-        de: Diese Rolle hat, wer den Manager-Lock hält, und das kann jeder Node sein.
-        en: That role goes to whichever node holds the manager lock, and any node can.
+        de: HA muss den Ausfall jedes Nodes überstehen und ist deshalb an keinen gebunden.
+        en: HA has to survive the failure of any node, so it is not tied to one.
+
+- id: M1-Q21
+  type: single
+  level: understand
+  lesson: L1.1
+  source:
+    title: 'Proxmox VE Administration Guide: Proxmox Cluster File System (pmxcfs)'
+    url: https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
+  read:
+    de: '#jeder-node-hat-dieselbe-konfiguration'
+    en: '#every-node-has-the-same-configuration'
+  question:
+    de: Sie haben zwei Server zum Cluster verbunden und sonst nichts eingerichtet. VM 100 und ihre Disk liegen auf PMX1, der nun ausfällt. Was hat PMX2 von dieser VM?
+    en: You have joined two servers into a cluster and set up nothing else. VM 100 and its disk are on PMX1, which now fails. What does PMX2 have of this VM?
+  options:
+    - de: Nur ihre Einstellungen
+      en: Only its settings
+      right: true
+      why:
+        de: Ein Cluster teilt seine Konfiguration, aber nicht die Daten seiner Gäste.
+        en: A cluster shares its configuration, but not the data of its guests.
+    - de: Ihre Einstellungen und ihre Disk
+      en: Its settings and its disk
+      why:
+        de: In `/etc/pve` stehen nur Einstellungen. Die Disk steckt weiterhin in PMX1.
+        en: Only settings are stored in `/etc/pve`. The disk is still inside PMX1.
+    - de: Nur eine Kopie ihrer Disk
+      en: Only a copy of its disk
+      why:
+        de: Der Cluster kopiert von sich aus keine Disks, wohl aber die Einstellungen.
+        en: The cluster does not copy disks by itself, but it does copy the settings.
+    - de: Gar nichts
+      en: Nothing at all
+      why:
+        de: Jeder Node hält eine vollständige Kopie der Einstellungen aller Gäste.
+        en: Every node holds a complete copy of the settings of all guests.
+
+- id: M1-Q22
+  type: single
+  level: understand
+  lesson: L1.2
+  source:
+    title: 'Proxmox VE Administration Guide: Cluster Manager'
+    url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
+  read:
+    de: '#was-die-live-migration-braucht'
+    en: '#what-live-migration-needs'
+  question:
+    de: In welcher dieser Situationen hält eine Live-Migration den Dienst am Laufen?
+    en: In which of these situations does live migration keep the service running?
+  options:
+    - de: Der Node einer VM braucht neue Firmware.
+      en: A VM’s node needs new firmware.
+      right: true
+      why:
+        de: Der Node läuft noch und kann den Arbeitsspeicher der VM vor der Wartung übertragen.
+        en: The node is still working, so it can send the VM’s memory before the maintenance.
+    - de: Der Node einer VM ist soeben abgestürzt.
+      en: A VM’s node has just crashed.
+      why:
+        de: Mit dem Absturz ist der Arbeitsspeicher verloren, es gibt nichts mehr zu kopieren.
+        en: The memory is lost in the crash, so there is nothing left to copy.
+    - de: Der Node eines Containers braucht neue Firmware.
+      en: A container’s node needs new firmware.
+      why:
+        de: Ein Container wird für den Umzug heruntergefahren und auf dem Ziel neu gestartet.
+        en: To move, a container is shut down and then started on the target.
+    - de: Das Betriebssystem in einer VM hängt.
+      en: The operating system in a VM hangs.
+      why:
+        de: Die VM zieht unverändert um und hängt deshalb auch auf dem Ziel.
+        en: The VM moves unchanged, so it still hangs on the target.

@@ -157,7 +157,7 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#von-prozent-zu-ausfallzeit'
+    de: '#vom-prozentwert-zur-ausfallzeit'
     en: '#from-percentage-to-downtime'
   question:
     de: Ein Anbieter sagt {goal} % Verfügbarkeit im Jahr zu, einen Wert zwischen den üblichen Klassen. Wie viele Stunden Ausfallzeit sind das?

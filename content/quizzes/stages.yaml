@@ -6,8 +6,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#ausfallzeit-und-datenverlust-rto-und-rpo'
-    en: '#downtime-and-data-loss-rto-and-rpo'
+    de: '#die-drei-ausbaustufen-im-vergleich'
+    en: '#the-three-architectures-compared'
   question:
     de: Ein Node verliert mitten im Betrieb den Strom, seine Disks bleiben heil. Was erleben die Benutzer einer VM im jeweiligen Aufbau?
     en: A node loses power during the working day, and its disks are undamaged. What do the users of a VM experience in each setup?
@@ -22,14 +22,14 @@
         de: Kein anderer Node kann übernehmen, aber die Disks enthalten alles Geschriebene.
         en: No other node can take over, but the disks hold everything that was written.
     - left:
-        de: Zwei Nodes mit ZFS und QDevice
-        en: Two nodes with ZFS and a QDevice
+        de: Dual Node mit ZFS und dritter Stimme
+        en: ZFS dual node with a third vote
       right:
         de: Minuten Stillstand, die jüngsten Daten fehlen
         en: Down for minutes, latest data missing
       why:
-        de: Die VM startet vom Replikat, also mit dem Stand des letzten erfolgreichen Laufs.
-        en: The VM starts from the replica, which dates from the last successful run.
+        de: Die VM startet von der Kopie, also mit dem Stand der letzten Übertragung.
+        en: The VM starts from the copy, which dates from the last transfer.
     - left:
         de: Drei Nodes mit Ceph
         en: Three nodes with Ceph
@@ -40,8 +40,8 @@
         de: Jeder bestätigte Schreibvorgang liegt bereits auf den anderen Nodes.
         en: Every acknowledged write is already on the other nodes.
   why:
-    de: Der zweite Node verkürzt die Ausfallzeit, synchroner Storage vermeidet den Datenverlust.
-    en: A second node shortens the downtime, and synchronous storage avoids the data loss.
+    de: Der zweite Node verkürzt die Ausfallzeit, Ceph vermeidet zusätzlich den Datenverlust.
+    en: A second node shortens the downtime, and Ceph also avoids the data loss.
 
 - id: M3-Q2
   revision: 2
@@ -52,18 +52,18 @@
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#ausfallzeit-und-datenverlust-rto-und-rpo'
-    en: '#downtime-and-data-loss-rto-and-rpo'
+    de: '#ceph-cluster'
+    en: '#ceph-cluster'
   question:
-    de: Ihr Failover mit ZFS-Replikation dauert drei Minuten. Ihre Chefin fragt, wie lange es mit Ceph dauern würde. Was antworten Sie?
-    en: With ZFS replication, your failover takes three minutes. Your manager asks how long it would take with Ceph. What do you tell her?
+    de: Ihr Failover mit ZFS-Replikation dauert vier Minuten. Ihre Chefin fragt, wie lange es mit Ceph dauern würde. Was antworten Sie?
+    en: With ZFS replication, your failover takes four minutes. Your manager asks how long it would take with Ceph. What do you tell her?
   options:
     - de: Etwa gleich lang
       en: About as long
       right: true
       why:
-        de: Die Wartezeit kommt von Fencing und Locks, und die hängen nicht vom Storage ab.
-        en: The wait comes from fencing and locks, which do not depend on the storage.
+        de: Der Cluster wartet in beiden Fällen das Fencing ab und startet die VM dann neu.
+        en: In both cases, the cluster waits for fencing and then restarts the VM.
     - de: Nur noch die Bootzeit der VM
       en: Only as long as the VM takes to boot
       why:
@@ -89,11 +89,11 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#single-points-of-failure-finden'
-    en: '#find-the-single-points-of-failure'
+    de: '#die-drei-ausbaustufen-im-vergleich'
+    en: '#the-three-architectures-compared'
   question:
-    de: Sie prüfen einen Cluster aus zwei Nodes mit QDevice. Welche Befunde sind ein Single Point of Failure?
-    en: You are auditing a two-node cluster with a QDevice. Which of these findings are single points of failure?
+    de: Sie prüfen einen Cluster aus zwei Nodes, dem ein kleiner Rechner die dritte Stimme liefert. Welche Befunde sind ein Single Point of Failure?
+    en: You are auditing a two-node cluster in which a small machine casts the third vote. Which of these findings are single points of failure?
   options:
     - de: Alle Netze laufen über denselben Switch.
       en: All networks run through the same switch.
@@ -107,8 +107,8 @@
       why:
         de: Ein Defekt der USV schaltet beide Nodes zugleich ab.
         en: One fault in the UPS turns off both nodes at once.
-    - de: Das QDevice ist eine VM auf PMX1.
-      en: The QDevice is a VM on PMX1.
+    - de: Der kleine Rechner ist eine VM auf PMX1.
+      en: The small machine is a VM on PMX1.
       right: true
       why:
         de: Mit PMX1 verschwinden dann zwei der drei Stimmen.
@@ -118,11 +118,11 @@
       why:
         de: Sein Ausfall trifft nur PMX2, und PMX1 übernimmt die Gäste.
         en: Its failure affects only PMX2, and PMX1 takes over the guests.
-    - de: Das QDevice hat nur eine Disk.
-      en: The QDevice has only one disk.
+    - de: Der kleine Rechner hat nur eine Disk.
+      en: The small machine has only one disk.
       why:
-        de: Ohne QDevice haben beide Nodes zusammen weiterhin Quorum.
-        en: Without the QDevice, the two nodes together still have quorum.
+        de: Ohne seine Stimme haben beide Nodes zusammen weiterhin Quorum.
+        en: Without its vote, the two nodes together still have quorum.
 
 - id: M3-Q4
   revision: 2
@@ -134,8 +134,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#ausfallzeit-und-datenverlust-rto-und-rpo'
-    en: '#downtime-and-data-loss-rto-and-rpo'
+    de: '#die-drei-ausbaustufen-im-vergleich'
+    en: '#the-three-architectures-compared'
   question:
     de: Ein einzelner Node steht {windows}-mal im Jahr für je {minutes} min zur Wartung still und fällt sonst nie aus. Wie hoch ist seine Verfügbarkeit in Prozent, auf drei Nachkommastellen?
     en: A single node is down for maintenance {windows} times a year, for {minutes} min each time, and never fails otherwise. What is its availability in per cent, to three decimal places?
@@ -157,8 +157,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#ausfallzeit-und-datenverlust-rto-und-rpo'
-    en: '#downtime-and-data-loss-rto-and-rpo'
+    de: '#die-drei-ausbaustufen-im-vergleich'
+    en: '#the-three-architectures-compared'
   question:
     de: PMX1 braucht mittags einen Neustart, und seine VMs sollen erreichbar bleiben. Wie gehen Sie vor?
     en: PMX1 needs a reboot at midday, and its VMs have to stay reachable. How do you proceed?
@@ -172,18 +172,18 @@
     - de: Sie schalten PMX1 aus und überlassen HA den Rest.
       en: You power off PMX1 and leave the rest to HA.
       why:
-        de: Ein Failover kostet zwei bis drei Minuten und startet die VMs neu.
-        en: A failover takes two to three minutes and restarts the VMs.
-    - de: Sie legen Snapshots mit Arbeitsspeicher an.
-      en: You take snapshots that include the memory.
+        de: Ein Failover kostet etwa vier Minuten und startet die VMs neu.
+        en: A failover takes about four minutes and restarts the VMs.
+    - de: Sie speichern ihren Zustand samt Arbeitsspeicher.
+      en: You save their state, including the memory.
       why:
-        de: Ein Snapshot hält einen Zustand fest, hält aber keinen Dienst am Laufen.
-        en: A snapshot preserves a state, but does not keep a service running.
+        de: Ein gespeicherter Zustand hält während des Neustarts keinen Dienst am Laufen.
+        en: A saved state does not keep a service running during the reboot.
     - de: Sie stoßen vorher die Replikation an.
       en: You trigger a replication run first.
       why:
-        de: Das aktualisiert nur das Replikat. Die VMs laufen weiterhin auf PMX1.
-        en: That only updates the replica. The VMs are still running on PMX1.
+        de: Das aktualisiert nur die Kopie auf PMX2. Die VMs laufen weiterhin auf PMX1.
+        en: That only updates the copy on PMX2. The VMs are still running on PMX1.
 
 - id: M3-Q6
   revision: 2
@@ -294,12 +294,12 @@
   revision: 2
   type: single
   level: understand
-  lesson: L3.1
+  lesson: L3.3
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#ausfallzeit-und-datenverlust-rto-und-rpo'
-    en: '#downtime-and-data-loss-rto-and-rpo'
+    de: '#drei-fälle-drei-empfehlungen'
+    en: '#three-cases-three-recommendations'
   question:
     de: Eine Arztpraxis betreibt einen einzelnen Node mit ZFS-Mirror. Was schützt ihre Daten am besten, falls der ganze Server zerstört wird?
     en: A medical practice runs a single node with a ZFS mirror. What best protects its data if the whole server is destroyed?
@@ -573,8 +573,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#ausfallzeit-und-datenverlust-rto-und-rpo'
-    en: '#downtime-and-data-loss-rto-and-rpo'
+    de: '#ceph-cluster'
+    en: '#ceph-cluster'
   question:
     de: Ein Angebot für einen Ceph-Cluster verspricht „kein Datendelta“. Was ist damit zugesagt, wenn ein Node ausfällt?
     en: A quote for a Ceph cluster promises “no data delta”. What does that guarantee when a node fails?

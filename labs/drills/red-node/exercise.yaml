@@ -40,7 +40,7 @@ variants:
       harm: config-drift
 
   - id: new-addresses
-    lesson: L1.1
+    lesson: L7.1
     howTo: change-corosync-address
     setup: |
       {c}# qm set {vm2} --onboot 1

@@ -3,7 +3,7 @@ format: quorate-exercise
 version: 1
 id: change-corosync-address
 kind: lab
-lesson: L1.1
+lesson: L7.1
 needsNewest: true
 start:
   cluster: pair-qdevice

@@ -15,7 +15,7 @@ it.each(['de', 'en'] as const)('the question in the manual can be asked (%s)', (
   const question = localQuestion(variantOf(quizzes[0].questions[0], undefined, 0), lang);
   expect(question.options.map(({ right }) => Boolean(right))).toEqual([true, false]);
   const anchors = nodesOf(readPage(lang, 'clustering/quorum').tree, ['heading']).map(
-    (heading) => `#${textOf(lang, heading).trim().toLowerCase().replaceAll(' ', '-')}`,
+    (heading) => `#${textOf(lang, heading).trim().toLowerCase().replace(':', '').replaceAll(' ', '-')}`,
   );
   expect(anchors).toContain(question.anchor);
 });
