@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { workedText } from '../../../src/site/figures/worked/worked-value.ts';
 import { workedNames, workedValue } from '../../../src/site/figures/worked/worked-values.ts';
@@ -6,14 +7,24 @@ import { elementsOf, lessonSlugs, readPage } from '../../../tools/content/lesson
 /** Values that are used inside figures, not in the text. */
 const DRAWN = ['chain/chain.a', 'chain/chain-two-switches.a'];
 
+/** Values that released lessons show. They stay, so that those lessons still build. */
+const RELEASED = globSync('tests/released/worked-values-*.txt').flatMap((file) =>
+  readFileSync(file, 'utf8').trim().split('\n'),
+);
+
 describe('computed numbers of the lessons', () => {
-  it('are each used by a lesson', () => {
+  it('include all that released lessons use', () => {
+    expect(RELEASED.length).toBeGreaterThan(0);
+    expect(RELEASED.filter((name) => !workedNames.includes(name))).toEqual([]);
+  });
+
+  it('are each used by a current or a released lesson', () => {
     const named = lessonSlugs().flatMap((slug) =>
       elementsOf(readPage('de', slug).tree).flatMap(({ name, attributes }) =>
         name === 'Value' ? attributes.of : [],
       ),
     );
-    const used = new Set([...named, ...DRAWN]);
+    const used = new Set([...named, ...DRAWN, ...RELEASED]);
     expect(workedNames.filter((name) => !used.has(name))).toEqual([]);
   });
 
