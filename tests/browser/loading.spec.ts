@@ -25,6 +25,9 @@ const WEB_INTERFACE_KB = [
 /** The maximum number of requests (pages, style sheets and scripts) before the first command. */
 const REQUESTS = { terminal: 33, lab: 48, firstHour: 56 };
 
+/** A window in which only the top of the demo in `/live-demo/operation/` shows. */
+const DEMO_AT_BOTTOM_EDGE = { width: 1366, height: 480 };
+
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
 const noticeButton = (page: Page, name: string) =>
@@ -198,7 +201,7 @@ test('a lab gives the same run with its prepared World and with a damaged one', 
   expect(await linkOfStart(true)).toBe(await linkOfStart(false));
 });
 
-test('a lesson prefetches its lab when the reader comes to the card', async ({ page }) => {
+test('a lesson prefetches its lab when the reader comes to its link', async ({ page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(new URL(request.url()).pathname));
   await page.goto('/en/clustering/what-a-cluster-is/', { waitUntil: 'networkidle' });
@@ -210,7 +213,7 @@ test('a lesson prefetches its lab when the reader comes to the card', async ({ p
 
 test('a demo at the bottom edge of the window starts when the reader scrolls to it', async ({ page }) => {
   const kilobytes = watchScripts(page);
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize(DEMO_AT_BOTTOM_EDGE);
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
   await expect(page.locator('#live-demo')).toBeInViewport();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.lesson);
@@ -219,7 +222,7 @@ test('a demo at the bottom edge of the window starts when the reader scrolls to 
 });
 
 test('a click on a demo that is still loading takes effect afterwards', async ({ page, network }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize(DEMO_AT_BOTTOM_EDGE);
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
   // On a busy machine the network falls idle before the page's own script has been requested.
   await page.waitForLoadState('load');

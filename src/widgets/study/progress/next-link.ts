@@ -25,11 +25,15 @@ export interface LabOrigin {
   readonly isHowTo?: boolean;
 }
 
-function linkTo(lang: Lang, { kind, slug, label }: LearningStep, isStart = false): NextLink {
+function linkTo(
+  lang: Lang,
+  { kind, slug, label }: LearningStep,
+  verb: 'begin' | 'continue' | 'next' = 'continue',
+): NextLink {
   return {
     kind,
     href: pagePath(lang, slug),
-    label: pathTexts(lang)(isStart ? 'begin' : 'continue', { step: label }),
+    label: pathTexts(lang)(verb, { step: label }),
   };
 }
 
@@ -46,7 +50,11 @@ export function pathInPackage(path: LearningPath): LearningPath {
 export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
   if (page !== undefined) {
     const isStart = page === 'course' && readSection(record, 'lessons').size === 0;
-    const onward = linkTo(lang, stepAfter(record, path, page), isStart);
+    const onward = linkTo(
+      lang,
+      stepAfter(record, path, page),
+      isStart ? 'begin' : page === 'course' ? 'continue' : 'next',
+    );
     return page.endsWith('/quiz') ? { ...onward, label: pathTexts(lang)('skipQuiz') } : onward;
   }
   const link = linkTo(lang, nextStep(record, path));

@@ -132,9 +132,9 @@ describe('the button', () => {
   it.each([
     [undefined, [], 'Start the first hour'],
     [undefined, BEGUN, 'Continue: The first hour'],
-    ['dual-node/qdevice', BEGUN, 'Continue: The first hour'],
-    ['clustering/what-a-cluster-is', [], `Continue: ${CORE_LESSONS[1].title.en}`],
-    ['ceph/zfs-or-ceph', read(...CORE), 'Continue: Quiz on the talk'],
+    ['dual-node/qdevice', BEGUN, 'Next: The first hour'],
+    ['clustering/what-a-cluster-is', [], `Next: ${CORE_LESSONS[1].title.en}`],
+    ['ceph/zfs-or-ceph', read(...CORE), 'Next: Quiz on the talk'],
     ['zfs/quiz', [], 'Skip the quiz'],
     ['course/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
