@@ -133,7 +133,7 @@
 
 - id: schedule-now
   kind: command
-  lesson: L7.2
+  lesson: L8.2
   front:
     de: Wie starten Sie den Replikationsjob `100-0` sofort?
     en: How do you run replication job `100-0` right now?
@@ -173,7 +173,7 @@
 
 - id: create-job
   kind: command
-  lesson: L8.2
+  lesson: L7.2
   front:
     de: Wie replizieren Sie VM 100 alle fünf Minuten auf PMX2?
     en: How do you replicate VM 100 to PMX2 every five minutes?
@@ -183,7 +183,7 @@
 
 - id: ha-add
   kind: command
-  lesson: L8.2
+  lesson: L7.5
   front:
     de: Wie machen Sie VM 100 zur HA-Ressource?
     en: How do you make VM 100 an HA resource?
@@ -193,7 +193,7 @@
 
 - id: disable-job
   kind: command
-  lesson: L8.3
+  lesson: L7.4
   front:
     de: Wie halten Sie den Replikationsjob `100-0` an, bevor ein ausgefallener Node zurückkehrt?
     en: How do you pause replication job `100-0` before a failed node comes back?

@@ -309,7 +309,7 @@ modules:
   - id: M7
     slug: dual-node
     slides: '11'
-    placement: [M7-Q2, M7-Q4, M7-Q9, M7-Q12, M7-Q14, M7-Q15, M7-Q21, M7-Q22, M7-Q23]
+    placement: [M7-Q2, M7-Q4, M7-Q6, M7-Q12, M7-Q14, M7-Q15, M7-Q23, M7-Q24, M7-Q25, M8-Q8, M8-Q14, M8-Q16]
     title:
       de: Dual-Node-Cluster mit ZFS
       en: ZFS dual-node cluster
@@ -326,6 +326,8 @@ modules:
         en: A crash loses everything since the start of the **last successful replication**.
       - de: Ein unabhängiges **QDevice** gibt genau einer Seite die dritte Stimme.
         en: An independent **QDevice** gives the third vote to exactly one side.
+      - de: HA startet nur Gäste neu, die Sie als **HA-Ressource** eintragen.
+        en: HA restarts only the guests that you add as **HA resources**.
       - de: '**Fencing** stoppt die alte VM, bevor die neue startet.'
         en: '**Fencing** stops the old VM before the new one starts.'
     lessons:
@@ -363,7 +365,7 @@ modules:
   - id: M8
     slug: live-demo
     slides: '12'
-    placement: [M8-Q2, M8-Q3, M8-Q8, M8-Q9, M8-Q10, M8-Q13, M8-Q14, M8-Q16]
+    placement: [M7-Q9, M7-Q21, M7-Q22, M8-Q2, M8-Q3, M8-Q9, M8-Q10, M8-Q13, M8-Q19]
     title:
       de: Live-Demo
       en: Live demo

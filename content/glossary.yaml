@@ -242,7 +242,7 @@
     forms: ['QDevice', 'QDevices', 'Qdevice']
     definition: 'An extra vote from a host outside the cluster that holds no guests or data. In this course, the host is called “zeuge”, German for “witness”.'
 - id: ffsplit
-  lesson: dual-node/qdevice
+  lesson: live-demo/setting-up
   de:
     term: 'ffsplit'
     full: 'fifty-fifty split'
@@ -254,7 +254,7 @@
     forms: ['ffsplit']
     definition: 'The algorithm that gives the QDevice’s vote to exactly one of two equal partitions.'
 - id: tie-breaker
-  lesson: dual-node/qdevice
+  lesson: live-demo/setting-up
   de:
     term: 'Tie-Breaker'
     forms: ['Tie-Breaker', 'Tie-Breakers']

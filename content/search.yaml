@@ -106,14 +106,14 @@ pages:
     en: [no quorum, split brain, how many nodes or votes]
     de: [kein Quorum, Split-Brain, wie viele Knoten oder Stimmen]
   dual-node/architecture/:
-    en: [two-node cluster, 2 node HA without shared storage, network bond or NIC teaming]
-    de: [Cluster mit zwei Knoten, 2-Node-HA ohne gemeinsamen Speicher, Netzwerk-Bond oder NIC-Teaming]
+    en: [two-node cluster, 2 node HA without shared storage]
+    de: [Cluster mit zwei Knoten, 2-Node-HA ohne gemeinsamen Speicher]
   dual-node/replication/:
     en: [set up replication, schedule and interval, how much data is lost]
     de: [Replizierung einrichten, Zeitplan und Intervall, wie viele Daten gehen verloren]
   dual-node/qdevice/:
-    en: [set up a QDevice, third vote on a Raspberry Pi]
-    de: [QDevice einrichten, dritte Stimme auf einem Raspberry Pi]
+    en: [third vote on a Raspberry Pi]
+    de: [dritte Stimme auf einem Raspberry Pi]
   dual-node/fencing/:
     en: [how long a failover takes, why a node reboots itself, watchdog reset]
     de: [wie lange ein Failover dauert, warum ein Knoten von selbst neu startet, Watchdog-Reset]
@@ -124,8 +124,8 @@ pages:
     en: [ZFS uses too much RAM, limit the ARC]
     de: [ZFS braucht zu viel RAM, ARC begrenzen]
   live-demo/setting-up/:
-    en: [add a node to the cluster]
-    de: [Knoten hinzufügen]
-  live-demo/failure/:
+    en: [add a node to the cluster, set up a QDevice, network bond or NIC teaming]
+    de: [Knoten hinzufügen, QDevice einrichten, Netzwerk-Bond oder NIC-Teaming]
+  dual-node/configuring-ha/:
     en: [set up HA, enable high availability for a VM]
     de: [HA einrichten, HA für eine VM aktivieren]

@@ -3,13 +3,13 @@
   type: numeric
   level: understand
   template: qdevice-votes
-  lesson: L7.3
+  lesson: L8.1
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#drei-stimmen-statt-zwei'
-    en: '#three-votes-instead-of-two'
+    de: '#das-qdevice-mit-pvecm-status-prüfen'
+    en: '#checking-the-qdevice-with-pvecm-status'
   question:
     de: Sie richten für einen Cluster aus {nodes} Nodes ein QDevice ein. Welche Zahl zeigt `pvecm status` danach bei `Expected votes`?
     en: You set up a QDevice for a cluster of {nodes} nodes. What number does `pvecm status` show for `Expected votes` afterwards?
@@ -37,8 +37,8 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#wenn-das-qdevice-ausfällt'
-    en: '#when-the-qdevice-fails'
+    de: '#das-qdevice-liefert-die-dritte-stimme'
+    en: '#the-qdevice-casts-the-third-vote'
   question:
     de: Der Host Ihres QDevice ist ausgefallen. Beide Nodes laufen und erreichen einander. Was bedeutet das für den Cluster?
     en: The host of your QDevice has failed. Both nodes are running and can reach each other. What does this mean for the cluster?
@@ -49,11 +49,11 @@
       why:
         de: Die Nodes haben zwei von drei Stimmen, also Quorum ohne Reserve.
         en: The nodes have two of the three votes, which is quorum with none to spare.
-    - de: Er arbeitet weiter und erwartet jetzt nur zwei Stimmen.
-      en: It works, and now expects only two votes.
+    - de: Er arbeitet weiter und rechnet jetzt mit nur zwei Stimmen.
+      en: It works, and now counts only two votes in all.
       why:
-        de: Die erwarteten Stimmen sinken bei einem Ausfall nicht von selbst.
-        en: The expected votes do not drop by themselves after a failure.
+        de: Die Mehrheit bemisst sich weiter an allen drei Stimmen, auch wenn eine fehlt.
+        en: The majority is still measured against all three votes, even when one is missing.
     - de: Er ist schreibgeschützt, bis das QDevice zurückkehrt.
       en: It is read-only until the QDevice returns.
       why:
@@ -74,8 +74,8 @@
   source:
     title: corosync-qdevice(8)
   read:
-    de: '#so-vergibt-ffsplit-die-stimme'
-    en: '#how-ffsplit-breaks-a-tie'
+    de: '#das-qdevice-liefert-die-dritte-stimme'
+    en: '#the-qdevice-casts-the-third-vote'
   question:
     de: PMX1 (Node-ID 1) hat keine Gäste, alle VMs laufen auf PMX2 (Node-ID 2). Die Corosync-Links zwischen beiden fallen aus, das QDevice erreichen beide noch. Wer bekommt dessen Stimme?
     en: PMX1 (node ID 1) has no guests, and all VMs run on PMX2 (node ID 2). The Corosync links between them fail, but both can still reach the QDevice. Which node gets its vote?
@@ -84,18 +84,18 @@
       en: PMX1, as it has the lower node ID
       right: true
       why:
-        de: Bei gleich großen Partitionen, die beide aktiv waren, entscheidet die kleinste Node-ID.
-        en: If the partitions are the same size and both were active, the lowest node ID decides.
+        de: Bitten beide Nodes um die Stimme, gibt das QDevice sie dem mit der niedrigeren ID.
+        en: If both nodes ask for the vote, the QDevice gives it to the one with the lower ID.
     - de: PMX2, weil dort die Gäste laufen
       en: PMX2, as it runs the guests
       why:
-        de: Das QDevice weiß nichts von Gästen und sieht nur Partitionen.
-        en: The QDevice knows nothing about guests and sees only partitions.
+        de: Das QDevice weiß nicht, wo die Gäste laufen.
+        en: The QDevice does not know where the guests are running.
     - de: Ein zufällig gewählter Node
       en: One of them, chosen at random
       why:
-        de: Das stand früher in der Dokumentation, die Wahl folgt aber festen Regeln.
-        en: The documentation used to say so, but the choice follows fixed rules.
+        de: Die Wahl folgt einer festen Regel und ist deshalb vorhersehbar.
+        en: The choice follows a fixed rule, so you can predict it.
     - de: Beide, weil beide das QDevice erreichen
       en: Both, as both can reach the QDevice
       why:
@@ -215,13 +215,13 @@
   type: single
   level: analyse
   topics: [failover-order]
-  lesson: L7.4
+  lesson: L8.3
   source:
     title: 'pve-ha-manager: CRM.pm, LRM.pm, NodeStatus.pm, watchdog-mux.c'
     url: https://git.proxmox.com/?p=pve-ha-manager.git
   read:
-    de: '#wenn-der-ha-master-ausfällt'
-    en: '#when-the-ha-master-fails'
+    de: '#fencing-mit-watchdog-und-lock'
+    en: '#fencing-with-a-watchdog-and-a-lock'
   question:
     de: Bei zwei Tests ziehen Sie jeweils den Stecker des Nodes mit der VM. Bis zur ersten Antwort des Gasts vergehen einmal 180 s und einmal 230 s, jeweils mit 40 s für das Booten. Was war beim zweiten Test anders?
     en: In two tests, you pull the plug on the node that runs the VM. The guest responds again after 180 s the first time and after 230 s the second, each including 40 s to boot. What was different in the second test?
@@ -230,8 +230,8 @@
       en: The node was the HA master.
       right: true
       why:
-        de: Erst muss sein Manager-Lock ablaufen, dann beginnt der neue Master seine 60 Sekunden Wartezeit.
-        en: Its manager lock has to expire first, and only then does the new master begin its 60-second wait.
+        de: Der andere Node muss erst diese Rolle übernehmen, und das dauert etwa eine Minute.
+        en: The other node first has to take over that role, which takes about a minute.
     - de: Das Replikat der VM war deutlich älter.
       en: The VM’s replica was much older.
       why:
@@ -259,8 +259,8 @@
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#datenverlust-und-rpo'
-    en: '#data-loss-and-rpo'
+    de: '#gescheiterte-läufe-lassen-das-replikat-altern'
+    en: '#failed-runs-make-the-replica-older'
   question:
     de: Ein Job repliziert alle 15 Minuten. Der Lauf von {success} Uhr war erfolgreich, seit {failure} Uhr scheitert jeder Versuch. Um {crash} Uhr fällt der Node aus. Wie viele Minuten an Daten fehlen nach dem Failover?
     en: A job replicates every 15 minutes. The run at {success} succeeded, but every attempt since {failure} has failed. The node fails at {crash}. How many minutes of data are missing after the failover?
@@ -282,13 +282,13 @@
   revision: 2
   type: single
   level: understand
-  lesson: L7.2
+  lesson: L8.3
   source:
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#so-arbeitet-die-replikation'
-    en: '#how-replication-works'
+    de: '#bevor-der-ausgefallene-node-zurückkehrt'
+    en: '#before-the-failed-node-returns'
   question:
     de: Nach einem Failover läuft die VM auf PMX2. Sie schalten PMX1 wieder ein, auf dessen Disk noch nicht replizierte Daten liegen. Was geschieht mit ihnen, wenn Sie nichts tun?
     en: After a failover, the VM runs on PMX2. You power PMX1 back on, and its disk still holds data that was never replicated. What happens to that data if you do nothing?
@@ -297,8 +297,8 @@
       en: Replication discards it.
       right: true
       why:
-        de: Der Job läuft jetzt von PMX2 nach PMX1 und setzt dort auf den gemeinsamen Snapshot zurück.
-        en: The job now runs from PMX2 to PMX1 and rolls PMX1 back to the common snapshot.
+        de: Der Job läuft jetzt von PMX2 nach PMX1 und überschreibt dort die alte Disk.
+        en: The job now runs from PMX2 to PMX1 and overwrites the old disk there.
     - de: ZFS führt sie mit den Daten von PMX2 zusammen.
       en: ZFS merges it with the data on PMX2.
       why:
@@ -312,8 +312,8 @@
     - de: Der Job stoppt, bis Sie entscheiden.
       en: The job stops until you decide what to do.
       why:
-        de: '`zfs recv -F` überschreibt das Ziel ohne Rückfrage.'
-        en: '`zfs recv -F` overwrites the target without asking.'
+        de: Der erste Lauf überschreibt die Daten ohne Rückfrage.
+        en: The first run overwrites the data without asking.
 
 - id: M7-Q10
   revision: 2
@@ -326,8 +326,8 @@
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#fehlgeschlagene-läufe-erkennen-pvesr-status'
-    en: '#spotting-failed-runs-with-pvesr-status'
+    de: '#gescheiterte-läufe-lassen-das-replikat-altern'
+    en: '#failed-runs-make-the-replica-older'
   question:
     de: Der Job soll alle fünf Minuten laufen. Wie viel an Daten würde fehlen, wenn PMX1 jetzt ausfiele?
     en: The job is scheduled to run every five minutes. How much data would be missing if PMX1 failed now?
@@ -359,13 +359,13 @@
   revision: 2
   type: multiple
   level: understand
-  lesson: L7.1
+  lesson: L7.5
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#storage-replikation-und-qdevice'
-    en: '#storage-replication-and-the-qdevice'
+    de: '#die-vm-als-ha-ressource-eintragen'
+    en: '#add-the-vm-as-an-ha-resource'
   question:
     de: Eine VM liegt auf lokalem ZFS und soll nach einem Ausfall von selbst auf dem anderen Node starten. Was ist dafür nötig?
     en: A VM is stored on local ZFS and should restart on the other node by itself after a failure. What does this require?
@@ -394,8 +394,8 @@
       why:
         de: Ohne Mehrheit darf er keinen Gast übernehmen, dafür braucht er das QDevice.
         en: Without a majority it may not take over any guest, which is why it needs the QDevice.
-    - de: Der Storage ist als `shared` markiert.
-      en: The storage is marked as `shared`.
+    - de: Der Storage ist als gemeinsam genutzt markiert.
+      en: The storage is marked as shared.
       why:
         de: Die Pools sind lokal, und die Replikation ersetzt den gemeinsamen Storage.
         en: The pools are local, and replication takes the place of shared storage.
@@ -410,8 +410,8 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#drei-stimmen-statt-zwei'
-    en: '#three-votes-instead-of-two'
+    de: '#das-qdevice-liefert-die-dritte-stimme'
+    en: '#the-qdevice-casts-the-third-vote'
   question:
     de: Ihr Cluster besteht aus PMX1, PMX2 und einem QDevice. {event} Wer hat danach Quorum?
     en: Your cluster consists of PMX1, PMX2 and a QDevice. {event} Which nodes have quorum afterwards?
@@ -458,13 +458,13 @@
   type: single
   level: analyse
   template: failover-without-qdevice
-  lesson: L7.4
+  lesson: L7.5
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#fencing-ohne-qdevice'
-    en: '#fencing-without-a-qdevice'
+    de: '#die-vm-als-ha-ressource-eintragen'
+    en: '#add-the-vm-as-an-ha-resource'
   question:
     de: Ihr Cluster hat zwei Nodes und kein QDevice. VM 100 läuft als replizierte HA-Ressource auf PMX1. Jetzt verliert {host} den Strom. Wo läuft die VM fünf Minuten später?
     en: Your cluster has two nodes and no QDevice. VM 100 runs on PMX1 as a replicated HA resource. Now {host} loses power. Where is the VM running five minutes later?
@@ -503,8 +503,8 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#eigene-netze-für-corosync'
-    en: '#dedicated-networks-for-corosync'
+    de: '#corosync-braucht-eigene-netze'
+    en: '#corosync-needs-networks-of-its-own'
   question:
     de: Ein gesunder Node mit HA-Gästen startet in manchen Nächten kurz nach Beginn des Backups neu. Alle Dienste teilen sich eine Netzwerkkarte. Was behebt die Ursache?
     en: On some nights, a healthy node with HA guests reboots shortly after the backup starts. All traffic shares one network card. What fixes the cause?
@@ -515,18 +515,18 @@
       why:
         de: Das Backup verzögert die Pakete von Corosync, der Node verliert das Quorum und setzt sich zurück.
         en: The backup delays Corosync’s packets, so the node loses quorum and resets itself.
-    - de: Ein Hardware-Watchdog statt `softdog`
-      en: A hardware watchdog instead of `softdog`
+    - de: Den Neustart per Hardware statt per Software auslösen
+      en: Triggering the reset in hardware instead of software
       why:
-        de: Jeder Watchdog löst aus, wenn der Node das Quorum zu lange verliert.
-        en: Any watchdog fires if the node loses quorum for too long.
+        de: Der Node verlöre weiterhin das Quorum und würde genauso neu starten.
+        en: The node would still lose quorum, and would be reset just the same.
     - de: Ein eigenes VLAN auf derselben Karte
       en: A separate VLAN on the same card
       why:
         de: Ein VLAN allein reserviert keine Bandbreite, die Leitung bleibt verstopft.
         en: A VLAN by itself reserves no bandwidth, so the link stays congested.
-    - de: Mehr RAM für den ARC
-      en: More RAM for the ARC
+    - de: Mehr RAM für den Cache von ZFS
+      en: More RAM for the ZFS cache
       why:
         de: Der Neustart kommt vom Fencing und nicht von knappem Arbeitsspeicher.
         en: The reboot is caused by fencing, not by a lack of memory.
@@ -534,13 +534,13 @@
 - id: M7-Q15
   type: single
   level: apply
-  lesson: L7.1
+  lesson: L7.3
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#storage-replikation-und-qdevice'
-    en: '#storage-replication-and-the-qdevice'
+    de: '#das-qdevice-liefert-die-dritte-stimme'
+    en: '#the-qdevice-casts-the-third-vote'
   question:
     de: Sie suchen einen Platz für das QDevice Ihres Clusters aus zwei Nodes. Welcher ist geeignet?
     en: You are looking for a place to run the QDevice for your two-node cluster. Which one is suitable?
@@ -571,13 +571,13 @@
   type: single
   level: apply
   topics: [rpo-failed-runs]
-  lesson: L7.2
+  lesson: L8.2
   source:
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#fehlgeschlagene-läufe-erkennen-pvesr-status'
-    en: '#spotting-failed-runs-with-pvesr-status'
+    de: '#den-zeitplan-wählen-und-einen-lauf-wiederholen'
+    en: '#choosing-a-schedule-and-retrying-a-failed-run'
   question:
     de: Ein Job mit dem Zeitplan `*/1` scheitert seit Stunden, weil der Ziel-Pool voll war. Sie haben gerade Platz geschaffen. Wie wird das Replikat am schnellsten wieder aktuell?
     en: A job with the schedule `*/1` has been failing for hours because the target pool was full. You have just freed some space. What is the fastest way to bring the replica up to date?
@@ -608,13 +608,13 @@
   type: numeric
   level: apply
   template: first-copy
-  lesson: L7.1
+  lesson: L8.2
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#eigene-netze-für-corosync'
-    en: '#dedicated-networks-for-corosync'
+    de: '#so-arbeitet-ein-replikationslauf'
+    en: '#how-a-replication-run-works'
   question:
     de: Sie legen einen Replikationsjob für eine VM mit {size} GB Daten an. Wie viele Minuten dauert der erste Lauf mindestens über ein Netz mit {rate} Gbit/s?
     en: You create a replication job for a VM with {size} GB of data. Over a {rate} Gbit/s network, how many minutes does the first run take at least?
@@ -632,13 +632,13 @@
   type: order
   level: understand
   topics: [failover-order]
-  lesson: L7.4
+  lesson: L8.3
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#self-fencing-mit-watchdog-und-lock'
-    en: '#self-fencing-with-a-watchdog-and-a-lock'
+    de: '#fencing-mit-watchdog-und-lock'
+    en: '#fencing-with-a-watchdog-and-a-lock'
   question:
     de: PMX1 läuft weiter, verliert aber alle Netzwerkverbindungen. Auf ihm läuft eine HA-VM. In welcher Reihenfolge geschieht Folgendes?
     en: PMX1 keeps running but loses all its network connections. It hosts an HA VM. In what order do these events happen?
@@ -651,18 +651,18 @@
     - de: Der Watchdog setzt PMX1 zurück.
       en: The watchdog resets PMX1.
       why:
-        de: Ohne Quorum erneuert PMX1 den Timer des Watchdogs nicht mehr, und dieser löst nach 60 bis 70 Sekunden aus.
-        en: Without quorum it is no longer updated, and it fires after 60 to 70 seconds.
+        de: Ohne Quorum setzt PMX1 den Watchdog nicht mehr zurück, und dieser läuft nach gut einer Minute ab.
+        en: Without quorum, PMX1 no longer restarts this timer, so it runs out after about a minute.
     - de: Der Lock von PMX1 läuft ab.
       en: The lock of PMX1 expires.
       why:
         de: Das dauert 120 Sekunden und damit absichtlich länger als der Watchdog.
         en: This takes 120 seconds, deliberately longer than the watchdog.
-    - de: Die Konfiguration der VM zieht zu PMX2 um.
-      en: The VM’s configuration moves to PMX2.
+    - de: Die VM wird PMX2 zugeteilt.
+      en: The VM is assigned to PMX2.
       why:
-        de: Der Master verschiebt sie erst, wenn er den Lock von PMX1 hat.
-        en: The master moves it only once it holds the lock of PMX1.
+        de: Bis zu seinem Ablauf reserviert der Lock die VM für PMX1.
+        en: Until it expires, the lock reserves the VM for PMX1.
     - de: Die VM bootet auf PMX2.
       en: The VM boots on PMX2.
       why:
@@ -684,8 +684,8 @@
     de: '#die-recovery-schritt-für-schritt'
     en: '#recovery-step-by-step'
   question:
-    de: Sie müssen den Switch neu starten, über den alle Corosync-Links und das QDevice laufen. Das dauert fünf Minuten. Wie verhindern Sie unter Proxmox VE 9.2, dass sich Nodes mit HA-Gästen zurücksetzen?
-    en: You have to reboot the switch that carries all Corosync links and the QDevice, which takes five minutes. On Proxmox VE 9.2, how do you stop nodes with HA guests from resetting themselves?
+    de: Sie müssen den Switch neu starten, über den alle Corosync-Links und das QDevice laufen. Das dauert fünf Minuten. Wie verhindern Sie unter Proxmox VE 9.2, dass sich Nodes mit HA-Gästen zurücksetzen?
+    en: You have to reboot the switch that carries all Corosync links and the QDevice, which takes five minutes. On Proxmox VE 9.2, how do you stop nodes with HA guests from resetting themselves?
   options:
     - de: Sie setzen HA vorher mit `disarm-ha` aus.
       en: Disarm HA beforehand with `disarm-ha`.
@@ -712,13 +712,13 @@
 - id: M7-Q20
   type: multiple
   level: apply
-  lesson: L7.2
+  lesson: L8.2
   source:
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#so-arbeitet-die-replikation'
-    en: '#how-replication-works'
+    de: '#so-arbeitet-ein-replikationslauf'
+    en: '#how-a-replication-run-works'
   question:
     de: Eine VM wurde zuletzt um 10:00 Uhr repliziert, um 10:04 Uhr fällt ihr Node aus. Was ist auf dem anderen Node vorhanden?
     en: A VM was last replicated at 10:00, and its node fails at 10:04. What is available on the other node?
@@ -754,7 +754,7 @@
 - id: M7-Q21
   type: single
   level: apply
-  lesson: L7.3
+  lesson: L8.1
   source:
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
@@ -790,13 +790,13 @@
 - id: M7-Q22
   type: single
   level: understand
-  lesson: L7.4
+  lesson: L8.3
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#self-fencing-mit-watchdog-und-lock'
-    en: '#self-fencing-with-a-watchdog-and-a-lock'
+    de: '#fencing-mit-watchdog-und-lock'
+    en: '#fencing-with-a-watchdog-and-a-lock'
   question:
     de: Ein Kunde will HA einsetzen, aber seine Server haben weder IPMI noch schaltbare Steckdosen. Wie funktioniert dort das Fencing?
     en: A customer wants to use HA, but the servers have neither IPMI nor switched power outlets. How does fencing work there?
@@ -805,8 +805,8 @@
       en: The isolated node is reset by its own watchdog.
       right: true
       why:
-        de: Proxmox VE nutzt Self-Fencing, notfalls mit dem Kernel-Modul `softdog`.
-        en: Proxmox VE uses self-fencing, with the `softdog` kernel module if necessary.
+        de: Ohne Quorum läuft der Watchdog des Nodes ab. Zusätzliche Hardware braucht es dafür nicht.
+        en: Without quorum, the node’s watchdog runs out. That needs no additional hardware.
     - de: Der HA-Master fährt den Node per SSH herunter.
       en: The HA master shuts the node down over SSH.
       why:
@@ -832,8 +832,8 @@
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#fehlgeschlagene-läufe-erkennen-pvesr-status'
-    en: '#spotting-failed-runs-with-pvesr-status'
+    de: '#gescheiterte-läufe-lassen-das-replikat-altern'
+    en: '#failed-runs-make-the-replica-older'
   question:
     de: Sie haben ein RPO von 15 Minuten zugesagt und replizieren alle fünf Minuten. Welcher Alarm zeigt zuverlässig, dass die Zusage in Gefahr ist?
     en: You have promised an RPO of 15 minutes and replicate every five minutes. Which alert reliably tells you that the promise is at risk?
@@ -931,3 +931,39 @@
       why:
         de: Die Migration beginnt gleich nach dem Befehl, solange PMX1 noch läuft.
         en: The migration begins right after the command, while PMX1 is still running.
+
+- id: M7-Q26
+  type: single
+  level: apply
+  lesson: L7.1
+  source:
+    title: 'Proxmox VE Administration Guide: High Availability'
+    url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
+  read:
+    de: '#jeder-node-muss-alles-tragen-können'
+    en: '#either-node-must-be-able-to-run-everything'
+  question:
+    de: Ihre Gäste brauchen zusammen 100 GiB RAM und sind gleichmäßig auf zwei Nodes verteilt. Alle sollen den Ausfall eines beliebigen Nodes überstehen. Welche Ausstattung ist die kleinste, die genügt?
+    en: Your guests need 100 GiB of RAM in total, and are spread evenly over two nodes. All of them must survive the failure of either node. What is the smallest configuration that will do?
+  options:
+    - de: 128 GiB in jedem Node
+      en: 128 GiB in each node
+      right: true
+      why:
+        de: Nach einem Ausfall trägt ein Node alle Gäste, also die vollen 100 GiB.
+        en: After a failure, one node carries all the guests, and so the full 100 GiB.
+    - de: 64 GiB in jedem Node
+      en: 64 GiB in each node
+      why:
+        de: Das genügt im Normalbetrieb, lässt aber keinen Platz für die Gäste des anderen Nodes.
+        en: That is enough in normal operation, but leaves no room for the other node’s guests.
+    - de: 128 GiB im einen, 64 GiB im anderen
+      en: 128 GiB in one, 64 GiB in the other
+      why:
+        de: Fällt der größere Node aus, passen nicht alle Gäste auf den kleineren.
+        en: If the larger node fails, the smaller one cannot hold all the guests.
+    - de: 256 GiB in jedem Node
+      en: 256 GiB in each node
+      why:
+        de: Das ist mehr als nötig, denn jeder Gast läuft immer nur auf einem Node.
+        en: That is more than you need, because each guest runs on only one node at a time.

@@ -159,13 +159,13 @@
   type: read-output
   level: analyse
   template: fence-status
-  lesson: L8.3
+  lesson: L7.4
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#der-failover-im-log'
-    en: '#the-failover-in-the-log'
+    de: '#einen-failover-im-log-nachvollziehen'
+    en: '#reading-a-failover-in-the-log'
   question:
     de: PMX2 antwortet seit anderthalb Minuten nicht. Was wissen Sie nach dieser Ausgabe über `vm:{id}`?
     en: PMX2 has not responded for a minute and a half. What does this output tell you about `vm:{id}`?
@@ -198,7 +198,7 @@
   type: numeric
   level: apply
   template: heartbeat
-  lesson: L8.3
+  lesson: L7.4
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
@@ -226,7 +226,7 @@
   type: numeric
   level: apply
   template: heartbeat
-  lesson: L8.3
+  lesson: L7.4
   source:
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
@@ -255,13 +255,13 @@
   type: single
   level: apply
   topics: [changed-since-2022]
-  lesson: L8.3
+  lesson: L7.5
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#nicht-replizierte-daten-retten'
-    en: '#rescuing-unreplicated-data'
+    de: '#einen-bevorzugten-node-wählen'
+    en: '#choose-a-preferred-node'
   question:
     de: Eine HA-Regel bevorzugt PMX1. Nach einem Failover soll `vm:100` vorerst auf PMX2 bleiben, auch wenn PMX1 zurückkehrt. Was stellen Sie unter Proxmox VE 9 ein?
     en: An HA rule prefers PMX1. After a failover, you want `vm:100` to stay on PMX2 for now, even when PMX1 returns. What do you set on Proxmox VE 9?
@@ -395,8 +395,8 @@
     title: 'Proxmox VE Administration Guide: Cluster Manager'
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
-    de: '#das-qdevice-einrichten'
-    en: '#setting-up-the-qdevice'
+    de: '#das-qdevice-mit-pvecm-status-prüfen'
+    en: '#checking-the-qdevice-with-pvecm-status'
   question:
     de: Sie wollen PMX1 für ein Update neu starten und prüfen vorher den Status. Dürfen Sie loslegen?
     en: You want to reboot PMX1 for an update, and you check the status first. Is it safe to go ahead?
@@ -463,23 +463,23 @@
 - id: M8-Q14
   type: single
   level: understand
-  lesson: L8.2
+  lesson: L7.1
   source:
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#pools-und-storage-anlegen'
-    en: '#creating-the-pools-and-storage'
+    de: '#jeder-node-hat-seinen-eigenen-pool'
+    en: '#each-node-has-its-own-pool'
   question:
-    de: '`pvesm status` zeigt den ZFS-Storage `vmdata` auf beiden Nodes als `active`. Sie legen darauf eine VM auf PMX1 an. Was liegt jetzt auf PMX2?'
-    en: '`pvesm status` shows the ZFS storage `vmdata` as `active` on both nodes. You create a VM on it on PMX1. What does PMX2 have now?'
+    de: Beide Nodes zeigen den ZFS-Storage `vmdata` an. Sie legen darauf eine VM auf PMX1 an und richten sonst nichts ein. Was liegt jetzt auf PMX2?
+    en: Both nodes show the ZFS storage `vmdata`. You create a VM on it on PMX1, and set up nothing else. What does PMX2 have now?
   options:
     - de: Die Konfiguration, aber keine Disk
       en: The configuration, but no disk
       right: true
       why:
-        de: '`/etc/pve` wird sofort verteilt, die Disk erst durch einen Replikationsjob.'
-        en: '`/etc/pve` is distributed immediately, but the disk needs a replication job.'
+        de: Die Konfiguration teilen alle Nodes sofort, die Disk kommt erst durch die Replikation auf PMX2.
+        en: All nodes share the configuration at once, but only replication brings the disk to PMX2.
     - de: Die Konfiguration und die Disk
       en: The configuration and the disk
       why:
@@ -536,13 +536,13 @@
 - id: M8-Q16
   type: single
   level: analyse
-  lesson: L8.3
+  lesson: L7.2
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#ausfallzeit-und-datenverlust-messen'
-    en: '#measuring-downtime-and-data-loss'
+    de: '#was-ein-absturz-kostet'
+    en: '#what-a-crash-loses'
   question:
     de: Ihr Ausfalltest ergibt 200 s Ausfallzeit und 250 s Datenverlust. Erlaubt sind 300 s Ausfallzeit und 120 s Datenverlust. Was ändern Sie?
     en: Your failure test shows 200 s of downtime and 250 s of data loss. The limits are 300 s of downtime and 120 s of data loss. What do you change?
@@ -558,8 +558,8 @@
       why:
         de: Das verkürzt die Ausfallzeit, die ihr Ziel schon einhält.
         en: That shortens the downtime, which already meets its target.
-    - de: Sie setzen `sync=always`.
-      en: Set `sync=always` on the pool.
+    - de: Sie lassen den Pool alles sofort auf die Disks schreiben.
+      en: Make the pool write everything to disk at once.
       why:
         de: Das sichert Daten auf der lokalen Disk, bringt sie aber nicht zum anderen Node.
         en: That secures data on the local disk, but does not get it to the other node.
@@ -577,8 +577,8 @@
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#nicht-replizierte-daten-retten'
-    en: '#rescuing-unreplicated-data'
+    de: '#bevor-der-ausgefallene-node-zurückkehrt'
+    en: '#before-the-failed-node-returns'
   question:
     de: Nach einem Failover wollen Sie die nicht replizierten Daten von PMX1 retten. Eine HA-Regel bevorzugt PMX1. Was tun Sie, bevor Sie PMX1 einschalten?
     en: After a failover, you want to rescue the unreplicated data from PMX1. An HA rule prefers PMX1. What do you do before you power PMX1 on?
@@ -587,9 +587,9 @@
       en: Disable the replication job.
       right: true
       why:
-        de: Sonst setzt der nächste Lauf die alte Disk auf den gemeinsamen Snapshot zurück.
-        en: Otherwise the next run rolls the old disk back to the common snapshot.
-    - de: Sie schalten das Failback der VM ab.
+        de: Sonst überschreibt der erste Lauf von PMX2 die alte Disk auf PMX1.
+        en: Otherwise the first run from PMX2 overwrites the old disk on PMX1.
+    - de: Sie schalten den Failback der VM ab.
       en: Turn off failback for the VM.
       right: true
       why:
@@ -600,8 +600,8 @@
       why:
         de: Die gesuchten Daten liegen nur auf PMX1 und wären darin nicht enthalten.
         en: The data you want exists only on PMX1, so the snapshot would not contain it.
-    - de: Sie führen `pvecm expected 1` aus.
-      en: Run `pvecm expected 1`.
+    - de: Sie senken die nötigen Stimmen auf eine.
+      en: Lower the required votes to one.
       why:
         de: PMX2 hat mit dem QDevice Quorum, und Stimmen schützen keine Disk.
         en: PMX2 has quorum with the QDevice, and votes do not protect a disk.

@@ -31,7 +31,8 @@ function figureText(name, view, lang) {
     readFileSync(lessonComponents().get(name), 'utf8'),
   );
   const View = viewOf(name, VIEW_MODULES[FIGURES + path].VIEWS, view);
-  return render(<View lang={lang} />).replace(/<[^>]*>/g, ' ');
+  // Commands are literals, like code in the text, so `crm-command` is no use of the term CRM.
+  return render(<View lang={lang} />).replace(/<samp\b.*?<\/samp>|<[^>]*>/g, ' ');
 }
 
 function questionText(id, lang) {

@@ -1,10 +1,10 @@
 /**
- * Module 8: downtime and data loss derived from a guest's heartbeat lines. Each line holds the second in which it was
+ * Downtime and data loss derived from a guest's heartbeat lines. Each line holds the second in which it was
  * written.
  */
 import { minutes, seconds } from './worked-value.ts';
 
-/** The example of lesson 8.3. */
+/** The example in the lesson on fencing. */
 const heartbeat = { lastBefore: 1200, firstAfter: 1366, lastReplicated: 1043 } as const;
 const SECONDS = 1 / 3600;
 
