@@ -19,7 +19,7 @@ const AFTER_FIRST_MODULE = FIRST_MODULE.reduce(
 );
 
 async function store(page: Page, record: LearnerRecord): Promise<void> {
-  await page.addInitScript((text) => localStorage.setItem('quorate-record', text), formatRecord(record));
+  await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), formatRecord(record));
 }
 
 const sum = (texts: readonly string[]): number =>
