@@ -60,13 +60,13 @@ test('the sidebar and the overview show the progress through the core', async ({
     `${FIRST_MODULE.length} of ${CORE_LESSONS.length} lessons · ${sum(await open.allInnerTexts())} min left`,
   );
   await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/Clustering/]);
-  await expect(page.locator('.button-primary')).toHaveAttribute('href', '/en/availability/formula/');
+  await expect(page.locator('.button-primary:visible')).toHaveAttribute('href', '/en/availability/formula/');
 });
 
 test('the landing page gives a returning learner a recap and their due cards', async ({ page }) => {
   await store(page, withEntry(AFTER_FIRST_MODULE, 'cards', 'term:quorum', { due: 1 }, 1));
   await page.goto('/en/');
-  await expect(page.locator('.button-primary')).toHaveAttribute('href', '/en/availability/formula/');
+  await expect(page.locator('.button-primary:visible')).toHaveAttribute('href', '/en/availability/formula/');
   await expect(page.locator('.recap')).toContainText(/You last read “.*Quorum.*”: .{20}/);
   await expect(page.locator('.first-hour-note')).toBeHidden();
   await page.getByRole('link', { name: 'One flash card is due.' }).click();

@@ -57,7 +57,7 @@ test.describe('reading progress', () => {
     await page.goto('/');
     await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/first-hour/');
     await page.goto('/en/course/');
-    await expect(page.locator('.course-map [data-lesson="L2.1"] .read-mark')).toBeVisible();
+    await expect(page.locator('.course-map [href$="/formula/"] .read-mark')).toBeVisible();
   });
 
   test('marks a lesson as read once its end has been in view for a while, but not immediately', async ({
@@ -155,7 +155,7 @@ test.describe('check questions', () => {
   });
 
   test('accept numbers in either notation and explain invalid input', async ({ page }) => {
-    await page.goto(`/${LESSON}`);
+    await page.goto('/stages/same-faults/');
     const check = page
       .locator('quorate-check')
       .filter({ has: page.getByRole('textbox') })
@@ -186,7 +186,7 @@ test.describe('without JavaScript', () => {
     const check = page.locator('quorate-check').first();
     await check.getByRole('button').click();
     await expect(page).toHaveURL(/-solution$/);
-    await expect(check.locator('details p')).toBeVisible();
+    await expect(check.locator('details > :target')).toBeVisible();
     await page.getByRole('link', { name: 'English' }).first().click();
     await expect(page).toHaveURL(new RegExp(`/en/${LESSON}`));
   });
