@@ -1,6 +1,6 @@
 /** A learner's progress through the core, the short route through the talk. */
 import { type Count, skippableLessons } from './progress.ts';
-import { type LearnerRecord, readEntry, writtenAt } from './record.ts';
+import { type LearnerRecord, readEntry } from './record.ts';
 
 /** The id of the core's closing quiz in the learner record. */
 export const CORE_QUIZ = 'course';
@@ -29,18 +29,4 @@ export function coreProgress(record: LearnerRecord, { lessons, quizMinutes }: Co
       .filter(({ id }) => !skipped.includes(id))
       .reduce((sum, { minutes }) => sum + minutes, isQuizTaken ? 0 : quizMinutes),
   };
-}
-
-/**
- * Returns the lesson that the learner finished last. Results restored from an LMS have no time, so in a tie the later
- * one in `lessons` wins.
- */
-export function lastFinishedLesson<Lesson extends { readonly id: string }>(
-  record: LearnerRecord,
-  lessons: readonly Lesson[],
-): Lesson | undefined {
-  return lessons
-    .filter(({ id }) => readEntry(record, 'lessons', id))
-    .toSorted((a, b) => writtenAt(record, 'lessons', a.id) - writtenAt(record, 'lessons', b.id))
-    .at(-1);
 }

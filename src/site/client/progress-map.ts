@@ -15,7 +15,6 @@ function drawCoursePercent(record: LearnerRecord): void {
   label.textContent = fillPlaceholders(label.dataset.completion ?? '', { percent });
   label.hidden = percent === 0;
   link.dataset.percent = String(percent);
-  link.style.setProperty('--completion', `${percent}%`);
 }
 
 function drawCoreProgress(record: LearnerRecord): void {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { CORE_QUIZ, coreProgress, lastFinishedLesson } from '../../../../src/course/record/core-progress.ts';
+import { CORE_QUIZ, coreProgress } from '../../../../src/course/record/core-progress.ts';
 import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
 
 const lessons = [
@@ -27,11 +27,4 @@ it('counts the core lessons that are read, and the minutes of those that are nei
   });
   const taken = withEntry(record, 'scores', CORE_QUIZ, { right: 0, total: 8 }, 1);
   expect(coreProgress(taken, CORE)).toMatchObject({ isQuizTaken: true, minutesLeft: 7 });
-});
-
-it('finds the lesson finished last, by reading order if the times are equal', () => {
-  expect(lastFinishedLesson(EMPTY_RECORD, lessons)).toBeUndefined();
-  const restored = withRead(withRead(EMPTY_RECORD, 'L5.1', 0), 'L5.5', 0);
-  expect(lastFinishedLesson(restored, lessons)?.id).toBe('L5.1');
-  expect(lastFinishedLesson(withRead(restored, 'L1.1', 5), lessons)?.id).toBe('L1.1');
 });

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../../../src/course/record/record.ts';
+import {
+  EMPTY_RECORD,
+  type LearnerRecord,
+  recordOf,
+  withEntry,
+} from '../../../../src/course/record/record.ts';
 import { dueCardsText, recapText } from '../../../../src/site/landing/recap.ts';
 
 const LESSONS = [
@@ -19,6 +24,13 @@ it('has no recap before anything is finished', () => {
 it('quotes the lesson that was read last, not the furthest one', () => {
   const record = withLesson(withLesson(EMPTY_RECORD, 'L1.3', 10), 'L1.1', 20);
   expect(recapText('en', record, LESSONS)).toBe('You last read “Clusters”: Nodes share one configuration.');
+});
+
+it('quotes the later lesson if the results have no time, as those from an LMS', () => {
+  const record = recordOf(
+    LESSONS.toReversed().map(({ id }) => ['lessons', id, { at: 0, value: true }] as const),
+  );
+  expect(recapText('en', record, LESSONS)).toContain('Quorum');
 });
 
 it('names the first hour until a lesson is read after it', () => {
