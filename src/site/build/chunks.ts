@@ -73,7 +73,7 @@ const RULES: readonly ChunkRule[] = [
   // What labs, the web interface and the programs add to a terminal.
   { chunk: 'exercises', from: LAB, isLazy: true, path: /src\/course\/|widgets\/workbench\/|virtual:/ },
   { chunk: 'help', from: LAB, path: /course\/(record|exercise)\/(?!progress)/ },
-  { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/grade/ },
+  { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/(grade|answer-state)/ },
   { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },
   { chunk: 'api', from: [BROWSER_VIEW], isLazy: true, path: /src\/(shell|simulator)\// },
   { chunk: 'click-actions', from: CLICK_RUNTIME, isLazy: true, isShared: true },
