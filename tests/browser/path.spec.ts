@@ -22,7 +22,7 @@ test('one button leads from the finished first hour through the core to the deep
   await expect(page.locator('.progress-modules > li')).toHaveCount(COURSE.length);
   await expectNoViolations(page);
 
-  const next = page.getByRole('link', { name: /^Continue: / });
+  const next = page.getByRole('link', { name: /^(Continue|Next): / });
   for (const { slug } of CORE_LESSONS) {
     await next.press('Enter');
     await page.waitForURL(`**/${slug}/`);

@@ -4,7 +4,7 @@ import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.t
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
-test('a reader splits a cluster, breaks the tie and reads on in depth', async ({ page }) => {
+test('a reader splits a cluster, breaks the tie and returns by a link', async ({ page }) => {
   const widget = await openWidget(page, '/en/clustering/quorum/#votes-majority', 'votes-majority');
   await widget.getByRole('button', { name: 'Both sides' }).press('Enter');
   await widget.getByRole('button', { name: 'Cut link: PMX2 – PMX3' }).press('Enter');
@@ -26,11 +26,11 @@ test('a reader splits a cluster, breaks the tie and reads on in depth', async ({
   await expectStageFits(widget);
   await expectNoViolations(page, { within: '#votes-majority' });
 
-  const example = page.getByText('If a switch cuts off two nodes');
-  await expect(example).toBeHidden();
+  await page.goto('/en/clustering/quorum/');
+  await expect(widget).toBeHidden();
   await page.emulateMedia({ media: 'print' });
-  await expect(example).toBeVisible();
+  await expect(widget).toBeVisible();
   await page.emulateMedia({ media: 'screen' });
-  await page.goto('/en/clustering/quorum/#worked-through?votes-majority=votes:1');
-  await expect(page.getByText('For a total of')).toBeInViewport();
+  await page.goto('/en/clustering/quorum/#?votes-majority=votes:1');
+  await expect(widget).toBeInViewport();
 });
