@@ -53,7 +53,7 @@
 
 - id: scrub
   kind: command
-  lesson: L5.1
+  lesson: L5.4
   front:
     de: Wie prüfen Sie alle Daten im Pool `tank` gegen ihre Prüfsummen?
     en: How do you verify all data in the pool `tank` against its checksums?
@@ -63,7 +63,7 @@
 
 - id: damaged-files
   kind: command
-  lesson: L5.1
+  lesson: L5.4
   front:
     de: Welcher Befehl nennt die beschädigten Dateien im Pool `tank`?
     en: Which command lists the damaged files in the pool `tank`?
@@ -73,7 +73,7 @@
 
 - id: send
   kind: command
-  lesson: L5.3
+  lesson: L5.2
   front:
     de: Wie senden Sie nur die Änderungen zwischen `tank/data@a` und `tank/data@b`?
     en: How do you send only the changes between `tank/data@a` and `tank/data@b`?
@@ -93,7 +93,7 @@
 
 - id: raidz-attach
   kind: command
-  lesson: L6.3
+  lesson: L6.1
   front:
     de: Wie erweitern Sie den vdev `raidz1-0` im Pool `tank` um die Disk `sdd`?
     en: How do you expand the vdev `raidz1-0` in the pool `tank` with the disk `sdd`?
@@ -103,7 +103,7 @@
 
 - id: add-dry-run
   kind: command
-  lesson: L6.3
+  lesson: L6.4
   front:
     de: Wie sehen Sie vorab, was ein zusätzlicher Mirror aus `sdc` und `sdd` aus dem Pool `tank` macht?
     en: How do you preview adding a mirror of `sdc` and `sdd` to the pool `tank`?

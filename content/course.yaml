@@ -166,7 +166,7 @@ modules:
   - id: M4
     slug: raid
     slides: '8'
-    placement: [M4-Q1, M4-Q8, M4-Q9, M4-Q10, M4-Q11, M4-Q13, M4-Q14, M4-Q15]
+    placement: [M4-Q1, M4-Q2, M4-Q8, M4-Q9, M4-Q10, M4-Q11, M4-Q13, M4-Q14, M4-Q15]
     title:
       de: Probleme traditioneller RAID-Storages
       en: Where traditional RAID falls short
@@ -211,7 +211,7 @@ modules:
   - id: M5
     slug: zfs
     slides: '9'
-    placement: [M5-Q1, M5-Q2, M5-Q6, M5-Q10, M5-Q16, M5-Q17, M5-Q19, M5-Q20]
+    placement: [M5-Q1, M5-Q2, M5-Q6, M5-Q10, M5-Q16, M5-Q17, M5-Q19, M5-Q20, M5-Q21, M5-Q22]
     title:
       de: 'ZFS: Funktionen'
       en: 'ZFS: features'

@@ -502,7 +502,7 @@
     forms: ['checksum', 'checksums']
     definition: 'A short value computed from the data that shows whether they have changed.'
 - id: merkle-tree
-  lesson: zfs/checksums
+  lesson: zfs/copy-on-write
   de:
     term: 'Merkle-Baum'
     forms: ['Merkle-Baum', 'Merkle-Baums', 'Merkle-Bäume']
@@ -642,7 +642,7 @@
     forms: ['RAID-Z', 'RAIDZ']
     definition: 'The parity RAID of ZFS, with single, double or triple parity and a variable stripe width.'
 - id: draid
-  lesson: zfs-limits/usable-capacity
+  lesson: raid/rebuild
   de:
     term: 'dRAID'
     forms: ['dRAID']
@@ -734,7 +734,7 @@
     forms: ['snapshot', 'snapshots']
     definition: 'A read-only, point-in-time state of a dataset. It copies no data but keeps old blocks allocated.'
 - id: raidz-expansion
-  lesson: zfs-limits/growing
+  lesson: zfs-limits/usable-capacity
   de:
     term: 'RAIDZ-Expansion'
     forms: ['RAID-Z-Expansion', 'RAIDZ-Expansion']

@@ -7,29 +7,29 @@
     title: Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST ’08
     url: https://www.usenix.org/legacy/events/fast08/tech/full_papers/bairavasundaram/bairavasundaram_html/index.html
   read:
-    de: '#ein-bit-kippt-raid-1-und-zfs-im-vergleich'
-    en: '#a-bit-flips-raid-1-versus-zfs'
+    de: '#silent-data-corruption'
+    en: '#silent-data-corruption'
   question:
-    de: Ein Prüflauf findet auf einem RAID 1 ohne Prüfsummen zwei verschiedene Kopien eines Blocks. Keine Disk meldet einen Fehler. Wie erkennt das RAID die richtige Kopie?
-    en: A check of a RAID 1 without checksums finds two different copies of a block. Neither disk reports an error. How does the RAID identify the correct copy?
+    de: Ein Prüflauf findet auf einem RAID-1 zwei verschiedene Kopien eines Blocks. Keine Disk meldet einen Fehler. Wie erkennt ein gewöhnlicher RAID-Controller die richtige Kopie?
+    en: A check of a RAID-1 finds two different copies of a block. Neither disk reports an error. How does an ordinary RAID controller identify the correct copy?
   options:
-    - de: Das kann es nicht.
+    - de: Das kann er nicht.
       en: It cannot tell.
       right: true
       why:
-        de: Ohne Prüfsumme sind beide Kopien gleich glaubwürdig. Eine Reparatur kann die gute überschreiben.
-        en: Without a checksum, both copies are equally plausible. A repair may overwrite the good one.
-    - de: Es nimmt die zuletzt geschriebene.
+        de: Der Controller hat nichts, woran er die Kopien prüfen könnte. Eine Reparatur kann deshalb die gute überschreiben.
+        en: The controller has nothing to test the copies against, so a repair may overwrite the good one.
+    - de: Er nimmt die zuletzt geschriebene.
       en: It takes the more recent one.
       why:
         de: Blöcke tragen keinen Zeitstempel, den das RAID vergleichen könnte.
         en: Blocks carry no timestamp that the RAID could compare.
-    - de: Es rechnet die Parität nach.
+    - de: Er rechnet die Parität nach.
       en: It checks the parity.
       why:
-        de: Ein RAID 1 speichert nur Kopien und keine Parität.
-        en: RAID 1 stores only copies and has no parity.
-    - de: Es fragt das Dateisystem.
+        de: Ein RAID-1 speichert nur Kopien und keine Parität.
+        en: RAID-1 stores only copies and has no parity.
+    - de: Er fragt das Dateisystem.
       en: It asks the file system.
       why:
         de: Das Dateisystem sieht nur ein Gerät und weiß nichts von zwei Kopien.
@@ -132,13 +132,13 @@
   revision: 2
   type: single
   level: understand
-  lesson: L4.1
+  lesson: L4.4
   source:
     title: CERN’s data corruption research (StorageMojo)
     url: http://storagemojo.com/2007/09/19/cerns-data-corruption-research/
   read:
-    de: '#lesefehler-und-stille-datenfehler'
-    en: '#read-errors-and-silent-corruption'
+    de: '#ursachen-von-silent-data-corruption'
+    en: '#causes-of-silent-data-corruption'
   question:
     de: Ein Kollege hält stille Datenfehler für einzeln kippende Bits auf alten Disks, gegen die neue Disks helfen. Was zeigte dagegen die Untersuchung am CERN?
     en: A colleague believes that silent corruption means single bits flipping on old disks, so new disks will cure it. What did the CERN study show instead?
@@ -432,35 +432,35 @@
 - id: M4-Q14
   type: single
   level: analyse
-  lesson: L4.2
+  lesson: L4.1
   source:
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#warum-das-write-hole-unbemerkt-bleibt'
-    en: '#why-the-write-hole-goes-unnoticed'
+    de: '#das-write-hole-bei-raid-5'
+    en: '#the-raid-5-write-hole'
   question:
-    de: Nach einem Stromausfall passt in einem Stripe Ihres RAID 5 die Parität nicht mehr zu den Daten. Alle Disks sind gesund. Wann entstehen daraus falsche Daten?
-    en: After a power cut, the parity of one stripe in your RAID 5 no longer matches its data. All disks are healthy. When does this turn into wrong data?
+    de: Nach einem Stromausfall passt an einer Stelle Ihres RAID-5 die Parität nicht mehr zu den Daten. Alle Disks sind intakt. Wann entstehen daraus falsche Daten?
+    en: After a power cut, the parity in one place on your RAID-5 no longer matches the data. All disks are healthy. When does this turn into wrong data?
   options:
-    - de: Wenn eine Disk ausfällt, bevor ein Resync gelaufen ist
-      en: When a disk fails before a resync has completed
+    - de: Wenn eine Disk ausfällt, bevor die Parität korrigiert ist
+      en: When a disk fails before the parity is corrected
       right: true
       why:
         de: Erst dann wird mit der veralteten Parität ein fehlender Block berechnet.
         en: Only then is the stale parity used to calculate a missing block.
-    - de: Wenn eine Anwendung den Stripe das nächste Mal liest
-      en: When an application next reads the stripe
+    - de: Wenn eine Anwendung diese Daten das nächste Mal liest
+      en: When an application next reads that data
       why:
         de: Solange alle Disks laufen, wird die Parität beim Lesen nicht benutzt.
         en: As long as all disks work, reads do not use the parity.
-    - de: Wenn das Dateisystem sein Journal abspielt
-      en: When the file system replays its journal
+    - de: Wenn sich das Dateisystem nach dem Neustart selbst repariert
+      en: When the file system recovers after the restart
       why:
-        de: Das Journal wiederholt nur Schreibvorgänge und rekonstruiert keine Blöcke aus der Parität.
-        en: The journal only repeats writes and does not reconstruct blocks from parity.
-    - de: Wenn ein Resync die Parität neu berechnet
-      en: When a resync recalculates the parity
+        de: Das Dateisystem kennt die Parität nicht und berechnet auch keine Blöcke daraus.
+        en: The file system knows nothing of the parity and calculates no blocks from it.
+    - de: Wenn der Controller die Parität neu berechnet
+      en: When the controller recalculates the parity
       why:
         de: Genau das behebt das Problem, denn danach passt die Parität wieder.
         en: That is what fixes the problem, because the parity matches again afterwards.
@@ -473,18 +473,18 @@
     title: Bairavasundaram et al., An Analysis of Data Corruption in the Storage Stack, FAST ’08
     url: https://www.usenix.org/legacy/events/fast08/tech/full_papers/bairavasundaram/bairavasundaram_html/index.html
   read:
-    de: '#lesefehler-und-stille-datenfehler'
-    en: '#read-errors-and-silent-corruption'
+    de: '#silent-data-corruption'
+    en: '#silent-data-corruption'
   question:
-    de: Ihr Monitoring soll „stille Datenfehler“ erkennen. Welches Ereignis ist damit gemeint?
-    en: Your monitoring is supposed to detect “silent data corruption”. Which event does that refer to?
+    de: Ein Kollege warnt Sie vor Silent Data Corruption. Welches Ereignis meint er?
+    en: A colleague warns you about silent data corruption. Which event does he mean?
   options:
     - de: Eine Disk liefert falsche Daten und meldet Erfolg.
       en: A disk returns wrong data and reports success.
       right: true
       why:
-        de: Weil niemand einen Fehler meldet, findet ihn nur ein Vergleich mit einer Prüfsumme.
-        en: Because nothing reports an error, only a comparison with a checksum can find it.
+        de: Weil niemand einen Fehler meldet, reicht das RAID die falschen Daten weiter.
+        en: Because nothing reports an error, the RAID passes the wrong data on.
     - de: Eine Disk meldet einen unlesbaren Sektor.
       en: A disk reports an unreadable sector.
       why:

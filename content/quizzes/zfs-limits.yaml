@@ -95,13 +95,13 @@
   revision: 2
   type: single
   level: understand
-  lesson: L6.2
+  lesson: L6.3
   source:
     title: 'OpenZFS: Workload Tuning'
     url: https://openzfs.github.io/openzfs-docs/Performance%20and%20Tuning/Workload%20Tuning.html
   read:
-    de: '#woher-die-80-prozent-kommen'
-    en: '#where-the-80-per-cent-rule-comes-from'
+    de: '#ein-voller-pool-wird-langsam'
+    en: '#a-full-pool-gets-slow'
   question:
     de: Ihr Monitoring meldet, dass ein Pool die Marke von 80 % überschritten hat. Was hat sich in ZFS dadurch geändert?
     en: Your monitoring reports that a pool has passed the 80 % mark. What has changed in ZFS as a result?
@@ -110,23 +110,23 @@
       en: Nothing, but it is time to plan an expansion.
       right: true
       why:
-        de: Die 80 % sind eine Faustregel für den Betrieb und stehen nirgends im Code.
-        en: The 80 % mark is an operational rule of thumb and appears nowhere in the code.
-    - de: Der ganze Pool sucht freien Platz jetzt langsamer.
-      en: The whole pool now uses a slower allocator.
+        de: Die 80 % sind eine Faustregel, damit der neue Platz bei 90 % bereitsteht.
+        en: The 80 % mark is a rule of thumb, so that the new space is ready by 90 %.
+    - de: Der ganze Pool schaltet auf ein langsameres Verfahren um.
+      en: The whole pool has switched to a slower way of writing.
       why:
-        de: Das Verfahren wechselt je Metaslab, und zwar erst unter 4 % freiem Platz.
-        en: The method changes per metaslab, and only below 4 % free space.
+        de: Einen solchen Schalter gibt es nicht. Der Pool wird allmählich langsamer, weil die freien Lücken schrumpfen.
+        en: There is no such switch. The pool slows down gradually, as its free gaps get smaller.
     - de: ZFS legt keine neuen Snapshots mehr an.
       en: ZFS refuses to take new snapshots.
       why:
         de: Snapshots scheitern erst, wenn kein Platz mehr verfügbar ist.
         en: Snapshots fail only when there is no space available at all.
-    - de: ZFS greift jetzt auf seine Reserve (Slop) zurück.
-      en: ZFS has started to use its slop space.
+    - de: ZFS greift jetzt auf seine Notreserve zurück.
+      en: ZFS has started to use its emergency reserve.
       why:
-        de: Der Slop ist ein kleiner Rest ganz am Ende, nicht die oberen 20 %.
-        en: Slop space is a small remainder at the very end, not the top 20 %.
+        de: Die letzten 20 % sind gewöhnlicher freier Platz und keine Reserve.
+        en: The last 20 % are ordinary free space, and not a reserve.
 
 - id: M6-Q6
   revision: 2
@@ -175,11 +175,11 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#add-attach-oder-replace'
-    en: '#add-attach-or-replace'
+    de: '#pool-erweitern-add-attach-oder-replace'
+    en: '#expanding-a-pool-add-attach-or-replace'
   question:
-    de: Ihr Pool `data` unter Proxmox VE 9 besteht aus dem vdev `raidz2-0`. Mit welchem Befehl nehmen Sie die neue Disk `sdg` in dieses RAIDZ2 auf?
-    en: On Proxmox VE 9, your pool `data` consists of the vdev `raidz2-0`. Which command makes the new disk `sdg` part of this RAIDZ2?
+    de: Ihr Pool `data` unter Proxmox VE 9 besteht aus einem RAIDZ namens `raidz2-0`. Mit welchem Befehl verbreitern Sie es um die neue Disk `sdg`?
+    en: On Proxmox VE 9, your pool `data` consists of one RAIDZ, named `raidz2-0`. Which command widens it with the new disk `sdg`?
   options:
     - de: '`zpool attach data raidz2-0 sdg`'
       en: '`zpool attach data raidz2-0 sdg`'
@@ -190,8 +190,8 @@
     - de: '`zpool add -f data sdg`'
       en: '`zpool add -f data sdg`'
       why:
-        de: Das stellt die Disk ohne Redundanz neben das RAIDZ2 und lässt sich nicht rückgängig machen.
-        en: That puts the disk next to the RAIDZ2 without redundancy, and cannot be undone.
+        de: Das stellt die Disk ohne Redundanz neben das RAIDZ und lässt sich nicht rückgängig machen.
+        en: That puts the disk next to the RAIDZ without redundancy, and cannot be undone.
     - de: '`zpool online -e data raidz2-0 sdg`'
       en: '`zpool online -e data raidz2-0 sdg`'
       why:
@@ -200,20 +200,20 @@
     - de: '`zpool add data spare sdg`'
       en: '`zpool add data spare sdg`'
       why:
-        de: Ein Hot Spare wartet auf einen Ausfall und bringt keinen Platz.
-        en: A hot spare waits for a failure and adds no space.
+        de: Das hält die Disk nur als Ersatz für einen Ausfall bereit und bringt keinen Platz.
+        en: That only keeps the disk ready to replace a failed one, and adds no space.
 
 - id: M6-Q8
   revision: 2
   type: multiple
   level: understand
-  lesson: L6.3
+  lesson: L6.1
   source:
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#raidz-erweiterung'
-    en: '#raidz-expansion'
+    de: '#kapazität-nach-einer-raidz-expansion'
+    en: '#capacity-after-a-raidz-expansion'
   question:
     de: Sie haben ein RAIDZ1 mit `zpool attach` von vier auf fünf Disks erweitert. Was gilt danach?
     en: You have expanded a RAIDZ1 from four disks to five with `zpool attach`. What is true afterwards?
@@ -246,13 +246,13 @@
   type: single
   level: remember
   topics: [changed-since-2022]
-  lesson: L6.3
+  lesson: L6.1
   source:
     title: 'Proxmox VE: Roadmap'
     url: https://pve.proxmox.com/wiki/Roadmap
   read:
-    de: '#raidz-erweiterung'
-    en: '#raidz-expansion'
+    de: '#kapazität-nach-einer-raidz-expansion'
+    en: '#capacity-after-a-raidz-expansion'
   question:
     de: Ihr Node läuft mit Proxmox VE 8 und OpenZFS 2.2. Sie wollen ein RAIDZ um eine einzelne Disk erweitern. Was brauchen Sie zuerst?
     en: Your node runs Proxmox VE 8 with OpenZFS 2.2, and you want to expand a RAIDZ by a single disk. What do you need first?
@@ -373,13 +373,13 @@
   level: analyse
   topics: [vdev-removal]
   template: wrong-add
-  lesson: L6.3
+  lesson: L6.4
   source:
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#add-attach-oder-replace'
-    en: '#add-attach-or-replace'
+    de: '#eine-versehentlich-hinzugefügte-disk'
+    en: '#a-disk-added-by-mistake'
   question:
     de: Ein Kollege wollte das RAIDZ2 um `{disk}` erweitern. Danach sieht der Pool so aus. Wie begrenzen Sie den Schaden, ohne den Pool neu anzulegen?
     en: A colleague meant to expand the RAIDZ2 with `{disk}`, and the pool now looks like this. How do you limit the damage without recreating the pool?
@@ -411,13 +411,13 @@
   type: numeric
   level: apply
   template: days-until-full
-  lesson: L6.2
+  lesson: L6.3
   source:
     title: 'OpenZFS: Workload Tuning'
     url: https://openzfs.github.io/openzfs-docs/Performance%20and%20Tuning/Workload%20Tuning.html
   read:
-    de: '#woher-die-80-prozent-kommen'
-    en: '#where-the-80-per-cent-rule-comes-from'
+    de: '#ein-voller-pool-wird-langsam'
+    en: '#a-full-pool-gets-slow'
   question:
     de: Ein Pool mit {size} GiB ist zu {used} % belegt und wächst um {growth} GiB am Tag. In wie vielen Tagen erreicht er 90 %?
     en: A pool of {size} GiB is {used} % full and grows by {growth} GiB a day. In how many days will it reach 90 %?
@@ -440,11 +440,11 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#raidz-erweiterung'
-    en: '#raidz-expansion'
+    de: '#pool-erweitern-add-attach-oder-replace'
+    en: '#expanding-a-pool-add-attach-or-replace'
   question:
-    de: Ihr Pool ist ein Mirror aus zwei Disks zu 4 TB, alle Schächte sind belegt. Sie haben eine davon durch eine Disk mit 12 TB ersetzt, und `autoexpand` ist an. Wann wächst der Pool?
-    en: Your pool is a mirror of two 4 TB disks, and all bays are in use. You have replaced one with a 12 TB disk, and `autoexpand` is on. When does the pool grow?
+    de: Ihr Pool ist ein Mirror aus zwei Disks zu 4 TB. Sie haben eine davon durch eine Disk mit 12 TB ersetzt. Wann kann der Pool wachsen?
+    en: Your pool is a mirror of two 4 TB disks. You have replaced one of them with a 12 TB disk. When can the pool grow?
   options:
     - de: Sobald auch die zweite Disk ersetzt ist
       en: Once the second disk is replaced too
@@ -452,16 +452,16 @@
       why:
         de: Ein Mirror ist immer so groß wie seine kleinste Disk.
         en: A mirror is always as large as its smallest disk.
-    - de: Sobald der Resilver der ersten Disk endet
-      en: Once the first disk has finished resilvering
+    - de: Sobald der Rebuild der ersten Disk endet
+      en: Once the rebuild of the first disk has finished
       why:
         de: Die alte Disk muss weiterhin jeden Block aufnehmen und begrenzt die Größe.
         en: The old disk still has to hold every block, so it limits the size.
-    - de: Sobald Sie `zpool online -e` ausführen
-      en: Once you run `zpool online -e`
+    - de: Sobald Sie ihn per Befehl vergrößern
+      en: Once you tell ZFS to expand it
       why:
-        de: Der Befehl kann nur Platz nutzen, den alle Disks des vdevs haben.
-        en: The command can use only space that all disks in the vdev have.
+        de: Kein Befehl kann Platz nutzen, den nur eine Disk des Mirrors hat.
+        en: No command can use space that only one disk of the mirror has.
     - de: Erst wenn Sie ihn neu anlegen
       en: Only if you recreate it
       why:
@@ -477,28 +477,28 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#add-attach-oder-replace'
-    en: '#add-attach-or-replace'
+    de: '#pool-erweitern-add-attach-oder-replace'
+    en: '#expanding-a-pool-add-attach-or-replace'
   question:
-    de: Ihr Pool für VMs ist ein Mirror aus zwei SSDs. Sie haben zwei weitere und brauchen mehr Platz und mehr IOPS, mit Redundanz. Was tun Sie?
-    en: Your VM pool is a mirror of two SSDs. You have two more and need both more space and more IOPS, with redundancy. What do you do?
+    de: Ihr Pool für VMs ist ein Mirror aus zwei SSDs. Sie haben zwei weitere und brauchen mehr Platz, ohne auf Redundanz zu verzichten. Was tun Sie?
+    en: Your VM pool is a mirror of two SSDs. You have two more and need more space, without giving up redundancy. What do you do?
   options:
     - de: Sie fügen einen zweiten Mirror hinzu.
       en: Add them as a second mirror.
       right: true
       why:
-        de: ZFS verteilt neue Blöcke auf beide vdevs, das erhöht Platz und IOPS.
-        en: ZFS spreads new blocks across both vdevs, which increases space and IOPS.
+        de: Der neue vdev bringt Platz und sichert sich selbst ab.
+        en: The new vdev adds space, and it protects itself.
     - de: Sie hängen beide an den vorhandenen Mirror an.
       en: Attach both to the existing mirror.
       why:
         de: Vier Kopien bringen mehr Redundanz, aber keinen zusätzlichen Platz.
         en: Four copies give you more redundancy, but no additional space.
-    - de: Sie wandeln den Mirror in ein RAIDZ1 um.
-      en: Convert the mirror to a RAIDZ1.
+    - de: Sie wandeln den Mirror in ein RAIDZ um.
+      en: Convert the mirror to a RAIDZ.
       why:
-        de: Ein vdev kann seinen Typ nicht wechseln, und RAIDZ hätte nicht mehr IOPS.
-        en: A vdev cannot change its type, and RAIDZ would not offer more IOPS.
+        de: Aus einem Mirror lässt sich kein RAIDZ machen. Dafür bräuchten Sie einen neuen Pool.
+        en: A mirror cannot be turned into a RAIDZ. You would need a new pool for that.
     - de: Sie fügen beide als einzelne vdevs hinzu.
       en: Add each as a vdev of its own.
       why:
@@ -704,8 +704,8 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#add-attach-oder-replace'
-    en: '#add-attach-or-replace'
+    de: '#pool-erweitern-add-attach-oder-replace'
+    en: '#expanding-a-pool-add-attach-or-replace'
   question:
     de: Ihr Pool aus einem Mirror ist zu 88 % belegt. Sie fügen einen zweiten, leeren Mirror hinzu. Was geschieht mit den vorhandenen Daten?
     en: Your pool has one mirror and is 88 % full. You add a second, empty mirror. What happens to the existing data?
@@ -716,11 +716,11 @@
       why:
         de: ZFS verteilt nur neu geschriebene Blöcke auf beide vdevs.
         en: ZFS spreads only newly written blocks across both vdevs.
-    - de: Ein Resilver verteilt sie auf beide Mirrors.
-      en: A resilver spreads it across both mirrors.
+    - de: Ein Rebuild verteilt sie auf beide Mirrors.
+      en: A rebuild spreads it across both mirrors.
       why:
-        de: Ein Resilver stellt Redundanz innerhalb eines vdevs her und verteilt nichts um.
-        en: A resilver restores redundancy within a vdev and does not rebalance anything.
+        de: Ein Rebuild stellt die Redundanz innerhalb eines vdevs wieder her und verteilt nichts um.
+        en: A rebuild restores redundancy within a vdev and does not rebalance anything.
     - de: Der nächste Scrub gleicht sie aus.
       en: The next scrub rebalances it.
       why:

@@ -7,18 +7,18 @@
     title: 'Zhang et al., End-to-end Data Integrity for File Systems: A ZFS Case Study, FAST ’10'
     url: http://research.cs.wisc.edu/adsl/Publications/zfs-corruption-fast10.html
   read:
-    de: '#die-prüfsumme-steht-im-elternblock'
-    en: '#the-checksum-is-in-the-parent-block'
+    de: '#die-prüfsumme-verrät-den-schaden'
+    en: '#a-checksum-reveals-the-damage'
   question:
     de: Eine Disk bestätigt einen Schreibvorgang, führt ihn aber nicht aus. Warum bemerkt ZFS das beim nächsten Lesen?
     en: A disk acknowledges a write but never performs it. Why does ZFS notice on the next read?
   options:
-    - de: Die Prüfsumme steht im Zeiger des übergeordneten Blocks.
-      en: The checksum is stored in the parent block’s pointer.
+    - de: Die Prüfsumme steht getrennt vom Block, bei seiner Adresse.
+      en: The checksum is stored apart from the block, with its address.
       right: true
       why:
-        de: Der Blockzeiger erwartet den neuen Inhalt, und der alte passt nicht dazu.
-        en: The block pointer expects the new content, and the old content does not match.
+        de: Die Prüfsumme gehört schon zum neuen Inhalt, und der alte passt nicht dazu.
+        en: The checksum already belongs to the new content, and the old content does not match it.
     - de: Die Prüfsumme steht direkt hinter den Daten.
       en: The checksum is stored right after the data.
       why:
@@ -29,11 +29,11 @@
       why:
         de: ZFS liest nur eine Seite und erkennt den Fehler sogar auf einer einzelnen Disk.
         en: ZFS reads only one side, and detects the error even on a single disk.
-    - de: Das ZIL protokolliert jeden Block.
-      en: The ZIL records every block.
+    - de: ZFS führt ein Protokoll über jeden Block.
+      en: ZFS keeps a log of every block.
       why:
-        de: Das ZIL wird nur nach einem Absturz gelesen und prüft nichts.
-        en: The ZIL is read only after a crash and verifies nothing.
+        de: Beim Lesen zieht ZFS kein Protokoll heran, sondern vergleicht den Block mit seiner Prüfsumme.
+        en: ZFS consults no log when it reads. It compares the block with its checksum.
 
 - id: M5-Q2
   revision: 2
@@ -44,14 +44,14 @@
     title: 'Zhang et al., End-to-end Data Integrity for File Systems: A ZFS Case Study, FAST ’10'
     url: http://research.cs.wisc.edu/adsl/Publications/zfs-corruption-fast10.html
   read:
-    de: '#ohne-redundanz-erkennen-aber-nicht-reparieren'
-    en: '#without-redundancy-detection-but-no-repair'
+    de: '#selbstheilung-aus-der-anderen-kopie'
+    en: '#self-healing-from-the-other-copy'
   question:
     de: Ein Pool besteht aus einer einzigen Disk mit Standardeinstellungen. Ein Programm liest eine Datei, in der ein Datenblock verfälscht ist. Was geschieht?
     en: A pool consists of a single disk with default settings. A program reads a file in which one data block is corrupt. What happens?
   options:
-    - de: Es erhält einen I/O-Fehler.
-      en: It gets an I/O error.
+    - de: Es erhält einen Lesefehler.
+      en: It gets a read error.
       right: true
       why:
         de: ZFS erkennt den Fehler an der Prüfsumme, hat aber keine zweite Kopie.
@@ -83,8 +83,8 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#zpool-status-read-write-und-cksum'
-    en: '#zpool-status-read-write-and-cksum'
+    de: '#ein-scrub-prüft-was-niemand-liest'
+    en: '#a-scrub-checks-what-nobody-reads'
   question:
     de: Nach dem monatlichen Scrub sehen Sie diese Ausgabe. Was ist passiert?
     en: After the monthly scrub, you see this output. What has happened?
@@ -202,28 +202,28 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#inkrementell-senden-mit-zfs-send--i'
-    en: '#incremental-send-with-zfs-send--i'
+    de: '#zfs-send-überträgt-nur-die-differenz'
+    en: '#zfs-send-transfers-only-the-difference'
   question:
-    de: Auf einer VM-Disk mit 2 TiB haben sich seit dem letzten Snapshot 50 MiB geändert. Wie findet `zfs send -i` sie in Sekunden?
-    en: On a 2 TiB VM disk, 50 MiB have changed since the last snapshot. How does `zfs send -i` find them within seconds?
+    de: Auf einer VM-Disk mit 2 TB haben sich seit dem letzten Snapshot 50 MB geändert. Wie findet `zfs send` sie in Sekunden?
+    en: On a 2 TB VM disk, 50 MB have changed since the last snapshot. How does `zfs send` find them within seconds?
   options:
-    - de: Es überspringt alle Äste, die älter als der Snapshot sind.
-      en: It skips every branch that is older than the snapshot.
+    - de: Es überspringt alle Blöcke, die älter als der Snapshot sind.
+      en: It skips every block that is older than the snapshot.
       right: true
       why:
-        de: Jeder Blockzeiger nennt die Transaktionsgruppe, in der sein Block entstanden ist.
-        en: Every block pointer records the transaction group in which its block was written.
+        de: ZFS hält für jeden Block fest, wann er geschrieben wurde, und muss deshalb nicht suchen.
+        en: ZFS records when each block was written, so it does not have to search.
     - de: Es vergleicht die Prüfsummen mit denen auf dem Ziel.
       en: It compares checksums with those on the target node.
       why:
         de: '`zfs send` erzeugt nur einen Datenstrom und fragt das Ziel nichts.'
         en: '`zfs send` only produces a stream and never asks the target anything.'
-    - de: Es liest die Änderungen aus dem ZIL.
-      en: It reads the changes from the ZIL.
+    - de: Es liest die Änderungen aus einem Protokoll.
+      en: It reads the changes from a write log.
       why:
-        de: Das ZIL enthält nur die synchronen Schreibvorgänge der letzten Sekunden.
-        en: The ZIL holds only the synchronous writes of the last few seconds.
+        de: ZFS braucht dafür kein eigenes Protokoll, denn es kennt das Alter jedes Blocks.
+        en: ZFS needs no separate log for this, because it knows the age of every block.
     - de: Es prüft die Änderungszeit der Dateien in der VM.
       en: It checks the timestamps of the files in the VM.
       why:
@@ -234,13 +234,13 @@
   revision: 2
   type: multiple
   level: understand
-  lesson: L5.1
+  lesson: L4.4
   source:
     title: 'Zhang et al., End-to-end Data Integrity for File Systems: A ZFS Case Study, FAST ’10'
     url: http://research.cs.wisc.edu/adsl/Publications/zfs-corruption-fast10.html
   read:
-    de: '#ohne-redundanz-erkennen-aber-nicht-reparieren'
-    en: '#without-redundancy-detection-but-no-repair'
+    de: '#braucht-zfs-ecc-ram'
+    en: '#does-zfs-need-ecc-memory'
   question:
     de: Sie überlegen, ZFS auf einem Server ohne ECC-RAM zu betreiben. Welche Aussagen stimmen?
     en: You are considering running ZFS on a server without ECC RAM. Which statements are true?
@@ -340,8 +340,8 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#verbreitete-irrtümer'
-    en: '#common-misconceptions'
+    de: '#ein-snapshot-behält-die-alten-blöcke'
+    en: '#a-snapshot-keeps-the-old-blocks'
   question:
     de: Ein Kunde legt stündlich ZFS-Snapshots an und will deshalb auf Backups verzichten. Wogegen ist er dann ungeschützt?
     en: A customer takes hourly ZFS snapshots and therefore wants to do without backups. What does that leave them unprotected against?
@@ -360,8 +360,8 @@
     - de: Gegen ein missglücktes Update in einer VM
       en: A failed update inside a VM
       why:
-        de: Ein Rollback stellt den Stand vor dem Update wieder her.
-        en: A rollback restores the state from before the update.
+        de: Sie können die Disk auf den Snapshot vor dem Update zurücksetzen.
+        en: You can roll the disk back to the snapshot from before the update.
     - de: Gegen das Überschreiben einer Datei
       en: An overwritten document
       why:
@@ -440,8 +440,8 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#ohne-redundanz-erkennen-aber-nicht-reparieren'
-    en: '#without-redundancy-detection-but-no-repair'
+    de: '#selbstheilung-aus-der-anderen-kopie'
+    en: '#self-healing-from-the-other-copy'
   question:
     de: Ein Scrub endet mit dieser Ausgabe. Wie bekommen Sie wieder korrekte Daten?
     en: A scrub ends with this output. How do you get correct data again?
@@ -458,11 +458,11 @@
       why:
         de: Das löscht nur die Zähler und repariert keinen Block.
         en: That only resets the counters and repairs no blocks.
-    - de: Sie ersetzen `sda` und warten den Resilver ab.
-      en: Replace `sda` and wait for the resilver.
+    - de: Sie ersetzen `sda` und warten den Rebuild ab.
+      en: Replace `sda` and wait for the rebuild.
       why:
-        de: Der Resilver liest von `sdb`, wo dieselben Blöcke defekt sind.
-        en: The resilver reads from `sdb`, where the same blocks are bad.
+        de: Der Rebuild liest von `sdb`, wo dieselben Blöcke defekt sind.
+        en: The rebuild reads from `sdb`, where the same blocks are bad.
     - de: Sie tun nichts, der Pool ist `ONLINE`.
       en: Do nothing, as the pool is `ONLINE`.
       why:
@@ -473,13 +473,13 @@
   type: read-output
   level: analyse
   template: snapshot-holds-space
-  lesson: L5.3
+  lesson: L5.4
   source:
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#snapshots-teilen-blöcke-mit-dem-dataset'
-    en: '#snapshots-share-blocks-with-the-dataset'
+    de: '#wie-viel-platz-snapshots-belegen'
+    en: '#how-much-space-snapshots-use'
   question:
     de: Sie haben in `{name}` eine große Datei gelöscht, doch der Platz wird nicht frei. Was gibt ihn frei?
     en: You deleted a large file in `{name}`, but the space has not come back. What frees it?
@@ -516,11 +516,11 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#snapshots-teilen-blöcke-mit-dem-dataset'
-    en: '#snapshots-share-blocks-with-the-dataset'
+    de: '#ein-snapshot-behält-die-alten-blöcke'
+    en: '#a-snapshot-keeps-the-old-blocks'
   question:
-    de: Sie legen den einzigen Snapshot eines Datasets mit {size} GiB an. Danach werden {changed} GiB vorhandener Daten überschrieben und {added} GiB neue Dateien angelegt. Wie viel belegt der Snapshot jetzt allein (`USED`)?
-    en: You take the only snapshot of a dataset that holds {size} GiB. Afterwards, {changed} GiB of existing data are overwritten and {added} GiB of new files are added. How much space does the snapshot now use on its own (`USED`)?
+    de: Sie legen den einzigen Snapshot eines Datasets mit {size} GiB an. Danach werden {changed} GiB vorhandener Daten überschrieben und {added} GiB neue Dateien angelegt. Wie viel Platz belegt der Snapshot jetzt allein?
+    en: You take the only snapshot of a dataset that holds {size} GiB. Afterwards, {changed} GiB of existing data are overwritten and {added} GiB of new files are added. How much space does the snapshot now use on its own?
   answer: { value: '{changed}', unit: GiB, tolerance: 0 }
   why:
     de: Nur die alten Versionen der überschriebenen Blöcke gehören dem Snapshot allein.
@@ -532,23 +532,23 @@
         en: The new files came after the snapshot and are not part of it.
     - value: '{size}'
       why:
-        de: Das ist `REFER`. Das meiste davon teilt der Snapshot mit dem Dataset.
-        en: That is `REFER`. The snapshot shares most of it with the dataset.
+        de: Das ist sein gesamter Inhalt. Das meiste davon teilt sich der Snapshot mit dem Dataset.
+        en: That is its entire content. The snapshot shares most of it with the dataset.
 
 - id: M5-Q15
   type: read-output
   level: analyse
   template: degraded-mirrors
-  lesson: L5.4
+  lesson: L5.5
   source:
     title: 'Proxmox VE: ZFS on Linux'
     url: https://pve.proxmox.com/wiki/ZFS_on_Linux
   read:
-    de: '#datasets-teilen-sich-den-freien-platz'
-    en: '#datasets-share-the-free-space'
+    de: '#aus-vdevs-wird-ein-pool'
+    en: '#vdevs-make-a-pool'
   question:
-    de: Die Ersatzdisk kommt erst morgen. Welcher weitere Ausfall würde bis dahin den ganzen Pool lahmlegen?
-    en: The replacement disk will not arrive until tomorrow. Which further failure would take down the whole pool before then?
+    de: In diesem Pool ist eine Disk ausgefallen, und Ersatz kommt erst morgen. Welcher weitere Ausfall würde bis dahin den ganzen Pool lahmlegen?
+    en: One disk in this pool has failed, and its replacement will not arrive until tomorrow. Which further failure would take down the whole pool before then?
   output: '{output}'
   options:
     - de: Der Ausfall von `{partner}` allein
@@ -653,8 +653,8 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#selbstheilung-beim-lesen-und-beim-scrub'
-    en: '#self-healing-during-reads-and-scrubs'
+    de: '#ein-scrub-prüft-was-niemand-liest'
+    en: '#a-scrub-checks-what-nobody-reads'
   question:
     de: Ein Archiv auf einem ZFS-Mirror wird kaum je gelesen. Warum sollten Sie trotzdem regelmäßig einen Scrub laufen lassen?
     en: An archive on a ZFS mirror is hardly ever read. Why should you still scrub it regularly?
@@ -678,8 +678,8 @@
     - de: Er gibt den Platz gelöschter Dateien frei.
       en: It frees the space of deleted files.
       why:
-        de: Gelöschte Blöcke werden auch ohne Scrub frei, wenn kein Snapshot sie hält.
-        en: Deleted blocks are freed without a scrub, unless a snapshot holds them.
+        de: Ein Scrub prüft nur. Gelöschte Blöcke gibt ZFS auch ohne ihn frei.
+        en: A scrub only verifies. ZFS frees deleted blocks without it.
 
 - id: M5-Q19
   type: single
@@ -689,33 +689,33 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#inkrementell-senden-mit-zfs-send--i'
-    en: '#incremental-send-with-zfs-send--i'
+    de: '#zfs-send-überträgt-nur-die-differenz'
+    en: '#zfs-send-transfers-only-the-difference'
   question:
-    de: Sie senden täglich inkrementell auf einen Backup-Pool. Beim Aufräumen löscht jemand auf der Quelle alle Snapshots, Bookmarks gibt es nicht. Was bedeutet das für die nächste Übertragung?
-    en: You send a daily incremental stream to a backup pool. While tidying up, someone destroys all snapshots on the source, and there are no bookmarks. What does this mean for the next transfer?
+    de: Sie senden jeden Tag mit `zfs send` die Differenz in einen zweiten Pool. Beim Aufräumen löscht jemand im ersten Pool alle Snapshots, sodass vom zuletzt gesendeten Stand nichts übrig bleibt. Was bedeutet das für die nächste Übertragung?
+    en: Every day, you transfer the difference to a second pool with `zfs send`. While tidying up, someone destroys all snapshots in the first pool, leaving no record of the state last sent. What does this mean for the next transfer?
   options:
     - de: Sie müssen alles neu senden.
       en: You have to send everything again.
       right: true
       why:
-        de: Ein Delta braucht einen Ausgangsstand, den beide Seiten kennen.
-        en: A delta needs a starting point that both sides have in common.
+        de: Um nur die Differenz zu senden, braucht ZFS einen Snapshot, den beide Pools haben.
+        en: To send only the difference, ZFS needs a snapshot that both pools have.
     - de: Sie legen einen Snapshot mit dem alten Namen neu an.
       en: You recreate a snapshot under the old name.
       why:
-        de: ZFS erkennt Snapshots an ihrer Identität, und der neue ist ein anderer.
-        en: ZFS recognises snapshots by their identity, and the new one is a different snapshot.
-    - de: Sie erzwingen das Delta mit `zfs recv -F`.
-      en: You force the delta with `zfs recv -F`.
+        de: Der neue Snapshot hält den heutigen Stand fest. Der alte Name macht ihn nicht zum alten Snapshot.
+        en: The new snapshot holds today’s state. The old name does not make it the old snapshot.
+    - de: Sie zwingen das Ziel, die Differenz anzunehmen.
+      en: You force the target to accept the difference.
       why:
-        de: '`-F` setzt das Ziel auf einen gemeinsamen Snapshot zurück, und der fehlt.'
-        en: '`-F` rolls the target back to a common snapshot, and there is none.'
-    - de: ZFS ermittelt das Delta durch einen Vergleich.
-      en: ZFS finds the delta by comparing both pools.
+        de: Ohne den vorigen Snapshot kann ZFS gar keine Differenz bilden, die sich erzwingen ließe.
+        en: Without the previous snapshot, ZFS cannot work out a difference in the first place.
+    - de: ZFS findet die Differenz durch einen Vergleich.
+      en: ZFS finds the difference by comparing both pools.
       why:
-        de: Anders als `rsync` vergleicht ZFS keine Inhalte mit dem Ziel.
-        en: Unlike `rsync`, ZFS never compares content with the target.
+        de: ZFS vergleicht nie Inhalte mit dem Ziel, sondern geht immer vom vorigen Snapshot aus.
+        en: ZFS never compares content with the target. It always starts from the previous snapshot.
 
 - id: M5-Q20
   type: single
