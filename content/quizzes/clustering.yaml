@@ -648,7 +648,7 @@
     - de: Die Disk der VM liegt im Quell-Node selbst.
       en: The VM’s disk is inside the source node.
       why:
-        de: Eine lokale Disk wird mitkopiert, die Migration dauert nur länger.
+        de: Eine lokale Disk wird ebenfalls kopiert, die Migration dauert nur länger.
         en: A local disk is copied too, so the migration only takes longer.
     - de: Für die VM ist HA nicht eingeschaltet.
       en: HA is not turned on for the VM.
