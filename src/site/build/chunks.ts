@@ -43,6 +43,7 @@ const GUEST_PROGRAMS = families('vms', 'containers', 'storage', 'ha');
 /** A module goes to the first rule that takes it. The bundler places the rest. */
 const RULES: readonly ChunkRule[] = [
   { chunk: 'page-base', from: EVERY_PAGE },
+  { chunk: 'page-base', from: ['src/site/client/next-step.ts'], path: /record\/standing/ },
   { chunk: 'simulator', from: SIMULATOR, isLazy: true },
   { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
   { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
@@ -74,6 +75,7 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'exercises', from: LAB, isLazy: true, path: /src\/course\/|widgets\/workbench\/|virtual:/ },
   { chunk: 'help', from: LAB, path: /course\/(record|exercise)\/(?!progress)/ },
   { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/(grade|answer-state)/ },
+  { chunk: 'answers', from: ['src/site/client/check-question.ts'], path: /quiz\/(key|missed)\.ts/ },
   { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },
   { chunk: 'api', from: [BROWSER_VIEW], isLazy: true, path: /src\/(shell|simulator)\// },
   { chunk: 'click-actions', from: CLICK_RUNTIME, isLazy: true, isShared: true },
