@@ -39,7 +39,7 @@ test('a lesson lets the reader guess and cause the damage; print, embed and link
   for (const name of ['An error', 'Flip a bit on sda', 'Read the balance']) await press(widget, name);
   await expect(widget).toContainText(result);
   expect(await height()).toBe(opened);
-  await page.locator('a[href="#common-misconceptions"]:visible').first().click();
+  await page.locator('.on-this-page a').last().press('Enter');
   await expect(widget).toContainText('Not quite. Answer: A wrong balance');
 
   await page.reload();
