@@ -12,6 +12,7 @@ import { questionOf } from '../../../src/site/quizzes/bank.ts';
 import {
   elementsOf,
   lessonSlugs,
+  nodesOf,
   parsePage,
   readPage,
   stringsIn,
@@ -76,14 +77,14 @@ const TALK = {
     ['RAID-5 write hole'],
     ['viele Fehlerquellen', 'many sources of error'],
   ],
-  9: [['ZFS.Features']],
+  9: [['Funktionen von ZFS', 'features of ZFS']],
   10: [
     ['Auslastung', 'utilisation'],
     ['Verkleinerung', 'shrinking'],
     ['Erweiterung nur in vdevs', 'expansion only by vdevs'],
   ],
   11: [['ZFS dual.node cluster']],
-  12: [['live.demo'], ['Quorate: Yes']],
+  12: [['live.demo'], ['Ceph-Clusters mit drei Nodes', 'Ceph cluster with three nodes']],
   '13–14': [
     ['Gonzalez.*Toponce.*dual.node.*cluster file ?system.*cluster manager'],
     ['hyperconverged.*round-?up.*Ceph.*ZFS.*Ceph'],
@@ -115,14 +116,18 @@ describe.each(LANGUAGES)('the core (%s)', (lang) => {
     expect(new Set(lessons)).toEqual(new Set([page.frontMatter.id]));
   });
 
-  it.each(Object.entries(TALK))('quotes every point of slide %s', (slide, points) => {
-    const quoted = pages
-      .flatMap((page) => unfoldedElements(page).map((element) => ({ ...element, page })))
+  it.each(Object.entries(TALK))('has every point of slide %s', (slide, points) => {
+    const quotes = pages
+      .flatMap(unfoldedElements)
       .filter(({ name, attributes }) => name === 'TalkSlide' && attributes.n === slide)
-      .map(({ node }) => `${textOf(lang, node)} ${node.children.map(({ value }) => value).join(' ')}`)
+      .map(({ node }) => node);
+    // Slides that consist of a title and a picture are described, not quoted.
+    const described = pages.filter(({ frontMatter }) => String(frontMatter.slide) === slide);
+    const text = (quotes.length > 0 ? quotes : described.flatMap(unfoldedBlocks))
+      .map((node) => [textOf(lang, node), ...nodesOf(node, ['math']).map(({ value }) => value)].join(' '))
       .join(' ')
       .replace(/\s+/g, ' ');
-    for (const [de, en = de] of points) expect(quoted).toMatch(new RegExp({ de, en }[lang], 'i'));
+    for (const [de, en = de] of points) expect(text).toMatch(new RegExp({ de, en }[lang], 'i'));
   });
 
   it('marks its corrections to the availability table and to the limits of ZFS', () => {
@@ -132,7 +137,7 @@ describe.each(LANGUAGES)('the core (%s)', (lang) => {
         .flatMap(({ name, node }) => (name === component ? textOf(lang, node) : []))
         .join('\n');
     expect(notes('Recomputed')).toMatch(/0[.,]88\sh/);
-    expect(notes('Stand')).toMatch(/zpool attach.*RAIDZ/);
+    expect(notes('Stand')).toMatch(/RAIDZ.*zpool attach/);
   });
 });
 
