@@ -97,7 +97,7 @@ test('a drill is solved by keyboard at 320 px, across a closed tab and both lang
   await expect(next.locator('.drill-clues [data-status=untyped]')).toHaveCount(4);
   await expectAccessible(next);
   await press(next, next.getByRole('button', { name: 'Next: Fix' }));
-  await expect(next.locator('.drill-debrief').getByRole('link', { name: /^1\.3/ })).toHaveAttribute(
+  await expect(next.locator('.drill-debrief').getByRole('link', { name: /^Quorum/ })).toHaveAttribute(
     'href',
     '/en/clustering/quorum/',
   );

@@ -191,7 +191,11 @@ export function stepAfter(record: LearnerRecord, path: LearningPath, page: strin
         ? one.core && !isSkipped(read, path, one)
         : one.kind === 'lesson' && !one.core && moduleOf(one) === moduleOf(step) && isOpen(read, path, one),
     );
-  return interruptedStep(read, path) ?? onward ?? routeStep(read, path, step.core ? undefined : index);
+  // The last core lesson leads to the quiz, even if earlier ones are unread.
+  const quiz = step.core && isOpen(read, path, path.coreQuiz) ? path.coreQuiz : undefined;
+  return (
+    interruptedStep(read, path) ?? onward ?? quiz ?? routeStep(read, path, step.core ? undefined : index)
+  );
 }
 
 /** Whether the learner's next step is the first hour and they have not begun it. */

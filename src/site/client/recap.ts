@@ -1,4 +1,4 @@
-/** Keeps the recap of `WaysIn.astro` up to date. */
+/** Fills in the recap of `WaysIn.astro`. */
 import type { Lang } from '../../i18n/language.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 import { dueCardsText, type LessonSummary, recapText } from '../landing/recap.ts';
@@ -8,18 +8,14 @@ interface RecapData {
   readonly lessons: readonly LessonSummary[];
 }
 
-export function initRecap(): void {
+export function drawRecap(): void {
   const line = document.querySelector<HTMLElement>('[data-recap]');
   const finished = line?.querySelector('span');
   const cards = line?.querySelector('a');
   if (!line || !finished || !cards) return;
   const { lang, lessons }: RecapData = JSON.parse(line.dataset.recap ?? '');
-  const draw = (): void => {
-    finished.textContent = recapText(lang, recordStore.record, lessons);
-    cards.textContent = dueCardsText(lang, recordStore.record, Date.now());
-    cards.hidden = !cards.textContent;
-    line.hidden = !finished.textContent && cards.hidden;
-  };
-  draw();
-  recordStore.subscribe(draw);
+  finished.textContent = recapText(lang, recordStore.record, lessons);
+  cards.textContent = dueCardsText(lang, recordStore.record, Date.now());
+  cards.hidden = !cards.textContent;
+  line.hidden = !finished.textContent && cards.hidden;
 }

@@ -4,8 +4,8 @@ import { PLACEMENT_QUIZ } from '../../course/advice/placement.ts';
 import { CORE_QUIZ } from '../../course/record/core-progress.ts';
 import type { LearningPath, LearningStep } from '../../course/record/learning-path.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { pathTexts } from '../../widgets/study/progress/path-texts.ts';
 import { FIRST_HOUR_ID } from '../exercises/catalog.ts';
+import { navigationTexts } from '../navigation/texts.ts';
 import { CORE_QUIZ_SLUG, COURSE, lessonSlug, quizSlug } from './course-map.ts';
 
 /**
@@ -13,7 +13,7 @@ import { CORE_QUIZ_SLUG, COURSE, lessonSlug, quizSlug } from './course-map.ts';
  * @param hasPage Whether a page exists. Lessons and quizzes without one are omitted.
  */
 export function coursePath(lang: Lang, hasPage: (slug: string) => boolean): LearningPath {
-  const text = pathTexts(lang);
+  const text = navigationTexts(lang);
   const step = (
     kind: LearningStep['kind'],
     id: string,

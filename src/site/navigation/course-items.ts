@@ -1,7 +1,6 @@
 /** The lessons, labs and quiz of a module, as the overview and the sidebar list them. */
 import { CORE_QUIZ } from '../../course/record/core-progress.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { pathTexts } from '../../widgets/study/progress/path-texts.ts';
 import {
   CORE_QUIZ_SLUG,
   type CourseLesson,
@@ -57,7 +56,7 @@ export function quizItems(lang: Lang, module: CourseModule): CourseItem[] {
 export function closingQuizItem(lang: Lang): CourseItem {
   return {
     slug: CORE_QUIZ_SLUG,
-    title: pathTexts(lang)('step.core-quiz'),
+    title: navigationTexts(lang)('step.core-quiz'),
     minutes: CORE_OUTLINE.quizMinutes,
     entry: { section: 'scores', id: CORE_QUIZ },
   };

@@ -158,6 +158,11 @@ describe('the button', () => {
     expect(nextLink('en', recordOf(entries), path, page).href).toBe(`/en/${target}/`);
   });
 
+  it('leads from the last core lesson to the quiz, even if earlier ones are unread', () => {
+    const last = path.steps.findLast(({ core }) => core);
+    expect(nextLink('en', EMPTY_RECORD, path, last.slug).href).toBe('/en/course/quiz/');
+  });
+
   it('stays in the module until its quiz in the LMS package of one module', () => {
     vi.stubGlobal('window', { quorateIsModulePackage: true });
     const inPackage = pathInPackage(path);
