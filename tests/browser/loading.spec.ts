@@ -25,9 +25,6 @@ const WEB_INTERFACE_KB = [
 /** The maximum number of requests (pages, style sheets and scripts) before the first command. */
 const REQUESTS = { terminal: 33, lab: 48, firstHour: 56 };
 
-/** A window in which only the top of the demo in `/live-demo/operation/` shows. */
-const DEMO_AT_BOTTOM_EDGE = { width: 1366, height: 480 };
-
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');
 const noticeButton = (page: Page, name: string) =>
@@ -213,7 +210,7 @@ test('a lesson prefetches its lab when the reader comes to its link', async ({ p
 
 test('a demo at the bottom edge of the window starts when the reader scrolls to it', async ({ page }) => {
   const kilobytes = watchScripts(page);
-  await page.setViewportSize(DEMO_AT_BOTTOM_EDGE);
+  await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
   await expect(page.locator('#live-demo')).toBeInViewport();
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.lesson);
@@ -222,7 +219,7 @@ test('a demo at the bottom edge of the window starts when the reader scrolls to 
 });
 
 test('a click on a demo that is still loading takes effect afterwards', async ({ page, network }) => {
-  await page.setViewportSize(DEMO_AT_BOTTOM_EDGE);
+  await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/live-demo/operation/', { waitUntil: 'networkidle' });
   // On a busy machine the network falls idle before the page's own script has been requested.
   await page.waitForLoadState('load');

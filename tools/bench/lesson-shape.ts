@@ -16,7 +16,9 @@ const VIEWPORT = { width: 1366, height: 768 };
  */
 function measurePage() {
   const tops = [
-    ...document.querySelectorAll(':is(.widget, [data-workbench], .pic) :is(button, input, select)'),
+    ...document.querySelectorAll(
+      ':is(.widget, .small-figure, [data-workbench], .pic) :is(button, input, select)',
+    ),
   ]
     .filter((control) => control.checkVisibility() && !control.closest('.widget-foot, .check'))
     .map((control) => control.getBoundingClientRect().top);

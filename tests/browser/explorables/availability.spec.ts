@@ -224,6 +224,7 @@ for (const { id, slug, first, states, damaged } of WIDGETS) {
     const context = await browser.newContext({ javaScriptEnabled: false });
     const page = await context.newPage();
     await page.goto(`/en/${slug}`);
+    for (const fold of await page.locator(`details:has(#${id}) > summary`).all()) await fold.click();
     await expect(page.locator(`#${id}`)).toContainText(first);
     await expect(page.locator(`#${id} noscript p`)).toBeVisible();
     await context.close();

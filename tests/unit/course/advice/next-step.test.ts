@@ -144,7 +144,7 @@ describe('the button', () => {
   it.each([
     ['dual-node/qdevice', [], 'dual-node/configuring-ha'],
     ['clustering/quorum', read(...LESSONS), 'availability/formula'],
-    ['ceph/zfs-or-ceph', [], 'clustering/what-a-cluster-is'],
+    ['ceph/zfs-or-ceph', [], 'course/quiz'],
     ['zfs/copy-on-write', [], 'zfs/pools'],
     ['zfs/pools', read('L1.1'), 'clustering/live-migration'],
     ['zfs/pools', CORE_DONE, 'zfs/quiz'],
@@ -156,11 +156,6 @@ describe('the button', () => {
     ['getting-started/route-map', read('L0.1'), 'clustering/what-a-cluster-is'],
   ])('leads on from %s (%#)', (page, entries, target) => {
     expect(nextLink('en', recordOf(entries), path, page).href).toBe(`/en/${target}/`);
-  });
-
-  it('leads from the last core lesson to the quiz, even if earlier ones are unread', () => {
-    const last = path.steps.findLast(({ core }) => core);
-    expect(nextLink('en', EMPTY_RECORD, path, last.slug).href).toBe('/en/course/quiz/');
   });
 
   it('stays in the module until its quiz in the LMS package of one module', () => {
