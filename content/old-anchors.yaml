@@ -98,7 +98,7 @@ clustering/what-a-cluster-is:
   de:
     corosync-verbindet-server-zum-cluster: [corosync-verbindet-die-nodes, aus-zwei-servern-wird-ein-cluster, corosync-wer-ist-da, durchgezählt]
     jeder-node-hat-dieselbe-konfiguration: [pmxcfs-verteilt-die-konfiguration, die-datei-verschieben-heißt-den-gast-verschieben, pmxcfs-was-gilt]
-    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
     corosync-joins-servers-into-a-cluster: [corosync-connects-the-nodes, two-servers-become-a-cluster, corosync-who-is-there, worked-through]
@@ -111,7 +111,7 @@ clustering/live-migration:
     den-arbeitsspeicher-im-betrieb-kopieren: [pre-copy-den-arbeitsspeicher-in-runden-kopieren, kopieren-während-sich-das-original-ändert]
     das-netz-muss-schneller-sein-als-die-vm: [dauer-und-konvergenz, wie-lange-dauert-das, wenn-es-nie-fertig-wird, durchgerechnet]
     was-die-live-migration-braucht: [voraussetzungen-für-die-live-migration, was-der-umzug-voraussetzt]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen, umzug-oder-neustart]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen, umzug-oder-neustart]
     _end: [übung, weiter]
   en:
     copy-the-memory-while-the-vm-runs: [pre-copy-sending-memory-in-rounds, copying-an-original-that-keeps-changing]
@@ -125,7 +125,7 @@ clustering/quorum:
     node-ausgefallen-oder-verbindung-gestört: [tot-oder-nur-nicht-zu-hören]
     quorum-heißt-mehr-als-die-hälfte-der-stimmen: [nur-eine-partition-kann-das-quorum-haben, was-ohne-quorum-geschieht, wer-darf-nach-der-trennung-handeln, durchgerechnet]
     eine-dritte-stimme-entscheidet: [nur-im-notfall-pvecm-expected-1, der-notausgang]
-    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
     failed-node-or-broken-link: [dead-or-merely-out-of-earshot]
@@ -151,7 +151,7 @@ clustering/central-management:
 availability/formula:
   de:
     mtbf-und-mttr: [mtbf-oder-mttf, ein-server-drei-jahre, wessen-wiederherstellung, durchgerechnet, zwei-lesarten-von-mtbf]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [weiter]
   en:
     mtbf-and-mttr: [mtbf-or-mttf, one-server-three-years, whose-recovery, worked-through, two-readings-of-mtbf]
@@ -162,11 +162,11 @@ availability/table:
   de:
     vom-prozentwert-zur-ausfallzeit: [von-prozent-zu-ausfallzeit, ein-jahr-in-stunden, wie-lang-ist-ein-jahr]
     die-tabelle-des-vortrags-und-ihr-fehler: [pro-jahr-oder-pro-monat, verfügbarkeitsklassen, durchgerechnet, namen-sind-keine-norm]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [weiter]
   en:
     from-percentage-to-downtime: [a-year-in-hours, how-long-is-a-year]
-    the-talks-table-and-a-slip-in-it: [per-year-or-per-month, availability-classes, worked-through, names-are-no-standard]
+    the-talks-table-corrected: [per-year-or-per-month, availability-classes, worked-through, names-are-no-standard]
     check-yourself: [common-misconceptions, three-questions]
     _end: [next]
 
@@ -198,7 +198,7 @@ stages/three-stages:
   de:
     single-node: [single-points-of-failure-finden, kein-spof--wenn-]
     die-drei-ausbaustufen-im-vergleich: [ausfallzeit-und-datenverlust-rto-und-rpo, was-die-stufe-ändert--und-was-nicht, durchgerechnet, was-die-folie-verspricht]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     single-node: [find-the-single-points-of-failure, no-spof--provided-that-]
@@ -239,7 +239,7 @@ stages/choosing:
 raid/silent-corruption:
   de:
     silent-data-corruption: [ein-bit-kippt-raid-1-und-zfs-im-vergleich, lesefehler-und-stille-datenfehler, stille-fehler-mit-zpool-scrub-finden, zwei-zeugen-kein-richter, laut-und-still, was-gemessen-wurde, durchgerechnet, die-gegenprobe-mit-zfs]
-    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
     silent-data-corruption: [a-bit-flips-raid-1-versus-zfs, read-errors-and-silent-corruption, finding-silent-corruption-with-zpool-scrub, two-witnesses-no-judge, loud-and-silent, what-was-measured, worked-through, the-cross-check-with-zfs]
@@ -289,7 +289,7 @@ zfs/checksums:
     die-prüfsumme-verrät-den-schaden: [die-prüfsumme-steht-im-elternblock, wo-die-prüfsumme-steht]
     selbstheilung-aus-der-anderen-kopie: [selbstheilung-beim-lesen-und-beim-scrub, ohne-redundanz-erkennen-aber-nicht-reparieren, beim-lesen-geheilt, der-scrub, ohne-zweite-kopie, durchgerechnet, wo-die-kette-beginnt]
     ein-scrub-prüft-was-niemand-liest: [zpool-status-read-write-und-cksum, den-status-lesen]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     a-checksum-reveals-the-damage: [the-checksum-is-in-the-parent-block, where-the-checksum-lives]
@@ -314,7 +314,7 @@ zfs/snapshots:
   de:
     ein-snapshot-behält-die-alten-blöcke: [snapshots-teilen-blöcke-mit-dem-dataset, rollback-und-klon, ein-snapshot-ist-ein-verzicht, zurück-und-daneben]
     zfs-send-überträgt-nur-die-differenz: [inkrementell-senden-mit-zfs-send--i, nur-das-delta, was-receive-verlangt, durchgerechnet]
-    prüfen-sie-sich: [verbreitete-irrtümer, zwei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
     a-snapshot-keeps-the-old-blocks: [snapshots-share-blocks-with-the-dataset, rollback-and-clones, a-snapshot-is-something-not-done, back-and-sideways]
@@ -363,7 +363,7 @@ zfs-limits/utilisation:
 zfs-limits/growing:
   de:
     pool-erweitern-add-attach-oder-replace: [add-attach-oder-replace, raidz-erweiterung, drei-verben, der-klassische-unfall, größere-platten, raid-z-wächst-um-eine-platte, alte-blöcke-behalten-ihr-verhältnis, durchgerechnet-drei-platten-werden-vier]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     expanding-a-pool-add-attach-or-replace: [add-attach-or-replace, raidz-expansion, three-verbs, the-classic-accident, larger-disks, raid-z-grows-by-one-disk, old-blocks-keep-their-ratio, worked-through-three-disks-become-four]
@@ -385,7 +385,7 @@ dual-node/architecture:
     _top: [den-dual-node-cluster-testen, durchgerechnet, den-dual-node-testen]
     jeder-node-hat-seinen-eigenen-pool: [storage-replikation-und-qdevice, was-im-bild-steckt, platz-für-den-ernstfall]
     corosync-braucht-eigene-netze: [eigene-netze-für-corosync, drei-arten-von-verkehr]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     _top: [test-the-dual-node-cluster, worked-through, test-the-dual-node]
@@ -399,7 +399,7 @@ dual-node/replication:
     ein-replikationsjob-läuft-nach-zeitplan: [so-arbeitet-die-replikation, was-ein-lauf-tut, was-nicht-mitkommt]
     was-ein-absturz-kostet: [datenverlust-und-rpo, wie-alt-ist-die-kopie]
     gescheiterte-läufe-lassen-das-replikat-altern: [fehlgeschlagene-läufe-erkennen-pvesr-status, wenn-ein-lauf-scheitert, durchgerechnet]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     a-replication-job-runs-on-a-schedule: [how-replication-works, what-a-run-does, what-does-not-come-along]
@@ -411,7 +411,7 @@ dual-node/replication:
 dual-node/qdevice:
   de:
     das-qdevice-liefert-die-dritte-stimme: [drei-stimmen-statt-zwei, so-vergibt-ffsplit-die-stimme, wenn-das-qdevice-ausfällt, ein-qdevice-einrichten, kein-qdevice-bei-ungerader-node-zahl, wem-gehört-die-stimme, wenn-der-zeuge-fehlt, durchgerechnet, wann-man-keins-nimmt]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     the-qdevice-casts-the-third-vote: [three-votes-instead-of-two, how-ffsplit-breaks-a-tie, when-the-qdevice-fails, setting-up-a-qdevice, avoid-a-qdevice-with-an-odd-number-of-nodes, whose-vote-is-it, when-the-witness-is-missing, worked-through, when-not-to-have-one]
@@ -458,7 +458,7 @@ live-demo/failure:
   de:
     die-phasen-eines-failovers: [der-failover-im-log, ausfallzeit-und-datenverlust-messen, der-stecker, messen, scharf-stellen, durchgerechnet]
     bevor-der-ausgefallene-node-zurückkehrt: [nicht-replizierte-daten-retten, die-luft-anhalten, zurück]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     the-phases-of-a-failover: [the-failover-in-the-log, measuring-downtime-and-data-loss, the-plug, measuring, arming, worked-through]
@@ -503,7 +503,7 @@ ceph/zfs-or-ceph:
   de:
     ceph-wartet-auf-jede-kopie: [asynchrone-und-synchrone-replikation, zwei-arten-zu-kopieren]
     was-sollten-sie-wählen: [wann-genügt-zfs-wann-brauchen-sie-ceph, nutzbare-kapazität, durchgerechnet, platz-für-dieselben-disks, was-nicht-im-datenblatt-steht]
-    prüfen-sie-sich: [verbreitete-irrtümer, drei-fragen]
+    testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     ceph-waits-for-every-copy: [asynchronous-and-synchronous-replication, two-ways-to-copy]

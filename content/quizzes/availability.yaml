@@ -183,7 +183,7 @@
     title: Proxmox VE – Grundlagen des Clusterings
   read:
     de: '#die-tabelle-des-vortrags-und-ihr-fehler'
-    en: '#the-talks-table-and-a-slip-in-it'
+    en: '#the-talks-table-corrected'
   question:
     de: Vier Angebote messen die Verfügbarkeit über verschiedene Zeiträume. Wie lange darf ein einzelner Ausfall jeweils höchstens dauern?
     en: Four offers measure availability over different periods. What is the longest single outage that each allows?
@@ -403,7 +403,7 @@
     title: Proxmox VE – Grundlagen des Clusterings
   read:
     de: '#die-tabelle-des-vortrags-und-ihr-fehler'
-    en: '#the-talks-table-and-a-slip-in-it'
+    en: '#the-talks-table-corrected'
   question:
     de: Ihr Vertrag sagt {goal} % je Monat (730 h) zu. Wie viele Minuten darf ein einzelner Ausfall höchstens dauern?
     en: Your contract promises {goal} % per month (730 h). What is the longest single outage you can afford, in minutes?
@@ -557,7 +557,7 @@
     en: '#better-hardware-or-faster-recovery'
   question:
     de: Ein Node fällt aus. Seine VM läuft nach vier Minuten auf dem anderen Node, das Mainboard wird nach zwei Tagen getauscht. Welche Zeit zählt als MTTR für die Verfügbarkeit des Dienstes?
-    en: A node fails. Its VM is running on the other node after four minutes, and the mainboard is replaced after two days. Which time counts as the MTTR for the service’s availability?
+    en: A node fails. Its VM is running on the other node after four minutes, and the motherboard is replaced after two days. Which time counts as the MTTR for the service’s availability?
   options:
     - de: Die vier Minuten bis zum Start
       en: The four-minute restart
@@ -569,7 +569,7 @@
       en: The two days until the repair
       why:
         de: Das ist die MTTR der Maschine. Der Dienst läuft in dieser Zeit längst wieder.
-        en: That is the MTTR of the machine. The service has long been running again by then.
+        en: That is the MTTR of the machine. The service was back long before that.
     - de: Der Mittelwert aus beiden Zeiten
       en: The average of the two times
       why:

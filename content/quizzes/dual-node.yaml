@@ -329,7 +329,7 @@
     de: '#gescheiterte-läufe-lassen-das-replikat-altern'
     en: '#failed-runs-make-the-replica-older'
   question:
-    de: Der Job soll alle fünf Minuten laufen. Wie viel an Daten würde fehlen, wenn PMX1 jetzt ausfiele?
+    de: Der Job soll alle fünf Minuten laufen. Wie groß wäre der Datenverlust, wenn PMX1 jetzt ausfiele?
     en: The job is scheduled to run every five minutes. How much data would be missing if PMX1 failed now?
   output: '{output}'
   options:
@@ -648,7 +648,7 @@
       why:
         de: Er erreicht weder PMX2 noch das QDevice und merkt das binnen Sekunden.
         en: It can reach neither PMX2 nor the QDevice, and notices within seconds.
-    - de: Der Watchdog setzt PMX1 zurück.
+    - de: Der Watchdog startet PMX1 neu.
       en: The watchdog resets PMX1.
       why:
         de: Ohne Quorum setzt PMX1 den Watchdog nicht mehr zurück, und dieser läuft nach gut einer Minute ab.

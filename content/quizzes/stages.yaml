@@ -130,12 +130,12 @@
   level: apply
   topics: [downtime-budget]
   template: maintenance
-  lesson: L3.1
+  lesson: L2.2
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#die-drei-ausbaustufen-im-vergleich'
-    en: '#the-three-architectures-compared'
+    de: '#vom-prozentwert-zur-ausfallzeit'
+    en: '#from-percentage-to-downtime'
   question:
     de: Ein einzelner Node steht {windows}-mal im Jahr für je {minutes} min zur Wartung still und fällt sonst nie aus. Wie hoch ist seine Verfügbarkeit in Prozent, auf drei Nachkommastellen?
     en: A single node is down for maintenance {windows} times a year, for {minutes} min each time, and never fails otherwise. What is its availability in per cent, to three decimal places?
@@ -580,11 +580,11 @@
     en: A quote for a Ceph cluster promises “no data delta”. What does that guarantee when a node fails?
   options:
     - de: Bestätigte Schreibvorgänge bleiben erhalten.
-      en: Acknowledged writes are preserved.
+      en: Confirmed writes are preserved.
       right: true
       why:
         de: Sie liegen bereits auf mehreren Nodes, wenn der Gast die Bestätigung erhält.
-        en: They are already on several nodes when the guest receives the acknowledgement.
+        en: They are already on several nodes when the guest receives the confirmation.
     - de: Auch der Schreibcache des Gasts bleibt erhalten.
       en: The guest’s write cache is preserved too.
       why:

@@ -18,7 +18,7 @@ test('one button leads from the finished first hour through the core to the deep
   await expect(page.locator('.progress-totals li')).toHaveText(['The first hour done finished with help']);
   // The finished first hour counts as one more module.
   const percent = Math.floor(100 / (COURSE.length + 1));
-  await expect(page.locator('.next-step')).toContainText(`${percent} % of the course done`);
+  await expect(page.locator('.next-step')).toContainText(`${percent} % of the whole course done`);
   await expect(page.locator('.progress-modules > li')).toHaveCount(COURSE.length);
   await expectNoViolations(page);
 

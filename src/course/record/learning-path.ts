@@ -70,9 +70,12 @@ function isFirstHourOpen(record: LearnerRecord, path: LearningPath): boolean {
   if (readEntry(record, 'labs', path.firstHour.id)) return false;
   const sinceMs = firstHourTime(record, path);
   const isPlaced = skippableLessons(record).length > 0 && timeOf(record, 'placement', 'result') > sinceMs;
-  const openings = [path.steps[0], path.steps.find(({ core }) => core)];
+  // The first hour links to lessons, so once it is begun, only the opening ones count.
+  const core = path.steps.filter((step) => step.core);
+  const openings = [path.steps[0], ...(sinceMs === NEVER ? core : core.slice(0, 1))];
   const hasBegunReading = openings.some((step) => step && timeOf(record, 'lessons', step.id) > sinceMs);
-  return !isPlaced && !hasBegunReading && countResultsSince(record, sinceMs) < RESULTS_TO_LEAVE_FIRST_HOUR;
+  if (isPlaced || hasBegunReading || timeOf(record, 'scores', path.coreQuiz.id) > sinceMs) return false;
+  return countResultsSince(record, sinceMs) < RESULTS_TO_LEAVE_FIRST_HOUR;
 }
 
 /**

@@ -76,9 +76,12 @@ export function Totals(props: Props) {
     return { value: sum('done'), notes: [text('of', { total: sum('total') })] };
   };
   const firstHour = labStatus(record, course.path.firstHour.id);
+  const core = course.path.steps.filter((step) => step.core);
+  const coreDone = core.filter(({ id }) => readEntry(record, 'lessons', id)).length;
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
     firstHour: firstHour !== 'new',
+    core: coreDone > 0,
     lessons: countTile('lessons').value > 0,
     labs: countTile('labs').value > 0,
     drills: hasAny('drills'),
@@ -93,7 +96,8 @@ export function Totals(props: Props) {
       value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
       notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
     },
-    { slug: '', name: 'lessons', ...countTile('lessons') },
+    { slug: 'course', name: 'core', value: coreDone, notes: [text('ofLessons', { total: core.length })] },
+    { slug: 'course', name: 'lessons', ...countTile('lessons') },
     { slug: 'labs', name: 'labs', ...countTile('labs') },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
     {

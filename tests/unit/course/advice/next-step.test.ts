@@ -57,6 +57,8 @@ const LEARNERS: [expected: string, when: string, sittings: unknown[][]][] = [
   ['first-hour', 'after a placement test without any knowledge', [placementEntries(placementResultFor())]],
   ['first-hour', 'while it is unfinished', [read('L0.1'), BEGUN]],
   ['first-hour', 'after reading one of the lessons that it links to', [BEGUN, read('L7.3')]],
+  ['L1.1', 'after only the quiz of the core', [[score('course', 5)]]],
+  ['L1.1', 'after one lesson from the middle of the core', [read('L7.2')]],
   ['L1.1', 'after the first hour', [read('L7.3'), FIRST_HOUR]],
   ['L1.1', 'for someone who began with the introduction', [read('L0.1')]],
   ['L1.2', 'for someone who began with the core', [BEGUN, read('L1.1')]],
