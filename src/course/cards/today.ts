@@ -47,10 +47,11 @@ function queueOf(
   const tomorrow = midnight(nowMs, 1);
   const known = deck
     .flatMap((id) => {
-      const due = schedule[id]?.due;
-      return due !== undefined && due < tomorrow ? [{ id, due }] : [];
+      const { due, begun = 0 } = schedule[id] ?? {};
+      return due !== undefined && due < tomorrow ? [{ id, due, begun }] : [];
     })
-    .toSorted((a, b) => a.due - b.due);
+    // Of cards that are due together, the one learned first comes first, wherever the course has it now.
+    .toSorted((a, b) => a.due - b.due || a.begun - b.begun);
   const isDue = known.filter(({ due }) => due <= nowMs).map(({ id }) => id);
   const isLater = known.filter(({ due }) => due > nowMs).map(({ id }) => id);
   return [...isDue, ...deck.filter((id) => !(id in schedule)).slice(0, fresh), ...isLater];

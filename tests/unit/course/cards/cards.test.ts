@@ -86,6 +86,11 @@ describe('the cards of a day', () => {
     expect(dailyCards(DECK, memory, NOON + 11 * MINUTE).queue[0]).toBe('term/0');
   });
 
+  it('ask cards that are due together in the order in which they were learned', () => {
+    const memory = { 'term/0': { due: NOON, begun: 2 }, 'term/1': { due: NOON, begun: 1 } };
+    expect(dailyCards(DECK, memory, NOON, 0).queue).toEqual(['term/1', 'term/0']);
+  });
+
   it('correctly predict the next day with due cards', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom<Grade>(2, 3, 4), { minLength: 1, maxLength: 6 }), (known) => {
