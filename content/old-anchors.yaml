@@ -390,7 +390,7 @@ dual-node/architecture:
   en:
     _top: [test-the-dual-node-cluster, worked-through, test-the-dual-node]
     each-node-has-its-own-pool: [storage-replication-and-the-qdevice, what-is-in-the-picture, room-for-the-emergency]
-    corosync-needs-networks-of-its-own: [dedicated-networks-for-corosync, three-kinds-of-traffic]
+    corosync-needs-dedicated-networks: [dedicated-networks-for-corosync, three-kinds-of-traffic]
     check-yourself: [common-misconceptions, three-questions]
     _end: [lab, next]
 

@@ -191,8 +191,8 @@
     de: '#quorum-heißt-mehr-als-die-hälfte-der-stimmen'
     en: '#quorum-means-more-than-half-of-the-votes'
   question:
-    de: Ihr Cluster hat {nodes} Nodes mit je einer Stimme. Wie viele Nodes müssen einander erreichen, damit Sie noch Gäste starten können?
-    en: Your cluster has {nodes} nodes with one vote each. How many nodes must be able to reach each other for you to start guests?
+    de: Ihr Cluster hat {nodes} Nodes mit je einer Stimme und kein QDevice. Wie viele Nodes müssen einander erreichen, damit Sie noch Gäste starten können?
+    en: Your cluster has {nodes} nodes with one vote each and no QDevice. How many nodes must be able to reach each other for you to start guests?
   answer: { value: '{answer}', tolerance: 0 }
   why:
     de: 'Das Quorum verlangt mehr als die Hälfte der Stimmen: {half} + 1 = {answer}.'

@@ -504,7 +504,7 @@
     url: https://pve.proxmox.com/pve-docs/chapter-pvecm.html
   read:
     de: '#corosync-braucht-eigene-netze'
-    en: '#corosync-needs-networks-of-its-own'
+    en: '#corosync-needs-dedicated-networks'
   question:
     de: Ein gesunder Node mit HA-Gästen startet in manchen Nächten kurz nach Beginn des Backups neu. Alle Dienste teilen sich eine Netzwerkkarte. Was behebt die Ursache?
     en: On some nights, a healthy node with HA guests reboots shortly after the backup starts. All traffic shares one network card. What fixes the cause?
@@ -904,7 +904,7 @@
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#wartungsmodus-für-geplante-arbeiten'
+    de: '#einen-node-für-die-wartung-räumen'
     en: '#use-maintenance-mode-for-planned-work'
   question:
     de: Auf PMX1 laufen der Shop als HA-Ressource und eine Test-VM ohne HA. Sie schalten den Wartungsmodus für PMX1 ein. Was wird migriert?

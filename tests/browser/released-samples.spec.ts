@@ -38,6 +38,9 @@ async function readSettings(page: Page): Promise<string[]> {
     .locator('input, select, textarea, [aria-pressed=true]')
     .evaluateAll((controls: HTMLInputElement[]) =>
       controls.flatMap((control) => {
+        // The samples have an answer's digit key and text, without the verdict that its card adds.
+        const answer = control.closest('.answer-card')?.querySelector('.answer-text')?.textContent;
+        if (control.checked && answer) return [control.value, `${control.dataset.digit ?? ''}${answer}`];
         if (control.matches('[type=radio], [type=checkbox]'))
           return control.checked ? [control.value, control.labels?.[0]?.textContent] : [];
         if (control.matches('[aria-pressed]')) return [control.textContent, control.ariaLabel];

@@ -10,8 +10,8 @@ import { contentFile } from './content-file.ts';
 
 const readGlossary = contentFile('content/glossary.yaml', parseGlossary);
 
-/** Nodes whose text is prose. Headings, links, code, formulas and tables stay as they are. */
-const PROSE = new Set(['root', 'paragraph', 'list', 'listItem', 'blockquote', 'emphasis', 'strong']);
+/** Nodes whose text is prose. Headings, links, code, formulas, tables and bold text, which often names a button, get no marks. */
+const PROSE = new Set(['root', 'paragraph', 'list', 'listItem', 'blockquote', 'emphasis']);
 /** Components whose body is the lesson's own prose. */
 const PROSE_COMPONENTS = new Set(['Hook', 'Stand', 'Recomputed', 'Misconception', 'Preview']);
 

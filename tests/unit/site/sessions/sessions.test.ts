@@ -33,7 +33,9 @@ describe('a session of a lesson', () => {
       lines: ['PMX1# qm status 100; pct status 101', 'PMX1# ha-manager config'],
     });
     expect(steps.map(({ output }) => output)).toEqual(['status: running\nstatus: running\n', '']);
-    expect(startText('en', 'pair-qdevice', 'guests')).toMatch(/“zeuge”; VM 100 and container 101 run on PMX1$/);
+    expect(startText('en', 'pair-qdevice', 'guests')).toMatch(
+      /“zeuge”; VM 100 and container 101 run on PMX1$/,
+    );
   });
 
   it('gives the click path of a command once, and none for a Shell step or a command that fails', () => {

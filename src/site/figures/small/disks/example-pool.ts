@@ -7,7 +7,7 @@ import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import type { Layout } from '../../../../simulator/zfs/vdev/layout.ts';
 
 export const TB = 1e12;
-export const USED_BYTES = TB;
+export const USED_BYTES = 1e12;
 export const MIRROR: Layout = { type: 'mirror' };
 
 export const disksOf = (names: readonly string[], terabytes = 2): PlanDisk[] =>
