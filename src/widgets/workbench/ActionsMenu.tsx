@@ -2,8 +2,8 @@
 import { Ellipsis } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { Button, LinkButton } from '../ui/controls/Button.tsx';
-import { Menu } from '../ui/controls/Menu.tsx';
 import { CopyLink } from '../ui/frame/CopyLink.tsx';
+import { Menu } from '../ui/frame/Menu.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { resetTabs } from './browser.ts';
 import type { WorkbenchProps } from './props.ts';

@@ -5,7 +5,7 @@ import { useEffect } from 'preact/hooks';
 import { clockText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { Button } from '../ui/controls/Button.tsx';
-import { Menu } from '../ui/controls/Menu.tsx';
+import { Menu } from '../ui/frame/Menu.tsx';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { useShownTime } from './scene/shown-time.ts';
 import { speedOf } from './speed.ts';

@@ -5,7 +5,7 @@
 import { ChevronUp } from 'lucide-preact';
 import type { RenderableProps } from 'preact';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
-import { Menu } from '../../ui/controls/Menu.tsx';
+import { Menu } from '../../ui/frame/Menu.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { Caption } from './Caption.tsx';
 import { isPlaying, type PlayerProps } from './controls.ts';

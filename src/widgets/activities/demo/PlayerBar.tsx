@@ -2,7 +2,7 @@
 import { ListVideo, Pause, Play, RotateCcw, SkipBack, SkipForward, Undo2 } from 'lucide-preact';
 import { Fragment, type RenderableProps } from 'preact';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Menu } from '../../ui/controls/Menu.tsx';
+import { Menu } from '../../ui/frame/Menu.tsx';
 import { isPlaying, type PlayerProps } from './controls.ts';
 import { isOffScript, shownIndex } from './model.ts';
 import { chaptersOf, stepAt } from './outline.ts';

@@ -3,7 +3,7 @@ import { Check, ChevronDown, Circle } from 'lucide-preact';
 import { Fragment } from 'preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Menu } from '../../ui/controls/Menu.tsx';
+import { Menu } from '../../ui/frame/Menu.tsx';
 import { workbenchTexts } from '../texts.ts';
 
 interface MenuStep {

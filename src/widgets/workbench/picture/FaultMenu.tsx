@@ -3,7 +3,7 @@
  * if there is space, and closes when an entry is chosen.
  */
 import { Button } from '../../ui/controls/Button.tsx';
-import { Popup } from '../../ui/controls/Popup.tsx';
+import { Popup } from '../../ui/frame/Popup.tsx';
 import { StatusIcon } from './Part.tsx';
 import type { FaultAction, Item } from './view.ts';
 

@@ -48,7 +48,10 @@ describe('the frame of a small figure', () => {
       ...css.matchAll(/label:nth-child\((\d+)\) :checked\) \.small-figure-state:nth-child\(\1\)/g),
     ];
     expect(() => figureOf(statesOf(rules.length))).not.toThrow();
-    expect(() => figureOf(statesOf(rules.length + 1))).toThrow(`more than ${rules.length} states`);
+    // A render that throws would leave a batch of signals open, and stall later tests in this process.
+    expect(() => SmallFigure({ id: 'test', title: '', states: statesOf(rules.length + 1) })).toThrow(
+      `more than ${rules.length} states`,
+    );
   });
 });
 

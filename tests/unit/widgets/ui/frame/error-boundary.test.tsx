@@ -26,7 +26,7 @@ describe('the error boundary', () => {
     expect(html).toContain('Neu starten');
   });
 
-  it('keeps the frame, its question and Reset when only the stage throws', () => {
+  it('keeps the frame, its question and its menu when only the stage throws', () => {
     const html = render(
       <WidgetFrame
         lang="en"
@@ -40,7 +40,7 @@ describe('the error boundary', () => {
     );
     expect(html).toContain('Q?');
     expect(html).toContain('no disk');
-    expect(html).toContain('Reset');
+    expect(html).toContain('More actions');
   });
 
   it.each([new Error('no disk'), 'no disk'])('turns %o into a message', (error) => {
@@ -91,8 +91,7 @@ describe('the frame', () => {
         link={() => ''}
       />,
     );
-    expect(html).toContain('Reset');
-    expect(html).toContain('Copy link');
+    expect(html).toContain('More actions');
     expect(html).not.toContain('sandbox');
   });
 });
