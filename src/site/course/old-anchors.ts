@@ -18,7 +18,8 @@ const schema = z.record(z.string(), z.partialRecord(z.enum(LANGUAGES), z.record(
 
 /** @throws Error with a message for the author when the text is malformed or names a page that does not exist */
 export function parseOldAnchors(text: string): z.infer<typeof schema> {
-  const { data, error } = schema.safeParse(parse(text) ?? {});
+  // The parser does not end a line at a lone CR, and would take the whole file for its first comment.
+  const { data, error } = schema.safeParse(parse(text.replace(/\r\n?/g, '\n')) ?? {});
   if (error) throw new Error(`${OLD_ANCHORS_FILE}:\n${z.prettifyError(error)}`);
   for (const [page, byLanguage] of Object.entries(data))
     for (const lang of LANGUAGES) {

@@ -60,3 +60,8 @@ describe('the file of old anchors', () => {
     expect(targetOf({ now: ['b'] }, 'now')).toBeUndefined();
   });
 });
+
+it.each(['\n', '\r\n', '\r'])('reads the file with the line ending %j', (end) => {
+  const text = ['# A comment', 'zfs/pools:', '  en:', '    _top: [a]'].join(end);
+  expect(parseOldAnchors(text)).toEqual({ 'zfs/pools': { en: { _top: ['a'] } } });
+});
