@@ -12,13 +12,8 @@ import { elementsOf, literalsIn, readPage, slugsOf } from '../../../tools/conten
 /** Lines that end with an error code, and why lessons show them. */
 const REFUSED: Readonly<Record<string, string>> = {
   'cat /tank/vms/image.raw > /dev/null': 'a block has no good copy left',
-  'pvecm status': 'ends with 2 while there is no quorum, as the real one does',
   'qm migrate 100 PMX2 --online': 'local disks only travel when one says so',
   'touch /etc/pve/probe': 'nothing is written without quorum',
-  'touch /etc/pve/x': 'nothing is written without quorum',
-  'touch /etc/pve/qemu-server/100.conf': 'another node has a guest with this number',
-  'zpool add -n tank sde': 'the mistake that the lesson warns of',
-  'zpool add -n tank sdf': 'the mistake that the lesson warns of',
   'zpool remove m2 mirror-0': 'the rest of the pool has no room for it',
 };
 

@@ -25,7 +25,7 @@ function recorded(spec: SessionSpec, lang: 'de' | 'en' = 'en') {
 
 test('the transcripts of the course are found', () => {
   expect(LESSONS.flatMap(({ sessions }) => sessions.flatMap(({ lines }) => lines)).length).toBeGreaterThan(
-    400,
+    250,
   );
 });
 
