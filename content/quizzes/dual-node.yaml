@@ -798,8 +798,8 @@
     de: '#fencing-mit-watchdog-und-lock'
     en: '#fencing-with-a-watchdog-and-a-lock'
   question:
-    de: Ein Kunde will HA einsetzen, aber seine Server haben weder IPMI noch schaltbare Steckdosen. Wie funktioniert dort das Fencing?
-    en: A customer wants to use HA, but the servers have neither IPMI nor switched power outlets. How does fencing work there?
+    de: Ein Kunde will HA einsetzen, aber seine Server haben weder Fernwartung (iLO, iDRAC) noch schaltbare Steckdosen. Wie funktioniert dort das Fencing?
+    en: A customer wants to use HA, but the servers have neither remote management (iLO, iDRAC) nor switched power outlets. How does fencing work there?
   options:
     - de: Der isolierte Node setzt sich per Watchdog zurück.
       en: The isolated node is reset by its own watchdog.
