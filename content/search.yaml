@@ -112,8 +112,8 @@ pages:
     en: [set up replication, schedule and interval, how much data is lost]
     de: [Replizierung einrichten, Zeitplan und Intervall, wie viele Daten gehen verloren]
   dual-node/qdevice/:
-    en: [third vote on a Raspberry Pi]
-    de: [dritte Stimme auf einem Raspberry Pi]
+    en: [witness, third vote on a Raspberry Pi]
+    de: [Witness, dritte Stimme auf einem Raspberry Pi]
   dual-node/fencing/:
     en: [how long a failover takes, why a node reboots itself, watchdog reset]
     de: [wie lange ein Failover dauert, warum ein Knoten von selbst neu startet, Watchdog-Reset]

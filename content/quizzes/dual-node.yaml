@@ -904,7 +904,7 @@
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#einen-node-für-die-wartung-räumen'
+    de: '#wartungsmodus-für-geplante-arbeiten'
     en: '#use-maintenance-mode-for-planned-work'
   question:
     de: Auf PMX1 laufen der Shop als HA-Ressource und eine Test-VM ohne HA. Sie schalten den Wartungsmodus für PMX1 ein. Was wird migriert?

@@ -48,14 +48,14 @@ test('a link to a heading with settings scrolls there', async ({ page }) => {
 test.describe('reading progress', () => {
   const mark = (page: Page) => page.locator('[data-mark-read] button');
 
-  test('is kept: a lesson marked as read shows in the sidebar and on the map, and does not skip the first hour', async ({
+  test('is kept: a lesson marked as read shows in the sidebar and on the map, and leads on into the core', async ({
     page,
   }) => {
     await page.goto(`/${LESSON}`);
     await mark(page).click();
     await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
     await page.goto('/');
-    await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/first-hour/');
+    await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/clustering/what-a-cluster-is/');
     await page.goto('/en/course/');
     await expect(page.locator('.course-map [href$="/formula/"] .read-mark')).toBeVisible();
   });
