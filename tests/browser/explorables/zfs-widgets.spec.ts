@@ -166,6 +166,8 @@ for (const { id, slug, first, damaged, states } of WIDGETS) {
         for (const state of states) {
           await show(page, widget, id, state);
           await expect(widget).toContainText(state.says);
+          // A control that has scrolled under the sticky header would count as overlapping its links.
+          await widget.evaluate((element) => element.scrollIntoView());
           // Both languages have the same markup and colours. Their words and widths differ.
           if (lang === 'de') await expectNoViolations(page, { within: `#${id}`, state: state.name });
           await page.setViewportSize({ width: 320, height: 640 });
