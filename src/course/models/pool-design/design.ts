@@ -4,6 +4,7 @@ import { zfsSandboxLimits } from '../../../simulator/scenarios/zfs-sandbox-name.
 import { OPENZFS_VERSIONS } from '../../../simulator/zfs/features.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import type { HasPurpose } from './purpose.ts';
 
 /** The number of slots in the rack. */
 export const maxRackSlots = zfsSandboxLimits.disks;
@@ -18,7 +19,7 @@ export const compressionRatioRange = { minimum: 1, maximum: 100 } as const;
 export const versions = OPENZFS_VERSIONS;
 
 /** One vdev or, for the layout `disk`, a stripe of single disks. */
-export interface DesignVdev {
+export interface DesignVdev extends HasPurpose {
   readonly layout: Layout;
   /** Rack slot indices. */
   readonly disks: readonly number[];

@@ -1,11 +1,13 @@
 /**
  * Encodes the rack and vdevs as short text for links. The rack is runs of equal disks, `6*hdd4~1*0~2*500000000000` (a
  * catalogue name, a size in bytes, or 0 for an empty slot). A vdev is its kind and slots, `raidz2.0-5~mirror.6.7`. A
- * dRAID also has its data disks and spares: `draid2_4_1.0-7`.
+ * dRAID also has its data disks and spares: `draid2_4_1.0-7`. Any role but data comes first:
+ * `special.mirror.6-7~cache.stripe.8`.
  */
 import { readRuns, writeRuns } from '../../../simulator/scenarios/run-length.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { catalogueDisks, type DesignVdev, diskCatalogue, diskSizeRange, maxRackSlots } from './design.ts';
+import { isAuxiliary, isData, purposes } from './purpose.ts';
 
 export function writeRack(rack: readonly number[]): string {
   return writeRuns(rack, diskToken);
@@ -30,7 +32,9 @@ export function diskBytes(word: string): number | undefined {
 }
 
 export function writeVdevs(vdevs: readonly DesignVdev[]): string {
-  return vdevs.map(({ layout, disks }) => `${kindToken(layout)}.${runsOf(disks)}`).join('~');
+  return vdevs
+    .map((vdev) => `${isData(vdev) ? '' : `${vdev.purpose}.`}${kindToken(vdev.layout)}.${runsOf(vdev.disks)}`)
+    .join('~');
 }
 
 function kindToken(layout: Layout): string {
@@ -56,11 +60,13 @@ export function readVdevs(text: string, rack: readonly number[]): readonly Desig
   if (text === '') return [];
   const vdevs: DesignVdev[] = [];
   for (const part of text.split('~')) {
-    const [word = '', ...runs] = part.split('.');
+    const purpose = purposes.slice(1).find((name) => part.startsWith(`${name}.`));
+    const [word = '', ...runs] = part.split('.').slice(purpose ? 1 : 0);
     const layout = layoutOf(word);
     const disks = runs.map(placesOf);
     if (!layout || runs.length === 0 || !disks.every((places) => places !== null)) return null;
-    vdevs.push({ layout, disks: disks.flat() });
+    if (purpose && ('parity' in layout || (isAuxiliary({ purpose }) && layout.type !== 'disk'))) return null;
+    vdevs.push({ ...(purpose && { purpose }), layout, disks: disks.flat() });
   }
   const all = vdevs.flatMap(({ disks }) => disks);
   const isSound = new Set(all).size === all.length && all.every((place) => (rack[place] ?? 0) > 0);

@@ -21,8 +21,8 @@ export interface Problems {
 
 /** Returns the design's top-level vdevs, with each disk of a stripe as a separate vdev. */
 export function topLevelsOf({ vdevs }: Pick<Design, 'vdevs'>): readonly DesignVdev[] {
-  return vdevs.flatMap(({ layout, disks }): readonly DesignVdev[] =>
-    layout.type === 'disk' ? disks.map((disk) => ({ layout, disks: [disk] })) : [{ layout, disks }],
+  return vdevs.flatMap((vdev) =>
+    vdev.layout.type === 'disk' ? vdev.disks.map((disk) => ({ ...vdev, disks: [disk] })) : [vdev],
   );
 }
 

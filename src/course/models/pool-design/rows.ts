@@ -1,9 +1,11 @@
 /** A pool as rows of a form: one for each vdev, and one for each run of equal free disks. */
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
-import { unassignedSlots } from './design.ts';
+import { type DesignVdev, unassignedSlots } from './design.ts';
 import { kindOf, layoutOfKind, type VdevKind } from './edit.ts';
+import { type HasPurpose, purposeProperty } from './purpose.ts';
 import type { PoolSetup } from './setup.ts';
 
 export interface DiskRow {
@@ -13,8 +15,10 @@ export interface DiskRow {
 }
 
 /** A row that describes one vdev or, for a stripe, one vdev per disk. */
-export interface VdevRow extends DiskRow {
+export interface VdevRow extends DiskRow, HasPurpose {
   readonly kind: VdevKind;
+  /** A dRAID's data disks per group and distributed spares, unless they are the defaults. */
+  readonly draid?: { readonly data: number; readonly spares: number } | undefined;
 }
 
 export interface PoolRows {
@@ -49,6 +53,18 @@ export function equalRuns(sizes: readonly number[]): DiskRow[] {
   return starts.map((start, at) => diskRow(sizes.slice(start, starts[at + 1])));
 }
 
+export function layoutOfRow({ kind, count, draid }: VdevRow): Layout {
+  const layout = layoutOfKind(kind, count);
+  return layout.type === 'draid' ? { ...layout, ...draid } : layout;
+}
+
+function draidProperty(vdev: DesignVdev): Pick<VdevRow, 'draid'> {
+  const [own, usual] = [vdev.layout, layoutOfKind(kindOf(vdev), vdev.disks.length)];
+  if (own.type !== 'draid' || usual.type !== 'draid') return {};
+  const { data, spares } = own;
+  return data === usual.data && spares === usual.spares ? {} : { draid: { data, spares } };
+}
+
 /** The number of disks that the vdev needs, if it has fewer. */
 export function requiredDisks({ kind, count }: Pick<VdevRow, 'kind' | 'count'>): number | undefined {
   const refusal = sizeRefusal(layoutOfKind(kind, count), count);
@@ -70,7 +86,12 @@ export function toRows({ rack, vdevs }: Disks): PoolRows {
   const free = unassignedSlots({ rack, vdevs });
   const places = [...vdevs.flatMap(({ disks }) => disks), ...free];
   return {
-    vdevs: vdevs.map((vdev) => ({ kind: kindOf(vdev), ...diskRow(sizesAt(vdev.disks)) })),
+    vdevs: vdevs.map((vdev) => ({
+      ...purposeProperty(vdev),
+      kind: kindOf(vdev),
+      ...diskRow(sizesAt(vdev.disks)),
+      ...draidProperty(vdev),
+    })),
     free: equalRuns(sizesAt(free)),
     places: places.every((place, at) => place === at) ? undefined : places,
   };
@@ -83,8 +104,9 @@ export function fromRows({ vdevs, free, places }: PoolRows): Disks {
   const sizes = rows.flatMap(sizesOf);
   return {
     rack: Array.from({ length: Math.max(-1, ...order) + 1 }, (_, place) => sizes[order.indexOf(place)] ?? 0),
-    vdevs: vdevs.map(({ kind, count }, at) => ({
-      layout: layoutOfKind(kind, count),
+    vdevs: vdevs.map((row, at) => ({
+      ...purposeProperty(row),
+      layout: layoutOfRow(row),
       disks: placed[at] ?? [],
     })),
   };

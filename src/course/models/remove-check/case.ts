@@ -2,10 +2,8 @@
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { diskCatalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
+import type { Purpose } from '../pool-design/purpose.ts';
 import { MAX_USED, type PoolRows, type VdevRow } from '../pool-design/rows.ts';
-
-export const purposes = ['data', 'special', 'log', 'cache', 'spare'] as const;
-export type Purpose = (typeof purposes)[number];
 
 export interface CaseRow extends VdevRow {
   readonly purpose: Purpose;

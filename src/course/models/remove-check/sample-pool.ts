@@ -14,8 +14,9 @@ import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import { partitionPath } from '../../../simulator/zfs/vdev/names.ts';
 import { createdGeometry, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import type { AllocationClass, TopLevel } from '../../../simulator/zfs/vdev/types.ts';
+import { isAuxiliary } from '../pool-design/purpose.ts';
 import type { RemoveCase } from './case.ts';
-import { type CaseVdev, caseVdevs, isAuxiliary } from './vdevs.ts';
+import { type CaseVdev, caseVdevs } from './vdevs.ts';
 
 export const poolName = 'tank';
 const blockBytes = 128 * 1024;

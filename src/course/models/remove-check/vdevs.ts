@@ -5,20 +5,13 @@
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
+import { isAuxiliary, type Purpose } from '../pool-design/purpose.ts';
 import { placeRows, sizesOf } from '../pool-design/rows.ts';
-import type { CaseRow, Purpose, RemoveCase } from './case.ts';
+import type { CaseRow, RemoveCase } from './case.ts';
 
 export interface CaseVdev extends Omit<PlanVdev, 'id'> {
   readonly purpose: Purpose;
   readonly disks: readonly (PlanDisk & { readonly place: number })[];
-}
-
-/**
- * Whether a row holds cache devices or spares. These are always single disks without an ashift, regardless of the
- * row's settings.
- */
-export function isAuxiliary({ purpose }: Pick<CaseRow, 'purpose'>): boolean {
-  return purpose === 'cache' || purpose === 'spare';
 }
 
 export function caseVdevs({ rows, places }: RemoveCase): readonly CaseVdev[] {

@@ -9,9 +9,15 @@ interface Props<Row> {
   readonly rows: readonly Row[];
   readonly max: number;
   readonly onChange: (rows: readonly Row[]) => void;
+  /** The number of rows at which they can no longer be removed. */
+  readonly min?: number;
   readonly onAdd: () => void;
+  /** Buttons that add other kinds of row. */
+  readonly otherButtons?: ComponentChildren;
   readonly words: {
     readonly add: string;
+    /** The accessible name of the add button, if its text is not enough. */
+    readonly addLabel?: string;
     readonly remove: string;
     /** The accessible name of a row's remove button. */
     readonly removeRow: (number: number) => string;
@@ -22,7 +28,8 @@ interface Props<Row> {
   readonly children: (row: Row, edit: (changes: Partial<Row>) => void, number: number) => ComponentChildren;
 }
 
-export function RowList<Row>({ legend, rows, max, onChange, onAdd, words, children }: Props<Row>) {
+export function RowList<Row>(props: Props<Row>) {
+  const { legend, rows, min = 0, max, onChange, onAdd, otherButtons, words, children } = props;
   const addButton = useRef<HTMLButtonElement>(null);
   const isFull = rows.length >= max;
   // Stable keys keep unfinished input in its row when an earlier row is removed.
@@ -42,9 +49,11 @@ export function RowList<Row>({ legend, rows, max, onChange, onAdd, words, childr
         {rows.map((row, at) => (
           <li key={keys[at]}>
             {children(row, (changes) => edit(at, changes), at + 1)}
-            <Button aria-label={words.removeRow(at + 1)} onClick={() => remove(at)}>
-              {words.remove}
-            </Button>
+            {rows.length > min && (
+              <Button aria-label={words.removeRow(at + 1)} onClick={() => remove(at)}>
+                {words.remove}
+              </Button>
+            )}
           </li>
         ))}
       </ol>
@@ -54,11 +63,13 @@ export function RowList<Row>({ legend, rows, max, onChange, onAdd, words, childr
           ref={addButton}
           type="button"
           class="button"
+          aria-label={words.addLabel}
           aria-disabled={isFull}
           onClick={() => isFull || onAdd()}
         >
           {words.add}
         </button>
+        {otherButtons}
       </div>
       {isFull && words.full && <p class="field-hint">{words.full}</p>}
     </fieldset>

@@ -1,6 +1,7 @@
 /** The form for a pool's vdevs, free disks and fill level. It also reports pools that cannot be created. */
 import type { JSX } from 'preact';
 import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
 import { diskCount, MAX_USED, type PoolRows, sizesOf } from '../../../../course/models/pool-design/rows.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { WholeNumberField } from '../../../ui/controls/WholeNumberField.tsx';
@@ -16,11 +17,12 @@ interface Props {
   readonly id: string;
   readonly kinds: readonly VdevKind[];
   readonly maxDisks: number;
+  readonly hasPurposes?: boolean | undefined;
   readonly value: PoolForm;
   readonly onChange: (form: PoolForm) => void;
 }
 
-export function PoolFields({ lang, id, kinds, maxDisks, value, onChange }: Props): JSX.Element {
+export function PoolFields({ lang, id, kinds, maxDisks, hasPurposes, value, onChange }: Props): JSX.Element {
   const text = setupTexts(lang);
   const rows = [...value.vdevs, ...value.free];
   const context = { lang, remainingDisks: maxDisks - diskCount(rows), knownSizes: rows.flatMap(sizesOf) };
@@ -32,11 +34,12 @@ export function PoolFields({ lang, id, kinds, maxDisks, value, onChange }: Props
           id={`${id}-vdevs`}
           legend={text('pool')}
           kinds={kinds}
+          hasPurposes={hasPurposes}
           firstRow={ONE_MIRROR}
           value={value.vdevs}
           onChange={(vdevs) => onChange({ ...value, vdevs })}
         />
-        {value.vdevs.length === 0 && (
+        {!value.vdevs.some(isData) && (
           <p class="field-issue" role="alert">
             {text('noVdev')}
           </p>

@@ -1,9 +1,16 @@
-/** Form fields for one row of a pool setup: the vdev type, and the number and size of its disks. */
-import type { JSX } from 'preact';
+/** Form fields for one row of a pool setup: the vdev type, the number and size of its disks, and the number of such vdevs. */
+import type { ComponentChildren, JSX } from 'preact';
 import { type Checked, rangeIssue, refused } from '../../../../availability/issue.ts';
 import { diskCatalogue, diskSizeRange } from '../../../../course/models/pool-design/design.ts';
 import type { VdevKind } from '../../../../course/models/pool-design/edit.ts';
-import { type DiskRow, requiredDisks, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import { isAuxiliary, isData } from '../../../../course/models/pool-design/purpose.ts';
+import { isRepeatable } from '../../../../course/models/pool-design/row-groups.ts';
+import {
+  type DiskRow,
+  layoutOfRow,
+  requiredDisks,
+  type VdevRow,
+} from '../../../../course/models/pool-design/rows.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Select, SelectInput } from '../../../ui/controls/Select.tsx';
 import { TextField } from '../../../ui/controls/TextField.tsx';
@@ -21,14 +28,28 @@ export interface RowContext {
   readonly remainingDisks: number;
   /** The exact sizes of the disks in use. */
   readonly knownSizes: readonly number[];
+  /** Whether a dRAID row has fields for its data disks and spares. */
+  readonly hasDraidFields?: boolean;
 }
 
 interface Props extends RowContext {
+  /** The row's accessible name. */
+  readonly name: string;
   readonly row: DiskRow & Partial<VdevRow>;
+  readonly repeat: number;
+  readonly onRepeat: (repeat: number) => void;
+  readonly children?: ComponentChildren;
   readonly onChange: (changes: Partial<VdevRow>) => void;
 }
 
-const maxCount = ({ row, remainingDisks }: Props): number => row.count + Math.max(0, remainingDisks);
+const maxCount = ({ row, repeat, remainingDisks }: Props): number =>
+  row.count + Math.floor(Math.max(0, remainingDisks) / repeat);
+
+const range = (first: number, last: number): number[] =>
+  Array.from({ length: last - first + 1 }, (_, at) => first + at);
+
+/** Special and log vdevs are mirrors or single disks. */
+const KINDS_WITHOUT_PARITY = ['stripe', 'mirror'] as const;
 
 function SizeField(props: Props): JSX.Element {
   const { lang, id, row, knownSizes, onChange } = props;
@@ -62,41 +83,81 @@ function SizeField(props: Props): JSX.Element {
   );
 }
 
+function DraidFields({ lang, id, row, onChange }: Props): JSX.Element | null {
+  const layout = layoutOfRow({ kind: 'stripe', ...row });
+  if (layout.type !== 'draid') return null;
+  const { data, spares } = layout;
+  return (
+    <div class="setup-row">
+      {(['data', 'spares'] as const).map((key) => (
+        <Select
+          key={key}
+          id={`${id}-${key}`}
+          label={setupTexts(lang)(`draid.${key}`)}
+          options={range(key === 'data' ? 1 : 0, Math.max(layout[key], row.count - layout.parity))}
+          value={layout[key]}
+          onChange={(chosen) => onChange({ draid: { data, spares, [key]: chosen } })}
+        />
+      ))}
+    </div>
+  );
+}
+
 export function RowFields(props: Props): JSX.Element {
-  const { lang, id, kinds, row, onChange } = props;
+  const { lang, id, row, repeat, remainingDisks, onChange } = props;
   const text = setupTexts(lang);
   const { kind = 'stripe', count } = row;
+  const kinds = isAuxiliary(row) ? undefined : isData(row) ? props.kinds : KINDS_WITHOUT_PARITY;
   const minDisks = kinds && requiredDisks({ kind, count });
+  const hasRepeat = kinds && isRepeatable(row);
   return (
-    <>
-      {kinds && (
-        <Select
-          id={`${id}-kind`}
-          label={text('kind')}
-          options={kinds.map((value) => ({ value, label: text(`kind.${value}`) }))}
-          value={kind}
-          onChange={(chosen) => onChange({ kind: chosen })}
-        />
-      )}
-      <div class="field">
-        <label class="field-label" for={`${id}-count`}>
-          {text('count')}
-        </label>
-        <SelectInput
-          id={`${id}-count`}
-          aria-invalid={minDisks !== undefined}
-          aria-describedby={minDisks ? `${id}-issue` : undefined}
-          options={Array.from({ length: maxCount(props) }, (_, at) => at + 1)}
-          value={count}
-          onChange={(chosen) => onChange({ count: chosen })}
-        />
+    <fieldset class="setup-vdev" aria-label={props.name}>
+      <div class="setup-row">
+        {kinds && (
+          <div class="setup-kind">
+            <Select
+              id={`${id}-kind`}
+              label={text('kind')}
+              options={[...new Set([...kinds, kind])].map((value) => ({
+                value,
+                label: text(`kind.${value}`),
+              }))}
+              value={kind}
+              onChange={(chosen) => onChange({ kind: chosen })}
+            />
+          </div>
+        )}
+        <div class="field">
+          <label class="field-label" for={`${id}-count`}>
+            {text(hasRepeat ? 'perVdev' : 'count')}
+          </label>
+          <SelectInput
+            id={`${id}-count`}
+            aria-invalid={minDisks !== undefined}
+            aria-describedby={minDisks ? `${id}-issue` : undefined}
+            options={range(1, maxCount(props))}
+            value={count}
+            onChange={(chosen) => onChange({ count: chosen })}
+          />
+        </div>
+        <SizeField {...props} />
+        {hasRepeat && (
+          <Select
+            id={`${id}-repeat`}
+            label={text('repeat')}
+            options={range(1, repeat + Math.floor(Math.max(0, remainingDisks) / count))}
+            value={repeat}
+            onChange={props.onRepeat}
+          />
+        )}
+        {props.children}
       </div>
-      <SizeField {...props} />
+      {props.hasDraidFields && <DraidFields {...props} />}
       {minDisks && (
-        <p class="field-issue setup-issue" id={`${id}-issue`} role="alert">
+        <p class="field-issue" id={`${id}-issue`} role="alert">
           {text('tooFew', { kind: text(`kind.${kind}`), least: minDisks })}
         </p>
       )}
-    </>
+    </fieldset>
   );
 }

@@ -1,49 +1,123 @@
-/** Edits a list of vdevs or of free disks. */
-import type { JSX } from 'preact';
+/** Edits a list of vdevs or of free disks. Equal vdevs share a row, which has a field for their number. */
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { diskCatalogue } from '../../../../course/models/pool-design/design.ts';
-import type { DiskRow, VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import {
+  byPurpose,
+  isData,
+  type Purpose,
+  purposeOf,
+  purposes,
+} from '../../../../course/models/pool-design/purpose.ts';
+import {
+  describeSameRows,
+  editGroup,
+  groupRows,
+  type RowGroup,
+  suggestRow,
+  ungroupRows,
+} from '../../../../course/models/pool-design/row-groups.ts';
+import { type DiskRow, layoutOfRow, type VdevRow } from '../../../../course/models/pool-design/rows.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { RowList } from '../../../ui/controls/RowList.tsx';
+import { purposeName, purposeRule } from './purpose-text.ts';
 import { type RowContext, RowFields } from './RowFields.tsx';
 import { setupTexts } from './texts.ts';
 
 export const TWO_DISKS: DiskRow = { count: 2, sizes: [diskCatalogue.hdd4] };
 export const ONE_MIRROR: VdevRow = { kind: 'mirror', ...TWO_DISKS };
 
-interface Props<Row extends DiskRow> extends RowContext {
+type AnyRow = DiskRow & Partial<VdevRow>;
+
+interface Props<Row extends AnyRow> extends RowContext {
   readonly legend: string;
+  /** One row for each vdev. */
   readonly value: readonly Row[];
   readonly onChange: (rows: readonly Row[]) => void;
-  /** The row that Add inserts into an empty list. Otherwise Add copies the last row. */
+  /** The row that Add inserts into an empty list. Otherwise Add copies the last data row. */
   readonly firstRow: NoInfer<Row>;
+  /** Whether special, log, cache and spare rows can be added. */
+  readonly hasPurposes?: boolean | undefined;
+  /** The tool's own fields at the end of a row. */
+  readonly children?: (row: Row, edit: (changes: Partial<Row>) => void, id: string) => ComponentChildren;
 }
 
-export function RowsEditor<Row extends DiskRow>(props: Props<Row>): JSX.Element {
-  const { legend, value: rows, onChange, firstRow, ...context } = props;
-  const { lang, id, remainingDisks } = context;
+export function RowsEditor<Row extends AnyRow>(props: Props<Row>): JSX.Element {
+  const { legend, value: rows, onChange, firstRow, hasPurposes, children, ...context } = props;
+  const { lang, id, kinds, remainingDisks } = context;
   const text = setupTexts(lang);
-  const added = rows.at(-1) ?? firstRow;
-  return (
-    <RowList
-      legend={legend}
-      rows={rows}
-      max={rows.length + remainingDisks}
-      onChange={onChange}
-      onAdd={() => onChange([...rows, { ...added, count: Math.min(added.count, remainingDisks) }])}
-      words={{
-        add: text('addRow', { list: legend }),
-        remove: text('remove'),
-        removeRow: (number) => text('removeRow', { number, list: legend }),
-        full: text('full'),
-      }}
+  // Rows that the reader is editing stay apart even if they become equal.
+  const [edited, setEdited] = useState<readonly RowGroup<Row>[]>([]);
+  const groups = describeSameRows(ungroupRows(edited), rows) ? edited : groupRows(rows);
+  const change = (next: readonly RowGroup<Row>[]): void => {
+    setEdited(next);
+    onChange(ungroupRows(next));
+  };
+  const vdevs = rows.map((row): VdevRow => ({ kind: 'stripe', ...row }));
+  const dataVdevs = vdevs.filter(isData).map((row) => ({ layout: layoutOfRow(row), count: row.count }));
+  const add = (purpose: Purpose): void => {
+    const last = rows.findLast(isData) ?? firstRow;
+    const row = purpose === 'data' ? last : { ...last, ...suggestRow(purpose, vdevs) };
+    const at = groups.findLastIndex((group) => byPurpose(group.row, row) <= 0) + 1;
+    change(
+      groups.toSpliced(at, 0, { row: { ...row, count: Math.min(row.count, remainingDisks) }, repeat: 1 }),
+    );
+  };
+  const addedName = kinds ? purposeName(lang, 'data') : text('addDisks');
+  const addButtons = purposes.slice(1).map((purpose) => (
+    <Button
+      key={purpose}
+      aria-label={text('add', { name: purposeName(lang, purpose) })}
+      disabled={remainingDisks <= 0}
+      onClick={() => add(purpose)}
     >
-      {(row, edit, number) => (
-        <RowFields
-          {...context}
-          id={`${id}-${number}`}
-          row={row}
-          onChange={(changes) => edit({ ...row, ...changes })}
-        />
-      )}
-    </RowList>
+      + {purposeName(lang, purpose)}
+    </Button>
+  ));
+  return (
+    <div class="setup-rows">
+      <RowList
+        legend={legend}
+        rows={groups}
+        min={kinds ? 1 : 0}
+        max={groups.length + remainingDisks}
+        onChange={change}
+        onAdd={() => add('data')}
+        otherButtons={hasPurposes && addButtons}
+        words={{
+          add: `+ ${addedName}`,
+          addLabel: `${text('add', { name: addedName })} (${legend})`,
+          remove: text('remove'),
+          removeRow: (number) => text('removeRow', { number, list: legend }),
+          full: text('full'),
+        }}
+      >
+        {(group, edit, number) => {
+          const { row, repeat } = group;
+          const purpose = purposeOf(row);
+          const rowId = `${id}-${number}`;
+          const isFirstOfPurpose = groups.find((other) => other.row.purpose === purpose) === group;
+          return (
+            <>
+              {hasPurposes && groups.length > 1 && <b class="setup-purpose">{purposeName(lang, purpose)}</b>}
+              <RowFields
+                {...context}
+                id={rowId}
+                name={`${kinds ? purposeName(lang, purpose) : legend} ${number}`}
+                row={row}
+                repeat={repeat}
+                onChange={(changes) => edit(editGroup(group, changes))}
+                onRepeat={(chosen) => edit({ repeat: chosen })}
+              >
+                {children?.(row, (changes) => edit({ row: { ...row, ...changes } }), rowId)}
+              </RowFields>
+              {purpose !== 'data' && isFirstOfPurpose && (
+                <p class="field-hint setup-note">{purposeRule(lang, purpose, dataVdevs)}</p>
+              )}
+            </>
+          );
+        }}
+      </RowList>
+    </div>
   );
 }

@@ -6,6 +6,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { writeRack, writeVdevs } from '../../../../course/models/pool-design/notation.ts';
 import { topLevelsOf } from '../../../../course/models/pool-design/problems.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
 import {
   fromRows,
   KINDS_WITHOUT_DRAID,
@@ -21,6 +22,7 @@ interface Props {
   readonly id: string;
   readonly setup: PoolSetup;
   readonly maxDisks: number;
+  readonly hasPurposes?: boolean;
   readonly onChange: (setup: PoolSetup) => void;
 }
 
@@ -32,7 +34,7 @@ export function SetupEditor({ setup, onChange, ...fields }: Props): JSX.Element 
   const isCurrent = draft?.setupKey === keyOf(setup);
   if (draft && !isCurrent) setDraft(undefined);
   const edit = (form: PoolForm): void => {
-    const isValid = form.vdevs.length > 0 && !form.vdevs.some(requiredDisks);
+    const isValid = form.vdevs.some(isData) && !form.vdevs.some(requiredDisks);
     const next = isValid ? { ...setup, ...fromRows(form), used: form.used } : setup;
     setDraft({ form, setupKey: keyOf(next) });
     if (keyOf(next) !== keyOf(setup)) onChange(next);

@@ -8,22 +8,25 @@ import {
   sampleBlocks,
 } from '../../../../course/models/pool-design/blocks.ts';
 import { topLevelsOf } from '../../../../course/models/pool-design/problems.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
 import { disksAt } from '../../../../course/models/pool-design/rows.ts';
 import type { PoolSetup } from '../../../../course/models/pool-design/setup.ts';
 import { sizeRefusal } from '../../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 
 /**
  * Returns the filled disks of each vdev. Each disk of a stripe gets its own blocks, and a vdev that cannot be created
- * gets none. If `firstNewBlock` is set, each vdev instead gets one block marked as new, lettered from that index.
+ * or is not a data vdev gets none. If `firstNewBlock` is set, each vdev instead gets one block marked as new, lettered from that index.
  */
 export function drawnDisks(
   setup: Omit<PoolSetup, 'ashift'> & { readonly blockSize?: BlockSize },
   scale: Scale,
   firstNewBlock?: number,
 ): FilledDisk[][] {
-  const vdevs = topLevelsOf(setup).map(({ layout, disks }) => ({ layout, disks: disksAt(setup, disks) }));
-  const blocks = sampleBlocks(vdevs, setup.used / 100, scale, setup.blockSize);
-  const filled = vdevs.flatMap((vdev, at) => {
+  const vdevs = topLevelsOf(setup).map((vdev) => ({ ...vdev, disks: disksAt(setup, vdev.disks) }));
+  const data = vdevs.filter(isData);
+  const blocks = sampleBlocks(data, setup.used / 100, scale, setup.blockSize);
+  const filled = vdevs.flatMap((vdev) => {
+    const at = data.indexOf(vdev);
     const vdevBlocks = sizeRefusal(vdev.layout, vdev.disks.length) ? [] : (blocks[at] ?? []);
     return fillDisks(
       vdev,

@@ -1,6 +1,10 @@
 /** The key in the URL fragment under which the pool tools pass a pool to each other. */
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
-import type { PoolAdapter, SharedPool } from '../../../../course/models/pool-design/handover.ts';
+import {
+  importPool,
+  type PoolAdapter,
+  type SharedPool,
+} from '../../../../course/models/pool-design/handover.ts';
 import {
   readRack,
   readVdevs,
@@ -48,11 +52,12 @@ export function decodePool(fields: Fields): SharedPool | undefined {
  * even if this tool groups its vdevs differently.
  */
 export function currentPool<Settings extends object>(
-  { fromPool, toPool }: PoolAdapter<Settings>,
+  adapter: PoolAdapter<Settings>,
   settings: Settings,
   received: SharedPool | undefined,
 ): SharedPool {
-  const importedSettings = received && fromPool(received);
+  const { toPool } = adapter;
+  const importedSettings = received && importPool(adapter, received);
   if (!received || typeof importedSettings !== 'object') return toPool(settings);
   const pool = toPool(settings, received);
   const isUnchanged =

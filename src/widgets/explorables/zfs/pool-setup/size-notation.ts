@@ -15,8 +15,9 @@ const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);
 const SEPARATOR = /[+;]|,\s|(?<=\p{L}),/u;
 const COUNT = /^\s*([1-9]\d?)\s*[x×*]/i;
 
+/** Formats a disk size with three digits, or with four if that is exact, as for `15.36 TB`. */
 export function sizeText(lang: Lang, bytes: number): string {
-  return decimalText(bytes, lang, CATALOGUE_SIZES.includes(bytes) ? 3 : 4);
+  return decimalText(bytes, lang, Number(bytes.toPrecision(4)) === bytes ? 4 : 3);
 }
 
 /** Formats a row's disks with their counts, such as `2 × 4 TB + 1 × 8 TB`. */
@@ -32,12 +33,14 @@ export function sizesText(lang: Lang, row: DiskRow): string {
 }
 
 /** Parses one size into bytes. Without a unit, a number below 100 means terabytes and any other gigabytes. */
-function readSize(text: string, lang: Lang): Checked<number> {
+function readSize(text: string, lang: Lang, known: readonly number[]): Checked<number> {
   const inTerabytes = quantityReadings(text, lang, 'TB');
   const isLarge = inTerabytes.ok && (inTerabytes.value[0]?.value ?? 0) >= 100;
   const readings = isLarge ? quantityReadings(text, lang, 'GB') : inTerabytes;
-  const read = chooseReading(readings, diskSizeRange, (reading) => convert(reading, 'B'));
-  return read.ok ? accepted(Math.round(convert(read.value, 'B'))) : read;
+  const bytesOf = (reading: Parameters<typeof convert>[0]): number =>
+    exactSize(Math.round(convert(reading, 'B')), known);
+  const read = chooseReading(readings, diskSizeRange, bytesOf);
+  return read.ok ? accepted(bytesOf(read.value)) : read;
 }
 
 /**
@@ -53,9 +56,9 @@ function exactSize(bytes: number, known: readonly number[]): number {
 export function readSizes(text: string, lang: Lang, known: readonly number[]): Checked<readonly number[]> {
   const sizes: number[] = [];
   for (const term of text.split(SEPARATOR).filter((part) => part.trim() !== '')) {
-    const size = readSize(term.replace(COUNT, ''), lang);
+    const size = readSize(term.replace(COUNT, ''), lang, known);
     if (!size.ok) return size;
-    sizes.push(...Array<number>(Number(COUNT.exec(term)?.[1] ?? 1)).fill(exactSize(size.value, known)));
+    sizes.push(...Array<number>(Number(COUNT.exec(term)?.[1] ?? 1)).fill(size.value));
   }
   return sizes.length > 0 ? accepted(sizes) : refused({ code: 'empty' });
 }

@@ -6,6 +6,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import type { DrawnGroup } from '../pool-drawing/parts.ts';
+import { purposeName } from '../pool-setup/purpose-text.ts';
 import { removeTexts } from './texts.ts';
 
 interface Props {
@@ -29,7 +30,7 @@ export function CasePool({ lang, vdevs, used, chosen, onChoose }: Props): JSX.El
   const blocks = sampleBlocks(data, used / 100, scale);
   const hasMixedAshift = new Set(vdevs.map(({ ashift }) => ashift).filter(Boolean)).size > 1;
   const noteOf = ({ purpose, ashift }: ShownVdev): string =>
-    [purpose !== 'data' && text(`purpose.${purpose}`), hasMixedAshift && ashift > 0 && `ashift ${ashift}`]
+    [purpose !== 'data' && purposeName(lang, purpose), hasMixedAshift && ashift > 0 && `ashift ${ashift}`]
       .filter(Boolean)
       .join(', ');
   const groups = vdevs.map(

@@ -1,11 +1,11 @@
 /** Encodes the removal check's settings in the URL, with vdevs as `data.mirror.2.12~log.stripe.1.12`. */
 
 import { ashiftRange, versions } from '../../../../course/models/pool-design/design.ts';
+import { purposes } from '../../../../course/models/pool-design/purpose.ts';
 import { diskCount, KINDS_WITHOUT_DRAID } from '../../../../course/models/pool-design/rows.ts';
 import {
   type CaseRow,
   limits,
-  purposes,
   type RemoveCase,
   troubles,
 } from '../../../../course/models/remove-check/case.ts';

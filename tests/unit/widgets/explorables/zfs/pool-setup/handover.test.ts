@@ -127,7 +127,7 @@ it.each([
 
 it('marks the pools that the removal check can pass on only in part', () => {
   const partial = Object.entries(presets).filter(([, preset]) => removalAdapter.toPool(preset).isPartial);
-  expect(partial.map(([name]) => name)).toEqual(['special', 'mixed-ashift', 'aux']);
+  expect(partial.map(([name]) => name)).toEqual(['mixed-ashift']);
 });
 
 it.each([

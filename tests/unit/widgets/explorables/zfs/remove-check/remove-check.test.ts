@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { diskCatalogue, versions } from '../../../../../../src/course/models/pool-design/design.ts';
+import { purposes } from '../../../../../../src/course/models/pool-design/purpose.ts';
 import { KINDS_WITHOUT_DRAID } from '../../../../../../src/course/models/pool-design/rows.ts';
 import {
   limits,
   presetNames,
   presets,
-  purposes,
   type RemoveCase,
   type RemovePreset,
   troubles,
@@ -52,7 +52,7 @@ describe('the vdev removal check', () => {
     const summaryIn = (lang: Lang, preset: RemovePreset) =>
       plain(summaryText(lang, removeView(presets[preset])));
     expect(summaryIn('de', 'mirrors')).toMatch(
-      /^mirror-1 lässt sich entfernen\. ZFS kopiert 266,\d GiB im laufenden Betrieb/,
+      /^mirror-1 lässt sich entfernen\. ZFS kopiert 266 GiB im laufenden Betrieb/,
     );
     expect(summaryIn('en', 'beside-raidz')).toMatch(/^sdd cannot be removed\. The pool contains a RAIDZ/);
     expect(summaryIn('de', 'last')).toMatch(/Es ist der einzige vdev für Daten/);

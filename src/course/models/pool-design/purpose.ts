@@ -1,0 +1,27 @@
+/** The roles that a vdev can have in a pool. */
+
+/** The roles, in the order of the command line. All but `data` are keywords of `zpool create` and `zpool add`. */
+export const purposes = ['data', 'special', 'log', 'cache', 'spare'] as const;
+export type Purpose = (typeof purposes)[number];
+
+export interface HasPurpose {
+  /** Defaults to `data`. */
+  readonly purpose?: Purpose;
+}
+
+export const purposeOf = ({ purpose }: HasPurpose): Purpose => purpose ?? 'data';
+
+export const isData = (vdev: HasPurpose): boolean => purposeOf(vdev) === 'data';
+
+/** Whether the pool is lost with this vdev. `zpool` compares the redundancy of these vdevs only. */
+export const isEssential = (vdev: HasPurpose): boolean => isData(vdev) || vdev.purpose === 'special';
+
+/** Cache devices and spares are always single disks, and have neither a vdev number nor an ashift. */
+export const isAuxiliary = ({ purpose }: HasPurpose): boolean => purpose === 'cache' || purpose === 'spare';
+
+/** The `purpose` property to spread into a vdev or row. A data vdev has none, so that equal pools compare equal. */
+export const purposeProperty = (vdev: HasPurpose): HasPurpose =>
+  isData(vdev) ? {} : { purpose: purposeOf(vdev) };
+
+export const byPurpose = (first: HasPurpose, second: HasPurpose): number =>
+  purposes.indexOf(purposeOf(first)) - purposes.indexOf(purposeOf(second));
