@@ -1,7 +1,7 @@
 /** A duration input: a text field (`8 h`, `52,6 min`), a unit selector and an optional slider. */
 
 import type { ComponentChildren } from 'preact';
-import { type Issue, type Range, rangeIssue } from '../../../availability/issue.ts';
+import { type Checked, type Issue, type Range, rangeIssue, refused } from '../../../availability/issue.ts';
 import { formatDuration, formatHours, readDuration } from '../../../availability/notation/duration.ts';
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { type Duration, hoursOf, type TimeUnit } from '../../../availability/notation/time-unit.ts';
@@ -28,16 +28,26 @@ interface Props {
   readonly children?: ComponentChildren;
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;
+  /** Rejects a value that is within the limits but contradicts another field. */
+  readonly check?: (value: Duration) => Issue | undefined;
+  /** The value is a result that may lie outside the limits. */
+  readonly isCalculated?: boolean | undefined;
 }
 
 export function DurationField(props: Props) {
   const { lang, id, label, value, range, units, onChange, stops } = props;
   const text = sharedTexts(lang);
+  const read = (typed: string): Checked<Duration> => {
+    const result = readDuration(typed, lang, value.unit, range);
+    const issue = result.ok && props.check?.(result.value);
+    return issue ? refused(issue) : result;
+  };
   const draft = useDraft<Duration>({
     value,
     identify: ({ value: number, unit }) => `${number}${unit}`,
     format: ({ value: number }) => formatNumber(number, lang, exact),
-    read: (typed) => readDuration(typed, lang, value.unit, range),
+    read,
+    isCalculated: props.isCalculated,
     explain: (typed) => fieldNote(typed, lang, value.unit, range),
     onChange,
   });
@@ -79,7 +89,8 @@ export function DurationField(props: Props) {
         onChange={(unit) => {
           const next = { value: value.value, unit };
           // An out-of-range result is rejected as if it had been typed.
-          if (rangeIssue(hoursOf(next), range)) return draft.type(formatDuration(next, lang));
+          if (rangeIssue(hoursOf(next), range) ?? props.check?.(next))
+            return draft.type(formatDuration(next, lang));
           draft.keepFor(next);
           onChange(next);
         }}

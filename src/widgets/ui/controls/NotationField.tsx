@@ -1,5 +1,5 @@
 /**
- * A text field for a number in a given notation. It parses on each keystroke, and keeps the last valid value while
+ * A text field for a number in a given notation. It parses on each keystroke, and restores the earlier value while
  * the text is invalid.
  */
 import type { ComponentChildren } from 'preact';
@@ -17,6 +17,8 @@ export interface NumberFieldProps {
   readonly value: number;
   readonly onChange: (value: number) => void;
   readonly hint?: string | undefined;
+  /** The value is a result that may lie outside the limits. */
+  readonly isCalculated?: boolean | undefined;
 }
 
 interface Props extends NumberFieldProps {
@@ -37,9 +39,10 @@ export function NotationField({
   read,
   explain,
   onChange,
+  isCalculated,
   formatForMessage = format,
   ...field
 }: Props) {
-  const draft = useDraft<number>({ value, format, read, explain, onChange });
+  const draft = useDraft<number>({ value, format, read, explain, onChange, isCalculated });
   return <TextField {...field} draft={draft} lastValidText={formatForMessage(value)} />;
 }

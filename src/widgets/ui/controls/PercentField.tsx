@@ -14,7 +14,7 @@ interface Props extends NumberFieldProps {
 
 export function PercentField({ range, readsShares, ...field }: Props) {
   const { lang } = field;
-  const digits = significant(12);
+  const digits = significant(15);
   return (
     <NotationField
       {...field}

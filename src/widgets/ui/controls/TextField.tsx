@@ -50,6 +50,7 @@ export function TextField(props: Props) {
           aria-describedby={describedBy === '' ? undefined : describedBy}
           onInput={(event) => draft.type(event.currentTarget.value)}
           onBlur={draft.settle}
+          onKeyDown={({ key }) => key === 'Enter' && draft.settle()}
         />
         {props.children}
       </div>
