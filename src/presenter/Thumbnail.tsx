@@ -1,6 +1,7 @@
 /** A small, inert picture of a slide. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { prefixIds } from './prefix-ids.ts';
 import './thumbnail.css';
 
 const SHEET_WIDTH = 1280;
@@ -12,21 +13,15 @@ function copyOfSheet(slideId: string): Element | undefined {
   if (!sheet) return undefined;
   // Custom elements are not upgraded in a document without a window.
   const copy = document.implementation.createHTMLDocument().importNode(sheet, true);
-  const prefix = `copy${++copies}-`;
   for (const island of copy.querySelectorAll('astro-island')) {
     const plain = Object.assign(copy.ownerDocument.createElement('div'), { className: 'thumb-island' });
     plain.append(...island.childNodes);
     island.replaceWith(plain);
   }
   for (const element of copy.querySelectorAll('script, noscript, [data-workbench]')) element.remove();
-  for (const element of copy.querySelectorAll('*')) {
+  for (const element of copy.querySelectorAll('[data-unrevealed]'))
     element.removeAttribute('data-unrevealed');
-    for (const attribute of element.attributes) {
-      if (attribute.name === 'id' || attribute.name === 'name') attribute.value = prefix + attribute.value;
-      else if (attribute.value.includes('url(#'))
-        attribute.value = attribute.value.replaceAll('url(#', `url(#${prefix}`);
-    }
-  }
+  prefixIds(copy, `copy${++copies}-`);
   return copy;
 }
 

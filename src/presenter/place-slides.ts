@@ -39,11 +39,17 @@ export function slidesOnPage(): readonly SlideInfo[] {
   });
 }
 
-/** Numbers the slides' footers to match the overview. */
+/** Marks each slide with its place in the deck: its number as in the overview, its section and the progress so far. */
 function numberSlides({ slides }: SlideShow): void {
-  for (const [index, { id }] of slides.entries()) {
-    const number = document.querySelector(`#${id} .slide-foot > span`);
-    if (number) number.textContent = `${index + 1} / ${slides.length}`;
+  let section: string | undefined;
+  for (const [index, { id, title }] of slides.entries()) {
+    const sheet = document.querySelector<HTMLElement>(`#${id} .slide-sheet`);
+    const number = sheet?.querySelector<HTMLElement>('.slide-foot > span');
+    if (!sheet || !number) continue;
+    if (sheet.querySelector('.slide-section')) section = title;
+    if (section) number.dataset.section = section;
+    number.textContent = `${index + 1} / ${slides.length}`;
+    sheet.style.setProperty('--progress', `${((index + 1) / slides.length) * 100}%`);
   }
 }
 

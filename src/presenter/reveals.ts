@@ -1,7 +1,7 @@
 /**
  * Reveals a slide's content step by step. With `data-reveal="items"`, its list appears one item at a time; with
- * `data-reveal="answer"`, the answer appears in one step. A picture with `.slide-stage` elements shows one of them at
- * a time.
+ * `data-reveal="answer"`, the answer appears in one step. Of a list of `.slide-stage` elements, one at a time
+ * is marked and shows its picture.
  */
 
 export function listItems(slide: Element): readonly Element[] {

@@ -20,28 +20,30 @@ export interface SlideInfo {
 
 /** The webinar's slides in order. Those that belong to no lesson are defined in `presenter/webinar.mdx`. */
 export const WEBINAR_SLIDES = [
-  '1',
-  '3',
-  'agenda',
-  'migration',
-  'nines',
-  'recovery',
-  '7',
-  '8',
-  'snapshots',
-  'limits',
-  'dual-node',
-  'split-brain',
-  'quorum',
-  'third-vote',
-  'fencing',
-  'l7-3',
-  '12',
-  'result',
-  'reading',
-  'ceph',
-  'takeaways',
-].map((name) => `slide-${name}`);
+  ['1', '3', '4'],
+  ['part-cluster', '5', 'migration'],
+  ['part-availability', 'recovery', '6', 'l2-1', '7'],
+  ['part-zfs', '8', 'l5-5', '9', 'snapshots', '10', 'l6-3'],
+  ['part-dual-node', '11', 'quorum', 'third-vote'],
+  ['part-demo', '12', 'result', 'fencing'],
+  ['part-outlook', '13', '14', 'takeaways'],
+].flatMap((section) => section.map((name) => `slide-${name}`));
+
+/** Slides that the webinar once had, and the slides that make their point now. Links and own decks still name them. */
+export const SUCCESSORS: ReadonlyMap<string, string> = new Map([
+  ['slide-agenda', 'slide-4'],
+  ['slide-nines', 'slide-6'],
+  ['slide-limits', 'slide-10'],
+  ['slide-dual-node', 'slide-11'],
+  ['slide-split-brain', 'slide-quorum'],
+  ['slide-l7-3', 'slide-third-vote'],
+  ['slide-reading', 'slide-13'],
+  ['slide-ceph', 'slide-14'],
+]);
+
+/** The slide of a deck that an anchor leads to. */
+export const linkedSlide = (slides: readonly SlideInfo[], anchor: string): SlideInfo | undefined =>
+  slides.find(({ id }) => id === anchor) ?? slides.find(({ id }) => id === SUCCESSORS.get(anchor));
 
 /**
  * The deck to present: the webinar, the whole talk, the short talk, the workshop, a custom deck (`own`), or one

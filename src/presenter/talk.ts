@@ -11,6 +11,7 @@ import {
   type Choice,
   chosenSlides,
   deckWithSlide,
+  linkedSlide,
   type SlideInfo,
   slidesOfParts,
   toDeckChoice,
@@ -41,6 +42,9 @@ export interface Talk {
 
 /** The slides to show, and a name that only windows with the same slides share. */
 async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly SlideInfo[], string]> {
+  // The handout prints every slide of the page.
+  if (view === 'print' && new URLSearchParams(location.search).get('deck') === 'all')
+    return [slidesOnPage(), 'all'];
   if (choice === 'workshop') {
     const parts = document.querySelector<HTMLElement>('[data-workshop]')?.dataset.workshop;
     return [slidesOfParts(slidesOnPage(), JSON.parse(parts ?? '[]')), choice];
@@ -62,7 +66,8 @@ function syncSlideWithUrl(show: SlideShow, leader: LeaderElection): void {
   onAddressChange(() => {
     // Restoring widget settings also changes the URL, possibly before the restored slide is written to it.
     if (anchorInAddress() === written) return;
-    const index = show.slides.findIndex(({ id }) => id === anchorInAddress());
+    const linked = linkedSlide(show.slides, anchorInAddress());
+    const index = linked ? show.slides.indexOf(linked) : -1;
     if (index < 0 || index === show.index.peek()) return;
     leader.claim();
     show.goTo(index);
@@ -112,7 +117,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   const view = toView(query.get('view'));
   const choice = chosenDeck();
   const [slides, deck] = await deckOf(choice, lang, view);
-  const linked = slides.find(({ id }) => id === anchorInAddress());
+  const linked = linkedSlide(slides, anchorInAddress());
   const show = new SlideShow(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
   placeSlides(show, view);
   hideUnusedPresets();

@@ -8,6 +8,7 @@ import { saveJsonFile } from '../../widgets/ui/browser/save-file.ts';
 import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../widgets/ui/frame/page-path.ts';
 import { DECK_FILE, type DeckSlide, LIMITS } from '../custom/deck.ts';
+import { addFormerSlides } from '../custom/former-slides.ts';
 import { deckProblemText } from '../custom/problem-text.ts';
 import { deckFileName } from '../custom/saved-deck.ts';
 import { customDecks, deckQuery } from '../custom/storage.ts';
@@ -107,6 +108,7 @@ function Builder(course: Course) {
   const [insertAfter, setInsertAfter] = useState<string>();
   const panel = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
+    addFormerSlides();
     setCourseSlides(slidesOnPage());
     if (runFromUrl() !== undefined) setShown({ panel: 'record' });
   }, []);

@@ -6,9 +6,11 @@ import { toDeckSlide } from './course-slides.ts';
 import { withoutSlide } from './edit.ts';
 
 export function Library({ editing: { modules, courseSlides, deck, change, insert } }: Props) {
+  // The copies under former ids have no module.
+  const offered = courseSlides.filter(({ module }) => module !== '');
   return (
     <ul class="builder-library">
-      {courseSlides.map((slide) => {
+      {offered.map((slide) => {
         const isChosen = deck.slides.some(({ id }) => id === slide.id);
         const toggle = () =>
           isChosen ? change((current) => withoutSlide(current, slide.id)) : insert(toDeckSlide(slide));

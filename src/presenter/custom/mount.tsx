@@ -8,6 +8,7 @@ import { type CustomSlide, CustomSlideSheet, titleOf } from './CustomSlideSheet.
 import type { CustomDeck, SlideOf } from './deck.ts';
 import { registerDeckDemos } from './demo-plan.ts';
 import { exercisePath } from './exercise-path.ts';
+import { addFormerSlides } from './former-slides.ts';
 import { deckProblemText } from './problem-text.ts';
 import { Answer } from './QuestionBody.tsx';
 import { loadDeck } from './saved-deck.ts';
@@ -112,10 +113,11 @@ export function customTalkName(): string {
 }
 
 /**
- * Adds the custom deck to the page and returns the ids of its slides in order. In the print view, demos only list
- * their steps.
+ * Adds the custom deck to the page and returns the ids of its slides in order. The print view gets no
+ * player, because it replaces the demos with stills.
  */
 export async function mountCustomDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
+  addFormerSlides();
   const { slides, logo, images } = deckToShow(lang);
   registerDeckDemos(slides);
   const hasDemo = !isPrint && slides.some(({ kind }) => kind === 'demo');

@@ -115,6 +115,7 @@ function slideSource(draft: Drafter, lang: Lang, module: CourseModule): string {
     `lesson="${module.id}" module="${module.id}" slug="${module.slug}"`,
     `title="${title.replaceAll('"', '&quot;')}"`,
     `seconds={${plannedSeconds(draft, module)}} live={${AUDIENCE_SECONDS}}`,
+    ...(name === 'title' ? ['cover'] : []),
   ];
   const notes = ['<Notes slot="notes">', ...spoken, `<Cue>${cue}</Cue>`, '</Notes>'];
   return [`<Slide ${attributes.join(' ')}>`, body, ...notes, '</Slide>\n'].join('\n\n');

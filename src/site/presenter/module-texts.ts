@@ -1,4 +1,4 @@
-/** The texts that the title, goals and summary slides of all modules share. */
+/** The texts of generated slides: the modules' titles, goals and summaries, and the webinar's sections and classes. */
 import de from '../../../content/i18n/module-slides.de.json' with { type: 'json' };
 import en from '../../../content/i18n/module-slides.en.json' with { type: 'json' };
 import type { Lang } from '../../i18n/language.ts';

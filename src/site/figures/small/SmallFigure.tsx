@@ -1,9 +1,11 @@
 /**
  * The frame of a lesson's small figure. The build draws every state, and radio buttons choose the visible one through
- * CSS, so the figure needs no script. Print shows all states.
+ * CSS, so the figure needs no script. Print shows all states. A slide takes the picture of a single state.
  */
 import type { ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
 import '../../../widgets/ui/drawings/drawing.css';
+import { OnlyState } from './view.ts';
 import './small-figure.css';
 
 /** The style sheet has one rule per state. */
@@ -29,6 +31,12 @@ interface Props {
 
 export function SmallFigure({ id, title, states }: Props) {
   if (states.length > MAX_STATES) throw new Error(`The figure "${id}" has more than ${MAX_STATES} states.`);
+  const only = useContext(OnlyState);
+  if (only !== undefined) {
+    const state = states[only - 1];
+    if (!state) throw new Error(`The figure "${id}" has no state ${only}. Use 1 to ${states.length}.`);
+    return <div class="small-figure-picture drawing">{state.picture}</div>;
+  }
   const name = `figure-${id}`;
   return (
     <figure class="small-figure not-content" id={name} aria-label={title} data-pagefind-ignore>
