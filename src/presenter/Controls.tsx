@@ -2,13 +2,13 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { Lang } from '../i18n/language.ts';
 import { planOnPage } from '../widgets/activities/demo/page-plan.ts';
+import { useModule } from '../widgets/ui/frame/useModule.ts';
 import { audienceUrlOf } from './audience-url.ts';
 import styles from './controls.css?inline';
 import { DemoNotes } from './DemoNotes.tsx';
 import { Keys } from './Keys.tsx';
 import type { Command } from './keys.ts';
 import { Overview } from './Overview.tsx';
-import { PrintBar } from './PrintBar.tsx';
 import { SpeakerBar } from './SpeakerBar.tsx';
 import { type Demos, demoOn } from './slide-demo.ts';
 import type { SlidePoint } from './state.ts';
@@ -27,7 +27,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** The overview and the print view show the demo slide as a list of its steps. */
+/** The overview shows the demo slide as a list of its steps, and so does the print view until it has the stills. */
 function listChosenSteps(): void {
   const chosen = planOnPage()?.steps;
   for (const item of document.querySelectorAll<HTMLElement>('.demo-titles > li'))
@@ -38,7 +38,8 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
   const text = presenterTexts(lang);
   const { show, view } = talk;
   useLayoutEffect(listChosenSteps, []);
-  if (view === 'print') return <PrintBar lang={lang} slides={show.slides} />;
+  const PrintBar = useModule(() => import('./PrintBar.tsx'), view === 'print')?.PrintBar;
+  if (view === 'print') return PrintBar ? <PrintBar lang={lang} /> : null;
   const slides = show.slides;
   const index = show.index.value;
   const slide = slides[index]?.id ?? '';

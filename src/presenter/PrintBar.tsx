@@ -1,38 +1,51 @@
 /** The controls above a deck that is laid out for printing. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Lang } from '../i18n/language.ts';
-import { useModule } from '../widgets/ui/frame/useModule.ts';
-// Imported as a string, because a normal style sheet import would load with every deck before its first slide.
+import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
+import { printTexts } from './demo/print-texts.ts';
+// Imported as strings, because a normal style sheet import would load with every deck before its first slide.
+import stillStyles from './demo/still.css?inline';
 import styles from './print-view.css?inline';
-import type { SlideInfo } from './slides.ts';
-import { presenterTexts } from './texts.ts';
 
-interface Props {
-  readonly lang: Lang;
-  readonly slides: readonly SlideInfo[];
+/** The slides to print, in the deck's order. */
+const printedSlides = () =>
+  [...document.querySelectorAll<HTMLElement>('.slide[data-place="page"]')].sort(
+    (a, b) => Number(a.style.order) - Number(b.style.order),
+  );
+
+/** Replaces the demos with stills and numbers the pages. Returns the titles of the demos that cannot be played. */
+async function addStills(lang: Lang): Promise<readonly string[]> {
+  const failed: string[] = [];
+  for (const slide of printedSlides()) {
+    if (!slide.querySelector('.demo-titles, [data-own="demo"]')) continue;
+    const { replaceWithStills } = await importWithRetry(() => import('./demo/still-slides.tsx'));
+    await replaceWithStills(slide, lang).catch(() => failed.push(slide.dataset.title ?? ''));
+  }
+  const slides = printedSlides();
+  for (const [index, slide] of slides.entries())
+    slide.querySelector('.slide-foot > span')?.replaceChildren(`${index + 1} / ${slides.length}`);
+  return failed;
 }
 
-export function PrintBar({ lang, slides }: Props) {
-  const text = presenterTexts(lang);
-  const DemoScripts = useModule(() => import('./demo/DemoScripts.tsx'), true)?.DemoScripts;
+export function PrintBar({ lang }: { readonly lang: Lang }) {
+  const text = printTexts(lang);
   const [hasNotes, setNotes] = useState(false);
+  const [failed, setFailed] = useState<readonly string[]>();
   useEffect(() => {
     document.documentElement.dataset.print = hasNotes ? 'notes' : 'slides';
   }, [hasNotes]);
-  if (!DemoScripts) return null;
+  useEffect(() => void addStills(lang).then(setFailed), []);
+  const problems = failed?.map((title) => text('failed', { title })).join(' ');
   return (
-    <DemoScripts lang={lang} slides={slides}>
-      <style>{styles}</style>
-      <div class="print-bar not-content">
-        <button type="button" class="button button-primary" onClick={() => print()}>
-          {text('print.now')}
-        </button>
-        <label>
-          <input type="checkbox" checked={hasNotes} onChange={() => setNotes(!hasNotes)} />{' '}
-          {text('print.notes')}
-        </label>
-        <span>{text('print.hint')}</span>
-      </div>
-    </DemoScripts>
+    <div class="print-bar not-content" data-failed={problems || undefined}>
+      <style>{styles + stillStyles}</style>
+      <button type="button" class="button button-primary" disabled={!failed} onClick={() => print()}>
+        {text('print')}
+      </button>
+      <label>
+        <input type="checkbox" checked={hasNotes} onChange={() => setNotes(!hasNotes)} /> {text('notes')}
+      </label>
+      <span role="status">{failed ? problems || text('hint') : text('preparing')}</span>
+    </div>
   );
 }

@@ -24,7 +24,7 @@ export type Demo = Pick<SlideOf<'demo'>, 'start' | 'hosts' | 'steps'>;
 
 const TITLE_LENGTH = 60;
 
-function* startSimulation(start: Start, lang: Lang) {
+export function* startSimulation(start: Start, lang: Lang) {
   const simulation = yield* buildCluster(start);
   openSessions(simulation, lang);
   return simulation;

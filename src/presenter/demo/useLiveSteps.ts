@@ -3,10 +3,10 @@ import type { Lang } from '../../i18n/language.ts';
 import { useModule } from '../../widgets/ui/frame/useModule.ts';
 
 /** The steps of the course's live demo; undefined until they have loaded. */
-export function useLiveSteps(lang: Lang, isNeeded = true): readonly Step[] | undefined {
+export function useLiveSteps(lang: Lang): readonly Step[] | undefined {
   const load = async () => {
     const { loadExercise } = await import('../../widgets/workbench/exercises.ts');
     return loadExercise('live-demo', lang);
   };
-  return useModule(load, isNeeded)?.steps;
+  return useModule(load, true)?.steps;
 }
