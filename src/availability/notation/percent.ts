@@ -69,12 +69,17 @@ export function formatPercent(share: number, lang: Lang, decimals = 2): string {
  * Never rounds up to a higher availability class, another nine or 100 %.
  */
 export function formatAvailability(unavailability: number, lang: Lang, digits = 3): string {
+  return formatPercentExactly(roundAvailability(unavailability, digits), lang);
+}
+
+/** The availability that `formatAvailability` prints, as a fraction. */
+export function roundAvailability(unavailability: number, digits = 3): number {
   const missingPercent = unavailability * 100;
   const leading = missingPercent > 0 ? Math.floor(Math.log10(missingPercent)) : 0;
   const decimals = Math.min(13, Math.max(2, digits - 1 - leading));
   const nearest = Number(missingPercent.toFixed(decimals));
   const missing = overstates(nearest / 100, unavailability) ? nearest + 10 ** -decimals : nearest;
-  return withSign(formatNumber(Number((100 - missing).toFixed(decimals)), lang, upToDecimals(decimals)));
+  return shareOf(Number((100 - missing).toFixed(decimals)));
 }
 
 /** Whether a rounded unavailability suggests a level that the exact one misses by more than floating-point noise. */

@@ -1,14 +1,14 @@
 /** The model of the availability calculator. */
-import { ninesOf, type SlideClass, slideClassOf } from '../../availability/classes.ts';
+import { type SlideClass, slideClassOf } from '../../availability/classes.ts';
 import { type Downtime, downtimeIn, downtimes, type YearLength } from '../../availability/downtime.ts';
 import type { FieldIssue, Range } from '../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../availability/notation/time-unit.ts';
 import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../../availability/repair.ts';
-import { requiredMtbf, requiredMttr } from '../../availability/required.ts';
-import { type AvailabilityValue, type CalculationStep, fromAvailability } from '../../availability/step.ts';
+import { type AvailabilityValue, fromAvailability } from '../../availability/step.ts';
 
 /** The quantity that is computed from the other two. */
 export type Sought = 'availability' | 'mttr' | 'mtbf';
+/** In the order in which they give way when the calculated quantity is entered. */
 export const soughtKinds = ['availability', 'mttr', 'mtbf'] as const satisfies readonly Sought[];
 export const conventions = ['uptime', 'cycle'] as const satisfies readonly MtbfConvention[];
 export const yearLengths = ['common', 'mean', 'leap'] as const satisfies readonly YearLength[];
@@ -30,14 +30,10 @@ export type CalculatorView =
 export interface CalculatorResult {
   readonly kind: 'result';
   readonly value: AvailabilityValue;
-  /** The computed MTBF or MTTR in hours. Undefined when the availability is computed. */
-  readonly foundHours: number | undefined;
-  readonly nines: number;
   readonly slideClass: SlideClass | undefined;
   /** The downtime per year. */
   readonly annualHours: number;
   readonly downtimes: readonly Downtime[];
-  readonly steps: readonly CalculationStep[];
   /**
    * The availability that the same MTBF and MTTR give under the other MTBF convention. Undefined if they are invalid
    * there, or if a time is being computed.
@@ -49,42 +45,30 @@ export interface CalculatorResult {
 export const timeRange: Range = { minimumExclusive: 0, maximum: 1e9 };
 export const goalRange: Range = { minimumExclusive: 0, maximumExclusive: 1 };
 
-/** Computes the sought quantity. Each setting must be within its range, but two may still contradict each other. */
+/** Computes availability and downtime. Each setting must be within its range, but two may still contradict each other. */
 export function calculate(settings: CalculatorSettings): CalculatorView {
   const { sought, convention, goal } = settings;
+  if (sought !== 'availability') return result(settings, fromAvailability(goal));
   const mtbfHours = hoursOf(settings.mtbf);
   const mttrHours = hoursOf(settings.mttr);
-  if (sought === 'mttr') {
-    const { hours, steps } = requiredMttr(convention, goal, mtbfHours);
-    return result(settings, fromAvailability(goal), steps, hours);
-  }
-  if (sought === 'mtbf') {
-    const { hours, steps } = requiredMtbf(convention, goal, mttrHours);
-    return result(settings, fromAvailability(goal), steps, hours);
-  }
   const issues = validateRepair({ convention, mtbfHours, mttrHours });
   if (issues.length > 0) return { kind: 'impossible', issues };
   const computed = availabilityFromRepair({ convention, mtbfHours, mttrHours });
   const other = { convention: convention === 'uptime' ? 'cycle' : 'uptime', mtbfHours, mttrHours } as const;
   const otherConvention = validateRepair(other).length === 0 ? availabilityFromRepair(other) : undefined;
-  return { ...result(settings, computed, computed.steps), otherConvention };
+  return { ...result(settings, computed), otherConvention };
 }
 
 function result(
   { year }: CalculatorSettings,
   { availability, unavailability }: AvailabilityValue,
-  steps: readonly CalculationStep[],
-  foundHours?: number,
 ): CalculatorResult {
   return {
     kind: 'result',
     value: { availability, unavailability },
-    foundHours,
-    nines: ninesOf(unavailability),
     slideClass: slideClassOf(unavailability),
     annualHours: downtimeIn('year', unavailability, year).downtimeHours,
     downtimes: downtimes(unavailability, year),
-    steps,
     otherConvention: undefined,
   };
 }

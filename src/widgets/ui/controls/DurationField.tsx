@@ -1,4 +1,4 @@
-/** A duration input: a text field (`8 h`, `52,6 min`), a unit selector and an optional slider. */
+/** A duration input: a text field (`8 h`, `52,6 min`) and a unit selector. */
 
 import type { ComponentChildren } from 'preact';
 import { type Checked, type Issue, type Range, rangeIssue, refused } from '../../../availability/issue.ts';
@@ -6,7 +6,6 @@ import { formatDuration, formatHours, readDuration } from '../../../availability
 import { exact, formatNumber } from '../../../availability/notation/format-number.ts';
 import { type Duration, hoursOf, type TimeUnit } from '../../../availability/notation/time-unit.ts';
 import { type Lang, separators } from '../../../i18n/language.ts';
-import { nearestStop } from './duration-stops.ts';
 import { fieldNote } from './reading-note.ts';
 import { SelectInput } from './Select.tsx';
 import { TextField } from './TextField.tsx';
@@ -22,8 +21,6 @@ interface Props {
   readonly range: Range;
   readonly units: readonly TimeUnit[];
   readonly onChange: (value: Duration) => void;
-  /** The slider's values. If omitted, no slider is shown. */
-  readonly stops?: readonly Duration[];
   /** Extra content shown after the unit selector. */
   readonly children?: ComponentChildren;
   readonly issue?: Issue | undefined;
@@ -35,7 +32,7 @@ interface Props {
 }
 
 export function DurationField(props: Props) {
-  const { lang, id, label, value, range, units, onChange, stops } = props;
+  const { lang, id, label, value, range, units, onChange } = props;
   const text = sharedTexts(lang);
   const read = (typed: string): Checked<Duration> => {
     const result = readDuration(typed, lang, value.unit, range);
@@ -62,21 +59,6 @@ export function DurationField(props: Props) {
       lastValidText={formattedValue}
       issue={props.issue}
       hint={props.hint}
-      below={
-        stops ? (
-          <input
-            class="field-slider"
-            type="range"
-            autocomplete="off"
-            min="0"
-            max={stops.length - 1}
-            value={nearestStop(stops, value)}
-            aria-label={text('sliderOf', { label })}
-            aria-valuetext={formattedValue}
-            onInput={(event) => onChange(stops[event.currentTarget.valueAsNumber] ?? value)}
-          />
-        ) : null
-      }
     >
       <SelectInput
         class="input field-unit"

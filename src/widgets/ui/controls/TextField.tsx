@@ -21,8 +21,6 @@ interface Props {
   readonly inputMode?: 'text' | 'decimal' | 'numeric';
   /** Content shown beside the input, such as a unit or a select. */
   readonly children?: ComponentChildren;
-  /** Content shown below the input, such as a slider. */
-  readonly below?: ComponentChildren;
 }
 
 export function TextField(props: Props) {
@@ -54,7 +52,6 @@ export function TextField(props: Props) {
         />
         {props.children}
       </div>
-      {props.below}
       {issue ? (
         <p class="field-issue" id={`${id}-issue`}>
           <span aria-hidden="true">✕ </span>

@@ -1,8 +1,8 @@
 /** Six orders around a failure of PMX1, and which of them replication has copied to PMX2. */
+import { REPLICATION_MINUTES } from '../../../../course/models/architecture/mean-times.ts';
 import { lossAt, replicationRuns } from '../../../../course/models/cluster/replication-timeline.ts';
 
-/** The running example's replication interval. */
-export const REPLICATION_MINUTES = 5;
+export { REPLICATION_MINUTES };
 
 /** When each order arrives and when PMX1 fails, in seconds since a replication run. */
 const ORDER_SECONDS = [60, 150, 240, 420, 900, 1020];

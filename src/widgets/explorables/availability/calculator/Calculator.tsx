@@ -1,19 +1,23 @@
-/** The availability calculator: computes availability, MTBF or MTTR from the other two. */
+/** The availability calculator: availability, downtime, MTBF and MTTR can each be entered, and the others follow. */
 import type { JSX } from 'preact';
 import { calculate } from '../../../../course/models/calculator.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
+import { pagePath } from '../../../ui/frame/page-path.ts';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { Controls } from './Controls.tsx';
+import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
+import { Answer } from './Answer.tsx';
+import { Architectures } from './Architectures.tsx';
 import './calculator.css';
-import { Examples, OfferSteps } from './Examples.tsx';
-import { Modes } from './Modes.tsx';
-import { Results } from './Results.tsx';
-import { questionText, summaryText } from './sentences.ts';
-import { type CalculatorPreset, calculatorCodec, calculatorPresets, MAIN_EXAMPLES } from './settings.ts';
+import { Definitions } from './Definitions.tsx';
+import { Formula } from './Formula.tsx';
+import type { ResultProps } from './props.ts';
+import { Steps } from './Steps.tsx';
+import { adviceText, assumptionText, erratumText, questionText, summaryText } from './sentences.ts';
+import { type CalculatorPreset, calculatorCodec, calculatorPresets } from './settings.ts';
+import { Time } from './Time.tsx';
 import { calculatorTexts } from './texts.ts';
-import { useGuess } from './useGuess.ts';
 
 interface CalculatorProps {
   readonly lang: Lang;
@@ -26,42 +30,46 @@ function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorPr
   const text = calculatorTexts(lang);
   const opening = calculatorPresets[preset];
   const linked = useLinkedSettings(calculatorCodec(id, opening));
-  const view = calculate(linked.settings);
-  const guess = useGuess(lang, opening, linked);
-  const comparesImprovements = preset !== 'failover' && preset !== 'conventions';
+  const { settings } = linked;
+  const view = calculate(settings);
+  const parts = { lang, linked };
   return (
     <LinkedFrame
-      lang={lang}
-      linked={linked}
+      {...parts}
       text={text}
-      question={questionText(lang, preset, linked.settings)}
-      {...(comparesImprovements && linked.settings.sought === 'availability' ? { guess } : {})}
+      question={questionText(lang, preset, settings)}
       isCompact
-      hasControlsFirst
-      stageClass="calc"
-      presets={
-        <>
-          <Examples lang={lang} linked={linked} names={MAIN_EXAMPLES} legend={text('presets')} />
-          {comparesImprovements && <OfferSteps linked={linked} opening={opening} />}
-        </>
-      }
-      controls={
-        <Controls
-          key={linked.round}
-          lang={lang}
-          linked={linked}
-          issues={view.kind === 'impossible' ? view.issues : []}
-        />
-      }
-      details={<Modes key={linked.round} lang={lang} linked={linked} view={view} />}
-      summary={summaryText(lang, linked.settings, view)}
+      details={<Definitions key={linked.round} {...parts} view={view} />}
+      summary={summaryText(lang, settings, view)}
     >
-      {view.kind === 'result' ? (
-        <Results lang={lang} state={linked.settings} view={view} />
-      ) : (
-        <p>{text('impossible')}</p>
-      )}
+      <div class="calc" key={linked.round}>
+        {view.kind === 'result' ? <Answer {...parts} view={view} /> : <p>{text('impossible')}</p>}
+        <div class="calc-times">
+          <Time {...parts} time="mtbf" />
+          <Time {...parts} time="mttr" issue={view.kind === 'result' ? undefined : view.issues[0]?.issue} />
+          {view.kind === 'result' && <Formula {...parts} view={view} />}
+        </div>
+        {view.kind === 'result' && <Explanation {...parts} view={view} />}
+        <Architectures {...parts} />
+        {preset !== 'failover' && preset !== 'conventions' && <Steps linked={linked} opening={opening} />}
+      </div>
     </LinkedFrame>
+  );
+}
+
+function Explanation({ lang, linked: { settings }, view }: ResultProps): JSX.Element {
+  const text = calculatorTexts(lang);
+  const erratum = erratumText(lang, settings);
+  return (
+    <div class="calc-explanation">
+      <p class="calc-advice">
+        {text(`follows.${settings.sought}`)} <InlineMarkdown text={adviceText(lang, settings, view)} />
+      </p>
+      <p class="widget-note calc-assumptions">
+        {erratum ?? assumptionText(lang, settings)}{' '}
+        {erratum && <a href={pagePath(lang, 'availability/table')}>{text('erratum.link')}</a>}
+      </p>
+    </div>
   );
 }
 

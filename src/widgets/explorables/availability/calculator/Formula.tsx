@@ -1,9 +1,10 @@
-/** Shows the calculator's formula in symbols and with the reader's numbers, up to the equals sign before the result. */
+/** Shows the availability formula in symbols, with the reader's numbers, and with its result. */
 import type { JSX } from 'preact';
 import type { Expression } from '../../../../availability/expression.ts';
-import type { CalculationStep } from '../../../../availability/step.ts';
-import type { Lang } from '../../../../i18n/language.ts';
+import { repairOf } from '../../../../course/models/calculator-values.ts';
 import { ExpressionMath } from '../../../ui/formula/ExpressionMath.tsx';
+import type { ResultProps } from './props.ts';
+import { summarize } from './sentences.ts';
 
 /**
  * Relabels MTTF as MTBF in an expression. The model calls the operating time MTTF, but the input field and the lesson
@@ -16,6 +17,7 @@ function withMtbf(expression: Expression): Expression {
     case 'sum':
     case 'product':
       return { ...expression, of: expression.of.map(withMtbf) };
+    case 'difference':
     case 'quotient':
       return { ...expression, left: withMtbf(expression.left), right: withMtbf(expression.right) };
     default:
@@ -23,22 +25,22 @@ function withMtbf(expression: Expression): Expression {
   }
 }
 
-export function Formula({
-  lang,
-  step,
-}: {
-  readonly lang: Lang;
-  readonly step: CalculationStep;
-}): JSX.Element {
+export function Formula({ lang, linked: { settings }, view }: ResultProps): JSX.Element | null {
+  const expression = repairOf(settings).steps.at(-1)?.expression;
+  if (!expression) return null;
   return (
     <div class="calc-formula">
       <math>
-        <ExpressionMath lang={lang} shown="symbols" expression={withMtbf(step.expression)} />
+        <ExpressionMath lang={lang} shown="symbols" expression={withMtbf(expression)} />
         <mo>=</mo>
       </math>
       <math>
-        <ExpressionMath lang={lang} shown="numbers" expression={step.expression} />
-        <mo class="calc-equals">{step.unit === 'hours' ? '≈' : '='}</mo>
+        <ExpressionMath lang={lang} shown="numbers" expression={expression} />
+      </math>
+      <math>
+        {/* A calculated time is rounded. */}
+        <mo>{settings.sought === 'availability' ? '=' : '≈'}</mo>
+        <mn class="calc-result">{summarize(lang, settings, view).availability}</mn>
       </math>
     </div>
   );

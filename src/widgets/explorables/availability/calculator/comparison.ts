@@ -4,10 +4,14 @@
  */
 import { hoursOf } from '../../../../availability/notation/time-unit.ts';
 import { roundFloatNoise } from '../../../../availability/notation/units.ts';
-import { type CalculatorSettings, scaleDuration } from '../../../../course/models/calculator.ts';
+import { type CalculatorSettings, type Sought, scaleDuration } from '../../../../course/models/calculator.ts';
+import { shownTime } from '../../../../course/models/calculator-values.ts';
 
 export const OFFERS = ['mtbf', 'mttr'] as const;
 export type Offer = (typeof OFFERS)[number];
+
+export const ARCHITECTURE_EXAMPLES = ['server', 'dual-node', 'ceph'] as const;
+export type ArchitectureExample = (typeof ARCHITECTURE_EXAMPLES)[number];
 
 /**
  * The calculator's settings, plus the earlier settings (`before`) to compare them with. Both are in the URL, so that
@@ -17,10 +21,14 @@ export interface CalculatorState extends CalculatorSettings {
   readonly before?: CalculatorSettings | undefined;
   /** The offer that turned `before` into the current settings. */
   readonly offer?: Offer | undefined;
+  /** The architecture that was chosen. Its times alone do not tell, because both clusters have the same. */
+  readonly example?: ArchitectureExample | undefined;
+  /** The quantity that was entered last. It is not in the URL. */
+  readonly entered?: Sought | undefined;
 }
 
-function settingsOf({ before: _before, offer: _offer, ...settings }: CalculatorState): CalculatorSettings {
-  return settings;
+function settingsOf({ sought, convention, mtbf, mttr, goal, year }: CalculatorState): CalculatorSettings {
+  return { sought, convention, mtbf, mttr, goal, year };
 }
 
 /**
@@ -36,18 +44,20 @@ export function inputKey({ sought, convention, mtbf, mttr, goal }: CalculatorSet
   return JSON.stringify({ ...values, [sought]: null, convention });
 }
 
-/** Returns `next` with `before` as its baseline, unless that is the same calculation or solves for something else. */
+/** Returns `next` with `before` as its baseline, unless that is the same calculation. */
 export function withBaseline(before: CalculatorState, next: CalculatorState): CalculatorState {
-  const isComparable = before.sought === next.sought && inputKey(before) !== inputKey(next);
+  const isComparable = inputKey(before) !== inputKey(next);
   return { ...settingsOf(next), before: isComparable ? settingsOf(before) : undefined };
 }
 
 /**
  * Applies an offer, replacing the other one, or reverts it if it is already applied. The two offers are never
- * combined.
+ * combined, and the availability always follows.
  */
 export function toggleOffer(state: CalculatorState, offer: Offer): CalculatorState {
   const before = settingsOf((state.offer && state.before) ?? state);
   if (state.offer === offer) return before;
-  return { ...before, [offer]: scaleDuration(before[offer], offer === 'mtbf' ? 2 : 0.5), before, offer };
+  const times = { mtbf: shownTime('mtbf', before), mttr: shownTime('mttr', before) };
+  const improved = scaleDuration(times[offer], offer === 'mtbf' ? 2 : 0.5);
+  return { ...before, ...times, sought: 'availability', [offer]: improved, before, offer };
 }

@@ -1,35 +1,46 @@
 /** Builds the sentences that describe the availability calculator's task, result and assumptions. */
+import { slideClasses } from '../../../../availability/classes.ts';
+import { downtimeIn } from '../../../../availability/downtime.ts';
 import { formatDuration, formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
-import { formatAvailability, formatPercentExactly } from '../../../../availability/notation/percent.ts';
-import { CEPH_PAUSE_SECONDS, COMMON_SHARE } from '../../../../course/models/architecture/mean-times.ts';
+import { significant } from '../../../../availability/notation/format-number.ts';
+import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
+import { COMMON_SHARE } from '../../../../course/models/architecture/mean-times.ts';
 import {
   type CalculatorResult,
   type CalculatorSettings,
   type CalculatorView,
   calculate,
 } from '../../../../course/models/calculator.ts';
-import { advise, neededTime } from '../../../../course/models/calculator-advice.ts';
-import { secondsText } from '../../../../i18n/duration.ts';
+import { advise } from '../../../../course/models/calculator-advice.ts';
+import { shownAvailability, shownTime } from '../../../../course/models/calculator-values.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { sharedTexts } from '../../../ui/controls/texts.ts';
-import type { CalculatorState } from './comparison.ts';
+import type { CalculatorState, Offer } from './comparison.ts';
 import { type CalculatorPreset, calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
 export interface Summary {
-  /** The formatted result: the availability, or the MTBF or MTTR that is solved for. */
-  readonly result: string;
-  readonly downtime: string;
+  readonly availability: string;
+  /** The downtime per year and per month. */
+  readonly year: string;
+  readonly month: string;
   readonly unavailability: number;
 }
 
 export function summarize(lang: Lang, settings: CalculatorSettings, view: CalculatorResult): Summary {
   const { unavailability } = view.value;
-  const result =
-    settings.sought === 'availability'
-      ? formatAvailability(unavailability, lang)
-      : spellDuration(neededTime(settings.sought, settings), lang);
-  return { result, downtime: formatHours(view.annualHours, lang), unavailability };
+  return {
+    availability: formatPercentExactly(shownAvailability(settings, unavailability), lang),
+    year: formatHours(view.annualHours, lang),
+    month: formatHours(downtimeIn('month', unavailability, settings.year).downtimeHours, lang),
+    unavailability,
+  };
+}
+
+/** The MTBF or MTTR before the last input, if that has changed it. */
+export function timeBefore(lang: Lang, time: Offer, state: CalculatorState): string | undefined {
+  const before = state.before && formatDuration(shownTime(time, state.before), lang);
+  return before === formatDuration(shownTime(time, state), lang) ? undefined : before;
 }
 
 export function summarizeBefore(lang: Lang, { before }: CalculatorState): Summary | undefined {
@@ -46,10 +57,8 @@ export function adviceText(lang: Lang, settings: CalculatorSettings, view: Calcu
   const text = calculatorTexts(lang);
   if (settings.sought !== 'availability')
     return text(`advice.${settings.sought}`, {
-      goal: formatPercentExactly(settings.goal, lang),
-      mtbf: formatDuration(settings.mtbf, lang),
-      mttr: formatDuration(settings.mttr, lang),
-      found: summarize(lang, settings, view).result,
+      ...summarize(lang, settings, view),
+      found: spellDuration(shownTime(settings.sought, settings), lang),
     });
   const { target, isReached, mtbf, mttr } = advise(settings, view);
   const next = mtbf ? 'advice.next' : 'advice.nextByMttr';
@@ -61,22 +70,33 @@ export function adviceText(lang: Lang, settings: CalculatorSettings, view: Calcu
   });
 }
 
-/** The task above the calculator. It names only controls and values that are on display. */
+/** The task above the calculator. */
 export function questionText(lang: Lang, preset: CalculatorPreset, settings: CalculatorSettings): string {
   const text = calculatorTexts(lang);
-  if (settings.sought === 'availability')
-    return text(preset === 'conventions' ? 'question.conventions' : 'question');
-  return preset === 'failover' && settings.sought === 'mtbf'
-    ? text('question.failover', { mttr: spellDuration(settings.mttr, lang) })
-    : text('question.target');
+  if (preset === 'failover' && settings.sought === 'mtbf')
+    return text('question.failover', { mttr: spellDuration(settings.mttr, lang) });
+  return text(preset === 'conventions' ? 'question.conventions' : 'question');
+}
+
+/** Points out the slip in the talk's table, if the reader has entered the availability of that row. */
+export function erratumText(lang: Lang, { sought, goal }: CalculatorSettings): string | undefined {
+  const row = slideClasses.find(
+    ({ availability, verdict }) => availability === goal && verdict === 'differs',
+  );
+  if (sought === 'availability' || !row) return undefined;
+  const hours = (value: number): string => formatDuration({ value, unit: 'h' }, lang, significant(2));
+  return calculatorTexts(lang)('erratum', {
+    printed: hours(row.slideHoursPerYear),
+    computed: hours(row.computedHoursPerYear),
+  });
 }
 
 export function assumptionText(lang: Lang, settings: CalculatorState): string {
   const { offer, before } = settings;
   if (offer && before)
     return calculatorTexts(lang)('assumes.offer', {
-      mtbf: spellDuration(before.mtbf, lang),
-      mttr: spellDuration(before.mttr, lang),
+      mtbf: spellDuration(shownTime('mtbf', before), lang),
+      mttr: spellDuration(shownTime('mttr', before), lang),
     });
   const example = exampleOf(settings);
   return calculatorTexts(lang)(`assumes.${example ?? 'own'}`, {
@@ -84,7 +104,6 @@ export function assumptionText(lang: Lang, settings: CalculatorState): string {
     repair: spellDuration(calculatorPresets.server.mttr, lang),
     mttr: spellDuration(settings.mttr, lang),
     failover: spellDuration(calculatorPresets.failover.mttr, lang),
-    pause: secondsText(CEPH_PAUSE_SECONDS),
     common: formatPercentExactly(COMMON_SHARE, lang),
   });
 }
@@ -96,14 +115,13 @@ export function summaryText(lang: Lang, state: CalculatorState, view: Calculator
   const before = summarizeBefore(lang, state);
   const comparison = before ? [text('happened.before', { ...before })] : [];
   const advice = adviceText(lang, state, view).replaceAll('**', '');
-  if (state.sought !== 'availability') return [advice, ...comparison].join(' ');
   const now = text('happened.now', {
     ...summarize(lang, state, view),
-    mtbf: formatDuration(state.mtbf, lang),
-    mttr: formatDuration(state.mttr, lang),
+    mtbf: formatDuration(shownTime('mtbf', state), lang),
+    mttr: formatDuration(shownTime('mttr', state), lang),
   });
   const reached = view.slideClass
     ? text('happened.class', { name: sharedTexts(lang)(`class.${view.slideClass.id}`) })
     : text('happened.noClass');
-  return [now, reached, ...comparison, advice].join(' ');
+  return [now, reached, ...comparison, text(`follows.${state.sought}`), advice].join(' ');
 }

@@ -21,16 +21,13 @@ import {
   share,
 } from '../../../ui/controls/link-fields.ts';
 import type { SettingsCodec } from '../../../ui/frame/useLinkedSettings.ts';
-import { type CalculatorState, inputKey, OFFERS } from './comparison.ts';
+import { ARCHITECTURE_EXAMPLES, type CalculatorState, inputKey, OFFERS } from './comparison.ts';
 
-/** The examples that are always visible: the three architectures, and the single node with a slow repair. */
-export const MAIN_EXAMPLES = ['server', 'dual-node', 'ceph', 'slow-repair'] as const;
 /**
- * The examples in the collapsible section: one solves for the MTBF, and in the other the two definitions of MTBF give
- * noticeably different results.
+ * Besides the architectures, an author can start with a slow repair, with solving for the MTBF, or with times for which
+ * the two definitions of MTBF give noticeably different results.
  */
-export const FOLDED_EXAMPLES = ['failover', 'conventions'] as const;
-const EXAMPLES = [...MAIN_EXAMPLES, ...FOLDED_EXAMPLES] as const;
+const EXAMPLES = [...ARCHITECTURE_EXAMPLES, 'slow-repair', 'failover', 'conventions'] as const;
 export type CalculatorPreset = (typeof EXAMPLES)[number];
 
 function settingsFor(architecture: Architecture): CalculatorSettings {
@@ -47,10 +44,10 @@ function settingsFor(architecture: Architecture): CalculatorSettings {
 
 const server = settingsFor('single-node');
 
-export const calculatorPresets: Readonly<Record<CalculatorPreset, CalculatorSettings>> = {
+export const calculatorPresets: Readonly<Record<CalculatorPreset, CalculatorState>> = {
   server,
   'dual-node': settingsFor('dual-node'),
-  ceph: settingsFor('ceph'),
+  ceph: { ...settingsFor('ceph'), example: 'ceph' },
   'slow-repair': { ...server, mttr: { value: 48, unit: 'h' } },
   failover: {
     ...server,
@@ -61,8 +58,9 @@ export const calculatorPresets: Readonly<Record<CalculatorPreset, CalculatorSett
   conventions: { ...server, mtbf: { value: 100, unit: 'h' }, mttr: { value: 10, unit: 'h' } },
 };
 
-export function exampleOf(settings: CalculatorSettings): CalculatorPreset | undefined {
-  return EXAMPLES.find((name) => inputKey(calculatorPresets[name]) === inputKey(settings));
+export function exampleOf(state: CalculatorState): CalculatorPreset | undefined {
+  const matching = EXAMPLES.filter((name) => inputKey(calculatorPresets[name]) === inputKey(state));
+  return matching.find((name) => name === state.example) ?? matching[0];
 }
 
 const FORMATS = {
@@ -89,8 +87,9 @@ export function calculatorCodec(id: string, initial: CalculatorSettings): Settin
       convention: ['reading', FORMATS.convention],
       before: ifDefined(row<CalculatorSettings>('_', FORMATS)),
       offer: ifDefined(oneOf(OFFERS)),
+      example: ifDefined(oneOf(ARCHITECTURE_EXAMPLES)),
     },
-    { defaults: { ...initial, before: undefined, offer: undefined } },
+    { defaults: { ...initial, before: undefined, offer: undefined, example: undefined } },
   );
   return { ...codec, opening: initial };
 }

@@ -1,35 +1,36 @@
 /**
- * Groups a slider drag, or typing a number and choosing its unit, into one edit, so that the calculator compares the
- * result with the settings before the whole edit.
+ * Groups a drag of the scale, or typing a number and choosing its unit, into one edit, so that the calculator
+ * compares the result with the settings before the whole edit.
  */
 import type { HTMLAttributes } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
 import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
-import { type CalculatorState, withBaseline } from './comparison.ts';
+import type { CalculatorState } from './comparison.ts';
+import { applyEntry, type Entry } from './entry.ts';
 
 interface Edit {
-  readonly update: (changes: Partial<CalculatorSettings>) => void;
-  /** Listeners for the element around the field, which detect the end of a change. */
+  readonly enter: (entry: Entry) => void;
+  /** Listeners for the element around the control, which detect the end of an edit. */
   readonly listeners: Pick<HTMLAttributes<HTMLDivElement>, 'onFocusOut' | 'onKeyDown' | 'onPointerDown'>;
 }
 
-export function useEdit({ settings, change }: LinkedSettings<CalculatorState>): Edit {
+/** `shown` is the control's current value. A field passes it back to undo a rejected entry. */
+export function useEdit({ settings, change }: LinkedSettings<CalculatorState>, shown?: Entry['value']): Edit {
   const edit = useRef<{ start: CalculatorState; latest: CalculatorState } | null>(null);
   const endIf = (hasEnded: boolean): void => {
     if (hasEnded) edit.current = null;
   };
   return {
-    update: (changes) => {
+    enter: (entry) => {
+      if (entry.value === shown) return change(settings);
       const start = edit.current?.latest === settings ? edit.current.start : settings;
-      edit.current = { start, latest: withBaseline(start, { ...settings, ...changes }) };
+      edit.current = { start, latest: applyEntry(start, entry) };
       change(edit.current.latest);
     },
     listeners: {
-      onFocusOut: ({ currentTarget, relatedTarget }) =>
-        endIf(!(relatedTarget instanceof Node && currentTarget.contains(relatedTarget))),
-      onKeyDown: ({ key, target }) => endIf(key === 'Enter' && target instanceof HTMLInputElement),
-      onPointerDown: ({ target }) => endIf(target instanceof HTMLInputElement && target.type === 'range'),
+      onFocusOut: ({ relatedTarget }) => endIf(!(relatedTarget instanceof HTMLSelectElement)),
+      onKeyDown: ({ key }) => endIf(key === 'Enter'),
+      onPointerDown: ({ target }) => endIf(!(target instanceof Element && target.closest('.field'))),
     },
   };
 }

@@ -44,7 +44,8 @@ function NinesRuler({ lang, preset = 'year', id = 'nines-ruler' }: NinesRulerPro
         <Ruler
           lang={lang}
           unavailability={view.unavailability}
-          slider={{ valueText: valueText(lang, settings, view), onChange: move }}
+          valueText={valueText(lang, settings, view)}
+          onChange={move}
         />
       }
       more={

@@ -1,7 +1,4 @@
-/**
- * A scale of nines, marked with the course's four availability classes. It shows a result, or lets the reader choose
- * an availability.
- */
+/** A scale of nines on which the reader chooses an availability, marked with the course's four classes. */
 import type { JSX } from 'preact';
 import { type SlideClass, slideClasses, slideClassOf } from '../../../../availability/classes.ts';
 import { downtimeIn, type YearLength } from '../../../../availability/downtime.ts';
@@ -11,45 +8,42 @@ import { fromAvailability } from '../../../../availability/step.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import './ruler.css';
-import { availabilityAt, positionOf, RESULT_ENDS, rulerSteps, SLIDER_ENDS, sliderStepOf } from './scale.ts';
+import { availabilityAt, CLASS_SCALE, NINES_SCALE, positionOf, sliderStepOf, stepCount } from './scale.ts';
 import { rulerTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly unavailability: number;
-  /** The unavailability to compare with. */
-  readonly before?: number | undefined;
-  readonly year?: YearLength;
+  readonly valueText: string;
+  readonly onChange: (availability: number) => void;
   /**
-   * Turns the marker into a slider and the class labels into buttons. The labels then omit their downtime, so that
-   * the reader discovers it.
+   * Marks an earlier unavailability, and labels each class with its downtime. Without it, the ruler counts the nines
+   * and leaves the downtime for the reader to discover.
    */
-  readonly slider?: { readonly valueText: string; readonly onChange: (availability: number) => void };
+  readonly comparison?: { readonly before: number | undefined; readonly year: YearLength };
 }
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
 export function Ruler(props: Props): JSX.Element {
-  const { lang, unavailability, slider } = props;
+  const { lang, unavailability, comparison } = props;
   const text = rulerTexts(lang);
-  const ends = slider ? SLIDER_ENDS : RESULT_ENDS;
-  const now = positionOf(unavailability, ends);
-  const before =
-    props.before === undefined || props.before === unavailability
-      ? undefined
-      : positionOf(props.before, ends);
-  const [nowSide, beforeSide] = unavailability < (props.before ?? 0) ? ['right', 'left'] : ['left', 'right'];
-  const nines = Array.from({ length: ends.to - ends.from + 1 }, (_, index) => ends.from + index);
+  const scale = comparison ? CLASS_SCALE : NINES_SCALE;
+  const now = positionOf(unavailability, scale);
+  const earlier = comparison?.before ?? unavailability;
+  const before = earlier === unavailability ? undefined : positionOf(earlier, scale);
+  const [nowSide, beforeSide] = unavailability < earlier ? ['right', 'left'] : ['left', 'right'];
+  const nines = Array.from({ length: scale.to - scale.from + 1 }, (_, index) => scale.from + index);
   return (
     <div
-      class={slider ? 'ruler ruler-adjustable' : 'ruler'}
+      class={comparison ? 'ruler' : 'ruler ruler-nines'}
       style={{ '--now': percent(now.share), '--before': percent((before ?? now).share) }}
     >
       <div class="ruler-tags" aria-hidden="true">
-        {slider ? (
+        {!comparison ? (
           nines.map((count, index) => (
             <span key={count} class="ruler-nine" style={{ left: percent(index / (nines.length - 1)) }}>
-              {count} {count === ends.to && <span>{text('nines')}</span>}
+              {count} {count === scale.to && <span>{text('nines')}</span>}
             </span>
           ))
         ) : (
@@ -65,24 +59,22 @@ export function Ruler(props: Props): JSX.Element {
       </div>
       <div class="ruler-track">
         {before && <span class="ruler-marker ruler-before" data-beyond={before.beyond} />}
-        {slider && (
-          <input
-            class="ruler-input"
-            type="range"
-            autocomplete="off"
-            min="0"
-            max={rulerSteps}
-            value={sliderStepOf(unavailability)}
-            aria-label={text('ruler')}
-            aria-valuetext={slider.valueText}
-            onInput={(event) => slider.onChange(availabilityAt(event.currentTarget.valueAsNumber))}
-          />
-        )}
+        <input
+          class="ruler-input"
+          type="range"
+          autocomplete="off"
+          min="0"
+          max={stepCount(scale)}
+          value={sliderStepOf(unavailability, scale)}
+          aria-label={text('ruler')}
+          aria-valuetext={props.valueText}
+          onInput={(event) => props.onChange(availabilityAt(event.currentTarget.valueAsNumber, scale))}
+        />
         <span class="ruler-marker ruler-now" data-beyond={now.beyond} />
       </div>
-      <ul class="ruler-classes" aria-label={text('flags')} data-steps={slider && 'presets'}>
+      <ul class="ruler-classes" aria-label={text('flags')} data-steps={comparison ? undefined : 'presets'}>
         {slideClasses.map((row) => (
-          <li key={row.id} style={{ '--at': percent(positionOf(1 - row.availability, ends).share) }}>
+          <li key={row.id} style={{ '--at': percent(positionOf(1 - row.availability, scale).share) }}>
             <ClassLabel {...props} row={row} />
           </li>
         ))}
@@ -94,29 +86,25 @@ export function Ruler(props: Props): JSX.Element {
 function ClassLabel({
   lang,
   unavailability,
-  year,
-  slider,
+  comparison,
+  onChange,
   row,
 }: Props & { readonly row: SlideClass }): JSX.Element {
   const limit = fromAvailability(row.availability).unavailability;
-  const label = (
-    <>
-      <strong>{rulerTexts(lang)(`class.${row.id}`)}</strong>{' '}
-      <span>{formatPercentExactly(row.availability, lang)}</span>
-    </>
-  );
-  return slider ? (
+  return (
     <Button
       class="ruler-class"
-      aria-pressed={limit === unavailability}
-      onClick={() => slider.onChange(row.availability)}
+      aria-pressed={comparison ? undefined : limit === unavailability}
+      aria-current={comparison && row === slideClassOf(unavailability)}
+      onClick={() => onChange(row.availability)}
     >
-      {label}
+      <strong>{rulerTexts(lang)(`class.${row.id}`)}</strong>{' '}
+      <span>{formatPercentExactly(row.availability, lang)}</span>{' '}
+      {comparison && (
+        <span class="ruler-downtime">
+          {formatHours(downtimeIn('year', limit, comparison.year).downtimeHours, lang)}
+        </span>
+      )}
     </Button>
-  ) : (
-    <div class="ruler-class" aria-current={row === slideClassOf(unavailability)}>
-      {label}{' '}
-      <span class="ruler-downtime">{formatHours(downtimeIn('year', limit, year).downtimeHours, lang)}</span>
-    </div>
   );
 }

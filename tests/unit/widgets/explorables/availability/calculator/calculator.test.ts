@@ -12,17 +12,13 @@ import {
   timeRange,
   yearLengths,
 } from '../../../../../../src/course/models/calculator.ts';
+import { shownTime } from '../../../../../../src/course/models/calculator-values.ts';
 import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
 import {
-  inputKey,
   OFFERS,
   toggleOffer,
   withBaseline,
 } from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
-import {
-  baselineOf,
-  compareOffers,
-} from '../../../../../../src/widgets/explorables/availability/calculator/guess.ts';
 import {
   adviceText,
   assumptionText,
@@ -54,9 +50,10 @@ const settings: fc.Arbitrary<CalculatorSettings> = fc.record({
 describe('the calculator', () => {
   it('computes the availability of a server with an MTBF of 3 years and an MTTR of 8 hours', () => {
     const view = calculate(server);
-    expect(view).toMatchObject({ kind: 'result', nines: 3, slideClass: { id: 'raised' } });
+    expect(view).toMatchObject({ kind: 'result', slideClass: { id: 'raised' } });
     expect(plain(summaryText('de', server, view))).toBe(
-      'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar und steht im Mittel 2,67 h im Jahr. Klasse: Erhöhte Verfügbarkeit. ' +
+      'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar und steht im Mittel 2,67 h im Jahr oder 13,3 min im Monat. ' +
+        'Klasse: Erhöhte Verfügbarkeit. Die Verfügbarkeit folgt aus MTBF und MTTR. ' +
         'Für Cluster-Verfügbarkeit (99,99 %) senken Sie die MTTR auf 2,62 Stunden oder erhöhen die MTBF auf 9,14 Jahre.',
     );
     expect(plain(summaryText('en', server, view))).toContain(
@@ -66,22 +63,23 @@ describe('the calculator', () => {
 
   it('solves for the MTBF that gives five nines with the planned failover time', () => {
     const view = calculate(failover);
-    expect(view.kind === 'result' && view.foundHours).toBeCloseTo(6_666.6, 1);
-    expect(plain(summaryText('de', failover, view))).toBe(
-      'Für 99,999 % bei einer MTTR von 4 min muss die MTBF mindestens 278 Tage betragen.',
+    expect(shownTime('mtbf', failover)).toEqual({ value: 278, unit: 'd' });
+    expect(plain(summaryText('de', failover, view))).toContain(
+      'Die MTTR bleibt, die MTBF folgt. Für im Mittel 5,26 min Ausfallzeit im Jahr muss die MTBF mindestens 278 Tage betragen.',
     );
   });
 
   it('shows a task that matches the fields', () => {
     const slower: CalculatorSettings = { ...failover, mttr: { value: 230, unit: 's' } };
     expect(plain(questionText('en', 'failover', slower))).toContain('takes 230 seconds');
-    expect(questionText('en', 'failover', server)).not.toContain('target');
-    expect(questionText('en', 'server', failover)).toContain('target');
+    expect(questionText('en', 'failover', server)).not.toContain('failover');
   });
 
   it('solves for the MTTR that gives 99.99 %', () => {
-    const view = calculate({ ...server, sought: 'mttr', goal: 0.9999 });
-    expect(view.kind === 'result' && view.foundHours).toBeCloseTo(2.628, 3);
+    expect(shownTime('mttr', { ...server, sought: 'mttr', goal: 0.9999 })).toEqual({
+      value: 2.62,
+      unit: 'h',
+    });
   });
 
   it('shows the result under both MTBF conventions', () => {
@@ -97,22 +95,6 @@ describe('the calculator', () => {
     expect(summaryText('en', impossible, view)).toContain('Correct the marked field');
   });
 
-  it('solves for a value that reaches the goal', () => {
-    fc.assert(
-      fc.property(settings, (drawn) => {
-        const found = calculate(drawn);
-        if (found.kind === 'impossible' || found.foundHours === undefined) return;
-        const hours = { value: found.foundHours, unit: 'h' } as const;
-        const back = calculate({
-          ...drawn,
-          sought: 'availability',
-          ...(drawn.sought === 'mttr' ? { mttr: hours } : { mtbf: hours }),
-        });
-        if (back.kind === 'result') expect(back.value.availability).toBeCloseTo(drawn.goal, 9);
-      }),
-    );
-  });
-
   it('keeps the unit when a time is doubled or halved', () => {
     expect(scaleDuration({ value: 3, unit: 'a' }, 2)).toEqual({ value: 6, unit: 'a' });
     expect(hoursOf(scaleDuration({ value: 0.3, unit: 'min' }, 0.5))).toBeCloseTo(0.0025, 12);
@@ -124,7 +106,11 @@ describe('the advice', () => {
     fc.assert(
       fc.property(settings, fc.constantFrom(...LANGUAGES), (drawn, lang) => {
         const view = calculate(drawn);
-        fc.pre(view.kind === 'result' && (view.foundHours ?? 0) < 9e8);
+        fc.pre(
+          view.kind === 'result' &&
+            hoursOf(shownTime('mtbf', drawn)) < 9e8 &&
+            hoursOf(shownTime('mttr', drawn)) < 9e8,
+        );
         const next = slideClasses.find((row) => row.availability > (view.slideClass?.availability ?? 0));
         const goal = drawn.sought === 'availability' ? (next?.availability ?? 0.99999) : drawn.goal;
         const fields = drawn.sought === 'availability' ? ['mttr', 'mtbf'] : [drawn.sought];
@@ -146,7 +132,7 @@ describe('the advice', () => {
   });
 
   it.each<[CalculatorSettings, RegExp]>([
-    [close, /below the lowest class\. For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
+    [close, /below the lowest class\..* For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
     [{ ...server, mttr: { value: 1, unit: 's' } }, /the highest class.*up to 15\.7 minutes\.$/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
@@ -177,12 +163,14 @@ describe('the two offers, double MTBF and half MTTR,', () => {
     expect(toggleOffer(typed, 'mttr')).toMatchObject({ mtbf: { value: 6 }, mttr: { value: 1 } });
   });
 
-  it('get a verdict only once each was seen alone', () => {
-    const both = withBaseline(doubled, { ...doubled, mttr: halved.mttr });
-    expect(baselineOf(server, both)).toBeUndefined();
-    expect(baselineOf(server, { ...server, mttr: { value: 240, unit: 'min' } })).toEqual(server);
-    expect(compareOffers(server, new Set([doubled, both].map(inputKey)))).toBeUndefined();
-    expect(compareOffers(server, new Set([doubled, halved].map(inputKey)))?.answer).toBe('same');
+  it('improve a calculated time as it is shown, and let the availability follow', () => {
+    expect(toggleOffer(failover, 'mtbf')).toMatchObject({
+      sought: 'availability',
+      mtbf: { value: 556, unit: 'd' },
+    });
+  });
+
+  it('save the same downtime', () => {
     for (const state of [doubled, halved])
       expect(plain(summaryText('en', state, calculate(state)))).toMatch(/down 1\.33 h.*Before: .* 2\.67 h/);
   });
@@ -194,6 +182,8 @@ describe('the link', () => {
   it('round-trips the settings', () => {
     fc.assert(
       fc.property(settings, settings, (drawn, before) => {
+        // The offers are disabled while a calculated time is out of range.
+        fc.pre(OFFERS.every((time) => hoursOf(shownTime(time, drawn)) <= 1e9));
         for (const state of [drawn, { ...drawn, before }, toggleOffer(drawn, 'mttr')])
           expect(codec.decode(codec.encode(state))).toEqual(state);
       }),

@@ -1,17 +1,22 @@
 import { assert, describe, expect, it } from 'vitest';
+import { yearHours } from '../../../../../../src/availability/downtime.ts';
 import { hoursOf } from '../../../../../../src/availability/notation/time-unit.ts';
-import {
-  COMMON_SHARE,
-  meanFailoverSeconds,
-  SERVER,
-} from '../../../../../../src/course/models/architecture/mean-times.ts';
+import { COMMON_SHARE, SERVER } from '../../../../../../src/course/models/architecture/mean-times.ts';
 import { calculate } from '../../../../../../src/course/models/calculator.ts';
+import { PLANNED_FAILOVER_MINUTES } from '../../../../../../src/course/models/cluster/failover-seconds.ts';
 import { CLUSTERS, partsOf } from '../../../../../../src/course/worlds/clusters.ts';
 import { startWorld } from '../../../../../../src/course/worlds/start.ts';
 import type { MasterLocation } from '../../../../../../src/course/worlds/timeline.ts';
 import { playEpisode } from '../../../../../../src/course/worlds/years.ts';
-import { mttrValues } from '../../../../../../src/site/figures/worked/mttr-values.ts';
-import { calculatorPresets } from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
+import {
+  ARCHITECTURE_RESULTS,
+  talkText,
+} from '../../../../../../src/widgets/explorables/availability/calculator/architecture-results.ts';
+import {
+  calculatorCodec,
+  calculatorPresets,
+  exampleOf,
+} from '../../../../../../src/widgets/explorables/availability/calculator/settings.ts';
 import {
   requestOf,
   yearsCodec,
@@ -20,16 +25,43 @@ import {
 describe('the architectures in the calculator', () => {
   const { rates } = requestOf(yearsCodec('years').initial, 1);
 
-  it('use the same assumptions as the thousand-year simulation and lesson 2.4', () => {
+  it('use the same assumptions as the thousand-year simulation', () => {
     expect(rates).toEqual({ ...SERVER, commonShare: COMMON_SHARE, unnoticedHours: 0 });
-    expect(mttrValues['mean.seconds'].value).toBeCloseTo(meanFailoverSeconds('dual-node'));
+  });
+
+  it.each(['dual-node', 'ceph'] as const)('%s computes with the planned failover time', (preset) => {
+    const minutes = 60 * hoursOf(calculatorPresets[preset].mttr);
+    const failover = (minutes - COMMON_SHARE * SERVER.repairHours * 60) / (1 - COMMON_SHARE);
+    expect(failover).toBeCloseTo(PLANNED_FAILOVER_MINUTES, 9);
+  });
+
+  it('differ from the talk exactly where the sentence says so', () => {
+    expect(ARCHITECTURE_RESULTS.map(({ example, inTalk, reached }) => [example, inTalk, reached])).toEqual([
+      ['server', 'simple', 'raised'],
+      ['dual-node', 'cluster', 'cluster'],
+      ['ceph', 'high', 'cluster'],
+    ]);
+    const [, dual, ceph] = ARCHITECTURE_RESULTS;
+    expect(ceph.annualHours).toBe(dual.annualHours);
+    expect(talkText('en')).toMatch(
+      /Basic, Cluster and High.*node reaches Increased.*Ceph stays at Cluster.* 4.min/,
+    );
+    expect(talkText('de')).toMatch(
+      /„Einfach“, „Cluster“ und „Hoch“.*Node „Erhöht“.*Ceph bleibt bei „Cluster“/,
+    );
+  });
+
+  it('are told apart in a link, although both clusters have the same times', () => {
+    const codec = calculatorCodec('calculator', calculatorPresets.server);
+    for (const preset of ['dual-node', 'ceph'] as const)
+      expect(exampleOf(codec.decode(codec.encode(calculatorPresets[preset])))).toBe(preset);
   });
 
   it.each([
     ['single-node', 'server', 'raised'],
     ['dual-node', 'dual-node', 'cluster'],
     ['ceph', 'ceph', 'cluster'],
-  ] as const)('%s is within 2 per cent of the simulator', (architecture, preset, reached) => {
+  ] as const)('%s is within 2 per cent of the simulated downtime', (architecture, preset, reached) => {
     const { nodes } = partsOf(CLUSTERS[architecture]);
     const play = (hosts: readonly string[], master: MasterLocation, weight: number) => ({
       weight,
@@ -45,14 +77,12 @@ describe('the architectures in the calculator', () => {
         play([node], 'elsewhere', alone - alone / nodes.length),
       ]),
     ].filter(({ hours }) => hours > 0);
-    const count = outages.reduce((sum, { weight }) => sum + weight, 0);
     const downHours = outages.reduce((sum, { weight, hours }) => sum + weight * hours, 0);
 
-    const example = calculatorPresets[preset];
-    expect(Math.abs(hoursOf(example.mtbf) / (rates.mttfHours / count) - 1)).toBeLessThan(0.02);
-    expect(Math.abs(hoursOf(example.mttr) / (downHours / count) - 1)).toBeLessThan(0.02);
-    const view = calculate(example);
+    const view = calculate(calculatorPresets[preset]);
     assert(view.kind === 'result');
+    const simulated = (downHours * yearHours.common) / rates.mttfHours;
+    expect(Math.abs(simulated / view.annualHours - 1)).toBeLessThan(0.02);
     expect(view.slideClass?.id).toBe(reached);
   });
 });

@@ -9,10 +9,11 @@ import {
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/model.ts';
 import {
   availabilityAt,
+  CLASS_SCALE,
+  NINES_SCALE,
   positionOf,
-  RESULT_ENDS,
-  rulerSteps,
   sliderStepOf,
+  stepCount,
 } from '../../../../../../src/widgets/explorables/availability/nines-ruler/scale.ts';
 import { rulerCodec } from '../../../../../../src/widgets/explorables/availability/nines-ruler/settings.ts';
 import { summaryText } from '../../../../../../src/widgets/explorables/availability/nines-ruler/summary.ts';
@@ -74,14 +75,23 @@ describe('positions on the ruler', () => {
   });
 
   it('every position round-trips through its availability, so that no arrow key gets stuck', () => {
-    for (let place = 0; place <= rulerSteps; place++) {
+    for (let place = 0; place <= stepCount(NINES_SCALE); place++) {
       expect(sliderStepOf(fromAvailability(availabilityAt(place)).unavailability)).toBe(place);
     }
   });
 
+  it('the scale of the calculator stops at every class and at 99.95 %, and no arrow key gets stuck', () => {
+    const places = Array.from({ length: stepCount(CLASS_SCALE) + 1 }, (_, place) => place);
+    const stops = places.map((place) => availabilityAt(place, CLASS_SCALE));
+    expect(stops).toEqual(expect.arrayContaining([0.9995, ...slideClasses.map((row) => row.availability)]));
+    expect(stops.map((stop) => sliderStepOf(fromAvailability(stop).unavailability, CLASS_SCALE))).toEqual(
+      places,
+    );
+  });
+
   it('values out of range are clamped to the ends', () => {
-    expect([sliderStepOf(1), sliderStepOf(0)]).toEqual([0, rulerSteps]);
-    expect([0.1, 0.01, 1e-6, 0].map((value) => positionOf(value, RESULT_ENDS))).toEqual([
+    expect([sliderStepOf(1), sliderStepOf(0)]).toEqual([0, stepCount(NINES_SCALE)]);
+    expect([0.1, 0.01, 1e-6, 0].map((value) => positionOf(value, CLASS_SCALE))).toEqual([
       { share: 0, beyond: 'left' },
       { share: 0 },
       { share: 1 },

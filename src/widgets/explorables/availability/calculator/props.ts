@@ -1,0 +1,14 @@
+import type { CalculatorResult } from '../../../../course/models/calculator.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import type { LinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import type { CalculatorState } from './comparison.ts';
+
+export interface PartProps {
+  readonly lang: Lang;
+  readonly linked: LinkedSettings<CalculatorState>;
+}
+
+/** The props of a part that needs a result, which contradictory times do not have. */
+export interface ResultProps extends PartProps {
+  readonly view: CalculatorResult;
+}
