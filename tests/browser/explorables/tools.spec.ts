@@ -71,11 +71,28 @@ test('on a phone, the capacity stays in view while the block size changes', asyn
   await page.setViewportSize({ width: 390, height: 844 });
   const builder = await openWidget(page, '/en/tools/vdev-builder/', 'vdev-builder');
   const headline = builder.locator('.widget-headline');
-  await expect(headline).toContainText('14.41');
+  await expect(headline).toContainText(/14\.4.TiB/);
   const blockSize = builder.getByLabel('Block size');
   await blockSize.evaluate((field) => field.scrollIntoView());
   await blockSize.selectOption('8192');
-  await expect(headline).toContainText(/7\.21\d.TiB/);
+  await expect(headline).toContainText(/7\.21.TiB/);
   await expect(headline).toBeInViewport({ ratio: 1 });
-  await expect(builder).toContainText('zfs list shows 14.41');
+  await expect(builder).toContainText('zfs list shows 14.4T');
+});
+
+test('on a phone, two 7-wide RAIDZ2 of 18 TB disks take four entries on the first screen', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const builder = await openWidget(page, '/en/tools/vdev-builder/', 'vdev-builder');
+  const row = builder.getByRole('group', { name: 'Data vdev 1' });
+  await expect(row).toBeInViewport({ ratio: 1 });
+  await row.getByLabel('Type').selectOption('RAIDZ2');
+  await row.getByLabel('Disks per vdev').selectOption('7');
+  await row.getByLabel('Disk size').fill('18');
+  await row.getByLabel('vdevs', { exact: true }).selectOption('2');
+  await expect(builder.locator('.widget-headline')).toContainText(/152.TiB \(168.TB\)/);
+  await expect(builder.locator('.widget-headline')).toBeInViewport({ ratio: 1 });
+  await builder.getByRole('button', { name: 'Three mirrors' }).click();
+  await expect(builder.getByLabel('Data', { exact: true })).toHaveValue('file');
 });

@@ -31,14 +31,14 @@ const WIDGETS: readonly WidgetCase[] = [
   {
     id: 'vdev-builder',
     slug: 'zfs-limits/usable-capacity/',
-    first: /14[,.]41/,
+    first: /14[,.]4.TiB/,
     damaged: ['disks:1000000*hdd4', 'disks:2*hdd4,vdevs:mirror.0-9', 'ashift:-1', 'nonsense', '%E0%A4%A'],
     states: [
-      { name: 'first', link: '', says: /14[,.]41/, opens: true },
+      { name: 'first', link: '', says: /14[,.]4.TiB/, opens: true },
       {
         name: 'dRAID',
         link: 'disks:24*hdd8,vdevs:draid2_8_2.0-23,data:file',
-        says: /127[,.]8/,
+        says: /128.TiB/,
         opens: true,
       },
       {
@@ -51,7 +51,12 @@ const WIDGETS: readonly WidgetCase[] = [
         link: 'disks:4*hdd4,vdevs:raidz3.0-1',
         says: /raidz3 requires at least 4 devices/,
       },
-      { name: 'empty', link: 'disks:,vdevs:', says: /(Keine Disk ist frei|No free disks)/ },
+      { name: 'empty', link: 'disks:,vdevs:', says: /(einen Daten-vdev hinzu|Add a data vdev)/ },
+      {
+        name: 'every role',
+        link: 'disks:11*hdd4,vdevs:raidz1.0-3~special.mirror.4-5~log.mirror.6-7~cache.stripe.8~spare.stripe.9',
+        says: /special mirror-1/,
+      },
       { name: 'a hundred disks', link: 'disks:100*hdd4,vdevs:raidz3.0-49~raidz3.50-99', says: /raidz3-1/ },
     ],
   },
@@ -225,69 +230,52 @@ test('vdev builder: a pool is typed, corrected and changed by keyboard alone', a
   await expandSection(widget, /^Befehl/);
   const line = widget.getByRole('textbox', { name: 'Befehl, der diesen Pool anlegt' });
   await tabTo(page, line);
-  await typeOver(page, 'zpool create tank mirror sda sdz');
-  await expect(widget).toContainText('Eine Disk „sdz“ steckt nicht im Rack');
-  await expect(line).toHaveValue('zpool create tank mirror sda sdz');
-  await expect(widget).toContainText(/14,41.TiB/);
+  await typeOver(page, 'zpool create tank mirror sda xyz');
+  await expect(widget).toContainText('„xyz“ ist weder ein vdev-Typ noch eine Disk');
+  await expect(line).toHaveValue('zpool create tank mirror sda xyz');
+  await expect(widget).toContainText(/14,4.TiB/);
   await typeOver(page, 'zpool create tank mirror sda sdb mirror sdc sdd');
-  await expect(widget).toContainText(/2 × Mirror mit 2 Disks: 7,125.TiB nutzbar/);
+  await expect(widget).toContainText(/2 × Mirror mit 2 Disks: 7,13.TiB nutzbar/);
   await page.keyboard.press('Tab');
   await expect(line).toHaveValue('zpool create -o ashift=12 tank mirror sda sdb mirror sdc sdd');
 });
 
-test('vdev builder: disks are moved and the vdev type is changed by keyboard', async ({ page }) => {
-  const widget = await openWidget(page, '/en/zfs-limits/usable-capacity/', 'vdev-builder');
-  await showMore(widget);
-  const rack = widget.getByRole('list', { name: 'Free disks' });
-  await tabTo(page, rack.getByRole('button').first());
-  await page.keyboard.press('Space');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Space');
-  await expect(widget).toContainText('Selected: sdg, sdh');
-  await tabTo(page, widget.getByRole('button', { name: 'Move to: New vdev' }), 'Shift+Tab');
+test('vdev builder: a special vdev is added, weakened and lost by keyboard', async ({ page }) => {
+  const widget = await openWidget(page, '/en/tools/vdev-builder/', 'vdev-builder');
+  await tabTo(page, widget.getByRole('button', { name: 'Add: Special' }));
   await page.keyboard.press('Enter');
-  await expect(widget).toContainText('mirror-1');
+  await expect(widget).toContainText('a mirror of 3 disks. Beside RAIDZ, it can never be removed.');
+  await widget.getByRole('group', { name: 'Special 2' }).getByLabel('Disks per vdev').selectOption('2');
   await expect(widget).toContainText('raidz and mirror vdevs with different redundancy, 2 vs. 1 (2-way)');
   await expandSection(widget, /^Options/);
-  await tabTo(page, widget.getByRole('checkbox', { name: 'Force (-f)' }));
-  await page.keyboard.press('Space');
+  await widget.getByRole('checkbox', { name: 'Force (-f)' }).press('Space');
   await expect(widget).toContainText('Creating it needs -f');
-  await widget.getByRole('combobox', { name: 'Edit vdev' }).selectOption('mirror-1');
-  await widget.getByRole('combobox', { name: 'Type', exact: true }).selectOption('RAIDZ2');
-  await expect(widget).toContainText('raidz2 needs at least 3 disks');
+  await expandSection(widget, /^Command/);
+  await expect(widget.getByLabel('Command that creates')).toHaveValue(/-f .* sdf special mirror sdg sdh$/);
+  await widget.getByRole('button', { name: /^sdg/ }).press('Space');
+  await expect(widget).toContainText('The pool is degraded');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Space');
+  await expect(widget).toContainText('The pool is lost');
   await resetWidget(widget);
-  await expect(widget).toContainText(/RAIDZ2 of 6 disks: 14\.41/);
+  await expect(widget).toContainText(/RAIDZ2 of 6 disks: 14\.4.TiB/);
+  await expect(widget).not.toContainText('The pool is lost');
 });
 
-test('vdev builder: a disk is dragged into a vdev', async ({ page }) => {
-  const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
-  await showMore(widget);
-  const disk = widget.getByRole('button', { name: /^sdg/ });
-  await disk.dragTo(widget.getByRole('button', { name: /^raidz2-0/ }));
-  await expect(widget).toContainText('RAIDZ2 mit 7 Disks');
-});
-
-test('vdev builder: an invalid disk count shows an error and leaves the rack unchanged', async ({ page }) => {
-  const widget = await openWidget(page, '/zfs-limits/usable-capacity/', 'vdev-builder');
-  await showMore(widget);
-  await expandSection(widget, /^Disks hinzufügen/);
-  const count = widget.getByRole('textbox', { name: 'Anzahl' });
+test('vdev builder: a rejected disk size leaves the pool unchanged', async ({ page }) => {
+  const widget = await openWidget(page, '/tools/vdev-builder/', 'vdev-builder');
+  const size = widget.getByRole('textbox', { name: 'Disk-Größe' });
   for (const [typed, told] of [
-    ['1000000', 'Der größte mögliche Wert ist 92'],
-    ['0', 'Der kleinste mögliche Wert ist 1'],
-    ['-4', 'Der kleinste mögliche Wert ist 1'],
+    ['18 PB', 'Der größte mögliche Wert ist'],
+    ['-4', 'Der kleinste mögliche Wert ist'],
     ['vier', '„vier“ ist keine Zahl'],
   ] as const) {
-    await count.fill(typed);
+    await size.focus();
+    await typeOver(page, typed);
     await expect(widget).toContainText(told);
-    await expect(count).toHaveValue(typed);
+    await expect(size).toHaveValue(typed);
+    await expect(widget.locator('.widget-headline')).toContainText(/14,4.TiB/);
   }
-  await widget.getByRole('combobox', { name: 'Größe', exact: true }).selectOption('eigene Größe');
-  await widget.getByRole('textbox', { name: 'Eigene Größe' }).fill('-2');
-  await expect(widget).toContainText('Der kleinste mögliche Wert ist');
-  await expect(
-    widget.getByRole('list', { name: 'Freie Disks' }).getByRole('button', { name: /^sd/ }),
-  ).toHaveCount(2);
 });
 
 test('fill level: the pool is filled and data is deleted by keyboard', async ({ page }) => {

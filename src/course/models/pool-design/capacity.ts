@@ -11,11 +11,12 @@ import {
   deflateRatio,
 } from '../../../simulator/zfs/space/allocation.ts';
 import { type Metaslabs, metaslabsOf, topLevelBytes } from '../../../simulator/zfs/space/metaslabs.ts';
-import { type PoolSpace, poolSpace } from '../../../simulator/zfs/space/pool-space.ts';
+import { type PoolSpace, spaceOfVdevs } from '../../../simulator/zfs/space/pool-space.ts';
 import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import type { BlockAllocation, TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
-import { blockBytes, type Design } from './design.ts';
+import { blockBytes, type Design, type DesignVdev } from './design.ts';
 import { topLevelsOf } from './problems.ts';
+import { isData } from './purpose.ts';
 
 /** A top-level vdev with its size at each step. */
 export interface MeasuredVdev extends TopLevelVdev {
@@ -43,6 +44,7 @@ export interface BlockFacts {
 }
 
 export interface Capacity {
+  /** The data vdevs. */
   readonly vdevs: readonly MeasuredVdev[];
   readonly space: PoolSpace;
   /**
@@ -56,22 +58,24 @@ export interface Capacity {
 
 const sum = (values: readonly number[]) => values.reduce((all, value) => all + value, 0);
 
-function measureVdevs(design: Design): readonly MeasuredVdev[] {
-  return topLevelsOf(design).map(({ layout, disks }) => {
-    const sizes = disks.map((place) => design.rack[place] ?? 0);
-    const partitions = sizes.map(wholeDiskBytes);
-    const memberBytes = Math.min(...partitions);
-    const vdev = { layout, disks: disks.length, sectorBytes: 2 ** design.ashift, memberBytes };
-    return {
-      ...vdev,
-      diskBytes: sum(sizes),
-      partitionBytes: sum(partitions),
-      leafBytes: leafBytes(memberBytes),
-      topLevelBytes: topLevelBytes(vdev),
-      metaslabs: metaslabsOf(vdev),
-      deflateRatio: deflateRatio(vdev),
-    };
-  });
+function measureVdevs(design: Design, isWanted: (vdev: DesignVdev) => boolean): readonly MeasuredVdev[] {
+  return topLevelsOf(design)
+    .filter(isWanted)
+    .map(({ layout, disks }) => {
+      const sizes = disks.map((place) => design.rack[place] ?? 0);
+      const partitions = sizes.map(wholeDiskBytes);
+      const memberBytes = Math.min(...partitions);
+      const vdev = { layout, disks: disks.length, sectorBytes: 2 ** design.ashift, memberBytes };
+      return {
+        ...vdev,
+        diskBytes: sum(sizes),
+        partitionBytes: sum(partitions),
+        leafBytes: leafBytes(memberBytes),
+        topLevelBytes: topLevelBytes(vdev),
+        metaslabs: metaslabsOf(vdev),
+        deflateRatio: deflateRatio(vdev),
+      };
+    });
 }
 
 /** Computes the space that one block uses in a vdev of this geometry. */
@@ -92,10 +96,17 @@ function shapeOf({ layout, disks }: TopLevelVdev): string {
   return JSON.stringify([layout, disks]);
 }
 
-/** Computes all capacity figures. The design must have at least one vdev, and all must be valid. */
+/** Computes all capacity figures. The design must have at least one data vdev, and all must be valid. */
 export function capacityOf(design: Design): Capacity {
-  const vdevs = measureVdevs(design);
-  const space = poolSpace(vdevs);
+  const vdevs = measureVdevs(design, isData);
+  const special = measureVdevs(design, ({ purpose }) => purpose === 'special');
+  const space = spaceOfVdevs(
+    [...vdevs, ...special].map((created) => ({
+      created,
+      metaslabs: created.metaslabs,
+      holds: special.includes(created) ? 'metadata' : 'data',
+    })),
+  );
   const facts = vdevs.map((vdev) => blockFacts(vdev, blockBytes(design), design.ratio));
   const shares = vdevs.map((vdev) => deflatedBytes(vdev, vdev.metaslabs.totalBytes));
   const perByte = facts.map(({ logicalBytes, chargedBytes }) => logicalBytes / chargedBytes);

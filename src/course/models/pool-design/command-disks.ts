@@ -1,14 +1,16 @@
-/** Maps the device names in a `zpool create` command to the disks in the pool builder's rack. */
+/** Maps the device names in a `zpool create` command to the slots of a design's disks. */
 import { matchesGlob } from '../../../shell/language/patterns.ts';
 import { diskName } from '../../../simulator/hardware/disk-name.ts';
-import { type Design, slotOfDisk, unassignedSlots } from './design.ts';
+import { type Design, maxRackSlots, unassignedSlots } from './design.ts';
 
 /**
- * Matches device names from a real machine. A missing `sdq` or a mistyped keyword does not match and stays an error.
+ * Matches device names from a real machine. A mistyped keyword does not match and stays an error.
  */
 const FOREIGN =
   /^(?:\/.|(?:disk|mapper)\/.|(?:ata|scsi|wwn|nvme|usb|virtio|pci|dm)-.|nvme\d+n\d|(?:x?vd|hd)[a-z]+\d*$|sd[a-z]+\d+$|(?:a?da|loop|disk)\d|c\d+t\w+d\d)/;
 const WILDCARD = /[*?]/;
+const SLOTS = [...Array(maxRackSlots).keys()];
+const SLOT_OF_NAME = new Map(SLOTS.map((slot) => [diskName(slot), slot]));
 
 function shortName(device: string): string {
   return device.replace(/^\/dev\//, '');
@@ -27,13 +29,10 @@ export function expandWildcard(word: string, { rack }: Design): readonly string[
   return matches.length > 0 ? matches : [word];
 }
 
-/** The rack position of each device. A foreign name gets the next disk that the command does not name itself. */
-export function assignDisks(
-  words: readonly string[],
-  design: Design,
-): ReadonlyMap<string, number | undefined> {
-  const named = words.map((word) => slotOfDisk(design, shortName(word)));
-  const free = unassignedSlots({ rack: design.rack, vdevs: [] }).filter((place) => !named.includes(place));
+/** The slot of each device. A foreign name gets the next slot that the command does not name itself. */
+export function assignDisks(words: readonly string[]): ReadonlyMap<string, number | undefined> {
+  const named = words.map((word) => SLOT_OF_NAME.get(shortName(word)));
+  const free = SLOTS.filter((place) => !named.includes(place));
   const identity = (word: string) => shortName(word).replace(/^disk\/by-id\//, '');
   const foreign = [...new Set(words.filter(isForeignDisk).map(identity))];
   return new Map(words.map((word, index) => [word, named[index] ?? free[foreign.indexOf(identity(word))]]));

@@ -7,8 +7,10 @@ import { parseVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import { splitCommand, typographyNotes } from './command-arguments.ts';
 import { assignDisks, expandWildcard, isForeignDisk } from './command-disks.ts';
 import { readOptions } from './command-options.ts';
-import { type Design, type DesignVdev, vdevKeyword } from './design.ts';
+import { type Design, type DesignVdev, diskCatalogue, vdevKeyword } from './design.ts';
+import { normalizeVdevs } from './edit.ts';
 import { type LineIssue, type LineNote, refused } from './line-issue.ts';
+import { purposeOf } from './purpose.ts';
 
 /** The default `recordsize`. */
 const defaultRecordBytes = 128 * 1024;
@@ -22,11 +24,14 @@ export function writeCommand({ pool, isForced, ashift, owner, recordBytes, vdevs
     `-o ashift=${ashift}`,
     ...(hasRecord ? [`-O recordsize=${formatZfsSize(recordBytes)}`] : []),
     pool,
-    ...vdevs.flatMap((vdev) => [vdevKeyword(vdev) ?? [], vdev.disks.map(diskName)].flat()),
+    ...vdevs.flatMap((vdev, at) => {
+      const isNewPurpose = purposeOf(vdev) !== purposeOf(vdevs[at - 1] ?? {});
+      return [isNewPurpose ? purposeOf(vdev) : [], vdevKeyword(vdev) ?? [], vdev.disks.map(diskName)].flat();
+    }),
   ].join(' ');
 }
 
-/** Parses a typed command into the design, keeping its rack, kind of data and version. */
+/** Parses a typed command into the design, keeping its disks' sizes, kind of data and version. */
 export function readCommand(line: string, design: Design): Checked<Design, LineIssue> {
   const parsed = parseCommand(line, design);
   return parsed.ok ? { ok: true, value: parsed.value.design } : parsed;
@@ -57,12 +62,13 @@ function parseCommand(
   const expanded = spec.flatMap((word) => expandWildcard(word, design));
   const unmatched = expanded.find((word) => /[*?]/.test(word));
   if (unmatched) return refused({ code: 'no-such-disk', name: unmatched });
-  const places = assignDisks(expanded, design);
+  const places = assignDisks(expanded);
   const vdevs = readVdevs(expanded, places);
   if (!vdevs.ok) return vdevs;
   const owner = recordBytes === undefined ? design.owner : 'file';
   const record = owner === 'file' ? (recordBytes ?? defaultRecordBytes) : design.recordBytes;
-  const read = { pool, isForced, ashift, owner, recordBytes: record, vdevs: vdevs.value };
+  const rack = withNewDisks(design.rack, vdevs.value);
+  const read = { pool, isForced, ashift, owner, recordBytes: record, rack, vdevs: vdevs.value };
   const mapped = expanded
     .filter(isForeignDisk)
     .map((word) => `${word.split('/').at(-1)} → ${diskName(places.get(word) ?? 0)}`);
@@ -72,6 +78,16 @@ function parseCommand(
     { code: 'mapped', items: mapped },
   ];
   return { ok: true, value: { design: { ...design, ...read }, notes } };
+}
+
+/** Fills the empty slots that the vdevs use. A new disk has the size of another in its vdev, or else in the pool. */
+function withNewDisks(rack: readonly number[], vdevs: readonly DesignVdev[]): readonly number[] {
+  const filled = [...rack];
+  for (const { disks } of vdevs) {
+    const size = [...disks.map((slot) => rack[slot]), ...rack].find(Boolean) ?? diskCatalogue.hdd4;
+    for (const slot of disks) filled[slot] ||= size;
+  }
+  return Array.from(filled, (bytes = 0) => bytes);
 }
 
 export function isPoolName(name: string): boolean {
@@ -84,19 +100,20 @@ function nameIssue(name: string): LineIssue | undefined {
 }
 
 function missingDisk(name: string): LineIssue {
-  return { code: isForeignDisk(name) ? 'rack-full' : 'no-such-disk', name };
+  return isForeignDisk(name) ? { code: 'too-long' } : { code: 'no-such-disk', name };
 }
 
 function readVdevs(
   words: readonly string[],
   places: ReadonlyMap<string, number | undefined>,
 ): Checked<readonly DesignVdev[], LineIssue> {
-  const spec = parseVdevSpecs(words);
+  // Whether the design's version allows parity for a special vdev is checked with its other problems.
+  const spec = parseVdevSpecs(words, true);
   if (!spec.ok) return refused({ code: 'spec', refusal: spec.refusal });
   const seen = new Set<number>();
   const vdevs: DesignVdev[] = [];
   for (const { purpose, layout, devices } of spec.groups) {
-    if (purpose !== 'normal') return refused({ code: 'purpose', purpose });
+    if (purpose === 'dedup') return refused({ code: 'purpose', purpose });
     const disks: number[] = [];
     for (const device of devices) {
       const place = places.get(device);
@@ -105,12 +122,9 @@ function readVdevs(
       seen.add(place);
       disks.push(place);
     }
-    const last = vdevs.at(-1);
-    if (layout.type === 'disk' && last?.layout.type === 'disk') {
-      vdevs[vdevs.length - 1] = { layout, disks: [...last.disks, ...disks] };
-    } else vdevs.push({ layout, disks });
+    vdevs.push({ ...(purpose !== 'normal' && { purpose }), layout, disks });
   }
-  return { ok: true, value: vdevs };
+  return { ok: true, value: normalizeVdevs(vdevs) };
 }
 
 /** Formats a power of two as a ZFS property value: `16K`, `1M`. */

@@ -1,5 +1,4 @@
 /** A ZFS pool design as plain data: a rack of disks, and the vdevs built from them. */
-import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import { zfsSandboxLimits } from '../../../simulator/scenarios/zfs-sandbox-name.ts';
 import { OPENZFS_VERSIONS } from '../../../simulator/zfs/features.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
@@ -62,12 +61,6 @@ export const diskCatalogue = {
 } as const;
 export type CatalogueDisk = keyof typeof diskCatalogue;
 export const catalogueDisks = ['ssd960', 'hdd4', 'hdd8'] as const satisfies readonly CatalogueDisk[];
-
-/** Returns the slot of the named disk, or undefined if it is not in the rack. */
-export function slotOfDisk({ rack }: Pick<Design, 'rack'>, name: string): number | undefined {
-  const slot = rack.findIndex((bytes, at) => bytes > 0 && diskName(at) === name);
-  return slot < 0 ? undefined : slot;
-}
 
 export function blockBytes({ owner, recordBytes, volumeBlockBytes }: Design): number {
   return owner === 'file' ? recordBytes : volumeBlockBytes;

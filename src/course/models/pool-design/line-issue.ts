@@ -15,7 +15,7 @@ export type LineIssue =
   | { readonly code: 'reserved-name'; readonly name: string }
   | { readonly code: 'purpose'; readonly purpose: string }
   | { readonly code: 'no-such-disk'; readonly name: string }
-  | { readonly code: 'disk-twice' | 'rack-full'; readonly name: string }
+  | { readonly code: 'disk-twice'; readonly name: string }
   | { readonly code: 'spec'; readonly refusal: SpecRefusal };
 
 /** A part of the line that the builder ignored, replaced or corrected. */

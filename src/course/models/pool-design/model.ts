@@ -10,6 +10,7 @@ import {
 import { type Capacity, capacityOf } from './capacity.ts';
 import type { Design } from './design.ts';
 import { type Problems, problemsOf, topLevelsOf } from './problems.ts';
+import { isData, isEssential } from './purpose.ts';
 
 /** A possible next change to a vdev, listed once for all vdevs of the same shape. */
 export interface ShownMove extends Move {
@@ -33,12 +34,14 @@ export interface BuilderResult {
 
 export function builderViewOf(design: Design): BuilderView {
   const problems = problemsOf(design);
-  if (design.vdevs.length === 0) return { kind: 'empty', problems };
+  if (!design.vdevs.some(isData)) return { kind: 'empty', problems };
   if (problems.impossible.length > 0) return { kind: 'impossible', problems };
-  const tolerances = topLevelsOf(design).map(({ layout, disks }) => ({
-    disks: disks.length,
-    tolerated: toleratedFailures(layout, disks.length),
-  }));
+  const tolerances = topLevelsOf(design)
+    .filter(isEssential)
+    .map(({ layout, disks }) => ({
+      disks: disks.length,
+      tolerated: toleratedFailures(layout, disks.length),
+    }));
   return {
     kind: 'result',
     problems,
@@ -49,11 +52,11 @@ export function builderViewOf(design: Design): BuilderView {
   };
 }
 
-/** Lists the possible changes, without repeating them for identical vdevs. */
+/** Lists the possible changes to the data vdevs, without repeating them for identical vdevs. */
 function shownMoves(design: Design): readonly ShownMove[] {
-  const shapes = topLevelsOf(design).map(
-    ({ layout, disks }): VdevShape => ({ layout, disks: disks.length, ashift: design.ashift }),
-  );
+  const shapes = topLevelsOf(design)
+    .filter(isData)
+    .map(({ layout, disks }): VdevShape => ({ layout, disks: disks.length, ashift: design.ashift }));
   const names = shapes.map(({ layout, disks }) => JSON.stringify([layout, disks]));
   const groups = design.vdevs.flatMap(({ layout, disks }, group) =>
     layout.type === 'disk' ? disks.map(() => group) : [group],

@@ -7,7 +7,7 @@
 import { readRuns, writeRuns } from '../../../simulator/scenarios/run-length.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { catalogueDisks, type DesignVdev, diskCatalogue, diskSizeRange, maxRackSlots } from './design.ts';
-import { isAuxiliary, isData, purposes } from './purpose.ts';
+import { allowsLayout, isData, purposes } from './purpose.ts';
 
 export function writeRack(rack: readonly number[]): string {
   return writeRuns(rack, diskToken);
@@ -65,7 +65,7 @@ export function readVdevs(text: string, rack: readonly number[]): readonly Desig
     const layout = layoutOf(word);
     const disks = runs.map(placesOf);
     if (!layout || runs.length === 0 || !disks.every((places) => places !== null)) return null;
-    if (purpose && ('parity' in layout || (isAuxiliary({ purpose }) && layout.type !== 'disk'))) return null;
+    if (purpose && !allowsLayout(purpose, layout)) return null;
     vdevs.push({ ...(purpose && { purpose }), layout, disks: disks.flat() });
   }
   const all = vdevs.flatMap(({ disks }) => disks);

@@ -1,4 +1,5 @@
 /** The roles that a vdev can have in a pool. */
+import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 
 /** The roles, in the order of the command line. All but `data` are keywords of `zpool create` and `zpool add`. */
 export const purposes = ['data', 'special', 'log', 'cache', 'spare'] as const;
@@ -18,6 +19,14 @@ export const isEssential = (vdev: HasPurpose): boolean => isData(vdev) || vdev.p
 
 /** Cache devices and spares are always single disks, and have neither a vdev number nor an ashift. */
 export const isAuxiliary = ({ purpose }: HasPurpose): boolean => purpose === 'cache' || purpose === 'spare';
+
+/** The first OpenZFS versions with special vdevs, and with RAIDZ or dRAID for them. */
+export const SPECIAL_SINCE = { any: '0.8', parity: '2.4' } as const;
+
+/** Whether the current OpenZFS accepts this layout for the role. */
+export function allowsLayout(purpose: Purpose, { type }: Layout): boolean {
+  return type === 'disk' || isEssential({ purpose }) || (purpose === 'log' && type === 'mirror');
+}
 
 /** The `purpose` property to spread into a vdev or row. A data vdev has none, so that equal pools compare equal. */
 export const purposeProperty = (vdev: HasPurpose): HasPurpose =>

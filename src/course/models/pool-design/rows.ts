@@ -3,8 +3,8 @@ import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
-import { type DesignVdev, unassignedSlots } from './design.ts';
-import { kindOf, layoutOfKind, type VdevKind } from './edit.ts';
+import { type Design, type DesignVdev, unassignedSlots } from './design.ts';
+import { kindOf, layoutOfKind, normalizeVdevs, type VdevKind } from './edit.ts';
 import { type HasPurpose, purposeProperty } from './purpose.ts';
 import type { PoolSetup } from './setup.ts';
 
@@ -110,4 +110,10 @@ export function fromRows({ vdevs, free, places }: PoolRows): Disks {
       disks: placed[at] ?? [],
     })),
   };
+}
+
+/** Gives the design the vdevs of these rows. It keeps its other settings and has no free disks. */
+export function withRows(design: Design, rows: Omit<PoolRows, 'free'>): Design {
+  const { rack, vdevs } = fromRows({ ...rows, free: [] });
+  return { ...design, rack, vdevs: normalizeVdevs(vdevs) };
 }

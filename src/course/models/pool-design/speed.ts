@@ -5,6 +5,7 @@
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Design } from './design.ts';
 import { topLevelsOf } from './problems.ts';
+import { isData } from './purpose.ts';
 
 export const speedKinds = ['randomRead', 'randomWrite', 'streamRead', 'streamWrite'] as const;
 export type SpeedKind = (typeof speedKinds)[number];
@@ -36,9 +37,11 @@ export function vdevSpeed(layout: Layout, disks: number): Speed {
   }
 }
 
-/** The performance of the whole pool, whose vdevs work in parallel. */
+/** The performance of the whole pool, whose data vdevs work in parallel. */
 export function poolSpeed(design: Pick<Design, 'vdevs'>): Speed {
-  const speeds = topLevelsOf(design).map(({ layout, disks }) => vdevSpeed(layout, disks.length));
+  const speeds = topLevelsOf(design)
+    .filter(isData)
+    .map(({ layout, disks }) => vdevSpeed(layout, disks.length));
   const sum = (kind: SpeedKind) => speeds.reduce((all, speed) => all + speed[kind], 0);
   return {
     randomRead: sum('randomRead'),

@@ -1,6 +1,6 @@
 /** Lists the vdevs and devices of a pool, and checks whether `zpool remove` accepts the chosen one. */
 
-import { featuresOf } from '../../../simulator/zfs/features.ts';
+import { isAtLeast } from '../../../simulator/zfs/features.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import {
@@ -17,6 +17,7 @@ import { type SpecRefusal, sizeRefusal } from '../../../simulator/zfs/vdev/parse
 import { isUsable } from '../../../simulator/zfs/vdev/state.ts';
 import { leavesOf, liveTopLevels } from '../../../simulator/zfs/vdev/tree.ts';
 import { layoutOfKind } from '../pool-design/edit.ts';
+import { SPECIAL_SINCE } from '../pool-design/purpose.ts';
 import type { CaseRow, RemoveCase } from './case.ts';
 import { samplePool } from './sample-pool.ts';
 import { type CaseVdev, caseVdevs } from './vdevs.ts';
@@ -83,11 +84,12 @@ function verdictOn(pool: Pool, name: string): Verdict {
 }
 
 /** Returns the reason why the row is not a valid vdev, if any. Cache devices and spares are always single disks. */
-function validateRow({ purpose, kind, count }: CaseRow): SpecRefusal | undefined {
+function validateRow({ purpose, kind, count }: CaseRow, version: OpenZfsVersion): SpecRefusal | undefined {
   if (purpose === 'cache' || purpose === 'spare') return undefined;
   const layout = layoutOfKind(kind, count);
-  const isParity = 'parity' in layout;
-  return isParity && purpose !== 'data'
+  const allowsParity =
+    purpose === 'data' || (purpose === 'special' && isAtLeast(version, SPECIAL_SINCE.parity));
+  return 'parity' in layout && !allowsParity
     ? { rule: 'spec.unsupported-layout', purpose, layout: kind }
     : sizeRefusal(layout, count);
 }
@@ -95,10 +97,10 @@ function validateRow({ purpose, kind, count }: CaseRow): SpecRefusal | undefined
 export function removeView(removeCase: RemoveCase): RemoveView {
   const { version, rows } = removeCase;
   const hasSpecial = rows.some(({ purpose }) => purpose === 'special');
-  if (hasSpecial && !featuresOf(version).some(({ name }) => name === 'allocation_classes')) {
+  if (hasSpecial && !isAtLeast(version, SPECIAL_SINCE.any)) {
     return { kind: 'too-old', version };
   }
-  const refusals = rows.flatMap((row) => validateRow(row) ?? []);
+  const refusals = rows.flatMap((row) => validateRow(row, version) ?? []);
   const hasData = rows.some(({ purpose }) => purpose === 'data');
   if (refusals.length > 0 || !hasData) return { kind: 'unclear', refusals };
   const pool = samplePool(removeCase);

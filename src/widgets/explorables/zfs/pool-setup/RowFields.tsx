@@ -12,8 +12,9 @@ import {
   type VdevRow,
 } from '../../../../course/models/pool-design/rows.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { issueText } from '../../../ui/controls/issue-text.ts';
 import { Select, SelectInput } from '../../../ui/controls/Select.tsx';
-import { TextField } from '../../../ui/controls/TextField.tsx';
+import { sharedTexts } from '../../../ui/controls/texts.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { readSizes, sizesText, sizeText } from './size-notation.ts';
 import { setupTexts } from './texts.ts';
@@ -48,7 +49,7 @@ const maxCount = ({ row, repeat, remainingDisks }: Props): number =>
 const range = (first: number, last: number): number[] =>
   Array.from({ length: last - first + 1 }, (_, at) => first + at);
 
-/** Special and log vdevs are mirrors or single disks. */
+/** The types offered for special and log vdevs. A link or a command can also give a special vdev parity. */
 const KINDS_WITHOUT_PARITY = ['stripe', 'mirror'] as const;
 
 function SizeField(props: Props): JSX.Element {
@@ -69,17 +70,36 @@ function SizeField(props: Props): JSX.Element {
   // The field has limits for the number of disks as well as for their size.
   const formatLimit = (value: number): string =>
     value < diskSizeRange.minimum ? text('countLimit', { count: value }) : sizeText(lang, value);
+  const notation = { limit: formatLimit, example: sizeText(lang, diskCatalogue.hdd4) };
+  // Unlike in a `TextField`, the message is outside the narrow field, so that it can take the row's whole width.
   return (
-    <div class="setup-size">
-      <TextField
-        lang={lang}
-        id={`${id}-size`}
-        label={text('size')}
-        draft={draft}
-        lastValidText={sizesText(lang, row)}
-        notation={{ limit: formatLimit, example: sizeText(lang, diskCatalogue.hdd4) }}
-      />
-    </div>
+    <>
+      <div class="field setup-size" data-mixed={row.sizes.length > 1 || undefined}>
+        <label class="field-label" for={`${id}-size`}>
+          {text('size')}
+        </label>
+        <input
+          class="input field-input"
+          id={`${id}-size`}
+          autocomplete="off"
+          spellcheck={false}
+          value={draft.text}
+          aria-invalid={draft.issue !== undefined}
+          aria-describedby={draft.issue && `${id}-size-issue`}
+          onInput={(event) => draft.type(event.currentTarget.value)}
+          onFocus={(event) => event.currentTarget.select()}
+          onBlur={draft.settle}
+          onKeyDown={({ key }) => key === 'Enter' && draft.settle()}
+        />
+      </div>
+      {draft.issue && (
+        <p class="field-issue" id={`${id}-size-issue`}>
+          <span aria-hidden="true">✕ </span>
+          {issueText(draft.issue, lang, notation)}{' '}
+          {sharedTexts(lang)('keeps', { value: sizesText(lang, row) })}
+        </p>
+      )}
+    </>
   );
 }
 

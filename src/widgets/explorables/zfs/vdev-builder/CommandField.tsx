@@ -35,7 +35,7 @@ export function CommandField({ lang, linked }: EditorProps) {
       <textarea
         class="input vb-line-input"
         id={`${id}-line`}
-        rows={2}
+        rows={3}
         autocomplete="off"
         autocapitalize="off"
         spellcheck={false}
@@ -49,7 +49,7 @@ export function CommandField({ lang, linked }: EditorProps) {
         {draft.issue ? (
           <p class="field-issue">
             <span aria-hidden="true">✕ </span>
-            {issueSentence(lang, draft.issue, design)} {isEdited ? text('lineKept') : null}
+            {issueSentence(lang, draft.issue)} {isEdited ? text('lineKept') : null}
           </p>
         ) : (
           <p class="field-hint">{text('lineHint')}</p>

@@ -1,99 +1,72 @@
-/** The vdev builder's drawing of the pool and the free disks. Drag disks, or select them and then pick a target. */
+/** The capacity tool's drawing of the pool. Picking a disk or a vdev makes it fail, and picking it again repairs it. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Design, slotOfDisk } from '../../../../course/models/pool-design/design.ts';
-import { moveDisks, removeDisks, type Target } from '../../../../course/models/pool-design/edit.ts';
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import { poolState } from '../../../../course/models/pool-design/failure.ts';
+import type { Lang } from '../../../../i18n/language.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
+import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
 import type { Part } from '../pool-drawing/parts.ts';
-import { designGroups, groupOfDisk, targetOf } from './groups.ts';
-import type { EditorProps } from './props.ts';
+import { designGroups, TONES } from './groups.ts';
 import { builderTexts } from './texts.ts';
 
-interface Props extends EditorProps {
+interface Props {
+  readonly lang: Lang;
+  readonly design: Design;
   /** The pool's usage in percent. */
   readonly used: number;
-  /** The vdev that the form edits. */
-  readonly editedVdev: number;
-  readonly onEditVdev: (at: number) => void;
+  /** Whether the pool can be created, so that its disks can fail. */
+  readonly isValid: boolean;
 }
 
 const ROWS = 3;
 
-export function DesignBoard({ lang, linked, used, editedVdev, onEditVdev }: Props): JSX.Element {
-  const { settings: design, change } = linked;
+export function DesignBoard({ lang, design, used, isValid }: Props): JSX.Element {
   const text = builderTexts(lang);
-  const [selection, setSelection] = useState<{
-    readonly design: Design;
-    readonly places: readonly number[];
+  const [failure, setFailure] = useState<{
+    readonly vdevs: Design['vdevs'];
+    readonly slots: readonly number[];
   }>();
-  if (selection && selection.design !== design) setSelection(undefined);
-  const selected = selection?.places ?? [];
-  const select = (places: readonly number[]): void => setSelection({ design, places });
-  const scale = { largestBytes: Math.max(1, ...design.rack), rows: ROWS };
-  const groups = designGroups(lang, design, used, scale);
-
-  const canMove = (places: readonly number[], target: Target): boolean =>
-    places.some((place) => groupOfDisk(design, place) !== target);
-  const move = (places: readonly number[], target: Target): void => {
-    select([]);
-    if (!canMove(places, target)) return;
-    const next = moveDisks(design, places, target);
-    change(next);
-    const destination = groupOfDisk(next, places[0] ?? -1);
-    if (typeof destination === 'number') onEditVdev(destination);
+  if (failure && (failure.vdevs !== design.vdevs || !isValid)) setFailure(undefined);
+  const failed = failure?.slots ?? [];
+  const slots = design.vdevs.flatMap(({ disks }) => disks);
+  const scale = { largestBytes: Math.max(1, ...slots.map((slot) => design.rack[slot] ?? 0)), rows: ROWS };
+  const groups = designGroups(lang, design, { used, scale, failed });
+  const toggle = ({ kind, name }: Part): void => {
+    const picked =
+      kind === 'disk'
+        ? slots.filter((slot) => diskName(slot) === name)
+        : (design.vdevs[Number(name)]?.disks ?? []);
+    const others = failed.filter((slot) => !picked.includes(slot));
+    const isRepair = picked.every((slot) => failed.includes(slot));
+    setFailure({ vdevs: design.vdevs, slots: isRepair ? others : [...others, ...picked] });
   };
-  const pick = (part: Part): void => {
-    const place = slotOfDisk(design, part.name);
-    const target = targetOf(design, part);
-    if (place !== undefined)
-      select(selected.includes(place) ? selected.filter((other) => other !== place) : [...selected, place]);
-    else if (selected.length > 0) move(selected, target);
-    else if (typeof target === 'number') onEditVdev(target);
-  };
-  const draggedWith = ({ name }: Part): readonly number[] => {
-    const place = slotOfDisk(design, name);
-    if (place === undefined) return design.vdevs[Number(name)]?.disks ?? [];
-    return selected.includes(place) ? selected : [place];
-  };
-
-  const names = selected.map(diskName);
+  const state = poolState(design, failed);
+  const names = failed.map(diskName);
   return (
-    <div
-      class="vb-board"
-      data-selecting={names.length > 0}
-      onKeyDownCapture={({ key }) => key === 'Escape' && select([])}
-    >
+    <div class="vb-board">
+      <div class="vb-board-head">
+        <p role="status">
+          {names.length > 0 && <StatusIcon tone={TONES[state]} />}{' '}
+          {names.length > 0 ? (
+            <b>{text(`state.${state}`)}</b>
+          ) : (
+            isValid && <span class="widget-note">{text('drawing')}</span>
+          )}
+        </p>
+        <PoolLegend lang={lang} groups={groups} />
+      </div>
       <PoolDrawing
         lang={lang}
         label={text('pool', { name: design.pool })}
         groups={groups}
         scale={scale}
         isCompact
-        selected={[
-          { kind: 'group', name: String(editedVdev) },
-          ...names.map((name): Part => ({ kind: 'disk', name })),
-        ]}
-        actionAt={(part) =>
-          part.kind === 'bay' && canMove(selected, targetOf(design, part)) ? 'move' : undefined
-        }
-        onPick={pick}
-        drag={{
-          onStart: (part) => select(draggedWith(part)),
-          onDrop: (part, target) => (target ? move(draggedWith(part), targetOf(design, target)) : select([])),
-        }}
+        selected={names.map((name): Part => ({ kind: 'disk', name }))}
+        {...(isValid && { onPick: toggle })}
       />
-      <div class="vb-board-foot">
-        <PoolLegend lang={lang} groups={groups} />
-        <p role="status">
-          {names.length > 0 ? text('selectedDisks', { names: names.join(', ') }) : text('drawing')}
-        </p>
-        {names.length > 0 && !canMove(selected, 'rack') && (
-          <Button onClick={() => change(removeDisks(design, selected))}>{text('takeOut')}</Button>
-        )}
-      </div>
     </div>
   );
 }

@@ -17,9 +17,11 @@ interface Props {
   readonly lang: Lang;
   readonly view: BuilderResult;
   readonly hasDraid: boolean;
+  /** Whether the pool has log, cache or spare disks. */
+  readonly hasOtherDisks: boolean;
 }
 
-export function Failures({ lang, view, hasDraid }: Props) {
+export function Failures({ lang, view, hasDraid, hasOtherDisks }: Props) {
   const text = builderTexts(lang);
   const { chances, survival } = view;
   const shown = chances.slice(0, rowLimit);
@@ -51,7 +53,8 @@ export function Failures({ lang, view, hasDraid }: Props) {
         </p>
       ) : null}
       <p class="widget-note">
-        {text('failuresNote')} {hasDraid ? text('failuresDraid') : null}
+        {text('failuresNote')} {hasDraid ? text('failuresDraid') : null}{' '}
+        {hasOtherDisks ? text('failuresOthers') : null}
       </p>
     </>
   );

@@ -1,27 +1,23 @@
-/** The pool's usable capacity and fault tolerance, and a bar with the fill level thresholds. */
-
-import '../../../ui/drawings/meter.css';
+/** The pool's usable capacity and fault tolerance, and the figures that an admin compares them with. */
+import type { JSX } from 'preact';
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
-import { Legend } from '../../../ui/readouts/Legend.tsx';
-import { binaryText } from '../../../ui/text/byte-text.ts';
-import { failuresText, sizeInBothUnits } from './labels.ts';
+import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { failuresText, percentText, sizeInBothUnits } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
-/** Fill levels at which to plan an expansion and to act. They are operational rules, not limits of ZFS. */
-const marks = [
-  { name: 'plan', share: 0.8, tone: 'degraded' },
-  { name: 'act', share: 0.9, tone: 'failed' },
-] as const;
+/** The fill level at which to plan an expansion. It is an operational rule, not a limit of ZFS. */
+const PLAN_SHARE = 0.8;
 
 interface Props {
   readonly lang: Lang;
   readonly view: BuilderResult;
 }
 
-export function Headline({ lang, view }: Props) {
+export function Headline({ lang, view }: Props): JSX.Element {
   const text = builderTexts(lang);
   return (
     <Figures
@@ -34,34 +30,30 @@ export function Headline({ lang, view }: Props) {
   );
 }
 
-export function FillMarks({ lang, view }: Props) {
+export function Comparison({ lang, view: { capacity } }: Props): JSX.Element {
   const text = builderTexts(lang);
-  const bytes = effectiveBytes(view.capacity);
-  const listed = view.capacity.space.usableBytes;
-  const sizes = marks.map(({ share }) => binaryText(bytes * share, lang));
+  const bytes = effectiveBytes(capacity);
+  const { usableBytes, sizeBytes } = capacity.space;
+  const rawBytes = capacity.vdevs.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
   return (
-    <>
-      <p class="widget-note vb-listed">
-        {bytes === listed ? text('listedSame') : text('listed', { size: binaryText(listed, lang) })}
-      </p>
-      <div
-        class="draw-track vb-bar widget-later"
-        data-tone="healthy"
-        role="img"
-        aria-label={text('bar', { plan: sizes[0] ?? '', act: sizes[1] ?? '' })}
-      >
-        {marks.map(({ name, tone }) => (
-          <span key={name} data-tone={tone} />
-        ))}
-      </div>
-      <Legend
-        class="widget-later"
-        entries={marks.map(({ name, tone }, at) => ({
-          swatch: 'sign',
-          tone,
-          label: text(name, { size: sizes[at] ?? '' }),
-        }))}
+    <div>
+      <Figures
+        class="vb-comparison"
+        figures={[
+          [text('raw'), decimalText(rawBytes, lang)],
+          [text('efficiency'), percentText(lang, bytes / rawBytes)],
+          [text('plan'), binaryText(bytes * PLAN_SHARE, lang)],
+          ['zfs list', <samp key="zfs">{zfsSizeText(usableBytes)}</samp>],
+          ['zpool list', <samp key="zpool">{zfsSizeText(sizeBytes)}</samp>],
+        ]}
       />
-    </>
+      <p class="widget-note vb-listed">
+        {text(bytes === usableBytes ? 'listedSame' : 'listed', {
+          listed: zfsSizeText(usableBytes),
+          size: binaryText(usableBytes, lang),
+        })}{' '}
+        {capacity.vdevs.some(({ layout }) => 'parity' in layout) && text('listedParity')}
+      </p>
+    </div>
   );
 }

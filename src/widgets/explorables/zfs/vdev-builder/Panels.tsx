@@ -5,6 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
+import { isData, isEssential } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { Failures } from './Failures.tsx';
@@ -31,7 +32,9 @@ export function Panels({ lang, design, view }: Props) {
   const { capacity, survival, moves } = view;
   const [block] = capacity.blocks;
   const { randomRead } = poolSpeed(design);
-  const sizes = design.vdevs.flatMap(({ disks }) => disks.map((place) => design.rack[place] ?? 0));
+  const sizes = design.vdevs
+    .filter(isData)
+    .flatMap(({ disks }) => disks.map((place) => design.rack[place] ?? 0));
   const values = { ...survival, version: design.version };
   return (
     <div class="vb-panels">
@@ -65,6 +68,7 @@ export function Panels({ lang, design, view }: Props) {
         <Failures
           lang={lang}
           view={view}
+          hasOtherDisks={!design.vdevs.every(isEssential)}
           hasDraid={design.vdevs.some(({ layout }) => layout.type === 'draid')}
         />
       </Panel>

@@ -22,11 +22,11 @@ export function Refusals({ lang, design, problems }: Props) {
     return (
       <Verdict tone="failed">
         <ul>
-          {impossible.map((problem) => (
-            <li key={problem.vdev}>{refusalText(lang, problem.refusal)}</li>
+          {[...new Set(impossible.map(({ refusal }) => refusalText(lang, refusal)))].map((sentence) => (
+            <li key={sentence}>{sentence}</li>
           ))}
         </ul>
-        <ProgramOutput lines={impossible.flatMap(zpoolErrorLines)} />
+        <ProgramOutput lines={impossible.flatMap(zpoolErrorLines).slice(0, 1)} />
       </Verdict>
     );
   }
@@ -49,6 +49,7 @@ export function Refusals({ lang, design, problems }: Props) {
 function zpoolErrorLines({ refusal }: VdevProblem): readonly string[] {
   switch (refusal.rule) {
     case 'add.version':
+    case 'special.version':
     case 'attach.expansion-unknown':
     case 'attach.not-attachable':
     case 'detach.not-mirrored':

@@ -6,6 +6,7 @@ import { blockSectors } from '../../../../simulator/zfs/blocks/sectors.ts';
 import type { Geometry } from '../../../../simulator/zfs/vdev/layout.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
@@ -93,7 +94,7 @@ export function SectorGrid({ lang, block }: Props) {
       {rows > rowLimit ? <p class="widget-note">{text('moreRows', { count: rows - rowLimit })}</p> : null}
       {vdev.layout.type === 'draid' ? <p class="widget-note">{text('draidColumns')}</p> : null}
       <p>
-        {sentence} {text('charged', { charged: binaryText(chargedBytes, lang) })}
+        {sentence} {text('charged', { charged: zfsSizeText(chargedBytes) })}
       </p>
     </div>
   );

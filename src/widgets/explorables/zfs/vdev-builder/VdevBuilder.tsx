@@ -1,11 +1,12 @@
-/**
- * The vdev builder: design a pool from a rack of disks, and see its capacity, fault tolerance and expansion options.
- */
-import { useMemo, useState } from 'preact/hooks';
+/** The capacity tool: enter a pool's vdevs, and see its capacity, fault tolerance and expansion options. */
+import { useMemo } from 'preact/hooks';
 import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts';
-import { unassignedSlots } from '../../../../course/models/pool-design/design.ts';
 import { builderViewOf } from '../../../../course/models/pool-design/model.ts';
-import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
+import {
+  type BuilderPreset,
+  examplePools,
+  presetDesigns,
+} from '../../../../course/models/pool-design/presets.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
@@ -17,17 +18,16 @@ import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { CommandField } from './CommandField.tsx';
 import { DesignBoard } from './DesignBoard.tsx';
-import { FillMarks, Headline } from './Figures.tsx';
+import { DesignRows } from './DesignRows.tsx';
+import { Comparison, Headline } from './Figures.tsx';
 import { capacityOutcome, QUESTION_DESIGN } from './guess.ts';
 import { Panels } from './Panels.tsx';
 import { BlockSize, Properties } from './Properties.tsx';
-import { RackEditor } from './RackEditor.tsx';
 import { Refusals } from './Refusals.tsx';
 import { builderCodec } from './settings.ts';
 import { summaryText } from './summary.ts';
 import { builderStart } from './terminal-start.ts';
 import { builderTexts } from './texts.ts';
-import { VdevEditor } from './VdevEditor.tsx';
 import './vdev-builder.css';
 
 interface VdevBuilderProps {
@@ -42,10 +42,8 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
   const hasPredictionQuestion = codec.initial === QUESTION_DESIGN;
   const linked = useLinkedSettings(hasPredictionQuestion ? { ...codec, opening: QUESTION_DESIGN } : codec);
   const { settings: design } = linked;
-  const [wantedVdev, selectVdev] = useState(0);
   const { pool, notice } = usePoolHandover(lang, linked, builderAdapter);
   const builderView = useMemo(() => builderViewOf(design), [design]);
-  const selectedVdev = Math.max(0, Math.min(wantedVdev, design.vdevs.length - 1));
   const start = builderStart(design);
   const common = { lang, linked };
   const noResult = <p>{text(builderView.kind === 'empty' ? 'emptyPool' : 'impossibleTitle')}</p>;
@@ -66,7 +64,7 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
         <Presets
           lang={lang}
           linked={linked}
-          presets={presetDesigns}
+          presets={examplePools(design)}
           label={(name) => text(`preset.${name}`)}
           legend={text('presets')}
         />
@@ -84,16 +82,10 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       stageClass="widget-stack vb"
       controls={
         <div class="widget-stack">
+          <DesignRows {...common} />
           <BlockSize {...common} />
           <MoreInColumn lang={lang} linked={linked}>
-            <VdevEditor {...common} selected={selectedVdev} select={selectVdev} />
             <div>
-              <Disclosure
-                title={text('add')}
-                note={unassignedSlots(design).length === 0 ? text('rackEmpty') : ''}
-              >
-                <RackEditor {...common} />
-              </Disclosure>
               <Disclosure title={text('command')} note="zpool create">
                 <CommandField {...common} />
               </Disclosure>
@@ -113,9 +105,17 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       summary={summaryText(lang, design, builderView)}
       terminal={start && { ...terminalLink(lang, start), lines: [] }}
     >
-      {builderView.kind === 'result' ? <FillMarks lang={lang} view={builderView} /> : null}
+      {builderView.kind === 'result' ? <Comparison lang={lang} view={builderView} /> : null}
       <Refusals lang={lang} design={design} problems={builderView.problems} />
-      <DesignBoard {...common} used={pool.used} editedVdev={selectedVdev} onEditVdev={selectVdev} />
+      {design.vdevs.length > 0 && (
+        <DesignBoard
+          key={linked.round}
+          lang={lang}
+          design={design}
+          used={pool.used}
+          isValid={builderView.kind === 'result'}
+        />
+      )}
     </LinkedFrame>
   );
 }

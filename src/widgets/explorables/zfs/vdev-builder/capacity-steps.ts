@@ -2,7 +2,9 @@
 
 import type { Capacity, MeasuredVdev } from '../../../../course/models/pool-design/capacity.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { poolSpace } from '../../../../simulator/zfs/space/pool-space.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { builderTexts } from './texts.ts';
 
 /**
@@ -33,7 +35,7 @@ export interface CapacityStep {
 /** The maximum number of terms shown. Further ones are replaced by an ellipsis. */
 const MAX_SHOWN_TERMS = 3;
 
-/** Writes a sum with equal terms grouped: `6 × 4.001 TB`, `2 × 3 + 4`. */
+/** Writes a sum with equal terms grouped: `6 × 4 TB`, `2 × 3 + 4`. */
 function groupedSum(values: readonly string[]): string {
   const counted = new Map<string, number>();
   for (const value of values) counted.set(value, (counted.get(value) ?? 0) + 1);
@@ -57,7 +59,9 @@ export function capacityStepsOf(
   const counted = total(vdevs, (vdev) => vdev.disks * vdev.memberBytes);
   const leaves = total(vdevs, (vdev) => vdev.disks * vdev.leafBytes);
   const top = total(vdevs, (vdev) => vdev.topLevelBytes);
-  const deflated = space.blockBytes + space.embeddedLogBytes;
+  // A special vdev counts in the pool's SIZE and embedded log, but these steps follow the data vdevs.
+  const { sizeBytes, embeddedLogBytes } = poolSpace(vdevs);
+  const deflated = space.blockBytes + embeddedLogBytes;
   const perDisk = (bytes: number) => ({ lost: binaryText(bytes / diskSizes.length, lang) });
   const metaslabs = vdevs.map(
     (vdev) => `${vdev.metaslabs.count} × ${binaryText(vdev.metaslabs.bytes, lang)}`,
@@ -75,13 +79,17 @@ export function capacityStepsOf(
     ...(isNegligible(leaves - top, vdevs.length)
       ? []
       : [{ key: 'vdevs', bytes: top, how: text('step.vdevs.how') } as const]),
-    { key: 'metaslabs', bytes: space.sizeBytes, how: groupedSum(metaslabs) },
-    ...(deflated === space.sizeBytes ? [] : [{ key: 'deflate', bytes: deflated, how: ratios } as const]),
-    ...(space.embeddedLogBytes === 0
+    { key: 'metaslabs', bytes: sizeBytes, how: groupedSum(metaslabs) },
+    ...(deflated === sizeBytes ? [] : [{ key: 'deflate', bytes: deflated, how: ratios } as const]),
+    ...(embeddedLogBytes === 0
       ? []
-      : [{ key: 'log', bytes: -space.embeddedLogBytes, how: text('step.log.how') } as const]),
+      : [{ key: 'log', bytes: -embeddedLogBytes, how: text('step.log.how') } as const]),
     { key: 'slop', bytes: -space.slopBytes, how: text('step.slop.how') },
-    { key: 'usable', bytes: space.usableBytes, how: '' },
+    {
+      key: 'usable',
+      bytes: space.usableBytes,
+      how: text('step.usable.how', { listed: zfsSizeText(space.usableBytes) }),
+    },
   ];
   return steps.map((step) => ({
     ...step,

@@ -1,28 +1,33 @@
-/**
- * Converts the vdev builder's pool design into the disk groups of the pool drawing. Each group is named after its
- * drop target: a vdev's index, `new` for a new vdev, or `rack` for the unassigned disks.
- */
+/** Converts a pool design into the disk groups of the pool drawing. Each group is named after its vdev's index. */
 import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
-import {
-  blockBytes,
-  type Design,
-  slotOfDisk,
-  unassignedSlots,
-} from '../../../../course/models/pool-design/design.ts';
-import type { Target } from '../../../../course/models/pool-design/edit.ts';
+import { blockBytes, type Design } from '../../../../course/models/pool-design/design.ts';
+import { vdevState } from '../../../../course/models/pool-design/failure.ts';
 import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
-import { disksAt } from '../../../../course/models/pool-design/rows.ts';
+import { isAuxiliary, isEssential, purposeProperty } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { diskName } from '../../../../simulator/hardware/disk-name.ts';
 import { compressedBytes } from '../../../../simulator/zfs/blocks/compression.ts';
 import { toleratedFailures } from '../../../../simulator/zfs/vdev/survival.ts';
-import type { DrawnGroup, Part } from '../pool-drawing/parts.ts';
+import type { DrawnGroup } from '../pool-drawing/parts.ts';
 import { drawnDisks } from '../pool-setup/drawn-disks.ts';
 import { toleratesText, vdevName } from './labels.ts';
-import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 
-export function designGroups(lang: Lang, design: Design, used: number, scale: Scale): DrawnGroup[] {
-  const text = builderTexts(lang);
+export const TONES = { healthy: 'healthy', degraded: 'degraded', lost: 'failed' } as const;
+
+interface Conditions {
+  /** The pool's usage in percent. */
+  readonly used: number;
+  readonly scale: Scale;
+  /** The slots of the failed disks. */
+  readonly failed?: readonly number[];
+}
+
+export function designGroups(
+  lang: Lang,
+  design: Design,
+  { used, scale, failed = [] }: Conditions,
+): DrawnGroup[] {
   const { impossible } = problemsOf(design);
   const sectorBytes = 2 ** design.ashift;
   const blockSize = {
@@ -30,36 +35,24 @@ export function designGroups(lang: Lang, design: Design, used: number, scale: Sc
     blockBytes: compressedBytes(blockBytes(design), design.ratio, sectorBytes),
   };
   const drawn = drawnDisks({ ...design, used, blockSize }, scale);
-  const free = disksAt(design, unassignedSlots(design));
-  const named = (target: Target, title: string): Pick<DrawnGroup, 'name' | 'title' | 'bay'> => ({
-    name: String(target),
-    title,
-    bay: { label: '', description: text('moveTo', { name: title }) },
-  });
-  const vdevs = design.vdevs.map(({ layout, disks }, at): DrawnGroup => {
-    const refusal = impossible.find(({ vdev }) => vdev === at)?.refusal;
+  const failedNames = failed.map(diskName);
+  return design.vdevs.map((vdev, at): DrawnGroup => {
+    const isImpossible = impossible.some((problem) => problem.vdev === at);
+    const state = vdevState(vdev, failed);
+    const remaining =
+      toleratedFailures(vdev.layout, vdev.disks.length) -
+      vdev.disks.filter((slot) => failed.includes(slot)).length;
+    const tolerance = state === 'lost' ? builderTexts(lang)('vdevLost') : toleratesText(lang, remaining);
     return {
-      ...named(at, vdevName(lang, design, at)),
+      name: String(at),
       kind: 'vdev',
-      note: refusal ? undefined : toleratesText(lang, toleratedFailures(layout, disks.length)),
-      problem: refusal && refusalText(lang, refusal),
-      disks: drawn[at] ?? [],
+      title: vdevName(lang, design, at),
+      ...purposeProperty(vdev),
+      note: isEssential(vdev) && !isImpossible ? tolerance : undefined,
+      tone: isImpossible ? 'failed' : state === 'healthy' || isAuxiliary(vdev) ? undefined : TONES[state],
+      disks: (drawn[at] ?? []).map((disk) =>
+        failedNames.includes(disk.name) ? { ...disk, state: 'failed' } : disk,
+      ),
     };
   });
-  return [
-    ...vdevs,
-    { ...named('new', text('newVdev')), kind: 'new', disks: [] },
-    { ...named('rack', text('rack')), kind: 'free', disks: free },
-  ];
-}
-
-export function groupOfDisk({ vdevs }: Design, place: number): Target {
-  const at = vdevs.findIndex(({ disks }) => disks.includes(place));
-  return at < 0 ? 'rack' : at;
-}
-
-/** Returns the drop target for a part of the drawing. For a disk, that is the group that contains it. */
-export function targetOf(design: Design, { kind, name }: Part): Target {
-  if (kind === 'disk') return groupOfDisk(design, slotOfDisk(design, name) ?? -1);
-  return name === 'new' || name === 'rack' ? name : Number(name);
 }

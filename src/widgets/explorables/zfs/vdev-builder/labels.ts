@@ -7,15 +7,19 @@ import { type Lang, narrowNoBreakSpace } from '../../../../i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 
-/** Returns a name such as `raidz2-0`. The index counts top-level vdevs, of which a stripe has one per disk. */
+/**
+ * Returns a name such as `raidz2-0` or `special mirror-1`. The index counts top-level vdevs, of which a stripe has one
+ * per disk.
+ */
 export function vdevName(lang: Lang, { vdevs }: Pick<Design, 'vdevs'>, group: number): string {
   const vdev = vdevs[group];
   const keyword = vdev && vdevKeyword(vdev);
-  if (keyword === undefined) return builderTexts(lang).plural('stripeOf', vdev?.disks.length ?? 0);
+  if (keyword === undefined)
+    return vdev?.purpose ?? builderTexts(lang).plural('stripeOf', vdev?.disks.length ?? 0);
   const topLevelIndex = vdevs
     .slice(0, group)
     .reduce((sum, { layout, disks }) => sum + (layout.type === 'disk' ? disks.length : 1), 0);
-  return `${keyword}-${topLevelIndex}`;
+  return `${vdev?.purpose ?? ''} ${keyword}-${topLevelIndex}`.trimStart();
 }
 
 export function toleratesText(lang: Lang, count: number): string {
@@ -24,14 +28,16 @@ export function toleratesText(lang: Lang, count: number): string {
   return text.plural('tolerates', count);
 }
 
+export function percentText(lang: Lang, share: number): string {
+  return `${formatNumber(share * 100, lang, upToDecimals(1))}${narrowNoBreakSpace}%`;
+}
+
 /** Formats a probability or share with one decimal, without ever rounding it to 0 % or 100 %. */
 export function shareText(lang: Lang, share: number): string {
-  const percent = (value: number) =>
-    `${formatNumber(value * 100, lang, upToDecimals(1))}${narrowNoBreakSpace}%`;
-  if (share > 0 && share < SMALLEST_SHOWN_SHARE) return `< ${percent(SMALLEST_SHOWN_SHARE)}`;
+  if (share > 0 && share < SMALLEST_SHOWN_SHARE) return `< ${percentText(lang, SMALLEST_SHOWN_SHARE)}`;
   return share < 1 && share > 1 - SMALLEST_SHOWN_SHARE
-    ? `> ${percent(1 - SMALLEST_SHOWN_SHARE)}`
-    : percent(share);
+    ? `> ${percentText(lang, 1 - SMALLEST_SHOWN_SHARE)}`
+    : percentText(lang, share);
 }
 
 const SMALLEST_SHOWN_SHARE = 0.001;

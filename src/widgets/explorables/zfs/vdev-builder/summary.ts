@@ -1,11 +1,13 @@
 /** The vdev builder's live summary: the pool's layout, usable capacity and fault tolerance. */
 
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
-import { type Design, unassignedSlots } from '../../../../course/models/pool-design/design.ts';
+import type { Design } from '../../../../course/models/pool-design/design.ts';
 import { kindOf } from '../../../../course/models/pool-design/edit.ts';
 import type { BuilderView } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText } from '../../../ui/text/byte-text.ts';
+import { purposeName } from '../pool-setup/purpose-text.ts';
+import { setupTexts } from '../pool-setup/texts.ts';
 import { failuresText } from './labels.ts';
 import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
@@ -15,11 +17,18 @@ function describeVdevs(lang: Lang, { vdevs }: Design): string {
   const text = builderTexts(lang);
   const counted = new Map<string, number>();
   for (const vdev of vdevs) {
+    if (vdev.purpose) {
+      counted.set(purposeName(lang, vdev.purpose), 0);
+      continue;
+    }
     if (vdev.layout.type === 'disk') {
       counted.set(text.plural('stripeOf', vdev.disks.length), 0);
       continue;
     }
-    const values = { kind: text(`kind.${kindOf(vdev)}`), disks: text.plural('disks', vdev.disks.length) };
+    const values = {
+      kind: setupTexts(lang)(`kind.${kindOf(vdev)}`),
+      disks: text.plural('disks', vdev.disks.length),
+    };
     const name = text('group', values);
     counted.set(name, (counted.get(name) ?? 0) + 1);
   }
@@ -30,9 +39,9 @@ function describeVdevs(lang: Lang, { vdevs }: Design): string {
 
 export function summaryText(lang: Lang, design: Design, view: BuilderView): string {
   const text = builderTexts(lang);
-  if (view.kind === 'empty') return text('happened.empty', { free: unassignedSlots(design).length });
+  if (view.kind === 'empty') return text('emptyPool');
   if (view.kind === 'impossible') {
-    const reasons = view.problems.impossible.map(({ refusal }) => refusalText(lang, refusal));
+    const reasons = [...new Set(view.problems.impossible.map(({ refusal }) => refusalText(lang, refusal)))];
     return text('happened.impossible', { reason: reasons.join(' ') });
   }
   const { capacity, survival } = view;

@@ -2,10 +2,11 @@
 
 import { writeCommand } from '../../../../course/models/pool-design/command-line.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
 import type { ZfsSandboxStart } from '../../../workbench/scene/zfs-sandbox-link.ts';
 
-/** Returns the available disks and the command that creates the pool; undefined while there is no vdev. */
+/** Returns the available disks and the command that creates the pool; undefined while there is no data vdev. */
 export function builderStart(design: Design): ZfsSandboxStart | undefined {
-  if (design.vdevs.length === 0) return undefined;
+  if (!design.vdevs.some(isData)) return undefined;
   return { bench: { version: design.version, disks: design.rack }, lines: [writeCommand(design)] };
 }

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { versions } from '../../../../../src/course/models/pool-design/design.ts';
 import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
 import { problemsOf } from '../../../../../src/course/models/pool-design/problems.ts';
+import { purposes } from '../../../../../src/course/models/pool-design/purpose.ts';
 import { KINDS_WITHOUT_DRAID } from '../../../../../src/course/models/pool-design/rows.ts';
 import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
 import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
@@ -10,7 +11,6 @@ import {
   type CaseRow,
   presetNames as caseNames,
   presets,
-  purposes,
   type RemoveCase,
 } from '../../../../../src/course/models/remove-check/case.ts';
 import { removeView } from '../../../../../src/course/models/remove-check/model.ts';

@@ -8,7 +8,11 @@ import {
   diskSizeRange,
   versions,
 } from '../../../../../../src/course/models/pool-design/design.ts';
-import type { PoolAdapter, SharedPool } from '../../../../../../src/course/models/pool-design/handover.ts';
+import {
+  importPool,
+  type PoolAdapter,
+  type SharedPool,
+} from '../../../../../../src/course/models/pool-design/handover.ts';
 import { writeVdevs } from '../../../../../../src/course/models/pool-design/notation.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { topLevelsOf } from '../../../../../../src/course/models/pool-design/problems.ts';
@@ -123,6 +127,15 @@ it.each([
 ])('refuses %s as "%s": %s', (rack, vdevs, problem) => {
   for (const { fromPool } of [gameAdapter, plannerAdapter, removalAdapter])
     expect(fromPool(poolOf(rack, vdevs))).toBe(problem);
+});
+
+it('passes roles to the tools that know them, and the data vdevs alone to the others', () => {
+  const pool = decodePool(encodePool(removalAdapter.toPool(presets.aux)));
+  expect(encodePool(pool).vdevs).toBe('raidz1.0-2~log.mirror.3-4~cache.stripe.5~spare.stripe.6');
+  expect(importPool(builderAdapter, pool)).toMatchObject({ vdevs: pool.vdevs, isForced: false });
+  const dataOnly = importPool({ ...builderAdapter, hasPurposes: false }, pool);
+  expect(dataOnly).toMatchObject({ vdevs: pool.vdevs.slice(0, 1) });
+  expect(dataOnly.rack.filter(Boolean)).toHaveLength(3);
 });
 
 it('marks the pools that the removal check can pass on only in part', () => {

@@ -10,6 +10,9 @@ const { hdd4, hdd8, ssd960 } = diskCatalogue;
 
 it.each([
   ['4', [hdd4]],
+  ['18', [18e12]],
+  ['18TB', [18e12]],
+  ['960 GB', [ssd960]],
   ['4t', [hdd4]],
   ['4000 GB', [hdd4]],
   ['960', [ssd960]],

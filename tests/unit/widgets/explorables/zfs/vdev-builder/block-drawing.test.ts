@@ -12,7 +12,7 @@ it.each([
   'a row of a six-disk RAIDZ2 shows the sectors of %i KiB blocks at a ratio of %i',
   (kib, ratio, expected) => {
     const design = { ...QUESTION_DESIGN, recordBytes: kib * 1024, ratio };
-    const [vdev] = designGroups('en', design, 30, { largestBytes: design.rack[0], rows: 3 });
+    const [vdev] = designGroups('en', design, { used: 30, scale: { largestBytes: design.rack[0], rows: 3 } });
     const counts = { data: 0, parity: 0, padding: 0 };
     for (const { isParity, isPadding } of vdev.disks.flatMap(({ sectors }) => sectors))
       counts[isParity ? 'parity' : isPadding ? 'padding' : 'data'] += 1;

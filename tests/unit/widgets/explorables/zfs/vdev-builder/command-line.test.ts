@@ -58,7 +58,7 @@ describe('the zpool create command', () => {
     ['zpool create tank $DISKS', 'shell'],
     ['zpool create tank sda && reboot', 'shell'],
     ['zpool create tank sd{1..999999999}', 'too-long'],
-    ['zpool create tank nvme{0..40}n1', 'rack-full'],
+    ['zpool create tank nvme{0..100}n1', 'too-long'],
     ['zpool create tank mirror ata-A /dev/disk/by-id/ata-A', 'disk-twice'],
     ['zpool create tank mirror /dev/disk/by-id/ata-*', 'no-such-disk'],
     ['zpool destroy tank', 'other-command'],
@@ -78,10 +78,18 @@ describe('the zpool create command', () => {
     ['zpool create tank raidz4 sda sdb sdc', 'no-such-disk'],
     ['zpool create tank mirror sda sdzz', 'no-such-disk'],
     ['zpool create tank mirror sda sda', 'disk-twice'],
-    ['zpool create tank mirror sda sdb log sdc', 'purpose'],
+    ['zpool create tank mirror sda sdb dedup sdc', 'purpose'],
+    ['zpool create tank mirror sda sdb log raidz sdc sdd', 'spec'],
     ['zpool create tank draid2:9d sda sdb sdc sdd', 'spec'],
   ])('%s: %s', (line, code) => {
     expect(issue(line)).toBe(code);
+  });
+
+  it('may name further disks, which get the size of their neighbours', () => {
+    const line = 'zpool create tank mirror sda sdk spare sdl log sdm';
+    const read = readCommand(line, { ...six, rack: [18e12] });
+    expect(read.ok && writeCommand(read.value)).toMatch(/tank mirror sda sdk log sdm spare sdl$/);
+    expect(read.ok && read.value.rack.filter(Boolean)).toEqual([18e12, 18e12, 18e12, 18e12]);
   });
 
   it('round-trips every valid design', () => {
@@ -132,6 +140,8 @@ const invalidFields: readonly Fields[] = [
   { disks: '2*hdd4', vdevs: 'mirror.0-5' },
   { disks: '2*hdd4', vdevs: 'raidz4.0-1' },
   { vdevs: 'raidz2.5-0' },
+  { vdevs: 'mirror.0-1~cache.mirror.2-3' },
+  { vdevs: 'mirror.0-1~log.raidz1.2-4' },
   { ashift: '12.5' },
   { ashift: '8' },
   { pool: 'mirror' },

@@ -1,73 +1,45 @@
 import fc from 'fast-check';
-import type { Design } from '../../../../../../src/course/models/pool-design/design.ts';
-import {
-  catalogueDisks,
-  diskCatalogue,
-  maxRackSlots,
-} from '../../../../../../src/course/models/pool-design/design.ts';
-import {
-  addDisks,
-  addVdev,
-  moveDisks,
-  removeDisks,
-  removeVdev,
-  setDiskCount,
-  setDraid,
-  setKind,
-  vdevKinds,
-} from '../../../../../../src/course/models/pool-design/edit.ts';
+import { type Design, diskCatalogue } from '../../../../../../src/course/models/pool-design/design.ts';
+import { vdevKinds } from '../../../../../../src/course/models/pool-design/edit.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { type VdevRow, withRows } from '../../../../../../src/course/models/pool-design/rows.ts';
 
-type Change = (design: Design) => Design;
-
-const place = fc.nat(maxRackSlots - 1);
-const vdev = fc.nat(6);
 const anyBytes = fc.oneof(
-  fc.constantFrom(...catalogueDisks).map((disk) => diskCatalogue[disk]),
+  fc.constantFrom(...Object.values(diskCatalogue), 18e12),
   fc.integer({ min: 70, max: 100_000 }).map((mega) => mega * 1_000_000),
 );
+const sizes = fc.oneof({ arbitrary: fc.tuple(anyBytes), weight: 5 }, fc.tuple(anyBytes, anyBytes));
+const fewDisks = fc.integer({ min: 1, max: 4 });
 
-/** A random edit in the vdev builder, with valid or invalid arguments. */
-const anyChange: fc.Arbitrary<Change> = fc.oneof(
-  fc.tuple(anyBytes, fc.integer({ min: 1, max: 120 })).map(
-    ([b, n]): Change =>
-      (d) =>
-        addDisks(d, b, n),
-  ),
-  fc.array(place).map(
-    (places): Change =>
-      (d) =>
-        removeDisks(d, places),
-  ),
-  fc.tuple(fc.array(place), fc.oneof(vdev, fc.constantFrom('rack' as const, 'new' as const))).map(
-    ([places, to]): Change =>
-      (d) =>
-        moveDisks(d, places, to),
-  ),
-  fc.tuple(vdev, fc.integer({ min: 1, max: 40 })).map(
-    ([at, n]): Change =>
-      (d) =>
-        setDiskCount(d, at, n),
-  ),
-  fc.tuple(vdev, fc.constantFrom(...vdevKinds)).map(
-    ([at, kind]): Change =>
-      (d) =>
-        setKind(d, at, kind),
-  ),
-  fc.tuple(vdev, fc.nat(9), fc.nat(4)).map(
-    ([at, data, spares]): Change =>
-      (d) =>
-        setDraid(d, at, { data, spares }),
-  ),
-  vdev.map(
-    (at): Change =>
-      (d) =>
-        removeVdev(d, at),
-  ),
-  fc.constant<Change>(addVdev),
+const dataRow = fc.record<VdevRow>({
+  kind: fc.constantFrom(...vdevKinds),
+  count: fc.integer({ min: 1, max: 20 }),
+  sizes,
+  draid: fc.option(fc.record({ data: fc.nat(9), spares: fc.nat(4) }), { nil: undefined, freq: 2 }),
+});
+
+const otherRow = fc.oneof(
+  fc.record<VdevRow>({
+    purpose: fc.constant('special'),
+    kind: fc.constantFrom('stripe', 'mirror', 'raidz1'),
+    count: fewDisks,
+    sizes,
+  }),
+  fc.record<VdevRow>({
+    purpose: fc.constant('log'),
+    kind: fc.constantFrom('stripe', 'mirror'),
+    count: fewDisks,
+    sizes,
+  }),
+  fc.record<VdevRow>({
+    purpose: fc.constantFrom('cache', 'spare'),
+    kind: fc.constant('stripe'),
+    count: fewDisks,
+    sizes,
+  }),
 );
 
-/** A random design, made by applying random edits to an empty pool. */
+/** A random design from the rows of the form, valid or not, with vdevs of every role. */
 export const anyDesign: fc.Arbitrary<Design> = fc
-  .array(anyChange, { maxLength: 14 })
-  .map((changes) => changes.reduce((design, change) => change(design), presetDesigns.empty));
+  .tuple(fc.array(dataRow, { maxLength: 4 }), fc.array(otherRow, { maxLength: 5 }))
+  .map((rows) => withRows(presetDesigns.empty, { vdevs: rows.flat() }));

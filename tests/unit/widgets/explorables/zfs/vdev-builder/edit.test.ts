@@ -1,70 +1,108 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { builderAdapter } from '../../../../../../src/course/models/pool-design/adapter.ts';
+import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
+import { diskCatalogue, unassignedSlots } from '../../../../../../src/course/models/pool-design/design.ts';
+import { poolState } from '../../../../../../src/course/models/pool-design/failure.ts';
+import { examplePools, presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { problemsOf } from '../../../../../../src/course/models/pool-design/problems.ts';
 import {
-  diskCatalogue,
-  maxRackSlots,
-  unassignedSlots,
-} from '../../../../../../src/course/models/pool-design/design.ts';
+  editGroup,
+  groupRows,
+  suggestRow,
+  ungroupRows,
+} from '../../../../../../src/course/models/pool-design/row-groups.ts';
 import {
-  addDisks,
-  addVdev,
-  kindOf,
-  moveDisks,
-  removeDisks,
-  setDiskCount,
-  setKind,
-} from '../../../../../../src/course/models/pool-design/edit.ts';
-import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
+  layoutOfRow,
+  toRows,
+  type VdevRow,
+  withRows,
+} from '../../../../../../src/course/models/pool-design/rows.ts';
 import { diskName } from '../../../../../../src/simulator/hardware/disk-name.ts';
-import { anyDesign } from './designs.ts';
+import { purposeRule } from '../../../../../../src/widgets/explorables/zfs/pool-setup/purpose-text.ts';
 
 const six = presetDesigns['six-raidz2'];
+const row = (kind: VdevRow['kind'], count: number): VdevRow => ({ kind, count, sizes: [diskCatalogue.hdd4] });
 
-describe('editing a design', () => {
-  it('raising the disk count takes free disks of the vdev’s size, and lowering it releases the last ones', () => {
-    const mixed = addDisks(addDisks(six, diskCatalogue.ssd960, 1), diskCatalogue.hdd4, 1);
-    expect(setDiskCount(mixed, 0, 9).vdevs[0]?.disks).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 9]);
-    expect(setDiskCount(mixed, 0, 4).vdevs[0]?.disks).toEqual([0, 1, 2, 3]);
+function withEveryPurpose(data: readonly VdevRow[]) {
+  const others = (['spare', 'cache', 'log', 'special'] as const).map((purpose) => suggestRow(purpose, data));
+  return withRows(six, { vdevs: [...data, ...others] });
+}
+
+describe('the rows of the form', () => {
+  it('show equal vdevs as one row with their number', () => {
+    const { vdevs } = toRows(presetDesigns['six-mirrors']);
+    expect(groupRows(vdevs)).toEqual([{ row: row('mirror', 2), repeat: 3 }]);
+    expect(ungroupRows(groupRows(vdevs))).toEqual(vdevs);
+    expect(groupRows([row('mirror', 2), { ...row('mirror', 2), purpose: 'log' }])).toHaveLength(2);
   });
 
-  it("a new vdev copies the last one's layout, as far as free disks allow", () => {
-    expect(addVdev(presetDesigns['six-mirrors']).vdevs).toHaveLength(4);
-    expect(addVdev(six).vdevs[1]).toEqual({ layout: { type: 'raidz', parity: 2 }, disks: [6, 7] });
-    expect(addVdev(addVdev(six)).vdevs).toHaveLength(2);
+  it('keep all disks when vdevs become single disks', () => {
+    expect(editGroup({ row: row('mirror', 2), repeat: 3 }, { kind: 'stripe' })).toEqual({
+      row: row('stripe', 6),
+      repeat: 1,
+    });
   });
 
-  it('single disks are grouped at the front', () => {
-    const three = moveDisks(moveDisks(six, [7], 'new'), [6], 'new');
-    expect(three.vdevs.map(kindOf)).toEqual(['stripe', 'raidz2']);
-    expect(three.vdevs[0]?.disks).toEqual([7, 6]);
-    expect(setKind(three, 1, 'stripe').vdevs).toHaveLength(1);
+  it('keep a dRAID’s own layout until its width or type changes', () => {
+    const [group] = groupRows(toRows(presetDesigns.draid).vdevs);
+    const sparesAfter = (changes: Partial<VdevRow>) => layoutOfRow(editGroup(group, changes).row).spares;
+    expect(
+      [{ sizes: [18e12], count: 24 }, { count: 8 }, { kind: 'draid1' } as const].map(sparesAfter),
+    ).toEqual([2, 1, 1]);
   });
 
-  it('disks in use cannot be removed from the rack, and slots keep their numbers', () => {
-    const less = removeDisks(six, [0, 6]);
-    expect(less.vdevs).toEqual(six.vdevs);
-    expect(unassignedSlots(less)).toEqual([7]);
-    expect(unassignedSlots(addDisks(less, diskCatalogue.hdd8, 1))).toEqual([6, 7]);
+  it('and the examples change the pool and no other setting', () => {
+    const own = { ...six, owner: 'file', ashift: 13, ratio: 1.5, version: '2.2', pool: 'data' } as const;
+    for (const design of [withRows(own, { vdevs: [row('mirror', 2)] }), ...Object.values(examplePools(own))])
+      expect({ ...design, rack: own.rack, vdevs: own.vdevs }).toEqual(own);
   });
 
-  it('dRAID gets a spare if it has enough disks', () => {
-    const wide = setKind(setDiskCount(six, 0, 8), 0, 'draid2');
-    expect(wide.vdevs[0]?.layout).toEqual({ type: 'draid', parity: 2, data: 5, spares: 1 });
+  it('pass on only the free disks that another tool brought along', () => {
+    const wider = withRows(six, { vdevs: [row('raidz2', 7)] });
+    expect(unassignedSlots(builderAdapter.toPool(wider))).toEqual([]);
+    expect(unassignedSlots(builderAdapter.toPool(wider, builderAdapter.toPool(six)))).toEqual([7]);
   });
 });
 
-describe('any sequence of changes', () => {
-  it('uses each disk at most once, and keeps the rack within its limit', () => {
-    fc.assert(
-      fc.property(anyDesign, ({ rack, vdevs }) => {
-        const used = vdevs.flatMap(({ disks }) => disks);
-        expect(new Set(used).size).toBe(used.length);
-        for (const place of used) expect(rack[place]).toBeGreaterThan(0);
-        expect(rack.length).toBeLessThanOrEqual(maxRackSlots);
-        expect(vdevs.every(({ disks }) => disks.length > 0)).toBe(true);
-        expect(vdevs.slice(1).every(({ layout }) => layout.type !== 'disk')).toBe(true);
-      }),
+describe('special, log, cache and spare', () => {
+  it('are part of the command', () => {
+    expect(writeCommand(withEveryPurpose([row('raidz2', 4)]))).toBe(
+      'zpool create -o ashift=12 tank raidz2 sda sdb sdc sdd special mirror sdi sdj sdk log mirror sdg sdh cache sdf spare sde',
     );
+  });
+
+  it.each([
+    row('stripe', 2),
+    row('mirror', 2),
+    row('mirror', 3),
+    row('raidz1', 3),
+    row('raidz3', 8),
+    row('draid2', 12),
+  ])('are proposed so that zpool accepts them beside a $kind of $count', (data) =>
+    expect(problemsOf(withEveryPurpose([data]))).toEqual({ impossible: [], overridable: [] }),
+  );
+
+  it('lose the pool only with the special vdev', () => {
+    const design = withEveryPurpose([row('raidz2', 4)]);
+    expect(design.vdevs.map(({ disks }) => poolState(design, disks))).toEqual([
+      'lost',
+      'lost',
+      'healthy',
+      'healthy',
+      'healthy',
+    ]);
+    expect(poolState(design, design.vdevs[1].disks.slice(1))).toBe('degraded');
+  });
+
+  it('have a rule that is true for the pool', () => {
+    const rule = (purpose: 'special' | 'spare', data: VdevRow) =>
+      purposeRule('en', purpose, [{ layout: layoutOfRow(data), count: data.count }]);
+    expect(rule('special', row('raidz2', 6))).toMatch(
+      /a mirror of 3 disks\. Beside RAIDZ, it can never be removed/,
+    );
+    expect(rule('special', row('mirror', 2))).toMatch(/a mirror of 2 disks\. It can be removed/);
+    expect(rule('special', row('stripe', 1))).not.toContain('mirror');
+    expect(rule('spare', row('stripe', 1))).toContain('cannot rescue');
   });
 });
 

@@ -29,10 +29,10 @@ const summaryIn = (lang: Lang, preset: BuilderPreset) => {
 describe("the builder's texts", () => {
   it('describe valid, empty and invalid pools', () => {
     expect(summaryIn('de', 'six-mirrors')).toBe(
-      '3 × Mirror mit 2 Disks: 10,75 TiB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
+      '3 × Mirror mit 2 Disks: 10,8 TiB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
     );
     expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
-    expect(summaryIn('en', 'empty')).toBe('The pool is empty. 10 disks are free in the rack.');
+    expect(summaryIn('en', 'empty')).toBe('Add a data vdev to see the capacity.');
     const narrow = { ...six, vdevs: [{ layout: { type: 'raidz', parity: 3 }, disks: [0, 1] } as const] };
     expect(summaryText('de', narrow, builderViewOf(narrow))).toBe(
       'Dieser Pool ist ungültig: raidz3 braucht mindestens 4 Disks.',
@@ -41,7 +41,7 @@ describe("the builder's texts", () => {
 
   it.each([
     ['zpool create tank mirror sda', /mirror needs at least 2 disks/],
-    ['zpool create tank mirror sda sdq', /no disk “sdq” in the rack. It holds: sda, sdb/],
+    ['zpool create tank mirror sda miror', /“miror” is neither a vdev type nor a disk/],
     ['zpool create tank draid2:4d:7c sda sdb sdc', /requires 7 disks, but 3 are listed/],
     ['zpool create -o ashift=8 tank sda', /ashift=8 is invalid; use 9 to 16/],
     ['zpool create raidz sda sdb', /“raidz” is reserved/],
@@ -49,7 +49,7 @@ describe("the builder's texts", () => {
     ['', /A command is missing, for example “zpool create/],
   ])('%s: %s', (line, sentence) => {
     const read = readCommand(line, six);
-    expect(read.ok ? '' : issueSentence('en', read.issue, six)).toMatch(sentence);
+    expect(read.ok ? '' : issueSentence('en', read.issue)).toMatch(sentence);
   });
 
   it('show 0 % or 100 % only if the probability is exactly that', () => {
