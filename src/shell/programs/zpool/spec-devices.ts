@@ -2,6 +2,7 @@
 
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
+import { isAtLeast } from '../../../simulator/zfs/features.ts';
 import { resolveVdevSpecs } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import type { DeviceSpec, VdevSpec } from '../../../simulator/zfs/vdev/spec.ts';
 import { statFile } from '../../files.ts';
@@ -47,6 +48,7 @@ function findDevice(call: Invocation, word: string): DeviceSpec {
 
 /** Parses a vdev specification. Ends the command if it is invalid. */
 export function readVdevSpecs(call: Invocation, words: readonly string[]): readonly VdevSpec[] {
-  const read = resolveVdevSpecs(words, (word) => findDevice(call, word));
+  const version = call.ctx.world.zfs[call.host]?.version ?? '2.4';
+  const read = resolveVdevSpecs(words, (word) => findDevice(call, word), isAtLeast(version, '2.4'));
   return read.ok ? read.groups : call.fail(specErrorText(read.refusal));
 }

@@ -81,15 +81,20 @@ function layoutOf(
 }
 
 /** Parses the arguments after the pool name, without looking up devices. */
-export function parseVdevSpecs(words: readonly string[]): ParseResult<string> {
-  return resolveVdevSpecs(words, (word) => word);
+export function parseVdevSpecs(words: readonly string[], allowsParityMetadata = false): ParseResult<string> {
+  return resolveVdevSpecs(words, (word) => word, allowsParityMetadata);
 }
 
 /**
  * Parses the arguments after the pool name and looks up each device with `find`. A group's devices are looked up
- * before their number is checked.
+ * before their number is checked. `allowsParityMetadata` accepts RAID-Z and dRAID for special and dedup vdevs, as
+ * OpenZFS does from 2.4 on.
  */
-export function resolveVdevSpecs<D>(words: readonly string[], find: (word: string) => D): ParseResult<D> {
+export function resolveVdevSpecs<D>(
+  words: readonly string[],
+  find: (word: string) => D,
+  allowsParityMetadata = false,
+): ParseResult<D> {
   const groups: SpecGroup<D>[] = [];
   const seen = new Set<string>();
   let purpose: AllocationClass = 'normal';
@@ -113,7 +118,7 @@ export function resolveVdevSpecs<D>(words: readonly string[], find: (word: strin
     const members = words.slice(at, end < 0 ? words.length : end);
     at += members.length;
     if (kind === 'spare') purpose = 'normal';
-    const refusal = classRefusal(kind, purpose);
+    const refusal = allowsParityMetadata && purpose !== 'log' ? undefined : classRefusal(kind, purpose);
     if (refusal) return { ok: false, refusal };
     const devices = members.map(find);
     const layout = layoutOf(word, devices.length);
