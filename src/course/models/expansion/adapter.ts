@@ -12,6 +12,7 @@ const gameVersion = (version: OpenZfsVersion): Game['version'] =>
 
 export const gameAdapter: PoolAdapter<Game> = {
   maxDisks: MAX_DISKS,
+  hasPurposes: true,
   fromPool({ rack, vdevs, ashift, used, version }) {
     const setup = { rack, vdevs, ashift, used };
     return setupProblem(setup) ?? { level: 'free', setup, version: gameVersion(version), moves: [] };

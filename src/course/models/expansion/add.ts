@@ -5,6 +5,7 @@ import { overridableText, poolMismatchText, specErrorText } from '../../../shell
 import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { sizeRefusal } from '../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 import { replicationRefusals } from '../../../simulator/zfs/vdev/replication-level.ts';
+import { isAuxiliary, isData, isEssential, purposeProperty } from '../pool-design/purpose.ts';
 import { ASHIFT, POOL } from './levels.ts';
 import { type AddMove, LAYOUTS } from './move.ts';
 import { emptyVdev, type Pool } from './pool.ts';
@@ -35,8 +36,12 @@ export function applyAdd(pool: Pool, move: AddMove): MoveResult | undefined {
   if (tooFew) return refused('too-few', specErrorText(tooFew));
   const groups = layout.type === 'disk' ? chosen.map((disk) => [disk]) : [chosen];
   const ashift = pool.vdevs[0]?.ashift ?? ASHIFT;
-  const added = groups.map((disks, index) => emptyVdev({ id: pool.nextId + index, layout, ashift, disks }));
-  const warning = move.isForced ? undefined : checkRedundancy(pool.vdevs, added);
+  const added = groups.map((disks, index) =>
+    emptyVdev({ id: pool.nextId + index, ...purposeProperty(move), layout, ashift, disks }),
+  );
+  const warning = move.isForced
+    ? undefined
+    : checkRedundancy(pool.vdevs.filter(isEssential), added.filter(isEssential));
   if (warning) return warning;
   if (pool.hasRemoved && 'parity' in layout) {
     const reason = addErrorText({ rule: 'add.parity-after-removal' });
@@ -46,7 +51,7 @@ export function applyAdd(pool: Pool, move: AddMove): MoveResult | undefined {
   const free = pool.free.filter((disk) => !chosen.includes(disk));
   return {
     ok: true,
-    pool: { ...pool, vdevs, free, nextId: pool.nextId + added.length },
-    effect: layout.type === 'disk' ? 'add-single' : 'add',
+    pool: { ...pool, vdevs, free, nextId: pool.nextId + (isAuxiliary(move) ? 0 : added.length) },
+    effect: !isData(move) ? 'add-support' : layout.type === 'disk' ? 'add-single' : 'add',
   };
 }

@@ -6,15 +6,15 @@
 import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
 import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { removalObstacle } from '../../../simulator/zfs/planner/moves.ts';
 import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
+import { isAuxiliary, isData, isEssential } from '../pool-design/purpose.ts';
 import { applyAdd } from './add.ts';
 import { hasSpaceToRemove, isLargeEnough, vdevBytes } from './capacity.ts';
 import { spreadBlocks } from './contents.ts';
 import type { Move } from './move.ts';
-import type { Pool, PoolVdev } from './pool.ts';
+import { type Pool, type PoolVdev, vdevOfDisk } from './pool.ts';
 import { type Effect, type MoveResult, type Rule, refused } from './result.ts';
 
 export type Conditions = Pick<PlanTask, 'version' | 'usedBytes'>;
@@ -62,6 +62,18 @@ function replace(target: Target, disk: PlanDisk): MoveResult {
   return target.refuse('needs-disk', 'replace.is-replacing');
 }
 
+/** Replaces a disk with a hot spare for good, which takes `zpool replace` and then `zpool detach` for the old disk. */
+function replaceWithSpare(target: Target, spare: PoolVdev): MoveResult | undefined {
+  const { pool, vdev, member, refuse } = target;
+  const [disk] = spare.disks;
+  if (!member || !disk) return undefined;
+  if (!isData(vdev))
+    return refuse('spare-for-data', vdev.purpose === 'log' ? 'replace.log-by-spare' : 'replace.is-replacing');
+  const vdevs = pool.vdevs.filter((other) => other !== spare);
+  const result = insert({ ...target, pool: { ...pool, vdevs } }, disk, 'replace');
+  return result.ok && result.effect !== 'grow' ? { ...result, effect: 'use-spare' } : result;
+}
+
 function detach(target: Target): MoveResult {
   const { vdev, member, refuse } = target;
   if (!member || vdev.layout.type !== 'mirror') return refuse('not-mirrored', 'detach.not-mirrored');
@@ -69,22 +81,25 @@ function detach(target: Target): MoveResult {
   return withDisks(target, remaining, 'detach');
 }
 
-function remove({ pool, vdev, member, version, usedBytes, refuse }: Target): MoveResult {
+function remove({ pool, vdev, member, usedBytes, refuse }: Target): MoveResult {
   if (member && vdev.layout.type !== 'disk') return refuse('not-top-level', 'remove.not-removable');
-  const hasRaidz = removalObstacle(pool.vdevs, version)?.rule === 'remove.raidz-present';
+  const others = pool.vdevs.filter((other) => other !== vdev);
+  const free = [...pool.free, ...vdev.disks];
+  if (!isEssential(vdev)) return { ok: true, pool: { ...pool, vdevs: others, free }, effect: 'release' };
+  const hasRaidz = pool.vdevs.some(({ layout }) => 'parity' in layout);
   // OpenZFS checks space first, but freeing space would not help a pool with RAIDZ.
-  if (!hasSpaceToRemove(pool.vdevs, vdev, usedBytes))
+  if (isData(vdev) && !hasSpaceToRemove(pool.vdevs, vdev, usedBytes))
     return refuse(
-      pool.vdevs.length === 1 ? 'last-vdev' : hasRaidz ? 'raidz-present' : 'no-space',
+      !others.some(isData) ? 'last-vdev' : hasRaidz ? 'raidz-present' : 'no-space',
       'remove.no-space',
     );
   if (hasRaidz) return refuse('raidz-present', 'remove.raidz-present');
-  const vdevs = spreadBlocks(
-    pool.vdevs.filter((other) => other !== vdev),
-    vdev.blocks,
-  );
-  const free = [...pool.free, ...vdev.disks];
-  return { ok: true, pool: { ...pool, vdevs, free, hasRemoved: true }, effect: 'remove' };
+  const vdevs = spreadBlocks(others, vdev.blocks);
+  return {
+    ok: true,
+    pool: { ...pool, vdevs, free, hasRemoved: true },
+    effect: isData(vdev) ? 'remove' : 'remove-special',
+  };
 }
 
 function errorPrefix(move: Extract<Move, { target: string }>): string {
@@ -95,7 +110,7 @@ function errorPrefix(move: Extract<Move, { target: string }>): string {
 
 /**
  * Returns the new pool, or the reason why ZFS rejects the move. Undefined if the move names a target that is not in
- * the pool or a disk that is not free.
+ * the pool or a disk that is not available.
  */
 export function applyMove(pool: Pool, move: Move, conditions: Conditions): MoveResult | undefined {
   if (move.verb === 'add') return applyAdd(pool, move);
@@ -109,7 +124,14 @@ export function applyMove(pool: Pool, move: Move, conditions: Conditions): MoveR
     member: vdev.disks.find(isNamed),
     refuse: (rule, reason) => refused(rule, `${errorPrefix(move)}: ${reasonText({ rule: reason })}`),
   };
-  if (!('disk' in move)) return move.verb === 'detach' ? detach(target) : remove(target);
+  if (move.verb === 'remove') return remove(target);
+  const fixed =
+    isAuxiliary(vdev) &&
+    target.refuse('auxiliary', vdev.purpose === 'cache' ? 'vdev.is-cache' : 'vdev.is-spare');
+  if (!('disk' in move)) return fixed || detach(target);
   const disk = pool.free.find(({ name }) => name === move.disk);
-  return disk && (move.verb === 'attach' ? attach(target, disk) : replace(target, disk));
+  if (disk) return fixed || (move.verb === 'attach' ? attach(target, disk) : replace(target, disk));
+  const source = vdevOfDisk(pool, move.disk);
+  if (move.verb !== 'replace' || source?.purpose !== 'spare') return undefined;
+  return fixed || replaceWithSpare(target, source);
 }

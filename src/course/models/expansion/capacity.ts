@@ -1,4 +1,4 @@
-/** The capacity of a pool. With autoexpand=on, each vdev is sized by its smallest disk. */
+/** The capacity of a pool. Each vdev is sized by its smallest disk, because a move includes `zpool online -e`. */
 
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { deflatedBytes, deflateRatio } from '../../../simulator/zfs/space/allocation.ts';
@@ -10,6 +10,7 @@ import {
 } from '../../../simulator/zfs/space/metaslabs.ts';
 import { spaceOfVdevs } from '../../../simulator/zfs/space/pool-space.ts';
 import { leafBytes, wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
+import { isData, isEssential } from '../pool-design/purpose.ts';
 import { geometryOf, type PoolVdev } from './pool.ts';
 
 /** Returns a vdev's metaslabs. Their size is fixed at creation, so a vdev grows by getting more of them. */
@@ -23,7 +24,11 @@ export const vdevBytes = (vdev: PoolVdev): number =>
 
 function bytesWith(vdevs: readonly PoolVdev[], shapeOf: (vdev: PoolVdev) => PoolVdev['created']): number {
   return spaceOfVdevs(
-    vdevs.map((vdev) => ({ created: shapeOf(vdev), metaslabs: metaslabsOf(vdev), holds: 'data' })),
+    vdevs.filter(isEssential).map((vdev) => ({
+      created: shapeOf(vdev),
+      metaslabs: metaslabsOf(vdev),
+      holds: isData(vdev) ? 'data' : 'metadata',
+    })),
   ).usableBytes;
 }
 
@@ -50,7 +55,7 @@ export function isLargeEnough(vdev: PoolVdev, { sizeBytes }: PlanDisk): boolean 
 }
 
 /**
- * Whether the pool has enough space to remove a vdev. OpenZFS requires as much available space as the whole vdev
+ * Whether the pool has enough space to remove a data vdev. OpenZFS requires as much available space as the whole vdev
  * provides.
  */
 export function hasSpaceToRemove(vdevs: readonly PoolVdev[], vdev: PoolVdev, usedBytes: number): boolean {

@@ -1,23 +1,48 @@
 /** Computes the effect of failed disks on a pool. */
-import type { PlanVdev } from '../../../simulator/zfs/planner/task.ts';
+import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { type Survival, survivalOf, toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
+import { isEssential } from '../pool-design/purpose.ts';
+import type { BareVdev } from './pool.ts';
 
-const toleranceOf = ({ layout, disks }: PlanVdev): number => toleratedFailures(layout, disks.length);
-
-export function poolSurvival(vdevs: readonly PlanVdev[]): Survival {
-  return survivalOf(vdevs.map((vdev) => ({ disks: vdev.disks.length, tolerated: toleranceOf(vdev) })));
+/** How many more disks the vdev can lose. Negative once it is lost. */
+function toleranceOf({ layout, disks }: BareVdev, failed: readonly string[]): number {
+  const isFailed = ({ name }: PlanDisk): boolean => failed.includes(name);
+  return toleratedFailures(layout, disks.length) - disks.filter(isFailed).length;
 }
 
-/** Whether more disks of a vdev have failed than it tolerates, which loses the whole pool. */
-export function isVdevLost(vdev: PlanVdev, failed: readonly string[]): boolean {
-  return vdev.disks.filter(({ name }) => failed.includes(name)).length > toleranceOf(vdev);
+/** How many disks of the data and special vdevs may fail, in addition to the `failed` ones. */
+export function poolSurvival(vdevs: readonly BareVdev[], failed: readonly string[] = []): Survival {
+  return survivalOf(
+    vdevs
+      .filter(isEssential)
+      .map((vdev) => ({ disks: vdev.disks.length, tolerated: toleranceOf(vdev, failed) })),
+  );
+}
+
+/** Whether more disks of a vdev have failed than it tolerates. */
+export function isVdevLost(vdev: BareVdev, failed: readonly string[]): boolean {
+  return toleranceOf(vdev, failed) < 0;
+}
+
+/** The lost vdev that takes the whole pool with it, if there is one. A pool survives without its log, cache and spares. */
+export function fatalLoss<Vdev extends BareVdev>(
+  vdevs: readonly Vdev[],
+  failed: readonly string[],
+): Vdev | undefined {
+  return vdevs.find((vdev) => isEssential(vdev) && isVdevLost(vdev, failed));
 }
 
 /**
- * Picks the worst disks to fail: up to `count` disks of the vdev with the least redundancy. In a tie, it takes the
- * newest vdev and its newest disks.
+ * Picks the worst disks to fail next: up to `count` disks of the data or special vdev with the least redundancy. In a
+ * tie, it takes the newest vdev and its newest disks.
  */
-export function worstDisks(vdevs: readonly PlanVdev[], count: number): string[] {
-  const vdev = vdevs.reduce((weakest, next) => (toleranceOf(next) <= toleranceOf(weakest) ? next : weakest));
-  return vdev.disks.slice(-count).map(({ name }) => name);
+export function worstDisks(
+  vdevs: readonly BareVdev[],
+  count: number,
+  failed: readonly string[] = [],
+): string[] {
+  const vdev = vdevs
+    .filter(isEssential)
+    .reduce((weakest, next) => (toleranceOf(next, failed) <= toleranceOf(weakest, failed) ? next : weakest));
+  return vdev.disks.flatMap(({ name }) => (failed.includes(name) ? [] : name)).slice(-count);
 }

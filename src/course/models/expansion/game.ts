@@ -2,7 +2,6 @@
  * The state of the pool expansion game: a level or a free-play pool, an OpenZFS version and a list of moves.
  * Everything else is computed by replaying the moves.
  */
-import { poolKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import { usableBytes } from './capacity.ts';
@@ -11,7 +10,7 @@ import type { Goal } from './goal.ts';
 import { initialPool, LEVELS, type LevelId } from './levels.ts';
 import type { Move } from './move.ts';
 import { startOf } from './own-pool.ts';
-import type { Pool } from './pool.ts';
+import { layoutKey, type Pool } from './pool.ts';
 import type { MoveResult } from './result.ts';
 import { solve } from './solver.ts';
 
@@ -36,6 +35,8 @@ interface Replay {
   readonly pool: Pool;
   readonly conditions: Conditions;
   readonly accepted: readonly Move[];
+  /** The accepted moves with their results. */
+  readonly history: readonly Attempt[];
   readonly last: Attempt | undefined;
   /** False if a move names a disk or vdev that is not available. */
   readonly isValid: boolean;
@@ -66,17 +67,19 @@ export function replayGame({ level, setup, version, moves }: Game): Replay {
   const start = level === 'free' ? startOf(setup) : { ...LEVELS[level], pool: initialPool(LEVELS[level]) };
   const conditions = { version, usedBytes: start.usedBytes };
   const accepted: Move[] = [];
+  const history: Attempt[] = [];
   let { pool } = start;
   let last: Attempt | undefined;
   for (const move of moves) {
     const result = applyMove(pool, move, conditions);
-    if (!result) return { pool, conditions, accepted, last, isValid: false };
+    if (!result) return { pool, conditions, accepted, history, last, isValid: false };
     last = { before: pool, move, result };
     if (!result.ok) break;
     pool = result.pool;
     accepted.push(move);
+    history.push(last);
   }
-  return { pool, conditions, accepted, last, isValid: true };
+  return { pool, conditions, accepted, history, last, isValid: true };
 }
 
 /**
@@ -84,7 +87,7 @@ export function replayGame({ level, setup, version, moves }: Game): Replay {
  * Changed vdevs start a new game.
  */
 export function withSetup(game: Game, setup: PoolSetup): Game {
-  const keepsVdevs = poolKey(startOf(setup).pool) === poolKey(startOf(game.setup).pool);
+  const keepsVdevs = layoutKey(startOf(setup).pool) === layoutKey(startOf(game.setup).pool);
   return { ...game, setup, moves: keepsVdevs ? replayGame({ ...game, setup }).accepted : [] };
 }
 

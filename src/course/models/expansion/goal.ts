@@ -1,5 +1,6 @@
 /** The goal of a level in the pool expansion game. Any layout that meets every requirement solves the level. */
 
+import { isData } from '../pool-design/purpose.ts';
 import { usableBytes } from './capacity.ts';
 import { poolSurvival } from './failure.ts';
 import type { Pool } from './pool.ts';
@@ -9,7 +10,7 @@ export interface Goal {
   readonly usableBytes: number;
   /** How many disks may fail at once, whichever they are. */
   readonly failures: 1 | 2;
-  /** The minimum number of vdevs. */
+  /** The minimum number of data vdevs. */
   readonly vdevs?: number;
   /** All disks of this size must be out of the pool. */
   readonly freedBytes?: number;
@@ -24,7 +25,7 @@ export interface Requirement {
 export function requirementsOf(goal: Goal, { vdevs }: Pool): Requirement[] {
   const checks: Readonly<Record<keyof Goal, (value: number) => boolean>> = {
     usableBytes: (bytes) => usableBytes(vdevs) >= bytes,
-    vdevs: (count) => vdevs.length >= count,
+    vdevs: (count) => vdevs.filter(isData).length >= count,
     freedBytes: (bytes) => vdevs.every(({ disks }) => disks.every(({ sizeBytes }) => sizeBytes !== bytes)),
     failures: (count) => poolSurvival(vdevs).guaranteed >= count,
   };

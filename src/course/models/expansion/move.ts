@@ -1,5 +1,13 @@
-/** Formats and parses the moves of the pool expansion game. Each move is one `zpool` command. */
+/** Formats and parses the moves of the pool expansion game. A move is named by its first `zpool` command. */
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
+import {
+  type HasPurpose,
+  isAuxiliary,
+  isData,
+  purposeOf,
+  purposeProperty,
+  purposes,
+} from '../pool-design/purpose.ts';
 import { POOL } from './levels.ts';
 
 export const VDEV_TYPES = ['stripe', 'mirror', 'raidz1', 'raidz2', 'raidz3'] as const;
@@ -13,7 +21,7 @@ export const LAYOUTS: Readonly<Record<VdevType, Layout>> = {
   raidz3: { type: 'raidz', parity: 3 },
 };
 
-export interface AddMove {
+export interface AddMove extends HasPurpose {
   readonly verb: 'add';
   readonly type: VdevType;
   readonly disks: readonly string[];
@@ -30,6 +38,7 @@ function argumentsOf(move: Move): readonly string[] {
   return [
     ...(move.isForced ? ['-f'] : []),
     POOL,
+    ...(isData(move) ? [] : [purposeOf(move)]),
     ...(move.type === 'stripe' ? [] : [move.type]),
     ...move.disks,
   ];
@@ -39,10 +48,20 @@ export function formatMove(move: Move): string {
   return ['zpool', move.verb, ...argumentsOf(move)].join(' ');
 }
 
+/** The types that the game offers for a role. */
+export function typesFor(vdev: HasPurpose): readonly VdevType[] {
+  if (isData(vdev)) return VDEV_TYPES;
+  return isAuxiliary(vdev) ? ['stripe'] : ['stripe', 'mirror'];
+}
+
 function parseAdd(words: readonly string[], isForced: boolean): AddMove | undefined {
-  const type = VDEV_TYPES.find((known) => known === words[0]);
-  const disks = type ? words.slice(1) : words;
-  return disks.length > 0 ? { verb: 'add', type: type ?? 'stripe', disks, isForced } : undefined;
+  const purpose = purposes.slice(1).find((known) => known === words[0]) ?? 'data';
+  const vdev = purpose === 'data' ? words : words.slice(1);
+  const type = typesFor({ purpose }).find((known) => known === vdev[0]);
+  const disks = type ? vdev.slice(1) : vdev;
+  return disks.length > 0
+    ? { verb: 'add', ...purposeProperty({ purpose }), type: type ?? 'stripe', disks, isForced }
+    : undefined;
 }
 
 /** Parses the commands of `formatMove`. */

@@ -3,6 +3,7 @@ import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { diskCatalogue, maxRackSlots, unassignedSlots } from '../pool-design/design.ts';
 import { hasDraid, type SetupProblem, sizeProblem } from '../pool-design/handover.ts';
+import { byPurpose, purposeProperty } from '../pool-design/purpose.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { usableBytes } from './capacity.ts';
 import { createPool } from './contents.ts';
@@ -44,7 +45,8 @@ export function startOf(setup: PoolSetup): { readonly pool: Pool; readonly usedB
     .flatMap((vdev) =>
       vdev.layout.type === 'disk' ? vdev.disks.map((disk) => ({ ...vdev, disks: [disk] })) : [vdev],
     )
-    .map(({ layout, disks }, id) => ({ id, layout, ashift: setup.ashift, disks: disks.map(toDisk) }));
+    .sort(byPurpose)
+    .map((vdev, id) => ({ ...vdev, id, ashift: setup.ashift, disks: vdev.disks.map(toDisk) }));
   const usedBytes = Math.round((usableBytes(vdevs.map(emptyVdev)) * setup.used) / 100);
   return { pool: createPool(vdevs, unassignedSlots(setup).map(toDisk), usedBytes), usedBytes };
 }
@@ -56,7 +58,8 @@ export function setupOf(pool: Pool, usedBytes: number): PoolSetup {
   const rack = names.map((name) => disks.find((disk) => disk.name === name)?.sizeBytes ?? 0);
   return {
     rack: rack.slice(0, rack.findLastIndex((bytes) => bytes > 0) + 1),
-    vdevs: pool.vdevs.map((vdev) => ({
+    vdevs: pool.vdevs.toSorted(byPurpose).map((vdev) => ({
+      ...purposeProperty(vdev),
       layout: vdev.layout,
       disks: vdev.disks.map(({ name }) => names.indexOf(name)),
     })),

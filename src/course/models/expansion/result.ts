@@ -7,13 +7,17 @@ import type { Pool } from './pool.ts';
 export type Effect =
   | 'add'
   | 'add-single'
+  | 'add-support'
   | 'attach'
   | 'expand'
   | 'replace'
   | 'replace-larger'
   | 'grow'
   | 'detach'
-  | 'remove';
+  | 'use-spare'
+  | 'remove'
+  | 'remove-special'
+  | 'release';
 
 export type Rule =
   | 'too-few'
@@ -26,6 +30,8 @@ export type Rule =
   | 'too-small'
   | 'not-mirrored'
   | 'not-top-level'
+  | 'auxiliary'
+  | 'spare-for-data'
   | 'last-vdev'
   | 'no-space'
   | 'raidz-present';

@@ -1,5 +1,6 @@
 /** Finds out whether a move can be reversed by trying the opposite commands. */
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { purposeProperty } from '../pool-design/purpose.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import type { Move } from './move.ts';
 import type { Pool } from './pool.ts';
@@ -20,7 +21,15 @@ function oppositeOf(before: Pool, move: Move, after: Pool): Move[] {
   const disks = vdev?.disks.map(({ name }) => name) ?? [];
   return move.verb === 'detach'
     ? [{ verb: 'attach', target: disks.find((name) => name !== move.target) ?? '', disk: move.target }]
-    : [{ verb: 'add', type: disks.length > 1 ? 'mirror' : 'stripe', disks, isForced: true }];
+    : [
+        {
+          verb: 'add',
+          ...purposeProperty(vdev ?? {}),
+          type: disks.length > 1 ? 'mirror' : 'stripe',
+          disks,
+          isForced: true,
+        },
+      ];
 }
 
 export function reversalOf(before: Pool, move: Move, after: Pool, conditions: Conditions): Reversal {

@@ -1,14 +1,17 @@
 /** Finds the fewest moves from a pool to any layout that meets the level's goal. */
 
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { onePerSize, stateKey } from '../../../simulator/zfs/planner/state.ts';
+import { onePerSize } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { applyMove } from './apply.ts';
 import { meetsGoal } from './goal.ts';
 import type { Level } from './levels.ts';
 import type { Move } from './move.ts';
-import type { Pool } from './pool.ts';
+import { layoutKey, type Pool } from './pool.ts';
+
+/** Pools with equal keys can reach the same layouts. */
+const stateKey = (pool: Pool): string => (pool.hasRemoved ? 'removed|' : '') + layoutKey(pool);
 
 /** The non-empty selections of disks, widest first. Disks of one size are interchangeable. */
 function selectionsOf(free: readonly PlanDisk[]): string[][] {
@@ -23,12 +26,16 @@ function selectionsOf(free: readonly PlanDisk[]): string[][] {
   return selections.slice(1).sort((a, b) => b.length - a.length);
 }
 
-/** Lists the moves to try. Safe ones come first, so that a hint prefers them among equally short solutions. */
+/**
+ * Lists the moves to try. Safe ones come first, so that a hint prefers them among equally short solutions. No goal needs
+ * a special, log, cache or spare device, so none is added.
+ */
 function candidatesOf({ vdevs, free }: Pool): Move[] {
   const members = vdevs.flatMap(({ disks }) => onePerSize(disks).map(({ name }) => name));
   const names = vdevs.map(vdevName);
-  const inserting = (verb: 'attach' | 'replace', targets: readonly string[]) =>
-    targets.flatMap((target) => onePerSize(free).map(({ name }): Move => ({ verb, target, disk: name })));
+  const spares = vdevs.flatMap(({ purpose, disks }) => (purpose === 'spare' ? disks : []));
+  const inserting = (verb: 'attach' | 'replace', targets: readonly string[], disks = free) =>
+    targets.flatMap((target) => onePerSize(disks).map(({ name }): Move => ({ verb, target, disk: name })));
   const adding = (isForced: boolean) =>
     selectionsOf(free).flatMap((disks) =>
       (['mirror', 'raidz1', 'raidz2', 'raidz3', 'stripe'] as const).map(
@@ -37,6 +44,7 @@ function candidatesOf({ vdevs, free }: Pool): Move[] {
     );
   return [
     ...inserting('replace', members),
+    ...inserting('replace', members, spares),
     ...inserting('attach', [...names, ...members]),
     ...adding(false),
     ...names.map((target): Move => ({ verb: 'remove', target })),

@@ -1,32 +1,48 @@
 /**
- * The expansion game's controls for the two options of `zpool add` that dragging disks cannot set: the vdev type and
- * `-f`.
+ * The expansion game's controls for the two options of `zpool add` that dragging disks cannot set: the vdev's type or
+ * role, and `-f`.
  */
 import type { JSX } from 'preact';
-import { type AddMove, VDEV_TYPES } from '../../../../course/models/expansion/move.ts';
+import { type AddMove, VDEV_TYPES, type VdevType } from '../../../../course/models/expansion/move.ts';
+import type { Pool } from '../../../../course/models/expansion/pool.ts';
+import { isData, type Purpose, purposeOf, purposes } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { SelectInput } from '../../../ui/controls/Select.tsx';
+import { suggestType } from './draft.ts';
 import { gameTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
+  readonly pool: Pool;
   readonly move: AddMove;
   readonly onChange: (move: AddMove) => void;
 }
 
-export function AddOptions({ lang, move, onChange }: Props): JSX.Element {
+const CHOICES = [...VDEV_TYPES, ...purposes.filter((purpose) => purpose !== 'data')];
+
+const isType = (choice: VdevType | Purpose): choice is VdevType => VDEV_TYPES.some((type) => type === choice);
+
+export function AddOptions({ lang, pool, move, onChange }: Props): JSX.Element {
   const text = gameTexts(lang);
+  const { verb, disks } = move;
+  // A forced command must not stay forced when it becomes a different one.
+  const choose = (choice: VdevType | Purpose): void => {
+    const vdev = isType(choice)
+      ? { type: choice }
+      : { purpose: choice, type: suggestType(pool, { purpose: choice }, disks.length) };
+    onChange({ verb, ...vdev, disks, isForced: false });
+  };
   return (
     <div class="game-inline game-options">
-      <SelectInput
+      <SelectInput<VdevType | Purpose>
         aria-label={text('type')}
-        value={move.type}
-        options={VDEV_TYPES.map((value) => ({
+        value={isData(move) ? move.type : purposeOf(move)}
+        options={CHOICES.map((value) => ({
           value,
           label: text('typeOption', { type: value === 'stripe' ? text('single') : value }),
         }))}
-        onChange={(type) => onChange({ ...move, type })}
+        onChange={choose}
       />
       <Checkbox
         label={text('force')}

@@ -7,6 +7,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { contentsOf, poolScale } from '../../../../course/models/expansion/contents.ts';
 import { POOL } from '../../../../course/models/expansion/levels.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
+import { allDisks } from '../../../../course/models/expansion/pool.ts';
 import { lostBlocks, rowsOf } from '../../../../course/models/pool-design/blocks.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
@@ -36,16 +37,16 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
   const [isDragged, setDragged] = useState(false);
 
   // Animate the data in a preview and when a move runs, but not after Undo.
-  const count = position.accepted.length;
-  const lastCount = useRef(count);
+  const moves = position.accepted.map(formatMove).join();
+  const lastMoves = useRef(moves);
   useLayoutEffect(() => {
-    const isNew = isPreview || count > lastCount.current;
-    lastCount.current = count;
+    const isNew = isPreview || !lastMoves.current.startsWith(moves);
+    lastMoves.current = moves;
     const animations = isNew && attempt && root.current ? animateSectors(root.current, attempt.before) : [];
     return () => {
       for (const animation of animations) animation.cancel();
     };
-  }, [count, isPreview && draft.move && formatMove(draft.move)]);
+  }, [moves, isPreview && draft.move && formatMove(draft.move)]);
 
   const onPick = (part: Part): void => {
     const { kind, name } = part;
@@ -60,18 +61,22 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
   // Dropping a pool disk among the free disks removes it from the pool, so do not label those disks as replacements.
   const actionAt = (part: Part): string | undefined =>
     isDragged && part.kind === 'disk' && !vdevAt(pool, part) ? undefined : moveTo(pool, draft, part)?.verb;
+  // Without its metadata, no block of the pool can be found.
+  const unreadable =
+    scene.lost?.purpose === 'special' ? allDisks(pool).map(({ name }) => name) : (failed ?? []);
   const scale = poolScale(pool);
   const members = groups.flatMap(({ kind, disks }) => (kind === 'free' ? [] : disks));
+  const vdevs = groups.filter(({ kind }) => kind === 'vdev').length;
   const tallest = Math.max(...members.map(({ sizeBytes }) => rowsOf(sizeBytes, scale)));
   return (
     <div
       class="game-board"
       ref={root}
-      data-crowded={members.length + 1.5 * pool.vdevs.length > ROW_WIDTH || undefined}
+      data-crowded={members.length + 1.5 * vdevs > ROW_WIDTH || undefined}
       style={{
         '--disks': String(members.length),
         '--tallest': String(tallest),
-        '--vdevs': String(pool.vdevs.length),
+        '--vdevs': String(vdevs),
       }}
       onKeyDownCapture={({ key }) => key === 'Escape' && onInput({ draft: EMPTY_DRAFT })}
     >
@@ -80,7 +85,7 @@ export function Board({ lang, scene, groups, onInput }: Props): JSX.Element {
         label={gameTexts(lang)('pool', { name: POOL })}
         groups={groups}
         scale={scale}
-        lostBlocks={failed ? lostBlocks(contentsOf(scene.pool).flat(), failed) : []}
+        lostBlocks={failed ? lostBlocks(contentsOf(scene.pool).flat(), unreadable) : []}
         selected={draft.selected}
         actionAt={actionAt}
         onPick={onPick}

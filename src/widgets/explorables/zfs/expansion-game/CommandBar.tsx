@@ -3,6 +3,7 @@
  * so that they keep the focus.
  */
 import type { JSX, Ref } from 'preact';
+import { commandsOf } from '../../../../course/models/expansion/commands.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -60,13 +61,13 @@ export function CommandBar(props: Props): JSX.Element {
   const { lang, id, scene, onInput, onUndo } = props;
   const { position, draft, attempt, failed } = scene;
   const text = gameTexts(lang);
-  const move = draft.move ?? attempt?.move;
+  const lines = attempt ? commandsOf(attempt) : [draft.move ? formatMove(draft.move) : 'zpool …'];
   const isPending = draft.move !== undefined || draft.selected.length > 0;
   const clear = (): void => onInput({ draft: EMPTY_DRAFT });
   return (
     <div class="game-run" onKeyDownCapture={({ key }) => key === 'Escape' && clear()}>
       <p class="game-command" id={`${id}-command`} lang="en">
-        <code>{move ? formatMove(move) : 'zpool …'}</code>{' '}
+        <code>{lines.join('\n')}</code>{' '}
         {attempt && !attempt.result.ok && <samp>{attempt.result.message}</samp>}
       </p>
       <div class="button-row">

@@ -6,6 +6,7 @@ import { type Game, positionOf, replayGame, withSetup } from '../../../../course
 import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
 import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
+import { WAYS } from '../../../../course/models/expansion/ways.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
@@ -28,6 +29,7 @@ import { groupsOf } from './groups.ts';
 import { PoolText } from './PoolText.tsx';
 import { gameCodec } from './settings.ts';
 import { gameTexts } from './texts.ts';
+import { Ways } from './Ways.tsx';
 import '../../../ui/controls/fields.css';
 import './game.css';
 
@@ -35,14 +37,21 @@ interface Props {
   readonly lang: Lang;
   readonly level?: Game['level'];
   readonly id?: string;
+  /** For a slide: offers the three ways to grow the RAIDZ example instead of the levels. */
+  readonly hasWays?: boolean;
 }
 
 /** Free play opens with this preview. */
 const OPENING: Input = { draft: { selected: [], move: { verb: 'attach', target: 'raidz1-0', disk: 'sdd' } } };
 
-function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-game' }: Props): JSX.Element {
+function ExpansionGame({
+  lang,
+  hasWays = false,
+  level: firstLevel = hasWays ? 'free' : 'protect',
+  id = 'expansion-game',
+}: Props): JSX.Element {
   const text = gameTexts(lang);
-  const linked = useLinkedSettings(gameCodec(id, firstLevel));
+  const linked = useLinkedSettings(gameCodec(id, firstLevel, hasWays ? WAYS.add : []));
   const { settings: game, change, update } = linked;
   const { notice } = usePoolHandover(lang, linked, gameAdapter);
   const position = useMemo(() => positionOf(game), [game]);
@@ -51,7 +60,9 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   const runButton = useRef<HTMLButtonElement>(null);
 
   // The input applies to one game position. It is discarded when a move, Undo or a link changes the game.
-  const [entered, setEntered] = useState(firstLevel === 'free' ? { game, input: OPENING } : undefined);
+  const [entered, setEntered] = useState(
+    firstLevel === 'free' && !hasWays ? { game, input: OPENING } : undefined,
+  );
   const scene = gameViewOf(position, entered?.game === game ? entered.input : initialInput(position));
   const { draft } = scene;
   const setInput = (input: Input): void => setEntered({ game, input });
@@ -80,7 +91,10 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
   const facts = factsOf(lang, scene);
   const feedback = feedbackOf(lang, scene);
   const task = text(game.level === 'free' ? `task.free.${game.version}` : `task.${game.level}`);
-  const requirements = goal ? requirementsOf(goal, position.pool) : [];
+  const requirements = (goal ? requirementsOf(goal, position.pool) : []).map((one) => ({
+    ...one,
+    isMet: one.isMet && !scene.lost,
+  }));
   const briefing = [task, ...requirements.map((one) => `${requirementText(lang, one)}.`)];
   const hasResult = scene.attempt?.result.ok && draft.selected.length === 0 && !scene.failed;
   const summarySentences = [
@@ -111,43 +125,48 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
                 id={id}
                 setup={game.setup}
                 maxDisks={MAX_DISKS}
+                hasPurposes
                 onChange={(setup) => change(withSetup(game, setup))}
               />
             </Disclosure>
           )}
           <Disclosure title={text('asText')}>
-            <PoolText lang={lang} groups={groups} moves={accepted} />
+            <PoolText lang={lang} groups={groups} history={position.history} />
           </Disclosure>
         </div>
       }
       stage={
         <div class="game">
-          <GameBar
-            lang={lang}
-            id={id}
-            game={game}
-            position={position}
-            onOpen={(start) => update({ ...start, moves: [] })}
-            onVersion={setVersion}
-          />
-          <div class="game-task" ref={taskBox} tabIndex={-1}>
-            <p>{task}</p>
-            {goal && <GoalList lang={lang} requirements={requirements} />}
-          </div>
+          {hasWays ? (
+            <Ways lang={lang} linked={linked} />
+          ) : (
+            <>
+              <GameBar
+                lang={lang}
+                id={id}
+                game={game}
+                position={position}
+                onOpen={(start) => update({ ...start, moves: [] })}
+                onVersion={setVersion}
+              />
+              <div class="game-task" ref={taskBox} tabIndex={-1}>
+                <p>{task}</p>
+                {goal && <GoalList lang={lang} requirements={requirements} />}
+              </div>
+            </>
+          )}
+          <dl class="game-facts">
+            {facts.map(({ label, value, note, tone }) => (
+              <div key={label}>
+                <dt>{label}</dt>
+                <dd>
+                  {tone && <StatusIcon tone={tone} />} <b>{value}</b> <small>{note}</small>
+                </dd>
+              </div>
+            ))}
+          </dl>
           <Board lang={lang} scene={scene} groups={groups} onInput={handleBoardInput} />
-          <div class="game-side">
-            <dl class="game-facts">
-              {facts.map(({ label, value, note, tone }) => (
-                <div key={label}>
-                  <dt>{label}</dt>
-                  <dd>
-                    {tone && <StatusIcon tone={tone} />} <b>{value}</b> <small>{note}</small>
-                  </dd>
-                </div>
-              ))}
-            </dl>
-            <PoolLegend lang={lang} groups={groups} />
-          </div>
+          <PoolLegend lang={lang} groups={groups} />
           <div class="game-message">
             <p class="draw-panel game-feedback" data-tone={feedback.tone}>
               {feedback.tone && <StatusIcon />} <strong>{feedback.title}</strong> {feedback.body}
@@ -155,6 +174,7 @@ function ExpansionGame({ lang, level: firstLevel = 'protect', id = 'expansion-ga
             {draft.move?.verb === 'add' && (
               <AddOptions
                 lang={lang}
+                pool={position.pool}
                 move={draft.move}
                 onChange={(move) => setInput({ draft: { selected: [], move } })}
               />

@@ -1,6 +1,7 @@
 /** A text alternative to the expansion game's pool drawing, followed by the commands run so far. */
 import type { JSX } from 'preact';
-import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
+import { scriptOf } from '../../../../course/models/expansion/commands.ts';
+import type { Attempt } from '../../../../course/models/expansion/game.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
@@ -10,7 +11,7 @@ import { gameTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly groups: readonly DrawnGroup[];
-  readonly moves: readonly Move[];
+  readonly history: readonly Attempt[];
 }
 
 function diskText(lang: Lang, disk: DrawnDisk): string {
@@ -21,7 +22,7 @@ function diskText(lang: Lang, disk: DrawnDisk): string {
   return `${name} (${notes.join(', ')})${labels.length > 0 ? ': ' : ''}${labels.join(', ')}`;
 }
 
-export function PoolText({ lang, groups, moves }: Props): JSX.Element {
+export function PoolText({ lang, groups, history }: Props): JSX.Element {
   return (
     <>
       <p class="widget-note">{gameTexts(lang)('asTextHelp')}</p>
@@ -39,7 +40,7 @@ export function PoolText({ lang, groups, moves }: Props): JSX.Element {
             </li>
           ))}
       </ul>
-      <ProgramOutput lines={moves.map(formatMove)} />
+      <ProgramOutput lines={scriptOf(history)} />
     </>
   );
 }

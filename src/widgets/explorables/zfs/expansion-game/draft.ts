@@ -4,10 +4,18 @@
 import {
   type AddMove,
   type Move,
+  typesFor,
   VDEV_TYPES,
   type VdevType,
 } from '../../../../course/models/expansion/move.ts';
 import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import {
+  type HasPurpose,
+  isAuxiliary,
+  isData,
+  purposeOf,
+  purposeProperty,
+} from '../../../../course/models/pool-design/purpose.ts';
 import { layoutKeyword, vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { isSamePart, type Part } from '../pool-drawing/parts.ts';
 
@@ -32,9 +40,10 @@ export const OUTSIDE: Part = { kind: 'bay', name: 'free' };
 
 /**
  * Returns a vdev's name in the drawing. Unlike the name in `zpool status`, it stays the same when a single disk
- * becomes a mirror.
+ * becomes a mirror. All cache disks share one group, and so do all spares.
  */
-export const groupName = ({ id }: PoolVdev): string => `vdev-${id}`;
+export const groupName = (vdev: PoolVdev): string =>
+  isAuxiliary(vdev) ? purposeOf(vdev) : `vdev-${vdev.id}`;
 
 export function vdevAt({ vdevs }: Pool, { name }: Part): PoolVdev | undefined {
   return vdevs.find((vdev) => groupName(vdev) === name || vdev.disks.some((disk) => disk.name === name));
@@ -61,8 +70,10 @@ function isMoving({ vdevs }: Pool, { move }: Draft, { name }: Part): boolean {
 
 /**
  * Suggests the type of a new vdev: the pool's RAIDZ level if there are enough disks, else a mirror or a single disk.
+ * Any other role is mirrored if ZFS allows it.
  */
-function suggestType({ vdevs }: Pool, count: number): VdevType {
+export function suggestType({ vdevs }: Pick<Pool, 'vdevs'>, vdev: HasPurpose, count: number): VdevType {
+  if (!isData(vdev)) return count > 1 && typesFor(vdev).includes('mirror') ? 'mirror' : 'stripe';
   const raidz = vdevs.find(({ layout }) => layout.type === 'raidz' && count >= layout.parity + 2);
   return (
     VDEV_TYPES.find((type) => raidz && type === layoutKeyword(raidz.layout)) ??
@@ -72,10 +83,11 @@ function suggestType({ vdevs }: Pool, count: number): VdevType {
 
 function withDisks(pool: Pool, addition: AddMove | undefined, disks: readonly string[]): AddMove | undefined {
   if (disks.length === 0) return undefined;
-  const hasCustomType = addition && addition.type !== suggestType(pool, addition.disks.length);
+  const hasCustomType = addition && addition.type !== suggestType(pool, addition, addition.disks.length);
   return {
     verb: 'add',
-    type: hasCustomType ? addition.type : suggestType(pool, disks.length),
+    ...purposeProperty(addition ?? {}),
+    type: hasCustomType ? addition.type : suggestType(pool, addition ?? {}, disks.length),
     disks,
     isForced: false,
   };
@@ -103,6 +115,9 @@ export function moveTo(pool: Pool, draft: Draft, place: Part): Move | undefined 
   if (!selectedPart) return undefined;
   const vdev = vdevAt(pool, selectedPart);
   if (!vdev) return moveForFreeDisk(pool, draft, selectedPart.name, place);
+  const other = place.kind === 'disk' ? vdevAt(pool, place) : undefined;
+  if (vdev.purpose === 'spare' && other && !isAuxiliary(other))
+    return { verb: 'replace', target: place.name, disk: selectedPart.name };
   if (selectedPart.kind === 'disk' && isFree(pool, place))
     return { verb: 'replace', target: selectedPart.name, disk: place.name };
   if (place.name !== OUTSIDE.name) return undefined;

@@ -6,8 +6,10 @@ import { listedBytes, rewrittenBytes, usableBytes } from '../../../../course/mod
 import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
+import { isEssential } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
 import type { GameView } from './game-view.ts';
 import { gameTexts } from './texts.ts';
@@ -22,35 +24,36 @@ interface Fact {
 function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: GameView): Fact {
   const text = gameTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
-  const [now, listed, rewritten] = [
-    size(usableBytes(vdevs)),
-    size(listedBytes(vdevs)),
-    size(rewrittenBytes(vdevs)),
-  ];
+  const [now, rewritten] = [size(usableBytes(vdevs)), size(rewrittenBytes(vdevs))];
+  const listed = text('listed', { size: zfsSizeText(listedBytes(vdevs)) });
+  const state =
+    now === rewritten
+      ? text('used', { used: size(position.conditions.usedBytes) })
+      : text('widened', { rewritten });
   return {
     label: text('capacity'),
     value: attempt?.result.ok ? `${size(usableBytes(attempt.before.vdevs))} → ${now}` : now,
-    note:
-      listed === rewritten
-        ? text('used', { used: size(position.conditions.usedBytes) })
-        : text('widened', { listed, rewritten }),
+    note: `${state} ${listed}`,
   };
 }
 
-function survivalFact(lang: Lang, { pool, attempt }: GameView): Fact {
+function survivalFact(lang: Lang, { pool, attempt, failed = [] }: GameView): Fact {
   const text = gameTexts(lang);
   const toleranceText = ({ vdevs }: Pool): string => {
-    const { guaranteed: count, best } = poolSurvival(vdevs);
+    const { guaranteed: count, best } = poolSurvival(vdevs, failed);
     if (count === 0) return text(best > 0 ? 'mayFail.some' : 'mayFail.none');
     return text.plural('mayFail', count);
   };
-  const { guaranteed, best } = poolSurvival(pool.vdevs);
-  const [before, value] = [toleranceText(attempt?.before ?? pool), toleranceText(pool)];
+  const { guaranteed, best } = poolSurvival(pool.vdevs, failed);
+  const [before, value] = [
+    toleranceText(attempt && failed.length === 0 ? attempt.before : pool),
+    toleranceText(pool),
+  ];
   const bestCase = best > guaranteed ? text('mayFail.best', { count: best }) : '';
-  const weakest = text('mayFail.weakest', { name: worstDisks(pool.vdevs, 1).join() });
+  const weakest = text('mayFail.weakest', { name: worstDisks(pool.vdevs, 1, failed).join() });
   const note = before === value ? bestCase : text('before', { value: before });
   return {
-    label: text('mayFail'),
+    label: text(failed.length > 0 ? 'mayFail.next' : 'mayFail'),
     value,
     note: guaranteed === 0 ? weakest : note,
     tone: guaranteed > 0 ? 'healthy' : 'degraded',
@@ -69,10 +72,24 @@ function reversalFact(lang: Lang, { pool, attempt, position, failed }: GameView)
     return [{ label, value: text('no'), note: obstacle ? text(`no.${obstacle}`) : '', tone: 'degraded' }];
   }
   const verb = reversal.moves[0]?.verb ?? '';
-  const note = verb === 'add' || verb === 'remove' ? text('yes.remapped') : '';
+  const isRemapped =
+    pool.hasRemoved !== attempt.before.hasRemoved ||
+    (attempt.move.verb === 'add' && isEssential(attempt.move));
+  const note = isRemapped ? text('yes.remapped') : '';
   return [{ label, value: text('yes', { verb }), note, tone: 'healthy' }];
 }
 
 export function factsOf(lang: Lang, scene: GameView): Fact[] {
+  const text = gameTexts(lang);
+  if (scene.lost)
+    return [
+      {
+        label: text('capacity'),
+        value: text('capacity.lost'),
+        note: text('capacity.restore'),
+        tone: 'failed',
+      },
+      { label: text('state'), value: text('state.lost'), note: '', tone: 'failed' },
+    ];
   return [capacityFact(lang, scene), survivalFact(lang, scene), ...reversalFact(lang, scene)];
 }

@@ -7,13 +7,27 @@ import { isVdevLost } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
-import { geometryOf, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import {
+  geometryOf,
+  type Pool,
+  type PoolVdev,
+  vdevOfDisk,
+} from '../../../../course/models/expansion/pool.ts';
 import type { Rule } from '../../../../course/models/expansion/result.ts';
+import { takeoversOf } from '../../../../course/models/expansion/spares.ts';
+import {
+  type HasPurpose,
+  isData,
+  isEssential,
+  type Purpose,
+  purposeOf,
+} from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
+import { purposeRule } from '../pool-setup/purpose-text.ts';
 import { vdevAt } from './draft.ts';
 import type { GameView } from './game-view.ts';
 import { gameTexts } from './texts.ts';
@@ -31,11 +45,19 @@ export function requirementText(lang: Lang, { kind, value }: Requirement): strin
   return text(`goal.${kind}`, { size: decimalText(value, lang, 2) });
 }
 
+/** The rule for a special, log, cache or spare device in this pool. A data vdev has none. */
+function ruleOf(lang: Lang, { vdevs }: Pool, vdev: HasPurpose): string {
+  const purpose = purposeOf(vdev);
+  const data = vdevs.filter(isData).map(({ layout, disks }) => ({ layout, count: disks.length }));
+  return purpose === 'data' ? '' : purposeRule(lang, purpose, data);
+}
+
 /** Explains why the pool is lost and what would have saved it. */
 function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): string {
   const text = gameTexts(lang);
+  if (!isData(vdev)) return text('lost.special');
   if (vdev.layout.type !== 'disk') return text('lost.vdev', { name: vdevName(vdev) });
-  if (pool.vdevs.length === 1) return text('lost.only');
+  if (pool.vdevs.filter(isData).length === 1) return text('lost.only');
   const remove: Move = { verb: 'remove', target: vdevName(vdev) };
   const removal = applyMove(pool, remove, conditions);
   const remedy = removal?.ok
@@ -44,14 +66,40 @@ function lossText(lang: Lang, { pool, conditions }: Position, vdev: PoolVdev): s
   return `${text('lost.stripe')} ${remedy}`;
 }
 
-function testFeedback(lang: Lang, position: Position, disks: readonly string[]): Feedback {
+/** Explains what the spares do in a failure that the pool survives, and what a lost log or cache means. */
+function survivalText(lang: Lang, pool: Pool, failed: readonly string[]): string {
+  const text = gameTexts(lang);
+  const hit = failed.flatMap((name) => vdevOfDisk(pool, name) ?? []);
+  const takeovers = takeoversOf(pool, failed);
+  const hasSpare = pool.vdevs.some((vdev) => vdev.purpose === 'spare' && !hit.includes(vdev));
+  const hasLost = (purpose: Purpose): boolean =>
+    hit.some((vdev) => vdev.purpose === purpose && isVdevLost(vdev, failed));
+  const sentences = [
+    ...takeovers.map((takeover) => text('survived.takeover', { ...takeover })),
+    hasSpare && takeovers.length === 0 && hit.some(isEssential) && text('survived.no-spare'),
+    hasLost('log') && text('survived.log'),
+    hasLost('cache') && text('survived.cache'),
+  ];
+  return sentences.filter(Boolean).join(' ') || text('testHelp');
+}
+
+function testFeedback(
+  lang: Lang,
+  position: Position,
+  disks: readonly string[],
+  lost: PoolVdev | undefined,
+): Feedback {
   const text = gameTexts(lang);
   if (disks.length === 0) return { title: '', body: text('testHelp') };
   const failed = text.plural('failed', disks.length, {
     names: new Intl.ListFormat(lang).format(disks),
   });
-  const lost = position.pool.vdevs.find((vdev) => isVdevLost(vdev, disks));
-  if (!lost) return { tone: 'degraded', title: text('survived', { failed }), body: text('testHelp') };
+  if (!lost)
+    return {
+      tone: 'degraded',
+      title: text('survived', { failed }),
+      body: survivalText(lang, position.pool, disks),
+    };
   const deadEnd = position.status === 'dead-end' ? ` ${text('deadEnd')}` : '';
   return { tone: 'failed', title: text('lost', { failed }), body: lossText(lang, position, lost) + deadEnd };
 }
@@ -72,6 +120,7 @@ function selectionFeedback(
       title,
       body: text(selected.length > 1 ? 'selected.several' : 'selected.free', { name: selectedPart.name }),
     };
+  if (vdev.purpose === 'spare') return { title, body: text('selected.spare') };
   if (selectedPart.kind === 'disk') return { title, body: text('selected.member') };
   return { title: text('selected', { names: vdevName(vdev) }), body: text('selected.vdev') };
 }
@@ -95,8 +144,10 @@ function statusFeedback(lang: Lang, { status, accepted, par = 0 }: Position, eff
 }
 
 function effectText(lang: Lang, { before, result }: Attempt): string {
-  const vdev = result.ok ? result.pool.vdevs.find((one) => !before.vdevs.includes(one)) : undefined;
-  if (!result.ok || !vdev) return '';
+  if (!result.ok) return '';
+  const vdev = result.pool.vdevs.find((one) => !before.vdevs.includes(one));
+  if (!vdev) return gameTexts(lang)('effect.release');
+  if (result.effect === 'add-support') return ruleOf(lang, before, vdev);
   const parity = 'parity' in vdev.layout ? vdev.layout.parity : 0;
   const ratio = (disks: number): string => `${disks - parity}:${parity}`;
   const disks = vdev.disks.length;
@@ -124,21 +175,27 @@ function moveFeedback(
 ): Feedback {
   const text = gameTexts(lang);
   const result = attempt?.result;
+  const rule = move?.verb === 'add' ? ruleOf(lang, position.pool, move) : '';
   if (result && !result.ok) {
+    // The role's rule already says which redundancy a special vdev needs.
+    if (rule && result.rule === 'redundancy') return { tone: 'degraded', title: text('refused'), body: rule };
     const advice = adviceFor(position, attempt.move, result.rule);
-    const body = text(`rule.${result.rule}`) + (advice ? ` ${text(advice)}` : '');
+    const body = [text(`rule.${result.rule}`), rule || (advice && text(advice))].filter(Boolean).join(' ');
     return { tone: 'degraded', title: text('refused'), body };
   }
   const effect = attempt ? effectText(lang, attempt) : '';
-  if (isPreview) return { title: text(isReplacement ? 'previewInstead' : 'previewTitle'), body: effect };
-  if (move) return { title: '', body: text(move.verb === 'add' ? 'planned.add' : 'planned') };
+  const warning = move?.verb === 'add' && move.purpose === 'special' ? { tone: 'degraded' as const } : {};
+  if (isPreview)
+    return { ...warning, title: text(isReplacement ? 'previewInstead' : 'previewTitle'), body: effect };
+  if (move)
+    return { ...warning, title: '', body: rule || text(move.verb === 'add' ? 'planned.add' : 'planned') };
   return statusFeedback(lang, position, effect);
 }
 
 export function feedbackOf(lang: Lang, scene: GameView): Feedback {
   const { position, failed, hasHint } = scene;
   const text = gameTexts(lang);
-  if (failed) return testFeedback(lang, { ...position, pool: scene.pool }, failed);
+  if (failed) return testFeedback(lang, { ...position, pool: scene.pool }, failed, scene.lost);
   if (hasHint && position.hint)
     return { title: `${text('hint')}:`, body: text(`hint.${position.hint.verb}`) };
   return selectionFeedback(lang, scene) ?? moveFeedback(lang, scene);

@@ -3,10 +3,10 @@
  * input. Free play previews a planned move; a level does not.
  */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
-import { worstDisks } from '../../../../course/models/expansion/failure.ts';
+import { fatalLoss, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
 import { formatMove } from '../../../../course/models/expansion/move.ts';
-import type { Pool } from '../../../../course/models/expansion/pool.ts';
+import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
 import { type Draft, EMPTY_DRAFT } from './draft.ts';
 
 export interface Input {
@@ -23,6 +23,8 @@ export interface GameView extends Input {
   readonly attempt: Attempt | undefined;
   /** The pool after that move. */
   readonly pool: Pool;
+  /** The vdev whose loss destroys the pool in the failure test. */
+  readonly lost: PoolVdev | undefined;
   readonly isPreview: boolean;
   readonly canRun: boolean;
 }
@@ -58,11 +60,13 @@ function attemptOf({ pool, conditions, status, last }: Position, { move }: Draft
 export function gameViewOf(position: Position, input: Input): GameView {
   const attempt = attemptOf(position, input.draft);
   const isPlanned = input.draft.move !== undefined;
+  const pool = attempt?.result.ok ? attempt.result.pool : position.pool;
   return {
     ...input,
     position,
     attempt,
-    pool: attempt?.result.ok ? attempt.result.pool : position.pool,
+    pool,
+    lost: fatalLoss(pool.vdevs, input.failed ?? []),
     isPreview: isPlanned && attempt?.result.ok === true,
     canRun: isPlanned && attempt?.result.ok !== false,
   };

@@ -6,6 +6,14 @@ import { contentsOf } from '../../../../course/models/expansion/contents.ts';
 import { isVdevLost } from '../../../../course/models/expansion/failure.ts';
 import type { Move } from '../../../../course/models/expansion/move.ts';
 import { byName, type PoolVdev } from '../../../../course/models/expansion/pool.ts';
+import { takeoversOf } from '../../../../course/models/expansion/spares.ts';
+import {
+  byPurpose,
+  isAuxiliary,
+  isData,
+  purposeOf,
+  purposeProperty,
+} from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
 import type { DrawnDisk, DrawnGroup } from '../pool-drawing/parts.ts';
@@ -13,14 +21,28 @@ import { groupName, incomingDisksOf, NEW_VDEV, OUTSIDE, outgoingDisksOf } from '
 import type { GameView } from './game-view.ts';
 import { gameTexts } from './texts.ts';
 
+/** The states of a disk, the most important first. */
+const STATES = ['failed', 'standing-in', 'arriving', 'leaving'] as const;
+
 function isTarget(move: Move | undefined, vdev: PoolVdev): boolean {
   if (!move || move.verb === 'add') return false;
   return vdevName(vdev) === move.target || vdev.disks.some(({ name }) => name === move.target);
 }
 
-function healthOf(vdev: PoolVdev, failed: readonly string[]): Pick<DrawnGroup, 'tone' | 'note'> {
-  if (isVdevLost(vdev, failed)) return { tone: 'failed', note: 'UNAVAIL' };
-  return vdev.disks.some(({ name }) => failed.includes(name)) ? { tone: 'degraded', note: 'DEGRADED' } : {};
+function healthOf(vdevs: readonly PoolVdev[], failed: readonly string[]): Pick<DrawnGroup, 'tone' | 'note'> {
+  const [vdev] = vdevs;
+  if (!vdev || !vdevs.some(({ disks }) => disks.some(({ name }) => failed.includes(name)))) return {};
+  if (isAuxiliary(vdev)) return { tone: 'degraded' };
+  return isVdevLost(vdev, failed)
+    ? { tone: 'failed', note: 'UNAVAIL' }
+    : { tone: 'degraded', note: 'DEGRADED' };
+}
+
+/** The group's heading: the vdev's name, after the keyword of its role. */
+function titleOf(lang: Lang, vdev: PoolVdev): string {
+  const isSingle = vdev.layout.type === 'disk';
+  if (isData(vdev)) return isSingle ? gameTexts(lang)('single') : vdevName(vdev);
+  return isSingle ? purposeOf(vdev) : `${purposeOf(vdev)} ${vdevName(vdev)}`;
 }
 
 export function groupsOf(
@@ -31,34 +53,48 @@ export function groupsOf(
   const states = {
     arriving: incomingDisksOf(move),
     leaving: outgoingDisksOf(move, position.pool.vdevs),
+    'standing-in': takeoversOf(pool, failed).map(({ spare }) => spare),
     failed,
   };
   const withState = (disk: DrawnDisk): DrawnDisk => ({
     ...disk,
-    state: (['failed', 'arriving', 'leaving'] as const).find((state) => states[state].includes(disk.name)),
+    state: STATES.find((state) => states[state].includes(disk.name)),
   });
   const placed = pool.free.filter(({ name }) => states.arriving.includes(name));
   const contents = contentsOf(pool);
+  const disksOf = (vdev: PoolVdev): DrawnDisk[] => [
+    ...(contents[pool.vdevs.indexOf(vdev)] ?? []),
+    ...(isTarget(move, vdev) ? placed : []),
+  ];
   // A previewed `zpool add` stays in the slot for a new vdev, so that more disks can be added to it.
-  const existing = pool.vdevs.filter(({ id }) => id < position.pool.nextId);
-  const added = move?.verb === 'add' ? [...contents.slice(existing.length).flat(), ...placed] : [];
-  const groups: DrawnGroup[] = [
-    ...existing.map(
-      (vdev, at): DrawnGroup => ({
+  const addition = move?.verb === 'add' ? move : undefined;
+  const existing = pool.vdevs.slice(0, addition && position.pool.vdevs.length).sort(byPurpose);
+  const groupOf = (vdev: PoolVdev): DrawnGroup[] => {
+    const members = existing.filter((other) => groupName(other) === groupName(vdev));
+    if (members[0] !== vdev) return [];
+    return [
+      {
         name: groupName(vdev),
         kind: 'vdev',
-        title: vdev.layout.type === 'disk' ? text('single') : vdevName(vdev),
+        ...purposeProperty(vdev),
+        title: titleOf(lang, vdev),
         note: isPreview && !position.pool.vdevs.includes(vdev) ? text('preview') : undefined,
-        ...healthOf(vdev, failed),
-        disks: [...(contents[at] ?? []), ...(isTarget(move, vdev) ? placed : [])],
-        bay: { label: 'attach', description: text('bay.attach', { name: vdevName(vdev) }) },
-      }),
-    ),
+        ...healthOf(members, failed),
+        disks: members.flatMap(disksOf),
+        bay: isAuxiliary(vdev)
+          ? undefined
+          : { label: 'attach', description: text('bay.attach', { name: vdevName(vdev) }) },
+      },
+    ];
+  };
+  const groups: DrawnGroup[] = [
+    ...existing.flatMap(groupOf),
     {
       name: NEW_VDEV.name,
       kind: 'new',
+      ...purposeProperty(addition ?? {}),
       title: text('newVdev'),
-      disks: added,
+      disks: addition ? [...contents.slice(existing.length).flat(), ...placed] : [],
       bay: { label: 'add', description: text('bay.add') },
     },
     {

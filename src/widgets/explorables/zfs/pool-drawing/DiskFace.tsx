@@ -1,8 +1,10 @@
 /**
  * Draws one disk with a height proportional to its size, showing its sectors and the space that its vdev cannot use.
  */
+import { LifeBuoy, NotebookPen, Tags, Zap } from 'lucide-preact';
 import type { JSX } from 'preact';
 import { rowsOf, type Scale } from '../../../../course/models/pool-design/blocks.ts';
+import type { Purpose } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { DrawnDisk } from './parts.ts';
 import { diskSizeText, drawingTexts, unusedText } from './texts.ts';
@@ -10,17 +12,21 @@ import { diskSizeText, drawingTexts, unusedText } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly disk: DrawnDisk;
+  readonly purpose: Purpose;
   readonly scale: Scale;
   readonly lostBlocks: readonly string[];
   /** A label for the action that picking this disk would trigger. */
   readonly action: string | undefined;
 }
 
-export function DiskFace({ lang, disk, scale, lostBlocks, action }: Props): JSX.Element {
+const SYMBOLS = { data: undefined, special: Tags, log: NotebookPen, cache: Zap, spare: LifeBuoy };
+
+export function DiskFace({ lang, disk, purpose, scale, lostBlocks, action }: Props): JSX.Element {
   const { name, sizeBytes, usableBytes = sizeBytes, sectors = [], state } = disk;
   const rows = rowsOf(sizeBytes, scale);
   const usableRows = rowsOf(usableBytes, scale);
   const tag = action ?? (state && drawingTexts(lang)(state));
+  const Icon = SYMBOLS[purpose];
   return (
     <>
       <span
@@ -32,6 +38,11 @@ export function DiskFace({ lang, disk, scale, lostBlocks, action }: Props): JSX.
           <span class="pool-unused">{rows - usableRows > 3 && <span>{unusedText(lang, disk)}</span>}</span>
         )}
         <span class="pool-sectors">
+          {Icon && (
+            <span class="pool-purpose" data-purpose={purpose}>
+              <Icon />
+            </span>
+          )}
           {sectors.map(({ label, block, isParity, isPadding }, row) => (
             <span
               key={isPadding ? row : label}

@@ -6,6 +6,7 @@ import { LogOut, Plus } from 'lucide-preact';
 import type { ComponentProps, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
+import { isAuxiliary, purposeOf } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { Disk, Disks, Vdev, Vdevs } from '../../../ui/drawings/Pool.tsx';
 import { DiskFace } from './DiskFace.tsx';
@@ -64,8 +65,9 @@ function Group({ group, ...props }: Props & { readonly group: DrawnGroup }): JSX
     <Vdev
       {...partAttributes(groupPart)}
       data-kind={kind}
+      data-purpose={purposeOf(group)}
       heading={kind === 'vdev' ? <b>{title}</b> : title}
-      selection={kind === 'vdev' ? selectionOf(groupPart) : undefined}
+      selection={kind === 'vdev' && !isAuxiliary(group) ? selectionOf(groupPart) : undefined}
       note={note && <span class="pool-note">{note}</span>}
       problem={problem}
       tone={tone}
@@ -84,7 +86,14 @@ function Group({ group, ...props }: Props & { readonly group: DrawnGroup }): JSX
               tone={disk.state === 'failed' ? 'failed' : undefined}
               selection={selectionOf(part, isCompact && at > 0 ? -1 : 0)}
             >
-              <DiskFace lang={lang} disk={disk} scale={scale} lostBlocks={lostBlocks} action={action} />
+              <DiskFace
+                lang={lang}
+                disk={disk}
+                purpose={purposeOf(group)}
+                scale={scale}
+                lostBlocks={lostBlocks}
+                action={action}
+              />
             </Disk>
           );
         })}

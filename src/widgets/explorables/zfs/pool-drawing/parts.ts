@@ -1,16 +1,20 @@
 /** The data types of the pool drawing, and helpers for its selectable parts. */
 import type { FilledDisk } from '../../../../course/models/pool-design/blocks.ts';
+import type { HasPurpose } from '../../../../course/models/pool-design/purpose.ts';
 import type { PlanDisk } from '../../../../simulator/zfs/planner/task.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 
 export interface DrawnDisk extends PlanDisk, Partial<Pick<FilledDisk, 'sectors' | 'usableBytes'>> {
   /** True for a placeholder that represents any disk of its size. */
   readonly isUnnamed?: boolean;
-  readonly state?: 'arriving' | 'leaving' | 'failed' | undefined;
+  readonly state?: 'arriving' | 'leaving' | 'failed' | 'standing-in' | undefined;
 }
 
-/** A group of disks in the drawing: a `vdev`, the slot for a `new` vdev, or the `free` disks outside the pool. */
-export interface DrawnGroup {
+/**
+ * A group of disks in the drawing: a `vdev`, the slot for a `new` vdev, or the `free` disks outside the pool. With a
+ * `purpose` other than data, each disk shows that role's symbol.
+ */
+export interface DrawnGroup extends HasPurpose {
   readonly name: string;
   readonly kind: 'vdev' | 'new' | 'free';
   readonly title: string;

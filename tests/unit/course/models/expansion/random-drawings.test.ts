@@ -6,6 +6,7 @@ import { isVdevLost, poolSurvival } from '../../../../../src/course/models/expan
 import { replayGame } from '../../../../../src/course/models/expansion/game.ts';
 import { allDisks } from '../../../../../src/course/models/expansion/pool.ts';
 import { lostBlocks } from '../../../../../src/course/models/pool-design/blocks.ts';
+import { isData } from '../../../../../src/course/models/pool-design/purpose.ts';
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
@@ -30,7 +31,7 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
         expect(namesOf(disks)).toEqual(namesOf(allDisks(start)));
         expect(storedSectors(disks)).toEqual(storedSectors(contentsOf(start).flat()));
 
-        const { vdevs } = scene.pool;
+        const vdevs = scene.pool.vdevs.filter(isData);
         const failures = [
           ...vdevs.flatMap((vdev) => subsets(namesOf(vdev.disks))),
           vdevs.map((vdev) => vdev.disks[0].name),

@@ -4,6 +4,7 @@ import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/
 import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';
 import { LAYOUTS, VDEV_TYPES } from '../../../../../src/course/models/expansion/move.ts';
 import { diskCatalogue } from '../../../../../src/course/models/pool-design/design.ts';
+import { purposes } from '../../../../../src/course/models/pool-design/purpose.ts';
 import {
   drop,
   EMPTY_DRAFT,
@@ -11,6 +12,7 @@ import {
   NEW_VDEV,
   OUTSIDE,
   pick,
+  suggestType,
 } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
 import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
@@ -19,18 +21,28 @@ import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-g
 const size = fc.constantFrom(...Object.values(diskCatalogue), 4e12, 240e9, 18e12);
 const row = fc.record({ type: fc.constantFrom('mirror', ...VDEV_TYPES), extra: fc.nat(2), size });
 
+const purpose = fc.constantFrom(...purposes.slice(1));
+const support = fc.record({ purpose, count: fc.integer({ min: 1, max: 2 }), size });
+
 const setups = fc
   .tuple(
     fc.array(row, { minLength: 1, maxLength: 3 }),
+    fc.array(support, { maxLength: 3 }),
     fc.array(size, { maxLength: 6 }),
     fc.integer({ min: 1, max: 95 }),
   )
-  .map(([rows, free, used]) => {
+  .map(([rows, supports, free, used]) => {
     const rack = [];
     const vdevs = rows.map(({ type, extra, size: bytes }) => ({
       layout: LAYOUTS[type],
       disks: Array.from({ length: (LAYOUTS[type].parity ?? 1) + 1 + extra }, () => rack.push(bytes) - 1),
     }));
+    for (const { purpose, count, size: bytes } of supports)
+      vdevs.push({
+        purpose,
+        layout: LAYOUTS[suggestType({ vdevs: [] }, { purpose }, count)],
+        disks: Array.from({ length: count }, () => rack.push(bytes) - 1),
+      });
     return { rack: [...rack, ...free], vdevs, used, ashift: 12 };
   });
 
@@ -46,6 +58,7 @@ const gesture = fc.record({
   to: fc.nat(),
   isDragged: fc.boolean(),
   runsAdd: fc.boolean(),
+  role: fc.option(purpose, { freq: 2 }),
   options: fc.record({ type: fc.constantFrom(...VDEV_TYPES), isForced: fc.boolean() }, { requiredKeys: [] }),
 });
 
@@ -55,11 +68,11 @@ export const gestures = fc.noBias(fc.array(gesture, { minLength: 50, maxLength: 
 export function* playGestures(game: Game, played) {
   let position = { ...replayGame(game), status: 'free' };
   let draft = EMPTY_DRAFT;
-  for (const { from, to, isDragged, runsAdd, options } of played) {
+  for (const { from, to, isDragged, runsAdd, role, options } of played) {
     const { pool } = position;
     const groups = groupsOf('en', gameViewOf(position, { draft }));
-    const handles = groups.flatMap(({ name, kind, disks }) => [
-      ...(kind === 'vdev' ? [{ kind: 'group', name }] : []),
+    const handles = groups.flatMap(({ name, kind, disks, bay }) => [
+      ...(kind === 'vdev' && bay ? [{ kind: 'group', name }] : []),
       ...disks.map((disk) => ({ kind: 'disk', name: disk.name })),
     ]);
     const places = [...handles, ...groups.flatMap(({ name }) => [{ kind: 'bay', name }, NEW_VDEV, OUTSIDE])];
@@ -68,7 +81,10 @@ export function* playGestures(game: Game, played) {
       ? drop(pool, grab(pool, draft, source), source, target)
       : pick(pool, pick(pool, draft, source), target);
     if (!draft.move || (draft.move.verb === 'add' && !runsAdd)) continue;
-    const move = draft.move.verb === 'add' ? { ...draft.move, ...options } : draft.move;
+    const typeFor = (disks) =>
+      role && { purpose: role, type: suggestType(pool, { purpose: role }, disks.length) };
+    const move =
+      draft.move.verb === 'add' ? { ...draft.move, ...options, ...typeFor(draft.move.disks) } : draft.move;
     const scene = gameViewOf(position, { draft: { selected: [], move } });
     yield { ...scene.attempt, scene };
     draft = EMPTY_DRAFT;

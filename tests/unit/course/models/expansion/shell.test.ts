@@ -7,12 +7,23 @@ import {
   rewrittenBytes,
   usableBytes,
 } from '../../../../../src/course/models/expansion/capacity.ts';
-import { isVdevLost } from '../../../../../src/course/models/expansion/failure.ts';
+import { commandsOf, scriptOf } from '../../../../../src/course/models/expansion/commands.ts';
+import { fatalLoss } from '../../../../../src/course/models/expansion/failure.ts';
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
-import { LEVEL_IDS } from '../../../../../src/course/models/expansion/levels.ts';
+import { initialPool, LEVEL_IDS, LEVELS } from '../../../../../src/course/models/expansion/levels.ts';
 import { formatMove, parseMove } from '../../../../../src/course/models/expansion/move.ts';
 import { EXAMPLES } from '../../../../../src/course/models/expansion/own-pool.ts';
-import { allDisks, isWidened, type Pool } from '../../../../../src/course/models/expansion/pool.ts';
+import {
+  allDisks,
+  byName,
+  isWidened,
+  type Pool,
+  vdevOfDisk,
+} from '../../../../../src/course/models/expansion/pool.ts';
+import { solve } from '../../../../../src/course/models/expansion/solver.ts';
+import { takeoversOf } from '../../../../../src/course/models/expansion/spares.ts';
+import { gameOfWay, WAY_IDS } from '../../../../../src/course/models/expansion/ways.ts';
+import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
@@ -25,40 +36,68 @@ import { games, gestures, playGestures } from './random-play.ts';
 
 const HOST = 'PMX1';
 
+const vdevNamed = (pool: Pool, name: string) =>
+  vdevOfDisk(pool, name) ?? pool.vdevs.find((vdev) => plannedName(vdev) === name);
+
 function shellWith(game: Game): Console {
   const { pool, conditions } = replayGame(game);
-  const disks = allDisks(pool).map(({ sizeBytes }) => sizeBytes);
+  const disks = allDisks(pool)
+    .sort(byName)
+    .map(({ sizeBytes }) => sizeBytes);
   const shell = new Console(zfsSandboxName('pair', { version: game.version, disks }));
   const create = poolSetupCommands(
     'tank',
-    pool.vdevs.map((vdev) => ({ ...vdev, purpose: 'data' })),
+    pool.vdevs.map((vdev) => ({ ...vdev, purpose: purposeOf(vdev) })),
   );
-  const setup = [
-    ...create,
-    'zpool set autoexpand=on tank',
-    `zfs create -o reservation=${conditions.usedBytes} tank/data`,
-  ];
+  const setup = [...create, `zfs create -o reservation=${conditions.usedBytes} tank/data`];
   expect(shell.run(HOST, setup).text).toBe('');
   return shell;
 }
 
 function expectSamePool(shell: Console, { vdevs }: Pool): void {
   const pool = poolByName(shell.world, HOST, 'tank');
-  const actual =
-    pool &&
-    liveTopLevels(pool).map(({ vdev, id }) => [
+  const actual = [
+    ...liveTopLevels(pool).map(({ vdev, id, allocationClass }) => [
+      allocationClass === 'normal' ? 'data' : allocationClass,
       vdevName(vdev, id),
-      leavesOf(vdev).map((leaf) => pathName(leaf)),
-    ]);
-  expect(vdevs.map((vdev) => [plannedName(vdev), vdev.disks.map(({ name }) => name)])).toEqual(actual);
+      ...leavesOf(vdev).map((leaf) => pathName(leaf)),
+    ]),
+    ...pool.caches.map(({ leaf }) => ['cache', pathName(leaf), pathName(leaf)]),
+    ...pool.spares.map(({ leaf }) => ['spare', pathName(leaf), pathName(leaf)]),
+  ];
+  const expected = vdevs.map((vdev) => [
+    purposeOf(vdev),
+    plannedName(vdev),
+    ...vdev.disks.map(({ name }) => name),
+  ]);
+  expect(expected.sort()).toEqual(actual.sort());
   const [used, available] = shell.run(HOST, 'zfs list -Hp -o used,avail tank').text.split('\t').map(Number);
   expect(listedBytes(vdevs)).toBe(used + available);
   if (!vdevs.some(isWidened)) expect(usableBytes(vdevs)).toBe(used + available);
   expect(usableBytes(vdevs)).toBeLessThanOrEqual(rewrittenBytes(vdevs));
 }
 
+/** Pulls disks one by one, and compares the pool's state and the spares that step in. Returns what it saw. */
+function expectSameFailure(shell: Console, pool: Pool, failed: readonly string[]): string[] {
+  for (const disk of failed) {
+    shell.fault({ kind: 'pull-disk', host: HOST, disk });
+    shell.advance(10);
+  }
+  shell.advance(30_000);
+  const hit = failed.map((name) => vdevOfDisk(pool, name));
+  const lost = fatalLoss(pool.vdevs, failed);
+  const state = lost ? 'SUSPENDED' : hit.every(isAuxiliary) ? 'ONLINE' : 'DEGRADED';
+  const { text } = shell.run(HOST, 'zpool status tank');
+  expect(text).toContain(`state: ${state}`);
+  if (lost) return [`${purposeOf(lost)} loses the pool`];
+  const spares = takeoversOf(pool, failed).map(({ spare }) => spare);
+  expect([...text.matchAll(/(\w+) +INUSE/g)].map(([, name]) => name).sort(), text).toEqual(spares.sort());
+  return [...hit.map((vdev) => `${purposeOf(vdev)} fails`), ...spares.map(() => 'spare steps in')];
+}
+
 it('agrees with zpool on layouts, refusals, capacities and failures', () => {
   const seen = new Set<string>();
+  const roles = new Set<string>();
   fc.assert(
     fc.property(
       games,
@@ -67,10 +106,15 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
       (game, played, victims) => {
         const shell = shellWith(game);
         let { pool } = replayGame(game);
-        for (const { move, result } of playGestures(game, played)) {
-          const command = formatMove(move);
+        for (const attempt of playGestures(game, played)) {
+          const { move, result } = attempt;
+          const commands = commandsOf(attempt);
+          const vdev = move.verb === 'add' ? move : vdevNamed(pool, move.target);
           seen.add(result.ok ? result.effect : result.rule);
-          expect(shell.run(HOST, command).text.trim(), command).toBe(result.ok ? '' : result.message);
+          roles.add(`${purposeOf(vdev)} ${move.verb} ${result.ok ? 'runs' : 'refused'}`);
+          expect(shell.run(HOST, commands).text.trim(), commands.join('; ')).toBe(
+            result.ok ? '' : result.message,
+          );
           if (!result.ok) continue;
           shell.run(HOST, 'zpool wait tank');
           shell.advance(10_000);
@@ -79,19 +123,48 @@ it('agrees with zpool on layouts, refusals, capacities and failures', () => {
         }
         const members = pool.vdevs.flatMap(({ disks }) => disks);
         const failed = [...new Set(victims.map((at) => members[at % members.length].name))];
-        for (const disk of failed) shell.fault({ kind: 'pull-disk', host: HOST, disk });
-        shell.advance(30_000);
-        const state = pool.vdevs.some((vdev) => isVdevLost(vdev, failed)) ? 'SUSPENDED' : 'DEGRADED';
-        expect(shell.run(HOST, 'zpool status tank').text).toContain(`state: ${state}`);
+        for (const outcome of expectSameFailure(shell, pool, failed)) roles.add(outcome);
       },
     ),
-    { seed: 63, numRuns: 100 },
+    { seed: 63, numRuns: 400 },
   );
-  const effects = 'add add-single attach expand replace replace-larger grow detach remove';
+  const effects =
+    'add add-single add-support attach expand replace replace-larger use-spare grow detach remove remove-special release';
   const rules =
-    'too-few mixed-sizes redundancy no-expansion too-small not-mirrored last-vdev no-space raidz-present';
+    'too-few mixed-sizes redundancy no-expansion too-small not-mirrored last-vdev no-space raidz-present auxiliary spare-for-data';
   expect(seen).toEqual(new Set(`${effects} ${rules}`.split(' ')));
-}, 120_000);
+  const each = (purposes: string, outcomes: readonly string[]) =>
+    purposes.split(' ').flatMap((purpose) => outcomes.map((outcome) => `${purpose} ${outcome}`));
+  const wanted = [
+    ...each('data special log cache spare', ['add runs', 'remove runs', 'fails']),
+    ...each('data special log', ['attach runs', 'detach runs', 'replace runs']),
+    ...each('data special', ['add refused', 'remove refused', 'loses the pool']),
+    ...each('cache spare', ['attach refused', 'replace refused']),
+    'spare steps in',
+  ];
+  expect(wanted.filter((outcome) => !roles.has(outcome))).toEqual([]);
+}, 180_000);
+
+it.each([
+  ...WAY_IDS.map((way) => [way, gameOfWay(way)]),
+  ...LEVEL_IDS.map((level) => {
+    const moves = solve(LEVELS[level], '2.4', initialPool(LEVELS[level]));
+    return [level, { level, version: '2.4', setup: EXAMPLES.raidz, moves }];
+  }),
+])('gives the capacity shown when the commands of "%s" are pasted into the shell', (_, game) => {
+  const shell = shellWith({ ...game, moves: [] });
+  const { history, pool } = replayGame(game);
+  expect(shell.run(HOST, [...scriptOf(history), 'zpool wait tank']).text).toBe('');
+  expectSamePool(shell, pool);
+});
+
+it.each([
+  ['2.1', "invalid vdev specification: unsupported 'special' device: raidz"],
+  ['2.4', ''],
+])('the shell of OpenZFS %s answers a special RAIDZ as upstream does', (version, answer) => {
+  const shell = shellWith({ level: 'second-raidz', version, setup: EXAMPLES.raidz, moves: [] });
+  expect(shell.run(HOST, 'zpool add tank special raidz1 sdd sde sdf').text.trim()).toBe(answer);
+});
 
 // Random play rarely gets this far.
 it('refuses a RAIDZ after a removal, as zpool does', () => {

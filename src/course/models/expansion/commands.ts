@@ -1,0 +1,41 @@
+/** The command lines that carry out the game's moves on a pool with default settings, so with `autoexpand=off`. */
+import { vdevBytes } from './capacity.ts';
+import type { Attempt } from './game.ts';
+import { POOL } from './levels.ts';
+import { formatMove } from './move.ts';
+import { vdevOfDisk } from './pool.ts';
+
+const WAIT = `zpool wait ${POOL}`;
+
+/** The commands that complete a `replace` or `detach`: they keep a spare in its place, and claim new space. */
+function followUpsOf({ before, move, result }: Attempt): string[] {
+  if (!result.ok || (move.verb !== 'replace' && move.verb !== 'detach')) return [];
+  const old = vdevOfDisk(before, move.target);
+  const changed = result.pool.vdevs.find((vdev) => !before.vdevs.includes(vdev));
+  const hasGrown = old && changed && vdevBytes(changed) > vdevBytes(old);
+  const incoming = 'disk' in move ? move.disk : undefined;
+  return [
+    ...(incoming && vdevOfDisk(before, incoming)
+      ? [formatMove({ verb: 'detach', target: move.target })]
+      : []),
+    ...(hasGrown ? [`zpool online -e ${POOL} ${incoming ?? changed.disks[0]?.name}`] : []),
+  ];
+}
+
+/** The lines of one move. What follows a `replace` must wait for its resilver. */
+export function commandsOf(attempt: Attempt): string[] {
+  const { move } = attempt;
+  const followUps = followUpsOf(attempt).map((command, at) =>
+    at === 0 && move.verb === 'replace' ? `${WAIT} && ${command}` : command,
+  );
+  return [formatMove(move), ...followUps];
+}
+
+/** The lines of several moves. Each move waits until the one before it has finished copying data. */
+export function scriptOf(attempts: readonly Attempt[]): string[] {
+  return attempts.flatMap((attempt, at) => {
+    const lines = commandsOf(attempt);
+    const isCopying = lines.length === 1 && ['attach', 'replace', 'remove'].includes(attempt.move.verb);
+    return isCopying && at < attempts.length - 1 ? [...lines, WAIT] : lines;
+  });
+}
