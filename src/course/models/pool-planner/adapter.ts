@@ -6,6 +6,7 @@ import { suggestTarget } from './target.ts';
 
 export const plannerAdapter: PoolAdapter<PlanRequest> = {
   maxDisks: limits.disks,
+  hasPurposes: true,
   fromPool(pool) {
     const problem = sizeProblem(pool, limits.disks);
     if (problem) return problem;

@@ -1,4 +1,4 @@
-/** The pool planner's input, as plain data: a starting pool, spare disks and the target layout. */
+/** The pool planner's input, as plain data: a starting pool, free disks and the target layout. */
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { type CatalogueDisk, diskCatalogue } from '../pool-design/design.ts';
 import type { VdevKind } from '../pool-design/edit.ts';
@@ -11,7 +11,7 @@ export interface PlanRequest extends Pick<PoolRows, 'places'> {
   readonly start: readonly VdevRow[];
   readonly free: readonly DiskRow[];
   readonly wanted: readonly VdevRow[];
-  /** The percentage of the starting pool's raw space that holds data. */
+  /** The percentage of the starting pool's usable space that holds data. */
   readonly used: number;
 }
 

@@ -1,4 +1,5 @@
 /** Suggests an initial target layout for a pool received from another tool. */
+import { isData } from '../pool-design/purpose.ts';
 import { diskCount, diskRow, type PoolRows, sizesOf, type VdevRow } from '../pool-design/rows.ts';
 import { limits } from './plan-request.ts';
 
@@ -44,14 +45,16 @@ const widenRaidz: Strategy = (vdevs, free) => {
  * Suggests a target layout, preferably one that the free disks allow. Otherwise it assumes more disks like those in
  * the pool, which the planner then reports as missing.
  */
-export function suggestTarget({ vdevs, free }: PoolRows): Target {
+export function suggestTarget({ vdevs: all, free }: PoolRows): Target {
+  const vdevs = all.filter(isData);
+  const others = all.filter((row) => !isData(row));
   const assumed = vdevs.map((row) => (row.kind === 'stripe' ? row : { ...row, sizes: [smallest(row)] }));
   for (const disks of [free, assumed]) {
     const sizes = disks.flatMap(sizesOf).sort((a, b) => a - b);
     for (const strategy of [mirrorSingleDisks, addMatchingVdev, widenRaidz]) {
-      const target = strategy(vdevs, sizes);
+      const target = strategy(vdevs, sizes)?.concat(others);
       if (target && diskCount(target) <= limits.disks) return target;
     }
   }
-  return vdevs;
+  return all;
 }

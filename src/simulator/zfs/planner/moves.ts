@@ -1,173 +1,170 @@
 /** Generates the planner's possible next steps, using the rules of the `zpool` operations. */
-import { addRefusal, attachRefusal, removeRefusal, type VdevShape } from '../next-moves.ts';
+import { addRefusal, attachRefusal, type MoveRefusal, removeRefusal } from '../next-moves.ts';
 import type { OpenZfsVersion } from '../types.ts';
-import { type ReplicationRefusal, replicationRefusals } from '../vdev/replication-level.ts';
-import { formatVdevSpec, vdevName } from './format.ts';
-import { onePerSize, type PlanState, smallestDiskBytes, takeSizes, vdevKey } from './state.ts';
-import type { PlanDisk, PlanStep, PlanTask, PlanVdev, WantedVdev } from './task.ts';
+import { addCommand, addObjections } from './add-command.ts';
+import { chooseDisks, isLarger, smallestFirst } from './disk-choice.ts';
+import { vdevName } from './format.ts';
+import { type Goal, hasParity, isAuxiliary } from './goal.ts';
+import { acceptsSize, listedBytes, newVdev, vdevBytes } from './space.ts';
+import { diskSizes, isEssential, onePerSize, type PlanState, purposeOf, shapeKey, vdevKey } from './state.ts';
+import type { PlanDisk, PlanStep, PlanVdev, SizedVdev, StepKind, WantedVdev } from './task.ts';
+
+export interface SearchState extends PlanState {
+  readonly vdevs: readonly SizedVdev[];
+}
 
 export interface PlannedMove {
-  readonly state: PlanState;
+  readonly state: SearchState;
   readonly step: PlanStep;
-  /** Search cost: 1 per command, more if it needs `-f`. */
+  /** The vdev that the step adds, removes or leaves behind. */
+  readonly vdev: SizedVdev;
+  /** Whether the vdev's disks now have room for more metaslabs. */
+  readonly makesRoom?: boolean;
+  /** Search cost: 1 per command, more if it is risky. */
   readonly cost: number;
 }
 
-/** The search cost of a command that needs `-f`. It is high so that forcing is the last resort. */
-const FORCED_COST = 4;
+/** The extra cost of `-f`. It is low, so that a plan never takes a detour just to silence a warning. */
+const FORCED_COST = 1;
+/** The extra cost of giving up redundancy, which makes that a last resort. */
+const RISK_COST = 3;
 
-function shapes(vdevs: readonly PlanVdev[]): readonly VdevShape[] {
-  return vdevs.map(({ layout, disks, ashift }) => ({ layout, disks: disks.length, ashift }));
+const isUnprotected = (vdev: Pick<PlanVdev, 'purpose' | 'layout'>): boolean =>
+  isEssential(vdev) && vdev.layout.type === 'disk';
+
+function move(
+  { task }: Goal,
+  state: SearchState,
+  vdev: SizedVdev,
+  step: Pick<PlanStep, 'kind' | 'command'> & Partial<PlanStep>,
+): PlannedMove {
+  const purpose = purposeOf(vdev);
+  const losesRedundancy = (step.kind === 'add' || step.kind === 'detach') && isUnprotected(vdev);
+  const isWanted = task.wanted.some((wanted) => purposeOf(wanted) === purpose && isUnprotected(wanted));
+  return {
+    state,
+    vdev,
+    step: { purpose, isReversible: true, isUnprotected: losesRedundancy, forced: [], ...step },
+    cost: losesRedundancy && !isWanted ? 1 + RISK_COST : 1,
+  };
 }
 
 function without(disks: readonly PlanDisk[], disk: PlanDisk): readonly PlanDisk[] {
   return disks.filter((other) => other !== disk);
 }
 
-function withVdev(state: PlanState, at: number, vdev: PlanVdev, free: readonly PlanDisk[]): PlanState {
-  return { ...state, vdevs: state.vdevs.map((old, index) => (index === at ? vdev : old)), free };
-}
-
-function step(kind: PlanStep['kind'], command: string, isReversible: boolean): PlanStep {
-  return { kind, command, isReversible, forced: [] };
-}
-
-function* attachMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanVdev): Generator<PlannedMove> {
-  const { layout, disks, ashift } = vdev;
-  if (attachRefusal({ layout, disks: disks.length, ashift }, task.version)) return;
-  const widest = Math.max(0, ...task.wanted.map(({ sizes }) => sizes.length));
-  if (disks.length >= widest) return;
-  const isParity = layout.type === 'raidz';
-  const partner = isParity ? vdevName(vdev) : (disks[0]?.name ?? '');
-  for (const disk of onePerSize(state.free)) {
-    if (disk.sizeBytes < smallestDiskBytes(vdev)) continue;
-    const grown: PlanVdev = {
-      ...vdev,
-      layout: isParity ? layout : { type: 'mirror' },
-      disks: [...disks, disk],
-    };
-    const command = `zpool attach ${task.pool} ${partner} ${disk.name}`;
-    yield {
-      state: withVdev(state, at, grown, without(state.free, disk)),
-      step: step(isParity ? 'expand' : 'attach', command, !isParity),
-      cost: 1,
-    };
-  }
-}
-
-function* detachMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanVdev): Generator<PlannedMove> {
-  if (vdev.layout.type !== 'mirror') return;
-  for (const disk of onePerSize(vdev.disks)) {
-    const disks = without(vdev.disks, disk);
-    const left: PlanVdev = { ...vdev, layout: disks.length === 1 ? { type: 'disk' } : vdev.layout, disks };
-    yield {
-      state: withVdev(state, at, left, [...state.free, disk]),
-      step: step('detach', `zpool detach ${task.pool} ${disk.name}`, true),
-      cost: 1,
-    };
-  }
-}
-
-function* replaceMoves(task: PlanTask, state: PlanState, at: number, vdev: PlanVdev): Generator<PlannedMove> {
-  for (const old of onePerSize(vdev.disks)) {
-    for (const disk of onePerSize(state.free)) {
-      if (disk.sizeBytes < smallestDiskBytes(vdev) || disk.sizeBytes === old.sizeBytes) continue;
+/** Replaces, attaches and detaches the disks of one vdev. Smaller disks come first, so the search prefers them. */
+function* diskMoves(goal: Goal, state: SearchState, vdev: SizedVdev): Generator<PlannedMove> {
+  const { pool, version, wanted } = goal.task;
+  const bytes = vdevBytes(vdev);
+  const change = (kind: StepKind, command: string, disks: readonly PlanDisk[]): PlannedMove => {
+    const type = disks.length === 1 ? 'disk' : 'mirror';
+    const changed: SizedVdev = { ...vdev, disks, layout: hasParity(vdev) ? vdev.layout : { type } };
+    const vdevs = state.vdevs.map((other) => (other === vdev ? changed : other));
+    const free = [...state.free, ...vdev.disks].filter((disk) => !disks.includes(disk));
+    const step = { kind, command, isReversible: kind !== 'expand' };
+    const makesRoom = kind !== 'expand' && vdevBytes(changed) > bytes;
+    return { ...move(goal, { ...state, vdevs, free }, changed, step), makesRoom };
+  };
+  const members = onePerSize(smallestFirst(vdev.disks));
+  const usable = onePerSize(smallestFirst(state.free)).filter((disk) => acceptsSize(vdev, disk.sizeBytes));
+  for (const disk of usable) {
+    for (const old of members.filter(({ sizeBytes }) => sizeBytes !== disk.sizeBytes)) {
       const disks = vdev.disks.map((member) => (member === old ? disk : member));
-      const grows = smallestDiskBytes({ disks }) > smallestDiskBytes(vdev);
-      yield {
-        state: withVdev(state, at, { ...vdev, disks }, [...without(state.free, disk), old]),
-        step: step('replace', `zpool replace ${task.pool} ${old.name} ${disk.name}`, !grows),
-        cost: 1,
-      };
+      yield change('replace', `zpool replace ${pool} ${old.name} ${disk.name}`, disks);
+    }
+  }
+  const isNarrow = wanted.some(
+    (to) => purposeOf(to) === purposeOf(vdev) && to.sizes.length > vdev.disks.length,
+  );
+  if (isNarrow && !attachRefusal({ ...vdev, disks: vdev.disks.length }, version)) {
+    const partner = hasParity(vdev) ? vdevName(vdev) : vdev.disks[0]?.name;
+    const kind = hasParity(vdev) ? 'expand' : 'attach';
+    for (const disk of usable)
+      yield change(kind, `zpool attach ${pool} ${partner} ${disk.name}`, [...vdev.disks, disk]);
+  }
+  if (vdev.layout.type !== 'mirror') return;
+  for (const disk of members.toReversed())
+    yield change('detach', `zpool detach ${pool} ${disk.name}`, without(vdev.disks, disk));
+}
+
+/** Vdevs that can be added to reach a wanted one: itself or, for a mirror, a subset that is completed by attaching. */
+function startingVdevs(wanted: WantedVdev): readonly WantedVdev[] {
+  if (wanted.layout.type !== 'mirror') return [wanted];
+  const sizes = wanted.sizes.toSorted((a, b) => b - a);
+  return sizes.map((_, left): WantedVdev => {
+    const kept = sizes.slice(left);
+    return { ...wanted, layout: kept.length === 1 ? { type: 'disk' } : wanted.layout, sizes: kept };
+  });
+}
+
+/** The closest disks for a new vdev, and then those of each larger size, which may all be equal and need no `-f`. */
+function* diskChoices(free: readonly PlanDisk[], sizes: readonly number[]): Generator<readonly PlanDisk[]> {
+  const floors = diskSizes(onePerSize(smallestFirst(free))).filter((one) =>
+    isLarger(one, Math.min(...sizes)),
+  );
+  for (const floor of [0, ...floors]) {
+    const raised = sizes.map((size) => Math.max(size, floor));
+    const disks = chooseDisks(free, raised).filter((disk) => disk !== undefined);
+    if (disks.length < sizes.length) return;
+    yield disks;
+  }
+}
+
+function* addMoves(goal: Goal, state: SearchState): Generator<PlannedMove> {
+  const { pool, version, start, wanted } = goal.task;
+  const shapes = new Map(wanted.flatMap(startingVdevs).map((shape) => [shapeKey(shape), shape]));
+  for (const { purpose, layout, sizes } of shapes.values()) {
+    if (addRefusal(layout, version)) continue;
+    for (const disks of diskChoices(state.free, sizes)) {
+      const vdev = newVdev({ id: state.nextId, purpose, layout, ashift: start[0]?.ashift ?? 12, disks });
+      const vdevs = [...state.vdevs, vdev];
+      const free = state.free.filter((disk) => !disks.includes(disk));
+      const forced = addObjections(state.vdevs, [vdev]);
+      const added = move(goal, { vdevs, free, nextId: state.nextId + (isAuxiliary(vdev) ? 0 : 1) }, vdev, {
+        kind: 'add',
+        command: addCommand(pool, [vdev], forced.length > 0),
+        isReversible: !isEssential(vdev) || goal.canEvacuate,
+        forced,
+      });
+      yield { ...added, cost: added.cost + (forced.length > 0 ? FORCED_COST : 0) };
     }
   }
 }
 
-/** Vdevs that can be added to reach a wanted one: itself or, for a mirror, a subset that is completed by attaching. */
-function startingVdevs({ layout, sizes }: WantedVdev): readonly WantedVdev[] {
-  if (layout.type !== 'mirror') return [{ layout, sizes }];
-  return sizes.map((_, left): WantedVdev => {
-    const kept = sizes.slice(left);
-    return { layout: kept.length === 1 ? { type: 'disk' } : layout, sizes: kept };
-  });
-}
-
-function refusalsToOverride(vdevs: readonly PlanVdev[], added: WantedVdev): readonly ReplicationRefusal[] {
-  const last = vdevs.at(-1);
-  // `zpool add` does not object to mixed sizes in a vdev that already exists.
-  const groups = [
-    ...(last ? [{ layout: last.layout, sizes: last.disks.map(() => smallestDiskBytes(last)) }] : []),
-    added,
-  ];
-  return replicationRefusals(groups);
-}
-
-function* addMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> {
-  for (const added of task.wanted.flatMap(startingVdevs)) {
-    const disks = takeSizes(state.free, added.sizes);
-    if (!disks || addRefusal(added.layout, task.version)) continue;
-    if (state.hasRemoved && 'parity' in added.layout) continue;
-    const ashift = state.vdevs[0]?.ashift ?? 12;
-    const vdev: PlanVdev = { id: state.nextId, layout: added.layout, ashift, disks: disks.taken };
-    const forced = refusalsToOverride(state.vdevs, added);
-    const words = formatVdevSpec(
-      added.layout,
-      disks.taken.map(({ name }) => name),
-    );
-    const vdevs = [...state.vdevs, vdev];
-    yield {
-      state: { ...state, vdevs, free: disks.left, nextId: state.nextId + 1 },
-      step: {
-        kind: 'add',
-        command: `zpool add ${forced.length > 0 ? '-f ' : ''}${task.pool} ${words}`,
-        isReversible: removeRefusal(shapes(vdevs), task.version) === undefined,
-        forced,
-      },
-      cost: forced.length > 0 ? FORCED_COST : 1,
-    };
-  }
-}
-
-/** A rough upper bound on the vdevs' capacity in bytes, used to rule out removals. */
-function capacityOf(vdevs: readonly PlanVdev[]): number {
-  return vdevs.reduce(
-    (sum, vdev) => sum + smallestDiskBytes(vdev) * (vdev.layout.type === 'raidz' ? vdev.disks.length : 1),
-    0,
+/** OpenZFS removes a data vdev only if as much space is available as the whole vdev provides. */
+function isRemovable({ task, canEvacuate }: Goal, { vdevs }: SearchState, vdev: SizedVdev): boolean {
+  if (!isEssential(vdev)) return true;
+  return (
+    canEvacuate && (vdev.purpose === 'special' || listedBytes(vdevs) - task.usedBytes >= vdevBytes(vdev))
   );
 }
 
-function* removeMoves(task: PlanTask, state: PlanState): Generator<PlannedMove> {
-  if (removeRefusal(shapes(state.vdevs), task.version)) return;
-  const keys = state.vdevs.map(vdevKey);
-  for (const [at, vdev] of state.vdevs.entries()) {
-    if (keys.indexOf(keys[at] ?? '') < at) continue;
-    const vdevs = state.vdevs.filter((other) => other !== vdev);
-    if (capacityOf(vdevs) < task.usedBytes) continue;
-    yield {
-      state: { ...state, vdevs, free: [...state.free, ...vdev.disks], hasRemoved: true },
-      step: step('remove', `zpool remove ${task.pool} ${vdevName(vdev)}`, true),
-      cost: 1,
-    };
-  }
+function removeMove(goal: Goal, state: SearchState, vdev: SizedVdev): PlannedMove {
+  const vdevs = state.vdevs.filter((other) => other !== vdev);
+  const command = `zpool remove ${goal.task.pool} ${vdevName(vdev)}`;
+  return move(goal, { ...state, vdevs, free: [...state.free, ...vdev.disks] }, vdev, {
+    kind: 'remove',
+    command,
+  });
 }
 
 /** Every allowed step that could lead to the wanted layout. Of identical vdevs, only the first is tried. */
-export function* movesFrom(task: PlanTask, state: PlanState): Generator<PlannedMove> {
+export function* movesFrom(goal: Goal, state: SearchState): Generator<PlannedMove> {
   const keys = state.vdevs.map(vdevKey);
-  for (const [at, vdev] of state.vdevs.entries()) {
-    if (keys.indexOf(keys[at] ?? '') < at) continue;
-    yield* attachMoves(task, state, at, vdev);
-    yield* detachMoves(task, state, at, vdev);
-    yield* replaceMoves(task, state, at, vdev);
-  }
-  yield* addMoves(task, state);
-  yield* removeMoves(task, state);
+  const distinct = state.vdevs.filter((vdev, at) => keys.indexOf(vdevKey(vdev)) === at);
+  for (const vdev of distinct) if (!isAuxiliary(vdev)) yield* diskMoves(goal, state, vdev);
+  yield* addMoves(goal, state);
+  for (const vdev of distinct) if (isRemovable(goal, state, vdev)) yield removeMove(goal, state, vdev);
 }
 
 /** Returns the reason why this version cannot remove a vdev from the pool, if there is one. */
 export function removalObstacle(
   vdevs: readonly PlanVdev[],
   version: OpenZfsVersion,
-): ReturnType<typeof removeRefusal> {
-  return removeRefusal(shapes(vdevs), version);
+): MoveRefusal | undefined {
+  return removeRefusal(
+    vdevs.map((vdev) => ({ ...vdev, disks: vdev.disks.length })),
+    version,
+  );
 }

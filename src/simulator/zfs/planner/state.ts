@@ -1,7 +1,6 @@
 /** The planner's search states and the keys that identify equivalent ones. */
-import type { Layout } from '../vdev/layout.ts';
 import { layoutKeyword } from './format.ts';
-import type { PlanDisk, PlanVdev, WantedVdev } from './task.ts';
+import type { PlanDisk, PlanVdev, VdevPurpose, WantedVdev } from './task.ts';
 
 export interface PlanState {
   readonly vdevs: readonly PlanVdev[];
@@ -12,8 +11,17 @@ export interface PlanState {
   readonly hasRemoved?: boolean;
 }
 
-function shapeKey(layout: Layout, sizes: readonly number[]): string {
-  return `${layoutKeyword(layout)} ${[...sizes].sort((a, b) => a - b).join(',')}`;
+export const purposeOf = ({ purpose }: Pick<PlanVdev, 'purpose'>): VdevPurpose => purpose ?? 'data';
+
+/** Whether the pool depends on the vdev. Log, cache and spare devices hold nothing permanent. */
+export const isEssential = (vdev: Pick<PlanVdev, 'purpose'>): boolean =>
+  purposeOf(vdev) === 'data' || purposeOf(vdev) === 'special';
+
+export const diskSizes = (disks: readonly PlanDisk[]): number[] => disks.map(({ sizeBytes }) => sizeBytes);
+
+/** A key that is equal for vdevs of the same purpose, layout and disk sizes. */
+export function shapeKey(vdev: WantedVdev): string {
+  return `${purposeOf(vdev)} ${layoutKeyword(vdev.layout)} ${vdev.sizes.toSorted((a, b) => a - b).join(',')}`;
 }
 
 /** The cache for `vdevKey`. Vdevs are immutable and mostly shared between states. */
@@ -22,8 +30,7 @@ const vdevKeys = new WeakMap<PlanVdev, string>();
 export function vdevKey(vdev: PlanVdev): string {
   const known = vdevKeys.get(vdev);
   if (known !== undefined) return known;
-  const sizes = vdev.disks.map(({ sizeBytes }) => sizeBytes);
-  const key = shapeKey(vdev.layout, sizes);
+  const key = shapeKey({ ...vdev, sizes: diskSizes(vdev.disks) });
   vdevKeys.set(vdev, key);
   return key;
 }
@@ -38,32 +45,9 @@ export function stateKey(state: PlanState): string {
   return (state.hasRemoved ? 'removed|' : '') + poolKey(state);
 }
 
-export function wantedKey(wanted: readonly WantedVdev[]): string {
-  return wanted
-    .map(({ layout, sizes }) => shapeKey(layout, sizes))
-    .sort()
-    .join('|');
-}
-
 /** The first disk of each size. */
 export function onePerSize(disks: readonly PlanDisk[]): readonly PlanDisk[] {
   return disks.filter((disk, at) => disks.findIndex(({ sizeBytes }) => sizeBytes === disk.sizeBytes) === at);
-}
-
-/** Picks one disk for each of these sizes, and returns them and the remaining disks. Undefined if a size is missing. */
-export function takeSizes(
-  disks: readonly PlanDisk[],
-  sizes: readonly number[],
-): { readonly taken: readonly PlanDisk[]; readonly left: readonly PlanDisk[] } | undefined {
-  const left = [...disks];
-  const taken: PlanDisk[] = [];
-  for (const size of sizes) {
-    const at = left.findIndex(({ sizeBytes }) => sizeBytes === size);
-    const [disk] = at < 0 ? [] : left.splice(at, 1);
-    if (!disk) return undefined;
-    taken.push(disk);
-  }
-  return { taken, left };
 }
 
 export function smallestDiskBytes({ disks }: Pick<PlanVdev, 'disks'>): number {

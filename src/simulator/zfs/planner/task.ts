@@ -2,7 +2,7 @@
 
 import type { MoveRefusal } from '../next-moves.ts';
 import type { OpenZfsVersion } from '../types.ts';
-import type { Layout } from '../vdev/layout.ts';
+import type { Layout, TopLevelVdev } from '../vdev/layout.ts';
 import type { ReplicationRefusal } from '../vdev/replication-level.ts';
 
 export interface PlanDisk {
@@ -11,8 +11,13 @@ export interface PlanDisk {
   readonly sizeBytes: number;
 }
 
-/** A top-level vdev for data with its disks. */
+/** What a vdev is for. A cache device or a spare is always a single disk. */
+export type VdevPurpose = 'data' | 'special' | 'log' | 'cache' | 'spare';
+
+/** A top-level vdev with its disks. */
 export interface PlanVdev {
+  /** The default is `data`. */
+  readonly purpose?: VdevPurpose | undefined;
   /** The number in the vdev's name, such as 0 in `mirror-0`. */
   readonly id: number;
   readonly layout: Layout;
@@ -20,8 +25,15 @@ export interface PlanVdev {
   readonly disks: readonly PlanDisk[];
 }
 
-/** A vdev of the target layout. Any disks of these sizes will do. */
+export interface SizedVdev extends PlanVdev {
+  /** The geometry at creation, which fixes the metaslab size and the parity share that `zfs list` assumes. */
+  readonly created: TopLevelVdev;
+}
+
+/** A vdev of the target layout. Larger disks will do if these sizes are not available. */
 export interface WantedVdev {
+  /** The default is `data`. */
+  readonly purpose?: VdevPurpose | undefined;
   readonly layout: Layout;
   readonly sizes: readonly number[];
 }
@@ -34,7 +46,7 @@ export interface PlanTask {
   /** Disks that are not in the pool. */
   readonly free: readonly PlanDisk[];
   readonly wanted: readonly WantedVdev[];
-  /** Raw bytes of data in the pool. They must still fit after a vdev is removed. */
+  /** The bytes in use, as `zfs list` counts them. They must still fit after a vdev is removed. */
   readonly usedBytes: number;
 }
 
@@ -43,16 +55,19 @@ export type StepKind = 'attach' | 'expand' | 'detach' | 'add' | 'replace' | 'rem
 
 export interface PlanStep {
   readonly kind: StepKind;
+  readonly purpose: VdevPurpose;
   readonly command: string;
   /** Can a later command undo it? */
   readonly isReversible: boolean;
+  /** Does it leave a data or special vdev without redundancy? */
+  readonly isUnprotected: boolean;
   /** The checks that the command overrides with `-f`. */
   readonly forced: readonly ReplicationRefusal[];
 }
 
 /** A reason why the target layout cannot be reached. */
 export type Obstacle =
-  /** A plan exists, but needs at least this version of OpenZFS. */
+  /** The change needs at least this version of OpenZFS. */
   | { readonly rule: 'plan.needs-version'; readonly version: OpenZfsVersion }
   /** A raidz or dRAID vdev cannot be removed, nor converted to any of the wanted ones. */
   | {
@@ -61,11 +76,22 @@ export type Obstacle =
       readonly because: 'parity' | 'width' | 'layout';
     }
   /** A vdev that is not wanted cannot be removed. */
-  | { readonly rule: 'plan.vdev-stays'; readonly vdev: string; readonly refusal: MoveRefusal }
-  /** There are too few disks of this size. */
+  | {
+      readonly rule: 'plan.vdev-stays';
+      readonly vdev: string;
+      readonly purpose: VdevPurpose;
+      readonly refusal: MoveRefusal;
+    }
+  /** A vdev would have to be removed and a raidz or dRAID added, but each rules out the other. */
+  | { readonly rule: 'plan.removal-and-parity'; readonly vdev: string }
+  /** There are too few disks of this size or larger. */
   | { readonly rule: 'plan.disks-missing'; readonly sizeBytes: number; readonly missing: number }
-  /** Members can be replaced by larger disks only. */
-  | { readonly rule: 'plan.smaller-disks' }
+  /** The vdev accepts no disks smaller than `sizeBytes`, although the target names some. */
+  | { readonly rule: 'plan.smaller-disks'; readonly vdev: string; readonly sizeBytes: number }
+  /** The other vdevs have no room for the data of one that must be removed. */
+  | { readonly rule: 'plan.no-space' }
+  /** A plan exists with one more free disk of this size. */
+  | { readonly rule: 'plan.needs-free-disk'; readonly sizeBytes: number }
   /** The search found no plan, and no specific reason applies. */
   | { readonly rule: 'plan.exhausted' }
   /** The search reached its limit. */
@@ -76,8 +102,21 @@ export interface Rebuild {
   readonly commands: readonly string[];
   /** Additional disks needed; 0 if enough are free. */
   readonly missingDisks: number;
+  /** The new pool. Disks that are missing have the wanted size. */
+  readonly vdevs: readonly SizedVdev[];
+}
+
+/** A vdev of the finished pool, and the vdev of the target that it stands for. */
+export interface ReachedVdev extends SizedVdev {
+  readonly wanted: WantedVdev;
 }
 
 export type PlanAnswer =
-  | { readonly ok: true; readonly steps: readonly PlanStep[] }
-  | { readonly ok: false; readonly obstacles: readonly Obstacle[]; readonly rebuild: Rebuild };
+  | { readonly ok: true; readonly steps: readonly PlanStep[]; readonly vdevs: readonly ReachedVdev[] }
+  | {
+      readonly ok: false;
+      /** Whether the obstacles rule out every plan. Otherwise the search merely found none. */
+      readonly isProven: boolean;
+      readonly obstacles: readonly Obstacle[];
+      readonly rebuild: Rebuild;
+    };

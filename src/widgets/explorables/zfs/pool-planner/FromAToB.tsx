@@ -1,11 +1,10 @@
 /** The pool planner: finds the `zpool` commands that turn the current pool (A) into a target pool (B). */
-import { versions } from '../../../../course/models/pool-design/design.ts';
+import { diskCount } from '../../../../course/models/pool-design/rows.ts';
 import { plannerAdapter } from '../../../../course/models/pool-planner/adapter.ts';
+import { disksToBuy } from '../../../../course/models/pool-planner/outcome.ts';
+import { limits, type PuzzleName, puzzles } from '../../../../course/models/pool-planner/plan-request.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
-import { Select } from '../../../ui/controls/Select.tsx';
-import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
@@ -13,14 +12,14 @@ import { terminalLink } from '../../../workbench/scene/zfs-sandbox-link.ts';
 import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { Answer } from './Answer.tsx';
 import { summaryText } from './answer-text.ts';
-import { plannerSandboxStart } from './terminal-start.ts';
-import './from-a-to-b.css';
-import { limits, type PuzzleName, puzzles } from '../../../../course/models/pool-planner/plan-request.ts';
+import { Headline } from './Headline.tsx';
 import { PlanRequestEditor } from './PlanRequestEditor.tsx';
 import { Pools } from './Pools.tsx';
 import { planRequestCodec } from './settings.ts';
+import { plannerSandboxStart } from './terminal-start.ts';
 import { plannerTexts } from './texts.ts';
 import { usePlanView } from './usePlanView.ts';
+import './from-a-to-b.css';
 
 interface FromAToBProps {
   readonly lang: Lang;
@@ -28,16 +27,25 @@ interface FromAToBProps {
   readonly id?: string;
 }
 
-/** OpenZFS versions without and with RAIDZ expansion. */
-const VERSION_STEPS = ['2.1', '2.3'] as const;
-
 function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps) {
   const text = plannerTexts(lang);
   const linked = useLinkedSettings(planRequestCodec(id, puzzles[puzzle]));
-  const { settings: request, field } = linked;
+  const { settings: request } = linked;
   const { notice } = usePoolHandover(lang, linked, plannerAdapter);
   const view = usePlanView(request);
-  const problems = view?.kind === 'unclear' ? view.problems : [];
+  const answered = view?.kind === 'answer' ? view : undefined;
+  const free = [...request.free, ...(answered ? disksToBuy(answered.answer) : [])];
+  const canAddMissing =
+    free.length > request.free.length && diskCount([...request.start, ...free]) <= limits.disks;
+  const addMissing = (): void => {
+    linked.update({ free });
+    // The button goes away, so the focus moves to the new row.
+    requestAnimationFrame(() =>
+      document
+        .getElementById(`${linked.field('free').id}-${free.length}-count`)
+        ?.focus({ preventScroll: true }),
+    );
+  };
   return (
     <LinkedFrame
       lang={lang}
@@ -54,34 +62,17 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
         />
       }
       notice={notice}
+      controls={<PlanRequestEditor key={linked.round} lang={lang} linked={linked} />}
+      headline={<Headline lang={lang} view={view} />}
       stageClass="ab"
-      details={
-        <Disclosure title={text('edit')} note={text('usedNote', { used: request.used })}>
-          <PlanRequestEditor key={linked.round} lang={lang} linked={linked} />
-        </Disclosure>
-      }
       summary={view ? summaryText(lang, request, view) : text('searching')}
-      terminal={
-        view?.kind === 'answer'
-          ? { ...terminalLink(lang, plannerSandboxStart(request)), lines: [] }
-          : undefined
-      }
+      terminal={answered && { ...terminalLink(lang, plannerSandboxStart(request)), lines: [] }}
     >
-      <Pools lang={lang} request={request} problems={problems} />
-      <div>
-        <Select {...field('version')} label={text('version')} options={versions} />
-        <ClickerSteps values={VERSION_STEPS} current={request.version} onChange={field('version').onChange} />
-      </div>
-      {view?.kind === 'answer' ? (
-        <div class="ab-answer">
-          <Answer lang={lang} answer={view.answer} />
-        </div>
-      ) : (
-        <p class="ab-unclear">
-          {view?.isTooLarge
-            ? text('tooLarge', { limit: limits.disks })
-            : text(view ? 'happened.unclear' : 'searching')}
-        </p>
+      {answered && (
+        <>
+          <Answer lang={lang} view={answered} onAddMissing={canAddMissing ? addMissing : undefined} />
+          <Pools lang={lang} view={answered} />
+        </>
       )}
     </LinkedFrame>
   );

@@ -51,7 +51,7 @@ describe('the puzzles of the course', () => {
     expect(old).toMatchObject({
       ok: false,
       obstacles: [{ rule: 'plan.needs-version', version: '2.3' }],
-      rebuild: { missingDisks: 5 },
+      rebuild: { missingDisks: 3 },
     });
     const steps = planPool(task(given));
     expect(steps.ok && steps.steps.every(({ isReversible }) => !isReversible)).toBe(true);

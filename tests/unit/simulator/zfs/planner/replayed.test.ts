@@ -1,135 +1,130 @@
-/** Runs the planner's commands in a shell and checks that they produce the wanted pool. */
+/** Types the planner's commands into the simulated shell, on a pool with default properties. */
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
-import { taskOf } from '../../../../../src/course/models/pool-planner/model.ts';
-import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
-import { formatVdevSpec } from '../../../../../src/simulator/zfs/planner/format.ts';
-import { planPool } from '../../../../../src/simulator/zfs/planner/plan.ts';
-import type { PlanDisk, PlanTask, PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
+import { expect, it } from 'vitest';
+import { runSync } from '../../../../../src/course/base/task.ts';
+import { type AnswerView, plannerView } from '../../../../../src/course/models/pool-planner/model.ts';
+import { capacityChange } from '../../../../../src/course/models/pool-planner/outcome.ts';
+import {
+  type PlanRequest,
+  puzzleNames,
+  puzzles,
+} from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
+import { isLarger } from '../../../../../src/simulator/zfs/planner/disk-choice.ts';
+import { layoutKeyword, vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
+import { diskSizes, purposeOf } from '../../../../../src/simulator/zfs/planner/state.ts';
+import type { PlanVdev, ReachedVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
-import type { Layout } from '../../../../../src/simulator/zfs/vdev/layout.ts';
-import { layoutOf, leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
+import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
+import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';
+import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
 import { Console } from '../../../shell/programs/system/console.ts';
+import { requests } from './random-requests.ts';
 
 const HOST = 'PMX1';
 
-function machineWith(disks: readonly PlanDisk[], version: PlanTask['version']): Console {
-  const on = new Console('pair');
-  const machine = on.world.hardware.hosts[HOST];
-  const zfs = on.world.zfs[HOST];
-  if (!machine || !zfs) throw new Error('there is no such host');
-  machine.disks.length = 0;
-  for (const { name, sizeBytes } of disks)
-    machine.disks.push({ device: name, byId: `wwn-${name}`, serial: name, sizeBytes, sectorBytes: 512 });
-  Object.assign(zfs, { version });
-  return on;
+function listedBytes(shell: Console): number {
+  const [used, available] = shell.run(HOST, 'zfs list -Hp -o used,avail tank').text.split('\t').map(Number);
+  return used + available;
 }
 
-/** Describes each vdev by type and disk sizes, such as `mirror 4000787030016 4000787030016`, and sorts the result. */
-function shape(vdevs: readonly { readonly layout: Layout; readonly sizes: readonly number[] }[]): string[] {
-  return vdevs
-    .map(({ layout, sizes }) => formatVdevSpec(layout, [...sizes].sort((a, b) => a - b).map(String)))
-    .sort();
+function shellWith(request: PlanRequest, view: AnswerView): Console {
+  const { bench, lines = [] } = plannerSandboxStart(request);
+  const shell = new Console(zfsSandboxName('pair', bench));
+  expect(shell.run(HOST, [...lines]).text).toBe('');
+  expect(shell.run(HOST, 'zpool get -H -o value autoexpand tank').text.trim()).toBe('off');
+  expect(listedBytes(shell)).toBe(capacityChange(view).beforeBytes);
+  return shell;
 }
 
-function madeShape(on: Console): string[] {
-  const pool = poolByName(on.world, HOST, 'tank');
-  const disks = on.world.hardware.hosts[HOST]?.disks ?? [];
-  const sizeOf = (path: string) =>
-    disks.find(({ device }) => path.replace(/^\/dev\//, '').replace(/\d+$/, '') === device)?.sizeBytes ?? 0;
-  return shape(
-    (pool ? liveTopLevels(pool) : []).map(({ vdev }) => ({
-      layout: layoutOf(vdev),
-      sizes: leavesOf(vdev).map(({ path }) => sizeOf(path)),
-    })),
-  );
+function type(shell: Console, command: string): void {
+  if (/^zpool \w+ -f/.test(command))
+    expect(shell.run(HOST, command.replace('-f', '-n')).text, command).toContain("use '-f' to override");
+  expect(shell.run(HOST, command), command).toMatchObject({ text: '', exitCode: 0 });
+  shell.run(HOST, 'zpool wait tank');
+  shell.advance(10_000);
 }
 
-/**
- * Runs a plan, waiting for each command's work to finish. Returns the resulting and the wanted layout, or undefined
- * if there is no plan.
- */
-function typePlan(task: PlanTask): { readonly made: string[]; readonly wanted: string[] } | undefined {
-  const answer = planPool(task);
-  if (!answer.ok) return undefined;
-  const on = machineWith([...task.start.flatMap(({ disks }) => disks), ...task.free], task.version);
-  const start = task.start.map(({ layout, disks }) =>
-    formatVdevSpec(
-      layout,
-      disks.map(({ name }) => name),
-    ),
-  );
-  // Add the vdevs one at a time: a single disk after "mirror" would become a member of that mirror.
-  for (const [at, words] of start.entries()) {
-    const command = at === 0 ? 'zpool create -f -o ashift=12' : 'zpool add -f';
-    expect(on.run(HOST, `${command} tank ${words}`)).toMatchObject({ text: '' });
-  }
-  for (const { command } of answer.steps) {
-    expect(on.run(HOST, command), command).toMatchObject({ text: '', exitCode: 0 });
-    on.run(HOST, 'zpool wait tank');
-    on.advance(2000);
-  }
-  return { made: madeShape(on), wanted: shape(task.wanted) };
-}
-
-describe('an executed plan', () => {
-  it.each(puzzleNames)('for the puzzle %s produces the wanted pool', (name) => {
-    const typed = typePlan(taskOf({ ...puzzles[name], version: '2.4' }));
-    const isPossible = name !== 'undo-raidz' && name !== 'parity';
-    expect(typed !== undefined).toBe(isPossible);
-    expect(typed?.made).toEqual(typed?.wanted);
+function actualLayout(shell: Console): string[] {
+  const pool = poolByName(shell.world, HOST, 'tank');
+  if (!pool) return [];
+  const vdevs = liveTopLevels(pool).map(({ vdev, id, allocationClass }) => {
+    const disks = leavesOf(vdev).map((leaf) => pathName(leaf));
+    const name = vdevName(vdev, id).replace(/:\d+c/, '');
+    return `${allocationClass.replace('normal', 'data')} ${name}: ${disks}`;
   });
+  const singles = (purpose: string, list: typeof pool.spares): string[] =>
+    list.map(({ leaf }) => `${purpose} ${pathName(leaf)}: ${pathName(leaf)}`);
+  return [...vdevs, ...singles('cache', pool.caches), ...singles('spare', pool.spares)].sort();
+}
 
-  it('between two random layouts produces the wanted pool', () => {
-    const SIZES = [960_197_124_096, 4_000_787_030_016] as const;
-    const kinds: readonly Layout[] = [
-      { type: 'disk' },
-      { type: 'mirror' },
-      { type: 'raidz', parity: 1 },
-      { type: 'raidz', parity: 2 },
-    ];
-    const least: Readonly<Record<string, number>> = { disk: 1, mirror: 2 };
-    const vdev = fc
-      .record({ layout: fc.constantFrom(...kinds), more: fc.nat(1), size: fc.constantFrom(...SIZES) })
-      .map(({ layout, more, size }) => {
-        const parity = layout.type === 'raidz' ? layout.parity : 0;
-        const count = layout.type === 'disk' ? 1 : (least[layout.type] ?? parity + 1) + more;
-        return { layout, sizes: Array.from({ length: count }, () => size) };
-      });
-    const journey = fc.record({
-      start: fc.array(vdev, { minLength: 1, maxLength: 2 }),
-      free: fc.array(fc.constantFrom(...SIZES), { maxLength: 3 }),
-      wanted: fc.array(vdev, { minLength: 1, maxLength: 3 }),
-    });
-    let plans = 0;
-    fc.assert(
-      fc.property(journey, ({ start, free, wanted }) => {
-        let next = 0;
-        const named = (sizeBytes: number): PlanDisk => ({
-          name: `sd${String.fromCharCode(97 + next++)}`,
-          sizeBytes,
-        });
-        const vdevs: PlanVdev[] = start.map(({ layout, sizes }, id) => ({
-          id,
-          layout,
-          ashift: 12,
-          disks: sizes.map(named),
-        }));
-        const task: PlanTask = {
-          pool: 'tank',
-          version: '2.4',
-          start: vdevs,
-          free: free.map(named),
-          wanted,
-          usedBytes: 0,
-        };
-        const typed = typePlan(task);
-        if (!typed) return;
-        plans++;
-        expect(typed.made).toEqual(typed.wanted);
-      }),
-      { numRuns: 3000, seed: 4 },
-    );
-    expect(plans).toBeGreaterThan(150);
-  }, 120_000);
+const promisedLayout = (vdevs: readonly PlanVdev[]): string[] =>
+  vdevs
+    .map((vdev) => `${purposeOf(vdev)} ${plannedName(vdev)}: ${vdev.disks.map(({ name }) => name)}`)
+    .sort();
+
+function expectTarget({ task }: AnswerView, vdevs: readonly ReachedVdev[]): void {
+  expect(vdevs).toHaveLength(task.wanted.length);
+  expect(new Set(vdevs.map(({ wanted }) => wanted))).toEqual(new Set(task.wanted));
+  for (const { wanted, ...vdev } of vdevs) {
+    expect([purposeOf(vdev), layoutKeyword(vdev.layout)]).toEqual([
+      purposeOf(wanted),
+      layoutKeyword(wanted.layout),
+    ]);
+    const sizes = diskSizes(vdev.disks).sort((a, b) => a - b);
+    const tooSmall = wanted.sizes.toSorted((a, b) => a - b).map((size, at) => isLarger(size, sizes[at]));
+    expect(tooSmall).toEqual(sizes.map(() => false));
+  }
+}
+
+/** Types the plan or the move to a new pool, and returns what was tried. */
+function replay(request: PlanRequest): string[] {
+  const view = runSync(plannerView(request));
+  if (view.kind !== 'answer') return [];
+  const { answer, task } = view;
+  if (!answer.ok && answer.rebuild.missingDisks > 0) return [];
+  const shell = shellWith(request, view);
+  if (answer.ok) {
+    expectTarget(view, answer.vdevs);
+    expect(shell.run(HOST, `zfs create -o reservation=${task.usedBytes} tank/data`).text).toBe('');
+  }
+  const commands = answer.ok ? answer.steps.map(({ command }) => command) : answer.rebuild.commands;
+  for (const command of commands) type(shell, command);
+  expect(actualLayout(shell)).toEqual(promisedLayout(answer.ok ? answer.vdevs : answer.rebuild.vdevs));
+  expect(listedBytes(shell)).toBe(capacityChange(view).listedBytes);
+  if (!answer.ok) return ['rebuild'];
+  return answer.steps.map(({ kind, purpose, forced }) =>
+    forced.length > 0 ? 'forced' : `${kind} ${purpose}`,
+  );
+}
+
+it.each(puzzleNames)('the plan for the puzzle %s works', (name) => {
+  const isPossible = name !== 'undo-raidz' && name !== 'parity';
+  expect(replay({ ...puzzles[name], version: '2.4' }).length > 0).toBe(isPossible);
 });
+
+it('a RAIDZ2 is widened with disks of two sizes', () => {
+  const start = { kind: 'raidz2', count: 4, sizes: [20e12] } as const;
+  const free = [20e12, 22e12].map((size) => ({ count: 2, sizes: [size] }));
+  const request = { ...puzzles.grow, start: [start], free, wanted: [{ ...start, count: 8 }] };
+  expect(replay(request)).toEqual(Array(4).fill('expand data'));
+});
+
+it('random plans give the promised layout, and the promised capacity to the byte', () => {
+  const seen = new Set<string>();
+  fc.assert(
+    fc.property(requests, (request) => {
+      for (const step of replay(request)) seen.add(step);
+    }),
+    { numRuns: 600, seed: 4 },
+  );
+  const steps = (kinds: string, purposes: string): string[] =>
+    kinds.split(' ').flatMap((kind) => purposes.split(' ').map((purpose) => `${kind} ${purpose}`));
+  expect([...seen]).toEqual(
+    expect.arrayContaining([
+      ...steps('add remove', 'data special log cache spare'),
+      ...steps('attach detach replace grow', 'data special log'),
+      ...['expand data', 'forced', 'rebuild'],
+    ]),
+  );
+}, 120_000);

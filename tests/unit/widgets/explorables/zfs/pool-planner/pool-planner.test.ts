@@ -50,7 +50,7 @@ describe('the puzzles of the course', () => {
     const request = { ...puzzles.expand, version: '2.3' } as const;
     expect(outcome(request)).toEqual(['zpool attach tank raidz1-0 sdd', 'zpool attach tank raidz1-0 sde']);
     expect(plain(summaryText('de', request, planView(request)))).toBe(
-      'Aus „RAIDZ1, 3 × 4 TB“ soll „RAIDZ1, 5 × 4 TB“ werden, mit OpenZFS 2.3. Es geht mit 2 Befehlen. Davon nicht umkehrbar: 2.',
+      'Aus „RAIDZ1, 3 × 4 TB“ soll „RAIDZ1, 5 × 4 TB“ werden, mit OpenZFS 2.3. Es geht mit 2 Befehlen. Davon nicht umkehrbar: 2. Nutzbar sind heute 7,85 TB und danach 14,9 TB.',
     );
   });
 
@@ -72,11 +72,12 @@ describe('an invalid plan request', () => {
       ...puzzles.grow,
       wanted: [{ kind: 'raidz3', count: 2, sizes: [diskCatalogue.hdd4] }],
     });
-    expect(narrow.kind === 'unclear' && narrow.problems).toMatchObject([
-      { side: 'wanted', row: 0, refusal: { rule: 'spec.too-few-devices' } },
-    ]);
+    expect(narrow.kind === 'unclear' && narrow.problem.rule).toBe('spec.too-few-devices');
     const free = Array.from({ length: 3 }, () => ({ count: 8, sizes: [diskCatalogue.hdd4] }) as const);
-    expect(planView({ ...puzzles.grow, free })).toMatchObject({ kind: 'unclear', isTooLarge: true });
+    expect(planView({ ...puzzles.grow, free })).toMatchObject({ problem: { rule: 'request.too-large' } });
+    const special = { ...puzzles.grow.start[0], purpose: 'special' } as const;
+    const old = { ...puzzles.grow, version: '0.7', wanted: [...puzzles.grow.start, special] } as const;
+    expect(planView(old)).toMatchObject({ problem: { rule: 'request.no-special' } });
   });
 });
 
@@ -85,9 +86,18 @@ const sizes = fc.array(fc.constantFrom(...Object.values(diskCatalogue), 6e12), {
   maxLength: 2,
 });
 const count = fc.integer({ min: 1, max: 8 });
-const vdevRows = fc.array(fc.record({ kind: fc.constantFrom(...vdevKinds), count, sizes }), {
-  maxLength: 4,
-});
+const vdevRows = fc.array(
+  fc.oneof(
+    { weight: 3, arbitrary: fc.record({ kind: fc.constantFrom(...vdevKinds), count, sizes }) },
+    fc.record({
+      purpose: fc.constantFrom('special', 'log', 'cache', 'spare'),
+      kind: fc.constant('stripe'),
+      count,
+      sizes,
+    }),
+  ),
+  { maxLength: 4 },
+);
 const anyRequest: fc.Arbitrary<PlanRequest> = fc.record({
   version: fc.constantFrom(...versions),
   ashift: fc.constantFrom(9, 12),
@@ -142,6 +152,8 @@ describe('any plan request', () => {
     ['start', 'mirror.-2.hdd4'],
     ['free', '1000000.hdd4'],
     ['wanted', 'x'],
+    ['wanted', 'special.raidz1.3.hdd4'],
+    ['wanted', 'cache.mirror.2.hdd4'],
     ['zfs', '3.0'],
     ['used', '96'],
     ['used', '-1'],
@@ -152,20 +164,13 @@ describe('any plan request', () => {
 
 it('answers every preset at once, and defers a long search', () => {
   for (const puzzle of Object.values(puzzles)) expect(beginSearch(puzzle).view).toEqual(planView(puzzle));
-  const mirror = { kind: 'mirror', count: 2, sizes: [diskCatalogue.hdd4] } as const;
+  const mirror = (size: number) => ({ kind: 'mirror', count: 2, sizes: [size] }) as const;
   const large = beginSearch({
-    start: [mirror, mirror, mirror, mirror],
-    free: [
-      { count: 4, sizes: [diskCatalogue.hdd4] },
-      { count: 4, sizes: [diskCatalogue.hdd8] },
-    ],
-    wanted: [
-      { ...mirror, count: 3, sizes: [diskCatalogue.hdd8] },
-      { ...mirror, kind: 'raidz2', count: 5 },
-    ],
-    version: '2.4',
-    ashift: 12,
-    used: 10,
+    ...puzzles.grow,
+    start: [22e12, 22e12, 8e12, 8e12].map(mirror),
+    free: [20e12, 8e12, 4e12].map((size) => ({ count: 3, sizes: [size] })),
+    wanted: [22e12, 8e12, 8e12, 4e12].map(mirror),
+    used: 80,
   });
   expect(large.view).toBeUndefined();
   expect(large.task.next().done).toBe(false);

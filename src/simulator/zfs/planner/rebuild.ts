@@ -1,0 +1,52 @@
+/** The fallback plan: send a recursive snapshot to a new pool, which then takes the old pool's name. */
+import { addCommand, addObjections, canFollow, vdevArguments } from './add-command.ts';
+import { chooseDisks } from './disk-choice.ts';
+import { vdevName } from './format.ts';
+import { newVdev } from './space.ts';
+import { isEssential, purposeOf } from './state.ts';
+import type { PlanTask, PlanVdev, Rebuild } from './task.ts';
+
+function createCommands(pool: string, vdevs: readonly PlanVdev[]): string[] {
+  const batches: PlanVdev[][] = [];
+  for (const vdev of vdevs) {
+    const batch = batches.at(-1);
+    if (batch?.every((other) => canFollow(other, vdev))) batch.push(vdev);
+    else batches.push([vdev]);
+  }
+  return batches.map((batch, at) => {
+    const isForced = addObjections(batches.slice(0, at).flat(), batch).length > 0;
+    if (at > 0) return addCommand(pool, batch, isForced);
+    return `zpool create ${isForced ? '-f ' : ''}-o ashift=${batch[0]?.ashift} ${pool} ${vdevArguments(batch)}`;
+  });
+}
+
+export function rebuildOf({ pool, start, free, wanted }: PlanTask): Rebuild {
+  const fresh = `${pool}-new`;
+  const ordered = wanted.toSorted(
+    (a, b) => Number(purposeOf(b) === 'data') - Number(purposeOf(a) === 'data'),
+  );
+  // The old pool can do without its log, cache and spare devices.
+  const optional = start.filter((vdev) => !isEssential(vdev));
+  const sizes = ordered.flatMap((vdev) => vdev.sizes);
+  const chosen = chooseDisks([...free, ...optional.flatMap(({ disks }) => disks)], sizes);
+  let missingDisks = 0;
+  const disks = sizes.map((sizeBytes, at) => chosen[at] ?? { name: `DISK${++missingDisks}`, sizeBytes });
+  const ashift = Math.max(12, start[0]?.ashift ?? 0);
+  const vdevs = ordered.map(({ purpose, layout, sizes: own }, id) =>
+    newVdev({ id, purpose, layout, ashift, disks: disks.splice(0, own.length) }),
+  );
+  const givenUp = optional.filter((vdev) => vdev.disks.some((disk) => chosen.includes(disk)));
+  return {
+    missingDisks,
+    vdevs,
+    commands: [
+      ...givenUp.map((vdev) => `zpool remove ${pool} ${vdevName(vdev)}`),
+      ...createCommands(fresh, vdevs),
+      `zfs snapshot -r ${pool}@move`,
+      `zfs send -R ${pool}@move | zfs recv -F ${fresh}`,
+      `zpool export ${pool}`,
+      `zpool export ${fresh}`,
+      `zpool import ${fresh} ${pool}`,
+    ],
+  };
+}

@@ -1,0 +1,48 @@
+/** The size of a pool whose vdevs have been expanded to fill their smallest disks. */
+import { deflatedBytes } from '../space/allocation.ts';
+import { type Metaslabs, metaslabBytes, metaslabSpace, topLevelBytes } from '../space/metaslabs.ts';
+import { spaceOfVdevs } from '../space/pool-space.ts';
+import { wholeDiskBytes } from '../vdev/device.ts';
+import type { TopLevelVdev } from '../vdev/layout.ts';
+import { isEssential, purposeOf, smallestDiskBytes } from './state.ts';
+import type { PlanVdev, SizedVdev } from './task.ts';
+
+export function geometryOf(vdev: PlanVdev): TopLevelVdev {
+  const { layout, disks, ashift } = vdev;
+  const memberBytes = wholeDiskBytes(smallestDiskBytes(vdev));
+  return { layout, disks: disks.length, sectorBytes: 2 ** ashift, memberBytes };
+}
+
+export const newVdev = (vdev: PlanVdev): SizedVdev => ({ ...vdev, created: geometryOf(vdev) });
+
+/** The size of a metaslab is fixed at creation, so a vdev grows by getting more of them. */
+function metaslabsOf(vdev: SizedVdev): Metaslabs {
+  const bytes = metaslabBytes(topLevelBytes(vdev.created));
+  return metaslabSpace(vdev.created, Math.floor(topLevelBytes(geometryOf(vdev)) / bytes), bytes);
+}
+
+/** The vdev's capacity without parity. */
+export const vdevBytes = (vdev: SizedVdev): number =>
+  deflatedBytes(vdev.created, metaslabsOf(vdev).totalBytes);
+
+/** USED plus AVAIL in `zfs list`, which counts a raidz at its original width unless `shapeOf` says otherwise. */
+export function listedBytes(
+  vdevs: readonly SizedVdev[],
+  shapeOf = (vdev: SizedVdev): TopLevelVdev => vdev.created,
+): number {
+  return spaceOfVdevs(
+    vdevs.filter(isEssential).map((vdev) => ({
+      created: shapeOf(vdev),
+      metaslabs: metaslabsOf(vdev),
+      holds: purposeOf(vdev) === 'data' ? 'data' : 'metadata',
+    })),
+  ).usableBytes;
+}
+
+/** Whether a disk can join the vdev. It must hold its share of the metaslabs, so it may be very slightly smaller. */
+export function acceptsSize(vdev: SizedVdev, sizeBytes: number): boolean {
+  if (sizeBytes >= smallestDiskBytes(vdev)) return true;
+  if (vdev.layout.type === 'draid') return false;
+  const shrunk = { ...vdev, disks: vdev.disks.map((disk) => ({ ...disk, sizeBytes })) };
+  return metaslabsOf(shrunk).count >= metaslabsOf(vdev).count;
+}

@@ -1,0 +1,46 @@
+/** The pool planner's main result: the usable capacity before and after, and the verdict. */
+import { ArrowRight } from 'lucide-preact';
+import type { JSX } from 'preact';
+import type { PlannerView } from '../../../../course/models/pool-planner/model.ts';
+import { capacityChange, disksToBuy } from '../../../../course/models/pool-planner/outcome.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { decimalText } from '../../../ui/text/byte-text.ts';
+import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { problemText, verdictText } from './answer-text.ts';
+import { plannerTexts } from './texts.ts';
+
+interface Props {
+  readonly lang: Lang;
+  /** Undefined while the search is running. */
+  readonly view: PlannerView | undefined;
+}
+
+export function Headline({ lang, view }: Props): JSX.Element {
+  const text = plannerTexts(lang);
+  if (view?.kind !== 'answer')
+    return <p class="ab-headline">{view ? problemText(lang, view.problem) : text('searching')}</p>;
+  const { answer } = view;
+  const { beforeBytes, afterBytes, listedBytes } = capacityChange(view);
+  const figure = (label: string, bytes: number, listed: number): JSX.Element => (
+    <p class="ab-figure">
+      {label} <b>{decimalText(bytes, lang)}</b>{' '}
+      <span>
+        <code>{zfsSizeText(listed)}</code> {text('listed')}
+      </span>
+    </p>
+  );
+  const isRuledOut = !answer.ok && answer.isProven && disksToBuy(answer).length === 0;
+  return (
+    <div class="ab-headline">
+      {figure(text('before'), beforeBytes, beforeBytes)}
+      <ArrowRight aria-hidden="true" />
+      {figure(text(answer.ok ? 'after' : 'afterNew'), afterBytes, listedBytes)}
+      <p class="ab-verdict">
+        <Status tone={answer.ok ? 'healthy' : isRuledOut ? 'failed' : 'degraded'}>
+          {verdictText(lang, answer)}
+        </Status>
+      </p>
+    </div>
+  );
+}
