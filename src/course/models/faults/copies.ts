@@ -4,22 +4,15 @@ import type { World } from '../../../simulator/cluster.ts';
 import { findGuest, guestConfig } from '../../../simulator/guests/config.ts';
 import { systemVolume } from '../../../simulator/guests/disks.ts';
 import { missingWrites } from '../../../simulator/guests/written-data.ts';
-import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { GuestFile } from '../../../simulator/pmxcfs/guests.ts';
-import { canReachNode } from '../../../simulator/pmxcfs/host-address.ts';
-import { localJobs } from '../../../simulator/replication/due.ts';
 import { jobsOf } from '../../../simulator/replication/jobs.ts';
 import { stateOf } from '../../../simulator/replication/state.ts';
-import { networkFailure, trafficOf } from '../../../simulator/replication/traffic.ts';
 import type { JobState, ReplicationJob } from '../../../simulator/replication/types.ts';
 import { replicatedVolumes, snapshotName, staleSnapshots } from '../../../simulator/replication/volumes.ts';
 import { lastWriteMs } from '../../../simulator/storage/guest-writes.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
 import type { DrawnCopy } from './parts.ts';
-
-/** Grace period before a replica counts as late: the scheduler checks once a minute, and a run takes time. */
-const LATE_GRACE_S = 90;
+import { replicationState } from './replication-state.ts';
 
 /**
  * Whether another node has replicated this guest before, so that both nodes have its disks. The current node has no
@@ -37,22 +30,6 @@ function hasEarlierRuns(
     if ('problem' in volumes) return false;
     return volumes.some((volume) => staleSnapshots(world, host, volume, job, present).length > 0);
   });
-}
-
-function copyState(world: World, from: string, job: ReplicationJob, nowS: number): DrawnCopy['state'] {
-  if (job.isDisabled) return 'disabled';
-  const dueS = localJobs(world, from).find((local) => local.job.id === job.id)?.nextSyncS;
-  if (dueS === undefined) return world.os[from]?.boot === 'up' ? 'blocked' : 'frozen';
-  if (stateOf(world, from, job).fail_count > 0) return 'failed';
-  return dueS > 0 && nowS > dueS + LATE_GRACE_S ? 'late' : 'fresh';
-}
-
-/** Whether a run that began now would have quorum and reach its target. */
-export function canReplicate(world: World, { from, to }: DrawnCopy): boolean {
-  if (!isWritable(world, from) || !canReachNode(world, from, to)) return false;
-  return (
-    networkFailure(world, from, trafficOf(world, { host: from, target: to }, 'replication')) === undefined
-  );
 }
 
 /** The time of the newest data on a host's copy of the guest's disk. */
@@ -78,25 +55,24 @@ function replicaAgeMs(world: World, host: string, vmid: string, lastSyncS: numbe
 
 /** Lists every replication job in the `/etc/pve` of the node `viewer`. `guests` gives each guest's owning node. */
 export function copiesOf(world: World, viewer: string, guests: readonly GuestFile[]): readonly DrawnCopy[] {
-  const nowS = epochSecondsOf(world, world.kernel.nowMs);
-  return jobsOf(world, viewer).flatMap((job): DrawnCopy[] => {
-    const guest = guests.find(({ vmid }) => vmid === job.guest);
+  return jobsOf(world, viewer).flatMap((listed): DrawnCopy[] => {
+    const guest = guests.find(({ vmid }) => vmid === listed.guest);
     if (!guest) return [];
     const from = guest.node;
     // After a failover the job keeps its old direction until the scheduler's next round.
-    if (from === job.target)
-      return job.source && job.source !== from
-        ? [{ guest: guestLabel(world, job.guest), from, to: job.source, state: 'left' }]
-        : [];
-    const state = stateOf(world, from, job);
-    const { last_sync: lastSyncS } = state;
-    const between = { guest: guestLabel(world, job.guest), from, to: job.target };
-    if (lastSyncS === 0 && hasEarlierRuns(world, guest, job, state)) return [{ ...between, state: 'left' }];
+    const isReversed = from === listed.target;
+    const job = isReversed ? { ...listed, target: listed.source ?? from } : listed;
+    if (job.target === from) return [];
+    const jobState = stateOf(world, from, job);
+    const { last_sync: lastSyncS } = jobState;
     return [
       {
-        ...between,
+        guest: guestLabel(world, job.guest),
+        from,
+        to: job.target,
+        state: replicationState(world, from, job),
+        isLeft: lastSyncS === 0 && (isReversed || hasEarlierRuns(world, guest, job, jobState)),
         ...(lastSyncS > 0 ? { ageMs: replicaAgeMs(world, job.target, job.guest, lastSyncS) } : {}),
-        state: copyState(world, from, job, nowS),
       },
     ];
   });

@@ -8,6 +8,7 @@ import { linkViews } from '../../../simulator/quorum/views.ts';
 import { lastOutage, type Obstacle, type Outage } from '../../../simulator/story/outages.ts';
 import type { HostMembership, VoteCount } from './membership.ts';
 import { type DrawnCopy, type HostUnit, isHostUnit, isIntact, type Rack } from './parts.ts';
+import { isBroken } from './replication-state.ts';
 
 export type Fact =
   | { readonly code: 'off' | 'starting' | 'ending' | 'alone' | 'noCorosync'; readonly host: string }
@@ -30,10 +31,7 @@ export type Fact =
   /** The forecast for a guest that is down, assuming no intervention. */
   | { readonly code: 'returns'; readonly guest: string; readonly host: string; readonly inMs: number }
   | { readonly code: 'stays'; readonly guest: string }
-  | {
-      readonly code: (typeof COPY_FACTS)[keyof typeof COPY_FACTS] | 'copyLeft' | 'copyMissing';
-      readonly copy: DrawnCopy;
-    }
+  | { readonly code: (typeof COPY_FACTS)[keyof typeof COPY_FACTS] | 'copyLeft'; readonly copy: DrawnCopy }
   | { readonly code: 'cephBlocked' | 'cephPauses' }
   /** Ceph has degraded objects. `copies` is a text such as `1021/3063 objects degraded (33.333%)`. */
   | { readonly code: 'cephDegraded'; readonly copies: string };
@@ -127,6 +125,7 @@ function guestFacts(
 const COPY_FACTS = {
   late: 'copyLate',
   failed: 'copyFailed',
+  unreachable: 'copyUnreachable',
   blocked: 'copyBlocked',
   frozen: 'copyFrozen',
   disabled: 'copyDisabled',
@@ -136,9 +135,9 @@ function copyFacts(units: readonly HostUnit[]): readonly Fact[] {
   return units
     .flatMap(({ copies }) => copies)
     .flatMap((copy): Fact[] => {
-      if (copy.state === 'fresh') return [];
-      if (copy.state === 'left') return [{ code: 'copyLeft', copy }];
-      return [{ code: copy.ageMs === undefined ? 'copyMissing' : COPY_FACTS[copy.state], copy }];
+      const { state, isLeft } = copy;
+      if (isLeft) return [{ code: 'copyLeft', copy }];
+      return isBroken(state) || state === 'disabled' ? [{ code: COPY_FACTS[state], copy }] : [];
     });
 }
 

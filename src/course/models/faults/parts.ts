@@ -1,5 +1,6 @@
 /** The parts of a cluster and the ways in which they can fail, as plain data. */
 import type { HostMembership } from './membership.ts';
+import type { ReplicationState } from './replication-state.ts';
 
 /** Ways in which a part can fail. */
 export type FailureKind =
@@ -64,11 +65,9 @@ export interface DrawnCopy {
   readonly to: string;
   /** The age of the replica's data. Absent before the first replication from the guest's current node. */
   readonly ageMs?: number;
-  /**
-   * `late`: a run is overdue. `frozen`: the source node is down. `failed`: the last run failed. `blocked`: the source
-   * node is up but cannot read the job. `left`: the disks left behind when another node took over the guest.
-   */
-  readonly state: 'fresh' | 'late' | 'failed' | 'blocked' | 'frozen' | 'left' | 'disabled';
+  readonly state: ReplicationState;
+  /** Whether these are the disks left behind when another node took over the guest. */
+  readonly isLeft: boolean;
 }
 
 export interface DrawnDisk extends Part {

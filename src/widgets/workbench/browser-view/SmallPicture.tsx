@@ -82,7 +82,7 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
  * it.
  */
 function Counters({ summary }: { readonly summary: Summary }) {
-  const counters = summary.counters.filter(({ id, ms }) => id !== 'unreplicated' && ms > 0);
+  const counters = summary.counters.filter(({ id, ms }) => (id === 'downtime' || id === 'lost') && ms > 0);
   if (counters.length === 0) return null;
   return (
     <p class="small-counters">

@@ -14,16 +14,23 @@ import { useGuestMoves } from './useGuestMoves.ts';
 import { usePicture } from './usePicture.ts';
 import type { ClusterView, Summary } from './view.ts';
 
+const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
 function Figures({ summary }: { readonly summary: Summary }) {
   return (
     <>
-      {summary.counters.map(({ id, label, ms, tone }) => (
-        <p key={id} class="pic-counter" data-counter={id} data-tone={tone}>
-          <span>{label}</span> <b>{clockText(ms).replace(/^0/, '')}</b> {ms < HOUR_MS ? 'min' : 'h'}
-        </p>
-      ))}
+      {summary.counters.map(({ id, label, ms, tone, around }) => {
+        const isSeconds = around && ms < MINUTE_MS;
+        return (
+          <p key={id} class="pic-counter" data-counter={id} data-tone={tone}>
+            <span>{label}</span> {around?.[0]}
+            <b>{isSeconds ? ms / 1000 : clockText(ms).replace(/^0/, '')}</b>{' '}
+            {isSeconds ? 's' : ms < HOUR_MS ? 'min' : 'h'}
+            {around?.[1]}
+          </p>
+        );
+      })}
       <p class="pic-sentence" aria-hidden="true">
         {summary.text}
       </p>

@@ -65,9 +65,12 @@ export interface NetworkItem extends Item {
 }
 
 export interface Counter {
-  readonly id: 'downtime' | 'unreplicated' | 'lost';
+  /** `replicated` is the age of a working job's replica. `unreplicated` is the data at risk when no job works. */
+  readonly id: 'downtime' | 'replicated' | 'unreplicated' | 'lost';
   readonly label: string;
   readonly ms: number;
+  /** The words before and after a time in the past, as in `vor 16 s` and `16 s ago`. */
+  readonly around?: readonly string[];
   readonly tone?: Tone;
   /** When the downtime ended, in virtual time. */
   readonly untilAtMs?: number | undefined;

@@ -64,7 +64,7 @@ it('the demo’s picture tracks the unreplicated data of VM 100, which matches t
     labels.add(counter?.label.replace(/\s/g, ' '));
     if (!isOff && !labels.has('VM 100 data lost')) atCut = [counter?.ms, nodes[1].guests[0]?.status];
   }
-  expect([...labels]).toEqual([undefined, 'VM 100 not replicated', 'VM 100 data lost']);
+  expect([...labels]).toEqual([undefined, 'Last replication', 'VM 100 data at risk', 'VM 100 data lost']);
   expect(atCut).toEqual([32_000, 'replica, 32\u00a0s']);
   const cut = measurePowerCut(simulation.world);
   expect([Math.round(cut.lostMs / 1000), cut.worstLossMs]).toEqual([32, 5 * MINUTE_MS]);

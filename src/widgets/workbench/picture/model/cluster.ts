@@ -3,10 +3,10 @@
  * not a cluster node: a QDevice or a storage server.
  */
 
-import { canReplicate } from '../../../../course/models/faults/copies.ts';
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { type HostUnit, isHostUnit } from '../../../../course/models/faults/parts.ts';
 import { rackOf, referenceNodeOf } from '../../../../course/models/faults/rack.ts';
+import { isBroken, REPLICATION_STATES } from '../../../../course/models/faults/replication-state.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
@@ -128,13 +128,19 @@ function storageServerItem(context: Context, facts: readonly Fact[], { part, por
   };
 }
 
-function replicationArrow(context: Context, nodes: readonly HostUnit[]): Pick<ClusterView, 'replication'> {
+function replicationArrow(
+  { text, conceal }: Context,
+  nodes: readonly HostUnit[],
+): Pick<ClusterView, 'replication'> {
   const copies = nodes.flatMap((node) => node.copies);
-  if (nodes.length !== 2 || copies.length === 0) return {};
+  const state = REPLICATION_STATES.find((candidate) => copies.some((copy) => copy.state === candidate));
+  if (nodes.length !== 2 || !state) return {};
   const [toFirst = false, toSecond = false] = nodes.map((node) => node.copies.length > 0);
-  const isWorking = copies.every((copy) => copy.state === 'fresh' && canReplicate(context.world, copy));
-  const label = context.text(isWorking ? 'replication.working' : 'replication.stalled');
-  return { replication: { toFirst, toSecond, label, tone: isWorking ? 'healthy' : 'degraded' } };
+  const isWorking = !conceal && (state === 'fresh' || state === 'running');
+  const tone = isBroken(state) ? 'degraded' : isWorking ? 'healthy' : 'unknown';
+  // While concealed, the label says that replication is stalled, but not why.
+  const shown = conceal ? (isBroken(state) ? 'frozen' : 'fresh') : state;
+  return { replication: { toFirst, toSecond, label: text(`replication.${shown}`), tone } };
 }
 
 /** Reads the HA manager's status. Returns undefined while `/etc/pve` is not mounted or the status file is damaged. */

@@ -1,7 +1,8 @@
-/** Computes the cluster picture's counters: a guest's downtime, and its lost or unreplicated data. */
+/** Computes the cluster picture's counters: a guest's downtime, and its last replication or its data at risk or lost. */
 
 import { newestDataMs } from '../../../../course/models/faults/copies.ts';
 import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
+import { isBroken } from '../../../../course/models/faults/replication-state.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { answeredSpans } from '../../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
@@ -12,8 +13,8 @@ import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';
 
 /**
- * How long the data counter shows lost data after an outage. After that, once replication works again, it shows
- * unreplicated data.
+ * How long the data counter shows lost data after an outage. It stays longer if the guest has not been
+ * replicated since.
  */
 const LOSS_SHOWN_MS = 600_000;
 const OUTAGE_MIN_MS = 1000;
@@ -64,15 +65,27 @@ function dataCounter(
 ): readonly Counter[] {
   const outage = outages.find(({ vmid }) => vmid === guest.name);
   const copies = nodes.flatMap((node) => node.copies).filter((copy) => copy.guest === guest.label);
-  const hasFreshReplica = copies.some(({ state }) => state === 'fresh');
+  const replicas = copies.filter((copy) => copy.ageMs !== undefined);
   const { lost, untilAtMs = world.kernel.nowMs } = outage ?? {};
-  if (lost && (!hasFreshReplica || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
+  if (lost && (replicas.length === 0 || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
     return [
       {
         id: 'lost',
         label: text('counter.lost', { guest: guest.label }),
         ms: lost.untilMs - lost.fromMs,
         tone: 'failed',
+      },
+    ];
+  const ages = replicas.flatMap(({ state, ageMs = 0 }) =>
+    isBroken(state) || state === 'disabled' ? [] : ageMs,
+  );
+  if (ages.length > 0)
+    return [
+      {
+        id: 'replicated',
+        label: text('counter.replicated'),
+        ms: Math.min(...ages),
+        around: text('counter.ago', { guest: guest.label, time: '|' }).split('|'),
       },
     ];
   const ms = unreplicatedMs(world, guest, copies);
@@ -82,7 +95,7 @@ function dataCounter(
       id: 'unreplicated',
       label: text('counter.unreplicated', { guest: guest.label }),
       ms,
-      ...(hasFreshReplica ? {} : { tone: 'degraded' }),
+      ...(copies.some(({ state }) => isBroken(state)) ? { tone: 'degraded' } : {}),
     },
   ];
 }

@@ -1,8 +1,9 @@
 /** Builds the text description that accompanies the cluster picture. Loaded when the description is opened. */
 import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
-import { findPart } from '../../../../course/models/faults/parts.ts';
+import { findPart, isHostUnit, type Rack } from '../../../../course/models/faults/parts.ts';
 import { rackOf } from '../../../../course/models/faults/rack.ts';
-import { clockText } from '../../../../i18n/duration.ts';
+import { isBroken } from '../../../../course/models/faults/replication-state.ts';
+import { clockText, spanText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { Forecast } from '../../../../shell/forecast.ts';
 import type { World } from '../../../../simulator/cluster.ts';
@@ -23,6 +24,27 @@ export interface ClusterDescription {
 }
 
 const isAboutOutage = (fact: Fact) => 'guest' in fact || 'obstacle' in fact;
+
+/** Describes the jobs that work. The others have a fact. */
+function replicationSentences(rack: Rack, lang: Lang): readonly FactSentence[] {
+  const text = workbenchTexts(lang);
+  return rack
+    .filter(isHostUnit)
+    .flatMap(({ copies }) => copies)
+    .flatMap(({ guest, to: host, state, ageMs, isLeft }): FactSentence[] => {
+      if (isLeft || isBroken(state) || state === 'disabled' || state === 'removing') return [];
+      const key = `replication ${guest} ${host}`;
+      if (ageMs !== undefined)
+        return [
+          {
+            key,
+            tone: 'healthy',
+            text: text('lastReplication', { guest, host, age: spanText(ageMs, lang) }),
+          },
+        ];
+      return [{ key, tone: 'unknown', text: text('firstReplication', { guest, host }) }];
+    });
+}
 
 export function describeCluster(world: World, lang: Lang, forecast?: Forecast): ClusterDescription {
   const rack = rackOf(world);
@@ -53,7 +75,10 @@ export function describeCluster(world: World, lang: Lang, forecast?: Forecast): 
     ...storage.flatMap(({ pool, disks }) => (pool ? [pool, ...disks] : disks)),
   ];
   return {
-    sentences: describeFacts(world, outagesFirst, lang, (obstacle) => obstacleText(obstacle, formatOptions)),
+    sentences: [
+      ...describeFacts(world, outagesFirst, lang, (obstacle) => obstacleText(obstacle, formatOptions)),
+      ...replicationSentences(rack, lang),
+    ],
     downGuests: facts.flatMap((fact) => (fact.code === 'away' ? [fact.outage.vmid] : [])),
     parts: [
       ...nodes.map((node) => describePart(node, contents(node))),

@@ -43,9 +43,9 @@ const TONES = {
   copyFailed: 'degraded',
   copyBlocked: 'degraded',
   copyFrozen: 'degraded',
-  copyDisabled: 'degraded',
+  copyDisabled: 'unknown',
   copyLeft: 'degraded',
-  copyMissing: 'degraded',
+  copyUnreachable: 'degraded',
   cephBlocked: 'blocked',
   cephPauses: 'degraded',
   cephDegraded: 'degraded',
@@ -63,8 +63,11 @@ function countdown(ms: number, lang: Lang): string {
 }
 
 function replicaPlaceholders(fact: Extract<Fact, { copy: unknown }>, lang: Lang): TextValues {
-  const { guest, from, to, ageMs = 0 } = fact.copy;
-  return { guest, from, host: to, age: spanText(Math.floor(ageMs / 1000) * 1000, lang) };
+  const { guest, from, to, ageMs } = fact.copy;
+  const text = factTexts(lang);
+  const replica =
+    ageMs === undefined ? text('replica.none') : text('replica.age', { age: spanText(ageMs, lang) });
+  return { guest, from, host: to, replica };
 }
 
 function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {

@@ -1,6 +1,7 @@
 /** Builds the view models of the guests and replicas that the cluster picture shows inside a node. */
 
 import type { DrawnCopy, DrawnGuest, HostUnit } from '../../../../course/models/faults/parts.ts';
+import { isBroken } from '../../../../course/models/faults/replication-state.ts';
 import { durationText } from '../../../../i18n/duration.ts';
 import type { ManagerStatus } from '../../../../simulator/ha/types.ts';
 import type { Outage } from '../../../../simulator/story/outages.ts';
@@ -56,11 +57,13 @@ function ageText(ms: number): string {
   return durationText(seconds, [seconds < 120 ? 's' : seconds < 2 * 3600 ? 'min' : 'h']);
 }
 
-function replicaStatus({ text, conceal }: Context, { state, ageMs }: DrawnCopy): string {
-  if (state === 'left') return text('replica.stale');
-  if (ageMs === undefined) return text('replica.none');
-  if (conceal) return text('replica.plain');
-  return text('replica.age', { age: ageText(ageMs) });
+function replicaStatus({ text, conceal }: Context, { state, ageMs, isLeft }: DrawnCopy): string {
+  if (isLeft) return text('replica.stale');
+  const isMissing = isBroken(state) || (conceal && state === 'disabled');
+  if (ageMs === undefined) return text(isMissing ? 'replica.none' : `replica.${state}`);
+  const status = text(`replica.${conceal ? 'fresh' : state}`);
+  // Beside a transfer, an age would read as its duration.
+  return conceal || state === 'running' ? status : `${status}, ${ageText(ageMs)}`;
 }
 
 function replicaItem(context: Context, copy: DrawnCopy): GuestItem {
@@ -70,7 +73,8 @@ function replicaItem(context: Context, copy: DrawnCopy): GuestItem {
     label: copy.guest,
     name: `${copy.to}, ${copy.guest}`,
     status: replicaStatus(context, copy),
-    tone: copy.state === 'late' || copy.state === 'failed' ? 'degraded' : 'unknown',
+    // The replica of a node that is down is what saves the guest, so it is not marked as a fault.
+    tone: isBroken(copy.state) && copy.state !== 'frozen' ? 'degraded' : 'unknown',
     isReplica: true,
   };
 }

@@ -29,7 +29,6 @@ const MINOR: readonly Fact['code'][] = [
   'copyLate',
   'copyFrozen',
   'copyLeft',
-  'copyDisabled',
 ];
 
 function topFactSentence(
@@ -124,6 +123,7 @@ export function statusSentence(
     powerOffSentence(context, facts) ??
     topFactSentence(context, facts, MINOR) ??
     (broken && { key: broken.key + broken.status, text: `${broken.name}: ${broken.status}.` }) ??
+    topFactSentence(context, facts, ['copyUnreachable', 'copyDisabled']) ??
     outageSentence(context, mainOutage(ongoingOutages)) ??
     topFactSentence(context, facts, ['alone']) ??
     healthySentence(context, facts)

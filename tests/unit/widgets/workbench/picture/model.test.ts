@@ -40,7 +40,7 @@ describe('a failover in the cluster picture', () => {
   it('counts downtime, freezes the unreplicated data, and ends with that data lost', () => {
     const { view, wait, choose, seconds } = operate(startDualNode());
     wait(10);
-    expect(seconds()).toEqual({ downtime: 0, unreplicated: 130 });
+    expect(seconds()).toEqual({ downtime: 0, replicated: 130 });
     choose('host  PMX1', 'Cut power');
     const sentences = new Set<string>();
     for (let downtime = 0; downtime < 260 && !('lost' in seconds()); downtime += 5) {
@@ -147,7 +147,7 @@ describe('nodes and links', () => {
   });
 
   it.each([
-    ['host  PMX1', 'Kill pve-cluster', 0, 'PMX1 cannot read the job in /etc/pve'],
+    ['host  PMX1', 'Kill pve-cluster', 0, 'PMX1 cannot write to /etc/pve'],
     ['port PMX2 eno1', 'Drop outgoing packets', 400, 'Replication of VM 100 to PMX2 has failed'],
   ])('says why replication has stopped: %s, %s', (key, fault, seconds, reason) => {
     const { view, wait, choose } = operate(simulationOf(DUAL_NODE));
