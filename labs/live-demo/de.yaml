@@ -13,7 +13,7 @@ steps:
     notes: Der Cluster wird nur auf einem Node erstellt. Wählen Sie den Namen mit Bedacht, denn er lässt sich später nicht mehr ändern.
   alone:
     title: Quorum mit einem Node
-    task: Wie viele Stimmen braucht ein Cluster, der nur aus einem Node besteht?
+    task: Jeder Node hat eine Stimme, und ein Cluster braucht die Mehrheit, das Quorum. Wie viele Stimmen sind das bei einem Node?
     done: Eine Stimme genügt. Ein einzelner Node hat immer die Mehrheit.
     notes: Die Zeile „Quorum“ von pvecm status nennt die Stimmen, die der Cluster zum Arbeiten braucht. Behalten Sie diese Zahl im Auge.
   join:
@@ -24,8 +24,8 @@ steps:
   two-of-two:
     chapter: Quorum
     title: Quorum mit zwei Nodes
-    task: Der Cluster hat jetzt zwei Stimmen. Darf eine davon ausfallen?
-    done: Nötig sind beide Stimmen. Fällt ein Node aus, verliert auch der andere das Quorum.
+    task: Jeder Node hat eine Stimme, und ein Cluster arbeitet nur mit der Mehrheit, dem Quorum. Darf einer von zwei Nodes ausfallen?
+    done: Nein. Zur Mehrheit sind beide Stimmen nötig. Fällt ein Node aus, verliert der andere das Quorum.
     notes: Der Cluster ist jetzt anfälliger als ein einzelner Server, weil er von zwei Rechnern abhängt. Zwei Nodes brauchen eine dritte Stimme.
   witness:
     title: QDevice-Host vorbereiten
@@ -82,7 +82,7 @@ steps:
   replicate:
     chapter: Replikation
     title: Replikation einrichten
-    task: Zwei Jobs sollen die Disks der Gäste alle fünf Minuten nach PMX2 replizieren.
+    task: Auf PMX1 haben wir zwei Gäste gestartet, VM 100 und Container 101. Die Replikation soll ihre Disks alle fünf Minuten nach PMX2 kopieren.
     done: Beide Gäste haben ein Replikat auf PMX2. Neuere Daten folgen erst mit dem nächsten Lauf.
     notes: "Auf dem ZFS-Pool von PMX1 laufen jetzt VM 100 und Container 101. Solange jeder Lauf gelingt, begrenzt der Zeitplan den Datenverlust: ein Intervall plus die Dauer eines Laufs. Der Scheduler startet Jobs zur vollen Minute."
   snapshots:

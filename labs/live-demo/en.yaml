@@ -13,7 +13,7 @@ steps:
     notes: The cluster is created on one node only. Choose the name carefully, because you cannot change it later.
   alone:
     title: Quorum with one node
-    task: How many votes does a cluster with a single node need?
+    task: Each node has one vote, and a cluster needs a majority of them, called quorum. How many is that with one node?
     done: One vote is enough. A single node always has the majority.
     notes: The “Quorum” line of pvecm status shows how many votes the cluster needs to operate. Keep an eye on this number.
   join:
@@ -24,8 +24,8 @@ steps:
   two-of-two:
     chapter: Quorum
     title: Quorum with two nodes
-    task: The cluster now has two votes. Can it afford to lose one?
-    done: Both votes are needed. If one node fails, the other loses quorum.
+    task: Each node has one vote, and a cluster works only with a majority, called quorum. Can it lose one of two nodes?
+    done: No. A majority of two votes is two, so if one node fails, the other loses quorum.
     notes: The cluster is now more fragile than a single server, because it depends on two machines. Two nodes need a third vote.
   witness:
     title: Prepare the QDevice host
@@ -82,7 +82,7 @@ steps:
   replicate:
     chapter: Replication
     title: Set up replication
-    task: We add two jobs to replicate the guests’ disks to PMX2 every five minutes.
+    task: We have started two guests on PMX1, VM 100 and container 101. Replication will copy their disks to PMX2 every five minutes.
     done: Both guests have a replica on PMX2. Anything written since waits for the next run.
     notes: "PMX1 now runs VM 100 and container 101 on its ZFS pool. The schedule determines how much data you can lose if no run fails: one interval plus the duration of a run. The scheduler starts jobs on the minute."
   snapshots:

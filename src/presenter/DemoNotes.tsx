@@ -9,6 +9,7 @@ import { isOffScript, shownIndex } from '../widgets/activities/demo/model.ts';
 import { shownSteps } from '../widgets/activities/demo/outline.ts';
 import { PlayerBar } from '../widgets/activities/demo/PlayerBar.tsx';
 import { DemoInputModeSwitch, StepInput } from '../widgets/activities/demo/StepInput.tsx';
+import { timelineOf } from '../widgets/activities/demo/timeline.ts';
 import { fitNotes } from './fit-text.ts';
 import { presenterTexts } from './texts.ts';
 
@@ -50,7 +51,7 @@ export function DemoNotes({ lang, playback, notes }: Props) {
       >
         <PlayerBar
           {...{ lang, play, playback, controls }}
-          steps={shownSteps(steps, playback.selection.chosen)}
+          steps={timelineOf(shownSteps(steps, playback.selection.chosen), play.form)}
           onUse={releaseFocus}
         >
           <DemoInputModeSwitch lang={lang} play={play} playback={playback} remember={saveTalkInputMode} />

@@ -54,6 +54,8 @@ export interface PlayerSnapshot {
   readonly isInStep: boolean;
   /** Whether the run so far contains only the script's inputs. */
   readonly isScripted?: boolean;
+  /** Where the script continued after the user's changes, if that was in the current step. */
+  readonly resumedAt?: RunMark | undefined;
 }
 
 export class DemoPlayer {
@@ -68,6 +70,7 @@ export class DemoPlayer {
   #marks: (StepMark | undefined)[];
   #run: Instructions | undefined;
   #isScripted = true;
+  #resumedAt: RunMark | undefined;
 
   constructor(steps: readonly Step[], stage: ScriptTarget) {
     this.steps = steps;
@@ -95,6 +98,7 @@ export class DemoPlayer {
       marks: [...this.#marks],
       isInStep: this.#run !== undefined,
       isScripted: this.#isScripted,
+      resumedAt: this.#resumedAt,
     };
   }
 
@@ -104,14 +108,18 @@ export class DemoPlayer {
     return this.#marks.findIndex((_, index) => !isScripted(index));
   }
 
-  /** Resumes from another player's position in this run. A half-finished step restarts. */
-  resume({ state, index, marks, isInStep, isScripted = false }: PlayerSnapshot): void {
+  /**
+   * Resumes from another player's position in this run. A half-finished step restarts, with any changes that it had
+   * continued with.
+   */
+  resume({ state, index, marks, isInStep, isScripted = false, resumedAt }: PlayerSnapshot): void {
+    this.#resumedAt = resumedAt;
     this.#isScripted = isScripted;
     this.#index = index;
     this.#marks = [...marks];
     this.#run = undefined;
     this.#state = state.kind === 'playing' ? { kind: 'paused' } : state;
-    if (isInStep) this.#returnToMark();
+    if (isInStep) this.#restartStep();
   }
 
   /** Plays to the end of the demo, or with `untilStepEnds` to the end of the current step. */
@@ -199,6 +207,7 @@ export class DemoPlayer {
     this.#state = { kind: 'taken-over' };
     this.#isScripted = false;
     this.#run = undefined;
+    this.#resumedAt = undefined;
   }
 
   /**
@@ -226,6 +235,7 @@ export class DemoPlayer {
     }
     const start = this.#marks[this.#index] ?? this.#mark();
     this.#marks[this.#index] = { ...start, output: this.#stage.world.output.length };
+    this.#resumedAt = this.#stage.mark();
     this.#state = this.step ? { kind: 'paused' } : { kind: 'finished' };
     return { kind: 'continued', step: this.#index };
   }
@@ -253,6 +263,7 @@ export class DemoPlayer {
 
   #advance(pauses: boolean): void {
     this.#run = undefined;
+    this.#resumedAt = undefined;
     this.#index++;
     this.#marks[this.#index] = this.#mark();
     if (pauses) this.#state = this.step ? { kind: 'paused' } : { kind: 'finished' };
@@ -263,13 +274,17 @@ export class DemoPlayer {
     return { kind: 'finished' };
   }
 
-  #returnToMark(): void {
+  #restartStep(): void {
     const mark = this.#marks[this.#index];
-    if (mark) this.#returnTo(this.#index, mark);
+    if (this.#resumedAt) {
+      this.#stage.returnTo(this.#resumedAt);
+      this.#state = this.step ? { kind: 'paused' } : { kind: 'finished' };
+    } else if (mark) this.#returnTo(this.#index, mark);
   }
 
   #returnTo(index: number, mark: RunMark): void {
     this.#stage.returnTo(mark);
+    this.#resumedAt = undefined;
     this.#isScripted = this.#isScriptedAt(index);
     this.#marks.length = index;
     this.#marks.push(this.#mark());

@@ -21,9 +21,11 @@ interface Props {
   readonly hasUndo?: boolean;
   /** Moves the play, speed and next-event controls into a menu that opens from the clock. */
   readonly isFolded?: boolean | undefined;
+  /** A visible name for a folded clock. With `isScripted`, such a clock has no menu. */
+  readonly label?: string | undefined;
 }
 
-export function ClockControls({ lang, scene, isScripted, hasUndo = true, isFolded }: Props) {
+export function ClockControls({ lang, scene, isScripted, hasUndo = true, isFolded, label }: Props) {
   const text = workbenchTexts(lang);
   const { nowMs } = useShownTime(scene);
   const clock = useComputed(() => `+${clockText(Math.max(0, nowMs.value - scene.startMs.value))}`);
@@ -77,6 +79,14 @@ export function ClockControls({ lang, scene, isScripted, hasUndo = true, isFolde
     </Button>
   );
   const state = <span class="sr-only">{text(isPaused ? 'clock.paused' : 'clock.running')}</span>;
+  const name = label ? <span class="wb-clock-label">{label}</span> : null;
+  if (name && isScripted)
+    return (
+      <div class="wb-controls">
+        {name}
+        {time}
+      </div>
+    );
   return (
     <div class="wb-controls" data-paused={isPaused}>
       {isFolded ? (
@@ -86,6 +96,7 @@ export function ClockControls({ lang, scene, isScripted, hasUndo = true, isFolde
             <>
               {isPaused ? <Clock /> : <Hourglass />}
               {state}
+              {name}
               {time}
             </>
           }

@@ -152,6 +152,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
           <ClockControls
             {...{ lang, scene }}
             isScripted={props.isScripted}
+            label={props.clockLabel}
             hasUndo={!props.isFinal && !props.isScripted}
             isFolded={isGuided || Boolean(props.player)}
           />

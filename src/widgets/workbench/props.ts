@@ -87,8 +87,10 @@ export interface WorkbenchProps {
   readonly isScripted?: boolean;
   /** The demo's caption and controls, below the panes. */
   readonly player?: ComponentChildren;
+  /** Tells the cluster's clock apart from the player's time. While a script runs, the clock then has no controls. */
+  readonly clockLabel?: string | undefined;
   /** Additional switches for the toolbar. */
   readonly choices?: ComponentChildren;
-  /** Makes the workbench cover the page. Used with `player`, which has its own full-size button. */
+  /** Makes the workbench cover the page. Used with `player`, which has its own full-screen button. */
   readonly isFullSize?: boolean | undefined;
 }

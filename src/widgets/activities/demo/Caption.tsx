@@ -1,5 +1,5 @@
 /** The demo's caption: describes the current step and, once it has run, its result. */
-import type { RenderableProps } from 'preact';
+import type { ComponentChildren, RenderableProps } from 'preact';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { PlayerProps } from './controls.ts';
@@ -11,45 +11,61 @@ import { demoTexts } from './texts.ts';
 interface Props extends PlayerProps {
   /** The pane layout on a slide; undefined elsewhere. */
   readonly layout?: DemoLayout | undefined;
+  /** The opening card, which replaces the caption. */
+  readonly card?: ComponentChildren;
 }
 
-export function Caption({ lang, play, playback, steps, layout, children }: RenderableProps<Props>) {
+function CaptionText({ lang, play, playback, steps, layout }: Props) {
   const text = demoTexts(lang);
   const shown = stepAt(steps, shownIndex(play));
   const step = playback?.selection.steps[shownIndex(play)];
-  const { id, title, task } = step ?? shown ?? {};
+  const { title, task } = step ?? shown ?? {};
   const result = showsResult(play) ? step?.done : undefined;
   const notice = noticeOf(text, lang, play);
-  const powerCut = step?.showsOutage && showsResult(play) ? play.powerCut : undefined;
   const shellNote = play.shellReason && playback?.screen.clicks.value?.shellNote(play.shellReason, lang);
   const chapter = play.state.kind === 'finished' ? text('finished') : shown?.chapter;
   const progress = shown && text('progress', { step: shown.number, steps: steps.length });
   return (
+    <>
+      <p class="demo-head">
+        <span class="demo-progress">{layout ? progress : chapter}</span>{' '}
+        <span class="demo-title">{title}</span>
+      </p>
+      {notice ? (
+        <p class="demo-notice">
+          <InlineMarkdown text={notice} />
+        </p>
+      ) : (
+        <p class={result ? 'demo-result' : 'demo-caption'}>{result || task}</p>
+      )}
+      {shellNote ? (
+        <p class="demo-shell-note">{layout ? shellNote : text('inTerminal', { reason: shellNote })}</p>
+      ) : null}
+    </>
+  );
+}
+
+export function Caption({ card, children, ...props }: RenderableProps<Props>) {
+  const { lang, play, playback, steps, layout } = props;
+  const step = playback?.selection.steps[shownIndex(play)];
+  const powerCut = step?.showsOutage && showsResult(play) ? play.powerCut : undefined;
+  // A slide does not know its step until the talk's state has been restored.
+  const isBlank = Boolean(card) || (layout !== undefined && play.state.kind === 'asleep');
+  return (
     <div
       class="demo"
-      data-step={id}
+      data-step={(step ?? stepAt(steps, shownIndex(play)))?.id}
       data-panes={layout}
       data-form={play.form}
       data-phase={isLoading(play) ? 'loading' : play.phase}
+      data-opening={card ? '' : undefined}
     >
+      {card}
       <div class="demo-text" aria-live="polite">
-        <p class="demo-head">
-          <span class="demo-progress">{layout ? progress : chapter}</span>{' '}
-          <span class="demo-title">{title}</span>
-        </p>
-        {notice ? (
-          <p class="demo-notice">
-            <InlineMarkdown text={notice} />
-          </p>
-        ) : (
-          <p class={result ? 'demo-result' : 'demo-caption'}>{result || task}</p>
-        )}
-        {shellNote ? (
-          <p class="demo-shell-note">{layout ? shellNote : text('inTerminal', { reason: shellNote })}</p>
-        ) : null}
+        {isBlank ? null : <CaptionText {...props} />}
       </div>
       {powerCut ? <OutageResult lang={lang} powerCut={powerCut} /> : null}
-      {children}
+      {card ? null : children}
     </div>
   );
 }

@@ -2,30 +2,58 @@
  * The demo player's caption and controls. Until the script has loaded, they are rendered from its outline of step
  * titles and tasks.
  */
-import { ChevronUp } from 'lucide-preact';
-import type { RenderableProps } from 'preact';
+import { ChevronUp, Maximize, Minimize } from 'lucide-preact';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { Menu } from '../../ui/frame/Menu.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { Caption } from './Caption.tsx';
-import { isPlaying, type PlayerProps } from './controls.ts';
+import { focusPlayButton, isPlaying, type PlayerProps } from './controls.ts';
 import { isLoading, shownIndex } from './model.ts';
+import { OpeningCard } from './OpeningCard.tsx';
 import { skippedTitles } from './outline.ts';
 import { PlayerBar } from './PlayerBar.tsx';
+import { SpeedChoice } from './PlayingTime.tsx';
 import { StepInput } from './StepInput.tsx';
 import { demoTexts } from './texts.ts';
+import { lengthMs, type TimedStep } from './timeline.ts';
+import type { PlayerSize } from './useFullScreen.ts';
+
+interface Props extends PlayerProps {
+  readonly size: PlayerSize;
+  readonly isInLesson: boolean;
+  /** The steps that the opening card announces; undefined if there is no card. */
+  readonly announced: readonly TimedStep[] | undefined;
+}
+
+/** The way on after the last step. */
+function Ending({ lang, size, isInLesson }: Props) {
+  const text = demoTexts(lang);
+  if (!isInLesson)
+    return <LinkButton href={pagePath(lang, 'labs/build-dual-node')}>{text('buildIt')}</LinkButton>;
+  return size.isFullSize ? (
+    <Button
+      onClick={({ currentTarget }) => {
+        focusPlayButton(currentTarget);
+        size.setFullSize(false);
+      }}
+    >
+      {text('backToLesson')}
+    </Button>
+  ) : null;
+}
 
 /** Notes and actions beside the caption. Nearly empty during playback, when there is only time to read the caption. */
-function Aside(props: PlayerProps) {
+function Aside(props: Props) {
   const { lang, play, playback, steps } = props;
   const text = demoTexts(lang);
   const step = playback?.selection.steps[shownIndex(play)];
-  if (!playback || !step) return <p>{text('loading')}</p>;
-  const titles = play.phase === 'done' ? [] : skippedTitles(playback.selection.steps, steps, play.stepIndex);
+  if (!playback || !step) return null;
+  const isFirst = play.stepIndex === playback.selection.from;
+  const titles =
+    play.phase === 'done' || isFirst ? [] : skippedTitles(playback.selection.steps, steps, play.stepIndex);
   const skipped = titles.length > 0 ? <p>{text('skipped', { steps: titles.join(', ') })}</p> : null;
   if (isPlaying(props) || isLoading(play)) return skipped;
-  if (play.state.kind === 'finished')
-    return <LinkButton href={pagePath(lang, 'labs/build-dual-node')}>{text('buildIt')}</LinkButton>;
+  if (play.state.kind === 'finished') return <Ending {...props} />;
   const isTakenOver = play.state.kind === 'taken-over';
   if (play.phase === 'done' && !isTakenOver) return <p>{step.notes}</p>;
   const label = (
@@ -36,15 +64,11 @@ function Aside(props: PlayerProps) {
   );
   return (
     <>
-      {skipped && !isTakenOver && play.stepIndex !== playback.selection.from ? (
-        skipped
-      ) : (
-        <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>
-      )}
+      {skipped && !isTakenOver ? skipped : <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>}
       {isTakenOver ? (
         <Button
           onClick={({ currentTarget }) => {
-            currentTarget.closest('.demo-player')?.querySelector<HTMLElement>('.demo-play')?.focus();
+            focusPlayButton(currentTarget);
             playback?.handBack();
           }}
         >
@@ -58,17 +82,37 @@ function Aside(props: PlayerProps) {
   );
 }
 
-/** The demo's caption and control bar. `children` are further controls at the end of the bar. */
-export function Player({ children, ...props }: RenderableProps<PlayerProps>) {
+function FullScreenButton({ lang, size, isInLesson }: Props) {
+  // The demo's own page fills the window anyway.
+  if (!size.isAllowed && !isInLesson) return null;
+  const label = demoTexts(lang)(size.isFullScreen ? 'exitFullScreen' : 'fullScreen');
   return (
-    <div class="demo-player" data-state={props.play.state.kind}>
-      <Caption {...props}>
+    <Button isQuiet aria-label={label} title={label} onClick={size.toggle}>
+      {size.isFullScreen ? <Minimize /> : <Maximize />}
+    </Button>
+  );
+}
+
+/** The demo's caption or opening card, and its control bar. */
+export function Player(props: Props) {
+  const { lang, play, controls, announced, onUse } = props;
+  const onPlay = (): void => {
+    controls.toggle();
+    onUse?.();
+  };
+  const card = announced && (
+    <OpeningCard lang={lang} steps={announced} player={{ lengthMs: lengthMs(announced), onPlay }} />
+  );
+  return (
+    <div class="demo-player" data-state={play.state.kind} data-opening={card ? '' : undefined}>
+      <Caption {...props} card={card}>
         <div class="demo-aside">
           <Aside {...props} />
         </div>
       </Caption>
-      <PlayerBar {...props} isPrimary>
-        {children}
+      <PlayerBar {...props} isPrimary={!card}>
+        <SpeedChoice {...props} />
+        <FullScreenButton {...props} />
       </PlayerBar>
     </div>
   );

@@ -6,6 +6,7 @@ import { Menu } from '../../ui/frame/Menu.tsx';
 import { isPlaying, type PlayerProps } from './controls.ts';
 import { isOffScript, shownIndex } from './model.ts';
 import { chaptersOf, stepAt } from './outline.ts';
+import { PlayingTime } from './PlayingTime.tsx';
 import { SeekBar } from './SeekBar.tsx';
 import { demoTexts } from './texts.ts';
 
@@ -102,10 +103,11 @@ export function PlayerBar({ children, isPrimary, ...props }: RenderableProps<Pro
           }}
         >
           <Icon />
-          {text(action)}
+          <span>{text(action)}</span>
         </Button>
         {stepButton('back', text('back'), play.phase === 'ready' && play.stepIndex === steps[0]?.index)}
         {stepButton('next', text(`next.${play.phase}`), play.state.kind === 'finished')}
+        {props.isTimed ? <PlayingTime {...props} /> : null}
         <SeekBar {...props} />
         <StepMenu {...props} />
         {children}

@@ -1,40 +1,63 @@
 /**
- * The demo's seek bar: one cell per step, grouped into chapters. Dragging previews a step, and releasing seeks to it.
+ * The demo's seek bar: one cell per step, as wide as its playing time and grouped into chapters. Dragging previews a
+ * point, and releasing seeks to it.
  */
 import type { TargetedPointerEvent } from 'preact';
 import { useState } from 'preact/hooks';
-import { isPlaying, type PlayerProps } from './controls.ts';
+import { type PlayerProps, useElapsedMs } from './controls.ts';
 import { shownIndex } from './model.ts';
-import { chaptersOf, indexAfterKey, type ShownStep, stepAt } from './outline.ts';
+import { chaptersOf, indexAfterKey, stepAt } from './outline.ts';
 import { demoTexts } from './texts.ts';
+import { lengthMs, type SeekTarget, type TimedStep, targetAt, timeText } from './timeline.ts';
 
-type Pointer = TargetedPointerEvent<HTMLElement>;
+interface Point {
+  readonly step: TimedStep;
+  readonly ms: number;
+}
+
+/** A component of its own, because it is the only part that changes with the time. */
+function Head({
+  step,
+  draggedMs,
+  ...props
+}: PlayerProps & { step: TimedStep; draggedMs: number | undefined }) {
+  const elapsedMs = useElapsedMs(props);
+  const share = ((draggedMs ?? elapsedMs) - step.startMs) / lengthMs([step]);
+  return <span class="seek-head" style={{ inlineSize: `${(100 * share).toFixed(1)}%` }} />;
+}
 
 export function SeekBar(props: PlayerProps) {
-  const { lang, play, steps, controls, onUse } = props;
+  const { lang, play, steps, controls, onUse, isTimed } = props;
   const text = demoTexts(lang);
-  const [pointed, setPointed] = useState<ShownStep>();
+  const [pointed, setPointed] = useState<Point>();
   const [isDragging, setDragging] = useState(false);
   const chapters = chaptersOf(steps);
-  const current = (isDragging && pointed) || stepAt(steps, shownIndex(play));
+  const dragged = isDragging ? pointed : undefined;
+  const current = dragged?.step ?? stepAt(steps, shownIndex(play));
   if (!current) return null;
 
-  const seek = (index: number): void => {
-    controls.seek(index);
+  const seek = (...target: SeekTarget): void => {
+    controls.seek(...target);
     onUse?.();
   };
-  const stepUnder = ({ currentTarget, clientX }: Pointer): ShownStep => {
-    const cells = [...currentTarget.querySelectorAll('.seek-step')];
-    return steps.at(cells.findIndex((cell) => clientX < cell.getBoundingClientRect().right)) ?? current;
+  const pointAt = ({ currentTarget, clientX }: TargetedPointerEvent<HTMLElement>): Point => {
+    const boxes = [...currentTarget.querySelectorAll('.seek-step')].map((cell) =>
+      cell.getBoundingClientRect(),
+    );
+    const position = boxes.findIndex(({ right }) => clientX < right);
+    const step = steps.at(position) ?? current;
+    const { left = 0, width = 1 } = boxes.at(position) ?? {};
+    const share = isTimed ? Math.min(1, Math.max(0, (clientX - left) / width)) : 0;
+    return { step, ms: step.startMs + share * lengthMs([step]) };
   };
   const leave = (): void => {
     setDragging(false);
     setPointed(undefined);
   };
-  const phase = isDragging ? 'ready' : play.phase;
   const progress = text('progress', { step: current.number, steps: steps.length });
+  const columns = chapters.map((one) => `minmax(0, ${lengthMs(one.steps)}fr)`).join(' ');
   return (
-    <div class="seek" style={{ '--columns': chapters.map((one) => `${one.steps.length}fr`).join(' ') }}>
+    <div class="seek" style={{ '--columns': columns }}>
       <div
         class="seek-track"
         role="slider"
@@ -44,16 +67,16 @@ export function SeekBar(props: PlayerProps) {
         aria-valuemax={steps.length}
         aria-valuenow={current.number}
         aria-valuetext={[progress, current.chapter, current.title].filter(Boolean).join(', ')}
-        data-playing={isPlaying(props)}
         onPointerDown={(event) => {
           if (event.button !== 0) return;
           event.currentTarget.setPointerCapture(event.pointerId);
           setDragging(true);
-          setPointed(stepUnder(event));
+          setPointed(pointAt(event));
         }}
-        onPointerMove={(event) => setPointed(stepUnder(event))}
+        onPointerMove={(event) => setPointed(pointAt(event))}
         onPointerUp={(event) => {
-          if (isDragging) seek(stepUnder(event).index);
+          const { step, ms } = pointAt(event);
+          if (isDragging) seek(...targetAt(step, ms));
           leave();
         }}
         onPointerLeave={leave}
@@ -67,24 +90,24 @@ export function SeekBar(props: PlayerProps) {
       >
         {chapters.map((chapter) => (
           <span key={chapter.steps[0].id} class="seek-chapter">
-            {chapter.steps.map(({ id, number, title }) => (
-              <span key={id} class="seek-step" data-id={id} data-played={number < current.number}>
-                {id === current.id ? (
-                  <span
-                    key={phase}
-                    class="seek-head"
-                    data-at={play.state.kind === 'finished' ? 'end' : phase}
-                  />
-                ) : null}
-                {id === pointed?.id ? (
-                  <span class="seek-tip" style={{ '--share': (number - 0.5) / steps.length }}>
-                    {`${number}. ${title}`}
-                  </span>
-                ) : null}
+            {chapter.steps.map((step) => (
+              <span
+                key={step.id}
+                class="seek-step"
+                style={{ flexGrow: lengthMs([step]) }}
+                data-id={step.id}
+                data-played={step.number < current.number}
+              >
+                {step.id === current.id ? <Head {...props} step={step} draggedMs={dragged?.ms} /> : null}
               </span>
             ))}
           </span>
         ))}
+        {pointed ? (
+          <span class="seek-tip" style={{ '--share': pointed.ms / lengthMs(steps) }}>
+            {`${isTimed ? `${timeText(pointed.ms)} ·` : `${pointed.step.number}.`} ${pointed.step.title}`}
+          </span>
+        ) : null}
       </div>
       {chapters.map(({ title, steps: [first] }) =>
         title ? (

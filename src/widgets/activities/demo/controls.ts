@@ -1,10 +1,14 @@
 /** Props and helpers shared by the demo player's components. */
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { computed } from '@preact/signals';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import type { DemoPlayback } from './demo-playback.ts';
 import type { PlaybackStatus } from './model.ts';
-import type { ShownStep } from './outline.ts';
 import { PlaybackControls } from './playback-controls.ts';
+import { elapsedMs, type TimedStep } from './timeline.ts';
+
+/** How often the elapsed time and the seek bar's head move. */
+const ELAPSED_STEP_MS = 200;
 
 export interface ControlProps {
   readonly lang: Lang;
@@ -14,7 +18,9 @@ export interface ControlProps {
 }
 
 export interface PlayerProps extends ControlProps {
-  readonly steps: readonly ShownStep[];
+  readonly steps: readonly TimedStep[];
+  /** Whether the steps have their real playing times. In a talk they do not, because the speaker sets the pace. */
+  readonly isTimed?: boolean;
   readonly controls: PlaybackControls;
   /** Called when the viewer plays, steps or seeks. */
   readonly onUse?: (() => void) | undefined;
@@ -24,6 +30,20 @@ export function usePlayback(playback: DemoPlayback | undefined): PlaybackControl
   const [controls] = useState(() => new PlaybackControls());
   useLayoutEffect(() => playback && controls.attach(playback), [playback]);
   return controls;
+}
+
+/** Returns the elapsed playing time, and renders the calling component again as it passes. */
+export function useElapsedMs({ play, playback, steps, isTimed }: PlayerProps): number {
+  const offsetMs = useMemo(
+    () => computed(() => Math.round((playback?.offsetMs.value ?? 0) / ELAPSED_STEP_MS) * ELAPSED_STEP_MS),
+    [playback],
+  );
+  return elapsedMs(steps, play, isTimed ? offsetMs.value : 0);
+}
+
+/** Moves the focus to the player's main button, from a control that is about to disappear. */
+export function focusPlayButton(control: Element): void {
+  control.closest('.demo-player')?.querySelector<HTMLElement>('.demo-play')?.focus();
 }
 
 export function isPlaying({ play, controls }: PlayerProps): boolean {

@@ -10,4 +10,6 @@ export interface DemoPlaybackOptions extends ScreenOptions {
   readonly canClick?: boolean;
   /** Loads the step snapshots prepared at build time. Without them, a seek replays the script. */
   readonly files?: StepFiles | undefined;
+  /** Returns the speed of the cluster's clock while a step waits for it. Default: `TIME_LAPSE`. */
+  readonly timeLapse?: (() => number) | undefined;
 }

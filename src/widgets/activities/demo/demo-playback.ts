@@ -2,51 +2,51 @@
  * Plays a demo on the page in real time. Virtual time passes only while a step waits for the cluster, so the
  * result does not depend on typing speed, pauses or jumps.
  */
-import { batch, effect, type Signal, signal } from '@preact/signals';
-import { type DemoPlayer, type PlayerSnapshot, POLL_MS } from '../../../course/demo/player.ts';
+import { batch, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { DemoPlayer, PlayerSnapshot } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { measurePowerCut } from '../../../course/exercise/facts/power-cut.ts';
-import type { RunMark } from '../../../course/script/target.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import { type ClusterScene, hasAllPrograms, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
-import { speedOf } from '../../workbench/speed.ts';
+import { yieldToPage } from '../../workbench/scene/script-target.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 import type { DemoPlaybackOptions } from './demo-playback-options.ts';
 import {
   fitsChosenSteps,
   hasCommands,
   NOT_LOADED_STATUS,
+  type Phase,
   type PlaybackSnapshot,
   type PlaybackStatus,
   shownIndex,
 } from './model.ts';
 import { openingOf } from './opening.ts';
+import { Performer } from './performer.ts';
 import { encodePosition } from './position-link.ts';
-import { readingMs } from './reading-time.ts';
-import { adoptRun, createPlayer, isSameMark } from './scene-player.ts';
+import { adoptRun, createPlayer } from './scene-player.ts';
 import { DemoScreen } from './screen.ts';
 import { Seeker, type SeekProgress } from './seeker.ts';
 import { StepSelection } from './step-selection.ts';
+import { ViewerChanges } from './viewer-changes.ts';
 
-/** The maximum real time that playback makes up after the page was busy. */
-const BACKLOG_MAX_MS = 250;
+/** How long a paused demo computes at a time, to reach the point in a step that was sought. */
+const CATCH_UP_SLICE_MS = 40;
 
 export class DemoPlayback {
   readonly play: Signal<PlaybackStatus> = signal(NOT_LOADED_STATUS);
   readonly selection: StepSelection;
   readonly canClick: boolean;
   readonly screen: DemoScreen;
+  /** The playback speed. It scales real time only, so it never changes a result. */
+  speed = 1;
   readonly #scene: ClusterScene;
   readonly #terminals: TerminalController;
   readonly #seeker: Seeker;
+  readonly #performer: Performer;
+  readonly #changes: ViewerChanges;
   #player: DemoPlayer;
-  #phase = NOT_LOADED_STATUS.phase;
-  #dueMs = 0;
-  /** The run's position after the script's last action. Any difference from it was caused by the user. */
-  #seen: RunMark;
-  #hasStartedClock = false;
   /** The player state of the leading window; set only while another window plays the demo. */
   #elsewhere: PlayerSnapshot | undefined;
 
@@ -63,7 +63,8 @@ export class DemoPlayback {
     this.#terminals = terminal;
     this.#seeker = new Seeker(scene, options.files);
     this.#player = createPlayer(this.selection.steps, this.#scene);
-    this.#seen = scene.mark();
+    this.#performer = new Performer(scene, this.screen, options.timeLapse);
+    this.#changes = new ViewerChanges(scene);
     terminal.onUserInput = () => {
       if (this.#phase === 'running' || this.#player.state.kind === 'playing') this.takeOver();
       else this.screen.allowFocus();
@@ -72,7 +73,16 @@ export class DemoPlayback {
       void [scene.version.value, scene.nowMs.value];
       queueMicrotask(() => this.#detectUserChange());
     });
-    this.#publish();
+  }
+
+  /** The playing time since the shown step began or, once it is done, since its result appeared. */
+  get offsetMs(): ReadonlySignal<number> {
+    return this.#performer.offsetMs;
+  }
+
+  /** Whether the run may contain the viewer's inputs, so that a position in the script cannot restore it. */
+  get hasChanges(): boolean {
+    return !this.#player.memory.isScripted;
   }
 
   get shown(): PlaybackSnapshot {
@@ -88,7 +98,8 @@ export class DemoPlayback {
   get linkFields(): Fields {
     const play = this.play.peek();
     const isTakenOver = play.state.kind === 'taken-over';
-    return encodePosition(this.selection.steps, { ...play, isTakenOver, marks: this.#player.memory.marks });
+    const { marks, resumedAt } = this.#player.memory;
+    return encodePosition(this.selection.steps, { ...play, isTakenOver, marks, resumedAt });
   }
 
   /** Mirrors the playback of another window. */
@@ -119,7 +130,7 @@ export class DemoPlayback {
       this.#player.resume({ ...memory, isInStep });
       this.screen.shellReason = shellReason;
       if (isInStep) this.#show('ready');
-      else this.#phase = phase;
+      else this.#performer.moveTo(phase);
     });
     if (!fitsChosenSteps({ state, stepIndex, phase }, this.selection.chosen))
       await this.jump(this.selection.from);
@@ -139,13 +150,13 @@ export class DemoPlayback {
     }
     this.#player = createPlayer(this.selection.steps, this.#scene);
     if (!fields) return this.open(opening);
-    const { phase, isTakenOver, session } = adoptRun(this.#player, this.#scene, fields, this.selection.from);
+    const { phase, session, ...adopted } = adoptRun(this.#player, this.#scene, fields, this.selection.from);
     this.#do(() => {
       this.#seeker.cancel();
       this.#show(phase);
       if (session) this.#terminals.choose(session);
     });
-    if (!isTakenOver) await this.returnToStep();
+    if (!adopted.isTakenOver && !adopted.resumedAt) await this.returnToStep();
   }
 
   /** Seeks to the step named in the link fields, or to the first step. Used for links that contain no run. */
@@ -190,10 +201,9 @@ export class DemoPlayback {
   }
 
   /** Starts continuous playback. It pauses after skipped steps. */
-  start(delayMs = 0): void {
+  start(): void {
     if (this.#isBusy || !this.#isSceneReady || this.#scene.isLed.peek()) return;
     this.#do(() => this.#player.play());
-    this.#dueMs = delayMs;
   }
 
   pause(): void {
@@ -226,25 +236,27 @@ export class DemoPlayback {
 
   /**
    * Like `jump`, but always restores the scripted state, discarding even user changes that the script had continued
-   * with.
+   * with. `offsetMs` is the playing time to add. The step's start is shown first, and its actions follow at once.
    */
-  seek(index: number, keepsResult = false): Promise<void> {
-    return this.jump(index, keepsResult, true);
+  async seek(index: number, keepsResult = false, offsetMs = 0): Promise<void> {
+    await this.jump(index, keepsResult, { offsetMs });
+    if (offsetMs > 0) await this.#catchUp();
   }
 
   /** Goes to the start of a step. `keepsResult` leaves the previous step on the screen. */
-  async jump(index: number, keepsResult = false, discardsChanges = false): Promise<void> {
+  async jump(index: number, keepsResult = false, seek?: { readonly offsetMs: number }): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
     const target = keepsResult ? index : this.selection.firstShownFrom(index);
     const phase = keepsResult || target >= this.selection.steps.length ? 'done' : 'ready';
     const update = (work: () => SeekProgress): void =>
       this.#do(() => {
         const progress = work();
-        if (progress === 'seeking') this.#phase = phase;
-        else if (progress === 'abandoned') this.#phase = 'ready';
-        else this.#show(progress === 'failed' ? 'running' : phase);
+        if (progress === 'seeking') this.#performer.moveTo(phase, seek?.offsetMs);
+        else if (progress === 'abandoned') this.#performer.moveTo('ready');
+        else if (progress === 'failed') this.#show('running');
+        else this.#show(phase, seek?.offsetMs);
       });
-    await this.#seeker.seek({ player: this.#player, target, keepsResult, discardsChanges, update });
+    await this.#seeker.seek({ player: this.#player, target, keepsResult, discardsChanges: !!seek, update });
   }
 
   takeOver(): void {
@@ -273,14 +285,19 @@ export class DemoPlayback {
   tick(realMs: number, hasTime: HasTime = () => true): boolean {
     if (!this.#isSceneReady) this.pause();
     this.#detectUserChange();
-    if (!hasAllPrograms() || this.#scene.pending.peek()) return false;
-    this.#dueMs = Math.max(-BACKLOG_MAX_MS, this.#dueMs - realMs);
-    const isDue = () => this.#dueMs <= 0 && this.#player.state.kind === 'playing';
+    const canAct = () =>
+      this.#player.state.kind === 'playing' && hasAllPrograms() && !this.#scene.pending.peek();
     batch(() => {
-      while (isDue() && hasTime()) this.#step();
-      this.#seen = this.#scene.mark();
+      if (this.#player.state.kind === 'playing') this.#performer.pass(realMs * this.speed);
+      if (!canAct()) return;
+      while (this.#performer.isDue && canAct() && hasTime()) this.#act();
+      this.#changes.accept();
     });
-    return isDue();
+    return this.#performer.isDue && canAct();
+  }
+
+  get #phase(): Phase {
+    return this.#performer.phase;
   }
 
   get #isBusy(): boolean {
@@ -296,23 +313,28 @@ export class DemoPlayback {
     return this.#scene.status.peek() === 'ready';
   }
 
-  /**
-   * Stops the script if the user has entered a command or fault, undone or rewound. The first input also starts the
-   * clock, to show its effect.
-   */
+  /** Stops the script if the user has entered a command or fault, undone or rewound. */
   #detectUserChange(): void {
-    const scene = this.#scene;
-    const now = scene.mark();
-    if (this.#elsewhere || this.#seeker.isSeeking || scene.isLed.peek() || isSameMark(now, this.#seen))
-      return;
-    const isEarlier = now.position < this.#seen.position || now.atMs < this.#seen.atMs;
-    const isInput = now.position > this.#seen.position && now.atMs === this.#seen.atMs;
-    this.#seen = now;
-    this.takeOver();
-    if (isEarlier) this.#do(() => this.#player.forgetLaterMarks());
-    if (!isInput || this.#hasStartedClock) return;
-    this.#hasStartedClock = true;
-    scene.setPace(speedOf(scene).peek());
+    if (this.#elsewhere || this.#seeker.isSeeking || this.#scene.isLed.peek()) return;
+    const change = this.#changes.take();
+    if (change) this.takeOver();
+    if (change === 'earlier') this.#do(() => this.#player.forgetLaterMarks());
+    if (change === 'input') this.#changes.startClock();
+  }
+
+  /** Performs a paused step up to the point that was sought. While the demo plays, `tick` does that. */
+  async #catchUp(): Promise<void> {
+    const isBehind = () =>
+      this.#performer.isBehindSeek && !this.#isBusy && this.#player.state.kind === 'paused';
+    if (isBehind()) await loadAllPrograms();
+    for (await yieldToPage(); isBehind() && this.#isSceneReady; await yieldToPage()) {
+      const endMs = performance.now() + CATCH_UP_SLICE_MS;
+      this.#do(() => {
+        this.#player.play(true);
+        this.tick(0, () => performance.now() < endMs);
+        this.#player.pause();
+      });
+    }
   }
 
   async #completeWhenLoaded(): Promise<void> {
@@ -325,12 +347,8 @@ export class DemoPlayback {
     this.#show(this.#player.completeStep() ? 'running' : 'done');
   }
 
-  #show(phase: PlaybackStatus['phase']): void {
-    this.#phase = phase;
-    this.screen.showStep(
-      this.selection.steps[shownIndex({ stepIndex: this.#player.stepIndex, phase })],
-      phase,
-    );
+  #show(phase: Phase, offsetMs?: number): void {
+    this.#performer.show(this.#player, phase, offsetMs);
   }
 
   #do(act: () => void): void {
@@ -338,11 +356,7 @@ export class DemoPlayback {
       this.#player.clickedForm = this.screen.clickedForm;
       act();
       if (this.#player.state.kind === 'playing') void loadAllPrograms();
-      if (this.#player.state.kind !== 'taken-over') {
-        this.#scene.setPace('paused');
-        this.#hasStartedClock = false;
-      }
-      this.#dueMs = 0;
+      if (this.#player.state.kind !== 'taken-over') this.#changes.stopClock();
       this.#publish();
     });
   }
@@ -354,7 +368,7 @@ export class DemoPlayback {
     const start = marks.findLast((mark, step) => mark && step <= shownIndex(position));
     // The user's experiments must not change the outage that the script measured.
     const savedPowerCut = state.kind === 'taken-over' ? this.play.peek().powerCut : undefined;
-    this.#seen = this.#scene.mark();
+    this.#changes.accept();
     this.play.value = {
       ...position,
       state: this.#seeker.isSeeking ? { kind: 'seeking' } : state,
@@ -366,35 +380,8 @@ export class DemoPlayback {
     };
   }
 
-  #step(): void {
-    if (this.#phase !== 'running') {
-      if (this.#isAtSkippedStep) return void this.jump(this.#player.stepIndex);
-      this.#show(this.#phase === 'done' ? 'ready' : 'running');
-      this.#dueMs = readingMs(this.#player.step, this.#phase);
-      this.#publish();
-      return;
-    }
-    const instruction = this.#player.next();
-    switch (instruction.kind) {
-      case 'step-done':
-        this.#dueMs = readingMs(this.selection.steps[this.#player.stepIndex - 1], 'done');
-        // After the last step there is nothing to wait for.
-        if (!this.#player.step) this.#player.next();
-        this.#show('done');
-        this.#publish();
-        break;
-      case 'wait':
-        this.#scene.advance(POLL_MS);
-        this.#dueMs += POLL_MS / Number(speedOf(this.#scene).peek());
-        break;
-      case 'failed':
-      case 'finished':
-      case 'idle':
-        this.#publish();
-        break;
-      default:
-        this.#dueMs += this.screen.show(instruction);
-        if (this.screen.shellReason !== this.play.peek().shellReason) this.#publish();
-    }
+  #act(): void {
+    if (this.#phase !== 'running' && this.#isAtSkippedStep) void this.jump(this.#player.stepIndex);
+    else if (this.#performer.act(this.#player)) this.#publish();
   }
 }

@@ -38,6 +38,8 @@ export interface DemoSource extends ScriptSource {
   readonly outline: readonly OutlineStep[];
   /** Index of the first step. */
   readonly from: number;
+  /** In a lesson, the ids of its steps. A link to another step opens the whole demo. */
+  readonly part?: readonly string[] | undefined;
   readonly layout: 'page' | 'embedded' | 'slide';
 }
 
@@ -64,16 +66,13 @@ export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | und
   return stepFolder ? stepFilesAt(pagePath(lang, stepFolder)) : undefined;
 }
 
-/**
- * Loads everything for the initial step. The scene waits for it, so that an empty cluster does not flash up after the
- * prerendered picture.
- */
+/** Loads everything for the initial step, in parallel with the simulator. */
 function loadOpening(source: DemoSource, files: StepFiles): Promise<unknown> {
-  const { scene, outline, from, layout } = source;
-  const part = initialPart(scene);
-  const fields = part.kind === 'fields' ? part.fields : undefined;
+  const { scene, outline, from, part } = source;
+  const saved = initialPart(scene);
+  const fields = saved.kind === 'fields' ? saved.fields : undefined;
   if (fields?.run !== undefined) return loadAllPrograms();
-  const plan = planOfVersion(layout === 'page' ? versionOf(outline, fields) : 'whole');
+  const plan = planOfVersion(versionOf(outline, fields, part), part);
   const first = chosenIndexes(outline, plan.steps).find((index) => index >= from) ?? from;
   const form = initialInputMode(fields);
   return Promise.all([

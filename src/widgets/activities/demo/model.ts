@@ -73,6 +73,11 @@ export function isLoading({ state }: PlaybackStatus): boolean {
   return state.kind === 'asleep' || state.kind === 'seeking';
 }
 
+/** Whether the demo is waiting to start with the step at index `first`. */
+export function isAtStart(play: PlaybackStatus, first: number | undefined): boolean {
+  return play.stepIndex === first && play.phase === 'ready' && !isOffScript(play);
+}
+
 /** Whether playback has left the script, because the viewer took control or a step failed. */
 export function isOffScript({ state }: PlaybackStatus): boolean {
   return state.kind === 'taken-over' || state.kind === 'failed';
@@ -139,10 +144,4 @@ export function noticeOf(
   if (astray) return text('astray', { reasons: reasonsText(text, lang, astray.reasons) });
   if (state.kind === 'failed') return failureText(text, lang, state.failure);
   return state.kind === 'taken-over' ? text('takenOver') : undefined;
-}
-
-/** Real-time delay before the next character. It varies like human typing, but is deterministic. */
-export function typingDelayMs(position: number, character: string): number {
-  const base = character === ' ' ? 70 : 40;
-  return base + ((position * 37) % 5) * 6;
 }

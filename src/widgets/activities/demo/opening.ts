@@ -12,8 +12,9 @@ export type Version = (typeof VERSIONS)[number];
 
 export type OpeningPosition = Pick<PlaybackStatus, 'stepIndex' | 'phase'>;
 
-export function planOfVersion(version: Version): DemoPlan {
-  return version === 'short' ? { steps: planOfDeck('webinar').steps } : {};
+/** The short version has the webinar's steps or, in a lesson, the ids in `part`. */
+export function planOfVersion(version: Version, part?: readonly string[]): DemoPlan {
+  return version === 'short' ? { steps: part ?? planOfDeck('webinar').steps } : {};
 }
 
 /** Parses the opening position from link fields. Returns undefined if they name no step of this script. */
@@ -30,13 +31,24 @@ export function openingOf(
 
 /**
  * Chooses the demo's version for a link: the short one, unless the link asks for the whole demo or for a step that
- * the short one omits.
+ * the short one omits. A run without a step may be anywhere in the whole demo.
  */
-export function versionOf(steps: readonly OutlineStep[], fields: Fields | undefined): Version {
+export function versionOf(
+  steps: readonly OutlineStep[],
+  fields: Fields | undefined,
+  part?: readonly string[],
+): Version {
   const opening = openingOf(steps, fields);
-  const isShort =
-    !opening || chosenIndexes(steps, planOfVersion('short').steps).includes(shownIndex(opening));
+  const isShort = opening
+    ? chosenIndexes(steps, planOfVersion('short', part).steps).includes(shownIndex(opening))
+    : fields?.run === undefined;
   return isShort && fields?.version !== 'whole' ? 'short' : 'whole';
+}
+
+/** Whether the fields of a link or a saved run bring changes that the viewer has made in the step they name. */
+export function bringsChanges(fields: Fields | undefined): boolean {
+  if (fields?.run === undefined) return false;
+  return fields.step === undefined || fields.manual !== undefined || fields.resumed !== undefined;
 }
 
 /** Returns the link fields for the current position. A link to a running step opens at its start. */

@@ -10,9 +10,9 @@ export interface ShownStep extends OutlineStep {
   readonly number: number;
 }
 
-export interface Chapter {
+interface Chapter<Shown> {
   readonly title: string | undefined;
-  readonly steps: readonly [ShownStep, ...ShownStep[]];
+  readonly steps: readonly [Shown, ...Shown[]];
 }
 
 export function outlineOf(steps: readonly OutlineStep[]): readonly OutlineStep[] {
@@ -31,8 +31,8 @@ export function shownSteps(outline: readonly OutlineStep[], chosen: readonly num
   });
 }
 
-export function chaptersOf(steps: readonly ShownStep[]): readonly Chapter[] {
-  const chapters: { title: string | undefined; steps: [ShownStep, ...ShownStep[]] }[] = [];
+export function chaptersOf<Shown extends ShownStep>(steps: readonly Shown[]): readonly Chapter<Shown>[] {
+  const chapters: { title: string | undefined; steps: [Shown, ...Shown[]] }[] = [];
   for (const step of steps) {
     const last = chapters.at(-1);
     if (last && last.title === step.chapter) last.steps.push(step);
@@ -42,7 +42,7 @@ export function chaptersOf(steps: readonly ShownStep[]): readonly Chapter[] {
 }
 
 /** The shown step at or after `index`, or else the last. */
-export function stepAt(steps: readonly ShownStep[], index: number): ShownStep | undefined {
+export function stepAt<Shown extends ShownStep>(steps: readonly Shown[], index: number): Shown | undefined {
   return steps.find((step) => step.index >= index) ?? steps.at(-1);
 }
 

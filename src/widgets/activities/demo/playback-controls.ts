@@ -5,13 +5,16 @@
 import { type Signal, signal } from '@preact/signals';
 import type { DemoPlayback } from './demo-playback.ts';
 import { isLoading, isOffScript, shownIndex } from './model.ts';
-import { readingMs } from './reading-time.ts';
+import type { SeekTarget } from './timeline.ts';
 
 type Request = (demo: DemoPlayback) => unknown;
 
 export class PlaybackControls {
   /** Whether the demo advances from step to step automatically. */
   readonly isContinuous: Signal<boolean> = signal(false);
+  /** Whether the viewer has played, stepped or sought. */
+  readonly isUsed: Signal<boolean> = signal(false);
+  readonly speed: Signal<number> = signal(1);
   #playback: DemoPlayback | undefined;
   #waiting: Request[] = [];
   /** Whether the viewer interrupted continuous playback by operating the cluster. */
@@ -20,6 +23,7 @@ export class PlaybackControls {
   /** Connects the controls to a loaded demo. Returns a function that disconnects them. */
   attach(demo: DemoPlayback): () => void {
     this.#playback = demo;
+    demo.speed = this.speed.peek();
     const stop = demo.play.subscribe(() => queueMicrotask(() => this.#continue()));
     return () => {
       stop();
@@ -49,10 +53,16 @@ export class PlaybackControls {
     if (this.#playback?.play.peek().state.kind === 'playing') this.#playback.pause();
   }
 
-  /** Seeks to a step, replacing any seek in progress. */
-  seek(index: number): void {
-    this.#waiting = this.#playback ? [] : [(demo) => demo.seek(index)];
-    void this.#playback?.seek(index);
+  setSpeed(speed: number): void {
+    this.speed.value = speed;
+    if (this.#playback) this.#playback.speed = speed;
+  }
+
+  /** Seeks to a step or a point in it, replacing any seek in progress. */
+  seek(...target: SeekTarget): void {
+    this.isUsed.value = true;
+    this.#waiting = this.#playback ? [] : [(demo) => demo.seek(...target)];
+    void this.#playback?.seek(...target);
   }
 
   /**
@@ -65,11 +75,12 @@ export class PlaybackControls {
     const index = shownIndex(demo.play.peek());
     const isAtStart = index === demo.selection.from;
     demo.chooseSteps(ids);
-    this.seek(isAtStart ? 0 : index);
+    void demo.seek(isAtStart ? 0 : index);
   }
 
   /** Runs the request now, or queues it until the demo has loaded. */
   request(request: Request): void {
+    this.isUsed.value = true;
     const demo = this.#playback;
     if (demo && !isLoading(demo.play.peek())) request(demo);
     else this.#waiting.push(request);
@@ -84,7 +95,6 @@ export class PlaybackControls {
       play.state.kind === 'taken-over' && (this.#wasInterrupted || this.isContinuous.peek());
     if (!this.isContinuous.peek()) return;
     if (isOffScript(play) || play.state.kind === 'finished') this.isContinuous.value = false;
-    else if (play.state.kind === 'paused')
-      demo.start(readingMs(demo.selection.steps[shownIndex(play)], play.phase));
+    else if (play.state.kind === 'paused') demo.start();
   }
 }

@@ -4,6 +4,7 @@
  */
 import type { StepMark } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import type { RunMark } from '../../../course/script/target.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import { type Phase, shownIndex } from './model.ts';
@@ -14,9 +15,20 @@ export interface DemoPosition {
   readonly isTakenOver: boolean;
   readonly form?: InputMode;
   readonly marks: readonly (StepMark | undefined)[];
+  /** Where the script continued after the viewer's changes, if that was in the current step. */
+  readonly resumedAt?: RunMark | undefined;
 }
 
 const PHASES = ['ready', 'running', 'done'] as const;
+
+function encodeMark(mark: StepMark | undefined): string {
+  return mark ? `${mark.position}.${mark.atMs}.${mark.output ?? 0}` : '';
+}
+
+function decodeMark(text = ''): StepMark | undefined {
+  const match = /^(\d+)\.(\d+)\.(\d+)$/.exec(text);
+  return match ? { position: Number(match[1]), atMs: Number(match[2]), output: Number(match[3]) } : undefined;
+}
 
 /**
  * Encodes a position as link fields. Only the start and end marks of the shown step are saved; the player reaches
@@ -24,9 +36,7 @@ const PHASES = ['ready', 'running', 'done'] as const;
  */
 export function encodePosition(steps: readonly Step[], position: DemoPosition): Fields {
   const shownStepIndex = shownIndex(position);
-  const marks = position.marks
-    .slice(shownStepIndex, shownStepIndex + 2)
-    .map((mark) => (mark ? `${mark.position}.${mark.atMs}.${mark.output ?? 0}` : ''));
+  const marks = position.marks.slice(shownStepIndex, shownStepIndex + 2).map(encodeMark);
   const fields = {
     step: steps[shownStepIndex]?.id ?? '',
     phase: position.phase,
@@ -35,6 +45,7 @@ export function encodePosition(steps: readonly Step[], position: DemoPosition): 
   return {
     ...fields,
     ...(position.isTakenOver && { manual: '1' }),
+    ...(position.resumedAt && { resumed: encodeMark(position.resumedAt) }),
     ...(position.form === 'click' && { form: 'click' }),
   };
 }
@@ -49,11 +60,14 @@ export function decodePosition(steps: readonly Step[], fields: Fields): DemoPosi
   if (shownStepIndex < 0 || !phase) return undefined;
   const stepIndex = phase === 'done' ? shownStepIndex + 1 : shownStepIndex;
   const saved = fields.marks?.split('-') ?? [];
-  const marks = Array.from({ length: stepIndex + 1 }, (_, index) => {
-    const match = /^(\d+)\.(\d+)\.(\d+)$/.exec(saved[index - shownStepIndex] ?? '');
-    return match
-      ? { position: Number(match[1]), atMs: Number(match[2]), output: Number(match[3]) }
-      : undefined;
-  });
-  return { stepIndex, phase, marks, isTakenOver: fields.manual === '1' };
+  const marks = Array.from({ length: stepIndex + 1 }, (_, index) =>
+    decodeMark(saved[index - shownStepIndex]),
+  );
+  return {
+    stepIndex,
+    phase,
+    marks,
+    isTakenOver: fields.manual === '1',
+    resumedAt: decodeMark(fields.resumed),
+  };
 }

@@ -4,16 +4,11 @@
  */
 import { DemoPlayer } from '../../../course/demo/player.ts';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import type { RunMark } from '../../../course/script/target.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { scriptTargetOf } from '../../workbench/scene/script-target.ts';
 import { inferPosition } from './infer-position.ts';
 import { type DemoPosition, decodePosition } from './position-link.ts';
-
-export function isSameMark(one: RunMark, other: RunMark): boolean {
-  return one.position === other.position && one.atMs === other.atMs;
-}
 
 /**
  * Creates a player whose first step begins right after the run's initial logins, even if the run already has later
@@ -28,8 +23,8 @@ export function createPlayer(steps: readonly Step[], scene: ClusterScene): DemoP
 }
 
 /**
- * Moves a new player to the position of a run that was opened from a link, and leaves the viewer in control. The
- * returned `session` is the terminal session of the last command.
+ * Moves a new player to the position of a run that was opened from a link. The viewer is left in control, unless the
+ * script had just continued with their changes. The returned `session` is the terminal session of the last command.
  */
 export function adoptRun(
   player: DemoPlayer,
@@ -43,5 +38,11 @@ export function adoptRun(
   const marks = [...player.memory.marks, ...position.marks.slice(1)];
   player.resume({ state: { kind: 'taken-over' }, index: position.stepIndex, marks, isInStep: false });
   player.forgetLaterMarks();
-  return { ...position, session: inputs.findLast((input) => input.kind === 'shell.line')?.session };
+  const session = inputs.findLast((input) => input.kind === 'shell.line')?.session;
+  const { resumedAt } = position;
+  const end = scene.mark();
+  if (!resumedAt || resumedAt.position > end.position || resumedAt.atMs > end.atMs)
+    return { ...position, session, resumedAt: undefined };
+  player.resume({ ...player.memory, isInStep: true, resumedAt });
+  return { ...position, session, phase: player.step ? 'ready' : 'done' };
 }

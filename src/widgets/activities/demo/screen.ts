@@ -12,13 +12,8 @@ import { browserOf, type SceneBrowser, showTab } from '../../workbench/browser.t
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
-import { hasCommands, type Phase, typingDelayMs } from './model.ts';
-
-const ENTER_PAUSE_MS = 350;
-/** Time for the pointer to move to a control and pause there before it clicks. */
-const POINT_MS = 800;
-const FILL_MS = 60;
-const READ_MS = { page: 2500, task: 3500 };
+import { hasCommands, type Phase } from './model.ts';
+import { cueMs } from './playing-time.ts';
 
 type ClickModeModule = typeof import('./click-mode.tsx');
 
@@ -41,6 +36,8 @@ export class DemoScreen {
   readonly #browser: SceneBrowser;
   readonly #options: ScreenOptions;
   #typed = '';
+  /** With reduced motion, the typing time that has been skipped. The next cue stays that much longer. */
+  #skippedMs = 0;
 
   constructor(scene: ClusterScene, terminals: TerminalController, options: ScreenOptions) {
     this.#scene = scene;
@@ -72,6 +69,7 @@ export class DemoScreen {
   /** Shows the terminal or page in which a step takes place, and closes anything left open in the web interface. */
   showStep(step: Step | undefined, phase: Phase): void {
     this.clearInput();
+    this.#skippedMs = 0;
     this.#browser.marker.value = undefined;
     this.#browser.isScripted.value = true;
     this.shellReason = undefined;
@@ -98,30 +96,23 @@ export class DemoScreen {
    * in milliseconds.
    */
   show(cue: Cue): number {
-    const { prefersReducedMotion } = this.#options;
     const { marker } = this.#browser;
-    switch (cue.kind) {
-      case 'type':
-        this.#typed += cue.isSecret ? '' : cue.character;
-        showTab(this.#scene, undefined);
-        this.#terminals.demonstrate(cue.session, this.#typed);
-        return prefersReducedMotion ? 0 : typingDelayMs(this.#typed.length, cue.character);
-      case 'enter':
-        this.clearInput();
-        return ENTER_PAUSE_MS;
-      case 'shell':
-        marker.value = undefined;
-        this.shellReason = cue.reason;
-        return 0;
-      case 'point':
-        marker.value = { control: cue.control, style: 'pointer' };
-        this.shellReason = undefined;
-        return POINT_MS;
-      case 'fill':
-        return prefersReducedMotion ? 0 : FILL_MS;
-      case 'read':
-        return READ_MS[cue.what];
+    if (cue.kind === 'type') {
+      this.#typed += cue.isSecret ? '' : cue.character;
+      showTab(this.#scene, undefined);
+      this.#terminals.demonstrate(cue.session, this.#typed);
+    } else if (cue.kind === 'enter') this.clearInput();
+    else if (cue.kind === 'shell') {
+      marker.value = undefined;
+      this.shellReason = cue.reason;
+    } else if (cue.kind === 'point') {
+      marker.value = { control: cue.control, style: 'pointer' };
+      this.shellReason = undefined;
     }
+    const ms = this.#skippedMs + cueMs(cue);
+    const isSkipped = this.#options.prefersReducedMotion && (cue.kind === 'type' || cue.kind === 'fill');
+    this.#skippedMs = isSkipped ? ms : 0;
+    return ms - this.#skippedMs;
   }
 
   /**

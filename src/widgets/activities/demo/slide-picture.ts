@@ -15,12 +15,13 @@ export function isPhaseShownOnSlide({ kind, state, atMs }: Phase, firstStepMs: n
 
 /**
  * Hides the downtime counter of a healthy cluster, unless the outage is ongoing or ended after `stepStartMs`, when
- * the current demo step began.
+ * the current demo step began. The script's own starts and migrations are no failures, so `isOnScript` always hides it.
  */
-export function withoutPastDowntime(view: ClusterView, stepStartMs: number): ClusterView {
+export function withoutPastDowntime(view: ClusterView, stepStartMs: number, isOnScript = false): ClusterView {
   const { summary, nodes } = view;
   if (!summary || nodes.some(({ tone }) => tone !== 'healthy')) return view;
   const isCurrent = ({ id, tone, ms, untilAtMs }: Counter) =>
-    id !== 'downtime' || tone !== undefined || (ms > 0 && untilAtMs !== undefined && untilAtMs > stepStartMs);
+    id !== 'downtime' ||
+    (!isOnScript && (tone !== undefined || (ms > 0 && untilAtMs !== undefined && untilAtMs > stepStartMs)));
   return { ...view, summary: { ...summary, counters: summary.counters.filter(isCurrent) } };
 }

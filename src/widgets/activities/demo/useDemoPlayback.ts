@@ -8,6 +8,7 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
+import { speedOf } from '../../workbench/speed.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import { initialInputMode, talkInputMode } from './demo-input-mode.ts';
 import type { DemoPlayback } from './demo-playback.ts';
@@ -47,12 +48,15 @@ function inputModeOfRun(linkOptions: SceneLinkOptions, isFirstRun: boolean): Inp
   return part.fields.run === linkOptions.scene.source ? initialInputMode(part.fields) : undefined;
 }
 
-/** Returns the demo's playback controller, or undefined until the script, simulator and plan have loaded. */
+/**
+ * Returns the demo's playback controller, which is undefined until the script, simulator and plan have loaded.
+ * `isOpen` becomes true once the cluster has reached the step at which the demo opens.
+ */
 export function useDemoPlayback(
   linkOptions: SceneLinkOptions,
   options: Options,
   plan: DemoPlan | undefined,
-): DemoPlayback | undefined {
+): { readonly playback: DemoPlayback | undefined; readonly isOpen: boolean } {
   const { scene } = linkOptions;
   const playback = useSignal<DemoPlayback | undefined>(undefined);
   const modules = useModule(() => loadScript(options), true);
@@ -66,6 +70,8 @@ export function useDemoPlayback(
       lang: options.lang,
       files: stepFilesOf(options),
       canClick: !options.recorded,
+      // A speaker chooses the speed of the cluster's clock. Elsewhere it is fixed, so that the playing time is known.
+      timeLapse: options.onSlide ? () => Number(speedOf(scene).peek()) : undefined,
       prefersReducedMotion: matchMedia('(prefers-reduced-motion: reduce)').matches,
       from: shortFrom ?? options.from,
       chosen: shortFrom === undefined ? plan.steps : undefined,
@@ -87,13 +93,13 @@ export function useDemoPlayback(
   }, [modules, hasRun, plan === undefined]);
 
   const current = playback.value;
-  const isOpen = useRef(options.onSlide);
+  const isOpen = useRef(false);
   isOpen.current ||= current !== undefined && !isLoading(current.play.value);
-  useDemoStartup(scene, terminalControllerOf(scene, options.hosts), isOpen.current);
+  useDemoStartup(scene, terminalControllerOf(scene, options.hosts), isOpen.current || options.onSlide);
   const isPlaying = current?.play.value.state.kind === 'playing';
   useEffect(
     () => (isPlaying ? runPageClock((realMs, hasTime) => current.tick(realMs, hasTime)) : undefined),
     [current, isPlaying],
   );
-  return current;
+  return { playback: current, isOpen: isOpen.current };
 }

@@ -15,7 +15,7 @@ export function usePlayerKeys({ play, steps, controls }: PlayerProps, isActive: 
       const { key, target } = event;
       if (event.altKey || event.ctrlKey || event.metaKey || !(target instanceof Element)) return;
       if (
-        !target.matches('body, .demo-bar *') ||
+        !target.matches('body, .demo-bar :not(select)') ||
         document.querySelector(':target')?.closest('.demo-transcript')
       )
         return;

@@ -3,7 +3,6 @@ import {
   NOT_LOADED_STATUS,
   noticeOf,
   type PlaybackStatus,
-  typingDelayMs,
 } from '../../../../../src/widgets/activities/demo/model.ts';
 import { demoTexts } from '../../../../../src/widgets/activities/demo/texts.ts';
 
@@ -35,11 +34,4 @@ it('reads the reasons of a talk that 0.2.0 stored', () => {
   expect(noticeOf(demoTexts('de'), 'de', play({ astray }))).toMatch(
     /werden\. PMX1 läuft noch\. Verwerfen Sie/,
   );
-});
-
-it('typing delays are uneven, deterministic and at least 40 ms', () => {
-  const delays = [...'pvecm status'].map((character, at) => typingDelayMs(at, character));
-  expect(new Set(delays).size).toBeGreaterThan(2);
-  expect(Math.min(...delays)).toBeGreaterThanOrEqual(40);
-  expect([...'pvecm status'].map((character, at) => typingDelayMs(at, character))).toEqual(delays);
 });

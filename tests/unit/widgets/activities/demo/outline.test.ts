@@ -56,3 +56,15 @@ it('opens the short version unless it lacks the linked step', () => {
   );
   expect(versions).toEqual(['short', 'whole', 'short']);
 });
+
+it('opens a lesson’s part, unless the link may lead outside it', () => {
+  const links = [
+    undefined,
+    { step: 'plug', run: 'x' },
+    { step: 'rescue' },
+    { step: 'qdevice' },
+    { run: 'x' },
+  ];
+  const versions = links.map((fields) => versionOf(outline, fields, ['arm', 'plug']));
+  expect(versions).toEqual(['short', 'short', 'whole', 'whole', 'whole']);
+});

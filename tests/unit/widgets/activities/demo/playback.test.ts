@@ -42,6 +42,7 @@ it('plays only the chosen steps, with time to read each caption, and then starts
   }
   expect([...new Set(Object.keys(shownMs).map((key) => key.split(' ')[0]))]).toEqual(SHORT);
   for (const [id, phase] of [
+    ['create', 'ready'],
     ['create', 'done'],
     ['alone', 'ready'],
     ['alone', 'done'],
@@ -75,7 +76,8 @@ it('applies the requests made before the demo had loaded', async () => {
 it('stops when the viewer takes over, and returns to the script', async () => {
   const { terminals, playback, controls, status } = await setUp();
   controls.toggle();
-  playback.tick(TICK_MS, () => terminals.line('PMX1').text !== 'pve');
+  for (let tick = 0; tick < 1000 && playback.play.value.phase === 'ready'; tick++)
+    playback.tick(TICK_MS, () => terminals.line('PMX1').text !== 'pve');
   terminals.type('PMX1', 'qm');
   expect([await status(), terminals.line('PMX1').text]).toEqual(['create running taken-over', 'qm']);
   controls.toggle();

@@ -1,0 +1,38 @@
+/** The player's elapsed and total time, and its speed. */
+import { separators } from '../../../i18n/language.ts';
+import { type PlayerProps, useElapsedMs } from './controls.ts';
+import { demoTexts } from './texts.ts';
+import { lengthMs, timeText } from './timeline.ts';
+
+const SPEEDS = [1, 1.5, 2] as const;
+
+export function PlayingTime(props: PlayerProps) {
+  const elapsed = timeText(useElapsedMs(props));
+  const total = timeText(lengthMs(props.steps));
+  const label = demoTexts(props.lang)('time', { elapsed, total });
+  return (
+    <span class="demo-time" role="timer" aria-label={label} title={label}>
+      <b>{elapsed}</b> / {total}
+    </span>
+  );
+}
+
+export function SpeedChoice({ lang, controls }: PlayerProps) {
+  const label = demoTexts(lang)('speed');
+  return (
+    <select
+      class="demo-speed"
+      aria-label={label}
+      title={label}
+      value={controls.speed.value}
+      onChange={({ currentTarget }) => controls.setSpeed(Number(currentTarget.value))}
+    >
+      {SPEEDS.map((speed) => (
+        <option
+          key={speed}
+          value={speed}
+        >{`${String(speed).replace('.', separators[lang].decimal)}×`}</option>
+      ))}
+    </select>
+  );
+}

@@ -1,0 +1,51 @@
+/** Saves the demo's state, so that a reload or a link opens it again with the viewer's changes. */
+import { useEffect, useRef } from 'preact/hooks';
+import { linkWith, writeAnchor, writePart } from '../../ui/frame/address.ts';
+import { savePart } from '../../ui/frame/saved-part.ts';
+import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
+import type { ControlProps } from './controls.ts';
+import type { DemoSource } from './loading.ts';
+import { isLoading, isOffScript } from './model.ts';
+import { openingFields, type Version } from './opening.ts';
+
+/**
+ * On the demo's own page, the URL holds the position in the script, and all inputs are saved as well once the viewer
+ * has changed something. A lesson always saves the inputs. On a slide, the talk saves the state instead. Returns a
+ * function that makes a link to the current state.
+ */
+export function useSavedDemo(
+  linkOptions: SceneLinkOptions,
+  { layout, outline }: DemoSource,
+  { play, playback }: ControlProps,
+  version: Version,
+): () => string {
+  const { name } = linkOptions;
+  const isPage = layout === 'page';
+  const position = isPage && !isOffScript(play) ? openingFields(outline, play, version) : undefined;
+  const hasChanges = playback?.hasChanges === true;
+  const needsRun = !position || hasChanges;
+  const { link, save } = useExercise({
+    ...linkOptions,
+    store: layout === 'slide' ? undefined : 'page',
+    // During a seek, the position and the run do not match.
+    fields: () =>
+      needsRun && play.state.kind !== 'seeking'
+        ? { ...(playback?.linkFields ?? linkedFields(linkOptions)), ...(isPage && { version }) }
+        : undefined,
+  });
+
+  const isOpening = useRef(true);
+  useEffect(() => {
+    if (isLoading(play) || layout === 'slide') return;
+    if (position && !isOpening.current) {
+      // A saved run belongs to one URL. Deleting it also keeps a reload from bringing back discarded changes.
+      savePart(name, undefined);
+      writeAnchor(name);
+      writePart(name, position);
+    }
+    if (hasChanges && !isOpening.current) save();
+    isOpening.current = false;
+  }, [play.stepIndex, play.phase, play.form, isLoading(play), isOffScript(play), hasChanges, version]);
+  return position && !hasChanges ? () => linkWith(name, position) : link;
+}

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { loadExercise } from '../../../../../src/site/exercises/index.ts';
+import { DemoPlayback } from '../../../../../src/widgets/activities/demo/demo-playback.ts';
+import { shownIndex } from '../../../../../src/widgets/activities/demo/model.ts';
+import { yieldToPage } from '../../../../../src/widgets/workbench/scene/script-target.ts';
+import { TerminalController } from '../../../../../src/widgets/workbench/terminal/terminal-controller.ts';
+import { openScene } from '../../workbench/scene/open-scene.ts';
+
+const steps = (await loadExercise('live-demo')).steps.slice(0, 5);
+const TICK_MS = 50;
+
+async function setUp(run?: string) {
+  const scene = openScene('demo', { scenario: 'empty-pair', lang: 'en', pace: 'paused' });
+  const terminals = new TerminalController(scene, ['PMX1', 'PMX2', 'zeuge']);
+  await scene.wake();
+  if (run) await scene.open(run);
+  const playback = new DemoPlayback(steps, scene, terminals, { lang: 'en', prefersReducedMotion: false });
+  const status = () => {
+    const play = playback.play.value;
+    return `${steps[shownIndex(play)]?.id} ${play.phase} ${play.state.kind}`;
+  };
+  return { scene, terminals, playback, status };
+}
+
+describe.each(['link', 'talk'])(
+  'a reload from a saved %s keeps changes that the script has continued with',
+  (kind) => {
+    it.each([
+      [0, 0, 'look-around ready paused'],
+      [2, 0, 'alone ready paused'],
+      [2, 1, 'alone ready paused'],
+      [2, 2, 'alone done paused'],
+      [2, 3, 'join ready paused'],
+    ])('made before step %i, %i presses later', async (step, presses, expected) => {
+      const saved = await setUp();
+      await saved.playback.jump(step);
+      saved.terminals.run('PMX1', 'touch note');
+      await yieldToPage();
+      saved.playback.handBack();
+      for (let press = 0; press < presses; press++) saved.playback.next();
+      for (let tick = 0; tick < 20; tick++) saved.playback.tick(TICK_MS);
+      expect(saved.playback.hasChanges).toBe(true);
+
+      const { playback, scene, status } = await setUp(saved.scene.save());
+      if (kind === 'link') await playback.begin(saved.playback.linkFields);
+      else {
+        playback.follow(JSON.parse(JSON.stringify(saved.playback.shown)));
+        await playback.takeLead();
+      }
+      expect([status(), playback.hasChanges]).toEqual([expected, true]);
+      expect(scene.world?.os.PMX1?.files).toHaveProperty(['/root/note']);
+      await playback.seek(step);
+      expect(playback.hasChanges).toBe(false);
+      expect(scene.world?.os.PMX1?.files).not.toHaveProperty(['/root/note']);
+    });
+  },
+);
