@@ -250,7 +250,9 @@ describe('the description', () => {
     type('PMX1', 'pvesr schedule-now 100-0');
     type('PMX1', 'ha-manager add vm:100');
     wait(180_000);
-    expect(said().join()).not.toMatch(/replica|disk/);
+    expect(said().filter((text) => /replica|disk/.test(text))).toEqual([
+      expect.stringContaining('was last replicated to'),
+    ]);
     toggle(host('PMX1'), 'power');
     wait(280_000);
     const left = 'PMX1 still has the old disk of VM 100. The next replication from PMX2 overwrites it.';
@@ -261,6 +263,8 @@ describe('the description', () => {
     wait(60_000);
     expect(said()).toContain(left);
     wait(1_800_000);
-    expect(said().join()).not.toMatch(/replica|disk/);
+    expect(said().filter((text) => /replica|disk/.test(text))).toEqual([
+      expect.stringContaining('was last replicated to'),
+    ]);
   });
 });
