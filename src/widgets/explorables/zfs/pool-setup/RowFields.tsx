@@ -147,7 +147,7 @@ export function RowFields(props: Props): JSX.Element {
             />
           </div>
         )}
-        <div class="field">
+        <div class="field setup-count">
           <label class="field-label" for={`${id}-count`}>
             {text(hasRepeat ? 'perVdev' : 'count')}
           </label>

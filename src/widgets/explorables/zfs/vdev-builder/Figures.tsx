@@ -6,7 +6,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
-import { failuresText, percentText, sizeInBothUnits } from './labels.ts';
+import { percentText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 /** The fill level at which to plan an expansion. It is an operational rule, not a limit of ZFS. */
@@ -19,12 +19,24 @@ interface Props {
 
 export function Headline({ lang, view }: Props): JSX.Element {
   const text = builderTexts(lang);
+  const bytes = effectiveBytes(view.capacity);
+  const { guaranteed, best } = view.survival;
+  const usable = (
+    <>
+      {binaryText(bytes, lang)} <small>({decimalText(bytes, lang)})</small>
+    </>
+  );
+  const failures = (
+    <>
+      {guaranteed} {best > guaranteed && <small>({text('atBest', { best })})</small>}
+    </>
+  );
   return (
     <Figures
       class="vb-figures"
       figures={[
-        [text('usable'), sizeInBothUnits(lang, effectiveBytes(view.capacity))],
-        [text('survives'), failuresText(lang, view.survival)],
+        [text('usable'), usable],
+        [text('survives'), failures],
       ]}
     />
   );

@@ -19,13 +19,13 @@ export function Refusals({ lang, design, problems }: Props) {
   const text = builderTexts(lang);
   const { impossible, overridable } = problems;
   if (impossible.length > 0) {
+    // The vdev's row already says how many disks it needs.
+    const unexplained = impossible.filter(({ refusal }) => refusal.rule !== 'spec.too-few-devices');
     return (
       <Verdict tone="failed">
-        <ul>
-          {[...new Set(impossible.map(({ refusal }) => refusalText(lang, refusal)))].map((sentence) => (
-            <li key={sentence}>{sentence}</li>
-          ))}
-        </ul>
+        {[...new Set(unexplained.map(({ refusal }) => refusalText(lang, refusal)))].map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
         <ProgramOutput lines={impossible.flatMap(zpoolErrorLines).slice(0, 1)} />
       </Verdict>
     );

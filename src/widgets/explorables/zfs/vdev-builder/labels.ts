@@ -1,10 +1,7 @@
-/**
- * Formats the vdev builder's labels: vdev names as in `zpool status`, counts, and sizes in binary and decimal units.
- */
+/** Formats the vdev builder's labels: vdev names as in `zpool status`, counts and shares. */
 import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
 import { type Design, vdevKeyword } from '../../../../course/models/pool-design/design.ts';
 import { type Lang, narrowNoBreakSpace } from '../../../../i18n/language.ts';
-import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { builderTexts } from './texts.ts';
 
 /**
@@ -41,12 +38,6 @@ export function shareText(lang: Lang, share: number): string {
 }
 
 const SMALLEST_SHOWN_SHARE = 0.001;
-
-/** Formats a size in binary and decimal units, such as `14.4 TiB (15.8 TB)`. */
-export function sizeInBothUnits(lang: Lang, bytes: number): string {
-  const sizes = { binary: binaryText(bytes, lang), decimal: decimalText(bytes, lang) };
-  return builderTexts(lang)('both', sizes);
-}
 
 export function failuresText(lang: Lang, { guaranteed, best }: { guaranteed: number; best: number }): string {
   return guaranteed === best ? String(best) : builderTexts(lang)('survivesBoth', { guaranteed, best });
