@@ -113,8 +113,8 @@ test('the speaker view shows the current and the next slide unclipped in WebKit'
     }
     await webkit.expectText(`${CURRENT} .slide-notes`).toMatch(/\w{4}/);
   }
-  // Three more presets, then the next slide.
-  await webkit.type(PAGE_DOWN.repeat(4));
+  // The second picture, then the next slide.
+  await webkit.type(PAGE_DOWN.repeat(2));
   await webkit.waitFor(`${CURRENT}#slide-9`);
 });
 

@@ -3,6 +3,7 @@ import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { TALK_POINTS } from '../support/talk-points.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -36,8 +37,42 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       }
       expect(complaints).toEqual([]);
     });
+
+    test('has every point of the talk on a slide', async ({ page }) => {
+      await open(page, `${root}presenter/webinar/`);
+      for (const [id, points] of Object.entries(TALK_POINTS)) {
+        await page.evaluate((anchor) => location.assign(`#${anchor}`), id);
+        await expect(current(page)).toHaveId(id);
+        await expect(current(page).locator('.slide-sheet')).toBeVisible();
+        const shown = (await current(page).locator('.slide-sheet').innerText()).replace(/\s+/g, ' ');
+        const missing = points[lang].filter((point) => !shown.toLowerCase().includes(point.toLowerCase()));
+        expect(missing, id).toEqual([]);
+      }
+    });
   });
 }
+
+test('links and own decks that name a former slide show its successor', async ({ page }) => {
+  await open(page, '/en/presenter/webinar/#slide-nines');
+  await expect(current(page)).toHaveId('slide-6');
+  await page.evaluate(() => location.assign('#slide-l7-3'));
+  await expect(current(page)).toHaveId('slide-third-vote');
+
+  const ids = ['slide-dual-node', 'slide-11', 'slide-split-brain', 'slide-ceph'];
+  const slides = ids.map((id) => ({ kind: 'course', id, seconds: 60, reveal: false, notes: `On ${id}` }));
+  const deck = JSON.stringify({ format: 'quorate-deck', version: 2, slides });
+  await page.evaluate((text) => localStorage.setItem('quorate.presenter.deck', text), deck);
+  await open(page, '/en/presenter/modules/?deck=own&view=solo');
+  const titles = [/ZFS dual node/, /ZFS dual node/, /broken cable/, /Ceph/];
+  for (const [at, id] of ids.entries()) {
+    await expect(current(page).locator('h2')).toHaveText(titles[at]);
+    await expect(current(page).locator('.slide-notes')).toHaveText(`On ${id}`);
+    await page.keyboard.press('Shift+ArrowRight');
+  }
+  await page.goto('/en/presenter/builder/');
+  await expect(page.locator('.builder-slides').getByText(/each server can replace/)).toHaveCount(2);
+  await expect(page.locator('.builder-library label', { hasText: 'each server can replace' })).toHaveCount(1);
+});
 
 test('the chooser offers the webinar first, and it ends with the public address', async ({ page }) => {
   await page.goto('/en/presenter/');
@@ -60,19 +95,21 @@ test('the clicker builds up a picture in both windows, after a reload and backwa
   await open(audience, '/en/presenter/webinar/?view=audience#slide-quorum');
   const expectCaption = async (caption: RegExp) => {
     for (const window of [speaker, audience])
-      await expect(current(window).locator('.stage-caption:visible')).toHaveText(caption);
+      await expect(
+        current(window).locator('.slide-stage:has(.stage-picture:visible) .stage-caption'),
+      ).toHaveText(caption);
   };
   await speaker.keyboard.press('PageDown');
-  await expectCaption(/^The cable breaks/);
+  await expectCaption(/^Quorum/);
   for (const window of [audience, speaker]) {
     await window.reload();
     await expect(window.locator('.stage')).toBeAttached(PATIENT);
-    await expectCaption(/^The cable breaks/);
+    await expectCaption(/^Quorum/);
   }
   await speaker.keyboard.press('PageUp');
-  await expectCaption(/^Each node has one vote/);
+  await expectCaption(/^Failure or broken cable/);
   await speaker.keyboard.press('PageUp');
-  await expectCaption(/This is split brain/);
+  await expectCaption(/^Own networks/);
 });
 
 test('the clicker steps through a widget in both windows, after a reload and backwards', async ({
@@ -80,8 +117,8 @@ test('the clicker steps through a widget in both windows, after a reload and bac
   page: speaker,
 }) => {
   const audience = await context.newPage();
-  await open(speaker, '/en/presenter/deck/?view=speaker#slide-13');
-  await open(audience, '/en/presenter/deck/?view=audience#slide-13');
+  await open(speaker, '/en/presenter/modules/?deck=M10&view=speaker#slide-ceph-write');
+  await open(audience, '/en/presenter/modules/?deck=M10&view=audience#slide-ceph-write');
   const press = async (key: string, step: number) => {
     await speaker.keyboard.press(key);
     for (const window of [speaker, audience])
@@ -95,6 +132,6 @@ test('the clicker steps through a widget in both windows, after a reload and bac
   }
   for (const step of [4, 5]) await press('ArrowRight', step);
   await speaker.keyboard.press('PageDown');
-  await expect(current(audience)).toHaveId('slide-15');
+  await expect(current(audience)).toHaveId('slide-ceph-terms');
   for (const step of [5, 4]) await press('PageUp', step);
 });

@@ -9,11 +9,11 @@ export interface SlideLayout {
 }
 
 /**
- * Measures the `current` or `next` slide and lists cropped or overlapping content. It runs in the page, so it must be
- * self-contained.
+ * Measures the `current` or `next` slide, or the one with this id, and lists cropped or overlapping content. It runs in
+ * the page, so it must be self-contained.
  */
 export function slideLayout(place: string): SlideLayout {
-  const sheet = document.querySelector(`.slide[data-place=${place}] .slide-sheet`);
+  const sheet = document.querySelector(`.slide:is([data-place=${place}], #${place}) .slide-sheet`);
   if (!sheet?.parentElement) throw new Error(`There is no ${place} slide.`);
   const bounds = sheet.getBoundingClientRect();
   const slack = bounds.width / 640;
@@ -63,6 +63,12 @@ export function slideLayout(place: string): SlideLayout {
   const boxes = [...sheet.querySelectorAll('.widget, .figure svg, .wb')];
   for (const box of boxes) {
     if (!isInside(box.getBoundingClientRect(), bounds)) problems.push(`${box.classList} leaves the sheet.`);
+  }
+  for (const part of sheet.querySelectorAll('.stage-parts, .stage-caption')) {
+    const room = part.closest('.stage-picture, .slide-stages')?.getBoundingClientRect();
+    const body = part.closest('.slide-body')?.getBoundingClientRect();
+    if (!room || !body || !isInside(part.getBoundingClientRect(), intersection(room, body)))
+      problems.push(`${part.classList} leaves its place: "${part.textContent?.slice(0, 30)}".`);
   }
   for (const [at, { text, node, rect }] of lines.entries()) {
     if (!isInside(rect, bounds)) problems.push(`"${text}" leaves the sheet.`);

@@ -5,7 +5,7 @@ import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts
 import { simulationTarget } from '../../../src/course/script/target.ts';
 import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
 import { spanText } from '../../../src/i18n/duration.ts';
-import { chosenSlides, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
+import { chosenSlides, linkedSlide, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { deckLengths, slideSources, webinarSources } from '../../../src/site/build/slides.ts';
 import { COURSE } from '../../../src/site/course/course-map.ts';
@@ -41,7 +41,7 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
     );
   });
 
-  it('keeps the order of the talk, with quorum, QDevice and fencing before the demo', () => {
+  it('keeps the order of the talk, with quorum and QDevice before the demo', () => {
     const slugs = webinarSources(lang).map((source) => /\sslug="([^"]+)"/.exec(source)?.[1] ?? '');
     for (const slug of slugs) expect(lessonSlugs()).toContain(slug);
     const moduleOf = (slug: string) => slug.split('/')[0];
@@ -51,20 +51,43 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
       ...new Set(lessonSlugs().map(moduleOf)),
     ]);
     expect(slugs.slice(0, WEBINAR_SLIDES.indexOf(DEMO))).toEqual(
-      expect.arrayContaining(['clustering/quorum', 'dual-node/qdevice', 'dual-node/fencing']),
+      expect.arrayContaining(['clustering/quorum', 'dual-node/qdevice']),
     );
   });
 
-  it.each(rehearsed)('$title: the notes fit the planned time and have cues', (slide) => {
-    expect(isOnTime(slide), `${slide.spokenS} s instead of ${slide.targetS} s`).toBe(true);
-    expect(slide.cues).not.toEqual([]);
+  it('shares slides 5 to 14 with the full talk', () => {
+    const shared = slides.filter(({ isOfTalk }) => isOfTalk).map(({ id }) => id);
+    expect(shared.slice(-10)).toEqual(Array.from({ length: 10 }, (_, at) => `slide-${at + 5}`));
   });
 
-  it('has one cue for each press through a picture or widget', () => {
+  it('shows the calculator, the pool tool and the demo', () => {
+    const source = webinarSources(lang).join('\n');
+    for (const widget of ['<Calculator', '<ExpansionGame', '<LiveDemo']) expect(source).toContain(widget);
+  });
+
+  it('has a slide for every anchor of a released webinar', () => {
+    const released = `1 3 agenda migration nines recovery 7 8 snapshots limits dual-node split-brain quorum
+      third-vote fencing l7-3 12 result reading ceph takeaways`.split(/\s+/);
+    expect(released.filter((name) => !linkedSlide(slides, `slide-${name}`))).toEqual([]);
+    expect(linkedSlide(planned, 'slide-l7-3')?.id).toBe('slide-l7-3');
+  });
+
+  it.each(rehearsed)('$title: the notes fit the planned time', (slide) => {
+    expect(isOnTime(slide), `${slide.spokenS} s instead of ${slide.targetS} s`).toBe(true);
+  });
+
+  it('has a cue on every slide but the six that open a section', () => {
+    const uncued = WEBINAR_SLIDES.filter((_, at) => rehearsed[at].cues.length === 0);
+    expect(uncued).toEqual(WEBINAR_SLIDES.filter((id) => id.startsWith('slide-part-')));
+    expect(uncued).toHaveLength(6);
+  });
+
+  it('has one cue for each press through a picture', () => {
     for (const source of webinarSources(lang)) {
-      const states = /presets="(.*?)"/.exec(source)?.[1].split(' ') ?? source.match(/<(?:Stage|Column) /g);
+      const pictures = source.match(/<\/Stage>/g);
+      if (!pictures) continue;
       const cues = source.match(/<Cue>(?:Next|Weiter):/g) ?? [];
-      expect(cues.length, plannedSlide(source).id).toBe((states?.length ?? 1) - 1);
+      expect(cues.length, plannedSlide(source).id).toBe(pictures.length - 1);
     }
   });
 

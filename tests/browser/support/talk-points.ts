@@ -1,0 +1,136 @@
+/**
+ * What the original talk says on its slides 5 to 14, by the slide that shows it. Of slides 9, 11 and 12, only the titles
+ * are known, so their other entries are what the core course teaches there.
+ */
+export const TALK_POINTS = {
+  'slide-5': {
+    de: [
+      'Live-Migration',
+      'Voraussetzung für Hochverfügbarkeit',
+      'Zentrale Verwaltungsoberfläche',
+      'Globales Server-Management',
+    ],
+    en: [
+      'Live migration',
+      'Prerequisite for high availability',
+      'Central management interface',
+      'Global server management',
+    ],
+  },
+  'slide-6': {
+    de: [
+      'MTBF',
+      'MTTR',
+      'Einfache Verfügbarkeit 99,5 % 43,8 h',
+      'Erhöhte Verfügbarkeit 99,9 % 8,76 h',
+      'Cluster-Verfügbarkeit 99,99 % 52,6 min',
+      'Hochverfügbarkeit 99,999 % 5,26 min',
+      '0,53 h',
+      '0,88 h',
+    ],
+    en: [
+      'MTBF',
+      'MTTR',
+      'Basic availability 99.5 % 43.8 h',
+      'Increased availability 99.9 % 8.76 h',
+      'Cluster availability 99.99 % 52.6 min',
+      'High availability 99.999 % 5.26 min',
+      '0.53 h',
+      '0.88 h',
+    ],
+  },
+  'slide-7': {
+    de: [
+      'Single Node',
+      'ZFS Dual Node',
+      'Ceph-Cluster',
+      'SPoF Der Server Keiner Keiner',
+      'Redundanz Disks Hardware Alle Ebenen',
+      'Wartung Mit Downtime Im Betrieb Im Betrieb',
+      'Datenverlust Hohe Wahrscheinlichkeit',
+      'Datendelta durch asynchrone Spiegelung Kein Datendelta',
+      'Einfache Verfügbarkeit Cluster-Verfügbarkeit Hochverfügbarkeit',
+    ],
+    en: [
+      'Single node',
+      'ZFS dual node',
+      'Ceph cluster',
+      'SPoF The server None None',
+      'Redundancy Disks Hardware All levels',
+      'Maintenance With downtime While running While running',
+      'Data loss High probability',
+      'Data delta from asynchronous mirroring No data delta',
+      'Basic availability Cluster availability High availability',
+    ],
+  },
+  'slide-8': {
+    de: [
+      'Silent Data Corruption',
+      'Storage-Manager',
+      'Storage-Hardware',
+      'Datenkapazität',
+      'RAID-5 Write Hole',
+      'Viele Fehlerquellen',
+    ],
+    en: [
+      'Silent data corruption',
+      'Storage manager',
+      'Storage hardware',
+      'Data capacity',
+      'RAID-5 write hole',
+      'Many sources of error',
+    ],
+  },
+  'slide-9': {
+    de: ['ZFS', 'Copy-on-Write', 'Prüfsummen', 'Selbstheilung', 'Scrub'],
+    en: ['ZFS', 'Copy-on-write', 'Checksums', 'Self-healing', 'Scrub'],
+  },
+  'slide-10': {
+    de: ['Auslastung', 'Verkleinerung', 'Erweiterung nur in vdevs'],
+    en: ['Utilisation', 'Shrinking', 'Expansion only in vdevs'],
+  },
+  'slide-11': {
+    de: ['ZFS Dual Node', 'Pools', 'Replikation', 'QDevice'],
+    en: ['ZFS dual node', 'Pools', 'Replication', 'QDevice'],
+  },
+  'slide-part-demo': {
+    de: ['Live-Demo'],
+    en: ['Live demo'],
+  },
+  'slide-13': {
+    de: [
+      'Constantin Gonzalez',
+      'Aaron Toponce',
+      'Dual Node ZFS Cluster',
+      'Cluster Filesystem',
+      'Cluster Manager',
+    ],
+    en: [
+      'Constantin Gonzalez',
+      'Aaron Toponce',
+      'Dual-node ZFS cluster',
+      'Cluster File System',
+      'Cluster Manager',
+    ],
+  },
+  'slide-14': {
+    de: [
+      'Hyperconverged',
+      'Roundup',
+      'Einführung in Ceph',
+      'Vergleich von ZFS und Ceph',
+      'Einrichtung',
+      'Hochverfügbarkeit mit Ceph',
+      'Ausfalltest',
+    ],
+    en: [
+      'Hyperconverged',
+      'Round-up',
+      'Introduction to Ceph',
+      'ZFS and Ceph compared',
+      'Setup',
+      'High availability with Ceph',
+      'Failure test',
+    ],
+  },
+};
