@@ -122,7 +122,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
         <TimelinePane
           {...{ lang, scene, hasDetails }}
           conceal={Boolean(conceal)}
-          showsPhase={props.showsPhase}
+          selectPhases={props.selectPhases}
           onToggle={() => {
             setExpanded(!hasDetails);
             if (pane === 'timeline') setPane('cluster');

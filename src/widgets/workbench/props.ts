@@ -47,8 +47,8 @@ export interface WorkbenchProps {
   readonly firstPicture?: ClusterView | undefined;
   /** Transforms the cluster picture's view model before it is drawn. Must be memoized. */
   readonly adaptPicture?: (view: ClusterView) => ClusterView;
-  /** Filters the phases shown on the timeline's strip. By default, all are shown. */
-  readonly showsPhase?: (phase: Phase) => boolean;
+  /** Selects the phases shown on the timeline's strip. By default, all are shown. */
+  readonly selectPhases?: (phases: readonly Phase[]) => readonly Phase[];
   /**
    * Disables undo, reset, the timeline and reporting a difference from real Proxmox VE, so that the run cannot be
    * reverted or exported.

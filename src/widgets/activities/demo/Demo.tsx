@@ -28,7 +28,7 @@ import { shownSteps, stepAt } from './outline.ts';
 import { Player } from './Player.tsx';
 import { planOnPage } from './page-plan.ts';
 import { DemoInputModeSwitch } from './StepInput.tsx';
-import { isPhaseShownOnSlide, withoutPastDowntime } from './slide-picture.ts';
+import { phasesOnSlide, withoutPastDowntime } from './slide-picture.ts';
 import { demoTexts } from './texts.ts';
 import { type StepTimes, timelineOf } from './timeline.ts';
 import { useDemoPlayback } from './useDemoPlayback.ts';
@@ -122,7 +122,6 @@ function Demo(props: DemoProps) {
   const step = playback?.selection.steps[shownIndex(play)];
   const panes = onSlide ? layoutOf(step, play, step && plan?.layouts?.[step.id]) : undefined;
   const stepStartMs = playback?.shown.memory.marks[shownIndex(play)]?.atMs ?? Number.POSITIVE_INFINITY;
-  const firstStepMs = playback?.shown.memory.marks[playback.selection.from]?.atMs ?? 0;
   const isOnScript = !isOffScript(play);
   const adaptPicture = useCallback(
     (view: ClusterView) => withoutPastDowntime(view, stepStartMs, isOnScript),
@@ -152,7 +151,7 @@ function Demo(props: DemoProps) {
       isScripted={play.state.kind !== 'taken-over' && play.state.kind !== 'finished'}
       onClose={isFullSize && isInLesson ? () => setFullSize(false) : undefined}
       view={step?.view}
-      showsPhase={onSlide ? (phase) => isPhaseShownOnSlide(phase, firstStepMs) : undefined}
+      selectPhases={onSlide ? (phases) => phasesOnSlide(phases, stepStartMs) : undefined}
       pane={panes === 'picture' || isPictureOnlyStep || play.phase === 'ready' ? 'cluster' : 'terminal'}
       highlight={showsResult(play) ? step?.show : undefined}
       webHighlight={showsResult(play) ? (step?.showClicked ?? step?.show) : undefined}

@@ -2,15 +2,47 @@
 import type { ClusterView, Counter } from '../../workbench/picture/view.ts';
 import type { Phase } from '../../workbench/timeline/phases.ts';
 
+const SLIDE_PHASES_MAX = 4;
+/** Phases that end a fault. */
+const REPAIRS: readonly Phase['kind'][] = [
+  'powered-on',
+  'booted',
+  'cable-in',
+  'switch-on',
+  'feed-on',
+  'path-back',
+  'paths-healed',
+  'unit-back',
+];
+/** Phases that only lead up to a result, or accompany one. */
+const INTERMEDIATE: readonly Phase['kind'][] = [
+  'guest-starts',
+  'guest-shut-down',
+  'migration-begins',
+  'node-unknown',
+  'replication-failed',
+];
+
+function importance({ kind, state }: Phase): number {
+  if (INTERMEDIATE.includes(kind)) return 0;
+  return state === 'failed' || state === 'fenced' ? 2 : 1;
+}
+
 /**
- * Whether a timeline phase appears on the slide. Installation and configuration are hidden, because the terminal
- * shows them. Before the first shown step, only failures matter.
+ * Chooses the few timeline phases that matter for the step that began at `stepStartMs`: its own, and those since a
+ * fault that still lasts. The current phase always stays. Installation and configuration are left to the terminal.
  */
-export function isPhaseShownOnSlide({ kind, state, atMs }: Phase, firstStepMs: number): boolean {
-  if (kind === 'package-installed' || kind === 'configured') return false;
-  return (
-    atMs >= firstStepMs || kind === 'start' || kind === 'earlier' || state === 'failed' || state === 'fenced'
-  );
+export function phasesOnSlide(all: readonly Phase[], stepStartMs: number): readonly Phase[] {
+  const phases = all.filter(({ kind }) => kind !== 'package-installed' && kind !== 'configured');
+  const repairedAt = phases.findLastIndex(({ kind }) => REPAIRS.includes(kind));
+  const fault = phases.slice(repairedAt + 1).find((phase) => importance(phase) === 2);
+  const fromMs = Math.min(stepStartMs, fault?.atMs ?? stepStartMs);
+  const earlier = phases
+    .slice(0, -1)
+    .filter(({ kind, atMs }) => atMs >= fromMs && kind !== 'earlier')
+    .sort((a, b) => importance(a) - importance(b))
+    .slice(1 - SLIDE_PHASES_MAX);
+  return phases.filter((phase) => phase === phases.at(-1) || earlier.includes(phase));
 }
 
 /**

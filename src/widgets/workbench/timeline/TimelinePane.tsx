@@ -15,13 +15,13 @@ interface Props {
   readonly lang: Lang;
   readonly scene: ClusterScene;
   readonly conceal?: boolean;
-  readonly showsPhase?: ((phase: Phase) => boolean) | undefined;
+  readonly selectPhases?: ((phases: readonly Phase[]) => readonly Phase[]) | undefined;
   readonly hasDetails: boolean;
   /** Opens or closes the event list. If omitted, the button for that is hidden. */
   readonly onToggle?: () => void;
 }
 
-export function TimelinePane({ lang, scene, conceal, showsPhase = Boolean, hasDetails, onToggle }: Props) {
+export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, onToggle }: Props) {
   const text = timelineTexts(lang);
   const root = useRef<HTMLDivElement>(null);
   const isShown = useIsShown(root);
@@ -47,7 +47,10 @@ export function TimelinePane({ lang, scene, conceal, showsPhase = Boolean, hasDe
           </button>
         ) : null}
       </div>
-      <PhaseStrip {...{ lang, scene, isShown }} phases={story?.phases.filter(showsPhase)} />
+      <PhaseStrip
+        {...{ lang, scene, isShown }}
+        phases={story && (selectPhases?.(story.phases) ?? story.phases)}
+      />
       {hasDetails || Details ? (
         // Stays mounted once opened, so that a run kept for comparison is not lost.
         <div class="tl-details" hidden={!hasDetails}>

@@ -143,7 +143,9 @@ export function phasesOf(events: readonly PhaseStart[], startMs: number): readon
   // Replication fails in every failover, and must not push the failover itself off the strip.
   const kept = phases.filter(
     ({ kind }, at) =>
-      phases.length <= PHASES_MAX || at === phases.length - 1 || !kind.startsWith('replication-'),
+      phases.length <= PHASES_MAX ||
+      !kind.startsWith('replication-') ||
+      at >= phases.length - (kind === 'replication-done' ? 2 : 1),
   );
   const lastFault = kept.findLastIndex(
     ({ kind, state }) => state === 'failed' && kind !== 'replication-failed',
@@ -178,7 +180,8 @@ export function segmentsOf(
 ): readonly Segment[] {
   const sized = phases.map((phase, at) => {
     const durationMs = Math.max(0, (phases[at + 1]?.atMs ?? endMs) - phase.atMs);
-    const weight = at === 0 ? 0.7 : 1 + Math.min(0.4, durationMs / 300_000);
+    const isInitial = phase.kind === 'start' || phase.kind === 'earlier';
+    const weight = isInitial ? 0.7 : 1 + Math.min(0.4, durationMs / 300_000);
     return { ...phase, durationMs, weight, label: labelOf(phase) };
   });
   const neededEm = sized.reduce((sum, { label }) => sum + labelEm(label), 0);

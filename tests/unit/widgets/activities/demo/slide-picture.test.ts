@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import {
-  isPhaseShownOnSlide,
+  phasesOnSlide,
   withoutPastDowntime,
 } from '../../../../../src/widgets/activities/demo/slide-picture.ts';
+import { phasesOf } from '../../../../../src/widgets/workbench/timeline/phases.ts';
 
 const STEP_MS = 60_000;
 
@@ -21,12 +22,23 @@ it.each([
   expect(summary.counters.map(({ id }) => id)).toEqual(shown);
 });
 
+const FAILOVER = 'guest-moved power-cut node-unknown fence guest-starts guest-answers guest-answers';
+
 it.each([
-  ['earlier', 'unknown', 0, true],
-  ['guest-moved', 'healthy', 50_000, false],
-  ['power-cut', 'failed', 50_000, true],
-  ['migration-begins', 'unknown', STEP_MS, true],
-  ['configured', 'unknown', 70_000, false],
-])('decides whether the audience sees the phase %s', (kind, state, atMs, isShown) => {
-  expect(isPhaseShownOnSlide({ kind, state, atMs }, STEP_MS)).toBe(isShown);
+  ['its own', 'guest-starts guest-answers | replication-done configured', 'replication-done'],
+  ['the current one, if it has none', 'pool-created guest-moved | configured', 'guest-moved'],
+  ['the start, before anything has happened', '|', 'start'],
+  [
+    'the results of many',
+    '| migration-begins guest-moved migration-begins guest-shut-down guest-moved guest-starts guest-answers',
+    'guest-moved guest-moved guest-starts guest-answers',
+  ],
+  ['a fault that lasts', `${FAILOVER} |`, 'power-cut fence guest-answers guest-answers'],
+  ['no fault that is repaired', 'power-cut fence powered-on booted | guest-moved', 'guest-moved'],
+])('the phases of a step on a slide are %s', (_, history, shown) => {
+  // The bar marks the start of the step.
+  const words = history.split(' ');
+  const events = words.map((kind, at) => ({ kind, atMs: (at + 1) * 1000, about: [], isConsequence: false }));
+  const phases = phasesOnSlide(phasesOf(events, 0), (words.indexOf('|') + 1) * 1000);
+  expect(phases.map(({ kind }) => kind).join(' ')).toBe(shown);
 });
