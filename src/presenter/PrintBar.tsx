@@ -22,8 +22,11 @@ async function addStills(lang: Lang): Promise<readonly string[]> {
     await replaceWithStills(slide, lang).catch(() => failed.push(slide.dataset.title ?? ''));
   }
   const slides = printedSlides();
-  for (const [index, slide] of slides.entries())
+  for (const [index, slide] of slides.entries()) {
     slide.querySelector('.slide-foot > span')?.replaceChildren(`${index + 1} / ${slides.length}`);
+    const progress = `${((index + 1) / slides.length) * 100}%`;
+    slide.querySelector<HTMLElement>('.slide-sheet')?.style.setProperty('--progress', progress);
+  }
   return failed;
 }
 

@@ -2,7 +2,7 @@
 import type { Action } from './script.ts';
 
 export const ROWS = 8;
-export const COLUMNS = 92;
+export const COLUMNS = 94;
 /** The rows that one command or line of output may take. */
 const LINE_ROWS = 2;
 const OMISSION = '…';

@@ -2,6 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
+import { printedIds } from '../support/print-view.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -39,11 +40,12 @@ test('a custom deck shows and prints the chosen steps of the live demo', async (
   await expect(pane(page, 'cluster')).toBeVisible();
 
   await page.goto(`${OWN_DECK}&view=print`);
-  await expect(page.locator('.demo-script li')).toHaveCount(10);
-  await expect(page.locator('.demo-script li').first()).toContainText('# ha-manager add');
-  await expect(page.locator('.demo-script-notes').first()).toBeHidden();
+  expect((await printedIds(page)).filter((id) => id.includes('still'))).toHaveLength(6);
+  await expect(page.locator('.still-terminal').first()).toContainText('# ha-manager add');
+  await expect(page.locator('.still-step')).toHaveCount(10);
+  await expect(page.locator('.still-step').first()).toBeHidden();
   await page.getByLabel('With notes').check();
-  await expect(page.locator('.demo-script-notes').first()).toBeVisible();
+  await expect(page.locator('.still-step').first()).toBeVisible();
 });
 
 test('a recorded step scrolls to its highlighted line and states its result', async ({ page }) => {
@@ -66,9 +68,9 @@ test('a recorded step scrolls to its highlighted line and states its result', as
   await expect(pane(page, 'terminal').getByText(/Transport:\s+knet/)).toBeInViewport();
 
   await page.goto(`${OWN_DECK}&view=print`);
-  await expect(page.locator('.demo-script')).toContainText(
-    /pvecm status.*Transport: knet.*Corosync uses knet/,
-  );
+  await printedIds(page);
+  await expect(page.locator('.still')).toContainText(/Corosync uses knet.*PMX1.*pvecm status/);
+  await expect(page.locator('.still [data-kind="highlight"]')).toHaveText(/Transport:\s+knet/);
 });
 
 test('the pre-flight check warns of an address that the audience cannot open', async ({ page }) => {

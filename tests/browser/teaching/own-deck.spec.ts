@@ -5,6 +5,7 @@ import { CHROMIUM_FLAGS, findChromium } from '../../../tools/browser/chromium.ts
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { printedIds } from '../support/print-view.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
 const HOST = 'intranet.test';
@@ -154,15 +155,14 @@ test('a custom deck is built, exported, imported and presented with a clicker on
 
 test('the chosen deck prints one slide a page, and a link opens its slide', async ({ page }) => {
   await page.goto('/en/presenter/deck/?view=print&deck=short');
-  await expect(button(page, 'Print')).toBeVisible();
-  const slides = await page.locator('.slide:visible').count();
-  expect(slides).toBe(await page.locator('.slide[data-short-seconds]').count());
-  const pageCount = async () =>
-    (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
-  // The number of pages that the demo's script adds depends on the fonts.
-  expect(await pageCount()).toBeGreaterThan(slides);
-  await page.locator('.demo-script').evaluate((script) => script.remove());
-  expect(await pageCount()).toBe(slides);
+  const slides = (await printedIds(page)).length;
+  const stills = await page.locator('[data-still]').count();
+  // The stills take the place of the demo's slide.
+  expect(slides).toBe(
+    (await page.locator('.slide[data-short-seconds]:not([data-still])').count()) - 1 + stills,
+  );
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(slides);
 
   await page.goto('/en/presenter/deck/?view=audience#slide-7');
   await expect(current(page)).toHaveId('slide-7');
