@@ -50,9 +50,3 @@ export function courseDocument(lang: Lang): string {
   const pages = chapters.flatMap(({ overview, lessons }) => [overview, ...lessons]);
   return documentOf(lang, 'Quorate', pages, body.join('\n'));
 }
-
-/** Returns an HTML document with the presentation slides and their speaker notes. */
-export function deckDocument(lang: Lang): string {
-  const page = readPage(lang, 'presenter/modules');
-  return documentOf(lang, 'Quorate', [page], article(page, 1));
-}

@@ -1,7 +1,11 @@
 import { expect, test } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { courseDocument, deckDocument } from '../../../tools/handout/pages.ts';
+import { courseDocument } from '../../../tools/handout/pages.ts';
+import { powerPointOf } from '../../../tools/handout/powerpoint.ts';
+import { openPrintView, PRINT_VIEWS, readSlides } from '../../../tools/handout/print-view.ts';
 import { showDocument } from '../../../tools/handout/show-document.ts';
+import { printedIds } from '../support/print-view.ts';
 
 /** The printable area of an A4 sheet, in CSS pixels. */
 const PAPER = { width: 672, height: 994 };
@@ -31,6 +35,13 @@ function deadLinks(): string[] {
   );
 }
 
+const words = (text: string) => text.replace(/\s+/g, ' ').trim();
+
+function pngSize(bytes: Uint8Array = new Uint8Array()): number[] {
+  const header = Buffer.from(bytes);
+  return [header.readUInt32BE(16), header.readUInt32BE(20)];
+}
+
 test.use({ viewport: PAPER });
 
 for (const lang of ['de', 'en'] as const) {
@@ -56,12 +67,63 @@ for (const lang of ['de', 'en'] as const) {
     await expect(page.locator(SOLUTION)).toHaveCount(0);
   });
 
-  test(`the printed talk has every slide with its notes (${lang})`, async ({ page }) => {
+  test(`the printed talk has every slide with its notes (${lang})`, async ({ page, baseURL }) => {
+    await openPrintView(page, PRINT_VIEWS.allSlides, { site: new URL(baseURL ?? '').href, lang });
     await page.emulateMedia({ media: 'print' });
-    await showDocument(page, deckDocument(lang), {});
     expect(await page.evaluate(clippedElements)).toEqual([]);
-    const notes = await page.locator('.slide .slide-notes').allInnerTexts();
+    await expect(page.locator('.slide[data-place="away"]')).toHaveId('slide-12');
+    await expect(page.locator('.course-code')).toHaveCount(0);
+    const notes = await page.locator('.slide:visible:not(:has(.slide-cover)) .slide-notes').allInnerTexts();
     expect(notes.length).toBeGreaterThanOrEqual(38);
     expect(notes.filter((said) => said.length < 200)).toEqual([]);
+  });
+
+  test(`the PowerPoint file has the webinar's pictures, titles and notes (${lang})`, async ({
+    page,
+    baseURL,
+  }) => {
+    test.slow();
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const address = 'https://example.org/course/';
+    await openPrintView(page, PRINT_VIEWS.webinar, { site: new URL(baseURL ?? '').href, lang, address });
+    const ids = await printedIds(page);
+    const notes = await Promise.all(ids.map((id) => page.locator(`#${id} .slide-notes`).innerText()));
+    const titles = await Promise.all(ids.map((id) => page.locator(`#${id}`).getAttribute('data-title')));
+    const cues = await page.locator('.slide-cue').allTextContents();
+    const files = unzipSync(await powerPointOf(await readSlides(page), lang));
+    /** Returns the text or an attribute of each of a part's elements with this name. */
+    const read = (part: string, name: string, attribute = '') =>
+      page.evaluate(
+        ([xml = '', tag = '', key = '']) =>
+          [...new DOMParser().parseFromString(xml, 'text/xml').getElementsByTagName(tag)].map(
+            (element) => (key ? element.getAttribute(key) : element.textContent) ?? '',
+          ),
+        [strFromU8(files[part] ?? new Uint8Array()), name, attribute],
+      );
+
+    expect(await read('ppt/presentation.xml', 'p:sldId')).toHaveLength(ids.length);
+    expect(await read('docProps/core.xml', 'dc:title')).toEqual([titles[0]]);
+    expect(await read('docProps/core.xml', 'dc:language')).toEqual([lang === 'de' ? 'de-DE' : 'en-GB']);
+    const descriptions: string[] = [];
+    for (const [index, id] of ids.entries()) {
+      const slide = `ppt/slides/slide${index + 1}.xml`;
+      expect(await read(slide, 'p:ph', 'type'), id).toEqual(['title']);
+      expect(await read(slide, 'a:t'), id).toEqual([titles[index]]);
+      const description = (await read(slide, 'p:cNvPr', 'descr')).join('');
+      expect(description, id).toContain(titles[index]);
+      descriptions.push(description);
+
+      const targets = await read(`ppt/slides/_rels/slide${index + 1}.xml.rels`, 'Relationship', 'Target');
+      const pictures = targets.filter((target) => target.endsWith('.png'));
+      const sizes = pictures.map((target) => pngSize(files[target.replace('..', 'ppt')]));
+      expect(sizes, id).toEqual([[1280, 720]]);
+
+      // The last paragraph is the slide's number.
+      const paragraphs = (await read(`ppt/notesSlides/notesSlide${index + 1}.xml`, 'a:p')).slice(0, -1);
+      expect(paragraphs.map(words), id).toEqual(notes[index]?.trim().split(/\n+/).map(words));
+      expect(paragraphs.filter((paragraph) => cues.includes(paragraph))).toEqual([]);
+    }
+    expect(descriptions.join()).toContain('PMX1# pvecm qdevice setup');
+    expect(descriptions.join()).toContain('example.org/course');
   });
 }
