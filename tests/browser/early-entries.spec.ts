@@ -21,7 +21,7 @@ test('settings changed before hydration are applied', async ({ page, network }) 
   const calculator = page.locator('#calculator');
   await calculator.scrollIntoViewIfNeeded();
   await calculator.getByLabel('Time between failures (MTBF)', { exact: true }).fill('5');
-  await expandSection(calculator, /^Other targets/);
+  await expandSection(calculator, /^Definitions/);
   await calculator.getByRole('radio', { name: '8,784 h' }).check();
   hydrate();
   await expect(calculator.locator('.widget-happened')).toContainText('MTBF 5');

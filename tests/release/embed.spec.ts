@@ -15,7 +15,7 @@ test('copied code shows the calculator on another site, with its settings and it
   await page.goto(`${nginx}en/tools/availability-calculator/`);
   const widget = page.locator('astro-island:not([ssr]) .widget');
   const initial = await widget.locator('.calc-result').innerText();
-  await widget.getByRole('textbox').first().fill('1234');
+  await widget.getByRole('textbox').first().fill('99.95');
   await expect(widget.locator('.calc-result')).not.toHaveText(initial, { useInnerText: true });
   const result = await widget.locator('.calc-result').innerText();
   await chooseWidgetAction(widget, /embed code|Einbettungscode/);

@@ -1,29 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { expandSection, openWidget, showMore } from '../support/widgets.ts';
-
-test("the calculator accepts numbers in either language's notation", async ({ page }) => {
-  for (const [root, wide] of [
-    ['/', 'höchstens 2,62'],
-    ['/en/', 'exceed 2.62'],
-  ] as const) {
-    const widget = await openWidget(page, `${root}availability/formula/`, 'calculator');
-    await expandSection(widget, /^(Andere Ziele|Other targets)/);
-    await widget.getByRole('radio', { name: /MTTR (für|for)/ }).check();
-    const goal = widget.getByRole('textbox', { name: /Zielverfügbarkeit|target/ });
-    for (const typed of ['99,99', '99.99', '99,99 %', '0.9999', '0,9999']) {
-      await goal.fill('99');
-      await goal.fill(typed);
-      await expect(goal).toHaveValue(typed);
-      await expect(widget).toContainText(wide);
-    }
-    await goal.fill('99,9x');
-    await goal.blur();
-    await expect(goal).toHaveValue('99,9x');
-    await expect(goal).toHaveAttribute('aria-invalid', 'true');
-    await expect(goal).toHaveAccessibleDescription(/Einheit „x“|unit “x”/);
-    await expect(widget).toContainText(wide);
-  }
-});
+import { openWidget, showMore } from '../support/widgets.ts';
 
 test('invalid input stays in the field when its unit is changed', async ({ page }) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');

@@ -1,29 +1,15 @@
 import { expect, test } from '@playwright/test';
-import {
-  expandSection,
-  openWidget,
-  resetWidget,
-  showMore,
-  tabTo,
-  typeOver,
-  waitForWidget,
-} from '../support/widgets.ts';
+import { openWidget, resetWidget, showMore, tabTo, typeOver, waitForWidget } from '../support/widgets.ts';
 
 test('calculator: a target availability entered by keyboard gives the required MTTR', async ({ page }) => {
   const widget = await openWidget(page, '/availability/formula/', 'calculator');
-  await expandSection(widget, /^Andere Ziele/);
-  await tabTo(page, widget.getByRole('radio', { name: 'Verfügbarkeit' }));
-  await page.keyboard.press('ArrowDown');
-  await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeChecked();
-  await tabTo(page, widget.getByRole('textbox', { name: 'Zielverfügbarkeit' }), 'Shift+Tab');
+  await tabTo(page, widget.getByRole('textbox', { name: 'Verfügbarkeit' }));
   await typeOver(page, '99.95');
-  await expect(widget).toContainText(
-    /Für 99,95.% bei einer MTBF von 3.a darf die MTTR höchstens 13,1.Stunden/,
-  );
+  await expect(widget).toContainText(/Die MTBF bleibt, die MTTR folgt.*höchstens 13,1.Stunden/);
   await expect(page).toHaveURL(/goal:0\.9995/);
   await page.reload();
   await waitForWidget(page, 'calculator');
-  await expect(widget.getByRole('radio', { name: 'MTTR für ein Ziel' })).toBeVisible();
+  await expect(widget.getByRole('textbox', { name: 'MTTR' })).toHaveValue('13,1');
   await tabTo(page, widget.getByRole('button', { name: 'Weitere Aktionen' }));
   await page.keyboard.press('Enter');
   await tabTo(page, widget.getByRole('button', { name: 'Zurücksetzen' }));
@@ -31,29 +17,28 @@ test('calculator: a target availability entered by keyboard gives the required M
   await expect(widget).toContainText(/99,9696.%/);
 });
 
-test('calculator: buttons, typing and the slider each show the previous value for comparison', async ({
+test('calculator: buttons, typing and the scale each show the previous value for comparison', async ({
   page,
 }) => {
   const widget = await openWidget(page, '/en/availability/formula/', 'calculator');
-  const downtime = widget.locator('.calc-downtime dd');
+  const expectDowntime = async (now: RegExp, before: string) => {
+    await expect(widget.getByRole('textbox', { name: 'Downtime per year' })).toHaveValue(now);
+    await expect(widget.locator('.calc-year .calc-before')).toHaveText(before);
+  };
   for (const name of ['Double the MTBF', 'Halve the MTTR']) {
     await widget.getByRole('button', { name }).press('Enter');
-    await expect(downtime).toHaveText(['1.33 h', 'before: 2.67 h']);
+    await expectDowntime(/^1\.33.h$/, 'before: 2.67 h');
   }
-  await expect(widget).toContainText('Answer: Both the same');
 
-  const field = widget.getByRole('textbox', { name: 'MTTR' });
-  await tabTo(page, field, 'Shift+Tab');
+  await tabTo(page, widget.getByRole('textbox', { name: 'MTTR' }), 'Shift+Tab');
   await typeOver(page, '1 h 30 min');
-  await expect(downtime).toHaveText(['30 min', 'before: 1.33 h']);
-  await page.keyboard.press('Enter');
+  await expectDowntime(/^30.min$/, 'before: 1.33 h');
 
-  const slider = widget.getByRole('slider', { name: /MTTR/ });
-  await tabTo(page, slider);
-  for (const key of ['Home', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
-  await expect(field).toHaveValue('3');
-  await expect(slider).toHaveAttribute('aria-valuetext', /^3.s$/);
-  await expect(downtime).toHaveText(['1 s', 'before: 30 min']);
+  const scale = widget.getByRole('slider');
+  await tabTo(page, scale, 'Shift+Tab');
+  for (const key of ['Home', 'ArrowRight', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
+  await expect(scale).toHaveAttribute('aria-valuetext', /^99\.5.%, 43\.8.h/);
+  await expectDowntime(/^43\.8.h$/, 'before: 30 min');
 });
 
 test('nines ruler: availability and period can be changed by keyboard', async ({ page }) => {

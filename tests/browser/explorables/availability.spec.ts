@@ -37,20 +37,22 @@ const WIDGETS: readonly WidgetCase[] = [
     damaged: 'find:luck',
     states: [
       {
-        name: 'mttr',
-        reach: async (widget) => {
-          await expandSection(widget, /^(Andere Ziele|Other targets)/);
-          await choose(/MTTR (für|for)/)(widget);
-        },
-        says: { de: /höchstens 2,62.Stunden/, en: /not exceed 2\.62.hours/ },
+        name: 'percentage',
+        reach: write(/^(Verfügbarkeit|Availability)$/, '99,99'),
+        says: { de: /höchstens 2,62.Stunden.*0,53.h/s, en: /at most 2\.62.hours.*0\.53.h/s },
       },
       {
         name: 'mtbf',
         reach: async (widget) => {
-          await expandSection(widget, /^(Andere Ziele|Other targets)/);
-          await choose(/MTBF (für|for)/)(widget);
+          await write(/MTTR/, '4')(widget);
+          await press(/^Cluster 99/)(widget);
         },
-        says: { de: /mindestens 9,14.Jahre/, en: /at least 9\.14.years/ },
+        says: { de: /mindestens 4,57.Jahre/, en: /at least 4\.57.years/ },
+      },
+      {
+        name: 'architecture',
+        reach: press(/^Ceph/),
+        says: { de: /alle Nodes für 8.Stunden/, en: /all nodes for 8.hours/ },
       },
       {
         name: 'no number',
@@ -60,9 +62,9 @@ const WIDGETS: readonly WidgetCase[] = [
       {
         name: 'impossible',
         reach: async (widget) => {
-          await expandSection(widget, /^(Andere Ziele|Other targets)/);
-          await choose(/von Ausfall zu Ausfall|failure to failure/)(widget);
           await write(/MTTR/, '4 a')(widget);
+          await expandSection(widget, /^Definition/);
+          await choose(/von Ausfall zu Ausfall|failure to failure/)(widget);
         },
         says: { de: /MTTR muss deshalb kürzer sein als 3.a/, en: /MTTR must be shorter than 3.yr/ },
       },

@@ -37,7 +37,7 @@ export function Architectures({ lang, linked }: PartProps): JSX.Element {
           </Button>
         ))}
       </fieldset>
-      <p class="widget-note">
+      <p class="calc-talk">
         {talkText(lang)} <a href={pagePath(lang, 'stages/three-stages')}>{text('talk.link')}</a>
       </p>
     </div>

@@ -63,7 +63,7 @@ function Explanation({ lang, linked: { settings }, view }: ResultProps): JSX.Ele
   return (
     <div class="calc-explanation">
       <p class="calc-advice">
-        {text(`follows.${settings.sought}`)} <InlineMarkdown text={adviceText(lang, settings, view)} />
+        <InlineMarkdown text={adviceText(lang, settings, view)} />
       </p>
       <p class="widget-note calc-assumptions">
         {erratum ?? assumptionText(lang, settings)}{' '}

@@ -21,7 +21,8 @@ export function Cell({ lang, name, isCalculated, detail, before, action, listene
     <div class={`calc-cell calc-${name}`} data-calculated={isCalculated} {...listeners}>
       {children}
       <p class="calc-line">
-        {isCalculated && <span class="calc-tag">{text('calculated')}</span>} {detail && <span>{detail}</span>}{' '}
+        {isCalculated && <span class="calc-tag">{text('calculated')}</span>}{' '}
+        {detail && <span class="calc-detail">{detail}</span>}{' '}
         {before && <span class="calc-before">{text('before', { value: before })}</span>} {action}
       </p>
     </div>

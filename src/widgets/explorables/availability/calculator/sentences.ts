@@ -123,5 +123,5 @@ export function summaryText(lang: Lang, state: CalculatorState, view: Calculator
   const reached = view.slideClass
     ? text('happened.class', { name: sharedTexts(lang)(`class.${view.slideClass.id}`) })
     : text('happened.noClass');
-  return [now, reached, ...comparison, text(`follows.${state.sought}`), advice].join(' ');
+  return [now, reached, ...comparison, advice].join(' ');
 }

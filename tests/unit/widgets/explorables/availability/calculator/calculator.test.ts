@@ -53,7 +53,7 @@ describe('the calculator', () => {
     expect(view).toMatchObject({ kind: 'result', slideClass: { id: 'raised' } });
     expect(plain(summaryText('de', server, view))).toBe(
       'MTBF 3 a, MTTR 8 h: Der Dienst ist zu 99,9696 % verfügbar und steht im Mittel 2,67 h im Jahr oder 13,3 min im Monat. ' +
-        'Klasse: Erhöhte Verfügbarkeit. Die Verfügbarkeit folgt aus MTBF und MTTR. ' +
+        'Klasse: Erhöhte Verfügbarkeit. ' +
         'Für Cluster-Verfügbarkeit (99,99 %) senken Sie die MTTR auf 2,62 Stunden oder erhöhen die MTBF auf 9,14 Jahre.',
     );
     expect(plain(summaryText('en', server, view))).toContain(
@@ -65,7 +65,7 @@ describe('the calculator', () => {
     const view = calculate(failover);
     expect(shownTime('mtbf', failover)).toEqual({ value: 278, unit: 'd' });
     expect(plain(summaryText('de', failover, view))).toContain(
-      'Die MTTR bleibt, die MTBF folgt. Für im Mittel 5,26 min Ausfallzeit im Jahr muss die MTBF mindestens 278 Tage betragen.',
+      'Die MTTR bleibt, die MTBF folgt: Für ein Mittel von 5,26 min im Jahr muss die MTBF mindestens 278 Tage betragen.',
     );
   });
 
@@ -132,7 +132,7 @@ describe('the advice', () => {
   });
 
   it.each<[CalculatorSettings, RegExp]>([
-    [close, /below the lowest class\..* For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
+    [close, /below the lowest class\. For basic availability \(99\.5 %\), cut the MTTR to 30\.1 minutes/],
     [{ ...server, mttr: { value: 1, unit: 's' } }, /the highest class.*up to 15\.7 minutes\.$/],
     [{ ...server, mttr: { value: 1e8, unit: 'h' } }, /cut the MTTR to 5\.5 days\.$/],
     [{ ...close, convention: 'cycle' }, /to 30 minutes or/],
