@@ -30,7 +30,6 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
   await expect(game.getByRole('button', { name: 'Undo' })).toBeEnabled();
 
   const planner = await openWidget(page, '/en/tools/pool-planner/', 'from-a-to-b');
-  await planner.getByText('Edit the pool and the target').click();
   await planner.getByLabel('Size').first().fill('2 x 6 TB + 10 TB');
   await openTab('Remove a vdev', 'remove-check');
   await page.getByRole('slider', { name: 'Usage' }).press('End');
@@ -40,7 +39,7 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
   await expect(page.getByRole('button', { name: /^sdc 10.TB/ })).toBeVisible();
   await openTab('Calculate capacity', 'vdev-builder');
   await openTab('Plan a change', 'from-a-to-b');
-  await expect(planner).toContainText(/95.% used/);
+  await expect(planner.getByLabel('Usage in %')).toHaveValue('95');
   await expect(planner).toContainText('zpool add tank mirror sdd sde sdf');
 
   await openTab('Calculate capacity', 'vdev-builder');

@@ -114,7 +114,7 @@ const WIDGETS: readonly WidgetCase[] = [
       {
         name: 'same',
         link: 'start:mirror.2.hdd4,wanted:mirror.2.hdd4,free:',
-        says: /(derselbe|the same) [Pp]ool/,
+        says: /nichts zu tun|nothing to do/,
       },
       { name: 'unclear', link: 'start:raidz3.2.hdd4,wanted:,free:', says: /raidz3 (braucht|needs)/ },
     ],
@@ -308,10 +308,9 @@ test('from A to B: a task is set and its plan read by keyboard', async ({ page }
   await tabTo(page, widget.getByRole('button', { name: 'Disk neben RAIDZ1' }), 'Shift+Tab');
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('lässt sich nicht entfernen');
-  await expandSection(widget, /^Pool und Ziel/);
-  await tabTo(page, widget.getByRole('button', { name: 'Ziel: Zeile 1 entfernen' }));
+  await tabTo(page, widget.getByRole('button', { name: 'Jetziger Pool: Zeile 2 entfernen' }));
   await page.keyboard.press('Enter');
-  await expect(widget).toContainText('Beide Pools brauchen gültige vdevs');
+  await expect(widget).toContainText('Es ist nichts zu tun.');
 });
 
 test('removal checker: vdevs and disks are checked by keyboard', async ({ page }) => {

@@ -53,13 +53,13 @@ export function taskOf(request: PlanRequest): PlanTask {
 function problemOf({ version, start, free, wanted }: PlanRequest): RequestProblem | undefined {
   if (Math.max(diskCount([...start, ...free]), diskCount(wanted)) > limits.disks)
     return { rule: 'request.too-large' };
-  if (!start.some(isData) || !wanted.some(isData)) return { rule: 'request.no-data' };
   const rows = [...start, ...wanted];
   const hasClasses = featuresOf(version).some(({ name }) => name === 'allocation_classes');
   if (!hasClasses && rows.some(({ purpose }) => purpose === 'special')) return { rule: 'request.no-special' };
-  return rows
+  const problem = rows
     .map((row) => sizeRefusal(layoutOfRow(row), row.count) ?? addRefusal(layoutOfRow(row), version))
     .find((refusal) => refusal !== undefined);
+  return problem ?? (start.some(isData) && wanted.some(isData) ? undefined : { rule: 'request.no-data' });
 }
 
 /** Returns the planner's answer, or the problem that prevents the search. */

@@ -7,7 +7,7 @@ import type { TopLevelVdev } from '../vdev/layout.ts';
 import { isEssential, purposeOf, smallestDiskBytes } from './state.ts';
 import type { PlanVdev, SizedVdev } from './task.ts';
 
-export function geometryOf(vdev: PlanVdev): TopLevelVdev {
+function geometryOf(vdev: PlanVdev): TopLevelVdev {
   const { layout, disks, ashift } = vdev;
   const memberBytes = wholeDiskBytes(smallestDiskBytes(vdev));
   return { layout, disks: disks.length, sectorBytes: 2 ** ashift, memberBytes };
@@ -25,14 +25,11 @@ function metaslabsOf(vdev: SizedVdev): Metaslabs {
 export const vdevBytes = (vdev: SizedVdev): number =>
   deflatedBytes(vdev.created, metaslabsOf(vdev).totalBytes);
 
-/** USED plus AVAIL in `zfs list`, which counts a raidz at its original width unless `shapeOf` says otherwise. */
-export function listedBytes(
-  vdevs: readonly SizedVdev[],
-  shapeOf = (vdev: SizedVdev): TopLevelVdev => vdev.created,
-): number {
+/** USED plus AVAIL in `zfs list`, which counts a raidz at its original width. */
+export function listedBytes(vdevs: readonly SizedVdev[]): number {
   return spaceOfVdevs(
     vdevs.filter(isEssential).map((vdev) => ({
-      created: shapeOf(vdev),
+      created: vdev.created,
       metaslabs: metaslabsOf(vdev),
       holds: purposeOf(vdev) === 'data' ? 'data' : 'metadata',
     })),

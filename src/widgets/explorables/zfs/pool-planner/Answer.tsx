@@ -57,15 +57,14 @@ export function Answer({ lang, view, onAddMissing }: Props): JSX.Element {
   );
 }
 
-function Sentences({ sentences }: { readonly sentences: readonly string[] }): JSX.Element {
+function Sentences({ sentences }: { readonly sentences: readonly string[] }): JSX.Element | null {
+  if (sentences.length === 0) return null;
   return (
-    <>
+    <div class="ab-sentences">
       {sentences.map((sentence) => (
-        <p key={sentence} class="ab-sentence">
-          {sentence}
-        </p>
+        <p key={sentence}>{sentence}</p>
       ))}
-    </>
+    </div>
   );
 }
 

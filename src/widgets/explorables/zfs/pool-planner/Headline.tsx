@@ -22,20 +22,22 @@ export function Headline({ lang, view }: Props): JSX.Element {
     return <p class="ab-headline">{view ? problemText(lang, view.problem) : text('searching')}</p>;
   const { answer } = view;
   const { beforeBytes, afterBytes, listedBytes } = capacityChange(view);
-  const figure = (label: string, bytes: number, listed: number): JSX.Element => (
+  const figure = (label: string, bytes: number): JSX.Element => (
     <p class="ab-figure">
-      {label} <b>{decimalText(bytes, lang)}</b>{' '}
-      <span>
-        <code>{zfsSizeText(listed)}</code> {text('listed')}
-      </span>
+      {label} <b>{decimalText(bytes, lang)}</b>
     </p>
   );
   const isRuledOut = !answer.ok && answer.isProven && disksToBuy(answer).length === 0;
   return (
     <div class="ab-headline">
-      {figure(text('before'), beforeBytes, beforeBytes)}
-      <ArrowRight aria-hidden="true" />
-      {figure(text(answer.ok ? 'after' : 'afterNew'), afterBytes, listedBytes)}
+      <div class="ab-capacity">
+        {figure(text('before'), beforeBytes)}
+        <ArrowRight aria-hidden="true" />
+        {figure(text(answer.ok ? 'after' : 'afterNew'), afterBytes)}
+        <p class="ab-listed">
+          {text('listed')} <code>{zfsSizeText(beforeBytes)}</code> → <code>{zfsSizeText(listedBytes)}</code>
+        </p>
+      </div>
       <p class="ab-verdict">
         <Status tone={answer.ok ? 'healthy' : isRuledOut ? 'failed' : 'degraded'}>
           {verdictText(lang, answer)}

@@ -38,7 +38,9 @@ export function PlanRequestEditor({ lang, linked }: Props): JSX.Element {
         legend={text('wanted')}
         remainingDisks={limits.disks - diskCount(wanted)}
       />
-      <RowsEditor {...rows} {...field('free')} legend={setupText('free')} firstRow={TWO_DISKS} />
+      <div class="ab-free">
+        <RowsEditor {...rows} {...field('free')} legend={setupText('free')} firstRow={TWO_DISKS} />
+      </div>
       <div class="ab-conditions">
         <WholeNumberField
           {...field('used')}

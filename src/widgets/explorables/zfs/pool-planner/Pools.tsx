@@ -52,10 +52,10 @@ export function Pools({ lang, view }: { readonly lang: Lang; readonly view: Answ
   const sizes = diskSizes([...allDisks(task), ...after.flatMap(({ disks }) => disks)]);
   const scale = { largestBytes: Math.max(...sizes), rows: ROWS };
   const side = (label: string, groups: readonly DrawnGroup[]): JSX.Element => (
-    <div>
+    <>
       <p class="ab-title">{label}</p>
       <PoolDrawing lang={lang} label={label} groups={groups} scale={scale} isCompact />
-    </div>
+    </>
   );
   return (
     <div class="ab-pools">
