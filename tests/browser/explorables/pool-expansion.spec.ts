@@ -44,6 +44,47 @@ test('preview a move, compare versions, force a mistake and undo it', async ({ p
   await expect(game.locator('.draw-output')).toHaveText('zpool remove tank sdc');
 });
 
+test('add a special vdev, read its rule, lose it, and pass the pool on', async ({ page }) => {
+  const game = await openWidget(page, TOOL, ID);
+  for (const name of ['Cancel', 'sdd', 'add']) await button(page, name).click();
+  await game.getByLabel('vdev type').first().selectOption('special');
+  await expect(game.locator('.game-command')).toContainText('mismatched replication level');
+  await expect(game).toBeInViewport({ ratio: 1 });
+  for (const name of ['sde', 'add']) await button(page, name).click();
+  await expect(game.locator('.game-command')).toHaveText('zpool add tank special mirror sdd sde');
+  await expect(game.locator('.game-feedback')).toContainText(/destroys the pool.*never be removed/);
+  for (const name of ['Run', 'Test a failure', 'sdd']) await button(page, name).click();
+  await expect(game.locator('.game-feedback')).toContainText('the whole pool is lost');
+  await expect(game.locator('.game-facts')).not.toContainText(/any one disk|TB/);
+  await expect(game).toBeInViewport({ ratio: 1 });
+  await page.getByRole('link', { name: 'Remove a vdev' }).first().click();
+  await expect(page).toHaveURL(/special\.mirror\.3-4/);
+});
+
+for (const path of [TOOL, TOOL.replace('/en', '')])
+  test(`the result and Run are on a phone's first screen of ${path}`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const game = await openWidget(page, path, ID);
+    await page.evaluate(() => scrollTo(0, 0));
+    for (const part of ['.game-facts', '.game-run'])
+      await expect(game.locator(part)).toBeInViewport({ ratio: 1 });
+  });
+
+test('the clicker steps through the three ways to grow a pool', async ({ page }) => {
+  await page.goto('/en/presenter/modules/?deck=M6#slide-l6-3');
+  await waitForWidget(page, 'pool-growth');
+  const slide = page.locator('#slide-l6-3');
+  for (const [command, capacity] of [
+    ['zpool add tank raidz1', '15.8'],
+    ['zpool online -e', '15.8'],
+    ['zpool attach tank raidz1-0', '10.9'],
+  ]) {
+    await expect(slide.locator('.game-command')).toContainText(command);
+    await expect(slide.locator('.game-facts b').first()).toContainText(capacity);
+    await page.keyboard.press('PageDown');
+  }
+});
+
 /** The names of the buttons that make a move: what is moved, and where to. */
 function pairsOf(pool, move) {
   if (move.verb === 'add') return move.disks.map((disk) => [disk, 'add']);

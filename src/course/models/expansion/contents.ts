@@ -1,6 +1,6 @@
 /** Places a pool's sample blocks at the start, and redistributes them after moves. */
 import { type PlanState, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
+import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import {
   type Block,
   blockName,
@@ -13,14 +13,14 @@ import {
 } from '../pool-design/blocks.ts';
 import { isAuxiliary, isData } from '../pool-design/purpose.ts';
 import { vdevBytes } from './capacity.ts';
-import { allDisks, type BareVdev, emptyVdev, isWidened, type Pool, type PoolVdev } from './pool.ts';
+import { allDisks, emptyVdev, isWidened, type Pool, type PoolVdev } from './pool.ts';
 
 const ROWS = 8;
 
 export const poolScale = (pool: Pick<PlanState, 'vdevs' | 'free'>): Scale => scaleOf(allDisks(pool), ROWS);
 
 /** Creates a pool whose data vdevs, which must come first, are filled to the same share with sample blocks. */
-export function createPool(vdevs: readonly BareVdev[], free: readonly PlanDisk[], usedBytes: number): Pool {
+export function createPool(vdevs: readonly PlanVdev[], free: readonly PlanDisk[], usedBytes: number): Pool {
   const empty = vdevs.map(emptyVdev);
   const share = usedBytes / empty.filter(isData).reduce((sum, vdev) => sum + vdevBytes(vdev), 0);
   const blocks = sampleBlocks(vdevs.filter(isData), share, poolScale({ vdevs, free }));

@@ -1,17 +1,16 @@
 /** Computes the effect of failed disks on a pool. */
-import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
+import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { type Survival, survivalOf, toleratedFailures } from '../../../simulator/zfs/vdev/survival.ts';
 import { isEssential } from '../pool-design/purpose.ts';
-import type { BareVdev } from './pool.ts';
 
 /** How many more disks the vdev can lose. Negative once it is lost. */
-function toleranceOf({ layout, disks }: BareVdev, failed: readonly string[]): number {
+function toleranceOf({ layout, disks }: PlanVdev, failed: readonly string[]): number {
   const isFailed = ({ name }: PlanDisk): boolean => failed.includes(name);
   return toleratedFailures(layout, disks.length) - disks.filter(isFailed).length;
 }
 
 /** How many disks of the data and special vdevs may fail, in addition to the `failed` ones. */
-export function poolSurvival(vdevs: readonly BareVdev[], failed: readonly string[] = []): Survival {
+export function poolSurvival(vdevs: readonly PlanVdev[], failed: readonly string[] = []): Survival {
   return survivalOf(
     vdevs
       .filter(isEssential)
@@ -20,12 +19,12 @@ export function poolSurvival(vdevs: readonly BareVdev[], failed: readonly string
 }
 
 /** Whether more disks of a vdev have failed than it tolerates. */
-export function isVdevLost(vdev: BareVdev, failed: readonly string[]): boolean {
+export function isVdevLost(vdev: PlanVdev, failed: readonly string[]): boolean {
   return toleranceOf(vdev, failed) < 0;
 }
 
 /** The lost vdev that takes the whole pool with it, if there is one. A pool survives without its log, cache and spares. */
-export function fatalLoss<Vdev extends BareVdev>(
+export function fatalLoss<Vdev extends PlanVdev>(
   vdevs: readonly Vdev[],
   failed: readonly string[],
 ): Vdev | undefined {
@@ -37,7 +36,7 @@ export function fatalLoss<Vdev extends BareVdev>(
  * tie, it takes the newest vdev and its newest disks.
  */
 export function worstDisks(
-  vdevs: readonly BareVdev[],
+  vdevs: readonly PlanVdev[],
   count: number,
   failed: readonly string[] = [],
 ): string[] {

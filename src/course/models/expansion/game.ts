@@ -2,6 +2,7 @@
  * The state of the pool expansion game: a level or a free-play pool, an OpenZFS version and a list of moves.
  * Everything else is computed by replaying the moves.
  */
+import { poolKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { applyMove, type Conditions } from './apply.ts';
 import { usableBytes } from './capacity.ts';
@@ -10,7 +11,7 @@ import type { Goal } from './goal.ts';
 import { initialPool, LEVELS, type LevelId } from './levels.ts';
 import type { Move } from './move.ts';
 import { startOf } from './own-pool.ts';
-import { layoutKey, type Pool } from './pool.ts';
+import type { Pool } from './pool.ts';
 import type { MoveResult } from './result.ts';
 import { solve } from './solver.ts';
 
@@ -87,7 +88,7 @@ export function replayGame({ level, setup, version, moves }: Game): Replay {
  * Changed vdevs start a new game.
  */
 export function withSetup(game: Game, setup: PoolSetup): Game {
-  const keepsVdevs = layoutKey(startOf(setup).pool) === layoutKey(startOf(game.setup).pool);
+  const keepsVdevs = poolKey(startOf(setup).pool) === poolKey(startOf(game.setup).pool);
   return { ...game, setup, moves: keepsVdevs ? replayGame({ ...game, setup }).accepted : [] };
 }
 

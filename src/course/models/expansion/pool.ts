@@ -1,16 +1,12 @@
 /** The planner's pool model, extended with each vdev's original geometry and data. */
 
-import { type PlanState, smallestDiskBytes, vdevKey } from '../../../simulator/zfs/planner/state.ts';
+import { type PlanState, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
 import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
 import type { Block } from '../pool-design/blocks.ts';
-import { type HasPurpose, purposeOf } from '../pool-design/purpose.ts';
 
-/** A top-level vdev, or one cache or spare disk. */
-export type BareVdev = PlanVdev & HasPurpose;
-
-export interface PoolVdev extends BareVdev {
+export interface PoolVdev extends PlanVdev {
   /** The vdev's geometry at creation, which fixes its metaslab size and the parity share that `zfs list` assumes. */
   readonly created: TopLevelVdev;
   /** The data that it held before the first move. */
@@ -32,20 +28,12 @@ export function geometryOf(vdev: PlanVdev): TopLevelVdev {
   };
 }
 
-export function emptyVdev(vdev: BareVdev): PoolVdev {
+export function emptyVdev(vdev: PlanVdev): PoolVdev {
   return { ...vdev, created: geometryOf(vdev), initialBytes: 0, blocks: [] };
 }
 
 export function vdevOfDisk({ vdevs }: Pick<Pool, 'vdevs'>, name: string): PoolVdev | undefined {
   return vdevs.find(({ disks }) => disks.some((disk) => disk.name === name));
-}
-
-/** A key for the layout, in which disks of equal size and vdevs of equal role and shape are interchangeable. */
-export function layoutKey({ vdevs }: Pool): string {
-  return vdevs
-    .map((vdev) => purposeOf(vdev) + vdevKey(vdev))
-    .sort()
-    .join('|');
 }
 
 export function isWidened({ layout, disks, created }: PoolVdev): boolean {

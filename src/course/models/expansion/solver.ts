@@ -1,17 +1,14 @@
 /** Finds the fewest moves from a pool to any layout that meets the level's goal. */
 
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { onePerSize } from '../../../simulator/zfs/planner/state.ts';
+import { onePerSize, stateKey } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import type { OpenZfsVersion } from '../../../simulator/zfs/types.ts';
 import { applyMove } from './apply.ts';
 import { meetsGoal } from './goal.ts';
 import type { Level } from './levels.ts';
 import type { Move } from './move.ts';
-import { layoutKey, type Pool } from './pool.ts';
-
-/** Pools with equal keys can reach the same layouts. */
-const stateKey = (pool: Pool): string => (pool.hasRemoved ? 'removed|' : '') + layoutKey(pool);
+import type { Pool } from './pool.ts';
 
 /** The non-empty selections of disks, widest first. Disks of one size are interchangeable. */
 function selectionsOf(free: readonly PlanDisk[]): string[][] {

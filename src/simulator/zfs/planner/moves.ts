@@ -1,6 +1,5 @@
 /** Generates the planner's possible next steps, using the rules of the `zpool` operations. */
-import { addRefusal, attachRefusal, type MoveRefusal, removeRefusal } from '../next-moves.ts';
-import type { OpenZfsVersion } from '../types.ts';
+import { addRefusal, attachRefusal } from '../next-moves.ts';
 import { addCommand, addObjections } from './add-command.ts';
 import { chooseDisks, isLarger, smallestFirst } from './disk-choice.ts';
 import { vdevName } from './format.ts';
@@ -156,15 +155,4 @@ export function* movesFrom(goal: Goal, state: SearchState): Generator<PlannedMov
   for (const vdev of distinct) if (!isAuxiliary(vdev)) yield* diskMoves(goal, state, vdev);
   yield* addMoves(goal, state);
   for (const vdev of distinct) if (isRemovable(goal, state, vdev)) yield removeMove(goal, state, vdev);
-}
-
-/** Returns the reason why this version cannot remove a vdev from the pool, if there is one. */
-export function removalObstacle(
-  vdevs: readonly PlanVdev[],
-  version: OpenZfsVersion,
-): MoveRefusal | undefined {
-  return removeRefusal(
-    vdevs.map((vdev) => ({ ...vdev, disks: vdev.disks.length })),
-    version,
-  );
 }

@@ -25,6 +25,8 @@ function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: GameVi
   const text = gameTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
   const [now, rewritten] = [size(usableBytes(vdevs)), size(rewrittenBytes(vdevs))];
+  const isSpecialAdded =
+    attempt?.result.ok && attempt.move.verb === 'add' && attempt.move.purpose === 'special';
   const listed = text('listed', { size: zfsSizeText(listedBytes(vdevs)) });
   const state =
     now === rewritten
@@ -33,7 +35,7 @@ function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: GameVi
   return {
     label: text('capacity'),
     value: attempt?.result.ok ? `${size(usableBytes(attempt.before.vdevs))} → ${now}` : now,
-    note: `${state} ${listed}`,
+    note: `${isSpecialAdded ? text('capacity.special') : state} ${listed}`,
   };
 }
 

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { gameAdapter } from '../../../../../src/course/models/expansion/adapter.ts';
+import { commandsOf } from '../../../../../src/course/models/expansion/commands.ts';
 import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
 import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
+import { poolKey } from '../../../../../src/simulator/zfs/planner/state.ts';
 import { drop, grab, OUTSIDE } from '../../../../../src/widgets/explorables/zfs/expansion-game/draft.ts';
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
@@ -102,5 +105,98 @@ describe('a preview', () => {
     const { scene, on, facts } = plan(command, { level: 'widen' });
     expect(scene).toMatchObject({ canRun: true, attempt: undefined });
     expect([on('sdd'), ...facts]).toEqual(['', '7.85 TB', 'any one disk']);
+  });
+});
+
+function failing(moves, failed, fields = {}) {
+  const game = gameCodec('game', 'free').decode({ level: 'free', moves, ...fields });
+  const scene = gameViewOf(positionOf(game), { draft: { selected: [] }, failed });
+  return { scene, facts: factsOf('en', scene), feedback: feedbackOf('en', scene) };
+}
+
+describe('special, log, cache and spare', () => {
+  it.each([{}, { level: 'second-raidz' }])(
+    'warn of a special vdev beside RAIDZ before it is added',
+    (fields) => {
+      const { body } = feedbackOf('en', plan('add tank special mirror sdd sde', fields).scene);
+      expect(body).toMatch(/destroys the pool.*never be removed/);
+    },
+  );
+
+  it('keep that warning when zpool refuses too little redundancy', () => {
+    const { scene } = plan('add tank special sdd');
+    expect(scene.attempt.result.message).toContain('pool uses raidz and new vdev is disk');
+    expect(feedbackOf('en', scene).body).toContain('never be removed');
+  });
+
+  it.each([
+    ['special mirror sdd sde', {}, 'no'],
+    ['special mirror sdc sdd', MIRROR, 'yes, with remove'],
+    ['log sdd', {}, 'yes, with remove'],
+    ['cache sdd sde', {}, 'yes, with remove'],
+    ['spare sdd', {}, 'yes, with remove'],
+  ])('say whether adding %s can be reversed', (words, fields, answer) => {
+    expect(plan(`add tank ${words}`, fields).facts.slice(1)).toEqual(['any one disk', answer]);
+  });
+
+  const ALL = 'add.tank.cache.sdg.sdi~add.tank.special.mirror.sdd.sde~add.tank.log.sdf~add.tank.spare.sdh';
+
+  it('are drawn by role, without data', () => {
+    const groups = groupsOf('en', failing(ALL).scene).slice(1, -2);
+    expect(groups.map(({ title, disks }) => `${title}: ${disks.map(({ name }) => name)}`)).toEqual([
+      'special mirror-1: sdd,sde',
+      'log: sdf',
+      'cache: sdg,sdi',
+      'spare: sdh',
+    ]);
+    expect(groups.flatMap(({ disks }) => disks.flatMap(({ sectors }) => sectors))).toEqual([]);
+  });
+
+  it('survive the link and the handover', () => {
+    const codec = gameCodec('game', 'free');
+    const game = codec.decode({ level: 'free', moves: ALL });
+    expect(codec.encode(game).moves).toBe(ALL);
+    const received = codec.decode(codec.encode(gameAdapter.fromPool(gameAdapter.toPool(game))));
+    expect(poolKey(positionOf(received).pool)).toBe(poolKey(positionOf(game).pool));
+  });
+
+  it.each([
+    [['sda'], 'degraded', 'The spare sdh steps in for sda'],
+    [['sdd'], 'degraded', 'No spare steps in'],
+    [['sdf'], 'degraded', 'falls back to the log inside the pool'],
+    [['sdg'], 'degraded', 'only copies'],
+    [['sdd', 'sde'], 'failed', 'metadata'],
+  ])('explain the failure of %s', (failed, tone, words) => {
+    expect(failing(ALL, failed).feedback).toMatchObject({ tone, body: expect.stringContaining(words) });
+  });
+});
+
+describe('the figures', () => {
+  it('quote zfs list in its own notation', () => {
+    const { scene } = plan('attach tank raidz1-0 sdd', { disks: '4*3000000000000' });
+    expect(factsOf('de', scene)[0].note).toContain('zfs list zählt 7.14T');
+  });
+
+  it.each([
+    ['', ['sda', 'sdb']],
+    ['add.-f.tank.sdd', ['sdd']],
+    ['add.tank.special.mirror.sdd.sde', ['sdd', 'sde']],
+  ])('show neither capacity nor redundancy for a lost pool', (moves, failed) => {
+    expect(failing(moves, failed).facts).toMatchObject([
+      { value: 'nothing', tone: 'failed' },
+      { value: 'lost', tone: 'failed' },
+    ]);
+  });
+
+  it('count the failed disks against the redundancy', () => {
+    expect(failing('', ['sda']).facts[1]).toMatchObject({ value: 'no disk', tone: 'degraded' });
+  });
+
+  it('come with the command that makes a default pool grow', () => {
+    const { attempt } = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' }).scene;
+    expect(commandsOf(attempt)).toEqual([
+      'zpool replace tank sdb sdf',
+      'zpool wait tank && zpool online -e tank sdf',
+    ]);
   });
 });

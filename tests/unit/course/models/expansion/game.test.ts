@@ -126,6 +126,20 @@ describe('the expansion game', () => {
     expect(unmet.map(({ kind }) => kind)).toEqual(kinds);
   });
 
+  it.each([
+    ['second-mirror', 'add.tank.cache.sdc.sdd', 'playing'],
+    ['second-mirror', 'add.tank.special.mirror.sdc.sdd', 'playing'],
+    ['smaller', 'add.tank.log.sdc~add.tank.cache.sdd~add.tank.spare.sde', 'playing'],
+    ['larger', 'add.tank.spare.sdc.sdd', 'playing'],
+    ['second-raidz', 'add.tank.special.mirror.sdd.sde', 'dead-end'],
+  ])('finds the way back in %s after %s, if there is one', (level, moves, status) => {
+    let game = open(level, moves);
+    expect(positionOf(game).status).toBe(status);
+    for (let { hint } = positionOf(game); hint; { hint } = positionOf(game))
+      game = { ...game, moves: [...game.moves, hint] };
+    expect(positionOf(game).status).toBe(status === 'playing' ? 'solved' : status);
+  });
+
   it('needs a newer OpenZFS only where a RAIDZ gets wider', () => {
     const unsolvable = LEVEL_IDS.filter(
       (level) => positionOf(open(level, '', '2.1')).status === 'unsolvable',
