@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { expectResultOnScreen, expectStep, finishStep, jumpToStep } from './support/demo.ts';
+import { expectResultOnScreen, expectStep, finishStep, jumpToStep, seekToStep } from './support/demo.ts';
 import { test } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 
@@ -55,8 +55,7 @@ test("the failover plays automatically, and the run survives the user's commands
   await expect(log).not.toContainText('migrat');
   await expect(page.locator('.demo-result')).toHaveCount(0);
 
-  await page.locator('.seek-step[data-id=plug]').click();
-  await expectStep(page, 'plug', 'ready');
+  await seekToStep(page, 'plug');
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('slider')).toHaveAttribute(
     'aria-valuetext',
@@ -64,8 +63,7 @@ test("the failover plays automatically, and the run survives the user's commands
   );
   await expect(page).toHaveURL(/step:recovery,form:type,version:short$/);
   await expectStep(page, 'recovery', 'ready');
-  await demo(page).getByRole('timer').click();
-  await demo(page).getByLabel('Speed').selectOption('60');
+  await demo(page).getByLabel('Playback speed').selectOption('2');
   await button(page, 'Run step').click();
   await button(page, 'Pause').click();
   await button(page, 'Play').click();
@@ -85,6 +83,7 @@ test("the failover plays automatically, and the run survives the user's commands
   await expect(log).not.toContainText('my-own-line');
   await expect(demo(page).locator('[data-part="guest PMX2 100"]')).toBeVisible();
 
+  await demo(page).locator('.wb-menu > button').click();
   await page.getByRole('link', { name: 'Transcript' }).click();
   await expect(page.getByRole('region', { name: 'Transcript' })).toContainText(/VM 100\s+W2016-BCST: \d.min/);
   await expectNoSidewaysScroll(page);
@@ -157,7 +156,7 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await page.goto('/en/live-demo/failure/#live-demo');
   await expectStep(page, 'arm', 'ready');
   await expect(button(page, 'Click')).toHaveAttribute('aria-pressed', 'true');
-  await jumpToStep(page, '24. The guests boot on PMX2');
+  await jumpToStep(page, '4. The guests boot on PMX2');
   await expectStep(page, 'boot', 'ready');
   await button(page, 'Run step').click();
   await expectStep(page, 'boot', 'done');
@@ -165,11 +164,11 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await expectStep(page, 'boot', 'done');
   await expect(demo(page).locator('[data-control="tab:PMX2"]')).toHaveAttribute('aria-pressed', 'true');
   await expect(demo(page).locator('[data-control="row:vm:100"]')).toContainText(/started.*PMX2/);
-  await button(page, 'Full size').click();
+  await button(page, 'Full screen').click();
   await expect(demo(page).locator('[data-highlight]').last()).toBeInViewport({ ratio: 0.99 });
   await expect(demo(page).locator('.pve-command')).not.toContainText('ha-manager');
   await page.keyboard.press('Escape');
-  await expect(button(page, 'Full size')).toBeFocused();
+  await expect(button(page, 'Full screen')).toBeFocused();
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   expect(complaints).toEqual([]);

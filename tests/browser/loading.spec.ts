@@ -3,6 +3,7 @@ import { expect, type Page, type Response } from '@playwright/test';
 import { weightOf } from '../../tools/bench/page-weights.ts';
 import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
 import { expectNoViolations } from './support/accessibility.ts';
+import { seekToStep } from './support/demo.ts';
 import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
@@ -135,22 +136,19 @@ test('the demo opens and seeks without its programs, and replays if a download f
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
   );
   const kilobytes = watchScripts(page);
-  const readyAt = (step: string) => page.locator(`.demo[data-step=${step}][data-phase=ready]`);
   const releaseStep = await network.hold('**/demo-steps/**');
   await page.goto('/en/demo/#live-demo?live-demo=step:arm');
-  await expect(page.locator('[data-node=PMX1]')).toBeVisible();
+  await expect(page.locator('.demo-placeholder')).toBeVisible();
   await field(page).fill('pvecm status');
   await field(page).press('Enter');
   releaseStep();
   await expect(log(page)).toContainText(/Total votes:\s+3/);
-  await page.locator('.seek-step[data-id=measure]').click();
-  await expect(readyAt('measure')).toBeVisible();
+  await seekToStep(page, 'measure');
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'off');
   expect(await kilobytes()).toBeLessThanOrEqual(BUDGET_KB.demo);
 
   await network.fail('**/demo-steps/**');
-  await page.locator('.seek-step[data-id=qdevice]').click();
-  await expect(readyAt('qdevice')).toBeVisible({ timeout: 60_000 });
+  await seekToStep(page, 'qdevice');
   await expect(page.locator('[data-node=PMX1]')).toHaveAttribute('data-power', 'on');
 });
 
@@ -226,7 +224,7 @@ test('a click on a demo that is still loading takes effect afterwards', async ({
   // On a busy machine the network falls idle before the page's own script has been requested.
   await page.waitForLoadState('load');
   const release = await network.hold('**/*.js');
-  await page.locator('.demo-play').click();
+  await page.getByRole('button', { name: 'Demo abspielen' }).click();
   release();
   await expect(page.locator('.demo')).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
 });

@@ -11,7 +11,7 @@ export function measureDemoHeap(base: string) {
     page.setDefaultTimeout(120_000);
     const session = await page.context().newCDPSession(page);
     const heapBytes = async () => (await session.send('Runtime.getHeapUsage')).usedSize;
-    await page.goto(`${base}/en/live-demo/setting-up/#live-demo`);
+    await page.goto(`${base}/en/demo/#live-demo?live-demo=step:look-around,version:whole`);
     await page.locator('.demo[data-phase=ready]').waitFor();
     await page.getByRole('button', { name: 'Run step', exact: true }).focus();
     let peakBytes = 0;

@@ -12,6 +12,15 @@ const PAUSE_MS = 500;
 const EARLY_SEEKS = 6;
 const LOADING_PAUSE_MS = 1100;
 
+/** A seek to the middle of a step paints its start, and then performs the step up to that point. */
+const CASES = {
+  typed: { form: 'type', position: { x: 1, y: 3 } },
+  clicked: { form: 'click', position: { x: 1, y: 3 } },
+  typedMidStep: { form: 'type', position: undefined },
+} as const;
+
+type SeekCase = (typeof CASES)[keyof typeof CASES];
+
 interface SeekTimes {
   readonly seeks: number;
   readonly medianMs: number;
@@ -30,7 +39,7 @@ function timeNextSeek(step: string): { readonly ms: Promise<number> } {
     const { timeStamp } = await new Promise<Event>((resolve) =>
       addEventListener('pointerup', resolve, { once: true, capture: true }),
     );
-    while (!document.querySelector(`.demo[data-step="${step}"][data-phase=ready]`))
+    while (!document.querySelector(`.demo[data-step="${step}"]:not([data-phase=loading])`))
       await new Promise(requestAnimationFrame);
     // The cluster picture is drawn in a separate task.
     await new Promise((resolve) => setTimeout(resolve));
@@ -45,7 +54,7 @@ function timeNextSeek(step: string): { readonly ms: Promise<number> } {
  * Seeks to every step once, alternating between the two ends of the bar. Only the first step is cached. `form`
  * selects whether the demo types commands (`type`) or uses the web interface (`click`).
  */
-async function measureForm(browser: Browser, base: string, form: string): Promise<SeekTimes> {
+async function measureCase(browser: Browser, base: string, { form, position }: SeekCase): Promise<SeekTimes> {
   const page = await browser.newPage(LAPTOP);
   await page.goto(`${base}/en/demo/#live-demo?live-demo=step:look-around,version:whole,form:${form}`);
   await page.locator('.demo[data-phase=ready]').waitFor();
@@ -63,7 +72,7 @@ async function measureForm(browser: Browser, base: string, form: string): Promis
   for (let step = remainingSteps.pop(); step; step = remainingSteps.reverse().pop()) {
     const timer = await page.evaluateHandle(timeNextSeek, step);
     const cpuBeforeMs = await cpuMs();
-    await page.locator(`.seek-step[data-id="${step}"]`).click();
+    await page.locator(`.seek-step[data-id="${step}"]`).click({ position, force: true });
     times.set(step, await timer.evaluate(({ ms }) => ms));
     maxCpuMs = Math.max(maxCpuMs, Math.round((await cpuMs()) - cpuBeforeMs));
     await page.waitForTimeout(times.size === EARLY_SEEKS ? LOADING_PAUSE_MS : PAUSE_MS);
@@ -74,9 +83,14 @@ async function measureForm(browser: Browser, base: string, form: string): Promis
   return { seeks: times.size, medianMs: quantile([...times.values()], 0.5), maxMs, maxCpuMs, slowest };
 }
 
-export function measureDemoSeeks(base: string): Promise<Record<string, SeekTimes>> {
-  return withBrowser(async (browser) => ({
-    typed: await measureForm(browser, base, 'type'),
-    clicked: await measureForm(browser, base, 'click'),
-  }));
+/** Measures each case, and then the same case in the build at `besideBase`, if there is one. */
+export function measureDemoSeeks(base: string, besideBase?: string): Promise<Record<string, SeekTimes>> {
+  return withBrowser(async (browser) => {
+    const results: Record<string, SeekTimes> = {};
+    for (const [name, seekCase] of Object.entries(CASES)) {
+      results[name] = await measureCase(browser, base, seekCase);
+      if (besideBase) results[`${name}Beside`] = await measureCase(browser, besideBase, seekCase);
+    }
+    return results;
+  });
 }

@@ -115,7 +115,10 @@ const parts = new Map<string, () => unknown>([
   ['interactions', async () => measureInteractions(await serveSite())],
   ['web-interface', async () => measureWebInterface(await serveSite(), values.only)],
   ['demo-heap', async () => measureDemoHeap(await serveSite())],
-  ['demo-seek', async () => measureDemoSeeks(await serveSite())],
+  [
+    'demo-seek',
+    async () => measureDemoSeeks(await serveSite(), values.beside && (await serve(values.beside))),
+  ],
   ['deck', async () => measureDeck(await serveSite())],
   ['record', async () => measureRecord(await serveSite())],
   ['long-run', async () => measureLongRun(await serveSite())],

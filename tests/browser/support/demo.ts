@@ -17,6 +17,12 @@ export async function jumpToStep(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name, exact: true }).click();
 }
 
+/** Clicks the start of a step on the seek bar. */
+export async function seekToStep(page: Page, id: string): Promise<void> {
+  await page.locator(`.seek-step[data-id="${id}"]`).click({ position: { x: 1, y: 3 } });
+  await expectStep(page, id, 'ready');
+}
+
 /**
  * Plays the next step at once by pressing the key twice: the first press starts it, and the second skips to its
  * result.

@@ -50,11 +50,11 @@ export function Caption({ card, children, ...props }: RenderableProps<Props>) {
   const step = playback?.selection.steps[shownIndex(play)];
   const powerCut = step?.showsOutage && showsResult(play) ? play.powerCut : undefined;
   // A slide does not know its step until the talk's state has been restored.
-  const isBlank = Boolean(card) || (layout !== undefined && play.state.kind === 'asleep');
+  const isUnknown = layout !== undefined && play.state.kind === 'asleep';
   return (
     <div
       class="demo"
-      data-step={(step ?? stepAt(steps, shownIndex(play)))?.id}
+      data-step={isUnknown ? undefined : (step ?? stepAt(steps, shownIndex(play)))?.id}
       data-panes={layout}
       data-form={play.form}
       data-phase={isLoading(play) ? 'loading' : play.phase}
@@ -62,7 +62,7 @@ export function Caption({ card, children, ...props }: RenderableProps<Props>) {
     >
       {card}
       <div class="demo-text" aria-live="polite">
-        {isBlank ? null : <CaptionText {...props} />}
+        {card || isUnknown ? null : <CaptionText {...props} />}
       </div>
       {powerCut ? <OutageResult lang={lang} powerCut={powerCut} /> : null}
       {card ? null : children}

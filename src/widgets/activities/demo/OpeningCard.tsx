@@ -30,6 +30,7 @@ export function OpeningCard({ lang, steps, player }: Props) {
   const minutes = Math.max(1, Math.round((player?.lengthMs ?? 0) / 60_000));
   return (
     <div class="demo-opening" data-loading={text('loading')}>
+      {player ? null : <p class="demo-progress">{text('title')}</p>}
       <p class="demo-opening-title">{text(`opening.${ending}.title`)}</p>
       <p>{text(`opening.${ending}.goal`, { chapters: chapters.join(', ') })}</p>
       <dl>

@@ -1,0 +1,167 @@
+/** The demo as a film: its opening card, playing time, speed, full screen, and what a reload keeps. */
+import { expect, type Page } from '@playwright/test';
+import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { expectStep, finishStep, seekToStep } from './support/demo.ts';
+import { test } from './support/network.ts';
+
+test.use({ viewport: { width: 1366, height: 768 } });
+test.beforeEach(({ context }) =>
+  context.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain')),
+);
+
+const PATIENT = { timeout: 60_000 };
+const card = (page: Page) => page.locator('.demo-opening-title');
+const button = (page: Page, name: string) =>
+  page.locator('#live-demo').getByRole('button', { name, exact: true });
+const isFullScreen = (page: Page) => page.evaluate(() => document.fullscreenElement !== null);
+
+/** The elapsed and the total time, in seconds. */
+async function readTimes(page: Page): Promise<number[]> {
+  const text = await page.getByRole('timer', { name: 'Playing time' }).innerText();
+  return [...text.matchAll(/(\d+):(\d\d)/g)].map(
+    ([, minutes, seconds]) => 60 * Number(minutes) + Number(seconds),
+  );
+}
+
+async function enter(page: Page, line: string): Promise<void> {
+  await page.locator('#live-demo .term-entry input').fill(line);
+  await page.keyboard.press('Enter');
+}
+
+test('the card says what will happen before any script has loaded, and Play starts the film', async ({
+  page,
+  network,
+}) => {
+  const release = await network.hold('**/*.js');
+  await page.goto('/en/demo/', { waitUntil: 'commit' });
+  await expect(page.locator('.demo-opening')).toContainText(
+    /pull the plug.+PMX1 and PMX2.+QDevice.+VM 100 and CT 101.+about \d minutes/,
+  );
+  await expect(page.locator('#live-demo .button-primary:visible')).toHaveText('Play the demo');
+  release();
+  await expectStep(page, 'two-of-two', 'ready');
+  await expectNoViolations(page);
+  await button(page, 'Full').click();
+  await expect(page.locator('.demo-opening')).toContainText(/two empty servers.+about \d\d minutes/);
+  await button(page, 'Short').click();
+  await page.setViewportSize({ width: 320, height: 640 });
+  await expectNoSidewaysScroll(page);
+  await expect(button(page, 'Play the demo')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Play the demo').press('Enter');
+  await expect(button(page, 'Pause')).toBeFocused();
+  await expect(page.locator('.demo-caption')).toContainText('majority, called quorum');
+  await expect(button(page, 'Full screen')).toBeInViewport({ ratio: 1 });
+});
+
+test('a seek lands where it is dropped, and the rest plays at the chosen speed in full screen', async ({
+  page,
+}) => {
+  await page.goto('/en/demo/');
+  await expectStep(page, 'two-of-two', 'ready');
+  const [, total] = await readTimes(page);
+  const track = page.getByRole('slider', { name: 'Position in the demo' });
+  const { width } = await track.boundingBox();
+  for (const share of [0.1, 0.5, 0.8]) {
+    await track.click({ position: { x: share * width, y: 10 } });
+    await expect.poll(async () => Math.abs((await readTimes(page))[0] - share * total)).toBeLessThan(3);
+  }
+  await expectStep(page, 'recovery', 'running');
+
+  await button(page, 'Full screen').press('Enter');
+  await expect(button(page, 'Exit full screen')).toBeFocused();
+  expect(await isFullScreen(page)).toBe(true);
+  await page.getByLabel('Playback speed').selectOption('2');
+  const [from] = await readTimes(page);
+  const startMs = Date.now();
+  await button(page, 'Play').click();
+  await expect(button(page, 'Play again')).toBeVisible(PATIENT);
+  const speed = (1000 * (total - from)) / (Date.now() - startMs);
+  expect(speed).toBeGreaterThan(1.5);
+  expect(speed).toBeLessThan(2.1);
+  expect(await readTimes(page)).toEqual([total, total]);
+  await page.keyboard.press('Escape');
+  await expect.poll(() => isFullScreen(page)).toBe(false);
+});
+
+test('a link to a later step shows a placeholder until its cluster is there', async ({ page, network }) => {
+  const releaseStep = await network.hold('**/demo-steps/**/type-*');
+  const releaseScripts = await network.hold('**/*.js');
+  await page.goto('/en/demo/#live-demo?live-demo=step:plug', { waitUntil: 'commit' });
+  await expect(page.locator('.demo-bar')).toBeVisible();
+  await expect(card(page)).toBeHidden();
+  releaseScripts();
+  await expect(page.locator('.demo-title')).toHaveText('Cut the power to PMX1');
+  await expect(page.locator('.demo-placeholder')).toBeVisible();
+  await expect(page.locator('[data-node]')).toHaveCount(0);
+  releaseStep();
+  await expect(page.locator('[data-part="guest PMX1 100"]')).toBeVisible(PATIENT);
+});
+
+for (const path of [
+  '/en/demo/#live-demo?live-demo=step:plug',
+  '/en/live-demo/failure/#live-demo?live-demo=step:plug',
+]) {
+  test(`a reload keeps changes that the script has continued with: ${path}`, async ({ page }) => {
+    test.slow();
+    await page.goto(path);
+    await expectStep(page, 'plug', 'ready');
+    await enter(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
+    await button(page, 'Keep my changes').click();
+    await page.reload();
+    await expectStep(page, 'plug', 'ready');
+    await button(page, 'Run step').focus();
+    await finishStep(page, 'Enter');
+    await expectStep(page, 'plug', 'done');
+    await page.reload();
+    await expectStep(page, 'plug', 'done');
+    await enter(page, 'cat /etc/pve/note');
+    await expect(page.locator('#live-demo .term-log')).toContainText('kept-42');
+
+    await seekToStep(page, 'recovery');
+    await page.reload();
+    await expectStep(page, 'recovery', 'ready');
+    await enter(page, 'cat /etc/pve/note');
+    await expect(page.locator('#live-demo .term-log')).toContainText('No such file');
+  });
+}
+
+test('the webinar’s demo opens with the card, and both windows keep a change when reloaded', async ({
+  page: speaker,
+  context,
+}) => {
+  test.slow();
+  await speaker.goto('/en/presenter/webinar/?view=speaker#slide-12');
+  await expect(card(speaker)).toBeVisible(PATIENT);
+  const audience = await context.newPage();
+  await audience.goto('/en/presenter/webinar/?view=audience#slide-12');
+  await expect(card(audience)).toHaveText('What happens when a server loses power?', PATIENT);
+  await expectStep(speaker, 'two-of-two', 'ready');
+  await finishStep(speaker, 'PageDown');
+  await expectStep(audience, 'two-of-two', 'done');
+  await enter(speaker, 'echo kept-$((6 * 7)) > note');
+  await expect(speaker.locator('.demo .demo-notice')).toBeVisible();
+  await speaker.keyboard.press('PageDown');
+  for (const window of [speaker, audience]) {
+    await expectStep(window, 'qdevice', 'ready');
+    await window.reload();
+    await expectStep(window, 'qdevice', 'ready');
+  }
+  await enter(speaker, 'cat note');
+  await expect(audience.locator('#live-demo .term-log')).toContainText('kept-42');
+});
+
+test('a lesson’s demo shows no downtime at first, and ends with the lesson’s part', async ({ page }) => {
+  await page.goto('/en/live-demo/failure/#live-demo');
+  await expectStep(page, 'arm', 'ready');
+  await button(page, 'Play the demo').click();
+  await expect(page.locator('#live-demo [data-part="guest PMX1 101"]')).toBeVisible();
+  await expect(page.locator('#live-demo [data-counter=downtime]')).toHaveCount(0);
+  await page.getByRole('slider', { name: 'Position in the demo' }).press('End');
+  await expectStep(page, 'measure', 'done');
+  await button(page, 'Back to the lesson').click();
+  await expect(button(page, 'Play again')).toBeFocused();
+  await expect(page.locator('#live-demo')).not.toHaveAttribute('data-full-size');
+
+  await page.goto('/en/live-demo/operation/#live-demo?live-demo=step:rescue');
+  await expectStep(page, 'rescue', 'ready');
+});
