@@ -257,6 +257,7 @@ test('vdev builder: a special vdev is added, weakened and lost by keyboard', asy
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Space');
   await expect(widget).toContainText('The pool is lost');
+  await expect(widget.locator('.vb-board')).not.toContainText('tolerates');
   await resetWidget(widget);
   await expect(widget).toContainText(/RAIDZ2 of 6 disks: 14\.4.TiB/);
   await expect(widget).not.toContainText('The pool is lost');

@@ -1,4 +1,4 @@
-/** The link fields that open a pool in the vdev builder and in the expansion planner. Both support only data vdevs. */
+/** The link fields that open a pool in the vdev builder and in the expansion planner. Both get only its data vdevs. */
 
 import { diskSizeRange } from '../../../course/models/pool-design/design.ts';
 import { diskToken, writeRack, writeVdevs } from '../../../course/models/pool-design/notation.ts';

@@ -7,6 +7,7 @@ import type { Geometry } from '../../../../simulator/zfs/vdev/layout.ts';
 import { Legend } from '../../../ui/readouts/Legend.tsx';
 import { binaryText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { setupTexts } from '../pool-setup/texts.ts';
 import { shareText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
@@ -43,7 +44,7 @@ function shapeName(lang: Lang, { layout, disks }: Geometry): string {
   if (layout.type === 'disk') return text.plural('stripeOf', 1);
   const kind =
     layout.type === 'mirror'
-      ? text('kind.mirror')
+      ? setupTexts(lang)('kind.mirror')
       : `${layout.type.replace('raid', 'RAID').replace('z', 'Z')}${layout.parity}`;
   return `${kind} × ${disks}`;
 }

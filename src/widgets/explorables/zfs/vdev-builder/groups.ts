@@ -1,7 +1,7 @@
 /** Converts a pool design into the disk groups of the pool drawing. Each group is named after its vdev's index. */
 import type { Scale } from '../../../../course/models/pool-design/blocks.ts';
 import { blockBytes, type Design } from '../../../../course/models/pool-design/design.ts';
-import { vdevState } from '../../../../course/models/pool-design/failure.ts';
+import { poolState, vdevState } from '../../../../course/models/pool-design/failure.ts';
 import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
 import { isAuxiliary, isEssential, purposeProperty } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
@@ -35,6 +35,7 @@ export function designGroups(
     blockBytes: compressedBytes(blockBytes(design), design.ratio, sectorBytes),
   };
   const drawn = drawnDisks({ ...design, used, blockSize }, scale);
+  const isPoolLost = poolState(design, failed) === 'lost';
   const failedNames = failed.map(diskName);
   return design.vdevs.map((vdev, at): DrawnGroup => {
     const isImpossible = impossible.some((problem) => problem.vdev === at);
@@ -42,13 +43,14 @@ export function designGroups(
     const remaining =
       toleratedFailures(vdev.layout, vdev.disks.length) -
       vdev.disks.filter((slot) => failed.includes(slot)).length;
-    const tolerance = state === 'lost' ? builderTexts(lang)('vdevLost') : toleratesText(lang, remaining);
+    const tolerance = isPoolLost ? undefined : toleratesText(lang, remaining);
+    const note = state === 'lost' ? builderTexts(lang)('vdevLost') : tolerance;
     return {
       name: String(at),
       kind: 'vdev',
       title: vdevName(lang, design, at),
       ...purposeProperty(vdev),
-      note: isEssential(vdev) && !isImpossible ? tolerance : undefined,
+      note: isEssential(vdev) && !isImpossible ? note : undefined,
       tone: isImpossible ? 'failed' : state === 'healthy' || isAuxiliary(vdev) ? undefined : TONES[state],
       disks: (drawn[at] ?? []).map((disk) =>
         failedNames.includes(disk.name) ? { ...disk, state: 'failed' } : disk,
