@@ -58,6 +58,7 @@ const WIDGETS: readonly WidgetCase[] = [
         name: 'no number',
         reach: write(/MTTR/, 'acht'),
         says: { de: /„acht“ ist keine Zahl.*8.h/s, en: /“acht” is not a number.*8.h/s },
+        isUnlinked: true,
       },
       {
         name: 'impossible',
