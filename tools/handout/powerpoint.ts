@@ -9,15 +9,24 @@ const MASTER = 'Picture';
 /** The size of `LAYOUT_WIDE` in inches. */
 const WHOLE_SLIDE = { x: 0, y: 0, w: 40 / 3, h: 7.5 };
 
+/** The first paragraph of a notes page, with its text. */
+const NOTES = /<a:p><a:r><a:rPr[^>]*><a:t>([^<]*)<\/a:t>.*?<\/a:p>/;
+/** LibreOffice ignores the notes' master, and would use 20 pt and a hanging indent. */
+const PARAGRAPH_STYLE = '<a:pPr marL="0" indent="0"><a:spcAft><a:spcPts val="400"/></a:spcAft></a:pPr>';
+const TEXT_STYLE = '<a:rPr lang="en-US" sz="1000"/>';
+
+function notesParagraphs(_paragraph: string, text: string): string {
+  return text
+    .split(/\r?\n/)
+    .map((line) => `<a:p>${PARAGRAPH_STYLE}<a:r>${TEXT_STYLE}<a:t>${line}</a:t></a:r></a:p>`)
+    .join('');
+}
+
 /** The library sets no document language, marks text as American English and puts all notes in one paragraph. */
 function corrected(name: string, xml: string, locale: string): string {
   if (name === 'docProps/core.xml')
     return xml.replace('</dc:title>', `</dc:title><dc:language>${locale}</dc:language>`);
-  const paragraphs = name.startsWith('ppt/notesSlides/')
-    ? xml.replace(/<a:t>[^<]*<\/a:t>/, (run) =>
-        run.replace(/\r?\n/g, '</a:t></a:r></a:p><a:p><a:r><a:rPr lang="en-US" dirty="0"/><a:t>'),
-      )
-    : xml;
+  const paragraphs = name.startsWith('ppt/notesSlides/') ? xml.replace(NOTES, notesParagraphs) : xml;
   return paragraphs.replaceAll('lang="en-US"', `lang="${locale}"`);
 }
 
@@ -31,7 +40,7 @@ export async function powerPointOf(slides: readonly PrintedSlide[], lang: Lang):
     const slide = deck.addSlide({ masterName: MASTER });
     // The picture covers the title, which is there for the outline, the navigation and screen readers.
     slide.addText(title, { placeholder: titleBox.name });
-    const data = `image/png;base64,${picture.toString('base64')}`;
+    const data = `image/${picture.type};base64,${picture.bytes.toString('base64')}`;
     slide.addImage({ ...WHOLE_SLIDE, data, altText: `${title}. ${text}` });
     slide.addNotes(notes.join('\n'));
   }

@@ -1,5 +1,5 @@
 /** Opens a deck's print view, and reads its slides as pictures and text. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { type Lang, languageFolder } from '../../src/i18n/language.ts';
 
 /** The print views of the handout, relative to a language's root. */
@@ -20,11 +20,12 @@ export interface PrintedSlide {
   readonly title: string;
   readonly text: string;
   readonly notes: readonly string[];
-  /** A PNG image. */
-  readonly picture: Buffer;
+  readonly picture: { readonly type: 'png' | 'jpeg'; readonly bytes: Buffer };
 }
 
 const PREPARE_TIMEOUT_MS = 120_000;
+/** Higher than a slide, because the part of a slide that is scrolled out of view stays blank in its picture. */
+const WINDOW = { width: 1280, height: 1000 };
 
 /** Runs in the browser: removes what would lead a reader to the temporary server. */
 function replaceLocalLinks({ site, address }: PrintViewOptions): void {
@@ -33,7 +34,7 @@ function replaceLocalLinks({ site, address }: PrintViewOptions): void {
     if (address) link.href = address + link.href.slice(site.length);
     else link.removeAttribute('href');
   }
-  if (!address) for (const code of document.querySelectorAll('.course-code')) code.remove();
+  if (!address) for (const code of document.querySelectorAll('.course-address')) code.remove();
 }
 
 /** Opens a print view with its notes, and waits for the demo's stills. */
@@ -58,7 +59,7 @@ function slideTexts() {
   /** Unlike `innerText`, this includes the values of fields and the labels of drawings. */
   const textOf = (node: Node): string => {
     if (node instanceof Text) return node.data;
-    if (!(node instanceof Element) || node.matches('.katex-html, .sr-only')) return '';
+    if (!(node instanceof Element) || node.matches('.katex-html, .sr-only, noscript')) return '';
     const { display, visibility } = getComputedStyle(node);
     if (display === 'none' || visibility === 'hidden') return '';
     if (node instanceof HTMLSelectElement) return ` ${node.selectedOptions[0]?.text ?? ''} `;
@@ -79,14 +80,22 @@ function slideTexts() {
     }));
 }
 
+/** PNG keeps text and lines sharp. A cover's gradient is several times smaller as a JPEG. */
+async function pictureOf(frame: Locator): Promise<PrintedSlide['picture']> {
+  if ((await frame.locator('.slide-cover').count()) === 0)
+    return { type: 'png', bytes: await frame.screenshot() };
+  return { type: 'jpeg', bytes: await frame.screenshot({ type: 'jpeg', quality: 95 }) };
+}
+
 /** Reads the slides of an open print view. The page's scale factor determines the pictures' resolution. */
 export async function readSlides(page: Page): Promise<readonly PrintedSlide[]> {
   const texts = await page.evaluate(slideTexts);
   await page.locator('.print-bar input').uncheck();
   await page.locator('[data-print="slides"]').waitFor();
+  await page.setViewportSize(WINDOW);
   await page.emulateMedia({ media: 'print', reducedMotion: 'reduce' });
   const slides: PrintedSlide[] = [];
   for (const { id, ...text } of texts)
-    slides.push({ ...text, picture: await page.locator(`#${id} .slide-frame`).screenshot() });
+    slides.push({ ...text, picture: await pictureOf(page.locator(`#${id} .slide-frame`)) });
   return slides;
 }

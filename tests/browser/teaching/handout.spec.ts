@@ -37,9 +37,14 @@ function deadLinks(): string[] {
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim();
 
-function pngSize(bytes: Uint8Array = new Uint8Array()): number[] {
-  const header = Buffer.from(bytes);
-  return [header.readUInt32BE(16), header.readUInt32BE(20)];
+/** Runs in the page: returns a picture's size, and whether the strip of the slide's footer has more than one colour. */
+async function inspectPicture(base64: string) {
+  const picture = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]));
+  const { width, height } = picture;
+  const context = new OffscreenCanvas(width, height).getContext('2d');
+  context?.drawImage(picture, 0, 0);
+  const footer = new Uint32Array(context?.getImageData(0, height - 40, width, 20).data.buffer ?? []);
+  return { width, height, hasFooter: new Set(footer).size > 1 };
 }
 
 test.use({ viewport: PAPER });
@@ -114,9 +119,14 @@ for (const lang of ['de', 'en'] as const) {
       descriptions.push(description);
 
       const targets = await read(`ppt/slides/_rels/slide${index + 1}.xml.rels`, 'Relationship', 'Target');
-      const pictures = targets.filter((target) => target.endsWith('.png'));
-      const sizes = pictures.map((target) => pngSize(files[target.replace('..', 'ppt')]));
-      expect(sizes, id).toEqual([[1280, 720]]);
+      const pictures = targets.filter((target) => target.startsWith('../media/'));
+      expect(pictures, id).toHaveLength(1);
+      const bytes = Buffer.from(files[pictures.join().replace('..', 'ppt')] ?? []);
+      expect(await page.evaluate(inspectPicture, bytes.toString('base64')), id).toEqual({
+        width: 1280,
+        height: 720,
+        hasFooter: true,
+      });
 
       // The last paragraph is the slide's number.
       const paragraphs = (await read(`ppt/notesSlides/notesSlide${index + 1}.xml`, 'a:p')).slice(0, -1);
