@@ -1,5 +1,5 @@
 /** Saves the demo's state, so that a reload or a link opens it again with the viewer's changes. */
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { linkWith, writeAnchor, writePart } from '../../ui/frame/address.ts';
 import { savePart } from '../../ui/frame/saved-part.ts';
 import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';
@@ -36,7 +36,8 @@ export function useSavedDemo(
   });
 
   const isOpening = useRef(true);
-  useEffect(() => {
+  // A layout effect, so that a reload never finds an older position than the one on the screen.
+  useLayoutEffect(() => {
     if (isLoading(play) || layout === 'slide') return;
     if (position && !isOpening.current) {
       // A saved run belongs to one URL. Deleting it also keeps a reload from bringing back discarded changes.
