@@ -50,6 +50,13 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
   await expect(page.getByRole('button', { name: /^draid2:8d:24c:2s/ })).toBeVisible();
 });
 
+test('the capacity tool does not load the simulator or the shell', async ({ page }) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  await openWidget(page, '/tools/vdev-builder/', 'vdev-builder');
+  expect(requested.filter((url) => /\/(simulator|shell)\.|\/worker-/.test(url))).toEqual([]);
+});
+
 test('the widgets of the lessons fit one screen', async ({ page }) => {
   for (const [slug, id] of [
     ['availability/formula', 'calculator'],

@@ -235,7 +235,7 @@ test('vdev builder: a pool is typed, corrected and changed by keyboard alone', a
   await expect(line).toHaveValue('zpool create tank mirror sda xyz');
   await expect(widget).toContainText(/14,4.TiB/);
   await typeOver(page, 'zpool create tank mirror sda sdb mirror sdc sdd');
-  await expect(widget).toContainText(/2 × Mirror mit 2 Disks: 7,13.TiB nutzbar/);
+  await expect(widget).toContainText(/2 × Mirror mit 2 Disks: 7,12.TiB nutzbar/);
   await page.keyboard.press('Tab');
   await expect(line).toHaveValue('zpool create -o ashift=12 tank mirror sda sdb mirror sdc sdd');
 });

@@ -53,7 +53,7 @@ export function editGroup<Row extends DiskRow>(
 }
 
 /** The number of disks that a special mirror needs to survive as many failures as the weakest data vdev. */
-export function specialMirrorDisks(rows: readonly VdevRow[]): number {
+function specialMirrorDisks(rows: readonly VdevRow[]): number {
   const tolerated = rows.filter(isData).map((row) => toleratedFailures(layoutOfRow(row), row.count));
   return tolerated.length > 0 ? Math.min(...tolerated) + 1 : 2;
 }

@@ -1,7 +1,6 @@
 /** Fills the disks of a pool setup with sample blocks for the pool drawing. */
 import {
   type BlockSize,
-  blockName,
   type FilledDisk,
   fillDisks,
   type Scale,
@@ -15,12 +14,11 @@ import { sizeRefusal } from '../../../../simulator/zfs/vdev/parse-vdev-spec.ts';
 
 /**
  * Returns the filled disks of each vdev. Each disk of a stripe gets its own blocks, and a vdev that cannot be created
- * or is not a data vdev gets none. If `firstNewBlock` is set, each vdev instead gets one block marked as new, lettered from that index.
+ * or is not a data vdev gets none.
  */
 export function drawnDisks(
   setup: Omit<PoolSetup, 'ashift'> & { readonly blockSize?: BlockSize },
   scale: Scale,
-  firstNewBlock?: number,
 ): FilledDisk[][] {
   const vdevs = topLevelsOf(setup).map((vdev) => ({ ...vdev, disks: disksAt(setup, vdev.disks) }));
   const data = vdevs.filter(isData);
@@ -28,14 +26,7 @@ export function drawnDisks(
   const filled = vdevs.flatMap((vdev) => {
     const at = data.indexOf(vdev);
     const vdevBlocks = sizeRefusal(vdev.layout, vdev.disks.length) ? [] : (blocks[at] ?? []);
-    return fillDisks(
-      vdev,
-      firstNewBlock === undefined
-        ? vdevBlocks
-        : vdevBlocks
-            .slice(0, 1)
-            .map((block) => ({ ...block, name: blockName(firstNewBlock + at), isNew: true })),
-    );
+    return fillDisks(vdev, vdevBlocks);
   });
   return setup.vdevs.map(({ disks }) => filled.splice(0, disks.length));
 }

@@ -21,6 +21,12 @@ it('writes sizes with three digits, so that none can be read as thousands', () =
   ]);
 });
 
+it('rounds as zfs list does', () => {
+  for (const bytes of [7.125 * TIB, 7.375 * TIB, 10.25 * TIB, 10.75 * TIB, 152.5 * TIB])
+    expect(binaryText(bytes, 'en').replace('\u00a0TiB', 'T')).toBe(zfsSizeText(bytes));
+  expect(binaryText(0, 'en')).toBe('0\u00a0B');
+});
+
 it('quotes sizes as zfs list prints them', () => {
   expect([7.14 * TIB, 14.41 * TIB, 16_384].map(zfsSizeText)).toEqual(['7.14T', '14.4T', '16K']);
 });
