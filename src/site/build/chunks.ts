@@ -10,6 +10,7 @@ export const WORKBENCH_RUNTIME = [
   'src/widgets/workbench/scene/cluster-scene.ts',
   'src/shell/lineeditor/completion.ts',
   'src/widgets/workbench/picture/model/index.ts',
+  'src/widgets/workbench/picture/model/pools.ts',
   'src/widgets/workbench/timeline/story-view.ts',
 ];
 

@@ -6,7 +6,7 @@
 import { clockText } from '../../../i18n/duration.ts';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
-import { usePicture } from '../picture/usePicture.ts';
+import { loadModel, usePicture } from '../picture/usePicture.ts';
 import type { ClusterView, NetworkItem, NodeItem, Summary } from '../picture/view.ts';
 import { workbenchTexts } from '../texts.ts';
 import './small-picture.css';
@@ -78,11 +78,11 @@ function SmallNetwork({ controls, network, cableName }: NetworkProps) {
 }
 
 /**
- * Shows the counters for downtime and data loss. The replica's age changes constantly, so only the full picture shows
- * it.
+ * Shows the counters for downtime and for data that is at risk or lost. The time of the last replication changes
+ * constantly, so only the full picture shows it.
  */
 function Counters({ summary }: { readonly summary: Summary }) {
-  const counters = summary.counters.filter(({ id, ms }) => (id === 'downtime' || id === 'lost') && ms > 0);
+  const counters = summary.counters.filter(({ id, ms }) => id !== 'replicated' && ms > 0);
   if (counters.length === 0) return null;
   return (
     <p class="small-counters">
@@ -100,6 +100,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, ad
   const picture = usePicture(
     scene,
     lang,
+    loadModel,
     (model, world) => {
       const view = model.clusterView(world, lang, conceal);
       return adapt?.(view) ?? view;

@@ -11,7 +11,7 @@ import { NodeBox } from './NodeBox.tsx';
 import type { Controls } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import { useGuestMoves } from './useGuestMoves.ts';
-import { usePicture } from './usePicture.ts';
+import { loadModel, usePicture } from './usePicture.ts';
 import type { ClusterView, Summary } from './view.ts';
 
 const MINUTE_MS = 60_000;
@@ -82,6 +82,7 @@ export function ClusterPicture(props: Props) {
   const picture = usePicture(
     scene,
     lang,
+    loadModel,
     (model, world) => {
       const view = model.clusterView(world, lang, conceal);
       return adapt?.(view) ?? view;

@@ -3,11 +3,19 @@
 import { LevelMeter } from '../../ui/drawings/Meter.tsx';
 import { Disks, Vdev, Vdevs } from '../../ui/drawings/Pool.tsx';
 import { Status, StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
+import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { type Controls, Part } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import './pool.css';
 import { usePicture } from './usePicture.ts';
 import type { PoolItem, VdevItem } from './view.ts';
+
+let poolModel: typeof import('./model/pools.ts') | undefined;
+
+async function loadPoolModel() {
+  poolModel ??= await importWithRetry(() => import('./model/pools.ts'));
+  return poolModel;
+}
 
 function VdevList({ controls, vdevs }: { readonly controls: Controls; readonly vdevs: readonly VdevItem[] }) {
   return (
@@ -72,6 +80,7 @@ export function PoolPicture({
   const picture = usePicture(
     scene,
     lang,
+    loadPoolModel,
     (model, world) => model.poolView(world, host, lang, Boolean(conceal)),
     [host, conceal],
   );

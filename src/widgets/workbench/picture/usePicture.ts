@@ -48,10 +48,12 @@ export async function loadModel(): Promise<Model> {
   return model;
 }
 
-export function usePicture<View>(
+export function usePicture<Module, View>(
   scene: PictureScene,
   lang: Lang,
-  build: (model: Model, world: World) => View,
+  /** Loads the code that `build` needs. It is called only once the scene has a World. */
+  load: () => Promise<Module>,
+  build: (module: Module, world: World) => View,
   dependencies: readonly unknown[],
   /**
    * Set if a prerendered view is already shown. The first update is then delayed, so that a waiting command runs
@@ -74,7 +76,7 @@ export function usePicture<View>(
     let renderedJson = '';
     const update = async () => {
       timer = undefined;
-      const loaded = scene.world && (await loadModel());
+      const loaded = scene.world && (await load());
       if (!isActive || !loaded || !scene.world) return;
       const startMs = performance.now();
       const next = build(loaded, scene.world);

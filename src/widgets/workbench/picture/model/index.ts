@@ -1,7 +1,6 @@
 /**
- * Entry point of the picture model, which derives the cluster and pool pictures from a World. Loaded together with
- * the simulator.
+ * Entry point of the picture model, which derives the cluster picture from a World. Loaded together with the
+ * simulator. `pools.ts` is loaded separately, because the landing page has no pool picture.
  */
 export { faultActions } from './actions.ts';
 export { clusterView } from './cluster.ts';
-export { poolView } from './pools.ts';

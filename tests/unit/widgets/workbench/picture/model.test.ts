@@ -6,11 +6,8 @@ import type { World } from '../../../../../src/simulator/cluster.ts';
 import { startDualNode } from '../../../../../src/simulator/experiments/dual-node.ts';
 import type { Input } from '../../../../../src/simulator/kernel/types.ts';
 import { LAB, labNode } from '../../../../../src/simulator/scenarios/lab-world.ts';
-import {
-  clusterView,
-  faultActions,
-  poolView,
-} from '../../../../../src/widgets/workbench/picture/model/index.ts';
+import { clusterView, faultActions } from '../../../../../src/widgets/workbench/picture/model/index.ts';
+import { poolView } from '../../../../../src/widgets/workbench/picture/model/pools.ts';
 
 function operate(simulation: { readonly world: World; apply(input: Input): void }) {
   const view = (conceal = false) => clusterView(simulation.world, 'en', conceal);
