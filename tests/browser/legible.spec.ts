@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { planOfDeck } from '../../src/course/demo/plan.ts';
 import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { expectStep, finishStep } from './support/demo.ts';
@@ -6,8 +7,11 @@ import { textSizesIn } from './support/text-sizes.ts';
 
 const PATIENT = { timeout: 30_000 };
 
-/** Minimum font sizes on a slide 1280 px wide. The terminal's is smaller, so that the widest Proxmox VE table fits. */
-const SMALLEST = { text: 20, terminal: 17.5 };
+/**
+ * Minimum font sizes on a slide 1280 px wide. Those of the terminal and the web interface are smaller, so that the
+ * widest Proxmox VE table fits.
+ */
+const SMALLEST = { text: 20, web: 18, terminal: 17.5 };
 
 const SCREENS = [
   { width: 1280, height: 720, format: '16:9' },
@@ -24,7 +28,8 @@ async function tooSmall(page: Page, scale: number) {
   const letters = await textSizesIn(sheet(page));
   expect(letters).not.toEqual([]);
   return letters.filter(
-    ({ px, isTerminal }) => px < (isTerminal ? SMALLEST.terminal : SMALLEST.text) * scale - 0.1,
+    ({ px, isTerminal, isWeb }) =>
+      px < SMALLEST[isTerminal ? 'terminal' : isWeb ? 'web' : 'text'] * scale - 0.1,
   );
 }
 
@@ -82,4 +87,87 @@ test('the failover and its result can be read from the last row', async ({ page 
     await expectStep(page, step, 'done');
     expect(await tooSmall(page, 1), step).toEqual([]);
   }
+});
+
+/** Runs in the page: lists what distracts the audience from a demo step, or is cut off. */
+function demoFlaws(slide: Element): string[] {
+  const shown = (selector: string) =>
+    [...slide.querySelectorAll(selector)].filter((part) => part.checkVisibility({ opacityProperty: true }));
+  const isCut = (part: Element) =>
+    part.scrollWidth > part.clientWidth + 1 || part.scrollHeight > part.clientHeight + 2;
+  const cells = shown('.tl-strip li');
+  const isOutsideCell = (label: Element) =>
+    label.getBoundingClientRect().right > (label.parentElement?.getBoundingClientRect().right ?? 0);
+  return [
+    ...shown('.pic-power, .pic-node-name svg').map(() => 'a control of the picture'),
+    ...(cells.length > 4 ? [`${cells.length} timeline cells`] : []),
+    ...[
+      ...shown('.tl-strip li > *').filter(isOutsideCell),
+      ...shown('.pic-node-name span, .pic-witness-text, .pic-scroll, .small-picture .pic').filter(isCut),
+      ...shown('.pve-window-body:has(.pve-form)').filter(isCut),
+    ].map((part) => `cut off: ${part.textContent.slice(0, 40)}`),
+  ];
+}
+
+async function openDemo(page: Page, url: string, form: string): Promise<void> {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.addInitScript((chosen) => localStorage.setItem('quorate-demo-form', chosen), form);
+  await page.goto(url);
+}
+
+async function expectLegibleDemo(page: Page, label: string): Promise<void> {
+  await expect.poll(() => tooSmall(page, 1), label).toEqual([]);
+  await expect.poll(() => sheet(page).evaluate(demoFlaws), label).toEqual([]);
+}
+
+/** Starts a step of the demo, after the steps before it that the deck leaves out. */
+async function startStep(page: Page, id: string): Promise<void> {
+  await page.keyboard.press('PageDown');
+  const step = page.locator(`.demo[data-step="${id}"]:not([data-phase="loading"])`);
+  await expect(step).toBeVisible(PATIENT);
+  if ((await step.getAttribute('data-phase')) === 'ready') await page.keyboard.press('PageDown');
+}
+
+async function skipToResult(page: Page, id: string): Promise<void> {
+  if (await page.locator('.demo[data-phase="running"]').count()) await page.keyboard.press('PageDown');
+  await expectStep(page, id, 'done');
+}
+
+for (const { lang, root } of LANGUAGES) {
+  for (const form of ['type', 'click']) {
+    test(`every step of the webinar's demo is legible in a screen share (${form}, ${lang})`, async ({
+      page,
+    }) => {
+      test.slow();
+      const steps = planOfDeck('webinar').steps ?? [];
+      await openDemo(page, `${root}presenter/webinar/#slide-12`, form);
+      await expectStep(page, steps[0] ?? '', 'ready');
+      for (const id of steps) {
+        await startStep(page, id);
+        if (form === 'click' && ['replicate', 'migrate-live', 'arm'].includes(id)) {
+          await expect(sheet(page).locator('.pve-form')).toBeVisible(PATIENT);
+          await expectLegibleDemo(page, `the dialog of ${id}`);
+        }
+        await skipToResult(page, id);
+        await expectLegibleDemo(page, id);
+        for (const line of await sheet(page).locator('.pve tr[data-highlight]').all())
+          await expect(line, id).toBeInViewport({ ratio: 0.9 });
+      }
+    });
+  }
+}
+
+test('the presenter reaches the hidden power buttons by pointer and keyboard', async ({ page }) => {
+  await openDemo(page, '/en/presenter/deck/?view=audience&deck=short#slide-12', 'type');
+  await expectStep(page, 'arm', 'ready');
+  const power = (node: string) => sheet(page).getByRole('button', { name: `Cut power: ${node}` });
+  await expect(power('PMX1')).toHaveCSS('opacity', '0');
+  await sheet(page).locator('[data-node="PMX1"] .pic-node-name').focus();
+  await page.keyboard.press('Tab');
+  await expect(power('PMX1')).toBeFocused();
+  await expect(power('PMX1')).toHaveCSS('opacity', '1');
+  await sheet(page).locator('[data-node="PMX2"]').hover();
+  await expect(power('PMX2')).toHaveCSS('opacity', '1');
+  await power('PMX2').click();
+  await expect(sheet(page).locator('[data-node="PMX2"]')).toHaveAttribute('data-power', 'off');
 });

@@ -4,6 +4,8 @@ export interface TextSize {
   /** The rendered font size in screen pixels, after scaling. */
   readonly px: number;
   readonly isTerminal: boolean;
+  /** Whether the text belongs to the simulated web interface. */
+  readonly isWeb: boolean;
   readonly text: string;
   readonly where: string;
 }
@@ -34,6 +36,7 @@ function measure(root: Element): TextSize[] {
     found.push({
       px,
       isTerminal: element.closest('.xterm') !== null,
+      isWeb: element.closest('.pve') !== null,
       text: text.slice(0, 40),
       where: `${element.tagName} ${element.className}`,
     });

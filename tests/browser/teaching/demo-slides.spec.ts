@@ -66,6 +66,8 @@ test('a recorded step scrolls to its highlighted line and states its result', as
   await finishStep(page, 'PageDown');
   await expect(page.locator('.demo-result')).toHaveText('Corosync uses knet.');
   await expect(pane(page, 'terminal').getByText(/Transport:\s+knet/)).toBeInViewport();
+  await page.mouse.move(0, 0);
+  await expect(button(page, 'Cut power: PMX1')).toHaveCSS('opacity', '0');
 
   await page.goto(`${OWN_DECK}&view=print`);
   await printedIds(page);
