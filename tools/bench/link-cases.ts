@@ -159,11 +159,11 @@ export const LINK_CASES: Readonly<Record<string, () => LinkCase>> = {
     embed('fill-level', { level: '100', deleted: '90', snapshot: 'yes', files: 'small', search: 'best-fit' }),
   'from-a-to-b': () =>
     embed('from-a-to-b', {
-      start: 'mirror.2.hdd4~mirror.2.hdd4~mirror.2.hdd4~mirror.2.hdd4',
-      wanted: 'mirror.3.hdd8~raidz2.5.hdd4~mirror.3.hdd4~raidz1.3.hdd4',
-      free: '4.hdd4~4.hdd8',
+      start: 'mirror.2.hdd8~mirror.2.hdd4',
+      wanted: 'mirror.2.ssd960~mirror.3.hdd8_ssd960',
+      free: '4.ssd960~4.hdd4',
       zfs: '2.4',
-      used: '10',
+      used: '90',
     }),
   'remove-check': () =>
     embed('remove-check', { rows: times(6, () => 'data.mirror.8.12').join('~'), used: '90' }),

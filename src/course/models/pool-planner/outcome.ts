@@ -10,7 +10,7 @@ import { isData } from '../pool-design/purpose.ts';
 import type { DiskRow } from '../pool-design/rows.ts';
 import type { AnswerView } from './model.ts';
 
-export interface CapacityChange {
+interface CapacityChange {
   readonly beforeBytes: number;
   /** How much data fits afterwards. Without a plan, this is the target as a new pool. */
   readonly afterBytes: number;
@@ -36,7 +36,7 @@ export function capacityChange({ task, answer }: AnswerView): CapacityChange {
   };
 }
 
-export interface SizeNote {
+interface SizeNote {
   readonly vdev: string;
   /** The size that the target names, and that of the smallest disk, up to which the vdev uses each disk. */
   readonly wantedBytes: number;

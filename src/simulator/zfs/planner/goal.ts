@@ -8,12 +8,12 @@ import { diskSizes, isEssential, purposeOf } from './state.ts';
 import type { PlanDisk, PlanTask, PlanVdev, SizedVdev, WantedVdev } from './task.ts';
 
 /** The disk sizes that may fill one place in a wanted vdev. */
-export interface Place {
+interface Place {
   readonly least: number;
   readonly most: number;
 }
 
-export interface GoalVdev {
+interface GoalVdev {
   readonly wanted: WantedVdev;
   /** Sorted by `most`, and then with the highest `least` first. */
   readonly places: readonly Place[];
@@ -70,7 +70,7 @@ export function closeGoal(task: PlanTask): Goal {
   );
 }
 
-export const fitsPlace = (size: number, { least, most }: Place): boolean =>
+const fitsPlace = (size: number, { least, most }: Place): boolean =>
   !isLarger(least, size) && !isLarger(size, most);
 
 /** Whether attaching and detaching can give the vdev the wanted purpose, layout and width. */

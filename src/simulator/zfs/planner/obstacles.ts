@@ -2,7 +2,15 @@
 import { OPENZFS_VERSIONS } from '../features.ts';
 import { chooseDisks, isLarger, smallestFirst } from './disk-choice.ts';
 import { layoutKeyword, vdevName } from './format.ts';
-import { allDisks, canBecome, evacuationRefusal, hasParity, looseGoal, pairVdevs } from './goal.ts';
+import {
+  allDisks,
+  canBecome,
+  evacuationRefusal,
+  type Goal,
+  hasParity,
+  looseGoal,
+  pairVdevs,
+} from './goal.ts';
 import { searchInSteps } from './search.ts';
 import { acceptsSize, listedBytes, newVdev } from './space.ts';
 import { diskSizes, isEssential, purposeOf, shapeKey, smallestDiskBytes } from './state.ts';
@@ -82,14 +90,18 @@ function diskObstacles(task: PlanTask, counts: (vdev: SizedVdev) => boolean): re
 /** A vdev that has grown has slightly more space than a new one, because its metaslabs are smaller. */
 const GROWN_MARGIN = 1.02;
 
-/** Whether the data would not fit even if every wanted vdev had the largest disks. */
-function isTooFull(task: PlanTask): boolean {
-  const largest = smallestFirst(allDisks(task));
+/** Whether the data would not fit even if every wanted vdev had the largest disks that the goal allows. */
+export function isTooFull({ task, vdevs, canEvacuate }: Goal): boolean {
+  const available = smallestFirst(allDisks(task));
   const ashift = task.start[0]?.ashift ?? 12;
-  const vdevs = task.wanted.map((wanted) =>
-    newVdev({ ...wanted, id: 0, ashift, disks: largest.slice(-wanted.sizes.length) }),
-  );
-  return looseGoal(task).canEvacuate && task.usedBytes > listedBytes(vdevs) * GROWN_MARGIN;
+  const largest = vdevs.map(({ wanted, places }) => {
+    const most = Math.min(...places.map((place) => place.most));
+    const disks = available
+      .slice(-places.length)
+      .map((disk) => ({ ...disk, sizeBytes: Math.min(disk.sizeBytes, most) }));
+    return newVdev({ ...wanted, id: 0, ashift, disks });
+  });
+  return canEvacuate && task.usedBytes > listedBytes(largest) * GROWN_MARGIN;
 }
 
 /** The obstacles that rule out every plan, and that need no search. */
@@ -97,7 +109,7 @@ export function provenObstacles(task: PlanTask): readonly Obstacle[] {
   const hasOneFuture = (vdev: SizedVdev): boolean =>
     new Set(task.wanted.filter((wanted) => canBecome(vdev, wanted, task.version)).map(shapeKey)).size === 1;
   const found = [...layoutObstacles(task), ...diskObstacles(task, hasOneFuture)];
-  return found.length === 0 && isTooFull(task) ? [{ rule: 'plan.no-space' }] : found;
+  return found.length === 0 && isTooFull(looseGoal(task)) ? [{ rule: 'plan.no-space' }] : found;
 }
 
 /** After a search has failed, looks for one change to the task that would give it a plan. */

@@ -4,7 +4,7 @@ import { addCommand, canFollow } from './add-command.ts';
 import { isLarger } from './disk-choice.ts';
 import { closeGoal, type Goal, looseGoal, pairVdevs } from './goal.ts';
 import type { PlannedMove } from './moves.ts';
-import { likelyObstacles, provenObstacles, smallerDisks } from './obstacles.ts';
+import { isTooFull, likelyObstacles, provenObstacles, smallerDisks } from './obstacles.ts';
 import { rebuildOf } from './rebuild.ts';
 import { type SearchResult, searchInSteps, startState } from './search.ts';
 import { smallestDiskBytes } from './state.ts';
@@ -69,8 +69,8 @@ export function* planInSteps(task: PlanTask): Generator<number, PlanAnswer, void
   const proven = provenObstacles(task);
   if (proven.length > 0) return failure(proven, true);
   const close = closeGoal(task);
-  const closest = yield* searchInSteps(close);
-  if (closest.found === 'plan') return planOf(close, closest);
+  const closest = isTooFull(close) ? undefined : yield* searchInSteps(close);
+  if (closest?.found === 'plan') return planOf(close, closest);
   // Keeping the larger disks is no answer if moving to smaller ones is all that the target asks for.
   const shrinking = shrinkingVdevs(task);
   if (shrinking.length > 0 && !close.canEvacuate) return failure(shrinking.map(smallerDisks), true);

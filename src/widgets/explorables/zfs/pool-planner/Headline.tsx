@@ -35,7 +35,10 @@ export function Headline({ lang, view }: Props): JSX.Element {
         <ArrowRight aria-hidden="true" />
         {figure(text(answer.ok ? 'after' : 'afterNew'), afterBytes)}
         <p class="ab-listed">
-          {text('listed')} <code>{zfsSizeText(beforeBytes)}</code> → <code>{zfsSizeText(listedBytes)}</code>
+          {text('listed')}{' '}
+          <span>
+            <code>{zfsSizeText(beforeBytes)}</code> → <code>{zfsSizeText(listedBytes)}</code>
+          </span>
         </p>
       </div>
       <p class="ab-verdict">

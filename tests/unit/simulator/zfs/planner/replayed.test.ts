@@ -54,7 +54,9 @@ function actualLayout(shell: Console): string[] {
     return `${allocationClass.replace('normal', 'data')} ${name}: ${disks}`;
   });
   const singles = (purpose: string, list: typeof pool.spares): string[] =>
-    list.map(({ leaf }) => `${purpose} ${pathName(leaf)}: ${pathName(leaf)}`);
+    list
+      .filter(({ leaf }) => !leaf.isDistributed)
+      .map(({ leaf }) => `${purpose} ${pathName(leaf)}: ${pathName(leaf)}`);
   return [...vdevs, ...singles('cache', pool.caches), ...singles('spare', pool.spares)].sort();
 }
 

@@ -167,9 +167,9 @@ it('answers every preset at once, and defers a long search', () => {
   const mirror = (size: number) => ({ kind: 'mirror', count: 2, sizes: [size] }) as const;
   const large = beginSearch({
     ...puzzles.grow,
-    start: [22e12, 22e12, 8e12, 8e12].map(mirror),
-    free: [20e12, 8e12, 4e12].map((size) => ({ count: 3, sizes: [size] })),
-    wanted: [22e12, 8e12, 8e12, 4e12].map(mirror),
+    start: [20e12, 4e12].map(mirror),
+    free: [4e12, 1e12].map((size) => ({ count: 4, sizes: [size] })),
+    wanted: [mirror(1e12), { kind: 'mirror', count: 3, sizes: [20e12, 1e12] }],
     used: 80,
   });
   expect(large.view).toBeUndefined();
