@@ -21,7 +21,6 @@ export const LAB_RUNTIME = ['src/widgets/activities/lab/guide-parts.ts'];
 export const DEMO_RUNTIME = [
   'src/widgets/activities/demo/demo-playback.ts',
   'src/widgets/workbench/exercises.ts',
-  'src/widgets/workbench/picture/PoolPicture.tsx',
 ];
 
 const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';

@@ -48,18 +48,11 @@ async function loadLiveDemo(lang: Lang): Promise<readonly Step[]> {
   return (await loadExercise('live-demo', lang)).steps;
 }
 
-type Script = readonly [typeof import('./demo-playback.ts'), readonly Step[], unknown];
+type Script = readonly [typeof import('./demo-playback.ts'), readonly Step[]];
 
-/**
- * Loads the playback code and the demo's steps. It also preloads the pool picture, so that a demo that has started
- * needs no network.
- */
+/** Loads the playback code and the demo's steps. */
 export function loadScript({ lang, recorded }: ScriptSource): Promise<Script> {
-  return Promise.all([
-    import('./demo-playback.ts'),
-    recorded ?? loadLiveDemo(lang),
-    import('../../workbench/picture/PoolPicture.tsx'),
-  ]);
+  return Promise.all([import('./demo-playback.ts'), recorded ?? loadLiveDemo(lang)]);
 }
 
 export function stepFilesOf({ lang, stepFolder }: ScriptSource): StepFiles | undefined {
@@ -101,14 +94,20 @@ export function openDemoScene(source: DemoSource): ClusterScene {
   });
 }
 
+/** Loads what later steps use, so that a demo that has started needs no network. */
+function loadRest(): void {
+  void loadAllPrograms();
+  void importWithRetry(() => import('../../workbench/picture/PoolPicture.tsx'));
+}
+
 /**
- * Queues entered commands until the demo has opened. Then loads the shell's programs, once the viewer has stopped
+ * Queues entered commands until the demo has opened. Then loads the rest, once the viewer has stopped
  * seeking for a moment.
  */
 export function useDemoStartup(scene: ClusterScene, terminals: TerminalController, isOpen: boolean): void {
   useLayoutEffect(() => (isOpen ? undefined : terminals.hold()), [isOpen]);
   useEffect(() => {
-    const timer = isOpen && !isDataSaverOn() ? setTimeout(loadAllPrograms, PROGRAMS_DELAY_MS) : undefined;
+    const timer = isOpen && !isDataSaverOn() ? setTimeout(loadRest, PROGRAMS_DELAY_MS) : undefined;
     return () => clearTimeout(timer);
   }, [isOpen, scene.restores.value]);
 }
