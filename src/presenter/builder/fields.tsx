@@ -1,10 +1,12 @@
 /** The builder's form fields and icon buttons. */
 import type { ComponentChildren } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import { useId } from 'preact/hooks';
 import { readDuration } from '../../availability/notation/duration.ts';
 import { hoursOf } from '../../availability/notation/time-unit.ts';
 import { clockText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
+import { sharedTexts } from '../../widgets/ui/controls/texts.ts';
+import { useDraft } from '../../widgets/ui/controls/useDraft.ts';
 import { deckTexts } from '../custom/texts.ts';
 
 interface TextProps {
@@ -63,8 +65,17 @@ interface TimeProps {
 
 export function TimeInput({ lang, label, seconds, maxSeconds, onChange }: TimeProps) {
   const id = useId();
-  const [draft, setDraft] = useState<string>();
-  const isInvalid = draft !== undefined && readSeconds(draft, lang, maxSeconds) === undefined;
+  const format = (value: number): string => clockText(value * 1000);
+  const draft = useDraft<number, 'invalid'>({
+    value: seconds,
+    format,
+    read: (typed) => {
+      const value = readSeconds(typed, lang, maxSeconds);
+      return value === undefined ? { ok: false, issue: 'invalid' } : { ok: true, value };
+    },
+    onChange,
+  });
+  const isInvalid = draft.issue !== undefined;
   return (
     <div class="field builder-time">
       <label class="field-label" for={id}>
@@ -74,18 +85,15 @@ export function TimeInput({ lang, label, seconds, maxSeconds, onChange }: TimePr
         class="input field-input"
         id={id}
         type="text"
-        value={draft ?? clockText(seconds * 1000)}
+        value={draft.text}
         aria-invalid={isInvalid}
         aria-describedby={`${id}-issue`}
-        onInput={({ currentTarget: { value } }) => {
-          const read = readSeconds(value, lang, maxSeconds);
-          setDraft(value);
-          if (read !== undefined) onChange(read);
-        }}
-        onBlur={() => !isInvalid && setDraft(undefined)}
+        onInput={(event) => draft.type(event.currentTarget.value)}
+        onBlur={draft.settle}
       />
       <p class="field-issue" id={`${id}-issue`} hidden={!isInvalid}>
-        {deckTexts(lang)('timeInvalid', { max: clockText(maxSeconds * 1000) })}
+        {deckTexts(lang)('timeInvalid', { max: format(maxSeconds) })}{' '}
+        {sharedTexts(lang)('keeps', { value: format(seconds) })}
       </p>
     </div>
   );
