@@ -50,10 +50,11 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
   await expect(page.getByRole('button', { name: /^draid2:8d:24c:2s/ })).toBeVisible();
 });
 
-test('the capacity tool does not load the simulator or the shell', async ({ page }) => {
+test('the capacity tool and the planner do not load the simulator or the shell', async ({ page }) => {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
   await openWidget(page, '/tools/vdev-builder/', 'vdev-builder');
+  await openWidget(page, '/tools/pool-planner/', 'from-a-to-b');
   expect(requested.filter((url) => /\/(simulator|shell)\.|\/worker-/.test(url))).toEqual([]);
 });
 
