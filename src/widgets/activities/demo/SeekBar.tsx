@@ -55,7 +55,9 @@ export function SeekBar(props: PlayerProps) {
     setPointed(undefined);
   };
   const progress = text('progress', { step: current.number, steps: steps.length });
-  const columns = chapters.map((one) => `minmax(0, ${lengthMs(one.steps)}fr)`).join(' ');
+  const columns = chapters
+    .map((one) => `minmax(${isTimed ? 0 : 'max-content'}, ${lengthMs(one.steps)}fr)`)
+    .join(' ');
   return (
     <div class="seek" style={{ '--columns': columns }}>
       <div
