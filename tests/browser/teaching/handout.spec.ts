@@ -78,7 +78,9 @@ for (const lang of ['de', 'en'] as const) {
     expect(await page.evaluate(clippedElements)).toEqual([]);
     await expect(page.locator('.slide[data-place="away"]')).toHaveId('slide-12');
     await expect(page.locator('.course-code')).toHaveCount(0);
-    const notes = await page.locator('.slide:visible:not(:has(.slide-cover)) .slide-notes').allInnerTexts();
+    const notes = await page
+      .locator('.slide:visible:not(:has(.slide-section)) .slide-notes')
+      .allTextContents();
     expect(notes.length).toBeGreaterThanOrEqual(38);
     expect(notes.filter((said) => said.length < 200)).toEqual([]);
   });

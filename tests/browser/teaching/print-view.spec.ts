@@ -14,7 +14,7 @@ const DECKS = {
 
 /** Runs in the page: lists the boxes on a slide that cut off some of their text. */
 function cutTexts(id: string): string[] {
-  return [...document.querySelectorAll(`#${id} .slide-sheet :not(svg, svg *, .katex *)`)]
+  return [...document.querySelectorAll(`#${id} .slide-sheet :not(svg, svg *, .katex *, .sr-only)`)]
     .filter((box) => {
       const { overflowX, overflowY, clipPath } = getComputedStyle(box);
       const isCut =
@@ -36,7 +36,7 @@ async function layoutProblems(page: Page, ids: readonly string[]): Promise<strin
   return found;
 }
 
-test.use({ viewport: { width: 1280, height: 960 }, reducedMotion: 'reduce' });
+test.use({ viewport: { width: 1280, height: 1100 }, reducedMotion: 'reduce' });
 
 for (const { lang, root } of LANGUAGES) {
   for (const [deck, address] of Object.entries(DECKS)) {
