@@ -74,7 +74,11 @@ function Age({ text, hour, settings, isHealthy, plot }: Props) {
       <text class="lane-halo" y={Y.title}>
         {text('age')}
       </text>
-      <path class="lane-bar" data-tone="degraded" d={`M${plot.left} ${plot.bottom}${line}V${plot.bottom}z`} />
+      <path
+        class="lane-bar"
+        data-tone={settings.failures > 0 ? 'degraded' : 'unknown'}
+        d={`M${plot.left} ${plot.bottom}${line}V${plot.bottom}z`}
+      />
       <line class="rx-interval" x1={plot.left} x2={plot.right} y1={y(intervalS)} y2={y(intervalS)} />
       <text x={plot.left - 5} y={y(intervalS)} dy="0.32em" text-anchor="end">
         {durationText(intervalS)}
