@@ -45,10 +45,11 @@ function summary([, ...loads]: readonly Load[]) {
 async function measureCase(browser: Browser, one: ColdLoadCase, base: string, otherBase?: string) {
   const baseLoads: Load[] = [];
   const comparisonLoads: Load[] = [];
+  const isInOther = otherBase && (await fetch(otherBase + one.path)).ok;
+  const otherPath = isInOther ? one.path : (one.olderPath ?? one.path);
   for (let run = 0; run <= RUNS; run++) {
     baseLoads.push(await loadOnce(browser, base, one));
-    if (otherBase)
-      comparisonLoads.push(await loadOnce(browser, otherBase, { ...one, path: one.olderPath ?? one.path }));
+    if (otherBase) comparisonLoads.push(await loadOnce(browser, otherBase, { ...one, path: otherPath }));
   }
   const [result, beside] = [summary(baseLoads), summary(comparisonLoads)];
   return otherBase ? { ...result, beside, ratio: result.medianMs / beside.medianMs } : result;

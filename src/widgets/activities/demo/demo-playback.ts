@@ -33,6 +33,8 @@ import { ViewerChanges } from './viewer-changes.ts';
 
 /** How long a paused demo computes at a time, to reach the point in a step that was sought. */
 const CATCH_UP_SLICE_MS = 40;
+/** Lets the page paint the step's start before that. */
+const CATCH_UP_DELAY_MS = 100;
 
 export class DemoPlayback {
   readonly play: Signal<PlaybackStatus> = signal(NOT_LOADED_STATUS);
@@ -326,8 +328,9 @@ export class DemoPlayback {
   async #catchUp(): Promise<void> {
     const isBehind = () =>
       this.#performer.isBehindSeek && !this.#isBusy && this.#player.state.kind === 'paused';
+    if (isBehind()) await new Promise((resolve) => setTimeout(resolve, CATCH_UP_DELAY_MS));
     if (isBehind()) await loadAllPrograms();
-    for (await yieldToPage(); isBehind() && this.#isSceneReady; await yieldToPage()) {
+    for (; isBehind() && this.#isSceneReady; await yieldToPage()) {
       const endMs = performance.now() + CATCH_UP_SLICE_MS;
       this.#do(() => {
         this.#player.play(true);
