@@ -143,6 +143,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
       data-guided={isGuided ? '' : undefined}
       data-full-size={isFullSize ? '' : undefined}
       data-player={props.player ? '' : undefined}
+      data-opening={props.isOpening ? '' : undefined}
       data-pagefind-ignore
     >
       <Toolbar {...props}>

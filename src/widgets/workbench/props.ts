@@ -87,6 +87,8 @@ export interface WorkbenchProps {
   readonly isScripted?: boolean;
   /** The demo's caption and controls, below the panes. */
   readonly player?: ComponentChildren;
+  /** Set while the demo's opening card takes the place of the panes. */
+  readonly isOpening?: boolean;
   /** Tells the cluster's clock apart from the player's time. While a script runs, the clock then has no controls. */
   readonly clockLabel?: string | undefined;
   /** Additional switches for the toolbar. */

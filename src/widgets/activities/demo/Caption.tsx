@@ -58,7 +58,6 @@ export function Caption({ card, children, ...props }: RenderableProps<Props>) {
       data-panes={layout}
       data-form={play.form}
       data-phase={isLoading(play) ? 'loading' : play.phase}
-      data-opening={card ? '' : undefined}
     >
       {card}
       <div class="demo-text" aria-live="polite">

@@ -134,6 +134,7 @@ function Demo(props: DemoProps) {
       title={text('title')}
       link={link}
       isGuided={isPage}
+      isOpening={announced !== undefined}
       picture={isOpen ? undefined : <p class="demo-placeholder">{text('loading')}</p>}
       guide={
         onSlide ? (

@@ -104,7 +104,7 @@ export function Player(props: Props) {
     <OpeningCard lang={lang} steps={announced} player={{ lengthMs: lengthMs(announced), onPlay }} />
   );
   return (
-    <div class="demo-player" data-state={play.state.kind} data-opening={card ? '' : undefined}>
+    <div class="demo-player" data-state={play.state.kind}>
       <Caption {...props} card={card}>
         <div class="demo-aside">
           <Aside {...props} />
