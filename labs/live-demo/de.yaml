@@ -95,7 +95,7 @@ steps:
     title: VM live migrieren
     task: Wir migrieren VM 100 im laufenden Betrieb nach PMX2. Wie lange steht sie dabei still?
     done: VM 100 läuft auf PMX2. Sie war nur für Millisekunden angehalten.
-    notes: Dank des Replikats werden nur die letzten Änderungen der Disk und der Arbeitsspeicher übertragen. Die Heartbeat-Datei hat danach keine Lücke.
+    notes: Dank des Replikats werden nur die letzten Änderungen der Disk und der Arbeitsspeicher übertragen. Die Benutzer der VM bleiben verbunden.
   turned:
     title: Replikationsrichtung prüfen
     task: Die VM läuft jetzt auf dem bisherigen Ziel der Replikation. Was wird aus ihrem Job?
@@ -105,13 +105,13 @@ steps:
     title: Container migrieren
     task: Wir migrieren auch den Container nach PMX2 und holen dann beide Gäste zurück.
     done: Beide Gäste laufen wieder auf PMX1. Der Container musste für jede Migration neu starten.
-    notes: Die Prozesse eines Containers laufen im Kernel des Nodes und lassen sich nicht live migrieren. In seiner Heartbeat-Datei fehlen deshalb einige Sekunden.
+    notes: Die Prozesse eines Containers laufen im Kernel des Nodes und lassen sich nicht live migrieren. Er fällt deshalb für einige Sekunden aus.
   arm:
     chapter: Failover
     title: HA aktivieren
     task: Wir aktivieren Hochverfügbarkeit (HA) für beide Gäste. Eine Regel soll PMX1 bevorzugen.
     done: Beide Gäste sind HA-Ressourcen. Fällt ihr Node aus, startet der Cluster sie auf dem anderen.
-    notes: Achten Sie darauf, welcher Node HA-Master ist und damit die Gäste verteilt. Fällt er aus, muss erst ein anderer Node seine Rolle übernehmen, und der Failover dauert länger.
+    notes: Ein Node ist HA-Master und verteilt die Gäste auf die Nodes. Fällt er aus, muss erst ein anderer Node seine Rolle übernehmen, und der Failover dauert länger.
   plug:
     title: Stromausfall auf PMX1
     task: Wir ziehen den Stecker von PMX1. Achten Sie auf das Quorum und die Gäste.
@@ -120,7 +120,7 @@ steps:
   recovery:
     title: Fencing und Recovery
     task: PMX2 wartet, bis PMX1 sicher keine Gäste mehr ausführt. Verfolgen Sie die Ausfallzeit.
-    done: PMX1 hat seinen HA-Lock nicht erneuert und gilt als gestoppt. Erst dann hat PMX2 übernommen.
+    done: Das Lebenszeichen von PMX1, sein HA-Lock, ist abgelaufen. Erst dann hat PMX2 übernommen.
     notes: "Liefe PMX1 noch ohne Quorum, hätte sein Watchdog ihn inzwischen neu gestartet. Starten Sie vor „fencing: acknowledged“ keinen Gast von Hand, sonst läuft er womöglich doppelt."
   boot:
     title: Gäste booten auf PMX2

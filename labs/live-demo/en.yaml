@@ -95,7 +95,7 @@ steps:
     title: Live-migrate the VM
     task: We migrate VM 100 to PMX2 while it is running. How long will it pause?
     done: VM 100 is running on PMX2. It paused for only milliseconds.
-    notes: Thanks to the replica, only the latest disk changes and the memory are transferred. There is no gap in the heartbeat file.
+    notes: Thanks to the replica, only the latest disk changes and the memory are transferred. The VM’s users stay connected.
   turned:
     title: Check the replication target
     task: The VM now runs on what used to be the replication target. What happens to its job?
@@ -105,13 +105,13 @@ steps:
     title: Migrate the container
     task: We migrate the container to PMX2 as well, then move both guests back.
     done: Both guests are back on PMX1. The container had to restart for each migration.
-    notes: A container’s processes run on the node’s kernel and cannot be migrated live. Its heartbeat file is therefore missing a few seconds.
+    notes: A container’s processes run on the node’s kernel and cannot be migrated live. It is therefore down for a few seconds.
   arm:
     chapter: Failover
     title: Enable HA
     task: We enable high availability (HA) for both guests and add a rule that prefers PMX1.
     done: Both guests are HA resources. If their node fails, the cluster restarts them on the other.
-    notes: Note which node is the HA master, which assigns the guests. If it fails, another node has to take over its role first, and the failover takes longer.
+    notes: One node is the HA master, which assigns the guests to nodes. If it fails, another node has to take over its role first, and the failover takes longer.
   plug:
     title: Cut the power to PMX1
     task: We pull the plug on PMX1. Watch what happens to quorum and to the guests.
@@ -120,7 +120,7 @@ steps:
   recovery:
     title: Fencing and recovery
     task: PMX2 waits until PMX1 cannot be running any guests. Watch the downtime grow.
-    done: PMX1 did not renew its HA lock, so it counts as stopped. Only then did PMX2 take over.
+    done: PMX1’s sign of life, its HA lock, has expired, so it counts as stopped. Only then did PMX2 take over.
     notes: "If PMX1 were still running without quorum, its watchdog would have reset it by now. Never start a guest by hand before “fencing: acknowledged”, or you risk running two copies."
   boot:
     title: The guests boot on PMX2

@@ -11,7 +11,7 @@ import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.t
 import { Description } from '../../widgets/workbench/picture/Description.tsx';
 import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
 import { workbenchTexts } from '../../widgets/workbench/texts.ts';
-import '../../widgets/activities/living-cluster/living-cluster.css';
+import './living-cluster.css';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
 import { Remount } from '../../widgets/workbench/scene/Remount.tsx';
 

@@ -156,7 +156,7 @@ test("a deck made from the webinar template has the webinar's slides, times and 
     );
   await openBuilder(page);
   await button(page, 'Start from the webinar').click();
-  await expect(page.locator('.builder-summary')).toContainText('21 slides · 35:00');
+  await expect(page.locator('.builder-summary')).toContainText('30 slides · 35:00');
   const copy = await present(page);
   await page.goto('/en/presenter/webinar/?view=solo');
   await expect(current(page)).toBeVisible();

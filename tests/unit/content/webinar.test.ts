@@ -130,5 +130,5 @@ it('the bet is settled with the figures that the webinar’s demo measures', asy
 it('the chooser gets the length of every built-in deck', () => {
   const lengths = deckLengths();
   expect(Object.keys(lengths)).toHaveLength(3 + COURSE.length);
-  expect(lengths).toMatchObject({ webinar: 2100, talk: 50 * 60 + 45, short: 21 * 60 + 35 });
+  expect(lengths).toMatchObject({ webinar: 2100, talk: 47 * 60 + 45, short: 20 * 60 + 10 });
 });

@@ -48,7 +48,7 @@ describe('a failover in the cluster picture', () => {
     expect(seconds().lost).toBe(130);
     expect([...sentences].join()).toMatch(/still counts PMX1.*lock.*s left.*booting on PMX2/);
     expect(view().nodes.map(({ guests }) => guests)).toMatchObject([
-      [{ isReplica: true, status: 'old copy' }],
+      [{ isReplica: true, status: 'left behind' }],
       [{ isReplica: false, status: 'running', ha: 'HA' }],
     ]);
   });

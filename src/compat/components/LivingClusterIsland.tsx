@@ -1,13 +1,13 @@
 /** A standalone, interactive cluster picture for a lesson or a slide. The simulator loads on hover or focus. */
 
-import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
-import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { ClockControls } from '../../workbench/ClockControls.tsx';
-import { ClusterPicture } from '../../workbench/picture/ClusterPicture.tsx';
-import type { ClusterView } from '../../workbench/picture/view.ts';
-import { openScene } from '../../workbench/scene/page-scenes.ts';
-import { SceneNotice } from '../../workbench/scene/SceneNotice.tsx';
+import type { Start } from '../../course/start/start.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
+import { ClockControls } from '../../widgets/workbench/ClockControls.tsx';
+import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.tsx';
+import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
+import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
+import { SceneNotice } from '../../widgets/workbench/scene/SceneNotice.tsx';
 import './living-cluster.css';
 
 interface Props {
