@@ -18,7 +18,7 @@ const BYTES: ReadonlyMap<Unit, number> = new Map([
   ...DECIMAL.map((unit, power) => [unit, 1000 ** power] as const),
 ]);
 
-const PERCENT = /^(?:%|prozent|per ?cent)$/i;
+export const PERCENT = /^(?:%|prozent|per ?cent)$/i;
 const SIZE = /^(?:(ki|mi|gi|ti|pi|kibi|mebi|gibi|tebi|pebi)|([kmgtp]|kilo|mega|giga|tera|peta))?(b|bytes?)?$/;
 /** Matches a counted noun (`nodes`, `Stimmen`) or a multiplication sign. */
 const NOUN = /^(?:[x×]|-?\p{L}{2}[\p{L} -]*)$/iu;

@@ -123,3 +123,14 @@ test('the slide steps through three cases, and gives away neither failover time 
   }
   await expect(field(widget, 'mttr')).toHaveValue('2.62');
 });
+
+test('the cards are labelled as examples, and a percentage in a time field is sent to its own field', async ({
+  page,
+}) => {
+  const calculator = await openWidget(page, '/tools/availability-calculator/', 'calculator');
+  await expect(calculator.locator('.calc-examples')).toContainText(/Beispiele.*3.Jahre.*8.Stunden.*ersetzt/);
+  for (const id of ['mtbf', 'mttr', 'per-year', 'per-month']) {
+    await field(calculator, id).fill('99,95 %');
+    await expect(field(calculator, id)).toHaveAccessibleDescription(/im Feld „Verfügbarkeit“/);
+  }
+});

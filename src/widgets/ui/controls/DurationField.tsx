@@ -25,6 +25,8 @@ interface Props {
   readonly children?: ComponentChildren;
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;
+  /** The error message for a percentage, if another field takes it. */
+  readonly percentAdvice?: string;
   /** Rejects a value that is within the limits but contradicts another field. */
   readonly check?: (value: Duration) => Issue | undefined;
   /** The value is a result that may lie outside the limits. */
@@ -55,7 +57,11 @@ export function DurationField(props: Props) {
       id={id}
       label={label}
       draft={draft}
-      notation={{ limit: (hours) => formatHours(hours, lang), example: `2${separators[lang].decimal}5 h` }}
+      notation={{
+        limit: (hours) => formatHours(hours, lang),
+        example: `2${separators[lang].decimal}5 h`,
+        percentAdvice: props.percentAdvice,
+      }}
       lastValidText={formattedValue}
       issue={props.issue}
       hint={props.hint}

@@ -1,6 +1,7 @@
 /** Localised validation messages for input fields. */
 
 import type { Issue } from '../../../availability/issue.ts';
+import { PERCENT } from '../../../availability/notation/units.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { unitQuestion } from './reading-note.ts';
 import { sharedTexts } from './texts.ts';
@@ -9,6 +10,8 @@ import { sharedTexts } from './texts.ts';
 export interface FieldNotation {
   readonly limit: (value: number) => string;
   readonly example: string;
+  /** Where a percentage belongs, if another field takes it. */
+  readonly percentAdvice?: string | undefined;
 }
 
 /** One sentence that says what is wrong and what would be right. */
@@ -20,6 +23,7 @@ export function issueText(issue: Issue, lang: Lang, notation: FieldNotation): st
       return text(`issue.${issue.code}`, { text: issue.text, example: notation.example });
     case 'unknown-unit':
     case 'other-unit':
+      if (notation.percentAdvice && PERCENT.test(issue.unit)) return notation.percentAdvice;
       return text(`issue.${issue.code}`, { unit: issue.unit });
     case 'ambiguous-unit':
       return unitQuestion(lang, 'h');

@@ -100,7 +100,11 @@ function Downtime({ lang, linked, view, period }: ResultProps & { readonly perio
         id={`${linked.id}-per-${period}`}
         label={calculatorTexts(lang)(`downtime.${period}`)}
         draft={draft}
-        notation={{ limit: (limit) => formatHours(limit, lang), example: '90 min' }}
+        notation={{
+          limit: (limit) => formatHours(limit, lang),
+          example: '90 min',
+          percentAdvice: calculatorTexts(lang)('percent'),
+        }}
         lastValidText={format(availability)}
       />
     </Cell>

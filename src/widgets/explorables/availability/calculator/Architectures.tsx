@@ -1,6 +1,6 @@
 /** The three architectures as examples, with their downtime and data loss, and how they compare with the talk. */
 import type { JSX } from 'preact';
-import { formatHours } from '../../../../availability/notation/duration.ts';
+import { formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
 import { REPLICATION_MINUTES } from '../../../../course/models/architecture/mean-times.ts';
 import { durationText } from '../../../../i18n/duration.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
@@ -15,8 +15,12 @@ import { calculatorTexts } from './texts.ts';
 export function Architectures({ lang, linked }: PartProps): JSX.Element {
   const text = calculatorTexts(lang);
   const { settings } = linked;
+  const { mtbf, mttr } = calculatorPresets.server;
   return (
     <div class="calc-architectures">
+      <p class="calc-examples">
+        {text('examples', { life: spellDuration(mtbf, lang), repair: spellDuration(mttr, lang) })}
+      </p>
       <fieldset class="choice calc-cards" aria-label={text('presets')}>
         {ARCHITECTURE_RESULTS.map(({ example, annualHours, reached }) => (
           <Button

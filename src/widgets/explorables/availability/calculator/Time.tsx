@@ -54,6 +54,7 @@ export function Time({ lang, linked, time, issue }: Props): JSX.Element {
         check={(value) => entryIssue(settings, { of: time, value })}
         onChange={(value) => enter({ of: time, value })}
         issue={issue}
+        percentAdvice={text('percent')}
         isCalculated
       />
     </Cell>
