@@ -19,8 +19,9 @@ test('a RAIDZ2 is widened with larger disks, and gets a special vdev', async ({ 
 
   const headline = planner.locator('.widget-headline');
   await expect(headline).toContainText(/38\.6.TB.*103.TB.*35\.1T → 70\.4T.*4 commands/);
+  await expect(headline).toContainText(/Budget with 103.TB: zfs list shows less/);
   await expect(planner.getByText('zpool attach tank raidz2-0 sdh')).toBeInViewport({ ratio: 1 });
-  await expect(planner.getByText(/4.TB unused on sdg and sdh/)).toBeInViewport({ ratio: 1 });
+  await expect(planner.getByText(/a total of 4.TB unused on sdg and sdh/)).toBeInViewport({ ratio: 1 });
   await expect(list('Free disks')).toBeInViewport({ ratio: 1 });
 
   await list('Target').getByRole('button', { name: 'Add: Special' }).click();

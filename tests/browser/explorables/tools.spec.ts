@@ -98,7 +98,7 @@ test('on a phone, two 7-wide RAIDZ2 of 18 TB disks take four entries on the firs
   await row.getByLabel('Disks per vdev').selectOption('7');
   await row.getByLabel('Disk size').fill('18');
   await row.getByLabel('vdevs', { exact: true }).selectOption('2');
-  await expect(builder.locator('.widget-headline')).toContainText(/153.TiB \(168.TB\)/);
+  await expect(builder.locator('.widget-headline')).toContainText(/168.TB \(153.TiB\)/);
   await expect(builder.locator('.widget-headline')).toBeInViewport({ ratio: 1 });
   await builder.getByRole('button', { name: 'Three mirrors' }).click();
   await expect(builder.getByLabel('Data', { exact: true })).toHaveValue('file');

@@ -235,7 +235,7 @@ test('vdev builder: a pool is typed, corrected and changed by keyboard alone', a
   await expect(line).toHaveValue('zpool create tank mirror sda xyz');
   await expect(widget).toContainText(/14,4.TiB/);
   await typeOver(page, 'zpool create tank mirror sda sdb mirror sdc sdd');
-  await expect(widget).toContainText(/2 × Mirror mit 2 Disks: 7,12.TiB nutzbar/);
+  await expect(widget).toContainText(/2 × Mirror mit 2 Disks: 7,83.TB nutzbar/);
   await page.keyboard.press('Tab');
   await expect(line).toHaveValue('zpool create -o ashift=12 tank mirror sda sdb mirror sdc sdd');
 });
@@ -259,7 +259,7 @@ test('vdev builder: a special vdev is added, weakened and lost by keyboard', asy
   await expect(widget).toContainText('The pool is lost');
   await expect(widget.locator('.vb-board')).not.toContainText('tolerates');
   await resetWidget(widget);
-  await expect(widget).toContainText(/RAIDZ2 of 6 disks: 14\.4.TiB/);
+  await expect(widget).toContainText(/RAIDZ2 of 6 disks: 15\.8.TB/);
   await expect(widget).not.toContainText('The pool is lost');
 });
 

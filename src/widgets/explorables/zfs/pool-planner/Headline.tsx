@@ -21,7 +21,7 @@ export function Headline({ lang, view }: Props): JSX.Element {
   if (view?.kind !== 'answer')
     return <p class="ab-headline">{view ? problemText(lang, view.problem) : text('searching')}</p>;
   const { answer } = view;
-  const { beforeBytes, afterBytes, listedBytes } = capacityChange(view);
+  const { beforeBytes, afterBytes, listedBytes, rewrittenBytes } = capacityChange(view);
   const figure = (label: string, bytes: number): JSX.Element => (
     <p class="ab-figure">
       {label} <b>{decimalText(bytes, lang)}</b>
@@ -46,6 +46,9 @@ export function Headline({ lang, view }: Props): JSX.Element {
           {verdictText(lang, answer)}
         </Status>
       </p>
+      {rewrittenBytes !== undefined && (
+        <p class="widget-note ab-budget">{text('budget', { size: decimalText(afterBytes, lang) })}</p>
+      )}
     </div>
   );
 }

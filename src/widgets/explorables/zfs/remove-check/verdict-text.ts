@@ -3,7 +3,7 @@
 import type { RemoveView, Verdict } from '../../../../course/models/remove-check/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { PoolRefusal } from '../../../../simulator/zfs/pool/refusal.ts';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
 import { removeTexts } from './texts.ts';
 
 function reasonSentence(lang: Lang, verdict: Extract<Verdict, { isAllowed: false }>): string {
@@ -35,12 +35,12 @@ function formatSizes(
   lang: Lang,
   { neededBytes, availableBytes }: Extract<PoolRefusal, { rule: 'remove.no-space' }>,
 ) {
-  return { needed: binaryText(neededBytes, lang), available: binaryText(availableBytes, lang) };
+  return { needed: decimalText(neededBytes, lang), available: decimalText(availableBytes, lang) };
 }
 
 export function verdictSentence(lang: Lang, verdict: Verdict): string {
   if (!verdict.isAllowed) return reasonSentence(lang, verdict);
-  const moved = binaryText(verdict.movedBytes, lang);
+  const moved = decimalText(verdict.movedBytes, lang);
   return removeTexts(lang)(`yes.${verdict.plan.kind}`, { moved });
 }
 

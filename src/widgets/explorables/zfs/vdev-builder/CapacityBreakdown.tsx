@@ -30,8 +30,8 @@ export function CapacityBreakdown({
             )}
           </span>{' '}
           <span class="vb-way-size">
-            {signed(bytes, (size) => binaryText(size, lang))}{' '}
-            <span class="widget-note">{signed(bytes, (size) => decimalText(size, lang))}</span>
+            {signed(bytes, (size) => decimalText(size, lang))}{' '}
+            <span class="widget-note">{signed(bytes, (size) => binaryText(size, lang))}</span>
           </span>
         </li>
       ))}

@@ -23,7 +23,7 @@ export function Headline({ lang, view }: Props): JSX.Element {
   const { guaranteed, best } = view.survival;
   const usable = (
     <>
-      {binaryText(bytes, lang)} <small>({decimalText(bytes, lang)})</small>
+      {decimalText(bytes, lang)} <small>({binaryText(bytes, lang)})</small>
     </>
   );
   const failures = (
@@ -54,7 +54,7 @@ export function Comparison({ lang, view: { capacity } }: Props): JSX.Element {
         figures={[
           [text('raw'), decimalText(rawBytes, lang)],
           [text('efficiency'), percentText(lang, bytes / rawBytes)],
-          [text('plan'), binaryText(bytes * PLAN_SHARE, lang)],
+          [text('plan'), decimalText(bytes * PLAN_SHARE, lang)],
           ['zfs list', <samp key="zfs">{zfsSizeText(usableBytes)}</samp>],
           ['zpool list', <samp key="zpool">{zfsSizeText(sizeBytes)}</samp>],
         ]}

@@ -7,7 +7,7 @@ import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
 import { isData, isEssential } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { Failures } from './Failures.tsx';
 import { NextMoves } from './NextMoves.tsx';
 import './panels.css';
@@ -55,7 +55,7 @@ export function Panels({ lang, design, view }: Props) {
         ))}
         <SectorLegend lang={lang} />
       </Panel>
-      <Panel title={text('way')} note={binaryText(capacity.space.usableBytes, lang)} isOpen>
+      <Panel title={text('way')} note={decimalText(capacity.space.usableBytes, lang)} isOpen>
         <CapacityBreakdown lang={lang} steps={capacityStepsOf(lang, capacity, sizes)} />
       </Panel>
       <Panel

@@ -5,7 +5,7 @@ import type { Design } from '../../../../course/models/pool-design/design.ts';
 import { kindOf } from '../../../../course/models/pool-design/edit.ts';
 import type { BuilderView } from '../../../../course/models/pool-design/model.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { binaryText } from '../../../ui/text/byte-text.ts';
+import { decimalText } from '../../../ui/text/byte-text.ts';
 import { purposeName } from '../pool-setup/purpose-text.ts';
 import { setupTexts } from '../pool-setup/texts.ts';
 import { failuresText } from './labels.ts';
@@ -47,7 +47,7 @@ export function summaryText(lang: Lang, design: Design, view: BuilderView): stri
   const { capacity, survival } = view;
   return text('happened', {
     vdevs: describeVdevs(lang, design),
-    usable: binaryText(effectiveBytes(capacity), lang),
+    usable: decimalText(effectiveBytes(capacity), lang),
     failures: failuresText(lang, survival),
   });
 }

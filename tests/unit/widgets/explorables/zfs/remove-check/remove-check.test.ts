@@ -48,11 +48,19 @@ describe('the vdev removal check', () => {
     expect(verdict(preset, change)).toBe(expected);
   });
 
+  it.each([
+    ['2.3', { kind: 'unclear', refusals: [{ rule: 'spec.unsupported-layout' }] }],
+    ['2.4', { kind: 'pool', verdict: { refusal: { rule: 'remove.raidz-present' } } }],
+  ] as const)('follows OpenZFS %s on a special vdev that is a RAIDZ', (version, expected) => {
+    const rows = presets.special.rows.map((row) => ({ ...row, kind: 'raidz2' as const, count: 4 }));
+    expect(removeView({ ...presets.special, rows, version, chosen: 'raidz2-1' })).toMatchObject(expected);
+  });
+
   it('explains its verdict in both languages', () => {
     const summaryIn = (lang: Lang, preset: RemovePreset) =>
       plain(summaryText(lang, removeView(presets[preset])));
     expect(summaryIn('de', 'mirrors')).toMatch(
-      /^mirror-1 lässt sich entfernen\. ZFS kopiert 266 GiB im laufenden Betrieb/,
+      /^mirror-1 lässt sich entfernen\. ZFS kopiert 286 GB im laufenden Betrieb/,
     );
     expect(summaryIn('en', 'beside-raidz')).toMatch(/^sdd cannot be removed\. The pool contains a RAIDZ/);
     expect(summaryIn('de', 'last')).toMatch(/Es ist der einzige vdev für Daten/);

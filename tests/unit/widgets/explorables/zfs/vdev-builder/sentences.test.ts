@@ -29,7 +29,7 @@ const summaryIn = (lang: Lang, preset: BuilderPreset) => {
 describe("the builder's texts", () => {
   it('describe valid, empty and invalid pools', () => {
     expect(summaryIn('de', 'six-mirrors')).toBe(
-      '3 × Mirror mit 2 Disks: 10,8 TiB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
+      '3 × Mirror mit 2 Disks: 11,8 TB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
     );
     expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
     expect(summaryIn('en', 'empty')).toBe('Add a data vdev to see the capacity.');
