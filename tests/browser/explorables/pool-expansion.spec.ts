@@ -70,6 +70,33 @@ for (const path of [TOOL, TOOL.replace('/en', '')])
       await expect(game.locator(part)).toBeInViewport({ ratio: 1 });
   });
 
+for (const path of [TOOL, TOOL.replace('/en', '')])
+  test(`a phone shows the rule and the type of a new vdev above Run on ${path}`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const game = await openWidget(page, path, ID);
+    await page.evaluate(() => scrollTo(0, 0));
+    const [message, run] = [game.locator('.game-message'), game.locator('.game-run')];
+    for (const name of ['sde', 'add']) await button(page, name).click();
+    for (const type of ['stripe', 'special']) {
+      await message.getByRole('combobox').selectOption(type);
+      for (const part of [message, run, button(page, 'sdf')])
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+      const { y, height } = await message.boundingBox();
+      expect(y + height).toBeLessThanOrEqual((await run.boundingBox()).y);
+    }
+  });
+
+test('a pool from the capacity tool arrives with free disks, and fits the screen', async ({ page }) => {
+  const pool = 'zfs:2.4,disks:14*18000000000000,vdevs:raidz2.0-6~raidz2.7-13,ashift:12,used:40';
+  const game = await openWidget(page, `/tools/vdev-expansion/#?pool=${pool}`, ID);
+  await expect(game.getByRole('list', { name: 'Freie Disks' }).locator('.pool-size')).toHaveCount(7);
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(button(page, 'Ausführen')).toBeInViewport({ ratio: 1 });
+  expect((await game.locator('.pool-size').first().boundingBox()).height).toBeLessThan(20);
+  for (const name of ['sdo', 'add']) await button(page, name).click();
+  await expect(button(page, 'Ausführen')).toBeInViewport({ ratio: 1 });
+});
+
 test('the clicker steps through the three ways to grow a pool', async ({ page }) => {
   await page.goto('/en/presenter/modules/?deck=M6#slide-l6-3');
   await waitForWidget(page, 'pool-growth');

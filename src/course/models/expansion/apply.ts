@@ -6,12 +6,13 @@
 import { reasonText } from '../../../shell/programs/zpool/refusal-text.ts';
 import { attachRefusal } from '../../../simulator/zfs/next-moves.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { acceptsSize, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanTask } from '../../../simulator/zfs/planner/task.ts';
 import type { PoolRefusal } from '../../../simulator/zfs/pool/refusal.ts';
 import { isAuxiliary, isData, isEssential } from '../pool-design/purpose.ts';
 import { applyAdd } from './add.ts';
-import { hasSpaceToRemove, isLargeEnough, vdevBytes } from './capacity.ts';
+import { hasSpaceToRemove } from './capacity.ts';
 import { spreadBlocks } from './contents.ts';
 import type { Move } from './move.ts';
 import { type Pool, type PoolVdev, vdevOfDisk } from './pool.ts';
@@ -38,7 +39,7 @@ function withDisks({ pool, vdev }: Target, disks: readonly PlanDisk[], effect: E
 
 function insert(target: Target, disk: PlanDisk, effect: 'attach' | 'expand' | 'replace'): MoveResult {
   const { vdev, member, refuse } = target;
-  if (!isLargeEnough(vdev, disk)) return refuse('too-small', 'device.too-small');
+  if (!acceptsSize(vdev, disk.sizeBytes)) return refuse('too-small', 'device.too-small');
   const disks =
     effect === 'replace' ? vdev.disks.map((old) => (old === member ? disk : old)) : [...vdev.disks, disk];
   const isLarger = effect === 'replace' && disk.sizeBytes > smallestDiskBytes({ disks });

@@ -1,5 +1,5 @@
 /** The command lines that carry out the game's moves on a pool with default settings, so with `autoexpand=off`. */
-import { vdevBytes } from './capacity.ts';
+import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import type { Attempt } from './game.ts';
 import { POOL } from './levels.ts';
 import { formatMove } from './move.ts';

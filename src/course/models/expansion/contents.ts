@@ -1,4 +1,6 @@
 /** Places a pool's sample blocks at the start, and redistributes them after moves. */
+
+import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { type PlanState, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
 import {
@@ -12,7 +14,6 @@ import {
   scaleOf,
 } from '../pool-design/blocks.ts';
 import { isAuxiliary, isData } from '../pool-design/purpose.ts';
-import { vdevBytes } from './capacity.ts';
 import { allDisks, emptyVdev, isWidened, type Pool, type PoolVdev } from './pool.ts';
 
 const ROWS = 8;

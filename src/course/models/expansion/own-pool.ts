@@ -3,7 +3,7 @@ import { diskName } from '../../../simulator/hardware/disk-name.ts';
 import type { PlanDisk } from '../../../simulator/zfs/planner/task.ts';
 import { diskCatalogue, maxRackSlots, unassignedSlots } from '../pool-design/design.ts';
 import { hasDraid, type SetupProblem, sizeProblem } from '../pool-design/handover.ts';
-import { byPurpose, purposeProperty } from '../pool-design/purpose.ts';
+import { byPurpose, isData, purposeProperty } from '../pool-design/purpose.ts';
 import type { PoolSetup } from '../pool-design/setup.ts';
 import { usableBytes } from './capacity.ts';
 import { createPool } from './contents.ts';
@@ -20,7 +20,7 @@ export type ExampleId = (typeof EXAMPLE_IDS)[number];
 
 export const EXAMPLES: Readonly<Record<ExampleId, PoolSetup>> = {
   raidz: {
-    rack: [hdd4, hdd4, hdd4, hdd4, hdd4, hdd4, hdd8, hdd8, hdd8],
+    rack: [hdd4, hdd4, hdd4, hdd4, hdd4, hdd4, hdd8, hdd8, hdd8, hdd8],
     vdevs: [{ layout: { type: 'raidz', parity: 1 }, disks: [0, 1, 2] }],
     ashift: ASHIFT,
     used: 75,
@@ -36,6 +36,16 @@ export const EXAMPLES: Readonly<Record<ExampleId, PoolSetup>> = {
 /** Returns the reason why free play cannot start from this pool, if there is one. */
 export function setupProblem(setup: PoolSetup): SetupProblem | undefined {
   return sizeProblem(setup, MAX_DISKS) ?? (hasDraid(setup) ? 'draid' : undefined);
+}
+
+/** Gives a pool without free disks the disks for another vdev like its first, as far as the game has room for them. */
+export function withTrialDisks(setup: PoolSetup): PoolSetup {
+  const { rack, vdevs } = setup;
+  const slots = vdevs.find(isData)?.disks;
+  if (!slots || unassignedSlots(setup).length > 0) return setup;
+  const room = Math.min(MAX_DISKS - rack.filter(Boolean).length, maxRackSlots - rack.length);
+  const sizeBytes = Math.max(...slots.map((slot) => rack[slot] ?? 0));
+  return { ...setup, rack: [...rack, ...slots.slice(0, room).map(() => sizeBytes)] };
 }
 
 /** Builds the game's initial pool and its amount of data from a setup. */

@@ -1,14 +1,11 @@
-/** The planner's pool model, extended with each vdev's original geometry and data. */
+/** The planner's pool model, extended with each vdev's data. */
 
-import { type PlanState, smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
-import type { PlanDisk, PlanVdev } from '../../../simulator/zfs/planner/task.ts';
-import { wholeDiskBytes } from '../../../simulator/zfs/vdev/device.ts';
-import type { TopLevelVdev } from '../../../simulator/zfs/vdev/layout.ts';
+import { newVdev } from '../../../simulator/zfs/planner/space.ts';
+import type { PlanState } from '../../../simulator/zfs/planner/state.ts';
+import type { PlanDisk, PlanVdev, SizedVdev } from '../../../simulator/zfs/planner/task.ts';
 import type { Block } from '../pool-design/blocks.ts';
 
-export interface PoolVdev extends PlanVdev {
-  /** The vdev's geometry at creation, which fixes its metaslab size and the parity share that `zfs list` assumes. */
-  readonly created: TopLevelVdev;
+export interface PoolVdev extends SizedVdev {
   /** The data that it held before the first move. */
   readonly initialBytes: number;
   readonly blocks: readonly Block[];
@@ -18,18 +15,8 @@ export interface Pool extends PlanState {
   readonly vdevs: readonly PoolVdev[];
 }
 
-export function geometryOf(vdev: PlanVdev): TopLevelVdev {
-  const { layout, disks, ashift } = vdev;
-  return {
-    layout,
-    disks: disks.length,
-    sectorBytes: 2 ** ashift,
-    memberBytes: wholeDiskBytes(smallestDiskBytes(vdev)),
-  };
-}
-
 export function emptyVdev(vdev: PlanVdev): PoolVdev {
-  return { ...vdev, created: geometryOf(vdev), initialBytes: 0, blocks: [] };
+  return { ...newVdev(vdev), initialBytes: 0, blocks: [] };
 }
 
 export function vdevOfDisk({ vdevs }: Pick<Pool, 'vdevs'>, name: string): PoolVdev | undefined {

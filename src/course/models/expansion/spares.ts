@@ -1,7 +1,7 @@
 /** Works out which hot spares take over in a failure test, as the ZFS event daemon would. */
 
+import { acceptsSize } from '../../../simulator/zfs/planner/space.ts';
 import { isData } from '../pool-design/purpose.ts';
-import { isLargeEnough } from './capacity.ts';
 import { fatalLoss } from './failure.ts';
 import { type Pool, vdevOfDisk } from './pool.ts';
 
@@ -18,7 +18,7 @@ export function takeoversOf(pool: Pool, failed: readonly string[]): Takeover[] {
     .filter(({ name }) => !failed.includes(name));
   return failed.flatMap((disk) => {
     const vdev = vdevOfDisk(pool, disk);
-    const at = vdev && isData(vdev) ? spares.findIndex((spare) => isLargeEnough(vdev, spare)) : -1;
+    const at = vdev && isData(vdev) ? spares.findIndex((spare) => acceptsSize(vdev, spare.sizeBytes)) : -1;
     return at < 0 ? [] : spares.splice(at, 1).map(({ name }) => ({ spare: name, disk }));
   });
 }

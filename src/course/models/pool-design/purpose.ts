@@ -1,4 +1,5 @@
 /** The roles that a vdev can have in a pool. */
+import { isEssential, purposeOf } from '../../../simulator/zfs/planner/state.ts';
 import type { Layout } from '../../../simulator/zfs/vdev/layout.ts';
 
 /** The roles, in the order of the command line. All but `data` are keywords of `zpool create` and `zpool add`. */
@@ -10,12 +11,9 @@ export interface HasPurpose {
   readonly purpose?: Purpose;
 }
 
-export const purposeOf = ({ purpose }: HasPurpose): Purpose => purpose ?? 'data';
+export { isEssential, purposeOf };
 
 export const isData = (vdev: HasPurpose): boolean => purposeOf(vdev) === 'data';
-
-/** Whether the pool is lost with this vdev. `zpool` compares the redundancy of these vdevs only. */
-export const isEssential = (vdev: HasPurpose): boolean => isData(vdev) || vdev.purpose === 'special';
 
 /** Cache devices and spares are always single disks, and have neither a vdev number nor an ashift. */
 export const isAuxiliary = ({ purpose }: HasPurpose): boolean => purpose === 'cache' || purpose === 'spare';

@@ -1,10 +1,10 @@
 /** What a plan achieves: the capacity before and after, and the space that larger disks leave unused. */
 import { isLarger } from '../../../simulator/zfs/planner/disk-choice.ts';
 import { vdevName } from '../../../simulator/zfs/planner/format.ts';
-import { listedBytes, newVdev, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
+import { listedBytes, newVdev, rewrittenBytes, vdevBytes } from '../../../simulator/zfs/planner/space.ts';
 import { smallestDiskBytes } from '../../../simulator/zfs/planner/state.ts';
 import type { PlanAnswer, ReachedVdev } from '../../../simulator/zfs/planner/task.ts';
-import { rewrittenBytes, usableBytes } from '../expansion/capacity.ts';
+import { usableBytes } from '../expansion/capacity.ts';
 import { isWidened } from '../expansion/pool.ts';
 import { isData } from '../pool-design/purpose.ts';
 import type { DiskRow } from '../pool-design/rows.ts';

@@ -7,7 +7,7 @@ import type { TopLevelVdev } from '../vdev/layout.ts';
 import { isEssential, purposeOf, smallestDiskBytes } from './state.ts';
 import type { PlanVdev, SizedVdev } from './task.ts';
 
-function geometryOf(vdev: PlanVdev): TopLevelVdev {
+export function geometryOf(vdev: PlanVdev): TopLevelVdev {
   const { layout, disks, ashift } = vdev;
   const memberBytes = wholeDiskBytes(smallestDiskBytes(vdev));
   return { layout, disks: disks.length, sectorBytes: 2 ** ashift, memberBytes };
@@ -25,16 +25,22 @@ function metaslabsOf(vdev: SizedVdev): Metaslabs {
 export const vdevBytes = (vdev: SizedVdev): number =>
   deflatedBytes(vdev.created, metaslabsOf(vdev).totalBytes);
 
-/** USED plus AVAIL in `zfs list`, which counts a raidz at its original width. */
-export function listedBytes(vdevs: readonly SizedVdev[]): number {
+function bytesWith(vdevs: readonly SizedVdev[], shapeOf: (vdev: SizedVdev) => TopLevelVdev): number {
   return spaceOfVdevs(
     vdevs.filter(isEssential).map((vdev) => ({
-      created: vdev.created,
+      created: shapeOf(vdev),
       metaslabs: metaslabsOf(vdev),
       holds: purposeOf(vdev) === 'data' ? 'data' : 'metadata',
     })),
   ).usableBytes;
 }
+
+/** USED plus AVAIL in `zfs list`, which counts a raidz at its original width. */
+export const listedBytes = (vdevs: readonly SizedVdev[]): number =>
+  bytesWith(vdevs, ({ created }) => created);
+
+/** The capacity once all data has been rewritten at the current width. */
+export const rewrittenBytes = (vdevs: readonly SizedVdev[]): number => bytesWith(vdevs, geometryOf);
 
 /** Whether a disk can join the vdev. It must hold its share of the metaslabs, so it may be very slightly smaller. */
 export function acceptsSize(vdev: SizedVdev, sizeBytes: number): boolean {

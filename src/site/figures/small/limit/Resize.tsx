@@ -1,9 +1,9 @@
 /** What removing a vdev and adding disks do to a pool, according to the model of the pool expansion game. */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
-import { vdevBytes } from '../../../../course/models/expansion/capacity.ts';
 import { formatMove, LAYOUTS, type Move } from '../../../../course/models/expansion/move.ts';
 import type { Pool, PoolVdev } from '../../../../course/models/expansion/pool.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
+import { vdevBytes } from '../../../../simulator/zfs/planner/space.ts';
 import { Status } from '../../../../widgets/ui/drawings/StatusIcon.tsx';
 import { disksOf, MIRROR, poolOf, TANK, TB, USED_BYTES } from '../disks/example-pool.ts';
 import { PoolFrame, VdevFrame } from '../disks/PoolDrawing.tsx';

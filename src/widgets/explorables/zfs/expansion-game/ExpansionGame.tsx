@@ -27,7 +27,7 @@ import { GoalList } from './GoalList.tsx';
 import { gameViewOf, type Input, initialInput } from './game-view.ts';
 import { groupsOf } from './groups.ts';
 import { PoolText } from './PoolText.tsx';
-import { gameCodec } from './settings.ts';
+import { exampleOf, gameCodec } from './settings.ts';
 import { gameTexts } from './texts.ts';
 import { Ways } from './Ways.tsx';
 import '../../../ui/controls/fields.css';
@@ -56,6 +56,7 @@ function ExpansionGame({
   const { notice } = usePoolHandover(lang, linked, gameAdapter);
   const position = useMemo(() => positionOf(game), [game]);
   const { accepted, goal } = position;
+  const gameBox = useRef<HTMLDivElement>(null);
   const taskBox = useRef<HTMLDivElement>(null);
   const runButton = useRef<HTMLButtonElement>(null);
 
@@ -66,14 +67,24 @@ function ExpansionGame({
   const scene = gameViewOf(position, entered?.game === game ? entered.input : initialInput(position));
   const { draft } = scene;
   const setInput = (input: Input): void => setEntered({ game, input });
+  // A phone pins Run over the message, so scroll to the end of the game, where both are in view.
+  const revealMessage = (): void => {
+    requestAnimationFrame(() => {
+      const box = gameBox.current;
+      if (box && box.getBoundingClientRect().bottom > innerHeight) box.scrollIntoView({ block: 'end' });
+    });
+  };
+  const setInputAndReveal = (input: Input): void => {
+    setInput(input);
+    revealMessage();
+  };
   const handleBoardInput = (input: Input): void => {
     setInput(input);
     const { move, selected } = input.draft;
+    if (!move || move === draft.move || selected.length > 0) return;
     // A new vdev may need more disks. Any other move is complete.
-    if (!move || move === draft.move || move.verb === 'add' || selected.length > 0) return;
-    // Focusing alone would centre the button, and push the drawing off a phone's screen.
-    runButton.current?.focus({ preventScroll: true });
-    requestAnimationFrame(() => runButton.current?.scrollIntoView({ block: 'nearest' }));
+    if (move.verb !== 'add') runButton.current?.focus({ preventScroll: true });
+    revealMessage();
   };
   const setVersion = (version: Game['version']): void => {
     const next = { ...game, version };
@@ -90,7 +101,9 @@ function ExpansionGame({
   const groups = groupsOf(lang, scene);
   const facts = factsOf(lang, scene);
   const feedback = feedbackOf(lang, scene);
-  const task = text(game.level === 'free' ? `task.free.${game.version}` : `task.${game.level}`);
+  const freeTask =
+    game.version === '2.4' && !exampleOf(game.setup) ? 'own' : (`free.${game.version}` as const);
+  const task = text(`task.${game.level === 'free' ? freeTask : game.level}`);
   const requirements = (goal ? requirementsOf(goal, position.pool) : []).map((one) => ({
     ...one,
     isMet: one.isMet && !scene.lost,
@@ -136,7 +149,7 @@ function ExpansionGame({
         </div>
       }
       stage={
-        <div class="game">
+        <div class="game" ref={gameBox}>
           {hasWays ? (
             <Ways lang={lang} linked={linked} />
           ) : (
@@ -176,7 +189,7 @@ function ExpansionGame({
                 lang={lang}
                 pool={position.pool}
                 move={draft.move}
-                onChange={(move) => setInput({ draft: { selected: [], move } })}
+                onChange={(move) => setInputAndReveal({ draft: { selected: [], move } })}
               />
             )}
           </div>
@@ -186,8 +199,11 @@ function ExpansionGame({
             scene={scene}
             runButton={runButton}
             isLastLevel={!nextLevel}
-            onInput={setInput}
-            onRun={() => draft.move && update({ moves: [...accepted, draft.move] })}
+            onInput={setInputAndReveal}
+            onRun={() => {
+              if (draft.move) update({ moves: [...accepted, draft.move] });
+              revealMessage();
+            }}
             onUndo={() => update({ moves: accepted.slice(0, -1) })}
             onNext={openNext}
           />

@@ -2,12 +2,13 @@
  * The figures beside the expansion game's pool drawing: capacity, tolerated disk failures, and whether the player's
  * move can be reversed.
  */
-import { listedBytes, rewrittenBytes, usableBytes } from '../../../../course/models/expansion/capacity.ts';
+import { usableBytes } from '../../../../course/models/expansion/capacity.ts';
 import { poolSurvival, worstDisks } from '../../../../course/models/expansion/failure.ts';
 import type { Pool } from '../../../../course/models/expansion/pool.ts';
 import { reversalOf } from '../../../../course/models/expansion/reversal.ts';
 import { isEssential } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { listedBytes, rewrittenBytes } from '../../../../simulator/zfs/planner/space.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
 import { diskSizeText } from '../pool-drawing/texts.ts';
@@ -25,8 +26,13 @@ function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: GameVi
   const text = gameTexts(lang);
   const size = (bytes: number): string => diskSizeText(lang, bytes);
   const [now, rewritten] = [size(usableBytes(vdevs)), size(rewrittenBytes(vdevs))];
-  const isSpecialAdded =
-    attempt?.result.ok && attempt.move.verb === 'add' && attempt.move.purpose === 'special';
+  const before = attempt?.result.ok ? attempt.before.vdevs : undefined;
+  const specials = (all: Pool['vdevs']): number => all.filter(({ purpose }) => purpose === 'special').length;
+  const earlier = before && size(usableBytes(before));
+  const special =
+    before &&
+    specials(before) !== specials(vdevs) &&
+    text(earlier === now ? 'capacity.special' : 'capacity.reserve');
   const listed = text('listed', { size: zfsSizeText(listedBytes(vdevs)) });
   const state =
     now === rewritten
@@ -34,8 +40,8 @@ function capacityFact(lang: Lang, { pool: { vdevs }, attempt, position }: GameVi
       : text('widened', { rewritten });
   return {
     label: text('capacity'),
-    value: attempt?.result.ok ? `${size(usableBytes(attempt.before.vdevs))} → ${now}` : now,
-    note: `${isSpecialAdded ? text('capacity.special') : state} ${listed}`,
+    value: earlier ? `${earlier} → ${now}` : now,
+    note: `${special || state} ${listed}`,
   };
 }
 

@@ -3,16 +3,12 @@
  * survives a disk failure.
  */
 import { applyMove } from '../../../../course/models/expansion/apply.ts';
-import { isVdevLost } from '../../../../course/models/expansion/failure.ts';
+import { isVdevLost, poolSurvival } from '../../../../course/models/expansion/failure.ts';
 import type { Attempt, Position } from '../../../../course/models/expansion/game.ts';
 import type { Requirement } from '../../../../course/models/expansion/goal.ts';
 import { formatMove, type Move } from '../../../../course/models/expansion/move.ts';
-import {
-  geometryOf,
-  type Pool,
-  type PoolVdev,
-  vdevOfDisk,
-} from '../../../../course/models/expansion/pool.ts';
+import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
+import { type Pool, type PoolVdev, vdevOfDisk } from '../../../../course/models/expansion/pool.ts';
 import type { Rule } from '../../../../course/models/expansion/result.ts';
 import { takeoversOf } from '../../../../course/models/expansion/spares.ts';
 import {
@@ -24,6 +20,7 @@ import {
 } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { vdevName } from '../../../../simulator/zfs/planner/format.ts';
+import { geometryOf } from '../../../../simulator/zfs/planner/space.ts';
 import { deflateRatio } from '../../../../simulator/zfs/space/allocation.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { decimalText } from '../../../ui/text/byte-text.ts';
@@ -125,7 +122,7 @@ function selectionFeedback(
   return { title: text('selected', { names: vdevName(vdev) }), body: text('selected.vdev') };
 }
 
-function statusFeedback(lang: Lang, { status, accepted, par = 0 }: Position, effect: string): Feedback {
+function statusFeedback(lang: Lang, { status, pool, accepted, par = 0 }: Position, effect: string): Feedback {
   const text = gameTexts(lang);
   switch (status) {
     case 'solved':
@@ -139,7 +136,14 @@ function statusFeedback(lang: Lang, { status, accepted, par = 0 }: Position, eff
     case 'unsolvable':
       return { tone: 'degraded', title: text('unsolvable'), body: effect || text('unsolvableHelp') };
     default:
-      return effect ? { title: text('done'), body: effect } : { title: '', body: text('intro') };
+      if (effect) return { title: text('done'), body: effect };
+      return {
+        title: '',
+        body:
+          status === 'free' && pool.free.length === 0
+            ? text('noFreeDisks', { limit: MAX_DISKS })
+            : text('intro'),
+      };
   }
 }
 
@@ -164,9 +168,13 @@ function adviceFor(
   { pool, status }: Position,
   move: Move,
   rule: Rule,
-): 'moreDisks' | 'otherDisks' | undefined {
-  if (move.verb === 'add' && move.disks.length === 1 && pool.free.length > 1) return 'moreDisks';
-  return rule === 'too-small' && status === 'free' ? 'otherDisks' : undefined;
+): 'secondDisk' | 'moreDisks' | 'otherDisks' | undefined {
+  if (move.verb !== 'add') return rule === 'too-small' && status === 'free' ? 'otherDisks' : undefined;
+  const count = move.disks.length;
+  const isShort =
+    rule === 'too-few' || (rule === 'redundancy' && count <= poolSurvival(pool.vdevs).guaranteed);
+  if (!isShort || pool.free.length <= count) return undefined;
+  return count === 1 ? 'secondDisk' : 'moreDisks';
 }
 
 function moveFeedback(
@@ -178,9 +186,9 @@ function moveFeedback(
   const rule = move?.verb === 'add' ? ruleOf(lang, position.pool, move) : '';
   if (result && !result.ok) {
     // The role's rule already says which redundancy a special vdev needs.
-    if (rule && result.rule === 'redundancy') return { tone: 'degraded', title: text('refused'), body: rule };
+    const reason = !(rule && result.rule === 'redundancy') && text(`rule.${result.rule}`);
     const advice = adviceFor(position, attempt.move, result.rule);
-    const body = [text(`rule.${result.rule}`), rule || (advice && text(advice))].filter(Boolean).join(' ');
+    const body = [reason, rule, advice && text(advice)].filter(Boolean).join(' ');
     return { tone: 'degraded', title: text('refused'), body };
   }
   const effect = attempt ? effectText(lang, attempt) : '';

@@ -2,11 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyMove } from '../../../../../src/course/models/expansion/apply.ts';
-import {
-  listedBytes,
-  rewrittenBytes,
-  usableBytes,
-} from '../../../../../src/course/models/expansion/capacity.ts';
+import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
 import { commandsOf, scriptOf } from '../../../../../src/course/models/expansion/commands.ts';
 import { fatalLoss } from '../../../../../src/course/models/expansion/failure.ts';
 import { GAME_VERSIONS, type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
@@ -26,6 +22,7 @@ import { gameOfWay, WAY_IDS } from '../../../../../src/course/models/expansion/w
 import { isAuxiliary, purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
 import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
 import { vdevName as plannedName } from '../../../../../src/simulator/zfs/planner/format.ts';
+import { listedBytes, rewrittenBytes } from '../../../../../src/simulator/zfs/planner/space.ts';
 import { poolByName } from '../../../../../src/simulator/zfs/pool-state.ts';
 import { pathName, vdevName } from '../../../../../src/simulator/zfs/vdev/names.ts';
 import { leavesOf, liveTopLevels } from '../../../../../src/simulator/zfs/vdev/tree.ts';

@@ -111,6 +111,21 @@ it.each(LEVEL_IDS)('passes on the pool of the level %s', (level) => {
   expect(decodePool(encodePool(pool))).toMatchObject(pool);
 });
 
+it.each([
+  ['14*hdd8', 'raidz2.0-6~raidz2.7-13', 21],
+  ['20*hdd8', 'raidz2.0-9~raidz2.10-19', 24],
+  ['24*hdd8', 'raidz2.0-11~raidz2.12-23', 24],
+  ['3*hdd8', 'mirror.0-1', 3],
+])('fills up %s as %s to %i disks in the expansion tool', (rack, vdevs, count) => {
+  expect(take(gameAdapter, poolOf(rack, vdevs)).setup.rack).toEqual(Array(count).fill(diskCatalogue.hdd8));
+});
+
+it('passes on only the trial disks that were used', () => {
+  const pool = poolOf('2*hdd4', 'mirror.0-1');
+  const moves = [{ verb: 'attach', target: 'sda', disk: 'sdc' }] as const;
+  expect(currentPool(gameAdapter, { ...take(gameAdapter, pool), moves }, pool).rack).toHaveLength(3);
+});
+
 it('passes on the pool after the moves', () => {
   const pool = poolOf('3*hdd4', 'mirror.0-1');
   const moves = [{ verb: 'attach', target: 'sda', disk: 'sdc' }] as const;

@@ -1,0 +1,44 @@
+import { assert, expect, it } from 'vitest';
+import { usableBytes } from '../../../../../src/course/models/expansion/capacity.ts';
+import { positionOf } from '../../../../../src/course/models/expansion/game.ts';
+import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
+import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
+import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
+import { gameViewOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/game-view.ts';
+import { gameCodec } from '../../../../../src/widgets/explorables/zfs/expansion-game/settings.ts';
+
+function viewOf(fields: Record<string, string>, planned?: string) {
+  const game = gameCodec('game', 'free').decode({ level: 'free', ...fields });
+  assert(game);
+  const move = planned ? (parseMove(`zpool ${planned}`) ?? undefined) : undefined;
+  return gameViewOf(positionOf(game), { draft: { selected: [], move } });
+}
+
+it('has enough large disks to grow the RAIDZ after the opening move', () => {
+  const moves = 'attach.tank.raidz1-0.sdd~replace.tank.sda.sdg~replace.tank.sdb.sdh~replace.tank.sdc.sdi';
+  const { attempt, pool } = viewOf({ moves }, 'replace tank sdd sdj');
+  assert(attempt);
+  expect(usableBytes(pool.vdevs)).toBeGreaterThan(2 * usableBytes(attempt.before.vdevs));
+});
+
+it('says where to get free disks when there are none', () => {
+  const view = viewOf({ disks: '2*hdd4', vdevs: 'mirror.0-1' });
+  expect(feedbackOf('en', view).body).toMatch(/no free disks.*Enter your own pool/);
+});
+
+it.each([
+  ['raidz1.0-2', 'add tank sdg', 'Drop a second disk on “add”.'],
+  ['raidz1.0-2', 'add tank special sdg', 'Drop a second disk on “add”.'],
+  ['raidz2.0-3', 'add tank special mirror sdg sdh', 'Drop another disk on “add”.'],
+])('asks for the missing disk beside %s for "%s"', (vdevs, move, advice) => {
+  expect(feedbackOf('en', viewOf({ vdevs }, move)).body).toContain(advice);
+});
+
+it('explains why a special vdev changes the capacity', () => {
+  const [capacity] = factsOf(
+    'de',
+    viewOf({ moves: 'add.tank.raidz1.sdd.sde.sdf' }, 'add tank special mirror sdg sdh'),
+  );
+  expect(capacity?.value).toMatch(/15,8.TB → 15,9.TB/);
+  expect(capacity?.note).toContain('weniger Reserve zurückhält');
+});
