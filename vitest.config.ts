@@ -94,10 +94,12 @@ const SLOW = [
   'unit/tools/spelling',
   'unit/widgets/activities/demo/demo-playback',
   'unit/widgets/activities/demo/seeker',
+  'unit/widgets/activities/demo/timeline',
   'unit/widgets/activities/transcript/run-buttons',
   'unit/widgets/explorables/availability/calculator/examples',
   'unit/widgets/explorables/availability/guesses',
   'unit/widgets/workbench/idle-pause',
+  'unit/widgets/workbench/picture/replication',
 ].map((name) => `tests/${name}.test.ts`);
 
 /**

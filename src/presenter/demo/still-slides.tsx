@@ -1,10 +1,11 @@
 /** Replaces each demo slide in the print view with stills of the demo's decisive steps. */
-import { render } from 'preact';
+import { type ComponentProps, render } from 'preact';
 import type { Task } from '../../course/base/task.ts';
 import { playableSteps } from '../../course/demo/recording.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { planOnPage } from '../../widgets/activities/demo/page-plan.ts';
+import { withErrorBoundary } from '../../widgets/ui/frame/ErrorBoundary.tsx';
 import { loadExercise } from '../../widgets/workbench/exercises.ts';
 import { TaskRunner } from '../../widgets/workbench/scene/task-runner.ts';
 import { DEMO_SLIDE, recordedDemos } from '../custom/demo-plan.ts';
@@ -13,6 +14,9 @@ import { captureStills, type Still } from './capture.ts';
 import { StillBody, StillNotes } from './DemoStill.tsx';
 import { printTexts } from './print-texts.ts';
 import { liveScript, recordedScript } from './script.ts';
+
+const BodyRoot = withErrorBoundary(StillBody);
+const NotesRoot = withErrorBoundary<ComponentProps<typeof StillBody>>(StillNotes);
 
 async function demoOnSlide(id: string, lang: Lang) {
   if (id === DEMO_SLIDE) {
@@ -53,8 +57,8 @@ function addStill(demoSlide: HTMLElement, still: Still, lang: Lang, position: nu
   notes?.append(script);
 
   demoSlide.before(slide);
-  render(<StillBody lang={lang} still={still} />, body);
-  render(<StillNotes still={still} />, script);
+  render(<BodyRoot lang={lang} still={still} />, body);
+  render(<NotesRoot lang={lang} still={still} />, script);
 }
 
 /** @throws Error if the demo cannot be played. The slide then stays as it is. */
