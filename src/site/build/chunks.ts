@@ -35,6 +35,7 @@ const SIMULATOR = ['src/simulator/experiments/dual-node.ts', 'src/widgets/workbe
 const PICTURE = ['src/widgets/workbench/picture/ClusterPicture.tsx', ...SIMULATOR];
 const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
 const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
+const NUMBER_FIELD = ['src/widgets/ui/controls/NotationField.tsx'];
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
 const HOST_PROGRAMS = families('core', 'system', 'zfs', 'disks', 'vms');
@@ -84,6 +85,10 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'click-paths', from: CLICK_RUNTIME, isLazy: true, path: /src\/course\/|click-path/ },
   { chunk: 'program-base', from: HOST_PROGRAMS, isLazy: true, isShared: true },
   { chunk: 'guest-base', from: GUEST_PROGRAMS, isLazy: true, isShared: true },
+
+  // The text fields of the tools. The pool editor needs only the first part.
+  { chunk: 'field-draft', from: NUMBER_FIELD, path: /controls\/(useDraft|typing|issue-text)\./ },
+  { chunk: 'text-field', from: NUMBER_FIELD, path: /controls\/(Text|Notation)Field\./ },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
