@@ -54,7 +54,7 @@ test('rejected input changes nothing, although its first characters were valid',
   const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
   const initial = await valuesOf(widget);
   for (const [name, typed, message] of [
-    ['mtbf', '99,95 %', /unit “%” is not recognised.*remains 3.yr/],
+    ['mtbf', '99,95 %', /percentage in the field “Availability”.*remains 3.yr/],
     ['mttr', '5 min x', /remains 8.h/],
     ['goal', '100', /less than 100.%.*remains 99\.9696.%/],
     ['per-year', '400 d', /less than 1.yr.*remains 2\.67.h/],

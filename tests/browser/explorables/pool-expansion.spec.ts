@@ -182,6 +182,8 @@ for (const [name, input] of Object.entries(INPUTS))
           if (input.options !== PHONE) await expect(game).toBeInViewport({ ratio: 1 });
         }
         await expect(game.locator('.game-feedback')).toContainText('Solved in the fewest moves');
+        // Two quick taps on the same spot would be a double tap, which the button ignores.
+        if (input.options === PHONE) await input.press(game.locator('.game-feedback'));
         await input.press(button(page, '(Next level|Free play)'));
       }
     });
