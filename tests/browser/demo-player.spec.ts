@@ -165,3 +165,56 @@ test('a lesson’s demo shows no downtime at first, and ends with the lesson’s
   await page.goto('/en/live-demo/operation/#live-demo?live-demo=step:rescue');
   await expectStep(page, 'rescue', 'ready');
 });
+
+test('on a phone, the player says what discards changes, and Undo brings them back', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/en/demo/#live-demo?live-demo=step:plug');
+  await expectStep(page, 'plug', 'ready');
+  const margins = await page.locator('.pic-guest').evaluateAll((guests) =>
+    guests.map((guest) => {
+      const label = guest.querySelector('b')?.getBoundingClientRect();
+      return (label?.top ?? 0) - guest.getBoundingClientRect().top;
+    }),
+  );
+  expect(Math.min(...margins)).toBeGreaterThanOrEqual(3);
+  await button(page, 'Cut power: QDevice zeuge').click();
+  await expect(page.getByText('“Return to demo” discards your changes.')).toBeInViewport();
+  await button(page, 'Return to demo').click();
+  await expectStep(page, 'plug', 'ready');
+  await page.locator('.wb-pane-tabs').getByText('Terminal', { exact: true }).click();
+  await enter(page, 'echo kept-$((6 * 7)) > /etc/pve/note');
+  await button(page, 'Keep my changes').click();
+  await seekToStep(page, 'recovery');
+  await expect(page.locator('.demo-discarded')).toContainText('The jump discarded your changes.');
+  await expectNoViolations(page);
+  await button(page, 'Undo').click();
+  await expectStep(page, 'plug', 'ready');
+  await expect(page.locator('.demo-discarded')).toBeEmpty();
+  await page.reload();
+  await expectStep(page, 'plug', 'ready');
+  await page.locator('.wb-pane-tabs').getByText('Terminal', { exact: true }).click();
+  await enter(page, 'cat /etc/pve/note');
+  await expect(page.locator('#live-demo .term-log')).toContainText('kept-42');
+});
+
+test('Space plays and pauses after a click on a control, and a reload keeps the speed', async ({ page }) => {
+  await page.goto('/en/demo/#live-demo?live-demo=step:recovery');
+  await expectStep(page, 'recovery', 'ready');
+  await button(page, 'Full screen').click();
+  await expect(button(page, 'Exit full screen')).toBeVisible();
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Pause')).toBeVisible();
+  const speed = page.getByLabel('Playback speed');
+  await speed.click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Enter');
+  await expect(speed).toHaveValue('2');
+  await page.keyboard.press('Space');
+  await expect(button(page, 'Play')).toBeVisible();
+  expect(await isFullScreen(page)).toBe(true);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Space');
+  await expect.poll(() => isFullScreen(page)).toBe(false);
+  await page.reload();
+  await expect(speed).toHaveValue('2');
+});

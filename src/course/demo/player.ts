@@ -26,8 +26,11 @@ export type PlayerState =
 export type HandBackResult =
   /** Playback continues at `step`, after any steps that the user completed manually. */
   | { readonly kind: 'continued'; readonly step: number }
-  /** The step's goals are not met, so offer a jump to its start. `reasons` lists the unmet goals. */
-  | { readonly kind: 'astray'; readonly reasons: readonly string[] };
+  /**
+   * The step's goals are not met, so offer a jump to its start. `reasons` lists the unmet goals, and `hostsDown` the
+   * hosts that the script expects to be up. Older saved talks lack the latter.
+   */
+  | { readonly kind: 'astray'; readonly reasons: readonly string[]; readonly hostsDown?: readonly string[] };
 
 /**
  * The point in the run at which a step begins. `output` is the length of `world.output` at that point; older saved
@@ -179,6 +182,12 @@ export class DemoPlayer {
     if (mark) this.#returnTo(index, mark);
   }
 
+  /** The index of the first step whose inputs a jump to step `target` would remove from the run. */
+  firstStepLostBy(target: number): number {
+    const index = this.#rewindIndex(target);
+    return index < 0 ? Number.POSITIVE_INFINITY : index;
+  }
+
   /** Whether a jump to step `target` would leave only the script's inputs in the run. */
   isScriptedUpTo(target: number): boolean {
     const index = this.#rewindIndex(target);
@@ -225,7 +234,12 @@ export class DemoPlayer {
     if (reached < 0 && this.step) {
       const { goals = [] } = steps[isBetweenSteps ? this.#index - 1 : this.#index] ?? {};
       const unmet = goals.filter((goal) => !goal.isMet(this.#stage.world));
-      if (unmet.length > 0) return { kind: 'astray', reasons: unmet.map((goal) => goal.text) };
+      if (unmet.length > 0)
+        return {
+          kind: 'astray',
+          reasons: unmet.map((goal) => goal.text),
+          hostsDown: this.#hostsDown(isBetweenSteps),
+        };
     }
     for (const session of this.#sessions()) resetSession(this.#stage, session);
     if (reached >= 0) {
@@ -245,6 +259,19 @@ export class DemoPlayer {
     const isOffScript = this.#state.kind === 'taken-over' || this.#state.kind === 'failed';
     if (target > this.#index && !isOffScript) return -1;
     return this.#marks.findLastIndex((mark, step) => mark && step <= target);
+  }
+
+  /** The hosts that are off or still booting, although the script has not switched them off. */
+  #hostsDown(isBetweenSteps: boolean): readonly string[] {
+    const { hardware, os } = this.#stage.world;
+    const needed = new Set(Object.keys(hardware.hosts));
+    const begun = this.steps.slice(0, this.#index + (isBetweenSteps ? 0 : 1));
+    for (const action of begun.flatMap(({ solution }) => solution)) {
+      if (action.kind !== 'fault') continue;
+      if (action.fault.kind === 'power-off') needed.delete(action.fault.host);
+      if (action.fault.kind === 'power-on') needed.add(action.fault.host);
+    }
+    return [...needed].filter((host) => os[host]?.boot !== 'up');
   }
 
   #isScriptedAt(index: number): boolean {

@@ -15,9 +15,13 @@ export interface StoryFormatOptions {
   readonly clock: (atMs: number) => string;
   /** Formats a VMID as a label, such as `VM 100`. */
   readonly guest: (vmid: string) => string;
+  /** Names the network of a Corosync link. Without it, a link is known only by its number. */
+  readonly network?: (linkNumber: number) => string | undefined;
 }
 
 const AND: Translated = { de: 'und', en: 'and' };
+const LINK: Translated = { de: 'Link', en: 'link' };
+const QUOTES: Translated = { de: '„“', en: '“”' };
 const WAITED: Translated = { de: 'Gewartet', en: 'Waited' };
 
 /** Formats a list, such as `PMX1, PMX2 and PMX3`. */
@@ -30,7 +34,7 @@ function listText(names: readonly string[], lang: Lang): string {
 function sentenceFor<K extends StepKind>(
   what: StepDetailsOf<K>,
   step: StoryStep,
-  { lang, guest }: StoryFormatOptions,
+  { lang, guest, network }: StoryFormatOptions,
 ): string {
   const { about, host = '' } = step;
   const params: SentenceParams<K> = {
@@ -40,6 +44,11 @@ function sentenceFor<K extends StepKind>(
     guests: listText(about.map(guest), lang),
     host,
     list: (names) => listText(names, lang),
+    link: (linkNumber) => {
+      const label = network?.(linkNumber);
+      const number = `${LINK[lang]} ${linkNumber}`;
+      return label === undefined ? number : `${QUOTES[lang][0]}${label}${QUOTES[lang][1]} (${number})`;
+    },
   };
   const format: (params: SentenceParams<K>) => string = sentences[what.kind][lang];
   return format(params);

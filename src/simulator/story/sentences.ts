@@ -16,6 +16,8 @@ export interface SentenceParams<K extends StepKind> {
   readonly host: string;
   /** Formats other names as a list in the same language. */
   readonly list: (names: readonly string[]) => string;
+  /** Names a Corosync link as the cluster picture labels its cable: `“Corosync 2” (link 1)`. */
+  readonly link: (linkNumber: number) => string;
 }
 
 type Sentences = {
@@ -158,8 +160,8 @@ export const sentences: Sentences = {
     en: () => 'The Corosync token is lost: at least one node is not responding.',
   },
   'link-down': {
-    de: ({ what }) => `Corosync verliert Link ${what.linkNumber} und wechselt auf Link ${what.bestLink}.`,
-    en: ({ what }) => `Corosync loses link ${what.linkNumber} and switches to link ${what.bestLink}.`,
+    de: ({ what, link }) => `Corosync verliert ${link(what.linkNumber)} und nutzt ${link(what.bestLink)}.`,
+    en: ({ what, link }) => `Corosync loses ${link(what.linkNumber)} and uses ${link(what.bestLink)}.`,
   },
   'left-out': {
     de: ({ names, form, what, list }) =>

@@ -11,6 +11,7 @@ import {
   stepText,
   waitText,
 } from '../../../simulator/story/format.ts';
+import { linkNetwork } from '../../../simulator/story/link-network.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
 import type { StoryStep } from '../../../simulator/story/step.ts';
 import type { Story } from '../../../simulator/story/stories.ts';
@@ -73,6 +74,7 @@ export class StoryFormatter {
       lang: session.readerLang,
       clock: (atMs) => clockText(wallTime(ctx.world, host, atMs)),
       guest: (vmid) => guestLabel(ctx.world, vmid),
+      network: (link) => linkNetwork(ctx.world, link),
     };
   }
 

@@ -2,10 +2,11 @@
  * The demo player's caption and controls. Until the script has loaded, they are rendered from its outline of step
  * titles and tasks.
  */
-import { ChevronUp, Maximize, Minimize } from 'lucide-preact';
+import { ChevronUp, Maximize, Minimize, Undo2 } from 'lucide-preact';
 import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { Menu } from '../../ui/frame/Menu.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
+import { workbenchTexts } from '../../workbench/texts.ts';
 import { Caption } from './Caption.tsx';
 import { focusPlayButton, isPlaying, type PlayerProps } from './controls.ts';
 import { isLoading, shownIndex } from './model.ts';
@@ -42,6 +43,32 @@ function Ending({ lang, size, isInLesson }: Props) {
   ) : null;
 }
 
+/** Says that a jump has discarded the viewer's changes, and brings them back. */
+function Discarded({ lang, playback, controls }: Props) {
+  const text = demoTexts(lang);
+  const isShown = playback?.kept.discarded.value !== undefined;
+  return (
+    <div class="demo-discarded" role="status">
+      {isShown ? (
+        <>
+          <span>{text('discarded')}</span>
+          <Button
+            isQuiet
+            onClick={({ currentTarget }) => {
+              focusPlayButton(currentTarget);
+              controls.pause();
+              void playback.kept.undo();
+            }}
+          >
+            <Undo2 />
+            {workbenchTexts(lang)('undo')}
+          </Button>
+        </>
+      ) : null}
+    </div>
+  );
+}
+
 /** Notes and actions beside the caption. Nearly empty during playback, when there is only time to read the caption. */
 function Aside(props: Props) {
   const { lang, play, playback, steps } = props;
@@ -56,6 +83,7 @@ function Aside(props: Props) {
   if (play.state.kind === 'finished') return <Ending {...props} />;
   const isTakenOver = play.state.kind === 'taken-over';
   if (play.phase === 'done' && !isTakenOver) return <p>{step.notes}</p>;
+  const hint = playback.kept.discarded.value ? null : <p class="demo-hint">{text('hint')}</p>;
   const label = (
     <>
       {text(`input.${play.form}`)}
@@ -64,7 +92,7 @@ function Aside(props: Props) {
   );
   return (
     <>
-      {skipped && !isTakenOver ? skipped : <p class="demo-hint">{text(isTakenOver ? 'discards' : 'hint')}</p>}
+      {isTakenOver ? <p>{text('discards')}</p> : (skipped ?? hint)}
       {isTakenOver ? (
         <Button
           onClick={({ currentTarget }) => {
@@ -107,6 +135,7 @@ export function Player(props: Props) {
     <div class="demo-player" data-state={play.state.kind}>
       <Caption {...props} card={card}>
         <div class="demo-aside">
+          <Discarded {...props} />
           <Aside {...props} />
         </div>
       </Caption>

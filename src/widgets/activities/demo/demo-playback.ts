@@ -12,7 +12,8 @@ import type { HasTime } from '../../workbench/scene/page-clock.ts';
 import { type ClusterScene, hasAllPrograms, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { yieldToPage } from '../../workbench/scene/script-target.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
-import type { DemoPlaybackOptions } from './demo-playback-options.ts';
+import type { DemoPlaybackOptions, JumpOptions } from './demo-playback-options.ts';
+import { KeptChanges } from './kept-changes.ts';
 import {
   fitsChosenSteps,
   hasCommands,
@@ -41,6 +42,7 @@ export class DemoPlayback {
   readonly selection: StepSelection;
   readonly canClick: boolean;
   readonly screen: DemoScreen;
+  readonly kept: KeptChanges;
   /** The playback speed. It scales real time only, so it never changes a result. */
   speed = 1;
   readonly #scene: ClusterScene;
@@ -61,6 +63,7 @@ export class DemoPlayback {
     this.selection = new StepSelection(steps, options);
     this.canClick = options.canClick ?? true;
     this.screen = new DemoScreen(scene, terminal, options);
+    this.kept = new KeptChanges(scene);
     this.#scene = scene;
     this.#terminals = terminal;
     this.#seeker = new Seeker(scene, options.files);
@@ -101,7 +104,8 @@ export class DemoPlayback {
     const play = this.play.peek();
     const isTakenOver = play.state.kind === 'taken-over';
     const { marks, resumedAt } = this.#player.memory;
-    return encodePosition(this.selection.steps, { ...play, isTakenOver, marks, resumedAt });
+    const position = { ...play, isTakenOver, marks, resumedAt };
+    return { ...encodePosition(this.selection.steps, position), ...this.kept.linkFields };
   }
 
   /** Mirrors the playback of another window. */
@@ -151,6 +155,7 @@ export class DemoPlayback {
       await this.screen.loading;
     }
     this.#player = createPlayer(this.selection.steps, this.#scene);
+    this.kept.reset(fields);
     if (!fields) return this.open(opening);
     const { phase, session, ...adopted } = adoptRun(this.#player, this.#scene, fields, this.selection.from);
     this.#do(() => {
@@ -158,7 +163,8 @@ export class DemoPlayback {
       this.#show(phase);
       if (session) this.#terminals.choose(session);
     });
-    if (!adopted.isTakenOver && !adopted.resumedAt) await this.returnToStep();
+    if (adopted.isTakenOver || adopted.resumedAt) this.kept.add(adopted.stepIndex);
+    else await this.returnToStep();
   }
 
   /** Seeks to the step named in the link fields, or to the first step. Used for links that contain no run. */
@@ -190,12 +196,9 @@ export class DemoPlayback {
     if (phase === 'ready' && !this.#seeker.isSeeking) this.#do(() => this.#show('ready'));
     else {
       // A link does not record the input mode of its last step.
-      if (
-        phase === 'done' &&
-        this.#player.hasResultOf(stepIndex - 1) &&
-        !this.#player.isScriptedUpTo(stepIndex)
-      )
-        this.#player.rewindFor(stepIndex - 1);
+      const hasResult = phase === 'done' && this.#player.hasResultOf(stepIndex - 1);
+      if (phase === 'done') this.kept.discardFrom(stepIndex - 1, () => this.linkFields);
+      if (hasResult && !this.#player.isScriptedUpTo(stepIndex)) this.#player.rewindFor(stepIndex - 1);
       await this.jump(stepIndex, phase === 'done');
     }
     if (state.kind === 'playing' && !this.#seeker.isSeeking)
@@ -219,7 +222,8 @@ export class DemoPlayback {
     if (kind === 'taken-over') this.handBack();
     else if (kind === 'failed') void this.returnToStep();
     else if (this.#phase === 'running' && !hasAllPrograms()) void this.#completeWhenLoaded();
-    else if (this.#phase === 'running') this.#do(() => this.#completeStep());
+    else if (this.#phase === 'running')
+      this.#do(() => this.#show(this.#player.completeStep() ? 'running' : 'done'));
     else if (this.#isAtSkippedStep) void this.jump(this.#player.stepIndex);
     else
       this.#do(() => {
@@ -246,24 +250,28 @@ export class DemoPlayback {
   }
 
   /** Goes to the start of a step. `keepsResult` leaves the previous step on the screen. */
-  async jump(index: number, keepsResult = false, seek?: { readonly offsetMs: number }): Promise<void> {
+  async jump(index: number, keepsResult = false, { offsetMs, isReturn }: JumpOptions = {}): Promise<void> {
     if (this.screen.loading) await this.screen.loading;
     const target = keepsResult ? index : this.selection.firstShownFrom(index);
     const phase = keepsResult || target >= this.selection.steps.length ? 'done' : 'ready';
+    const discardsChanges = offsetMs !== undefined;
+    const firstLost = discardsChanges ? 0 : this.#player.firstStepLostBy(target);
+    this.kept.discardFrom(firstLost, isReturn ? undefined : () => this.linkFields);
     const update = (work: () => SeekProgress): void =>
       this.#do(() => {
         const progress = work();
-        if (progress === 'seeking') this.#performer.moveTo(phase, seek?.offsetMs);
+        if (progress === 'seeking') this.#performer.moveTo(phase, offsetMs);
         else if (progress === 'abandoned') this.#performer.moveTo('ready');
         else if (progress === 'failed') this.#show('running');
-        else this.#show(phase, seek?.offsetMs);
+        else this.#show(phase, offsetMs);
       });
-    await this.#seeker.seek({ player: this.#player, target, keepsResult, discardsChanges: !!seek, update });
+    await this.#seeker.seek({ player: this.#player, target, keepsResult, discardsChanges, update });
   }
 
   takeOver(): void {
     if (this.#player.state.kind === 'taken-over') return;
     this.screen.release();
+    this.kept.add(this.#player.stepIndex);
     this.#do(() => this.#player.takeOver());
   }
 
@@ -280,7 +288,7 @@ export class DemoPlayback {
 
   /** Discards the user's changes, or the step in progress. */
   returnToStep(): Promise<void> {
-    return this.jump(this.play.peek().stepIndex, this.#phase === 'done');
+    return this.jump(this.play.peek().stepIndex, this.#phase === 'done', { isReturn: true });
   }
 
   /** Called by the page clock. Returns true if work is left. */
@@ -344,10 +352,6 @@ export class DemoPlayback {
     const play = this.play.peek();
     await loadAllPrograms();
     if (this.play.peek() === play) this.next();
-  }
-
-  #completeStep(): void {
-    this.#show(this.#player.completeStep() ? 'running' : 'done');
   }
 
   #show(phase: Phase, offsetMs?: number): void {

@@ -7,7 +7,7 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import type { PowerCut } from '../../../course/exercise/facts/power-cut.ts';
 import type { ScriptFailure } from '../../../course/script/run.ts';
 import type { ShellReason } from '../../../course/web-interface/shell-reasons.ts';
-import { inLanguage, type Lang } from '../../../i18n/language.ts';
+import { inLanguage, type Lang, LOCALES } from '../../../i18n/language.ts';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { InputMode } from '../../workbench/input-mode.ts';
 import type { DemoText } from './texts.ts';
@@ -141,6 +141,8 @@ export function noticeOf(
   lang: Lang,
   { state, astray }: PlaybackStatus,
 ): string | undefined {
+  if (astray?.hostsDown?.length)
+    return text('hostsDown', { hosts: new Intl.ListFormat(LOCALES[lang]).format(astray.hostsDown) });
   if (astray) return text('astray', { reasons: reasonsText(text, lang, astray.reasons) });
   if (state.kind === 'failed') return failureText(text, lang, state.failure);
   return state.kind === 'taken-over' ? text('takenOver') : undefined;

@@ -46,14 +46,16 @@ export function phasesOnSlide(all: readonly Phase[], stepStartMs: number): reado
 }
 
 /**
- * Hides the downtime counter of a healthy cluster, unless the outage is ongoing or ended after `stepStartMs`, when
- * the current demo step began. The script's own starts and migrations are no failures, so `isOnScript` always hides it.
+ * Hides the downtime counter while no node has failed, unless the outage is ongoing or ended after `stepStartMs`, when
+ * the current demo step began. The script's own starts and migrations are no failures, so in a healthy cluster
+ * `isOnScript` always hides it.
  */
 export function withoutPastDowntime(view: ClusterView, stepStartMs: number, isOnScript = false): ClusterView {
   const { summary, nodes } = view;
-  if (!summary || nodes.some(({ tone }) => tone !== 'healthy')) return view;
+  if (!summary || nodes.some(({ tone }) => tone === 'failed' || tone === 'fenced')) return view;
+  const isPlanned = isOnScript && nodes.every(({ tone }) => tone === 'healthy');
   const isCurrent = ({ id, tone, ms, untilAtMs }: Counter) =>
     id !== 'downtime' ||
-    (!isOnScript && (tone !== undefined || (ms > 0 && untilAtMs !== undefined && untilAtMs > stepStartMs)));
+    (!isPlanned && (tone !== undefined || (ms > 0 && untilAtMs !== undefined && untilAtMs > stepStartMs)));
   return { ...view, summary: { ...summary, counters: summary.counters.filter(isCurrent) } };
 }

@@ -12,7 +12,7 @@ export interface OutputOptions {
 }
 
 const PROMPT = /^[\w-]+@[\w.-]+:[~/][^#$]*[#$] /;
-const SGR = { prompt: '\u001b[32m', command: '\u001b[1;97m', mark: '\u001b[7;33m', reset: '\u001b[0m' };
+const SGR = { prompt: '\u001b[32m', command: '\u001b[1;97m', mark: '\u001b[7;34m', reset: '\u001b[0m' };
 
 /** Splits a line into prompt and command. Returns undefined if it does not start with a shell prompt. */
 export function splitPrompt(line: string): { readonly prompt: string; readonly command: string } | undefined {

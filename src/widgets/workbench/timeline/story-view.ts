@@ -9,6 +9,7 @@ import { typedLine } from '../../../shell/typed-line.ts';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { lostRecords } from '../../../simulator/guests/heartbeat.ts';
 import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
+import { linkNetwork } from '../../../simulator/story/link-network.ts';
 import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
 import type { StepKind, StoryStep } from '../../../simulator/story/step.ts';
@@ -125,7 +126,12 @@ function describeHealthyStep(step: StoryStep, formatOptions: StoryFormatOptions)
 /** Builds the timeline's view model. Returns undefined while nothing has happened in the run. */
 export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0): StoryView | undefined {
   const clock = (atMs: number) => `${atMs < originMs ? '−' : '+'}${clockText(Math.abs(atMs - originMs))}`;
-  const formatOptions: StoryFormatOptions = { lang, clock, guest: (vmid) => guestLabel(world, vmid) };
+  const formatOptions: StoryFormatOptions = {
+    lang,
+    clock,
+    guest: (vmid) => guestLabel(world, vmid),
+    network: (link) => linkNetwork(world, link),
+  };
   const run = splitIntoStories(world, typedLine);
   const stories = runStories(world, run.stories);
   const shown = ({ faults, steps }: Story) =>

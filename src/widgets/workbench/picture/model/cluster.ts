@@ -13,10 +13,9 @@ import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
 import { readManagerStatus } from '../../../../simulator/ha/live/files.ts';
 import { canReach } from '../../../../simulator/hardware/reachability.ts';
 import { corosyncConfig, quorumView } from '../../../../simulator/quorum/views.ts';
-import { lastOutage } from '../../../../simulator/story/outages.ts';
 import type { ClusterView, Conceal, NodeItem, Tone, WitnessItem } from '../view.ts';
 import { type Context, countdown, createContext, isPowered, itemOf } from './context.ts';
-import { counters } from './counters.ts';
+import { counters, latestOutages } from './counters.ts';
 import { diskGroups } from './disks.ts';
 import { type GuestContext, guestItems } from './guests.ts';
 import { networkItem } from './networks.ts';
@@ -163,7 +162,7 @@ export function clusterView(world: World, lang: Lang, conceal: Conceal = false):
   const facts = factsOf(world, rack);
   const hosts = rack.filter(isHostUnit);
   const units = hosts.filter(({ kind }) => kind === 'host');
-  const outages = units.flatMap(({ guests }) => guests).flatMap(({ name }) => lastOutage(world, name) ?? []);
+  const outages = latestOutages(world, units);
   const context = { ...createContext(world, lang, Boolean(conceal)), ha: haStatus(world), outages };
   const nodes = units.map((unit) => nodeItem(context, facts, unit));
   const witnesses = hosts

@@ -8,7 +8,7 @@ import { answeredSpans } from '../../../../simulator/guests/client-reach.ts';
 import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
 import { missingWrites } from '../../../../simulator/guests/written-data.ts';
 import { isWritable } from '../../../../simulator/pmxcfs/cluster-status.ts';
-import type { Outage } from '../../../../simulator/story/outages.ts';
+import { lastOutage, type Outage } from '../../../../simulator/story/outages.ts';
 import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';
 
@@ -18,6 +18,25 @@ import type { GuestContext } from './guests.ts';
  */
 const LOSS_SHOWN_MS = 600_000;
 const OUTAGE_MIN_MS = 1000;
+
+/**
+ * Each guest's latest outage. While nodes are off, one that ended harmlessly before they lost power is left out: an
+ * earlier migration would look like a failover.
+ */
+export function latestOutages(world: World, nodes: readonly HostUnit[]): readonly Outage[] {
+  const offTimes = nodes
+    .map(({ part }) => part.name)
+    .filter((name) => world.hardware.hosts[name]?.power === 'off')
+    .map(
+      (name) =>
+        world.events.findLast(({ type, host }) => type === 'hardware.power-off' && host === name)?.atMs ?? 0,
+    );
+  const sinceMs = offTimes.length > 0 ? Math.min(...offTimes) : 0;
+  return nodes
+    .flatMap(({ guests }) => guests)
+    .flatMap(({ name }) => lastOutage(world, name) ?? [])
+    .filter(({ lost, untilAtMs = sinceMs }) => lost || untilAtMs >= sinceMs);
+}
 
 /**
  * Picks the outage to display: the most recent, preferring ongoing failures. Among guests that failed together the

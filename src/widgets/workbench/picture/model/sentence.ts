@@ -53,7 +53,9 @@ function outageSentence(context: Context, outage: Outage | undefined): Sentence 
   if ('hasExpired' in obstacle) return { key: `expired ${vmid}`, text: text('wait.expired') };
   const leftMs = 'untilAtMs' in obstacle ? obstacle.untilAtMs - world.kernel.nowMs : 0;
   const left = leftMs > 0 ? text('wait.left', { span: countdown(context, leftMs) }) : '';
-  return { key: `${obstacle.kind} ${vmid}`, text: text(`wait.${obstacle.kind}`, { ...values, left }) };
+  // A new HA master also has to wait for a node that is down.
+  const next = world.os[values.node]?.boot === 'up' ? '' : text('wait.next');
+  return { key: `${obstacle.kind} ${vmid}`, text: text(`wait.${obstacle.kind}`, { ...values, left, next }) };
 }
 
 /** The sentence for a guest that has come back on another node while its previous node is still off. */

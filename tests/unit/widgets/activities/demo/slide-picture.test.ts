@@ -9,6 +9,7 @@ const STEP_MS = 60_000;
 
 it.each([
   ['ended before the step', 'healthy', { ms: 9000, untilAtMs: 50_000 }, ['unreplicated']],
+  ['ended before a node was cut off', 'blocked', { ms: 9000, untilAtMs: 50_000 }, ['unreplicated']],
   ['never happened', 'healthy', { ms: 0 }, ['unreplicated']],
   ['ended in the step', 'healthy', { ms: 9000, untilAtMs: 70_000 }, ['downtime', 'unreplicated']],
   ['lasts', 'healthy', { ms: 9000, tone: 'failed' }, ['downtime', 'unreplicated']],

@@ -34,6 +34,17 @@ function operate(simulation: { readonly world: World; apply(input: Input): void 
 }
 
 describe('a failover in the cluster picture', () => {
+  it('is not confused with a restart that ended before the other node lost power', () => {
+    const { view, wait, run, choose, seconds } = operate(simulationOf(DUAL_NODE));
+    run('PMX1', 'qm reboot 100');
+    wait(120);
+    expect(seconds().downtime).toBeGreaterThan(0);
+    choose('host  PMX2', 'Cut power');
+    wait(30);
+    expect(seconds().downtime).toBe(0);
+    expect(view().summary?.text).toMatch(/^PMX2/);
+  });
+
   it('counts downtime, freezes the unreplicated data, and ends with that data lost', () => {
     const { view, wait, choose, seconds } = operate(startDualNode());
     wait(10);
@@ -46,7 +57,10 @@ describe('a failover in the cluster picture', () => {
       wait(5);
     }
     expect(seconds().lost).toBe(130);
-    expect([...sentences].join()).toMatch(/still counts PMX1.*lock.*s left.*booting on PMX2/);
+    expect([...sentences].join()).toMatch(
+      /still counts PMX1.*giving PMX1 time.*s left.*Fencing.*s left.*booting on PMX2/,
+    );
+    expect([...sentences].join()).not.toMatch(/lock|master|[{}]/);
     expect(view().nodes.map(({ guests }) => guests)).toMatchObject([
       [{ isReplica: true, status: 'left behind' }],
       [{ isReplica: false, status: 'running', ha: 'HA' }],

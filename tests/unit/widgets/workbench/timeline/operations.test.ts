@@ -116,3 +116,13 @@ it('shows when Ceph blocks and resumes I/O, and what becomes of an OSD', () => {
   expect(kinds()).toEqual(expect.arrayContaining(['power-cut', 'ceph-blocks', 'osd-down', 'ceph-resumes']));
   expect(texts()).toContain('Ceph monitors in quorum: PMX1, PMX3');
 });
+
+it('names a lost Corosync link after the cable in the picture', () => {
+  const { on, view } = open('pair-qdevice');
+  on.simulation.apply({ kind: 'hardware.fault', fault: { kind: 'unplug', host: 'PMX1', nic: 'eno3' } });
+  on.advance(20_000);
+  expect(JSON.stringify(view('de'))).toContain(
+    'verliert „Corosync 2“ (Link 1) und nutzt „Corosync 1“ (Link 0)',
+  );
+  expect(JSON.stringify(view())).toContain('loses “Corosync 2” (link 1) and uses “Corosync 1” (link 0)');
+});
