@@ -97,7 +97,7 @@ function Demo(props: DemoProps) {
   // Of the decks, those with the webinar's steps open with the card, until the first step is started.
   const hasCard = onSlide
     ? play.state.kind !== 'asleep' && plan?.steps?.join() === planOfVersion('short').steps?.join()
-    : !controls.isUsed.value && !bringsChanges(linked);
+    : !controls.isUsed.value && !bringsChanges(linked) && !playback?.kept.discarded.value;
   const announced =
     hasCard && isAtStart(play, first) ? steps.filter(({ index }) => index >= first) : undefined;
   const transcriptLink = (close: () => void) => (
