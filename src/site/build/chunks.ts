@@ -87,7 +87,11 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'guest-base', from: GUEST_PROGRAMS, isLazy: true, isShared: true },
 
   // The text fields of the tools. The pool editor needs only the first part.
-  { chunk: 'field-draft', from: NUMBER_FIELD, path: /controls\/(useDraft|typing|issue-text)\./ },
+  {
+    chunk: 'field-draft',
+    from: NUMBER_FIELD,
+    path: /controls\/(useDraft|typing|issue-text|texts)\.|i18n\/availability\./,
+  },
   { chunk: 'text-field', from: NUMBER_FIELD, path: /controls\/(Text|Notation)Field\./ },
 ];
 
