@@ -33,8 +33,8 @@ describe('larger disks', () => {
   it('widen a RAIDZ, after the fitting ones, and the waste is named', () => {
     expect(answer('raidz2.4.20T', '2.22T 2.20T', 'raidz2.8.20T')).toEqual([
       ...['sdg', 'sdh', 'sde', 'sdf'].map((disk) => `attach raidz2-0 ${disk}`),
-      'raidz2-0 uses only 20 TB of each disk, which leaves 4 TB unused on sde and sdf.',
-      expect.stringContaining('old width'),
+      'raidz2-0 uses only 20 TB of each disk, which leaves a total of 4 TB unused on sde and sdf.',
+      expect.stringMatching(/114.TB only after you rewrite/),
     ]);
   });
 
