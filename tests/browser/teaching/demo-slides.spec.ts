@@ -16,11 +16,11 @@ test('a custom deck shows and prints the chosen steps of the live demo', async (
   await page.goto('/en/presenter/builder/');
   await page.locator('.builder-library li').first().waitFor();
   await button(page, 'Start from the short talk').click();
-  await page.locator('.builder-slides > li', { hasText: '12:10' }).locator('.builder-open').click();
+  await page.locator('.builder-slides > li', { hasText: '12:15' }).locator('.builder-open').click();
   const steps = page.getByRole('group', { name: 'Steps of the demo' });
   await expect(steps.getByRole('checkbox', { checked: true })).toHaveCount(11);
   await steps.getByRole('checkbox').last().uncheck();
-  await expect(page.locator('.builder-slides > [data-selected]')).toContainText('11:04');
+  await expect(page.locator('.builder-slides > [data-selected]')).toContainText('11:08');
   await steps.getByRole('combobox').first().selectOption('Large terminal');
   await expectNoViolations(page);
   await page.setViewportSize({ width: 320, height: 640 });
