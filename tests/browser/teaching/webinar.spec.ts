@@ -124,7 +124,8 @@ test('the clicker steps through a widget in both windows, after a reload and bac
     for (const window of [speaker, audience])
       await expect(current(window).locator('[aria-current=step]')).toHaveText(String(step), PATIENT);
   };
-  for (const step of [1, 2, 3]) await press('PageDown', step);
+  await expect(current(speaker).locator('astro-island[ssr]')).toHaveCount(0, PATIENT);
+  for (const step of [2, 3]) await press('PageDown', step);
   for (const window of [audience, speaker]) {
     await window.reload();
     await expect(current(window).locator('[aria-current=step]')).toHaveText('3', PATIENT);
