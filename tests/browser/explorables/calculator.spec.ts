@@ -33,6 +33,13 @@ for (const { lang, root } of LANGUAGES)
     for (const name of FIELDS) await expect(field(widget, name)).toBeInViewport({ ratio: 1 });
   });
 
+test('typing after a click replaces the value that the field had', async ({ page }) => {
+  const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
+  await field(widget, 'goal').click();
+  await page.keyboard.type('99.95');
+  await expect(field(widget, 'per-year')).toHaveValue(/^4\.38.h$/);
+});
+
 test('each value can be entered, and the one that follows is marked', async ({ page }) => {
   const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
   for (const [name, typed, values, follows] of [

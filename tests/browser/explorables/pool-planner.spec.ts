@@ -25,7 +25,7 @@ test('a RAIDZ2 is widened with larger disks, and gets a special vdev', async ({ 
   await expect(list('Free disks')).toBeInViewport({ ratio: 1 });
 
   await list('Target').getByRole('button', { name: 'Add: Special' }).click();
-  await expect(list('Target')).toContainText('Beside RAIDZ, it can never be removed.');
+  await expect(list('Target')).toContainText('In a pool with RAIDZ, it can never be removed.');
   await expect(headline).toContainText('You need more disks');
   await planner.getByRole('button', { name: 'Add them to the free disks' }).press('Enter');
   await expect(list('Free disks 2').getByLabel('Disks', { exact: true })).toBeFocused();

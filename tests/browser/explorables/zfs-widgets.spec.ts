@@ -244,7 +244,7 @@ test('vdev builder: a special vdev is added, weakened and lost by keyboard', asy
   const widget = await openWidget(page, '/en/tools/vdev-builder/', 'vdev-builder');
   await tabTo(page, widget.getByRole('button', { name: 'Add: Special' }));
   await page.keyboard.press('Enter');
-  await expect(widget).toContainText('a mirror of 3 disks. Beside RAIDZ, it can never be removed.');
+  await expect(widget).toContainText('a mirror of 3 disks. In a pool with RAIDZ, it can never be removed.');
   await widget.getByRole('group', { name: 'Special 2' }).getByLabel('Disks per vdev').selectOption('2');
   await expect(widget).toContainText('raidz and mirror vdevs with different redundancy, 2 vs. 1 (2-way)');
   await expandSection(widget, /^Options/);

@@ -47,6 +47,8 @@ export function TextField(props: Props) {
           aria-invalid={issue ? 'true' : 'false'}
           aria-describedby={describedBy === '' ? undefined : describedBy}
           onInput={(event) => draft.type(event.currentTarget.value)}
+          // Typing replaces the value, as in a spreadsheet.
+          onFocus={(event) => event.currentTarget.select()}
           onBlur={draft.settle}
           onKeyDown={({ key }) => key === 'Enter' && draft.settle()}
         />

@@ -174,7 +174,7 @@ function adviceFor(
   const isShort =
     rule === 'too-few' || (rule === 'redundancy' && count <= poolSurvival(pool.vdevs).guaranteed);
   if (!isShort || pool.free.length <= count) return undefined;
-  return count === 1 ? 'secondDisk' : 'moreDisks';
+  return count === 1 && poolSurvival(pool.vdevs).guaranteed <= 1 ? 'secondDisk' : 'moreDisks';
 }
 
 function moveFeedback(

@@ -29,7 +29,8 @@ it('says where to get free disks when there are none', () => {
 it.each([
   ['raidz1.0-2', 'add tank sdg', 'Drop a second disk on “add”.'],
   ['raidz1.0-2', 'add tank special sdg', 'Drop a second disk on “add”.'],
-  ['raidz2.0-3', 'add tank special mirror sdg sdh', 'Drop another disk on “add”.'],
+  ['raidz2.0-3', 'add tank special mirror sdg sdh', 'Drop more disks on “add”.'],
+  ['raidz2.0-3', 'add tank sdg', 'Drop more disks on “add”.'],
 ])('asks for the missing disk beside %s for "%s"', (vdevs, move, advice) => {
   expect(feedbackOf('en', viewOf({ vdevs }, move)).body).toContain(advice);
 });

@@ -126,7 +126,7 @@ describe('special, log, cache and spare', () => {
     ]);
     expect(answer('raidz1.3.4T special.mirror.2.1T', '', 'raidz1.3.4T')).toEqual([
       IMPOSSIBLE,
-      'mirror-1 cannot be removed. Beside RAIDZ or dRAID, a special vdev is permanent.',
+      'mirror-1 cannot be removed. In a pool with RAIDZ or dRAID, a special vdev is permanent.',
     ]);
     expect(answer('mirror.2.4T special.mirror.2.1T', '', 'mirror.2.4T')).toEqual(['remove mirror-1']);
   });
