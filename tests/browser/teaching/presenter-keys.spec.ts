@@ -146,7 +146,7 @@ test('the short talk starts at its cue, and the speaker can jump, experiment and
   await expect(survivor).toHaveAttribute('data-tone', 'blocked', PATIENT);
   await expect(result).toHaveCount(0);
   await speaker.keyboard.press('PageDown');
-  await expect(speaker.locator('.demo .demo-notice')).toContainText('The demo cannot resume');
+  await expect(speaker.locator('.demo .demo-notice')).toContainText('Turn on zeuge');
   await speaker.getByRole('button', { name: 'Return to demo' }).click();
   await expect(survivor).toHaveAttribute('data-tone', 'healthy');
 

@@ -49,7 +49,7 @@ test('the timetable opens the workshop deck, whose reveals match the notes, with
   await page.goto(address.replace('solo', 'speaker'));
   const current = page.locator('.slide[data-place="current"]');
   await expect(page.locator('.stage-bar')).toBeVisible({ timeout: 30_000 });
-  await expect(current).toHaveId('slide-third-vote');
+  await expect(current).toHaveId('slide-11');
   const unknownPresets = await page
     .locator('[data-presets]')
     .evaluateAll((slides) =>
