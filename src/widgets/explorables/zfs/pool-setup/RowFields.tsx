@@ -88,7 +88,6 @@ function SizeField(props: Props): JSX.Element {
           aria-describedby={draft.issue && `${id}-size-issue`}
           onInput={(event) => draft.type(event.currentTarget.value)}
           onFocus={(event) => event.currentTarget.select()}
-          onFocus={(event) => event.currentTarget.select()}
           onBlur={draft.settle}
           onKeyDown={({ key }) => key === 'Enter' && draft.settle()}
         />
