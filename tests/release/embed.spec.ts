@@ -14,10 +14,9 @@ test('copied code shows the calculator on another site, with its settings and it
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`${nginx}en/tools/availability-calculator/`);
   const widget = page.locator('astro-island:not([ssr]) .widget');
-  const initial = await widget.locator('.calc-result').innerText();
+  const downtime = 'input[id$="-per-year"]';
   await widget.getByRole('textbox').first().fill('99.95');
-  await expect(widget.locator('.calc-result')).not.toHaveText(initial, { useInnerText: true });
-  const result = await widget.locator('.calc-result').innerText();
+  await expect(widget.locator(downtime)).toHaveValue(/^4\.38.h$/);
   await chooseWidgetAction(widget, /embed code|Einbettungscode/);
   await expect(widget.locator('.widget-copied')).not.toBeEmpty();
   const code = await page.evaluate(() => navigator.clipboard.readText());
@@ -26,7 +25,7 @@ test('copied code shows the calculator on another site, with its settings and it
   const complaints = collectPageErrors(page);
   await page.goto(host.origin);
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('.calc-result')).toHaveText(result, { useInnerText: true });
+  await expect(frame.locator(downtime)).toHaveValue(/^4\.38.h$/);
   expect(await page.evaluate(() => scrollY)).toBe(0);
   await page.locator('iframe').scrollIntoViewIfNeeded();
   await expect(frame.locator('.sidebar, header.header')).toHaveCount(0);
