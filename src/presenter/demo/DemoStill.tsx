@@ -58,7 +58,7 @@ export function StillBody({ lang, still: { caption, view, terminal, powerCut } }
 }
 
 /** The script of the steps that lead to the still, with what the speaker says about them. */
-export function StillNotes({ still }: Pick<Props, 'still'>) {
+export function StillNotes({ still }: Props) {
   return (
     <>
       {still.steps.map(({ index, step, actions }) => (

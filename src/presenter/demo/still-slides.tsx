@@ -1,5 +1,5 @@
 /** Replaces each demo slide in the print view with stills of the demo's decisive steps. */
-import { type ComponentProps, render } from 'preact';
+import { render } from 'preact';
 import type { Task } from '../../course/base/task.ts';
 import { playableSteps } from '../../course/demo/recording.ts';
 import { DEMO_ID } from '../../course/exercise/play.ts';
@@ -16,7 +16,7 @@ import { printTexts } from './print-texts.ts';
 import { liveScript, recordedScript } from './script.ts';
 
 const BodyRoot = withErrorBoundary(StillBody);
-const NotesRoot = withErrorBoundary<ComponentProps<typeof StillBody>>(StillNotes);
+const NotesRoot = withErrorBoundary(StillNotes);
 
 async function demoOnSlide(id: string, lang: Lang) {
   if (id === DEMO_SLIDE) {

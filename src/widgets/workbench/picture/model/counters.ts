@@ -107,7 +107,10 @@ function dataCounter(
         around: text('counter.ago', { guest: guest.label, time: '|' }).split('|'),
       },
     ];
-  const ms = unreplicatedMs(world, guest, copies);
+  // A first run on schedule is no risk to warn of, and the replica's own label says that it is under way.
+  const isFirstRun =
+    copies.length > 0 && copies.every(({ state }) => !isBroken(state) && state !== 'disabled');
+  const ms = isFirstRun ? undefined : unreplicatedMs(world, guest, copies);
   if (ms === undefined) return [];
   return [
     {
