@@ -12,8 +12,11 @@ const PAPER = { width: 672, height: 994 };
 
 const SOLUTION = '.check-solution, .lab-answer';
 
-/** Interactive controls, and panes that stay empty without a running cluster. */
-const SCREEN_ONLY = '.button, select, .wb-panes';
+/**
+ * Interactive controls, and panes that stay empty without a running cluster. The calculator's class labels, examples
+ * and units are printed, because they show its values.
+ */
+const SCREEN_ONLY = ':is(.button, select, .wb-panes):not(.calc :is(.ruler-class, .calc-card, .field-unit))';
 
 /** Runs in the page: lists the elements that overflow the paper's right edge or clip their own content. */
 function clippedElements(): string[] {
