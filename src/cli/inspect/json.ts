@@ -9,6 +9,7 @@ import type { Guest } from '../../my-cluster/inventory.ts';
 import { runningGuests } from '../../my-cluster/report/running.ts';
 import type { Outcome, Row } from '../../my-cluster/report/types.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
+import { neverChecked } from '../../my-cluster/sentences/never-checked.ts';
 import { assess, isoDay } from '../../my-cluster/sentences/report-text.ts';
 import { rowText } from '../../my-cluster/sentences/row-text.ts';
 import { myClusterTexts } from '../../my-cluster/sentences/texts.ts';
@@ -78,6 +79,7 @@ export async function* jsonLines(lang: Lang, pasted: Cluster): AsyncGenerator<st
     failures: risk.rows,
   }));
   yield* listLines('notChecked', notChecked, (sentence) => ({ text: sentence }));
+  yield* listLines('neverChecked', neverChecked(text), (label) => ({ text: label }));
   yield* listLines('assumptions', assumedSentences(text, pasted), (sentence) => ({ text: sentence }));
   const failureEntry = (row: Row) => {
     const { title, detail, effects, downtime, loss } = rowText(text, inventory, row);

@@ -6,6 +6,7 @@ import type { Paste } from '../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../my-cluster/sentences/assumed-text.ts';
 import { poolText, rangeText } from '../../my-cluster/sentences/input-text.ts';
 import { guestLabel, guestSummary } from '../../my-cluster/sentences/names.ts';
+import { neverChecked } from '../../my-cluster/sentences/never-checked.ts';
 import {
   assess,
   commandBlocks,
@@ -115,6 +116,7 @@ export async function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): A
   const rows = await simulateRows(text, cluster);
   const { summary, findings, notChecked } = assess(text, cluster, rows);
   yield* ['', `${text('report.verdict')}: ${summary}`];
+  yield `${text('never.title')}: ${neverChecked(text).join('; ')}.`;
   if (findings.length > 0)
     yield* ['', text('report.risks'), ...findings.flatMap((finding) => riskLines(lang, finding))];
   yield* section(text, text('report.notChecked'), notChecked);
