@@ -2,6 +2,8 @@
 
 import { residentVms } from '../../simulator/guests/host-memory.ts';
 import { endGuest } from '../../simulator/guests/lifecycle.ts';
+import { locksOf, releaseLocks } from '../../simulator/os/locks.ts';
+import type { HeldLock } from '../../simulator/os/types.ts';
 import { killUnit, stopUnit } from '../../simulator/os/units.ts';
 import { runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { stopPmxcfs } from '../../simulator/pmxcfs/daemon.ts';
@@ -76,11 +78,22 @@ function signalWorker(shell: Shell, pid: number, signal: number): boolean {
   return true;
 }
 
-/** Signals the service, VM or task worker with this process ID. Returns false if there is none. */
+/** Signals a `zfs send` or `zfs receive`. It loses its locks, and ends when it notices that. */
+function signalTransfer({ runtime: { ctx }, environment }: Shell, pid: number, signal: number): boolean {
+  const { host, container } = environment;
+  const isTransfer = ({ command }: HeldLock) => command !== undefined;
+  if (container || !locksOf(ctx.world, host).some((lock) => lock.pid === pid && isTransfer(lock)))
+    return false;
+  if ([SIGHUP, SIGINT, SIGKILL, SIGTERM].includes(signal)) releaseLocks(ctx.world, host, pid, isTransfer);
+  else if (signal !== 0) throw new NotSimulated(`-${signal} for a transfer`);
+  return true;
+}
+
+/** Signals the service, VM, transfer or task worker with this process ID. Returns false if there is none. */
 function signalSystemProcess(shell: Shell, pid: number, signal: number): boolean {
   const { ctx } = shell.runtime;
   const { host } = shell.environment;
-  if (signalVm(shell, pid, signal)) return true;
+  if (signalVm(shell, pid, signal) || signalTransfer(shell, pid, signal)) return true;
   const unit = Object.values(ctx.world.os[host]?.units ?? {}).find((candidate) => candidate.pid === pid);
   if (!unit && runningPmxcfs(ctx.world, host)?.process.pid === pid) {
     if ([SIGINT, SIGTERM, SIGKILL].includes(signal)) stopPmxcfs(ctx, host, signal !== SIGKILL);

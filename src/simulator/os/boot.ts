@@ -129,5 +129,6 @@ export function losePower(ctx: Context<OsWorld>, host: string): void {
   unmountAll(ctx, host);
   os.boot = 'off';
   delete os.bootProblem;
+  delete os.locks;
   dropAllProcesses(os, ctx.nowMs);
 }

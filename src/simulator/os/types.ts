@@ -42,6 +42,18 @@ export interface BindMount {
 /** Lower-case keyword of sshd_config → its effective values. */
 export type SshdSettings = Readonly<Record<string, readonly string[]>>;
 
+/** A lock that a process holds (see locks.ts). */
+export interface HeldLock {
+  /** The path of a lock file, or the name of a ZFS object (see zfs/dataset/in-transfer.ts). */
+  readonly name: string;
+  readonly pid: number;
+  readonly sinceMs: number;
+  /** The command line that `ps` shows for a process that is no task worker. */
+  readonly command?: string;
+  /** The tag under which `zfs holds` lists it. */
+  readonly tag?: string;
+}
+
 export interface OsHost {
   /** The kernel's host name: read from /etc/hostname at boot, and changeable at run time. */
   hostname: string;
@@ -58,6 +70,8 @@ export interface OsHost {
   zfsRoot?: { readonly poolGuid: string; readonly parameters: Readonly<Record<string, number>> };
   nextPid: number;
   units: Record<string, UnitState>;
+  /** The locks that running processes hold; absent = none. */
+  locks?: readonly HeldLock[];
   /**
    * Files by absolute path, except `/etc/pve`, which belongs to pmxcfs. Change them only through `placeFile` and
    * `dropFile`, which track the space used.

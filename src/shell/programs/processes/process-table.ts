@@ -1,6 +1,7 @@
 /** A host's process table: init, services and their workers, login shells, background jobs, tasks and VMs. */
 
 import { residentVms } from '../../../simulator/guests/host-memory.ts';
+import { locksOf } from '../../../simulator/os/locks.ts';
 import type { UnitState } from '../../../simulator/os/types.ts';
 import { unitDefinition } from '../../../simulator/os/unit-table.ts';
 import { unitState } from '../../../simulator/os/units.ts';
@@ -140,20 +141,40 @@ function ownTerminal(process: Process): string {
   return loginsOf(process).find(({ session }) => session.id === process.session.id)?.terminal ?? '?';
 }
 
+/** The running `zfs send` and `zfs receive` commands, including those of replication and migration. */
+function transferProcesses({ ctx, host }: Process): ProcessView[] {
+  const byPid = new Map<number, ProcessView>();
+  for (const { pid, command, sinceMs } of locksOf(ctx.world, host)) {
+    if (command === undefined) continue;
+    const usage = { cpuMs: 0, residentBytes: TOOL_BYTES, state: 'S' };
+    byPid.set(pid, { ...common, ...usage, pid, startedAtMs: sinceMs, name: 'zfs', command });
+  }
+  return [...byPid.values()];
+}
+
+/** The terminal's jobs, without the stages of their pipelines that are listed as transfers. */
 function jobProcesses(process: Process): ProcessView[] {
+  if (process.host !== process.session.host) return [];
   const terminal = ownTerminal(process);
-  return process.jobs().map(({ pid, source, isStopped }) => ({
-    ...common,
-    terminal,
-    pid,
-    parentPid: process.session.pid,
-    startedAtMs: process.ctx.nowMs,
-    name: source.split(/\s/)[0]?.split('/').at(-1) ?? source,
-    command: source,
-    cpuMs: 0,
-    residentBytes: TOOL_BYTES,
-    state: isStopped ? 'T' : 'S',
-  }));
+  const transfers = transferProcesses(process);
+  const isOther = (stage: string) => !transfers.some(({ command }) => stage.startsWith(command));
+  const jobs = process
+    .jobs()
+    .map((job) => ({ ...job, source: job.source.split(' | ').filter(isOther).join(' | ') }));
+  return jobs
+    .filter(({ source }) => source !== '')
+    .map(({ pid, source, isStopped }) => ({
+      ...common,
+      terminal,
+      pid,
+      parentPid: process.session.pid,
+      startedAtMs: process.ctx.nowMs,
+      name: source.split(/\s/)[0]?.split('/').at(-1) ?? source,
+      command: source,
+      cpuMs: 0,
+      residentBytes: TOOL_BYTES,
+      state: isStopped ? 'T' : 'S',
+    }));
 }
 
 /** Returns the worker processes of running Proxmox VE tasks. Each is named after its task id (UPID). */
@@ -209,6 +230,7 @@ export function processTable(process: Process, command: string): ProcessView[] {
     ...manualPmxcfs(process),
     ...shellProcesses(process),
     ...jobProcesses(process),
+    ...transferProcesses(process),
     ...taskProcesses(process),
     ...vmProcesses(process),
   ];

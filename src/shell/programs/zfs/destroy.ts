@@ -10,7 +10,7 @@ import {
 import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import { reclaimedBytes } from '../../../simulator/zfs/dataset/reclaim.ts';
 import type { DatasetRefusal } from '../../../simulator/zfs/dataset/refusal.ts';
-import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
+import { destroyRefusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
 import { nicebytes } from '../../../simulator/zfs/texts/nicenum.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
 import type { DatasetHandle } from '../../../simulator/zfs/views/dataset-handle.ts';
@@ -89,9 +89,6 @@ function failWith(call: Invocation, what: string, refusal: DatasetRefusal, type:
   };
   if (refusal.rule === 'destroy.children') return listed('children', '-r', refusal.names);
   if (refusal.rule === 'destroy.clones') return listed('dependent clones', '-R', refusal.names);
-  if (refusal.rule === 'snapshot.held') {
-    return call.fail(`cannot destroy snapshot ${refusal.name}: ${refusalText(refusal)}`);
-  }
   if (refusal.rule === 'dataset.is-pool') {
     call.err(`cannot destroy '${what}': operation does not apply to pools`);
     call.err(`use 'zfs destroy -r ${what}' to destroy all datasets in the pool`);
@@ -100,7 +97,7 @@ function failWith(call: Invocation, what: string, refusal: DatasetRefusal, type:
   if (refusal.rule === 'mount.busy') {
     return call.fail(`cannot unmount '${refusal.mountpoint}': pool or dataset is busy`);
   }
-  return call.fail(`cannot destroy '${what}': ${refusalText(refusal)}`);
+  return call.fail(destroyRefusalText(what, refusal));
 }
 
 function destroyListed(call: Invocation, given: ParsedArgs, name: string): number {
@@ -127,7 +124,7 @@ function destroy(call: Invocation): number {
   if (name.includes('#')) return destroyOneBookmark(call, given, name);
   const { pool, type } = openDatasetOrExit(call, name, given.has('d') ? ['snapshot'] : DATASETS);
   const reach: DestroyScope = given.has('R') ? 'clones' : given.has('r') ? 'children' : 'alone';
-  const refusal = destroyRefusal(pool, name, reach);
+  const refusal = destroyRefusal(call.ctx, call.host, pool, name, reach);
   if (refusal) failWith(call, name, refusal.refusal, type);
   const doomed = destroyTargets(pool, name, reach);
   report(call, given, pool, doomed, false);

@@ -1,6 +1,7 @@
 /** `zfs hold`, `holds`, `release`. */
 import { asctimeText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { dropDeferred } from '../../../simulator/zfs/dataset/destroy.ts';
+import { holdsOn } from '../../../simulator/zfs/dataset/in-transfer.ts';
 import { subtree } from '../../../simulator/zfs/dataset/lookup.ts';
 import { holdSnapshot, releaseSnapshot } from '../../../simulator/zfs/dataset/snapshot.ts';
 import { refusalText } from '../../../simulator/zfs/texts/dataset-refusal.ts';
@@ -78,7 +79,11 @@ function holdTime(call: Invocation, atMs: number): string {
 function listHolds(call: Invocation, found: readonly DatasetHandle[], isBare: boolean): number {
   const rows = found.flatMap((named) =>
     named.type === 'snapshot'
-      ? Object.entries(named.snapshot.holds).map(([tag, atMs]) => [named.name, tag, holdTime(call, atMs)])
+      ? holdsOn(call.ctx.world, call.host, named.pool, named.name).map(([tag, atMs]) => [
+          named.name,
+          tag,
+          holdTime(call, atMs),
+        ])
       : [],
   );
   if (isBare) {
@@ -101,7 +106,11 @@ function showHolds(call: Invocation): number {
   if (only !== undefined) call.err(`'${only}' is not a snapshot`);
   const names = given.operands.filter((name) => name.includes('@'));
   if (names.length > 0) {
-    const { found } = walkDatasets(call, names, { types: ['snapshot'], isRecursive: false });
+    const meant = names.flatMap((name) => {
+      const below = targetSnapshots(call, name, given.has('r'));
+      return below.length > 0 ? below : [name];
+    });
+    const { found } = walkDatasets(call, meant, { types: ['snapshot'], isRecursive: false });
     if (found.length > 0) return listHolds(call, found, given.has('H'));
   }
   if (!given.has('H')) call.out('NAME  TAG  TIMESTAMP\n');

@@ -1,15 +1,35 @@
 /** `zfs receive`. */
+
+import { appendContent, byteLength } from '../../../simulator/os/files/content.ts';
+import { releaseLocks } from '../../../simulator/os/locks.ts';
+import { nextTick, type StreamTransfer } from '../../../simulator/storage/transfer.ts';
+import { zfsLockName } from '../../../simulator/zfs/dataset/in-transfer.ts';
 import { isValidFor } from '../../../simulator/zfs/dataset/property-scope.ts';
 import { type ReceiveRequest, receiveStream } from '../../../simulator/zfs/stream/receive.ts';
 import { abortReceive } from '../../../simulator/zfs/stream/resume.ts';
 import { receivedText, receiveRefusalLines } from '../../../simulator/zfs/texts/receive.ts';
-import type { ProgramRun } from '../../types.ts';
+import { limitedText } from '../../limits.ts';
+import type { ProgramStateOf } from '../../program-state.ts';
+import type { ProgramRun, Resume, Wait } from '../../types.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
 import { logHistory } from '../openzfs/history.ts';
 import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { FILESYSTEM_OR_VOLUME, findDatasetOrReport } from './open-dataset.ts';
 import { type Assignments, addAssignment, addExclusion } from './property-arguments.ts';
 import { storedValues } from './stored-values.ts';
+import { beginTransfer, isKilled, isLong, TERMINATED, type TransferProcess, transferOf } from './transfer.ts';
+
+declare module '../../program-state.ts' {
+  interface ProgramStateMap {
+    /** A receive in progress, with what it has read. It has an `owner` once the stream has proved long. */
+    'zfs.receive': {
+      stream: string;
+      readonly startedAtMs: number;
+      isEnded: boolean;
+      owner?: TransferProcess;
+    };
+  }
+}
 
 function abort(call: Invocation, name: string): number {
   const named = findDatasetOrReport(call, name, FILESYSTEM_OR_VOLUME);
@@ -49,12 +69,57 @@ function requestOf(call: Invocation, given: ParsedArgs, target: string, props: P
   };
 }
 
+/**
+ * Reads the stream. A long one is checked by its beginning, so that a refusal comes at once, and its destination is
+ * busy until it has arrived. Returns undefined if the process was killed meanwhile.
+ */
+function* awaitStream(
+  call: Invocation,
+  request: ReceiveRequest,
+): Generator<Wait, string | undefined, Resume> {
+  const { ctx, host, process } = call;
+  const state = process.ensureState('zfs.receive', () => ({
+    kind: 'zfs.receive',
+    stream: '',
+    startedAtMs: ctx.nowMs,
+    isEnded: false,
+  }));
+  try {
+    while (!state.isEnded || (state.owner && nextTick(arrivalOf(state), ctx.nowMs).ms > 0)) {
+      if (state.isEnded) yield { for: 'time', ms: nextTick(arrivalOf(state), ctx.nowMs).ms };
+      else {
+        const more = yield* process.readSome();
+        state.isEnded = more === null;
+        state.stream = limitedText(appendContent(state.stream, more ?? ''));
+      }
+      if (state.owner && isKilled(call, state.owner)) return undefined;
+      if (state.owner || !isLong(byteLength(state.stream))) continue;
+      const { received, refusal, pool } = receiveStream(ctx, host, state.stream, {
+        ...request,
+        isDryRun: true,
+      });
+      const first = received[0]?.destination.split('@', 1)[0];
+      if (refusal && first === undefined && request.below !== 'd') break;
+      state.owner = beginTransfer(call, pool ? [zfsLockName(pool, first ?? request.target)] : []);
+    }
+    return state.stream;
+  } finally {
+    if (state.owner) releaseLocks(ctx.world, host, state.owner.pid);
+    process.discardState();
+  }
+}
+
+function arrivalOf({ stream, startedAtMs }: ProgramStateOf<'zfs.receive'>): StreamTransfer {
+  return transferOf(byteLength(stream), startedAtMs);
+}
+
 function* takeStream(call: Invocation, given: ParsedArgs, target: string, props: Properties): ProgramRun {
   if (!call.process.hasPipedInput) {
     call.fail('Error: Backup stream can not be read from a terminal.\nYou must redirect standard input.');
   }
   const request = requestOf(call, given, target, props);
-  const stream = yield* call.process.readAll();
+  const stream = yield* awaitStream(call, request);
+  if (stream === undefined) return TERMINATED;
   const { received, refusal, pool } = receiveStream(call.ctx, call.host, stream, request);
   if (given.has('v')) for (const one of received) call.out(receivedText(one, request.isDryRun));
   if (pool && received.length > 0 && !request.isDryRun) logHistory(call, pool);

@@ -1,8 +1,10 @@
 /** The three modes of `zfs send`: a single stream, a package of streams, and resuming an interrupted stream. */
+import { zfsLockName } from '../../../simulator/zfs/dataset/in-transfer.ts';
 import { importedPools } from '../../../simulator/zfs/pool-state.ts';
 import { encodeRecords } from '../../../simulator/zfs/stream/encode.ts';
 import { type PackageRequest, planPackage } from '../../../simulator/zfs/stream/package.ts';
 import { readToken } from '../../../simulator/zfs/stream/read-token.ts';
+import type { PackageRecord } from '../../../simulator/zfs/stream/records.ts';
 import { resolveResumeToken } from '../../../simulator/zfs/stream/resume.ts';
 import {
   estimateStreamBytes,
@@ -14,7 +16,6 @@ import type { SendRefusal } from '../../../simulator/zfs/stream/send-refusal.ts'
 import { resumeRefusalText, tokenLines, tokenProblemText } from '../../../simulator/zfs/texts/resume.ts';
 import {
   packageWarningLines,
-  progressHeading,
   sendRefusalLines,
   streamLine,
   totalLine,
@@ -30,6 +31,7 @@ import {
   lookUpDataset,
   openDatasetOrExit,
 } from './open-dataset.ts';
+import type { Outgoing, StreamPart } from './transfer.ts';
 
 /** A stream to send, with the name of its incremental source for verbose output. */
 interface StreamToSend {
@@ -71,11 +73,37 @@ function printSizes(
   printVerbose(call, given, totalLine(total, isParsable));
 }
 
-function emit(call: Invocation, given: ParsedArgs, pool: Pool, { job }: StreamToSend): void {
-  if (given.has('v') && !given.has('P')) call.process.err(progressHeading(job.name));
-  const { stream, refusal } = sendSnapshot(call.ctx, call.host, pool, job);
-  call.out(stream);
-  if (refusal) failSend(call, refusal);
+/** The output of a dry run. */
+const NOTHING: Outgoing = { parts: [], locks: [], isTagged: false, errors: [], exitCode: 0 };
+
+/** Generates the streams, as a package if there is a `head`. They end at the first one that is refused. */
+function outgoingOf(
+  call: Invocation,
+  given: ParsedArgs,
+  pool: Pool,
+  streams: readonly StreamToSend[],
+  head?: PackageRecord,
+): Outgoing {
+  if (given.has('n')) return NOTHING;
+  const isTagged = given.has('R') || given.has('I');
+  const sources = isTagged ? streams.flatMap(({ job }) => sourceSnapshot(pool, job)) : [];
+  const locks = [...sources, ...streams.map(({ job }) => job.name)].map((name) => zfsLockName(pool, name));
+  const parts: StreamPart[] = head ? [{ content: encodeRecords([head]) }] : [];
+  const showsProgress = given.has('v') && !given.has('P');
+  for (const { job } of streams) {
+    const { stream, refusal } = sendSnapshot(call.ctx, call.host, pool, job);
+    parts.push({ content: stream, ...(showsProgress ? { snapshot: job.name } : {}) });
+    if (refusal) return { parts, locks, isTagged, errors: sendRefusalLines(refusal), exitCode: 1 };
+  }
+  if (head) parts.push({ content: encodeRecords([{ kind: 'package-end' }]) });
+  return { ...NOTHING, parts, locks, isTagged };
+}
+
+/** The full name of the snapshot at which an incremental stream begins, if it belongs to the same dataset. */
+function sourceSnapshot(pool: Pool, { name, source }: SendJob): readonly string[] {
+  const [dataset = ''] = name.split('@');
+  const found = pool.content.datasets[dataset]?.snapshots.find(({ guid }) => guid === source?.guid);
+  return found ? [`${dataset}@${found.name}`] : [];
 }
 
 /** The full name of the `-i` source, whose dataset part may be omitted on the command line. */
@@ -149,7 +177,7 @@ function packageRequest(given: ParsedArgs, dataset: string, toSnapshot: string):
 }
 
 /** Sends one snapshot, or the current state of a file system or volume. */
-export function sendSingle(call: Invocation, given: ParsedArgs, name: string): number {
+export function sendSingle(call: Invocation, given: ParsedArgs, name: string): Outgoing {
   const to = openDatasetOrExit(call, name, DATASETS);
   if (to.pool.onDisk) syncPool(call.ctx, to.pool);
   const from = sourceName(call, given, name);
@@ -162,11 +190,7 @@ export function sendSingle(call: Invocation, given: ParsedArgs, name: string): n
   const head = hasHead ? planPackage(to.pool, packageRequest(given, dataset, snapshot)) : undefined;
   if (head?.ok === false) failSend(call, head.refusal);
   printSizes(call, given, to.pool, [outgoing]);
-  if (given.has('n')) return 0;
-  if (head?.ok === true) call.out(encodeRecords([head.plan.head]));
-  emit(call, given, to.pool, outgoing);
-  if (head) call.out(encodeRecords([{ kind: 'package-end' }]));
-  return 0;
+  return outgoingOf(call, given, to.pool, [outgoing], head?.plan.head);
 }
 
 /** Checks that the incremental source is a snapshot of the dataset being sent. */
@@ -182,7 +206,7 @@ function checkPackageSource(call: Invocation, given: ParsedArgs, dataset: string
 }
 
 /** Sends a package of streams (`-R` or `-I`). */
-export function sendPackage(call: Invocation, given: ParsedArgs, name: string): number {
+export function sendPackage(call: Invocation, given: ParsedArgs, name: string): Outgoing {
   const at = name.indexOf('@');
   if (at < 0) call.fail('Error: Unsupported flag with filesystem or bookmark.');
   const [dataset, snapshot] = [name.slice(0, at), name.slice(at + 1)];
@@ -198,16 +222,14 @@ export function sendPackage(call: Invocation, given: ParsedArgs, name: string): 
   });
   for (const line of warnings.flatMap(packageWarningLines)) call.err(line);
   printSizes(call, given, pool, outgoing);
-  if (!given.has('n')) {
-    call.out(encodeRecords([head]));
-    for (const one of outgoing) emit(call, given, pool, one);
-    call.out(encodeRecords([{ kind: 'package-end' }]));
-  }
-  return warnings.length > 0 ? 1 : 0;
+  return {
+    ...outgoingOf(call, given, pool, outgoing, head),
+    ...(warnings.length > 0 ? { exitCode: 1 } : {}),
+  };
 }
 
 /** Resumes an interrupted send from a token (`-t`). */
-export function resumeSend(call: Invocation, given: ParsedArgs, text: string): number {
+export function resumeSend(call: Invocation, given: ParsedArgs, text: string): Outgoing {
   const read = readToken(text);
   if (!read.ok) return call.fail(`cannot resume send: ${tokenProblemText(read.problem)}`);
   if (given.has('v')) for (const line of tokenLines(read.token)) printVerbose(call, given, `${line}\n`);
@@ -216,6 +238,5 @@ export function resumeSend(call: Invocation, given: ParsedArgs, text: string): n
   const { pool, job, source } = found.resumed;
   const outgoing = { job, ...(source === undefined ? {} : { source }) };
   printSizes(call, given, pool, [outgoing], read.token.bytes);
-  if (!given.has('n')) emit(call, given, pool, outgoing);
-  return 0;
+  return outgoingOf(call, given, pool, [outgoing]);
 }

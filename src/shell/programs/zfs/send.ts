@@ -6,6 +6,7 @@ import type { Invocation, ParsedArgs } from '../openzfs/invocation.ts';
 import { failUnsimulated } from '../openzfs/unsimulated.ts';
 import { DATASETS, openDatasetOrExit } from './open-dataset.ts';
 import { resumeSend, sendPackage, sendSingle } from './send-streams.ts';
+import { type Outgoing, transmit } from './transfer.ts';
 
 const LONG = [
   ['replicate', 'R'],
@@ -83,7 +84,7 @@ function checkOutput(call: Invocation, given: ParsedArgs): void {
   call.fail('Error: Stream can not be written to a terminal.\nYou must redirect standard output.');
 }
 
-function send(call: Invocation): number {
+function send(call: Invocation): Outgoing {
   const given = readOptions(call);
   checkOperands(call, given);
   const [name = ''] = given.operands;
@@ -117,7 +118,7 @@ export const sendCommand: Subcommand = {
     ),
   },
   operands: ['snapshot'],
-  run: (call) => syncProgram(() => send(call)),
+  run: (call) => transmit(call, () => send(call)),
 };
 
 function redact(call: Invocation): number {

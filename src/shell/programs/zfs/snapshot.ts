@@ -97,6 +97,8 @@ function rollback(call: Invocation): number {
       for (const clone of refusal.names) call.err(clone);
       call.end(1);
     }
+    if (refusal.rule === 'dataset.busy' && refusal.name.includes('@'))
+      call.fail(`cannot destroy '${refusal.name}': ${refusalText(refusal)}`);
     call.fail(`cannot rollback '${name.split('@')[0]}': ${refusalText(refusal)}`);
   }
   logHistory(call, pool);

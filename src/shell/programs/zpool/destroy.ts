@@ -1,4 +1,5 @@
 /** `zpool destroy` and `zpool export`. */
+import { isPoolInTransfer } from '../../../simulator/zfs/dataset/in-transfer.ts';
 import { mountPool, unmountDataset } from '../../../simulator/zfs/dataset/mount.ts';
 import { destroyPool as endPool, exportPool } from '../../../simulator/zfs/pool/export.ts';
 import type { Pool } from '../../../simulator/zfs/types.ts';
@@ -18,10 +19,12 @@ function unmountAll(call: Invocation, pool: Pool, isForced: boolean): boolean {
   return false;
 }
 
-/** Reports a pool that a running guest holds open; `-f` does not override this. */
+/** Reports a pool that a running guest or transfer holds open; `-f` does not override this. */
 function reportIfOpen(call: Invocation, pool: Pool, verb: string): boolean {
   const isOpen =
-    !pool.isSuspended && datasetsUsedByGuests(call).some((name) => name.startsWith(`${pool.name}/`));
+    !pool.isSuspended &&
+    (isPoolInTransfer(call.ctx.world, call.host, pool) ||
+      datasetsUsedByGuests(call).some((name) => name.startsWith(`${pool.name}/`)));
   if (isOpen) call.err(`cannot ${verb} '${pool.name}': pool is busy`);
   return isOpen;
 }

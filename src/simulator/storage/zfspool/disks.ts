@@ -10,7 +10,7 @@ import { destroyDataset } from '../../zfs/dataset/destroy.ts';
 import { setProperty } from '../../zfs/dataset/set.ts';
 import { takeSnapshots } from '../../zfs/dataset/snapshot.ts';
 import { stopWriting } from '../../zfs/guest-workload.ts';
-import { refusalText } from '../../zfs/texts/dataset-refusal.ts';
+import { destroyRefusalText, refusalText } from '../../zfs/texts/dataset-refusal.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import {
   BASE_SNAPSHOT,
@@ -59,8 +59,7 @@ const free: DiskPlugin['free'] = (ctx, host, volume) => {
   stopWriting(ctx, host, dataset);
   const gone = destroyDataset(ctx, host, pool, dataset, 'children');
   if (gone.ok) return { ok: true, value: volume.id };
-  const what = gone.refusal.rule === 'snapshot.held' ? `snapshot ${gone.refusal.name}` : `'${dataset}'`;
-  return zfsError(`cannot destroy ${what}: ${refusalText(gone.refusal)}`);
+  return zfsError(destroyRefusalText(dataset, gone.refusal));
 };
 
 const resize: DiskPlugin['resize'] = (ctx, host, volume, sizeBytes) => {

@@ -2,7 +2,8 @@
 import type { ZfsContext } from '../pool-state.ts';
 import { changeContentNow } from '../txg.ts';
 import type { Pool } from '../types.ts';
-import { clonesOf, datasetNamed, poolRefusal, snapshotOf, subtree } from './lookup.ts';
+import { busyRefusal, isInTransfer } from './in-transfer.ts';
+import { clonesOf, datasetNamed, poolRefusal, subtree } from './lookup.ts';
 import { type BusyCheck, unmountDataset } from './mount.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
 import { changeDataset, changeSnapshot } from './snapshot.ts';
@@ -42,12 +43,10 @@ export function destroyTargets(pool: Pool, name: string, scope: DestroyScope): r
   return [...new Set([...clones, ...own])];
 }
 
-function heldAmong(pool: Pool, names: readonly string[]): string | undefined {
-  return names.find((name) => Object.keys(snapshotOf(pool, name)?.holds ?? {}).length > 0);
-}
-
 /** Returns the reason why the dataset cannot be destroyed, if there is one. */
 export function destroyRefusal(
+  { world }: ZfsContext,
+  host: string,
   pool: Pool,
   name: string,
   scope: DestroyScope,
@@ -59,8 +58,8 @@ export function destroyRefusal(
   if (scope === 'alone' && below.length > 0) return refuse({ rule: 'destroy.children', names: below });
   const clones = clonesOutside(pool, [...below, name]);
   if (scope === 'children' && clones.length > 0) return refuse({ rule: 'destroy.clones', names: clones });
-  const held = heldAmong(pool, destroyTargets(pool, name, scope));
-  return held === undefined ? undefined : refuse({ rule: 'snapshot.held', name: held });
+  const busy = busyRefusal(world, host, pool, destroyTargets(pool, name, scope));
+  return busy && refuse(busy);
 }
 
 /** Removes the named datasets and snapshots in one transaction group. */
@@ -98,7 +97,7 @@ export function destroyDataset(
   scope: DestroyScope,
   isBusy?: BusyCheck,
 ): DatasetResult {
-  const refusal = destroyRefusal(pool, name, scope);
+  const refusal = destroyRefusal(ctx, host, pool, name, scope);
   if (refusal) return refusal;
   const targets = destroyTargets(pool, name, scope);
   for (const victim of targets) {
@@ -127,13 +126,14 @@ export function destroySnapshots(
   const refusal = poolRefusal(pool);
   if (refusal) return refuse(refusal);
   const clones = names.flatMap((name) => clonesOf(pool, name));
-  const held = heldAmong(pool, names);
-  if (isDeferred && (clones.length > 0 || held !== undefined)) {
+  const busy = busyRefusal(ctx.world, host, pool, names);
+  const isSent = names.some((name) => isInTransfer(ctx.world, host, pool, name));
+  if (isDeferred && !isSent && (clones.length > 0 || busy)) {
     for (const name of names) changeSnapshot(ctx, host, pool, name, (old) => ({ ...old, isDeferred: true }));
     dropDeferred(ctx, host, pool);
     return DONE;
   }
-  if (held !== undefined) return refuse({ rule: 'snapshot.held', name: held });
+  if (busy) return refuse(busy);
   if (clones.length > 0 && !withClones) return refuse({ rule: 'destroy.clones', names: clones });
   removeAll(
     ctx,

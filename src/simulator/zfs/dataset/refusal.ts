@@ -15,6 +15,8 @@ export type DatasetRefusal =
   | { readonly rule: 'destroy.children'; readonly names: readonly string[] }
   | { readonly rule: 'destroy.clones'; readonly names: readonly string[] }
   | { readonly rule: 'snapshot.held'; readonly name: string }
+  /** A dataset or snapshot is being sent or received. */
+  | { readonly rule: 'dataset.busy'; readonly name: string }
   | { readonly rule: 'snapshot.none-found' }
   | { readonly rule: 'rollback.newer'; readonly names: readonly string[] }
   | { readonly rule: 'rollback.clones'; readonly names: readonly string[] }

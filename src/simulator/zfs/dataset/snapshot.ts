@@ -8,6 +8,7 @@ import { changeContentNow, syncPool } from '../txg.ts';
 import type { Pool } from '../types.ts';
 import { sizeProperty } from './effective.ts';
 import { bytesLeft } from './free-space.ts';
+import { busyRefusal } from './in-transfer.ts';
 import { clonesOf, datasetNamed, poolRefusal, snapshotOf } from './lookup.ts';
 import { type DatasetResult, DONE, refuse } from './refusal.ts';
 
@@ -115,6 +116,8 @@ export function rollBack(
   if (newer.length > 0 && !destroysNewer) return refuse({ rule: 'rollback.newer', names: newer });
   const clones = newer.filter((each) => each.includes('@')).flatMap((each) => clonesOf(pool, each));
   if (clones.length > 0) return refuse({ rule: 'rollback.clones', names: clones });
+  const busy = busyRefusal(ctx.world, host, pool, [...newer, name]);
+  if (busy) return refuse({ rule: 'dataset.busy', name: busy.name });
   const kept = dataset.snapshots.slice(0, dataset.snapshots.indexOf(snapshot) + 1);
   changeDataset(ctx, host, pool, name, (old) => ({
     ...old,

@@ -1,6 +1,8 @@
 /** Validates and plans a receive, with the checks of `zfs_receive_one()` and the kernel in their original order. */
+
 import type { ObjectTree } from '../blocks/types.ts';
 import { isLocked } from '../dataset/encryption-state.ts';
+import { busyRefusal, isInTransfer } from '../dataset/in-transfer.ts';
 import { clonesOf, poolRefusal } from '../dataset/lookup.ts';
 import { parentName } from '../dataset/names.ts';
 import { emptyFileTree } from '../dataset/tree-change.ts';
@@ -140,12 +142,14 @@ function planOverwrite(receive: ReceiveContext, pool: Pool, existing: Dataset): 
 }
 
 /** The first of these snapshots with a hold or a clone, which a forced receive cannot destroy. */
-function heldAmong(pool: Pool, dataset: string, given: readonly Snapshot[]): string | undefined {
+function heldAmong(
+  { ctx, host, dataset }: ReceiveContext,
+  pool: Pool,
+  given: readonly Snapshot[],
+): string | undefined {
   return given
-    .filter(({ holds, name }) => {
-      return Object.keys(holds).length > 0 || clonesOf(pool, `${dataset}@${name}`).length > 0;
-    })
-    .map(({ name }) => `${dataset}@${name}`)[0];
+    .map(({ name }) => `${dataset}@${name}`)
+    .find((name) => busyRefusal(ctx.world, host, pool, [name]) || clonesOf(pool, name).length > 0);
 }
 
 function planIncremental(receive: ReceiveContext, pool: Pool, existing: Dataset): ReceivePlanResult {
@@ -169,7 +173,7 @@ function planIncremental(receive: ReceiveContext, pool: Pool, existing: Dataset)
     return refused({ rule: 'receive.other-key', stage });
   }
   const kept = flags.isForced ? existing.snapshots.slice(0, at + 1) : existing.snapshots;
-  const held = flags.isForced ? heldAmong(pool, dataset, existing.snapshots.slice(at + 1)) : undefined;
+  const held = flags.isForced ? heldAmong(receive, pool, existing.snapshots.slice(at + 1)) : undefined;
   if (held !== undefined) return refused({ rule: 'receive.busy', name: held, stage });
   const base = flags.isForced ? from.tree : last.tree;
   return { ok: true, plan: { pool, dataset, snapshot, isNew: false, base, kept } };
@@ -202,6 +206,10 @@ export function planReceive(
   const receive = { ctx, host, begin, dataset, snapshot, flags, stage: stageOf(begin) };
   const pool = poolOf(receive);
   const existing = pool?.content.datasets[dataset];
+  if (pool && isInTransfer(ctx.world, host, pool, dataset)) {
+    const rule = existing ? 'receive.partial' : 'receive.exists';
+    return refused({ rule, name: dataset, stage: receive.stage });
+  }
   if (!pool || !existing) return planNew(receive, pool);
   const known = existing.snapshots.find(({ guid }) => guid === begin.toGuid);
   if (known && flags.isInPackage) return { ok: true, known: `${dataset}@${known.name}` };

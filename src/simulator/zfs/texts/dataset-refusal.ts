@@ -35,6 +35,13 @@ export function valueProblemText(problem: ValueProblem): string {
   }
 }
 
+/** The message for a refused destruction of `name`. It names the snapshot or descendant that is in the way. */
+export function destroyRefusalText(name: string, refusal: DatasetRefusal): string {
+  const what = refusal.rule === 'snapshot.held' || refusal.rule === 'dataset.busy' ? refusal.name : undefined;
+  const subject = what?.includes('@') ? `snapshot ${what}` : `'${what ?? name}'`;
+  return `cannot destroy ${subject}: ${refusalText(refusal)}`;
+}
+
 /** Returns the reason that follows the colon in a one-line error message, such as "out of space". */
 export function refusalText(refusal: DatasetRefusal | SetRefusal): string {
   switch (refusal.rule) {
@@ -58,6 +65,8 @@ export function refusalText(refusal: DatasetRefusal | SetRefusal): string {
       return 'New dataset name cannot be a descendant of current dataset name';
     case 'snapshot.held':
       return `it's being held. Run 'zfs holds -r ${refusal.name}' to see holders.`;
+    case 'dataset.busy':
+      return 'dataset is busy';
     case 'destroy.clones':
       return 'snapshot has dependent clones';
     case 'promote.no-clone':
