@@ -9,6 +9,7 @@ export interface Column {
   readonly name: string;
   readonly heading: string;
   readonly isRight: boolean;
+  readonly isHeadingRight: boolean;
   readonly width: number;
   /** The values always fit the initial width, so the column does not grow. */
   readonly isFixed: boolean;
@@ -18,6 +19,7 @@ interface PropertyDescription {
   readonly name: string;
   readonly header: string;
   readonly type: 'number' | 'text' | 'index';
+  readonly values: string;
   readonly words?: readonly string[];
   readonly isFlexible?: boolean;
 }
@@ -30,21 +32,30 @@ function minWidth({ header, type, words }: PropertyDescription): number {
   return Math.max(header.length, ...(type === 'index' ? (words ?? []).map((word) => word.length) : []));
 }
 
-/** The column of a native property. */
+/** The column of a native property. Numbers are aligned to the right, except for dates. */
 export function nativeColumn(property: PropertyDescription): Column {
-  const { name, header, type } = property;
+  const { name, header, type, values } = property;
+  const isRight = type === 'number' && values !== '<date>';
   return {
     name,
     heading: header,
-    isRight: type === 'number',
+    isRight,
+    isHeadingRight: isRight,
     width: minWidth(property),
     isFixed: type === 'index' || (type === 'number' && property.isFlexible !== true),
   };
 }
 
-/** The column of a non-native property, such as a user property. */
+/** The column of a non-native property, such as a user property. Its heading is always aligned to the left. */
 export function customColumn(name: string, isRight = false): Column {
-  return { name, heading: name.toUpperCase(), isRight, width: name.length, isFixed: false };
+  return {
+    name,
+    heading: name.toUpperCase(),
+    isRight,
+    isHeadingRight: false,
+    width: name.length,
+    isFixed: false,
+  };
 }
 
 /** Widens columns to fit their values. With `isLiteral` (exact numbers), fixed columns grow too. */
@@ -76,7 +87,7 @@ export function listRow(columns: readonly Column[], values: readonly string[], i
 
 export function listHeading(columns: readonly Column[]): string {
   return listRow(
-    columns,
+    columns.map((column) => ({ ...column, isRight: column.isHeadingRight })),
     columns.map(({ heading }) => heading),
     false,
   );

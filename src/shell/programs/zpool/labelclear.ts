@@ -1,5 +1,6 @@
 import { blockDevice } from '../../../simulator/os/disks/block-devices.ts';
 import { clearLabelAt, type LabelUse, labelUse } from '../../../simulator/zfs/pool/labelclear.ts';
+import { isOpenedByPool } from '../../../simulator/zfs/pool/labels.ts';
 import { partitionPath } from '../../../simulator/zfs/vdev/names.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Subcommand } from '../openzfs/declaration.ts';
@@ -24,11 +25,11 @@ const MEMBER: Readonly<Partial<Record<LabelUse['state'], string>>> = {
   cache: 'L2CACHE',
 };
 
-/** Fails for a device that belongs to a pool. `-f` overrides this only if the pool is not imported. */
+/** Fails for a device that belongs to a pool. `-f` overrides this unless an imported pool has the device open. */
 function failInUse(call: Invocation, path: string, { state, pool }: LabelUse, isForced: boolean): never {
   const member = MEMBER[state];
   if (member !== undefined) {
-    const advice = isForced ? '\nOffline the disk first to clear its label.' : '';
+    const advice = isForced ? '. Offline the disk first to clear its label.' : '';
     call.fail(`${path} is a member (${member}) of pool "${pool}"${advice}`);
   }
   const kind = state === 'exported' ? 'exported' : 'potentially active';
@@ -45,7 +46,8 @@ function clearLabel(call: Invocation): number {
   const path = labelPath(call, device);
   const use = labelUse(call.ctx.world, call.host, path);
   if (use === undefined) call.fail(`failed to read label from ${path}`);
-  const isFree = use.state === 'destroyed' || (given.has('f') && MEMBER[use.state] === undefined);
+  const isOpen = MEMBER[use.state] !== undefined && isOpenedByPool(call.ctx.world, call.host, path);
+  const isFree = use.state === 'destroyed' || (given.has('f') && !isOpen);
   if (!isFree) failInUse(call, path, use, given.has('f'));
   clearLabelAt(call.ctx, call.host, path);
   return 0;
