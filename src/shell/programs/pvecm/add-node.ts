@@ -40,22 +40,27 @@ function requireFreeAddresses(links: Links, nodes: readonly KnownNode[], name: s
   }
 }
 
+/** `--force` overwrites a node's entry, but never changes its id or its votes. */
+function requireOverwritable(known: KnownNode, request: JoinRequest): void {
+  const { nodeId = known.nodeId, votes = known.votes, isForced } = request;
+  if (!isForced || nodeId !== known.nodeId || votes !== known.votes)
+    fail(`can't add existing node '${known.name}'`);
+}
+
 /**
- * Adds the node and returns the new corosync.conf.
+ * Adds the node and returns the new corosync.conf. `print` gets the messages that the API does not pass on.
  * @throws PveError with the reason why the cluster rejects it
  */
 export function* addNodeToCluster(
   ctx: ShellContext,
   host: string,
   request: JoinRequest,
+  print?: (text: string) => void,
 ): Generator<Wait, string, Resume> {
   const conf = requireClusterConf(ctx, host);
   requireQuorum(ctx, host);
   const nodes = nodesOf(conf);
   if (nodes.length === 0) fail('invalid corosync.conf');
-  if (nodes.some((node) => node.name === request.name) && !request.isForced) {
-    fail(`can't add existing node '${request.name}'`);
-  }
   const clusterLinks = linksOfCluster(nodes);
   const isFallback = Object.keys(request.links).length === 0;
   if (isFallback && clusterLinks.length > 1) {
@@ -66,8 +71,14 @@ export function* addNodeToCluster(
   const links = isFallback ? { 0: { address: request.fallbackAddress } } : request.links;
   requireSameLinks(links, clusterLinks);
   requireFreeAddresses(links, nodes, request.name);
+  const known = nodes.find((node) => node.name === request.name);
+  if (known) {
+    requireOverwritable(known, request);
+    print?.(`forcing overwrite of configured node '${known.name}'\n`);
+  }
+  const { nodeId, votes } = known ?? request;
   logClusterNotice(ctx, host, 'pvedaemon', `adding node ${request.name} to cluster`);
-  const updated = withNode(conf, { name: request.name, links, nodeId: request.nodeId, votes: request.votes });
+  const updated = withNode(conf, { name: request.name, links, nodeId, votes });
   yield* writeClusterConf(ctx, host, updated);
   return updated;
 }

@@ -22,6 +22,7 @@ export interface NewNode {
 export interface KnownNode {
   readonly name: string;
   readonly nodeId: number;
+  readonly votes: number;
   readonly addresses: Readonly<Record<number, string>>;
 }
 
@@ -43,6 +44,7 @@ export function nodesOf(text: string): KnownNode[] {
   return nodeSections(parseConf(text)).map((section) => ({
     name: section.values.name ?? section.values.ring0_addr ?? '',
     nodeId: Number(section.values.nodeid ?? 0),
+    votes: Number(section.values.quorum_votes ?? 1),
     addresses: addressesOf(section),
   }));
 }

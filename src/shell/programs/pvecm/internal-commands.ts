@@ -67,14 +67,15 @@ const addnode: CommandDeclaration = {
   run: (process, parameters) =>
     catchPveError(process, function* () {
       const name = parameters.text.node ?? '';
-      yield* addNodeToCluster(process.ctx, process.host, {
+      const request = {
         name,
         links: linksOf(parameters),
         fallbackAddress: parameters.text.new_node_ip ?? hostAddress(process.ctx.world, name) ?? name,
         nodeId: numberOf(parameters, 'nodeid'),
         votes: numberOf(parameters, 'votes'),
         isForced: parameters.text.force === '1',
-      });
+      };
+      yield* addNodeToCluster(process.ctx, process.host, request, (text) => process.out(text));
       return 0;
     }),
 };

@@ -181,10 +181,8 @@ function* setup(process: Process, { text }: Parameters): ProgramRun {
   requireQuorum(ctx, host);
   const nodes = requireAllOnline(process, conf);
   if (hasDevice(conf) && !isForced) fail('QDevice already configured!');
-  if (nodes.length % 2 === 1) {
-    process.out('Clusters with an odd node count are not officially supported!\n');
-    if (!isForced) return 255;
-  }
+  if (nodes.length % 2 === 1 && !isForced)
+    fail('Clusters with an odd node count are not officially supported!');
   const witness =
     (yield* copyKey(process, address)) ??
     fail(`command 'ssh-copy-id -i /root/.ssh/id_rsa root@${address}' failed: exit code 1`);
