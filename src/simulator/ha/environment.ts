@@ -84,6 +84,8 @@ export interface CrmEnvironment extends DaemonEnvironment {
   groups(): readonly Group[];
   /** Whether this manager supports HA rules. Older ones do not migrate groups. */
   knowsRules(): boolean;
+  /** Whether the imbalance is scaled to at most 1 and shown in per cent. pve-ha-manager 5.2.0 did neither. */
+  scalesImbalance(): boolean;
   /** Generates a unique id for a command to an LRM. */
   newUid(): string;
   setRequestedState(sid: Sid, state: RequestedState): void;

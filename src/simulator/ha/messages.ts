@@ -70,6 +70,7 @@ export interface CrmMessages {
     readonly target: string;
     readonly before: number;
     readonly after: number;
+    readonly isPercent: boolean;
   };
   'groups-start': Record<never, never>;
   'groups-node-state': OfNode & { readonly state: NodeState };

@@ -88,8 +88,10 @@ export const CRM_TEXTS: LogTexts<CrmMessages> = {
   'rule-dropped': ['info', ({ rule, reason }) => `Drop rule '${rule}', because ${reason}.`],
   rebalance: [
     'info',
-    ({ kind, sid, target, before, after }) =>
-      `auto rebalance - ${kind} ${sid} to ${target} (expected change for imbalance from ${before.toFixed(2)} to ${after.toFixed(2)})`,
+    ({ kind, sid, target, before, after, isPercent }) => {
+      const text = (value: number) => (isPercent ? `${(100 * value).toFixed(1)}%` : value.toFixed(2));
+      return `auto rebalance - ${kind} ${sid} to ${target} (expected change for imbalance from ${text(before)} to ${text(after)})`;
+    },
   ],
   'groups-start': ['notice', () => 'start ha group migration...'],
   'groups-node-state': ['notice', ({ node, state }) => `${GROUPS} node '${node}' is in state '${state}'`],

@@ -69,6 +69,8 @@ export interface ManagerStatus {
   service_status: Record<Sid, ServiceStatus>;
   node_request?: Record<string, { maintenance?: 1 }>;
   disarm?: Disarm;
+  /** The load imbalance between 0 and 1, while automatic rebalancing is on. */
+  imbalance?: number;
   timestamp?: number;
 }
 

@@ -93,6 +93,7 @@ export function crmEnvironment(cluster: TesterCluster, node: TesterNode): CrmEnv
     takeCommands: () => cluster.commands.splice(0),
     rules: () => cluster.rules,
     knowsRules: () => true,
+    scalesImbalance: () => false,
     groups: () => cluster.groups,
     newUid: () => `uid-${++cluster.uids}`,
     setRequestedState(sid, state) {

@@ -48,6 +48,7 @@ export const managerStatus = z.object({
   disarm: z.optional(
     z.object({ mode: z.enum(['freeze', 'ignore']), state: z.enum(['disarming', 'disarmed']) }),
   ),
+  imbalance: z.optional(z.number()),
   timestamp: z.optional(z.number()),
 });
 

@@ -151,6 +151,12 @@ function serviceEntries(world: HaWorld, host: string, view: StatusView): StatusE
   }));
 }
 
+function schedulerText(scheduler: string | undefined, { imbalance }: ManagerStatus): string {
+  if (scheduler !== 'static' && scheduler !== 'dynamic') return '';
+  const load = imbalance === undefined ? '' : ` (load imbalance: ${(100 * imbalance).toFixed(1)}%)`;
+  return ` - ${scheduler} load CRS${load}`;
+}
+
 /** The status as this host sees it: quorum, master, fencing, local resource managers, services. */
 export function haStatus(world: HaWorld, host: string, nowMs: number, scheduler?: string): StatusEntry[] {
   const isQuorate = isWritable(world, host);
@@ -160,7 +166,7 @@ export function haStatus(world: HaWorld, host: string, nowMs: number, scheduler?
     resources: resourcesOf(world, host),
     isQuorate,
     nowS: epochSecondsOf(world, nowMs),
-    schedulers: scheduler === 'static' || scheduler === 'dynamic' ? ` - ${scheduler} load CRS` : '',
+    schedulers: schedulerText(scheduler, status),
     showsWatchdogs: isPveAtLeast(world.os[host], '9.2'),
   };
   const nodes = Object.keys(status.node_status).sort();

@@ -90,13 +90,22 @@ function bestScore(all: readonly Candidate[]): Candidate | undefined {
 function choose(round: Round, loads: readonly NodeLoad[], mode: LoadMode): Choice | undefined {
   const all = candidates(round, loads, mode);
   const candidate = round.options.rebalanceMethod === 'topsis' ? bestScore(all) : lowestImbalance(all);
-  return candidate && { candidate, imbalance: imbalance(candidate.outcome) };
+  return candidate && { candidate, imbalance: imbalance(candidate.outcome, round.env.scalesImbalance()) };
 }
 
 function move(round: Round, { sid, target }: Candidate, before: number, after: number): void {
   const kind = serviceType(sid) === 'vm' ? 'migrate' : 'relocate';
-  round.env.report('rebalance', { kind, sid, target, before, after });
+  round.env.report('rebalance', { kind, sid, target, before, after, isPercent: round.env.scalesImbalance() });
   moveByCommand(round, kind, sid, target);
+}
+
+/** Notes the imbalance in the manager status while automatic rebalancing is on, even if HA is disarmed. */
+export function recordImbalance(round: Round): void {
+  const { env, memory, options, status } = round;
+  if (options.autoRebalance === true && memory.scheduler !== 'basic' && env.scalesImbalance()) {
+    const loads = balanceLoads(env, status.service_status, onlineNodes(round), memory.scheduler);
+    status.imbalance = imbalance(loads, true);
+  } else if (status.imbalance !== undefined) delete status.imbalance;
 }
 
 /** Counts consecutive imbalanced rounds, and moves one bundle of services once the hold duration is reached. */
@@ -106,7 +115,7 @@ export function balanceServices(round: Round): void {
   if (options.autoRebalance !== true || scheduler === 'basic') return;
   if (Object.values(status.service_status).some(isMoving)) return;
   const loads = balanceLoads(round.env, status.service_status, onlineNodes(round), scheduler);
-  const before = imbalance(loads);
+  const before = imbalance(loads, round.env.scalesImbalance());
   memory.imbalancedRounds =
     before > (options.rebalanceThreshold ?? DEFAULT_THRESHOLD) ? memory.imbalancedRounds + 1 : 0;
   if (memory.imbalancedRounds === 0) return;

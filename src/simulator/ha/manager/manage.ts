@@ -3,7 +3,7 @@ import type { CrmEnvironment, SchedulerMode } from '../environment.ts';
 import { compileRules } from '../rules/compile.ts';
 import { groupRules, withGroupFailback } from '../rules/groups.ts';
 import { type LrmStatus, type ServiceConfigs, type Sid, sortedKeys } from '../types.ts';
-import { balanceServices } from './balance.ts';
+import { balanceServices, recordImbalance } from './balance.ts';
 import { changeState } from './change-state.ts';
 import { executeCommands } from './commands.ts';
 import { continueDisarming } from './disarm.ts';
@@ -166,6 +166,7 @@ export function manage(env: CrmEnvironment, memory: ManagerMemory): void {
   switchScheduler(round);
   migrateGroups(round);
   work(round, nodesBefore);
+  recordImbalance(round);
   round.status.master_node = env.node;
   round.status.timestamp = env.nowS();
   env.writeManagerStatus(round.status);

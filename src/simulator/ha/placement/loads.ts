@@ -77,15 +77,15 @@ export function startScores(loads: readonly NodeLoad[], usage: Usage): Map<strin
 }
 
 /**
- * The load imbalance: the standard deviation of the nodes' loads divided by their mean, or 0 if all are idle
- * (proxmox-resource-scheduling 2.0.0; from 2.1.0 it is also divided by √(nodes − 1)).
+ * The load imbalance: the standard deviation of the nodes' loads divided by their mean, or 0 if all are idle.
+ * @param isScaled Also divide by the highest possible value, √(nodes − 1), as proxmox-resource-scheduling 2.1.0 does.
  */
-export function imbalance(loads: readonly NodeLoad[]): number {
+export function imbalance(loads: readonly NodeLoad[], isScaled = false): number {
   const values = loads.map(
     ({ used, max }) => (share(used.cpu, max.cpu) + share(used.memBytes, max.memBytes)) / 2,
   );
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
-  if (values.length === 0 || mean === 0) return 0;
+  if (values.length < 2 || mean === 0) return 0;
   const variance = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / values.length;
-  return Math.sqrt(variance) / mean;
+  return Math.sqrt(variance) / mean / (isScaled ? Math.sqrt(values.length - 1) : 1);
 }
