@@ -7,13 +7,24 @@ export const packagePages: Readonly<Record<string, ManualPage>> = {
   apt: {
     section: 8,
     brief: 'install and remove packages',
-    synopsis: ['update', 'install NAME...', 'remove NAME...', 'list [--installed] [NAME]', 'policy NAME'],
+    synopsis: [
+      'update',
+      'install NAME...',
+      'reinstall NAME...',
+      'remove NAME...',
+      'list [--installed] [NAME]',
+      'policy NAME',
+    ],
     description: [
       '"apt update" downloads the package lists from the repositories that are configured in /etc/apt. "apt install" installs packages with their dependencies, and "apt remove" removes packages. apt asks for confirmation before it removes a package or installs one that you did not name.',
       '"apt list" lists packages. "apt policy" shows the installed and the available versions of a package.',
       'The exit status is 0 on success, 1 if you answered no, and 100 after an error such as an unknown package.',
     ],
-    options: [YES, ['-s', 'Show what would be done, and change nothing.']],
+    options: [
+      YES,
+      ['-s', 'Show what would be done, and change nothing.'],
+      ['--purge', 'Also delete the configuration of removed packages.'],
+    ],
     examples: [
       [
         'apt install corosync-qdevice',

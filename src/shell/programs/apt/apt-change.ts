@@ -1,11 +1,12 @@
 /** `apt install`, `remove` and related commands: plan, summary, confirmation, download and unpacking. */
 import type { OsHost } from '../../../simulator/os/types.ts';
-import { rejectIfListed, unlistedNote } from '../../not-simulated.ts';
+import { NotSimulated, rejectIfListed, unlistedNote } from '../../not-simulated.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
-import { archiveOf } from './apt-archive.ts';
+import { archiveOf, candidateOf } from './apt-archive.ts';
 import { downloadAll } from './apt-download.ts';
+import { simulateInstall, simulateRemoval } from './apt-simulate.ts';
 import { type AptStyle, reportReading } from './apt-style.ts';
-import { summaryApt3, summaryClassic } from './apt-text.ts';
+import { type Change, summaryApt3, summaryClassic } from './apt-text.ts';
 import { installAll } from './dpkg-install.ts';
 import { removeAll } from './dpkg-remove.ts';
 import { packageCatalogue } from './package-catalogue.ts';
@@ -20,11 +21,15 @@ import {
 } from './package-plan.ts';
 import { UNSIMULATED_PACKAGES } from './unsimulated-packages.ts';
 
-export type ChangeOperation = 'install' | 'reinstall' | 'remove' | 'purge' | 'autoremove' | 'autopurge';
+export type ChangeOperation = 'install' | 'remove' | 'autoremove';
 
 export interface ChangeFlags {
   readonly isYes: boolean;
   readonly isSimulated: boolean;
+  readonly isPurge: boolean;
+  readonly isReinstall: boolean;
+  /** Prints apt's own messages, which `-q` shortens. It has no effect on those of dpkg. */
+  readonly reporter: Process;
 }
 
 /** Free space on the root file system as apt reports it: what the installer leaves on a small system disk. */
@@ -35,22 +40,22 @@ function total(names: readonly string[], of: 'downloadBytes' | 'installedBytes')
 }
 
 function summarise(
-  process: Process,
+  { reporter, isPurge, isSimulated }: ChangeFlags,
   style: AptStyle,
-  installed: Pick<InstallPlan, 'requested' | 'additional'>,
-  removed: readonly string[],
+  { requested = [], additional = [], reinstalled = [], removed = [] }: Partial<Change>,
 ): void {
-  const added = [...installed.requested, ...installed.additional];
+  const added = [...requested, ...additional];
   const change = {
-    ...installed,
-    removed,
-    downloadBytes: total(added, 'downloadBytes'),
+    requested,
+    additional,
+    reinstalled,
+    removed: removed.map((name) => (isPurge ? `${name}*` : name)),
+    downloadBytes: total([...added, ...reinstalled], 'downloadBytes'),
     spaceBytes: total(added, 'installedBytes') - total(removed, 'installedBytes'),
     availableBytes: ROOT_FREE_BYTES,
+    showsSizes: !isSimulated,
   };
-  process.out(
-    style.isClassic ? summaryClassic(change, process.columns) : summaryApt3(change, process.columns),
-  );
+  reporter.out((style.isClassic ? summaryClassic : summaryApt3)(change, reporter.columns));
 }
 
 function* confirm(process: Process, style: AptStyle, flags: ChangeFlags): Generator<Wait, boolean, Resume> {
@@ -84,19 +89,23 @@ function* install(
   plan: InstallPlan,
   flags: ChangeFlags,
 ): ProgramRun {
+  const reinstalled = flags.isReinstall ? plan.present : [];
   for (const name of plan.present) {
-    process.out(`${name} is already the newest version (${installedPackages(os)[name]}).\n`);
+    const version = installedPackages(os)[name];
+    if (!flags.isReinstall) flags.reporter.out(`${name} is already the newest version (${version}).\n`);
+    else if (candidateOf(process, name)?.version !== version) throw new NotSimulated(`reinstall ${name}`);
   }
-  if (plan.requested.some((name) => lacksCephArchive(process, name))) {
+  if ([...plan.requested, ...reinstalled].some((name) => lacksCephArchive(process, name))) {
     process.err(`${style.error} Unable to correct problems, you have held broken packages.\n`);
     return 100;
   }
-  summarise(process, style, plan, []);
-  if (plan.requested.length === 0 || flags.isSimulated) return 0;
+  summarise(flags, style, { ...plan, reinstalled });
+  const names = [...unpackOrder(os, plan), ...reinstalled];
+  if (names.length === 0) return 0;
+  if (flags.isSimulated) return simulateInstall(process, names, reinstalled);
   if (plan.additional.length > 0 && !(yield* confirm(process, style, flags))) return 1;
-  const names = unpackOrder(os, plan);
-  const exitCode = yield* downloadAll(process, style, names);
-  return exitCode === 0 ? yield* installAll(process, names) : exitCode;
+  const exitCode = yield* downloadAll(flags.reporter, style, names);
+  return exitCode === 0 ? yield* installAll(process, names, reinstalled) : exitCode;
 }
 
 /** Prints the error of pve-apt-hook, which prevents accidental removal of Proxmox VE. */
@@ -117,25 +126,25 @@ function* remove(
   style: AptStyle,
   removed: readonly string[],
   flags: ChangeFlags,
-  isPurge: boolean,
 ): ProgramRun {
   const os = process.ctx.world.os[process.host];
   const left = os ? planAutoremove(os, removed).filter((name) => !removed.includes(name)) : [];
   if (left.length > 0 && removed.length > 0) {
-    process.out(
+    flags.reporter.out(
       left.length === 1
         ? 'The following package was automatically installed and is no longer required:\n'
         : 'The following packages were automatically installed and are no longer required:\n',
     );
-    process.out(
+    flags.reporter.out(
       `  ${left.join('  ')}\nUse '${style.name} autoremove' to remove ${left.length === 1 ? 'it' : 'them'}.\n\n`,
     );
   }
-  summarise(process, style, { requested: [], additional: [] }, removed);
-  if (removed.length === 0 || flags.isSimulated) return 0;
+  summarise(flags, style, { removed });
+  if (removed.length === 0) return 0;
+  if (flags.isSimulated) return simulateRemoval(process, removed, flags.isPurge);
   if (os && removed.some((name) => isRequiredByPve(os, name))) return reportBlockedRemoval(process);
   if (!(yield* confirm(process, style, flags))) return 1;
-  return yield* removeAll(process, removed, isPurge);
+  return yield* removeAll(process, removed, flags.isPurge);
 }
 
 /** Runs an install or remove operation. Returns 0 on success, 1 if the user declines and 100 on error. */
@@ -148,20 +157,17 @@ export function* aptChange(
 ): ProgramRun {
   const os = process.ctx.world.os[process.host];
   if (!os) return 100;
-  reportReading(process, style);
-  if (operation === 'install' || operation === 'reinstall') {
+  reportReading(flags.reporter, style);
+  if (operation === 'install') {
     const plan = planInstall(os, names);
     if (plan.unknown.length > 0) return reportUnknownPackages(process, style, plan.unknown);
     return yield* install(process, os, style, plan, flags);
   }
-  const isPurge = operation === 'purge' || operation === 'autopurge';
-  if (operation === 'autoremove' || operation === 'autopurge') {
-    return yield* remove(process, style, planAutoremove(os), flags, isPurge);
-  }
   const plan = planRemoval(os, names);
   if (plan.unknown.length > 0) return reportUnknownPackages(process, style, plan.unknown);
   for (const name of plan.absent) {
-    process.out(`Package '${name}' is not installed, so not removed\n`);
+    flags.reporter.out(`Package '${name}' is not installed, so not removed\n`);
   }
-  return yield* remove(process, style, plan.removed, flags, isPurge);
+  const unneeded = operation === 'autoremove' ? planAutoremove(os, plan.removed) : [];
+  return yield* remove(process, style, [...plan.removed, ...unneeded].sort(), flags);
 }

@@ -40,11 +40,17 @@ export function nameBlock(title: string, names: readonly string[], columns: numb
 export interface Change {
   readonly requested: readonly string[];
   readonly additional: readonly string[];
+  readonly reinstalled: readonly string[];
   readonly removed: readonly string[];
   readonly downloadBytes: number;
   /** The change in disk usage: positive if space is needed, negative if it is freed. */
   readonly spaceBytes: number;
   readonly availableBytes: number;
+  readonly showsSizes: boolean;
+}
+
+function hasSizes({ requested, reinstalled, removed, showsSizes }: Change): boolean {
+  return showsSizes && requested.length + reinstalled.length + removed.length > 0;
 }
 
 function spaceLinesApt3(change: Change): string {
@@ -64,8 +70,9 @@ export function summaryApt3(change: Change, columns: number): string {
     nameBlock('Installing dependencies:', change.additional, columns),
     nameBlock('REMOVING:', change.removed, columns),
   ].filter((block) => block !== '');
-  const counts = `Summary:\n  Upgrading: 0, Installing: ${installed}, Removing: ${change.removed.length}, Not Upgrading: 0\n`;
-  const space = installed + change.removed.length > 0 ? `${spaceLinesApt3(change)}\n` : '';
+  const again = change.reinstalled.length > 0 ? `Reinstalling: ${change.reinstalled.length}, ` : '';
+  const counts = `Summary:\n  Upgrading: 0, Installing: ${installed}, ${again}Removing: ${change.removed.length}, Not Upgrading: 0\n`;
+  const space = hasSizes(change) ? `${spaceLinesApt3(change)}\n` : '';
   return [...blocks, counts + space].join('\n');
 }
 
@@ -77,8 +84,9 @@ export function summaryClassic(change: Change, columns: number): string {
     nameBlock('The following NEW packages will be installed:', installed, columns),
     nameBlock('The following packages will be REMOVED:', change.removed, columns),
   ];
-  const counts = `0 upgraded, ${installed.length} newly installed, ${change.removed.length} to remove and 0 not upgraded.\n`;
-  if (installed.length + change.removed.length === 0) return counts;
+  const again = change.reinstalled.length > 0 ? `${change.reinstalled.length} reinstalled, ` : '';
+  const counts = `0 upgraded, ${installed.length} newly installed, ${again}${change.removed.length} to remove and 0 not upgraded.\n`;
+  if (!hasSizes(change)) return blocks.join('') + counts;
   const download =
     change.downloadBytes > 0 ? `Need to get ${aptSize(change.downloadBytes)}B of archives.\n` : '';
   const space =

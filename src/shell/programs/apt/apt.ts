@@ -4,7 +4,7 @@ import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
 import { UNSIMULATED } from '../system/unsimulated-options.ts';
 import { wholeWords } from '../system/whole-words.ts';
-import { aptChange } from './apt-change.ts';
+import { aptChange, type ChangeFlags } from './apt-change.ts';
 import { aptList, aptPolicy, aptSearch, aptShow } from './apt-query.ts';
 import type { AptStyle } from './apt-style.ts';
 import { aptUpdate } from './apt-update.ts';
@@ -15,6 +15,8 @@ interface AptCall {
   readonly operation: string | undefined;
   readonly names: readonly string[];
   readonly options: ReadonlySet<string>;
+  /** How often `-q` was given. */
+  readonly quiet: number;
 }
 
 const OPTIONS: Readonly<Record<string, string>> = {
@@ -27,17 +29,33 @@ const OPTIONS: Readonly<Record<string, string>> = {
   '--installed': 'installed',
   '--upgradable': 'upgradable',
   '--purge': 'purge',
+  '--reinstall': 'reinstall',
   '-a': 'all-versions',
   '--all-versions': 'all-versions',
   '--no-install-recommends': 'no-recommends',
   '--install-recommends': 'recommends',
   '-q': 'quiet',
-  '-qq': 'quiet',
   '--quiet': 'quiet',
   '-h': 'help',
   '--help': 'help',
   '-v': 'version',
   '--version': 'version',
+};
+
+const CHANGES = 'install reinstall remove purge autoremove autopurge upgrade dist-upgrade full-upgrade';
+const FETCHES = `${CHANGES} update clean autoclean search policy`;
+
+/** The operations that understand an option. All of them understand those that are not listed. */
+const OPERATIONS: Readonly<Record<string, string>> = {
+  yes: FETCHES,
+  recommends: FETCHES,
+  'no-recommends': FETCHES,
+  simulate: `${CHANGES} clean autoclean`,
+  purge: CHANGES,
+  reinstall: CHANGES,
+  installed: 'list',
+  upgradable: 'list',
+  'all-versions': 'list show',
 };
 
 const USAGE = `Usage: NAME [options] command
@@ -61,22 +79,25 @@ function splitOptions(word: string): readonly string[] {
   return [...word.slice(1)].map((letter) => `-${letter}`);
 }
 
+function isUnderstood(meaning: string, operation = ''): boolean {
+  const isSimulatedOperation = `${FETCHES} list show`.split(' ').includes(operation);
+  return !isSimulatedOperation || (OPERATIONS[meaning]?.split(' ').includes(operation) ?? true);
+}
+
 function readArguments(style: AptStyle, args: readonly string[]): AptCall | string {
-  const words: string[] = [];
-  const options = new Set<string>();
-  for (const word of args) {
-    if (!word.startsWith('-') || word === '-') {
-      words.push(word);
-      continue;
-    }
+  const isOption = (word: string): boolean => word.startsWith('-') && word !== '-';
+  const [operation, ...names] = args.filter((word) => !isOption(word));
+  const meanings: string[] = [];
+  for (const word of args.filter(isOption)) {
     for (const option of splitOptions(word)) {
       const meaning = OPTIONS[option];
-      if (meaning === undefined) return unknownOptionMessage(option, word);
-      options.add(meaning);
+      if (meaning === undefined || !isUnderstood(meaning, operation))
+        return unknownOptionMessage(option, word);
+      meanings.push(meaning);
     }
   }
-  const [operation, ...names] = words;
-  return { style, operation, names, options };
+  const quiet = meanings.filter((meaning) => meaning === 'quiet').length;
+  return { style, operation, names, options: new Set(meanings), quiet };
 }
 
 function unknownOptionMessage(option: string, word: string): string {
@@ -87,23 +108,43 @@ function unknownOptionMessage(option: string, word: string): string {
   return `Command line option '${option.slice(1)}' [from ${word}] is not understood in combination with the other options.`;
 }
 
+/** `-q` drops the progress display, and `-qq` all of apt's own messages except errors. */
+function quietened(process: Process, { quiet }: AptCall): Process {
+  if (quiet === 0) return process;
+  return { ...process, isTty: false, out: quiet > 1 ? () => undefined : (text) => process.out(text) };
+}
+
+function flagsOf(process: Process, call: AptCall): ChangeFlags {
+  const { operation = '', options, quiet } = call;
+  return {
+    isYes: options.has('yes') || quiet > 1,
+    isSimulated: options.has('simulate'),
+    isPurge: options.has('purge') || operation.endsWith('purge'),
+    isReinstall: options.has('reinstall') || operation === 'reinstall',
+    reporter: quietened(process, call),
+  };
+}
+
 function* perform(process: Process, call: AptCall): ProgramRun {
-  const { style, names, options } = call;
-  const flags = { isYes: options.has('yes'), isSimulated: options.has('simulate') };
+  const { style, names } = call;
+  const flags = flagsOf(process, call);
   switch (call.operation) {
     case 'update':
-      return yield* aptUpdate(process, style);
+      if (names.length === 0) return yield* aptUpdate(flags.reporter, style);
+      process.err(`${style.error} The update command takes no arguments\n`);
+      return 100;
     case 'install':
     case 'reinstall':
-    case 'remove':
-    case 'purge':
-    case 'autoremove':
-    case 'autopurge':
-      return yield* aptChange(process, style, call.operation, names, flags);
     case 'upgrade':
     case 'dist-upgrade':
     case 'full-upgrade':
-      return yield* aptChange(process, style, 'install', [], flags);
+      return yield* aptChange(process, style, 'install', names, flags);
+    case 'remove':
+    case 'purge':
+      return yield* aptChange(process, style, 'remove', names, flags);
+    case 'autoremove':
+    case 'autopurge':
+      return yield* aptChange(process, style, 'autoremove', names, flags);
     case 'clean':
     case 'autoclean':
       return 0;

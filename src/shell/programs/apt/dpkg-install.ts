@@ -2,9 +2,10 @@
 import { SET_UP_MS, TRIGGERS_MS, UNPACK_MS } from '../../../simulator/os/durations.ts';
 import { installPackage } from '../../../simulator/os/packages.ts';
 import { unitTable } from '../../../simulator/os/unit-table.ts';
+import { restartUnit, unitState } from '../../../simulator/os/units.ts';
 import { createQnetdStore } from '../../../simulator/quorum/qnetd-store.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { symlinkCreatedMessage } from '../systemd/unit-files.ts';
+import { linksCreatedText } from '../systemd/unit-files.ts';
 import { candidateOf } from './apt-archive.ts';
 import { fileVersion } from './apt-download.ts';
 import type { PackageFacts } from './package-catalogue.ts';
@@ -25,11 +26,12 @@ export function databaseSize(packageCount: number): number {
   return FILES_BASE + packageCount * FILES_PER_PACKAGE;
 }
 
-function* unpack(process: Process, names: readonly string[]): ProgramRun {
+function* unpack(process: Process, names: readonly string[], reinstalled: readonly string[]): ProgramRun {
   for (const [index, name] of names.entries()) {
     const facts = candidateOf(process, name);
     if (!facts) continue;
-    process.out(`Selecting previously unselected package ${displayName(name, facts)}.\n`);
+    const isAgain = reinstalled.includes(name);
+    if (!isAgain) process.out(`Selecting previously unselected package ${displayName(name, facts)}.\n`);
     if (index === 0) {
       const count = Object.keys(process.ctx.world.os[process.host]?.packages ?? {}).length;
       process.out(
@@ -41,7 +43,8 @@ function* unpack(process: Process, names: readonly string[]): ProgramRun {
       `Preparing to unpack .../${number}${name}_${fileVersion(facts.version)}_${facts.architecture}.deb ...\n`,
     );
     yield { for: 'time', ms: UNPACK_MS };
-    process.out(`Unpacking ${displayName(name, facts)} (${facts.version}) ...\n`);
+    const over = isAgain ? ` over (${facts.version})` : '';
+    process.out(`Unpacking ${displayName(name, facts)} (${facts.version})${over} ...\n`);
   }
   return 0;
 }
@@ -52,22 +55,39 @@ function announceUnits(process: Process, packageName: string): void {
     process.out(
       isLeftDisabled
         ? `${name}.service is a disabled or a static unit, not starting it.\n`
-        : `${symlinkCreatedMessage(name)}\n`,
+        : linksCreatedText(name),
     );
   }
 }
 
-/** Unpacks and sets up downloaded packages in this order. */
-export function* installAll(process: Process, names: readonly string[]): ProgramRun {
-  yield* unpack(process, names);
+/** After a reinstallation, a unit is restarted unless it is both disabled and stopped. */
+function restartUnits(process: Process, packageName: string): void {
+  const { ctx, host } = process;
+  for (const { name } of unitTable.filter((unit) => unit.packageName === packageName)) {
+    const state = unitState(ctx.world, host, name);
+    if (state?.enabled || state?.active === 'active') restartUnit(ctx, host, name);
+    else process.out(`${name}.service is a disabled or a static unit not running, not starting it.\n`);
+  }
+}
+
+/** Unpacks and sets up downloaded packages in this order. Those in `reinstalled` keep their configuration. */
+export function* installAll(
+  process: Process,
+  names: readonly string[],
+  reinstalled: readonly string[] = [],
+): ProgramRun {
+  yield* unpack(process, names, reinstalled);
   for (const name of names) {
     const facts = candidateOf(process, name);
     if (!facts) continue;
     process.out(`Setting up ${displayName(name, facts)} (${facts.version}) ...\n`);
     yield { for: 'time', ms: SET_UP_MS };
     if (name === 'corosync-qnetd') process.out(createQnetdStore(process.ctx, process.host) ?? '');
-    installPackage(process.ctx, process.host, name, facts.version);
-    announceUnits(process, name);
+    if (reinstalled.includes(name)) restartUnits(process, name);
+    else {
+      installPackage(process.ctx, process.host, name, facts.version);
+      announceUnits(process, name);
+    }
   }
   yield { for: 'time', ms: TRIGGERS_MS };
   process.out('Processing triggers for man-db (2.13.1-1) ...\n');

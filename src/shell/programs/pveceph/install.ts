@@ -1,9 +1,11 @@
 /** `pveceph install`: configures a Ceph repository and installs the packages from it. The nodes have no subscription. */
+
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { writeFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { aptChange } from '../apt/apt-change.ts';
 import type { AptStyle } from '../apt/apt-style.ts';
@@ -51,6 +53,9 @@ function* install(process: Process, { repository = 'enterprise', version }: Valu
   yield* aptUpdate({ ...process, out: () => undefined }, APT_GET);
   out('start installation\n');
   const exitCode = yield* aptChange(process, APT_GET, 'install', ['ceph', 'ceph-mds'], {
+    isPurge: false,
+    isReinstall: false,
+    reporter: process,
     isYes: false,
     isSimulated: false,
   });
@@ -72,10 +77,12 @@ export const installCommand: CommandDeclaration = {
     },
     {
       name: 'repository',
+      since: '8',
       type: 'string',
       refuse: enumValidator(['enterprise', 'no-subscription', 'test', 'manual']),
       description: 'Package repository to install from. The default, enterprise, needs a subscription.',
     },
+    { ...unsimulatedOption('test-repository'), until: '8' },
     {
       name: 'version',
       type: 'string',

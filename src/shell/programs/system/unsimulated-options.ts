@@ -4,7 +4,7 @@ export const UNSIMULATED = {
   apt: `
     -Vbcdfmotu --allow-* --assume-no --auto-remove --autoremove --download-only --fix-{broken,missing}
     --full --ignore-{hold,missing} --install-suggests --just-print --manual-installed --names-only
-    --no-{act,download,install-suggests,remove,upgrade} --only-upgrade --option --print-uris --reinstall
+    --no-{act,download,install-suggests,remove,upgrade} --only-upgrade --option --print-uris
     --show-{progress,upgraded} --target-release --update --upgradeable --verbose-versions
     --with-new-pkgs build-dep changelog check depends distclean download edit-sources modernize-sources
     rdepends satisfy showsrc source`,

@@ -18,7 +18,7 @@ import {
 import { withIgnoredSettings } from '../../ignored-settings.ts';
 import type { Process, ProgramRun, Resume, ShellContext, Wait } from '../../types.ts';
 import { unitFacts } from './unit-facts.ts';
-import { maskUnit, symlinkCreatedMessage, symlinkRemovedMessage, unmaskUnit } from './unit-files.ts';
+import { linksCreatedText, linksRemovedText, maskUnit, unmaskUnit } from './unit-files.ts';
 import { findUnit, type UnitView, withSuffix } from './unit-view.ts';
 
 export type JobVerb =
@@ -150,14 +150,31 @@ export function* runJobs(process: Process, verb: JobVerb, names: readonly string
 
 export type FileVerb = 'enable' | 'disable' | 'reenable' | 'mask' | 'unmask';
 
+const NO_INSTALL_SECTION = `The unit files have no installation config (WantedBy=, RequiredBy=, UpheldBy=,
+Also=, or Alias= settings in the [Install] section, and DefaultInstance= for
+template units). This means they are not meant to be enabled or disabled using systemctl.
+${' '}
+Possible reasons for having these kinds of units are:
+• A unit may be statically enabled by being symlinked from another unit's
+  .wants/, .requires/, or .upholds/ directory.
+• A unit's purpose may be to act as a helper for some other unit which has
+  a requirement dependency on it.
+• A unit may be started when needed via activation (socket, path, timer,
+  D-Bus, udev, scripted systemctl call, ...).
+• In case of template units, the unit is meant to be enabled with some
+  instance name specified.
+`;
+
 function setEnabled(process: Process, view: UnitView, isOn: boolean): number {
   if (view.file === 'masked' && isOn) {
     process.err(`Failed to enable unit: Unit ${maskPath(view.unit)} is masked\n`);
     return 1;
   }
-  if (view.state.enabled !== isOn) {
-    process.err(`${isOn ? symlinkCreatedMessage(view.unit) : symlinkRemovedMessage(view.unit)}\n`);
+  if (view.file === 'static') {
+    process.err(NO_INSTALL_SECTION);
+    return 0;
   }
+  if (view.state.enabled !== isOn) process.err((isOn ? linksCreatedText : linksRemovedText)(view.unit));
   enableUnit(process.ctx, process.host, view.unit, isOn);
   return 0;
 }
@@ -177,6 +194,7 @@ function changeFile(process: Process, verb: FileVerb, name: string): number {
     return 1;
   }
   if (verb === 'mask' || verb === 'unmask') return setMasked(process, view, verb === 'mask');
+  if (verb === 'reenable' && view.file === 'enabled') setEnabled(process, view, false);
   return setEnabled(process, view, verb !== 'disable');
 }
 

@@ -1,8 +1,8 @@
 /** Prints the tables of `systemctl list-units` and `list-unit-files`. */
 import { matchesGlob } from '../../language/patterns.ts';
 import type { Process } from '../../types.ts';
-import { statusDot } from './systemctl-status.ts';
-import { presetOf } from './unit-files.ts';
+import { hasSystemd, statusDot } from './systemctl-status.ts';
+import { PRESET, templateOf } from './unit-files.ts';
 import { allUnits, type UnitView } from './unit-view.ts';
 
 export interface ListFilter {
@@ -73,11 +73,21 @@ export function listUnits(process: Process, filter: ListFilter): number {
   return 0;
 }
 
-/** `systemctl list-unit-files`. */
+/** The instances of a template have no files of their own. */
+function fileRow({ id, unit, file }: UnitView): readonly string[] {
+  const template = templateOf(unit);
+  if (template !== unit) return [`${template}.service`, 'indirect', PRESET];
+  return [id, file, file === 'static' ? '-' : PRESET];
+}
+
+/** `systemctl list-unit-files`. Returns 1 if no file matches. */
 export function listUnitFiles(process: Process, filter: ListFilter): number {
-  const units = selectUnits(process, { ...filter, isAll: true });
-  const rows = units.map((view) => [view.id, view.file, presetOf(view.unit)]);
-  const table = padded(filter.hasLegend ? [['UNIT FILE', 'STATE', 'PRESET'], ...rows] : rows, 3);
-  process.out(filter.hasLegend ? `${table}\n${units.length} unit files listed.\n` : table);
-  return 0;
+  const units = selectUnits(process, { ...filter, states: [], isAll: true });
+  const rows = [...new Map(units.map(fileRow).map((row) => [row[0], row])).values()].filter(
+    ([, state = '']) => filter.states.length === 0 || filter.states.includes(state),
+  );
+  const heading = ['UNIT FILE', 'STATE', hasSystemd(process, '252') ? 'PRESET' : 'VENDOR PRESET'];
+  const table = padded(filter.hasLegend ? [heading, ...rows] : rows, 3);
+  process.out(filter.hasLegend ? `${table}\n${rows.length} unit files listed.\n` : table);
+  return rows.length === 0 ? 1 : 0;
 }

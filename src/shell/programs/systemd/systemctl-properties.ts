@@ -4,7 +4,7 @@ import { unitDefinition } from '../../../simulator/os/unit-table.ts';
 import { rejectIfListed } from '../../not-simulated.ts';
 import type { Process } from '../../types.ts';
 import { unitFacts } from './unit-facts.ts';
-import { presetOf, unitPath } from './unit-files.ts';
+import { PRESET, unitPath } from './unit-files.ts';
 import { unitUsage } from './unit-usage.ts';
 import { findUnit, lastUnitEvent, type UnitView, withSuffix } from './unit-view.ts';
 
@@ -29,7 +29,7 @@ function propertiesOf(process: Process, view: UnitView): Readonly<Record<string,
     SubState: view.sub,
     FragmentPath: unitPath(view.unit),
     UnitFileState: view.file,
-    UnitFilePreset: presetOf(view.unit),
+    UnitFilePreset: PRESET,
     ...usageOf(process, view),
   };
 }

@@ -6,7 +6,7 @@ import type { Process } from '../../types.ts';
 import { formatEntry } from './journal-text.ts';
 import { agoText } from './span.ts';
 import { globMatches } from './systemctl-list.ts';
-import { statusBlock } from './systemctl-status.ts';
+import { hasSystemd, statusBlock } from './systemctl-status.ts';
 import { allUnits, findUnit, type UnitView, withSuffix } from './unit-view.ts';
 
 /** Exit code for an unknown unit. */
@@ -94,16 +94,19 @@ export function runIsFailed(process: Process, names: readonly string[], isQuiet:
   return states.includes('failed') ? 0 : 1;
 }
 
-/** `systemctl is-enabled`. Returns 0 if all units are enabled and 4 if one does not exist. */
+/** `systemctl is-enabled`. Returns 0 if at least one unit is enabled or static, and 4 if none exists. */
 export function runIsEnabled(process: Process, names: readonly string[], isQuiet: boolean): number {
-  let exitCode = 0;
-  for (const name of names) {
-    const file = findUnit(process.ctx.world, process.host, name)?.file;
+  const files = names.map((name) => findUnit(process.ctx.world, process.host, name)?.file);
+  for (const [index, file] of files.entries()) {
+    if (file === undefined && !hasSystemd(process, '253')) {
+      const id = withSuffix(names[index] ?? '');
+      process.err(`Failed to get unit file state for ${id}: No such file or directory\n`);
+      return 1;
+    }
     if (!isQuiet) process.out(`${file ?? 'not-found'}\n`);
-    if (file === undefined) exitCode = NOT_FOUND;
-    else if (file !== 'enabled' && exitCode === 0) exitCode = 1;
   }
-  return exitCode;
+  if (files.some((file) => file === 'static' || file?.startsWith('enabled'))) return 0;
+  return files.every((file) => file === undefined) ? NOT_FOUND : 1;
 }
 
 function systemState(process: Process): string {

@@ -7,7 +7,7 @@ import type { Process } from '../../types.ts';
 import { workerPids } from '../processes/process-table.ts';
 import { agoText, spanText } from './span.ts';
 import { processName, type UnitFacts, unitFacts } from './unit-facts.ts';
-import { presetOf, unitPath } from './unit-files.ts';
+import { PRESET, unitPath } from './unit-files.ts';
 import { bytesText, unitUsage } from './unit-usage.ts';
 import { lastStart, lastUnitEvent, type UnitView } from './unit-view.ts';
 
@@ -33,7 +33,7 @@ function moment(process: Process, atMs: number): string {
 }
 
 /** Whether the host has at least this version of systemd. */
-function hasSystemd({ ctx, host }: Process, version: string): boolean {
+export function hasSystemd({ ctx, host }: Process, version: string): boolean {
   return isVersionAtLeast(ctx.world.os[host]?.packages.systemd ?? '', version);
 }
 
@@ -41,7 +41,8 @@ function hasSystemd({ ctx, host }: Process, version: string): boolean {
 function loadedLine(process: Process, view: UnitView): string {
   if (view.file === 'masked') return label('Loaded', `masked (Reason: Unit ${view.id} is masked.)`);
   const path = hasSystemd(process, '256') ? unitPath(view.unit) : unitPath(view.unit).replace('/usr', '');
-  const preset = `${hasSystemd(process, '252') ? '' : 'vendor '}preset: ${presetOf(view.unit)}`;
+  if (view.file === 'static') return label('Loaded', `loaded (${path}; static)`);
+  const preset = `${hasSystemd(process, '252') ? '' : 'vendor '}preset: ${PRESET}`;
   return label('Loaded', `loaded (${path}; ${view.file}; ${preset})`);
 }
 

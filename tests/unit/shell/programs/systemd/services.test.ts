@@ -231,8 +231,8 @@ describe('systemctl lists', () => {
   it('lists unit files with state and preset', () => {
     const { text } = new Console('pair-qdevice').run('PMX1', "systemctl list-unit-files 'corosync*'");
     expect(text).toBe(
-      'UNIT FILE                STATE   PRESET  \ncorosync-qdevice.service enabled disabled\n' +
-        'corosync.service         enabled enabled \n\n2 unit files listed.\n',
+      'UNIT FILE                STATE   PRESET \ncorosync-qdevice.service enabled enabled\n' +
+        'corosync.service         enabled enabled\n\n2 unit files listed.\n',
     );
   });
 
