@@ -3,7 +3,7 @@
 import { addGroupState, addMessage, addOsd, cephOf, type PastedCeph, setHealth } from './ceph-facts.ts';
 import { addFlaw, type Context, parseSize, type Reader } from './context.ts';
 import { checkHealth } from './health.ts';
-import type { Line } from './lines.ts';
+import { isAttached, type Line } from './lines.ts';
 
 const HEALTH = /^(health:? )?HEALTH_(OK|WARN|ERR)\b ?(.*)$/;
 const SECTION = /^(?:cluster|services|task status|data|io|progress):$/;
@@ -68,19 +68,19 @@ export const readCephStatus: Reader = (context, first, at) => {
   for (let line = lines[at]; line && !endsOutput(line); line = lines[at + ++count]) {
     const { text } = line;
     const health = HEALTH.exec(text);
-    const isAttached = line.number === (lines[at + count - 1]?.number ?? 0) + 1;
+    const isBelow = isAttached(line, lines[at + count - 1]);
     if (SECTION.test(text)) section = text;
     else if (health?.[1]) {
       setHealth(ceph, health[2]);
       // `HEALTH_OK` has no messages, only a list of muted ones.
       section = health[2] !== 'OK' || lines[at + count + 1]?.text.startsWith('(muted') ? 'health' : '';
     } else if (health) break;
-    else if (section === 'health' && isAttached && !MONITORS.test(text) && !OSDS.test(text))
+    else if (section === 'health' && isBelow && !MONITORS.test(text) && !OSDS.test(text))
       addMessage(ceph, text);
-    else if (/^(?:progress|task status):$/.test(section) && isAttached) continue;
+    else if (/^(?:progress|task status):$/.test(section) && isBelow) continue;
     else if (addStatusLine(ceph, text)) checkStatusLine(context, line);
     else {
-      if (!/^(?:mon|osd|pgs|pools):/.test(text) && !(isAttached && line.indent > first.indent)) break;
+      if (!/^(?:mon|osd|pgs|pools):/.test(text) && !(isBelow && line.indent > first.indent)) break;
       // Only the lines of other services are skipped.
       if (/^(?:mon|osd|pgs|pools):|^(?![\w-]+: +\d)/.test(text))
         addFlaw(context, { kind: 'unclear', topic: 'ceph', line: line.number, text });

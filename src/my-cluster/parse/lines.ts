@@ -1,8 +1,13 @@
 /** Splits pasted text into lines and removes what terminals, forums and mail programs add. */
+import { FENCE, MARGIN, withoutMarkedRemark, withoutMarkup } from './markup.ts';
+import { screenText } from './terminal-log.ts';
+import { columnsOf, type Row } from './wrapping.ts';
 
 export interface Line {
   /** The line number, counted from 1 as in the user's editor. */
   readonly number: number;
+  /** The number of its last part if it was wrapped, or of the blank line after it if the text is double-spaced. */
+  readonly lastNumber: number;
   readonly indent: number;
   /** The line's content, trimmed and with runs of spaces collapsed. */
   readonly text: string;
@@ -28,17 +33,14 @@ const LINE_LENGTH_MAX = 600;
  * Matches a list of guests or nodes, which is not truncated: it can be longer, and is too simple to slow a regular
  * expression down.
  */
-const LONG_LIST = /^[\s>]{0,16}(?:resources|vmid|exclude|nodes) [\w:,;.-]{1,20000}$/;
-const TAB_WIDTH = 8;
+const LONG_LIST = /^\s{0,16}(?:resources|vmid|exclude|nodes) [\w:,;.-]{1,20000}$/;
+/** The number of lines from which a blank one after each shows that the text is double-spaced. */
+const DOUBLE_SPACED_MIN = 8;
 
-const ESCAPE = String.fromCharCode(27);
-const COLOURS = new RegExp(`${ESCAPE}\\[[\\d;?]{0,20}[a-zA-Z]`, 'g');
 const INVISIBLE = /[\uFEFF\u200B\u2060]/g;
 const SPACES = /[\u00A0\u2002-\u200A\u202F\u3000]|&nbsp;/g;
-const MARKUP =
-  /\[\/?(?:i?code|quote|b|i|u|color|font|size|spoiler)(?:=[^\]]{0,40})?\]|<\/?(?:pre|code|b|br ?\/?)>|`+|\*\*/gi;
-const FENCE = /^\s*(?:(?:`{3,}|~{3,}) ?[\w-]*|(?:Code|Bash):)\s*$/;
-const QUOTE = /^ {0,8}(?:> ?)+/;
+/** Matches the lines that PuTTY and `script` put around a log. */
+const LOG_FRAME = /^(?:(?:=~){3,}= PuTTY log |Script (?:started|done)\b|Skript (?:gestartet|beendet)\b)/;
 const PROMPT = /^(?:\(\w+\) )?\[?[\w.-]+ ?@ ?([\w.-]+)(?:[: [][^#$%]{0,120})?\]? ?[#$%](?: ?(.*))?$/;
 const BARE_PROMPT =
   /^(?:[\w.-]{0,63}:?~? ?[#$%❯➜] ?)?((?:sudo )?(?:(?:pvecm|pvesr|ha-manager|qm|pct|zpool) [a-z]+(?: [\w.-]+){0,4}|cat \/\S+|pvesh get \/.*|corosync-quorumtool\b.*|hostname|pvereport)(?: [|2].*)?)$/;
@@ -50,14 +52,9 @@ const OTHER_PROMPT =
 const REPORT_HEADING = /^==== .* ====$/;
 const FILE_HEADING = /^(?:==> |# ?)?(?!\S*\.conf:\S)(\/etc\/pve\/\S+?):?(?: <==)?$/;
 
-function indentOf(text: string): number {
-  let column = 0;
-  for (const character of text) {
-    if (character === ' ') column++;
-    else if (character === '\t') column += TAB_WIDTH - (column % TAB_WIDTH);
-    else break;
-  }
-  return column;
+/** Whether no blank line stands between the two lines. */
+export function isAttached(line: Line | undefined, previous: Line | undefined): boolean {
+  return line !== undefined && previous !== undefined && line.number <= previous.lastNumber + 1;
 }
 
 function commandOf(text: string): Pick<Line, 'command' | 'host' | 'isBare'> | undefined {
@@ -79,36 +76,54 @@ function withoutEcho(lines: Line[]): Line[] {
   });
 }
 
-/** Returns the cleaned, non-empty lines of the pasted text. */
-export function splitLines(pasted: string): Line[] {
+/** Returns the lines of the pasted text as a screen shows them, without quoting or a common indentation. */
+export function splitRows(pasted: string): Row[] {
+  const lines = screenText(pasted.replace(INVISIBLE, '').replace(SPACES, ' ')).split('\n');
+  const indent = lines.reduce(
+    (least, line) => (/\S/.test(line) ? Math.min(least, line.search(/[^ ]/)) : least),
+    Infinity,
+  );
+  return lines.map((line, index) => {
+    const margin = MARGIN.exec(line)?.[0].length ?? Math.min(indent, line.length);
+    return { number: index + 1, lastNumber: index + 1, margin, text: line.slice(margin) };
+  });
+}
+
+function isDoubleSpaced(rows: readonly Row[]): boolean {
+  const isFilled = (row: Row | undefined) => /\S/.test(row?.text ?? '');
+  return (
+    !rows.some((row, at) => isFilled(row) && isFilled(rows[at + 1])) &&
+    rows.filter(isFilled).length >= DOUBLE_SPACED_MIN
+  );
+}
+
+/** Returns the cleaned, non-empty lines. */
+export function linesOf(rows: readonly Row[]): Line[] {
   const lines: Line[] = [];
-  const rawLines = pasted
-    .replace(INVISIBLE, '')
-    .replace(COLOURS, '')
-    .replace(SPACES, ' ')
-    .split(/\r{0,2}\n|\r/);
+  const spacing = Number(isDoubleSpaced(rows));
   let isAfterFence = false;
-  for (const [index, whole] of rawLines.entries()) {
+  for (const { number, lastNumber, text: whole } of rows) {
     const isCut = whole.trimEnd().length > LINE_LENGTH_MAX && !LONG_LIST.test(whole.trimEnd());
     const raw = isCut ? whole.slice(0, LINE_LENGTH_MAX) : whole.trimEnd();
     const isFence = FENCE.test(raw);
     isAfterFence ||= isFence;
-    if (raw === '' || isFence) continue;
-    const plain = raw.replace(QUOTE, '').replace(MARKUP, '');
-    const text = plain.trim().replace(/\s{2,}|\t/g, ' ');
+    if (raw === '' || isFence || LOG_FRAME.test(raw)) continue;
+    const plain = withoutMarkup(raw);
+    const text = withoutMarkedRemark(plain.trim().replace(/\s{2,}|\t/g, ' '));
     if (text !== '') {
       const { command, host, isBare } = commandOf(text) ?? {};
       // Every line has every key, because objects of one shape are much faster to read.
       lines.push({
-        number: index + 1,
-        indent: indentOf(plain),
+        number,
+        lastNumber: lastNumber + spacing,
+        indent: columnsOf(plain.slice(0, plain.search(/\S/))),
         text,
         command,
         host,
         isBare,
         isAfterFence: isAfterFence || undefined,
         isAfterStray: undefined,
-        whole: isCut ? whole.replace(QUOTE, '').replace(MARKUP, '').trim() : undefined,
+        whole: isCut ? withoutMarkup(whole).trim() : undefined,
       });
       isAfterFence = false;
     }

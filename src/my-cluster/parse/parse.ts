@@ -24,7 +24,7 @@ import { readDatacenterConfig, readRuleTable } from './ha-config.ts';
 import { readHaStatus } from './ha-status.ts';
 import { readHosts, readInterfaces } from './interfaces.ts';
 import { readApiResponse } from './json/pvesh.ts';
-import { type Line, splitLines } from './lines.ts';
+import { type Line, linesOf, splitRows } from './lines.ts';
 import { readDeadPort, readLinkStatus, readQdeviceState } from './link-state.ts';
 import { noteClock } from './local-time.ts';
 import { noteDate, readNodeStatus } from './node-status.ts';
@@ -46,6 +46,8 @@ import {
 import { readGuestList, readReplicationStatus } from './status-rows.ts';
 import { readStorageStatus } from './storage-status.ts';
 import { findStrays, unreadIssues, withoutStrays } from './stray-lines.ts';
+import { unwrap } from './wrapping.ts';
+import { readZfsSync } from './zfs-sync.ts';
 import { readZpoolList, readZpoolStatus } from './zpool.ts';
 
 export type ParseResult =
@@ -75,6 +77,7 @@ const READERS: readonly Reader[] = [
   readCorosyncConf,
   readZpoolStatus,
   readZpoolList,
+  readZfsSync,
   readHaStatus,
   readReplicationStatus,
   readGuestList,
@@ -222,10 +225,29 @@ function readAroundStrays(lines: readonly Line[]): Context {
   return context;
 }
 
-function parseLines(lines: readonly Line[]): ParseResult {
+const troubleOf = ({ unread, paste }: Context) => unread.size + paste.flaws.length + paste.notes.length;
+
+/** Reads the text with its wrapped lines rejoined, and reports the wrapping unless it was undone for certain. */
+function readUnwrapped(text: string): Context {
+  const rows = splitRows(text);
+  const readings: { readonly context: Context; readonly firstBreak: number }[] = [];
+  for (const { rows: rejoined, firstBreak, isCertain } of unwrap(rows)) {
+    const context = readAroundStrays(linesOf(rejoined));
+    const isUnderstood = !context.paste.flaws.some(({ kind }) => kind === 'unclear');
+    if (isCertain && isUnderstood && readings.length === 0) return context;
+    readings.push({ context, firstBreak });
+  }
+  const plain = readAroundStrays(linesOf(rows));
+  const [best] = readings.sort((one, other) => troubleOf(one.context) - troubleOf(other.context));
+  if (!best || troubleOf(plain) <= troubleOf(best.context)) return plain;
+  best.context.paste.flaws.unshift({ kind: 'wrapped', line: best.firstBreak });
+  return best.context;
+}
+
+function parseText(text: string): ParseResult {
   let context: Context;
   try {
-    context = readAroundStrays(lines);
+    context = readUnwrapped(text);
   } catch (error) {
     if (error instanceof LimitError) return { ok: false, refusal: error.limit };
     throw error;
@@ -236,7 +258,7 @@ function parseLines(lines: readonly Line[]): ParseResult {
   if (paste.nodes.length > LIMITS.nodes) return { ok: false, refusal: 'nodes' };
   if (hasFacts(paste)) return { ok: true, paste };
   if (context.hasBrokenJson) return { ok: false, refusal: 'json' };
-  return { ok: false, refusal: lines.length > 0 ? 'unrecognised' : 'empty' };
+  return { ok: false, refusal: context.lines.length > 0 ? 'unrecognised' : 'empty' };
 }
 
 /** Whether the user pasted `COLLECT_COMMAND` itself instead of its output. */
@@ -248,14 +270,15 @@ function isOnlyCommand(text: string, lines: readonly Line[]): boolean {
 /** Parses pasted text into facts, or returns the reason for rejecting it. Never throws, and runs in linear time. */
 export function parsePaste(text: string): ParseResult {
   if (text.length > LIMITS.bytes) return { ok: false, refusal: 'bytes' };
-  const lines = splitLines(text);
-  const result = parseLines(lines);
-  if (!result.ok && isOnlyCommand(text, lines)) return { ok: false, refusal: 'command' };
-  if (result.ok || result.refusal !== 'unrecognised') return result;
+  const result = parseText(text);
+  if (result.ok) return result;
+  const lines = linesOf(splitRows(text));
+  if (isOnlyCommand(text, lines)) return { ok: false, refusal: 'command' };
+  if (result.refusal !== 'unrecognised') return result;
   // If most lines are comments, retry without the `#`, because notes and scripts quote output that way. This is only
   // a fallback: next to real output, a comment is a disabled setting.
   const comments = lines.filter((line) => line.text.startsWith('#')).length;
   if (2 * comments <= lines.length) return result;
-  const uncommented = parseLines(splitLines(text.replace(/^[ \t]*#/gm, '')));
+  const uncommented = parseText(text.replace(/^[ \t]*#/gm, ''));
   return uncommented.ok ? uncommented : result;
 }

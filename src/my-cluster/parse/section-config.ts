@@ -7,7 +7,7 @@ import { addBackupJob } from './backup-jobs.ts';
 import { addJob, type Context, type Reader } from './context.ts';
 import { addGroup, addResource, addRule } from './ha-config.ts';
 import { reportValue } from './health.ts';
-import type { Line } from './lines.ts';
+import { isAttached, type Line } from './lines.ts';
 import type { Format } from './paste.ts';
 import { isSet, listOf, type Section } from './section.ts';
 
@@ -19,7 +19,7 @@ const PROPERTY = /^([a-z][\w-]*)(?: #.*| (.*?)(?: #.*)?)?$/;
 const NEEDS_PROPERTIES = /^(?:local|group|vzdump)$/;
 const PROPERTIES_MAX = 20;
 /** Property keys that are recognised even if their indentation was lost. */
-const KNOWN_KEY =
+export const KNOWN_KEY =
   /^(?:path|content|pool|nodes|shared|disable|sparse|mountpoint|blocksize|thinpool|vgname|base|server|export|share|options|portal|target|datastore|fingerprint|username|domain|namespace|encryption-key|maxfiles|prune-backups|is_mountpoint|mkdir|krbd|monhost|fs-name|preallocation|saferemove|comment|rate|schedule|source|remove_job|state|group|max_restart|max_relocate|failback|nofailback|restricted|resources|strict|affinity|enabled|all|exclude|vmid|node|storage|mode|compress|mailto|mailnotification|notes-template|notification-mode|repeat-missed|fleecing|bwlimit)$/;
 
 /**
@@ -91,9 +91,9 @@ function hasIndentation({ lines }: Context, head: Line, at: number): boolean {
 function propertyOf(line: Line, previous: Line, head: Line): readonly [string, string] | undefined {
   const [, key, value = ''] = (line.command === undefined && PROPERTY.exec(line.text)) || [];
   if (key === undefined) return undefined;
-  const isAttached = (line.isAfterStray || line.number === previous.number + 1) && line.indent > head.indent;
+  const isBelow = (line.isAfterStray || isAttached(line, previous)) && line.indent > head.indent;
   const isSentence = /^[a-z]+(?: \w+){2,}[.!?]?$/.test(line.text);
-  return (isAttached && !isSentence) || KNOWN_KEY.test(key) ? [key, value] : undefined;
+  return (isBelow && !isSentence) || KNOWN_KEY.test(key) ? [key, value] : undefined;
 }
 
 /** Reads the properties below the head at line index `at`. `count` includes the head. */
@@ -117,7 +117,7 @@ function readProperties(context: Context, head: Line, at: number) {
 
 /** Whether a line such as "todo: check" would take the `content` of the storage above, and so pass for a plugin's. */
 function interruptsStorage({ lines }: Context, type: string, at: number): boolean {
-  if (STORAGE_TYPE.test(type) || lines[at]?.number !== (lines[at - 1]?.number ?? 0) + 1) return false;
+  if (STORAGE_TYPE.test(type) || !isAttached(lines[at], lines[at - 1])) return false;
   const above = lines.slice(Math.max(at - PROPERTIES_MAX, 0), at);
   const last = above.findLast(({ text }) => HEAD.test(text) || text.startsWith('content '));
   return STORAGE_TYPE.test(HEAD.exec(last?.text ?? '')?.[1] ?? '');

@@ -2,7 +2,7 @@
 
 import { addHost, addNode, addSettings, wholeNumber } from '../context.ts';
 import { readInterfaces } from '../interfaces.ts';
-import { splitLines } from '../lines.ts';
+import { linesOf, splitRows } from '../lines.ts';
 import { versionIn } from '../node-status.ts';
 import type { Row } from './document.ts';
 import { addMemory } from './resources.ts';
@@ -75,7 +75,7 @@ function stanzaOf(row: Row): string[] {
  */
 export function readNetwork({ context, line, rows, node }: ApiResponse): boolean {
   const text = ['iface lo inet loopback', ...rows.flatMap(stanzaOf), 'source /etc/network/interfaces.d/*'];
-  const lines = splitLines(text.join('\n')).map((each) => ({ ...each, number: line }));
+  const lines = linesOf(splitRows(text.join('\n'))).map((each) => ({ ...each, number: line }));
   const inFile = { ...context, lines, host: node, command: 'cat /etc/network/interfaces' };
   const read =
     lines[0] && rows.every((row) => row.has('iface')) ? readInterfaces(inFile, lines[0], 0) : undefined;

@@ -1,0 +1,77 @@
+/** Tells the start of a line of the supported outputs from the rest of a wrapped one. */
+import { KNOWN_KEY } from './section-config.ts';
+
+const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})`);
+
+const PROMPT = anyOf(/(?:\(\w+\) )?\[?[\w.-]+@[\w.-]+[: ]\S*? ?[#$%]/, /==== \w/, /==> \//);
+const GREP_MATCH = /^(?:\S*\/)?\d{3,9}\.conf:/;
+
+const AT_ANY_INDENT = anyOf(
+  /#(?:[ \w]|$)/,
+  // Settings, and the lines of `ceph status`.
+  /[a-z][\w.-]*:(?: |$)/,
+  /task status:|\d+(?:\.\d+%)? +(?:(?:active|undersized|stale|unknown|down|peering|incomplete)\b(?! +\d)|pgs |osds: )/,
+  /[a-z_]+ \{$|[[\]{}],?$|"\w+": /,
+  /(?:[a-z]+[_ ])+(?:network|addr|host) ?=|\[(?:global|client|mon|mds|mgr|osd)\b/,
+  // Pools.
+  /NAME +(?:STATE|SIZE)\b|(?:logs|cache|spares|special|dedup)$/,
+  /[^\s%]{2,} +(?:ONLINE|DEGRADED|FAULTED|OFFLINE|UNAVAIL|REMOVED|SUSPENDED)(?: +[\d.]+[KMG]?){3}/,
+  /[a-z/][\w./:-]*(?: +(?:-|[\d.,]+[BKMGTPE])){3} +[-\d]/,
+  // Tables of members, guests, memory and OSDs.
+  /Nodeid +Votes|0x[\da-f]{8} +\d/,
+  /VMID +(?:NAME|Status)|\d{3,9} +(?:[a-zA-Z]\S* +)?(?:running|stopped|paused|unknown)\b/,
+  /total +used/,
+  /-\d+ +[\d.]+ +[a-z-]|\d+ +(?:[a-z]+ +)?\d+\.\d+ +osd\.\d/,
+);
+
+const AT_MARGIN = anyOf(
+  /\/etc\/pve\/\S|\d{3,9}\.conf:|\[\{"|\[[\w:-]+\]$|-{17,}$|---$/,
+  /(?:Cluster|Quorum|Votequorum|Membership) information/,
+  /[A-Z][a-z]+(?: [A-Za-z]+)?:(?: |$)/,
+  /Local node ID|LINK(?: ID|:) /,
+  /quorum (?:OK|No q)|(?:master|lrm|fencing) \S+ \(|service \w+:/,
+  /JobID +[ET]|\d{3,9}-\d+ +(?:Yes|No|local\/)/,
+  /Name +Type +St|[a-zA-Z][\w.-]* +[a-z]+ +(?:active|inactive|disabled) +\d/,
+  /ID +(?:CLASS|WEIGHT|HOST)|pool \d+ '|HEALTH_|\[(?:WRN|ERR)\]/,
+  /(?:auto|allow-\w+|iface|source(?:-directory)?) \S|\d+: \S+ <[A-Z]/,
+  /pve-manager\/|no pools available|(?:[\d*][\w*/,-]* +){2}(?:[\w*/,-]+ +){3}root /,
+);
+
+/** An indented setting or message, whose words are not spaced out like the cells of a table. */
+const INDENTED = anyOf(
+  / {2,}[a-z][\w-]*(?: \S+)+ ?$/,
+  / {4,}(?:addr += |\S+ +(?:AVAIL|INUSE)\b)/,
+  / {8}(?: {4})?[^\s,]+(?: [^\s,]+)? [a-z]{2}/,
+  /\t(?!(?:(?:dis)?connected|localhost)$|= )/,
+);
+
+export function isPrompt(text: string): boolean {
+  return PROMPT.test(text);
+}
+
+/** Whether the text, with its indentation, can begin a line. */
+export function startsLine(text: string): boolean {
+  const content = text.trim();
+  const isIndented = /^\s/.test(text);
+  // One space is more likely the gap between two words than an indentation.
+  if (/^ (?!state: |-?\d+ {2})\S/.test(text)) return false;
+  const [key = '', ...values] = content.split(' ');
+  if (KNOWN_KEY.test(key) && (isIndented ? !content.includes('  ') : values.length === 1)) return true;
+  return (
+    PROMPT.test(content) || AT_ANY_INDENT.test(content) || (isIndented ? INDENTED : AT_MARGIN).test(text)
+  );
+}
+
+/** Whether the line lacks its end, or can only be followed by its like, so that `next` must belong to it. */
+export function awaits(line: string, next: string): boolean {
+  const content = line.trim();
+  if (content.startsWith('[{"')) return !content.endsWith('}]');
+  if (PROMPT.test(content)) return /(?: cat| get| \.|[#$])$|^==== (?!.* ====$)/.test(content);
+  if (GREP_MATCH.test(content)) return !/^(?:\/etc\/pve\/|#|\d{3,9}\.conf:)/.test(next);
+  if (content.startsWith('/etc/pve/nodes/')) return !content.endsWith('.conf');
+  if (/^ {4,}[a-z]+:/.test(line) && /^[a-z\d]/.test(next)) return !/^[a-z]+:$/.test(next);
+  if (content.startsWith('Flags:')) return /^[a-z]+ [A-Z]/.test(next);
+  if (/^total +used/.test(content)) return !/^Mem:/.test(next);
+  if (/^\s{4,}[\w./-]+ *$/.test(line)) return !startsLine(`  ${content}`) && /^\S/.test(next);
+  return content === 'Node ID:' || content.lastIndexOf('(') > content.lastIndexOf(')');
+}
