@@ -71,6 +71,9 @@ const RESPELL: Readonly<Record<string, (value: string) => string>> = {
  */
 const REFUSED = Symbol.for('quorate.refused');
 
+/** The elements that we use and that an LMS need not support. Refusing them is not a failed save. */
+const OPTIONAL: readonly string[] = ['cmi.core.score.min', 'cmi.core.score.max', 'cmi.core.lesson_mode'];
+
 export class ScormSession {
   readonly #api: ScormApi;
   readonly #course: Course;
@@ -81,6 +84,8 @@ export class ScormSession {
   /** Values that were part of a refused commit and have not been sent since. */
   readonly #refused: Map<string, unknown>;
   #isSaved = true;
+  /** Whether the exit and session time were accepted. Their refusal must not hold back the result. */
+  #isSessionAccepted = true;
   #isFinished = false;
 
   /** Returns undefined if the LMS refuses the session. */
@@ -101,7 +106,12 @@ export class ScormSession {
   }
 
   get(element: string): string {
-    return this.#accepted.get(element) ?? String(this.#api.LMSGetValue(element) ?? '');
+    try {
+      return this.#accepted.get(element) ?? String(this.#api.LMSGetValue(element) ?? '');
+    } catch (error) {
+      if (OPTIONAL.includes(element)) return '';
+      throw error;
+    }
   }
 
   get lastPage(): string {
@@ -127,7 +137,8 @@ export class ScormSession {
     this.#isSaved =
       this.#send(this.#respelled(progress), commit) &&
       (this.#changes(all).length === 0 || this.#send(all, commit)) &&
-      this.#refused.size === 0;
+      this.#refused.size === 0 &&
+      this.#isSessionAccepted;
     return this.#isSaved;
   }
 
@@ -156,16 +167,23 @@ export class ScormSession {
     return Object.fromEntries(entries);
   }
 
+  /** The mandatory elements whose values the LMS does not have yet. */
   #changes(values: CmiValues): [string, string][] {
-    return Object.entries(values).filter(([element, value]) => this.get(element) !== value);
+    return Object.entries(values).filter(
+      ([element, value]) => !OPTIONAL.includes(element) && this.get(element) !== value,
+    );
   }
 
   #send(values: CmiValues, commit: () => string): boolean {
     const set = (element: string, value: string) => succeeds(() => this.#api.LMSSetValue(element, value));
     const changes = this.#changes(values);
+    for (const [element, value] of Object.entries(values))
+      if (OPTIONAL.includes(element)) set(element, value);
     const accepted = changes.filter(([element, value]) => set(element, value));
-    set('cmi.core.exit', 'suspend');
-    set('cmi.core.session_time', timespan(this.#now() - this.#startedMs));
+    this.#isSessionAccepted = [
+      set('cmi.core.exit', 'suspend'),
+      set('cmi.core.session_time', timespan(Math.max(0, this.#now() - this.#startedMs))),
+    ].every(Boolean);
     const isCommitted = succeeds(commit);
     for (const [element, value] of accepted) {
       this.#accepted.set(element, value);

@@ -77,6 +77,51 @@ it.each([
   expect(launch().hasCredit).toBe(hasCredit);
 });
 
+describe.each(['returns false', 'throws'])('an LMS that lacks elements and %s', (manner) => {
+  function without(...elements: string[]) {
+    const { server, runtime, launch } = lms();
+    const api = runtime();
+    const { LMSGetValue, LMSSetValue } = api;
+    const refuse = (answer: string): string => {
+      if (manner === 'throws') throw new Error('Not implemented');
+      return answer;
+    };
+    api.LMSSetValue = (element, value) =>
+      elements.includes(element) ? refuse('false') : LMSSetValue(element, value);
+    return { server, api, launch, refuse, LMSGetValue };
+  }
+
+  it('saves a pass and a better score without any of the optional ones', () => {
+    const optional = ['cmi.core.score.min', 'cmi.core.score.max', 'cmi.core.lesson_mode'];
+    const { server, api, launch, refuse, LMSGetValue } = without(...optional);
+    api.LMSGetValue = (element) => (optional.includes(element) ? refuse('') : LMSGetValue(element));
+    const session = launch(api);
+    expect(session.hasCredit).toBe(true);
+    for (const percent of [80, 90]) {
+      expect(session.report(graded(percent, true), 'index.html')).toBe(true);
+      expect(server.values).toMatchObject({ [STATUS]: 'passed', [SCORE]: String(percent) });
+    }
+  });
+
+  it.each([
+    STATUS,
+    SCORE,
+    'cmi.suspend_data',
+    'cmi.core.lesson_location',
+    'cmi.core.exit',
+    'cmi.core.session_time',
+  ])('has not saved without the mandatory %s', (element) => {
+    const { api, launch } = without(element);
+    expect(launch(api).report(graded(80, true), 'index.html')).toBe(false);
+  });
+
+  it('still gets the result if it refuses the session time', () => {
+    const { server, api, launch } = without('cmi.core.session_time');
+    launch(api).report(graded(80, true), 'index.html');
+    expect(server.values[STATUS]).toBe('passed');
+  });
+});
+
 describe('a refused save', () => {
   const passed = graded(87.5, true);
 
