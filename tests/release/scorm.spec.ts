@@ -17,6 +17,7 @@ import {
   useLessonTerminal,
 } from './support/journeys.ts';
 import { linksOf } from './support/links.ts';
+import { manifestProblems } from './support/scorm-manifest.ts';
 import { readArchive, test } from './support/servers.ts';
 
 const LESSON_ID = LESSONS.find(({ slug }) => slug === 'quorum')?.id ?? '';
@@ -232,17 +233,18 @@ test('a lesson, search, a lab, a quiz and a drill work, and the next learner see
   expect(lms.missing).toEqual([]);
 });
 
-test('every link names a file of the package, and the manifest lists them all', () => {
+test('every link names a file of the package', () => {
   const root = 'http://localhost/some/path/';
   for (const lang of ['de', 'en']) {
     const files = readArchive(`scorm-${lang}`);
     const broken = [...linksOf(files, root)].filter(([url]) => !files.has(url.replace(root, '')));
     expect(broken).toEqual([]);
-    const listed = [...String(files.get('imsmanifest.xml')).matchAll(/<file href="([^"]+)"/g)].map(
-      ([, path]) => decodeURI(path),
-    );
-    expect([...listed, 'imsmanifest.xml'].sort()).toEqual([...files.keys()].sort());
   }
+});
+
+test('the manifest is valid and lists every file', async ({ page }) => {
+  for (const name of ['scorm-de', 'scorm-en', 'scorm-en-M11'])
+    expect(await manifestProblems(page, readArchive(name))).toEqual([]);
 });
 
 test("a module's package opens at the module and is passed by its quiz", async ({ context, serve }) => {
