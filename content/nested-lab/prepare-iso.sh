@@ -1,5 +1,8 @@
 (
   set -e
+  if pveversion | grep -qE '^pve-manager/([0-8]|9\.0)\.'; then
+    echo 'This host needs Proxmox VE 9.1 or later.'; exit 1
+  fi
   sed 's/PMX1/PMX2/; s/192.0.2.11/192.0.2.12/; s/bc2411000011/bc2411000012/' answer-pmx1.toml > answer-pmx2.toml
   apt install -y proxmox-auto-install-assistant xorriso
   for n in 1 2; do

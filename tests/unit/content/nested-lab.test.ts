@@ -40,13 +40,14 @@ stub() {
     'pveam available'*) echo 'system debian-13-standard_13.6-1_amd64.tar.zst' ;;
   esac
 }
+pveversion() { echo "pve-manager/\${RELEASE:-9.2.1}/0123456789abcdef (running kernel: 6.8.12-9-pve)"; }
 for name in qm pct pvesh pvesm pveam ip tc apt proxmox-auto-install-assistant; do eval "$name() { stub $name \\"\\$@\\"; }"; done
 `;
 
 /** Runs a block in bash, and checks that the shell survives it and a later error. */
 function paste(
   block: string,
-  env: { REFUSED?: string; TAKEN?: string } = {},
+  env: { REFUSED?: string; TAKEN?: string; RELEASE?: string } = {},
 ): { calls: string[]; output: string } {
   const cwd = mkdtempSync(join(tmpdir(), 'nested-lab-'));
   writeFileSync(join(cwd, 'answer-pmx1.toml'), read('answer-pmx1.toml'));
@@ -96,6 +97,15 @@ describe('a block pasted on the host', () => {
     expect(paste(filled('check-names.sh', { ...OWN, lan: 'vmbr710' })).output).toBe(
       'vmbr710 already exists\nalive\n',
     );
+  });
+
+  it('prepares no ISO image on a host older than 9.1, and says why', () => {
+    for (const RELEASE of ['7.4-3', '8.4.14', '9.0.11']) {
+      const { calls, output } = paste(read('prepare-iso.sh'), { RELEASE });
+      expect([calls.join(), output]).toEqual(['', 'This host needs Proxmox VE 9.1 or later.\nalive\n']);
+    }
+    for (const RELEASE of ['9.1.1', '10.0.2'])
+      expect(paste(read('prepare-iso.sh'), { RELEASE }).calls.at(-1)).toContain('pmx2.iso');
   });
 
   it('derives the answers for PMX2', () => {
