@@ -39,9 +39,8 @@ import {
 } from './node-settings.ts';
 import { nodeStatus } from './node-status.ts';
 import { nodeRows } from './nodes.ts';
-import { poolsOf } from './pools.ts';
 import { replicationJob, replicationJobRows, replicationStatusRows } from './replication.ts';
-import { clusterResources, poolContents } from './resources.ts';
+import { clusterResources, poolContents, poolListOptions, poolRows } from './resources.ts';
 import type { ApiValue, ResponseSchema } from './schema.ts';
 import * as schemas from './schemas.ts';
 import {
@@ -276,14 +275,7 @@ export const endpoints: Readonly<Record<string, Endpoint>> = {
     ],
     get: userRows,
   },
-  '/pools': {
-    returns: schemas.pools,
-    get: (world, host) =>
-      poolsOf(world, host).map(({ name, comment }) => ({
-        poolid: name,
-        ...(comment === '' ? {} : { comment }),
-      })),
-  },
+  '/pools': { returns: schemas.pools, options: poolListOptions, get: poolRows },
   '/pools/{poolid}': { returns: schemas.anyObject, get: poolContents },
   '/storage': {
     returns: schemas.storages,

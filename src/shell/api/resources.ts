@@ -7,6 +7,7 @@ import type { GuestFile } from '../../simulator/pmxcfs/guests.ts';
 import { isForNode, storagesOf } from '../../simulator/storage/config.ts';
 import { isShared } from '../../simulator/storage/plugins.ts';
 import { storageStatus } from '../../simulator/storage/status.ts';
+import type { OptionDeclaration } from '../pve-cli/declaration.ts';
 import { fail } from '../pve-cli/errors.ts';
 import { guestRow } from './guests.ts';
 import { isReportingStatus, nodesSeenBy } from './membership.ts';
@@ -143,7 +144,7 @@ export function clusterResources(world: World, host: string, type?: string): Res
 export function poolContents(
   world: World,
   host: string,
-  { poolid = '' }: Readonly<Record<string, string>>,
+  { poolid = '', type }: Readonly<Record<string, string>>,
 ): ApiObject {
   const pools = poolsOf(world, host);
   const pool = pools.find(({ name }) => name === poolid) ?? fail(`pool '${poolid}' does not exist`);
@@ -153,5 +154,27 @@ export function poolContents(
   const storages = storageResources(world, host, pools).filter(({ storage }) =>
     pool.storages.includes(storage),
   );
-  return { ...(pool.comment === '' ? {} : { comment: pool.comment }), members: [...guests, ...storages] };
+  const members = [...guests, ...storages].filter((member) => type === undefined || member.type === type);
+  return { ...(pool.comment === '' ? {} : { comment: pool.comment }), members };
+}
+
+export const poolListOptions: readonly OptionDeclaration[] = [
+  { name: 'poolid', type: 'string', since: '8.1', description: 'Show only this pool, with its members.' },
+  {
+    name: 'type',
+    type: 'string',
+    since: '8.1',
+    choices: ['qemu', 'lxc', 'storage'],
+    requires: 'poolid',
+    description: 'Show only members of this type: qemu, lxc or storage.',
+  },
+];
+
+/** `/pools`: all pools, or the one in `poolid` with its members. */
+export function poolRows(world: World, host: string, given: Readonly<Record<string, string>>): ApiObject[] {
+  if (given.poolid !== undefined) return [{ poolid: given.poolid, ...poolContents(world, host, given) }];
+  return poolsOf(world, host).map(({ name, comment }) => ({
+    poolid: name,
+    ...(comment === '' ? {} : { comment }),
+  }));
 }

@@ -236,7 +236,7 @@ export const disks = list({
   wearout: optional(text),
 });
 
-export const pools = list({ poolid: text, comment: optional(text) }, 'poolid');
+export const pools = list({ poolid: text, comment: optional(text), members: optional(text) }, 'poolid');
 
 export const storages = list({ storage: text }, 'storage');
 

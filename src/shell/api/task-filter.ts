@@ -35,7 +35,8 @@ export const taskOptions: readonly OptionDeclaration[] = [
     name: 'statusfilter',
     type: 'string',
     isList: true,
-    refuse: enumValidator(STATES),
+    refuse: (state) =>
+      STATES.includes(state.toLowerCase()) ? undefined : `invalid format - invalid status '${state}'`,
     candidates: () => STATES,
     description: 'List only tasks that ended with one of these results: ok, error, warning or unknown.',
   },
@@ -74,7 +75,7 @@ function isWanted(task: TaskRow, filter: Filter): boolean {
   if (task.type !== typefilter || task.id !== vmid) return false;
   if (task.starttime < Number(since ?? 0) || task.starttime > Number(until ?? Infinity)) return false;
   if (filter.errors === '1') return stateOf(task) !== 'ok';
-  return statusfilter === undefined || splitList(statusfilter).includes(stateOf(task));
+  return statusfilter === undefined || splitList(statusfilter.toLowerCase()).includes(stateOf(task));
 }
 
 /** A node's tasks that match the filter, newest first. By default only finished ones are listed. */

@@ -4,7 +4,7 @@
  */
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import { valueError } from '../../simulator/settings/check.ts';
-import type { Schema } from '../../simulator/settings/property-string.ts';
+import { ownEntry, type Schema } from '../../simulator/settings/property-string.ts';
 import type { Completion, Process, ProgramRun } from '../types.ts';
 
 /** The Proxmox VE releases that have a command or parameter. */
@@ -120,23 +120,35 @@ export interface ToolDeclaration {
 const SINCE: Readonly<Record<string, string>> = {
   'allow-ksm': '9.1',
   'amd-sev': '8',
+  'auto-rebalance': '9.1',
   ciupgrade: '8',
+  'confirmation-password': '8',
   'content-dirs': '8',
   'create-base-path': '8',
   'create-subdirs': '8',
   'dev[n]': '8',
+  download: '8',
   entrypoint: '9.1',
   env: '9.1',
   'ha-managed': '9.1',
   'import-working-storage': '8',
   'intel-tdx': '9.1',
+  'nets-host-mtu': '9',
+  'osds-per-device': '8',
   'overrule-shutdown': '8',
   'saferemove-stepsize': '9.1',
   'skip-cert-verification': '8',
   'snapshot-as-volume-chain': '9.1',
   'virtiofs[n]': '8',
+  'with-conntrack-state': '9',
   'zfs-base-path': '9.1',
 };
+
+/** Whether an option of this name was introduced after the host's release. */
+export function isOptionTooNew({ ctx, host }: Pick<Process, 'ctx' | 'host'>, name: string): boolean {
+  const since = ownEntry(SINCE, name);
+  return since !== undefined && !isPveAtLeast(ctx.world.os[host], since);
+}
 
 /** The restricted tools by `pveVersion`. */
 const restricted = new WeakMap<ToolDeclaration, Map<string | undefined, ToolDeclaration>>();

@@ -104,7 +104,10 @@ function verify(command: CommandDeclaration, { positionals, options }: SplitArgu
     const before = option.isList ? text[name] : undefined;
     check(name, option, before === undefined ? value : `${before},${value}`);
   }
-  for (const { name, isRequired } of command.options) {
+  for (const { name, isRequired, requires } of command.options) {
+    if (requires !== undefined && text[name] !== undefined && text[requires] === undefined) {
+      problems.push(`${requires}: missing property - '${name}' requires this property`);
+    }
     if (isRequired && text[name] === undefined) {
       problems.push(`${name}: property is missing and it is not optional`);
     }

@@ -72,7 +72,7 @@ function* parseAndRun(
   if (refused !== undefined) return refused;
   const parsed = parseParameters(command, args);
   if (!parsed.ok) {
-    rejectUnsimulatedOptions(tool.name, command, args);
+    rejectUnsimulatedOptions(process, tool.name, command, args);
     process.err(`${parsed.lines.join('\n')}\n${synopsis(tool, command)}\n`);
     return USAGE_EXIT;
   }
@@ -179,16 +179,17 @@ export function singleCommandProgram(
     tool,
     name,
     run(process) {
-      if (process.args[0] !== 'help') return parseAndRun(tool, command, process, process.args);
+      const [own = command] = toolForHost(process, tool).commands;
+      if (process.args[0] !== 'help') return parseAndRun(tool, own, process, process.args);
       return syncProgram(() => {
-        process.out(usageInFull(tool, command));
+        process.out(usageInFull(tool, own));
         return 0;
       });
     },
     complete(process, words) {
       const typed = words.at(-1) ?? '';
       const isOption = typed.startsWith('-');
-      const names = optionsOf(command).flatMap(optionNames);
+      const names = toolForHost(process, tool).commands.flatMap(optionsOf).flatMap(optionNames);
       const argument = command.arguments[words.length - 2] ?? command.arguments.at(-1);
       return completions(
         isOption ? names.map((option) => `--${option}`) : (argument?.candidates?.(process) ?? []),

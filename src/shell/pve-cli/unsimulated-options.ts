@@ -1,6 +1,7 @@
 /** Options of the real Proxmox VE commands that are neither simulated nor declared. */
 import { rejectIfListed } from '../not-simulated.ts';
-import type { CommandDeclaration } from './declaration.ts';
+import type { Process } from '../types.ts';
+import { type CommandDeclaration, isOptionTooNew } from './declaration.ts';
 
 const POOL = '--{crush_rule,pg_num_min,target_size,target_size_ratio}';
 
@@ -26,6 +27,10 @@ export const UNSIMULATED: Readonly<Record<string, string>> = {
   'pvesr prepare-local-job': '--{force,parent_snapname,scan}',
   'pvesr update': '--digest',
   'pvestatd start': '--debug',
+  'pveum passwd': '--confirmation-password',
+  'pveum realm modify': '--digest',
+  'pveum realm sync': '--{full,purge}',
+  'pveum user token modify': '--delete',
   'qm import': '--delete',
   'qm start': '--{nets-host-mtu,with-conntrack-state}',
   'qm stop': '--migratedfrom',
@@ -34,10 +39,14 @@ export const UNSIMULATED: Readonly<Record<string, string>> = {
 
 /** Throws `NotSimulated` if a command line that failed to parse contains an option listed in `UNSIMULATED`. */
 export function rejectUnsimulatedOptions(
+  process: Process,
   tool: string,
   command: CommandDeclaration,
   args: readonly string[],
 ): void {
   const undeclared = UNSIMULATED[[tool, ...(command.aliasOf ?? command.words)].join(' ')] ?? '';
-  for (const word of args) rejectIfListed(undeclared, word.replace(/^--?/, '--'));
+  for (const word of args) {
+    const [, name] = /^--?([^=]+)/.exec(word) ?? [];
+    if (name !== undefined && !isOptionTooNew(process, name)) rejectIfListed(undeclared, `--${name}`);
+  }
 }

@@ -105,7 +105,7 @@ export const IP_CONFIG = propertyString({
   gw6: { ...gw6, requires: 'ip6' },
 });
 
-const MAC = formatted('unicast MAC address', /^[a-f0-9][02468ace](?::[a-f0-9]{2}){5}$/i);
+export const MAC = formatted('unicast MAC address', /^[a-f0-9][02468ace](?::[a-f0-9]{2}){5}$/i);
 const CARD = {
   bridge: TEXT,
   firewall: OFF,

@@ -11,6 +11,9 @@ export const bwlimitOption: OptionDeclaration = {
   description: 'Bandwidth limit in KiB/s. It overrides the configured limits; 0 means unlimited.',
 };
 
+/** `pct` and `qmrestore` also accept fractions. */
+export const fractionalBwlimitOption: OptionDeclaration = { ...bwlimitOption, type: 'number' };
+
 /**
  * Returns the bandwidth limit for a copy in bytes per second, or Infinity if there is none. `--bwlimit` overrides the
  * configured limits, as it does for root in Proxmox VE.

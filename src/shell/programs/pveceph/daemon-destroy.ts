@@ -91,6 +91,7 @@ function command(
       {
         name: argument,
         type: 'string',
+        pattern: /^[a-z\d](?:[a-z\d-]*[a-z\d])?$/i,
         description: `ID of the Ceph ${what}, normally the name of its node.`,
       },
     ],

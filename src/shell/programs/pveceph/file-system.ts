@@ -1,4 +1,5 @@
 /** `pveceph fs create`: creates a CephFS with its data and metadata pools. */
+
 import { createFileSystem, createPool } from '../../../simulator/ceph/create.ts';
 import { reachableHosts } from '../../../simulator/ceph/reach.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
@@ -9,7 +10,7 @@ import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { addStorage } from '../pvesm/define.ts';
 import { printPoolSettings } from './pool.ts';
-import { requireCeph, requireMonitors, type Values } from './preconditions.ts';
+import { CEPH_NAME, requireCeph, requireMonitors, type Values } from './preconditions.ts';
 
 interface NewPool {
   readonly name: string;
@@ -88,7 +89,7 @@ export const createFileSystemCommand: CommandDeclaration = {
   arguments: [],
   options: [
     { name: 'add-storage', type: 'boolean', description: 'Also add the new CephFS as a Proxmox VE storage.' },
-    { name: 'name', type: 'string', description: 'Name of the CephFS. Default: cephfs.' },
+    { name: 'name', type: 'string', pattern: CEPH_NAME, description: 'Name of the CephFS. Default: cephfs.' },
     {
       name: 'pg_num',
       type: 'integer',

@@ -1,4 +1,5 @@
 /** `pveceph pool set` and `pool destroy`. */
+
 import { removePool } from '../../../simulator/ceph/settings.ts';
 import type { CephCluster, Pool } from '../../../simulator/ceph/types.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
@@ -9,7 +10,7 @@ import type { Process, ProgramRun } from '../../types.ts';
 import { applySetting } from '../ceph/pool-setting.ts';
 import { removeStorage } from '../pvesm/define.ts';
 import { poolOptions } from './pool.ts';
-import { requireCeph, requireMonitors, type Values, WORKER_TIMEOUT_MS } from './preconditions.ts';
+import { CEPH_NAME, requireCeph, requireMonitors, type Values, WORKER_TIMEOUT_MS } from './preconditions.ts';
 
 /**
  * Returns the pool of this name.
@@ -111,7 +112,7 @@ const nameArgument = { name: 'name', type: 'string', description: 'Name of the C
 export const setPoolCommand: CommandDeclaration = {
   words: ['pool', 'set'],
   implementedBy: API_MODULE,
-  arguments: [nameArgument],
+  arguments: [{ ...nameArgument, pattern: CEPH_NAME }],
   options: poolOptions,
   description: 'Change the settings of a Ceph pool.',
   run: (process, { text }) => catchPveError(process, () => set(process, text)),

@@ -1,4 +1,5 @@
 /** `pveceph pool create`. */
+
 import { createPool } from '../../../simulator/ceph/create.ts';
 import { changePool } from '../../../simulator/ceph/settings.ts';
 import type { PoolSettings } from '../../../simulator/ceph/types.ts';
@@ -14,7 +15,7 @@ import type { Process, ProgramRun } from '../../types.ts';
 import { APPLICATIONS, MODES } from '../ceph/pool-setting.ts';
 import { STORAGE_ID } from '../pvesm/arguments.ts';
 import { addStorage } from '../pvesm/define.ts';
-import { replicaOptions, requireCeph, requireMonitors, type Values } from './preconditions.ts';
+import { CEPH_NAME, replicaOptions, requireCeph, requireMonitors, type Values } from './preconditions.ts';
 
 /** Prints one "applying" line for each setting of a new pool. */
 export function printPoolSettings({ out }: Process, name: string, settings: Values): void {
@@ -96,7 +97,7 @@ export const poolOptions: readonly ParameterDeclaration[] = [
 export const createPoolCommand: CommandDeclaration = {
   words: ['pool', 'create'],
   implementedBy: 'PVE::API2::Ceph::Pool',
-  arguments: [{ name: 'name', type: 'string', description: 'Name of the Ceph pool.' }],
+  arguments: [{ name: 'name', type: 'string', pattern: CEPH_NAME, description: 'Name of the Ceph pool.' }],
   options: [
     {
       name: 'add_storages',

@@ -51,3 +51,6 @@ export const replicaOptions: readonly ParameterDeclaration[] = [
   },
   { ...copies, name: 'size', description: 'Number of copies that a pool keeps of each object.' },
 ];
+
+/** A valid name of a pool or file system. */
+export const CEPH_NAME = /^[^:/\s]+$/;

@@ -200,6 +200,7 @@ export const accountCommands: readonly CommandDeclaration[] = [
         {
           name: 'directory',
           type: 'string',
+          pattern: /^https?:\/\//,
           description: "URL of the certificate authority's ACME directory.",
         },
       ],

@@ -1,5 +1,8 @@
 /** `pvenode config`. */
+
 import { formatNodeConfig, readNodeConfig } from '../../../simulator/pmxcfs/node-config.ts';
+import { MAC } from '../../../simulator/settings/guest-devices.ts';
+import { propertyString, REQUIRED_TEXT, TEXT } from '../../../simulator/settings/schemas.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import {
   type CommandDeclaration,
@@ -11,27 +14,24 @@ import {
 import { catchPveError, failParameter } from '../../pve-cli/errors.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
-import { macOf, writeNodeConfig } from './node-config.ts';
+import { writeNodeConfig } from './node-config.ts';
 
 const API_MODULE = 'PVE::API2::NodeConfig';
-const UNICAST_MAC = /^[0-9a-f][02468ace](:[0-9a-f]{2}){5}$/i;
-
-function validateWakeOnLan(value: string): string | undefined {
-  return UNICAST_MAC.test(macOf({ wakeonlan: value }) ?? '')
-    ? undefined
-    : 'invalid format - format error\nmac: value does not look like a valid unicast MAC address';
-}
+const WAKE_ON_LAN = propertyString(
+  { mac: { ...MAC, isRequired: true }, 'bind-interface': TEXT, 'broadcast-address': TEXT },
+  'mac',
+);
 
 const SETTINGS: readonly OptionDeclaration[] = [
   {
     name: 'acme',
-    type: 'string',
+    ...propertyString({ account: TEXT, domains: TEXT }),
     description:
       "ACME account and domains for this node's certificate, such as account=default,domains=pve.example.com.",
   },
   {
     name: 'acmedomain[n]',
-    type: 'string',
+    ...propertyString({ domain: REQUIRED_TEXT, alias: TEXT, plugin: TEXT }, 'domain'),
     highestNumber: 5,
     description:
       "A domain for this node's certificate, as DOMAIN,plugin=NAME. The ACME plugin proves that you own the domain.",
@@ -60,10 +60,9 @@ const SETTINGS: readonly OptionDeclaration[] = [
   },
   {
     name: 'wakeonlan',
-    type: 'string',
+    ...WAKE_ON_LAN,
     valueText:
       '[mac=]<MAC address> [,bind-interface=<bind interface>] [,broadcast-address=<IPv4 broadcast address>]',
-    refuse: validateWakeOnLan,
     description: 'MAC address that other nodes use to wake this node with Wake-on-LAN.',
   },
 ];

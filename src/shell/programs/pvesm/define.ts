@@ -26,7 +26,9 @@ import { failUnavailableStorage } from './unavailable-types.ts';
 const API_MODULE = 'PVE::API2::Storage::Config';
 /** Properties that are fixed when a storage is created. `set` does not accept them as options. */
 const FIXED =
-  'authsupported base datastore export iscsiprovider path portal share target thinpool vgname'.split(' ');
+  'authsupported base datastore export iscsiprovider path portal share target thinpool vgname volume'.split(
+    ' ',
+  );
 
 function sectionsOf({ ctx, host }: Process): readonly Section[] {
   return storageSections(storageText(ctx.world, host) ?? '');

@@ -1,9 +1,12 @@
 /** Options of `pvesm add` and `set`. Options of unsimulated storage types are only recognised by name. */
 
 import { DATACENTER_OPTIONS } from '../../../simulator/settings/datacenter-options.ts';
+import type { Schema } from '../../../simulator/settings/property-string.ts';
 import { PRUNE_BACKUPS } from '../../../simulator/settings/retention.ts';
+import { each, INTEGER, integer, oneOf, TEXT } from '../../../simulator/settings/schemas.ts';
 import { validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
+import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 
 export const STORAGE_TYPES: readonly string[] =
   'btrfs cephfs cifs dir esxi iscsi iscsidirect lvm lvmthin nfs pbs rbd zfs zfspool'.split(' ');
@@ -23,7 +26,7 @@ const FLAGS = {
   sparse: 'Use thin provisioning: ZFS volumes take up space only as data is written.',
 } as const;
 
-const STRING_OPTIONS = {
+const VALUE_OPTIONS = {
   blocksize: 'Block size of new ZFS volumes, such as 16k.',
   'content-dirs': 'Custom subdirectories for content types, such as backup=my/backups.',
   export: 'Directory that the NFS server exports.',
@@ -39,14 +42,31 @@ const STRING_OPTIONS = {
 } as const;
 
 /** Options of storage types that are not simulated. */
-const UNSIMULATED =
-  `authsupported base comstar_hg comstar_tg data-pool datastore domain encryption-key fingerprint iscsiprovider
+const UNSIMULATED = `authsupported base comstar_hg comstar_tg data-pool datastore domain encryption-key fingerprint iscsiprovider
   keyring lio_tpg master-pubkey monhost namespace nocow nowritecache options password port portal
   saferemove saferemove-stepsize saferemove_throughput share skip-cert-verification smbversion subdir tagged_only
-  target thinpool username vgname zfs-base-path`.split(/\s+/);
+  target thinpool username vgname zfs-base-path`;
+
+/** Options that Proxmox VE 9 removed, most of them with GlusterFS. */
+const REMOVED = ['maxfiles', 'server2', 'transport', 'volume'];
+
+export const VOLUME_FORMAT = oneOf('raw qcow2 subvol vmdk');
+export const FINGERPRINT = { ...TEXT, pattern: /^(?:[\da-f]{2}:){31}[\da-f]{2}$/i };
+
+/** The options that do not take just any text. */
+const SCHEMAS: Readonly<Record<string, Schema>> = {
+  fingerprint: FINGERPRINT,
+  format: VOLUME_FORMAT,
+  'max-protected-backups': integer(-1),
+  port: integer(1, 65535),
+  preallocation: oneOf('off metadata falloc full'),
+  'saferemove-stepsize': { ...oneOf('1 2 4 8 16 32'), ...INTEGER },
+  smbversion: oneOf('default 2.0 2.1 3 3.0 3.11'),
+  ...each<Schema>('nocow nowritecache saferemove skip-cert-verification tagged_only', { type: 'boolean' }),
+};
 
 function optionsOf(type: 'string' | 'boolean', words: Readonly<Record<string, string>>): OptionDeclaration[] {
-  return Object.entries(words).map(([name, description]) => ({ name, type, description }));
+  return Object.entries(words).map(([name, description]) => ({ name, type, ...SCHEMAS[name], description }));
 }
 
 export const DEFINITION_OPTIONS: readonly OptionDeclaration[] = [
@@ -77,8 +97,7 @@ export const DEFINITION_OPTIONS: readonly OptionDeclaration[] = [
     description: 'Retention rules for the backups on this storage, such as keep-last=3,keep-weekly=4.',
   },
   ...optionsOf('boolean', FLAGS),
-  ...optionsOf('string', STRING_OPTIONS),
-  ...UNSIMULATED.map(
-    (name): OptionDeclaration => ({ name, type: 'string', description: 'Not simulated yet.' }),
-  ),
+  ...optionsOf('string', VALUE_OPTIONS),
+  ...optionsOf('string', each(UNSIMULATED, 'Not simulated yet.')),
+  ...REMOVED.map((name) => ({ ...unsimulatedOption(name), until: '9' })),
 ];

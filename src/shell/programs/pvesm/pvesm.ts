@@ -11,7 +11,7 @@ import { transferCommands } from './transfer.ts';
 import { volumeCommands } from './volumes.ts';
 
 /** Storage types whose scan command has an older alias, such as `zfsscan` for `scan zfs`. */
-const SCANNED = ['cifs', 'iscsi', 'lvm', 'lvmthin', 'nfs', 'zfs'] as const;
+const SCANNED = ['cifs', 'glusterfs', 'iscsi', 'lvm', 'lvmthin', 'nfs', 'zfs'] as const;
 
 export const pvesm: ToolProgram = toolProgram(
   {

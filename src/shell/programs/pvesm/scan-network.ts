@@ -9,6 +9,7 @@ import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pv
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { type ConnectFailure, connectTo, webFailure } from '../network/connecting.ts';
+import { FINGERPRINT } from './options.ts';
 
 const API_MODULE = 'PVE::API2::Storage::Scan';
 function addressOf({ ctx, host }: Process, server: string): string {
@@ -122,7 +123,11 @@ export const networkScans: readonly CommandDeclaration[] = [
         stringOption('username', 'User or API token on the backup server, such as root@pam.'),
       ],
       options: [
-        stringOption('fingerprint', "SHA-256 fingerprint of the backup server's certificate."),
+        {
+          ...FINGERPRINT,
+          name: 'fingerprint',
+          description: "SHA-256 fingerprint of the backup server's certificate.",
+        },
         {
           ...stringOption('password', 'Password of the user, or secret of the API token.'),
           isRequired: true,

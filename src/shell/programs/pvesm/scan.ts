@@ -1,7 +1,9 @@
 /** `pvesm scan`: lists pools, volume groups and network shares that could back a storage. */
+
 import { zfsScan } from '../../api/zfs-pools.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { unsimulatedCommand } from '../../pve-cli/unsimulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process } from '../../types.ts';
 import { physicalVolumesOf } from '../lvm/physical-volumes.ts';
@@ -40,7 +42,14 @@ function local(
     implementedBy: 'PVE::API2::Storage::Scan',
     arguments:
       type === 'lvmthin'
-        ? [{ name: 'vg', type: 'string', description: 'Name of the LVM volume group to scan.' }]
+        ? [
+            {
+              name: 'vg',
+              type: 'string',
+              pattern: /^[\w.+][\w.+-]+$/,
+              description: 'Name of the LVM volume group to scan.',
+            },
+          ]
         : [],
     options: [],
     description,
@@ -55,4 +64,5 @@ export const scanCommands: readonly CommandDeclaration[] = [
     scanThin(process, vg),
   ),
   ...networkScans,
+  { ...unsimulatedCommand('pvesm', 'PVE::API2::Storage::Scan', 'scan glusterfs <server>'), until: '9' },
 ];

@@ -1,4 +1,5 @@
 /** `pvesm alloc`, `free`, `path`: single volumes. */
+
 import { guestUsingVolume } from '../../../simulator/guests/disks.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
@@ -11,6 +12,7 @@ import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { printVolumeCreated, requireStorage, storageArgument, volumeArgument } from './arguments.ts';
+import { VOLUME_FORMAT } from './options.ts';
 
 const API_MODULE = 'PVE::API2::Storage::Content';
 const UNIT_BYTES = { '': 2 ** 10, M: 2 ** 20, G: 2 ** 30 } as const;
@@ -115,7 +117,7 @@ export const volumeCommands: readonly CommandDeclaration[] = [
     options: [
       {
         name: 'format',
-        type: 'string',
+        ...VOLUME_FORMAT,
         description: "Format of the volume: raw for a disk image, or subvol for a container's file system.",
       },
     ],

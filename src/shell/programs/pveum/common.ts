@@ -8,6 +8,7 @@ import type { ApiObject, ResponseSchema } from '../../api/schema.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { underClusterLock } from '../../pve-cli/cluster-lock.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
+import { catchPveError } from '../../pve-cli/errors.ts';
 import { printResult } from '../../pve-cli/print-result.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -119,8 +120,10 @@ export function declareListCommand(
     hasFormatOptions: true,
     description: `List all ${LISTED[what] ?? `${what}s`}.`,
     run: (process, parameters) =>
-      syncProgram(() =>
-        printResult(process, parameters, returns, rows(process.ctx.world, process.host, parameters.text)),
+      catchPveError(process, () =>
+        syncProgram(() =>
+          printResult(process, parameters, returns, rows(process.ctx.world, process.host, parameters.text)),
+        ),
       ),
   };
 }

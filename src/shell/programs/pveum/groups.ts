@@ -142,6 +142,7 @@ export const groupCommands: readonly CommandDeclaration[] = [
   command(ROLE, 'modify', withKnownPrivileges(modifyRole), [
     {
       name: 'append',
+      requires: 'privs',
       type: 'boolean',
       description: 'Add the given privileges to the role instead of replacing its current ones.',
     },

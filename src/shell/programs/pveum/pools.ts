@@ -1,9 +1,9 @@
 /** `pveum pool`: manages resource pools of guests and storages. */
 
 import { splitList } from '../../../simulator/settings/values.ts';
-import { userConfigOf } from '../../access/rows.ts';
 import type { UserConfig } from '../../access/user-config.ts';
-import { optional, type Properties, text } from '../../api/schema.ts';
+import { poolListOptions, poolRows } from '../../api/resources.ts';
+import { pools as poolsSchema } from '../../api/schemas.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -110,8 +110,6 @@ function command(
   };
 }
 
-const PROPERTIES: Properties = { poolid: text, comment: optional(text) };
-
 export const poolCommands: readonly CommandDeclaration[] = [
   command('add', 'Create a resource pool, which groups guests and storages for assigning permissions.', add, [
     commentOption,
@@ -133,10 +131,5 @@ export const poolCommands: readonly CommandDeclaration[] = [
     { ...stringOption('vms', 'VMIDs of the guests to add or remove, separated by commas.'), isList: true },
   ]),
   command('delete', 'Delete an empty resource pool.', remove, []),
-  declareListCommand(['pool', API_MODULE], { kind: 'list', properties: PROPERTIES }, (world, host) =>
-    Object.entries(userConfigOf(world, host).pools).map(([poolid, { comment }]) => ({
-      poolid,
-      ...(comment === '' ? {} : { comment }),
-    })),
-  ),
+  declareListCommand(['pool', API_MODULE], poolsSchema, poolRows, poolListOptions),
 ];

@@ -1,8 +1,18 @@
 /** `pveum realm`: manages authentication realms. */
+
 import { resolveName } from '../../../simulator/os/network/names.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { formatSections, type Section } from '../../../simulator/pmxcfs/section-config.ts';
-import { readProperties } from '../../../simulator/settings/property-string.ts';
+import { readProperties, type Schema } from '../../../simulator/settings/property-string.ts';
+import {
+  each,
+  INTEGER,
+  integer,
+  OFF,
+  oneOf,
+  propertyString,
+  TEXT,
+} from '../../../simulator/settings/schemas.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { removeBindPassword, setBindPassword } from '../../access/passwords.ts';
 import { isBuiltIn, REALMS_CFG, realmsOf } from '../../access/realms.ts';
@@ -25,7 +35,6 @@ type Text = Parameters['text'];
 const API_MODULE = 'PVE::API2::Domains';
 const LOCK = 'file-domains_cfg';
 const TYPES = ['ad', 'ldap', 'openid', 'pam', 'pve'];
-const SCOPES = ['both', 'groups', 'users'];
 
 /** Required properties by realm type. */
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {
@@ -223,9 +232,38 @@ const PROPERTY_HELP: Readonly<Record<string, string>> = {
   verify: 'Verify the TLS certificate of the directory server.',
 };
 
+const SCOPE = oneOf('users groups both');
+const VANISHED = { ...TEXT, pattern: /^(?:(?:acl|properties|entry)(?:;(?:acl|properties|entry))*|none)$/ };
+
+/** The properties that do not take just any text. */
+const PROPERTY_SCHEMAS: Readonly<Record<string, Schema>> = {
+  ...each<Schema>(
+    'autocreate case-sensitive default groups-autocreate groups-overwrite query-userinfo secure verify',
+    { type: 'boolean' },
+  ),
+  ...each('domain prompt', { ...TEXT, pattern: /^\S+$/ }),
+  'acr-values': { ...TEXT, pattern: /^[^\s<>#"]*$/ },
+  'groups-claim': { ...TEXT, pattern: /^[\w.-]+$/ },
+  mode: oneOf('ldap ldaps ldap+starttls'),
+  port: integer(1, 65535),
+  sslversion: oneOf('tlsv1 tlsv1_1 tlsv1_2 tlsv1_3'),
+  'sync-defaults-options': propertyString({
+    ...each('enable-new full purge', OFF),
+    'remove-vanished': VANISHED,
+    scope: SCOPE,
+  }),
+  sync_attributes: { ...TEXT, pattern: /^\w+=[^,]+(?:,\s*\w+=[^,]+)*$/ },
+  tfa: propertyString({
+    type: { ...oneOf('oath yubico'), isRequired: true },
+    ...each('digits step', INTEGER),
+    ...each('id key url', TEXT),
+  }),
+  user_attr: { ...TEXT, pattern: /^\S{2,}$/ },
+};
+
 const names = [...new Set([...COMMON_PROPERTIES, ...Object.values(OPTIONAL).flat()])].sort();
 const settings: readonly OptionDeclaration[] = [
-  ...names.map((name) => stringOption(name, PROPERTY_HELP[name] ?? '')),
+  ...names.map((name) => ({ ...stringOption(name, PROPERTY_HELP[name] ?? ''), ...PROPERTY_SCHEMAS[name] })),
   {
     name: 'check-connection',
     since: '8',
@@ -267,16 +305,18 @@ export const realmCommands: readonly CommandDeclaration[] = [
   ),
   command('delete', 'Delete an authentication realm. Its users can no longer log in.', remove, []),
   command('modify', 'Change the settings of an authentication realm.', modify, [
-    ...settings,
+    ...settings.filter(({ name }) => name !== 'username-claim'),
     { ...stringOption('delete', 'Settings to remove, separated by commas.'), isList: true },
   ]),
   command('sync', "Import users and groups from the realm's LDAP or Active Directory server.", sync, [
     { name: 'dry-run', type: 'boolean', description: 'Show what would change, without changing anything.' },
     { name: 'enable-new', type: 'boolean', description: 'Enable newly imported users immediately.' },
-    stringOption(
-      'remove-vanished',
-      'What to remove when users or groups no longer exist in the directory: acl, entry, properties or none.',
-    ),
-    { ...stringOption('scope', 'What to import: users, groups or both.'), refuse: enumValidator(SCOPES) },
+    {
+      ...VANISHED,
+      name: 'remove-vanished',
+      description:
+        'What to remove when users or groups no longer exist in the directory: acl, entry, properties or none.',
+    },
+    { ...stringOption('scope', 'What to import: users, groups or both.'), ...SCOPE },
   ]),
 ];

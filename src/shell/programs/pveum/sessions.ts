@@ -1,8 +1,10 @@
 /** `pveum ticket` and `pveum user tfa`: login tickets and two-factor authentication. */
+
 import { charactersFrom } from '../../../simulator/os/stable-ids.ts';
 import { verifyPassword } from '../../access/passwords.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { ignoredOption } from '../../pve-cli/unsimulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { stringOption, userArgument, userConfig } from './common.ts';
@@ -70,13 +72,17 @@ export const sessionCommands: readonly CommandDeclaration[] = [
       },
     ],
     options: [
-      stringOption('new-format', 'Obsolete option for the format of the ticket. It has no effect.'),
+      {
+        name: 'new-format',
+        type: 'boolean',
+        description: 'Obsolete option for the format of the ticket. It has no effect.',
+      },
       stringOption('otp', 'One-time password for two-factor authentication.'),
-      stringOption(
-        'path',
-        'Check that the user has the privileges in --privs on this path. The simulator ignores this option.',
-      ),
-      stringOption('privs', 'Privileges to check on the path in --path. The simulator ignores this option.'),
+      {
+        ...ignoredOption('path', 'Check that the user has the privileges in --privs on this path.', 'string'),
+        requires: 'privs',
+      },
+      { ...ignoredOption('privs', 'Privileges to check on the path in --path.', 'string'), requires: 'path' },
       stringOption('realm', 'Realm of the user, if the user name does not end in @REALM.'),
       stringOption('tfa-challenge', 'Signed two-factor challenge that this login responds to.'),
     ],

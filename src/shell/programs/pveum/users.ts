@@ -162,7 +162,10 @@ const settings: readonly OptionDeclaration[] = [
   },
   stringOption('firstname', 'First name of the user.'),
   groupsOption,
-  stringOption('keys', 'Keys for two-factor authentication with a YubiKey.'),
+  {
+    ...stringOption('keys', 'Keys for two-factor authentication with a YubiKey.'),
+    pattern: /^[\da-z!=]{0,4096}$/i,
+  },
   stringOption('lastname', 'Last name of the user.'),
 ];
 
@@ -191,6 +194,12 @@ const password: OptionDeclaration = {
   description: 'Initial password of the user.',
 };
 
+function validateUserOrToken(id: string): string | undefined {
+  const [user = '', token] = id.split('!');
+  if (userArgument.refuse(user) !== undefined) return 'value does not match the regex pattern';
+  return token === undefined ? undefined : 'a token instead of a user: not simulated yet';
+}
+
 export const userCommands: readonly CommandDeclaration[] = [
   command('add', { options: [...settings, password], description: 'Create a user.' }, add),
   command(
@@ -200,6 +209,7 @@ export const userCommands: readonly CommandDeclaration[] = [
         ...settings,
         {
           name: 'append',
+          requires: 'groups',
           type: 'boolean',
           description: 'Add the user to the given groups and keep the existing group memberships.',
         },
@@ -224,7 +234,7 @@ export const userCommands: readonly CommandDeclaration[] = [
   {
     words: ['user', 'permissions'],
     implementedBy: ACCESS,
-    arguments: [{ ...userArgument, isOptional: true }],
+    arguments: [{ ...userArgument, isOptional: true, refuse: validateUserOrToken }],
     options: [stringOption('path', 'Show only the privileges on this path.')],
     hasFormatOptions: true,
     description: 'Show the effective privileges of a user on each path.',

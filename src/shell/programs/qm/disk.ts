@@ -1,6 +1,7 @@
 /** `qm disk resize`, `move`, `import`, `unlink`, `rescan`. */
 
 import { DRIVE_NAMES } from '../../../simulator/guests/vm-boot.ts';
+import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
 import {
   type CommandDeclaration,
   enumValidator,
@@ -29,10 +30,17 @@ const diskArgument = {
   description: "Name of the disk in the VM's configuration, such as scsi0.",
 } as const;
 
+const diskOrUnusedArgument = {
+  ...diskArgument,
+  choices: [...DRIVE_NAMES.toSorted(), ...deviceKeys('qemu', 'unused')],
+  refuse: (name: string) => (DRIVE_NAMES.includes(name) ? undefined : 'unused disks: not simulated yet'),
+} as const;
+
 const format: OptionDeclaration = {
   name: 'format',
   type: 'string',
-  refuse: enumValidator(['raw']),
+  choices: ['raw', 'qcow2', 'vmdk'],
+  refuse: (name) => (name === 'raw' ? undefined : 'not simulated yet'),
   description: 'Format of the new disk image. Only raw is simulated.',
 };
 
@@ -67,7 +75,7 @@ const COMMANDS: readonly (Pick<CommandDeclaration, 'arguments' | 'options' | 'de
     owner: API,
     arguments: [
       vmidArgument,
-      diskArgument,
+      diskOrUnusedArgument,
       { ...storageArgument, isOptional: true, description: 'Storage to move the disk to.' },
     ],
     options: [
@@ -118,7 +126,7 @@ const COMMANDS: readonly (Pick<CommandDeclaration, 'arguments' | 'options' | 'de
     options: [
       format,
       {
-        ...diskArgument,
+        ...diskOrUnusedArgument,
         name: 'target-disk',
         since: '8',
         description: 'Attach the imported disk under this name, such as scsi1.',

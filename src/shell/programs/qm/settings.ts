@@ -1,6 +1,9 @@
 /** VM settings, as options of `qm create` and `qm set`. */
+
 import { type Additions, settingDeclarations } from '../guest/settings.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { validateCpuType } from './cpu-types.ts';
+import { SETTING_VALUES } from './setting-values.ts';
 
 function validateHotplug(text: string): string | undefined {
   return /\b(?:cpu|memory)\b/.test(text) ? 'plugging memory and cores: not simulated yet' : undefined;
@@ -82,8 +85,14 @@ const HELP: Additions = {
   vga: 'Display adapter, such as std, qxl or serial0.',
   'virtio[n]': DISK,
   vmgenid: 'Generation ID, which lets the guest detect that it was cloned or rolled back.',
-  vmstatestorage: "Storage for the VM's RAM contents when you take a snapshot or hibernate the VM.",
+  vmstatestorage: [
+    "Storage for the VM's RAM contents when you take a snapshot or hibernate the VM.",
+    storageArgument.refuse,
+  ],
   watchdog: 'Virtual watchdog device and its action, such as model=i6300esb,action=reset.',
 };
 
-export const settingOptions = settingDeclarations('qemu', 'set', HELP);
+export const settingOptions = settingDeclarations('qemu', 'set', HELP).map((option) => ({
+  ...option,
+  ...SETTING_VALUES[option.name],
+}));
