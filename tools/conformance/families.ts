@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { replayCeph } from './ceph/replay.ts';
+import { CLI_FAMILY } from './cli/report.ts';
 import { replayTable } from './compare-zfs-tables.ts';
 import { compareHa } from './ha/compare.ts';
 import { loadRecordings } from './load.ts';
@@ -14,7 +15,7 @@ import { HA_RECORDINGS, UPSTREAM_FAMILY } from './upstream-suite.ts';
 import { compareScenario, replayScenario } from './zfs/replay.ts';
 
 /** The valid values of `--family`. */
-export const FAMILIES: readonly string[] = ['quorum', 'zfs', 'ceph', 'ha', UPSTREAM_FAMILY];
+export const FAMILIES: readonly string[] = ['quorum', 'zfs', 'ceph', 'ha', UPSTREAM_FAMILY, CLI_FAMILY];
 
 /**
  * The results by family, the families whose recordings are unavailable (`notPresent`), and the files that were not

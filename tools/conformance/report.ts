@@ -2,12 +2,15 @@
  * Formats the report of `npm run conformance`, which compares the simulator with recordings of real programs. A
  * family is the set of recordings of one subject, such as ZFS.
  */
+import { CLI_FAMILY, type CliReport, cliLines } from './cli/report.ts';
 import type { FailedStep, FamilyReport } from './result.ts';
 
 const numberFormat = new Intl.NumberFormat('en-US');
 
 export interface Report {
   readonly families: Readonly<Record<string, FamilyReport>>;
+  /** The comparison with upstream's synopses, by release. Absent if it was not selected or has no data. */
+  readonly cli?: readonly CliReport[];
   /** Families whose recordings are unavailable. They are listed, but not counted. */
   readonly notPresent: readonly { readonly family: string; readonly folder: string }[];
   readonly unknown: readonly { readonly file: string; readonly reason: string }[];
@@ -32,22 +35,26 @@ function failureText({ scenario, step, command, expected, actual, difference }: 
   return `${head}    expected\n${indent(expected)}\n    actual\n${indent(actual)}\n`;
 }
 
+function absenceLine({ family, folder }: Report['notPresent'][number]): string {
+  const [kind, variable] = family === CLI_FAMILY ? ['file', 'PVE_CLI_SCHEMA'] : ['folder', 'HA_RECORDINGS'];
+  return `${family} not present (${folder ? `no ${kind} ${folder}` : `${variable} is not set`})`;
+}
+
 /** Formats the report, with details of the first `maxFailures` failures of each family. */
 export function renderReport(report: Report, maxFailures: number): string {
   const families = Object.entries(report.families).flatMap(([name, family]) => [
     familyLine(name, family),
     ...family.failures.slice(0, maxFailures).map(failureText),
   ]);
-  const absent = report.notPresent.map(
-    ({ family, folder }) =>
-      `${family} not present (${folder ? `no folder ${folder}` : 'HA_RECORDINGS is not set'})`,
-  );
+  const cli = report.cli?.flatMap((release) => cliLines(release, maxFailures)) ?? [];
+  const absent = report.notPresent.map(absenceLine);
   const unknown = report.unknown.map(({ file, reason }) => `not a recording: ${file}: ${reason}`);
-  return [...families, ...absent, ...unknown].map((line) => `${line}\n`).join('');
+  return [...families, ...cli, ...absent, ...unknown].map((line) => `${line}\n`).join('');
 }
 
-/** Whether every replayed step matched and every file was recognised. */
+/** Whether every replayed step and parameter matched, and every file was recognised. */
 export function isClean(report: Report): boolean {
   const allPassed = Object.values(report.families).every((family) => family.failures.length === 0);
-  return allPassed && report.unknown.length === 0;
+  const allAgree = report.cli?.every(({ differences }) => differences.length === 0) ?? true;
+  return allPassed && allAgree && report.unknown.length === 0;
 }

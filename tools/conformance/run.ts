@@ -5,10 +5,14 @@
  * as `zfs`, and `--only` the files whose path contains the text. `--by-command` counts the differing steps per
  * command. `--accept` updates the ratchet (the number of steps that must pass in each scenario) and, after a full
  * run, the figures of the page `/simulation/`.
+ * The family `cli` is not a recording: it compares the Proxmox VE tools with the synopses in `PVE_CLI_SCHEMA`.
  * Exit status: 0 if all match; 1 for a difference, an unrecognised file or an empty selection; 2 for a usage error.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { compareReleases } from './cli/compare.ts';
+import { CLI_FAMILY, cliReport, listedDifferences } from './cli/report.ts';
+import { PVE_CLI_SCHEMA, readSchema } from './cli/schema.ts';
 import { FAMILIES, type Results, replayAll, type Selection } from './families.ts';
 import { knownDifferences, renderReasons } from './known-differences.ts';
 import { pageData, readPageData, writePageData } from './page-data.ts';
@@ -55,6 +59,21 @@ function emptySelectionMessage(
   return `${reasons}No recording in '${folder}' matches${filters.length > 0 ? ` ${filters.join(' ')}` : ' a known format'}.`;
 }
 
+/** Adds the comparison with upstream's synopses, or the note that they are absent. */
+function withCli(results: Results, { family, withUpstream }: Selection): Results & Pick<Report, 'cli'> {
+  if (!withUpstream || (family ?? CLI_FAMILY) !== CLI_FAMILY) return results;
+  if (!existsSync(PVE_CLI_SCHEMA))
+    return {
+      ...results,
+      notPresent: [...results.notPresent, { family: CLI_FAMILY, folder: PVE_CLI_SCHEMA }],
+    };
+  const listed = listedDifferences();
+  return {
+    ...results,
+    cli: compareReleases(readSchema(PVE_CLI_SCHEMA)).map((one) => cliReport(one, listed)),
+  };
+}
+
 function main(): number {
   const { recordings, family, only, json, show, accept: isAccepting, 'by-command': isByCommand } = options();
   const folder = recordings ?? DEFAULT_FOLDER;
@@ -66,13 +85,9 @@ function main(): number {
     console.error(`There is no family '${family}'. Families: ${FAMILIES.join(', ')}.`);
     return 2;
   }
-  const results = replayAll({
-    folder,
-    family,
-    only,
-    withUpstream: recordings === undefined && only === undefined,
-  });
-  if (Object.values(results.families).flat().length === 0) {
+  const selection = { folder, family, only, withUpstream: recordings === undefined && only === undefined };
+  const results = withCli(replayAll(selection), selection);
+  if (Object.values(results.families).flat().length === 0 && results.cli === undefined) {
     console.error(emptySelectionMessage({ folder, family, only }, results));
     return 1;
   }

@@ -17,6 +17,9 @@ it('prints a notice about external test data only when it is missing', () => {
   expect(skippedDataNotices({ HA_RECORDINGS: 'no/such/folder' })).toEqual([
     expect.stringMatching(/pve-ha-manager.*HA_RECORDINGS names 'no\/such\/folder'/),
     expect.stringContaining('PASTE_SAMPLES is not set'),
+    expect.stringContaining('PVE_CLI_SCHEMA is not set'),
   ]);
-  expect(skippedDataNotices({ HA_RECORDINGS: 'tests', PASTE_SAMPLES: 'tests' })).toEqual([]);
+  expect(
+    skippedDataNotices({ HA_RECORDINGS: 'tests', PASTE_SAMPLES: 'tests', PVE_CLI_SCHEMA: 'package.json' }),
+  ).toEqual([]);
 });
