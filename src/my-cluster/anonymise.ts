@@ -50,6 +50,7 @@ function namesFor({ nodes }: Inventory) {
   return {
     node,
     pool: numbering('pool'),
+    dataset: numbering('dataset'),
     storage: numbering('storage'),
     server: numbering('server'),
     disk: numbering('disk'),
@@ -125,6 +126,8 @@ function anonymousGuest(names: Names, guest: Guest): Guest {
     bridges: guest.bridges?.map(names.bridge),
     vlans: guest.vlans?.map((each) => ({ ...each, bridge: names.bridge(each.bridge) })),
     diskSizes: guest.diskSizes?.map((each) => ({ ...each, storage: names.storage(each.storage) })),
+    unsharedDisks: guest.unsharedDisks?.map((each) => ({ ...each, storage: names.storage(each.storage) })),
+    rareBackups: guest.rareBackups?.map((each) => ({ ...each, storage: names.storage(each.storage) })),
     lock: guest.lock && (BUILT_IN_LOCK.test(guest.lock) ? guest.lock : 'other'),
     rule: guest.rule && {
       ...guest.rule,
@@ -182,6 +185,10 @@ export function anonymise(inventory: Inventory): Inventory {
     })),
     affinities: inventory.affinities?.map((rule) => ({ ...rule, id: names.rule(rule.id) })),
     pools: inventory.pools.map((pool) => anonymousPool(names, pool)),
+    unsyncedDatasets: inventory.unsyncedDatasets?.map(({ name, node }) => ({
+      name: names.dataset(name),
+      node: node && names.node(node),
+    })),
     storages: inventory.storages.map((storage) => anonymousStorage(names, storage)),
     guests: inventory.guests.map((guest) => anonymousGuest(names, guest)),
     ceph: inventory.ceph && anonymousCeph(names, inventory.ceph),

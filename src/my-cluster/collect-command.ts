@@ -18,7 +18,7 @@ const SECTION_KEYS = [
 ].join('|');
 
 const GUEST_KEYS = [
-  'name|hostname|memory|cores|sockets|balloon|onboot|template|lock|hookscript|cicustom|vmstate|rootfs|rng0|delete',
+  'name|hostname|memory|cores|sockets|balloon|onboot|template|lock|hookscript|cicustom|vmstate|rootfs|rng0|machine|delete',
   '(scsi|virtio|sata|ide|efidisk|tpmstate|mp|hostpci|usb|dev|serial|parallel|virtiofs|net|ipconfig)[0-9]+',
 ].join('|');
 
@@ -69,6 +69,7 @@ for node in $(echo "$nodes"); do
   on_node true || { echo "==== Quorate: $node is unreachable ===="; continue; }
   for words in pveversion date 'free -m' 'qm list' 'pct list' 'pvesr status' 'pvesm status'; do show_cmd "$words"; done
   for words in 'zpool status' 'zpool list -v'; do show_as "$words" "$words 2>&1"; done
+  show_as 'zfs get -H -s local,received sync' 'zfs get -H -s local,received sync || true'
   show_as 'ip link' 'ip link || true' | keep_only '^[0-9]+: \S+ <NO-CARRIER\S*'
   show_as 'cat /etc/network/interfaces' 'cd /etc/network && cat interfaces &&
     for f in $(sed -nE "s#^\s*source\s+##p; s#^\s*source-directory\s+(\S+)#\1/*#p" interfaces); do echo; [ ! -f $f ] || cat $f || exit; done' |

@@ -63,6 +63,8 @@ const pool = z.object({
   state: z.optional(z.enum(UNHEALTHY_STATES)),
   isResilvering: flag,
   hasErrors: flag,
+  /** ZFS has found errors that it could not repair. */
+  hasDamagedData: flag,
   /** The pool holds the operating system. */
   isRoot: flag,
   /**
@@ -124,6 +126,8 @@ const replica = z.object({
   state: z.optional(z.enum(['ok', 'disabled', 'failing', 'neverRun', 'overdue'])),
   /** The job is failing or disabled, and has never succeeded. */
   isEmpty: flag,
+  /** The job is disabled, and its last run failed. */
+  hasFailed: flag,
   /** The age of the last replication at the time of the paste. */
   ageS: z.optional(integer(0, 2 ** 32)),
 });
@@ -162,6 +166,22 @@ const guest = z.object({
   isStorageAssumed: flag,
   /** The summed size of the guest's disks on each storage; absent unless every size is known. */
   diskSizes: z.optional(list(z.object({ storage: name, gib: gibibytes }), 16)),
+  /** The disks on storage that is not shared. Absent if all disks are on one ZFS storage. */
+  unsharedDisks: z.optional(
+    list(
+      z.object({
+        key: localResource.shape.key,
+        storage: name,
+        isCloudInit: flag,
+        gib: z.optional(gibibytes),
+      }),
+      64,
+    ),
+  ),
+  /** The disks with `cache=unsafe`, which ignore the guest's flushes. */
+  unflushedDisks: z.optional(list(localResource.shape.key, 64)),
+  /** The QEMU version to which a VM's machine type is pinned. */
+  machine: z.optional(z.string().check(z.regex(/^\d{1,2}\.\d{1,2}$/))),
   replicas: list(replica, LIMITS.nodes),
   isHa: flag,
   isStopped: flag,
@@ -212,6 +232,8 @@ const guest = z.object({
    * does not show the jobs.
    */
   backups: z.optional(list(name, 16)),
+  /** The storages among `backups` whose jobs all pause for more than a week, with the shortest such pause. */
+  rareBackups: z.optional(list(z.object({ storage: name, days: integer(1, 100_000) }), 16)),
   /** The other nodes on which no job would back up the guest. */
   unsavedOn: z.optional(list(name, LIMITS.nodes)),
   /** The disks that backups leave out, such as `scsi1`. */
@@ -225,6 +247,7 @@ const inputIssue = z.object({
    * could not be reached. `cutOff`: the output ends early. `flat`: a pool's listing has lost its indentation.
    * `state`: a value is not listed as healthy, and no risk describes it. `fillLevel`: a size is missing.
    * `unknownNode`: a line refers to a node outside the cluster. `qdeviceName`: a guest is named like a QDevice.
+   * `wrapped`: long lines were wrapped, and could not be rejoined for certain.
    */
   kind: z.enum([
     'unclear',
@@ -236,6 +259,7 @@ const inputIssue = z.object({
     'fillLevel',
     'unknownNode',
     'qdeviceName',
+    'wrapped',
   ]),
   topic: z.optional(z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS])),
   node: z.optional(name),
@@ -289,6 +313,8 @@ export const inventorySchema = z.object({
    * resources, but no live master.
    */
   haFault: z.optional(z.enum(['disarmed', 'noMaster', 'unknown'])),
+  /** HA is disarmed, and has no live master either. */
+  lacksMaster: flag,
   /** The HA scheduler, from `crs` in `datacenter.cfg`; absent for the default, `basic`. */
   scheduler: z.optional(z.enum(['static', 'dynamic'])),
   /** Enabled resource affinity rules. */
@@ -300,6 +326,8 @@ export const inventorySchema = z.object({
   missingVotes: z.optional(integer(1, 100_000)),
   lacksQuorum: flag,
   pools: list(pool, POOLS_MAX),
+  /** The ZFS datasets with `sync=disabled`. */
+  unsyncedDatasets: z.optional(list(z.object({ name: excerpt, node: z.optional(name) }), 200)),
   /** Storages that guests use or that can hold guest disks, and backup targets. */
   storages: list(storage, LIMITS.guests),
   guests: list(guest, LIMITS.guests),
@@ -313,6 +341,7 @@ export type Storage = z.infer<typeof storage>;
 export type Guest = z.infer<typeof guest>;
 export type Uplink = z.infer<typeof uplink>;
 export type Replica = z.infer<typeof replica>;
+export type UnsharedDisk = NonNullable<Guest['unsharedDisks']>[number];
 export type LocalResource = z.infer<typeof localResource>;
 export type Ceph = z.infer<typeof ceph>;
 export type InputIssue = z.infer<typeof inputIssue>;

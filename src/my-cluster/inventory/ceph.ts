@@ -12,6 +12,10 @@ export const ceph = z.object({
   flags: z.optional(list(name, 32)),
   /** The monitors; empty if unknown. A tiebreaker's `node` is a host outside the cluster. */
   monitors: list(z.object({ node: name, isDown: flag }), LIMITS.nodes),
+  /** The number of monitors, even if their nodes are unknown. */
+  monitorCount: z.optional(integer(1, 1000)),
+  /** The most nodes that can have an OSD; absent unless the number of all OSDs was read. */
+  osdHostsMax: z.optional(integer(0, 100_000)),
   /** The OSDs; empty if unknown. `node` is absent if the pasted output shows only the number of OSDs. */
   osds: list(
     z.object({
@@ -53,4 +57,6 @@ export const ceph = z.object({
   isDegraded: flag,
   /** Some placement groups serve no I/O. */
   isInactive: flag,
+  /** Some objects are inconsistent or unfound. */
+  hasDamagedData: flag,
 });

@@ -29,6 +29,8 @@ export const node = z.object({
   addresses: list(address, 8),
   isAssumed: flag,
   isOffline: flag,
+  /** Only an old timestamp of its LRM suggests that the node is offline. */
+  isOfflineAssumed: flag,
   /** The node gets no vote from the QDevice, although another node does. */
   lacksQdevice: flag,
   /** The topics that the pasted text covers completely for this node. */

@@ -3,7 +3,8 @@ import { addFlaw, type Context, type Reader } from './context.ts';
 import type { Format } from './paste.ts';
 import { isSet, listOf, type Section } from './section.ts';
 
-const CRON_JOB = /^(#?) ?(?:[\d*][\w*/,-]* ){2}(?:[\w*/,-]+ ){3}root (?:\S*\/)?vzdump\b(.*)$/;
+const CRON_JOB =
+  /^(#?) ?(?:[\d*][\w*/,-]* ){2}([\w*/,-]+) ([\w*/,-]+) ([\w*/,-]+) root (?:\S*\/)?vzdump\b(.*)$/;
 const JOBS_MAX = 2000;
 
 export function addBackupJob(context: Context, section: Pick<Section, 'line' | 'values'>): Format {
@@ -20,7 +21,8 @@ export function addBackupJob(context: Context, section: Pick<Section, 'line' | '
       storage: values.get('storage') ?? 'local',
       node: values.get('node'),
       pool: values.get('pool'),
-      schedule: values.get('schedule'),
+      // Before Proxmox VE 7.1, a job had a start time on chosen weekdays.
+      schedule: values.get('schedule') ?? (values.has('starttime') ? 'weekly' : undefined),
       ids: ids?.map(Number),
       isAll: isSet(section, 'all') || excluded !== undefined,
       excluded: excluded?.map(Number) ?? [],
@@ -28,10 +30,16 @@ export function addBackupJob(context: Context, section: Pick<Section, 'line' | '
   return 'jobs.cfg';
 }
 
+/** A calendar event with the days of a cron job. Any choice of weekdays counts as weekly. */
+function cronSchedule(day: string, month: string, weekday: string): string {
+  const [days, months] = [day, month].map((field) => field.replaceAll('-', '..').replace('*/', '1/'));
+  return weekday === '*' ? `*-${months}-${days} 00:00` : `mon *-${months}-* 00:00`;
+}
+
 export const readBackupCron: Reader = (context, { text, number: line }) => {
   const read = { format: 'vzdump.cron', count: 1 } as const;
   if (text.startsWith('PATH=') && context.command.includes('vzdump.cron')) return read;
-  const [, comment, words] = CRON_JOB.exec(text) ?? [];
+  const [, comment, day = '', month = '', weekday = '', words] = CRON_JOB.exec(text) ?? [];
   if (words === undefined) return undefined;
   // Skip a disabled job, which `vzdump.cron` stores as a comment.
   if (comment) return read;
@@ -40,6 +48,7 @@ export const readBackupCron: Reader = (context, { text, number: line }) => {
     options.map((option) => [option.split(/[ =]/)[0] ?? '', option.replace(/^[^ =]*[ =]?/, '')]),
   );
   if (ids.trim() !== '') values.set('vmid', ids);
+  values.set('schedule', cronSchedule(day, month, weekday));
   addBackupJob(context, { line, values });
   return read;
 };

@@ -54,6 +54,8 @@ function mergeNeeds(known: GuestNeeds, added: GuestNeeds): GuestNeeds {
     files: join(known.files, added.files),
     ties: join(known.ties, added.ties),
     vlans: [...known.vlans, ...added.vlans].slice(0, SETTINGS_MAX),
+    unflushedDisks: [...new Set([...known.unflushedDisks, ...added.unflushedDisks])].slice(0, SETTINGS_MAX),
+    machine: added.machine ?? known.machine,
     addresses: [...known.addresses, ...added.addresses].slice(0, SETTINGS_MAX),
     bridges: [...new Set([...known.bridges, ...added.bridges])].slice(0, SETTINGS_MAX),
   };

@@ -13,6 +13,7 @@ const DEVICE_LIKE =
 const UNKNOWN_RESOURCE = /^(?:\w+=)?(?:\/(?:dev|mnt)\/|[\w.-]+:(?:\d+\/)?(?:vm|base|subvol)-\d+-)/;
 /** A remark that someone has typed after a value. */
 const REMARK = / +[#<←].*/;
+const MACHINE_VERSION = /\b(?:pc|q35|i440fx|virt)-(\d{1,2}\.\d{1,2})\b/;
 const UNUSED_AT_START = /^(?:unused\d+|description|lxc\..*)$/;
 /** Devices that every host has. */
 const COMMON_PATH = /^\/(?:dev\/(?:net|fuse|kmsg|u?random|null|zero)|proc|sys|lib\/modules)\b/;
@@ -49,7 +50,7 @@ function rank([key, value]: readonly [string, string]): number {
 
 /** Records the storage, file or device that a drive needs. Returns whether the setting was understood. */
 function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
-  const { file, volume, media, replicate, backup, shared, size } = optionProperties(
+  const { file, volume, media, replicate, backup, shared, size, cache } = optionProperties(
     key,
     value.replace(REMARK, ''),
   );
@@ -57,6 +58,7 @@ function addDrive(needs: GuestNeeds, key: string, value: string): boolean {
   const storage = VOLUME.exec(source)?.[1];
   const isCloudInit = /[:-]cloudinit\b/.test(source);
   const isCdrom = media === 'cdrom' && !isCloudInit;
+  if (cache === 'unsafe' && media !== 'cdrom') needs.unflushedDisks.push(key);
   if (storage && isCdrom) needs.files.push({ kind: 'iso', key, value: source, storage });
   else if (storage) {
     const skips = (flag: string | undefined) => parseBoolean(flag) === false && !isCloudInit;
@@ -112,6 +114,7 @@ function addSetting(needs: GuestNeeds, key: string, value: string): boolean {
   if (guestOption(key)?.device === 'disk') return addDrive(needs, key, value);
   if (key === 'hookscript' || key === 'cicustom') return addSnippets(needs, key, value);
   if (/^(?:net|ipconfig)\d+$/.test(key)) addNetwork(needs, value);
+  if (key === 'machine') needs.machine = MACHINE_VERSION.exec(value)?.[1];
   const kind = deviceKind(key, value);
   if (kind === undefined)
     return !isDeviceLike(key) && (UNUSED_AT_START.test(key) || !UNKNOWN_RESOURCE.test(value));
@@ -128,7 +131,15 @@ export function needsOf(settings: readonly (readonly [string, string])[]): {
   needs: GuestNeeds;
   unclear: string[];
 } {
-  const needs: GuestNeeds = { disks: [], files: [], ties: [], bridges: [], vlans: [], addresses: [] };
+  const needs: GuestNeeds = {
+    disks: [],
+    files: [],
+    ties: [],
+    bridges: [],
+    vlans: [],
+    addresses: [],
+    unflushedDisks: [],
+  };
   const unclear = settings
     .toSorted((one, other) => rank(one) - rank(other))
     .flatMap(([key, value]) =>

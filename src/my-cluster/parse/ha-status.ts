@@ -110,7 +110,9 @@ export function addHaStatus(
     const isUnfenced = fencing === 'armed' && startedOn.has(name) && nowS - seconds > FENCED_S;
     const isUp =
       name === context.host || (nowS > 0 && name === master?.name) || frozenOn.has(name) || isUnfenced;
-    addNode(context, { line: line.number, name, isDead: (isOld && !isUp) || undefined });
+    const hasOldLrm = (isOld && !isUp) || undefined;
+    const isFenced = services.some(({ node, state }) => node === name && state === 'recovery');
+    addNode(context, { line: line.number, name, hasOldLrm, isDead: (hasOldLrm && isFenced) || undefined });
     context.paste.lrms.set(name, lrm);
     if (lrm === 'unknown') addUnclear(context, line);
   }

@@ -14,6 +14,7 @@ export function pairNodes(paste: Paste): void {
     if (!other) return;
     node.name = other.name;
     node.isDead ??= other.isDead;
+    node.hasOldLrm ??= other.hasOldLrm;
     named.delete(other);
     paste.nodes = paste.nodes.filter((each) => each !== other);
   };
@@ -24,5 +25,6 @@ export function pairNodes(paste: Paste): void {
     );
   const rest = unnamed.filter(({ name }) => name === undefined);
   if (rest[0] && named.size > 1) addNote(paste, { code: 'pairedByOrder', line: rest[0].line });
-  for (const node of rest) join(node, [...named].find(({ isDead }) => !isDead) ?? [...named][0]);
+  for (const node of rest)
+    join(node, [...named].find(({ isDead, hasOldLrm }) => !isDead && !hasOldLrm) ?? [...named][0]);
 }

@@ -14,6 +14,7 @@ export type Format =
   | 'corosync.conf'
   | 'zpool status'
   | 'zpool list -v'
+  | 'zfs get'
   | 'storage.cfg'
   | 'replication.cfg'
   | 'pvesr status'
@@ -65,11 +66,10 @@ export interface PastedNode {
   isLocal?: boolean;
   /** Whether the node gets the QDevice's vote, from the member list's `Qdevice` column. */
   hasQdeviceVote?: boolean;
-  /**
-   * The node appears to be down: `ha-manager status` shows an old timestamp for it, or `pvecm nodes` of Proxmox VE 3
-   * marks it with `X`.
-   */
+  /** The node is down: the API or the HA manager says so, or `pvecm nodes` of Proxmox VE 3 marks it with `X`. */
   isDead?: boolean;
+  /** `ha-manager status` shows an old timestamp, so either the node or only its LRM is down. */
+  hasOldLrm?: boolean;
 }
 
 /** Facts from a host's own output. The host need not be a cluster node. */
@@ -109,6 +109,8 @@ export interface PastedPool {
   isResilvering?: boolean;
   /** A read, write or checksum counter is not zero. */
   hasErrors?: boolean;
+  /** ZFS has found errors that it could not repair. */
+  hasDamagedData?: boolean;
 }
 
 export interface PastedStorage {
@@ -145,6 +147,10 @@ export interface GuestNeeds {
   ties: LocalResource[];
   bridges: string[];
   vlans: { bridge: string; tag: number }[];
+  /** The keys of the disks with `cache=unsafe`. */
+  unflushedDisks: string[];
+  /** The QEMU version to which the machine type is pinned, such as `10.1`. */
+  machine?: string;
   /** The guest's static IP addresses. */
   addresses: string[];
 }
@@ -217,6 +223,7 @@ export interface PastedBackupJob {
   readonly node?: string;
   readonly pool?: string;
   readonly ids?: readonly number[];
+  /** Absent if the job has none, and so never runs by itself. */
   readonly schedule?: string;
   readonly isAll: boolean;
   readonly excluded: readonly number[];
@@ -325,6 +332,8 @@ export interface Paste {
   /** The state of each node's corosync links, by node id. */
   linkViews?: Map<number, LinkView>;
   deadPorts?: { readonly line: number; readonly host?: string; readonly port: string }[];
+  /** The ZFS datasets with `sync=disabled`. */
+  unsyncedDatasets?: { readonly name: string; readonly host?: string }[];
   ceph?: PastedCeph;
   /** The state of each local resource manager, by node name. */
   readonly lrms: Map<string, Node['lrm']>;

@@ -15,6 +15,8 @@ const ERROR_COUNT = new RegExp(` (?:${STATE})(?: 0){0,2} [1-9]`);
 /** Matches what `status:`, `action:` and `scan:` say during a resilver, including the sequential one of a dRAID. */
 const RESILVER =
   /\b(?:resilver|rebuild) (?:\(\S+\) )?in progress|being resilvered|Wait for the resilver|resilvered, [\d.,]+% done/;
+const DAMAGE =
+  /^(?:Permanent errors|[1-9]\d* data errors)|resulting in data corruption| with [1-9]\d* errors/;
 const HEAD_LABEL = /^(?:pool|id|state|status|action|see|scan|scrub|remove|expand|checkpoint|comment|config):/;
 const STATUS_HEADER = /^NAME STATE\b/;
 const LIST_HEADER = /^NAME SIZE (?:ALLOC|USED) (?:FREE|AVAIL)\b/;
@@ -212,10 +214,11 @@ export const readZpoolStatus: Reader = (context, line, at) => {
   const messages = head ? context.lines.slice(at, from) : unreadAbove(context, at);
   const isResilvering =
     rows.some((row) => row.isResilvering) || RESILVER.test(messages.map(({ text }) => text).join(' '));
-  const hasErrors =
-    /^(?:Permanent errors|[1-9]\d* data errors)/.test(footer ?? '') ||
-    rows.some((row) => row.hasErrors && (row.state === 'ONLINE' || row.state === 'DEGRADED'));
-  addPool(context, { line: line.number, name, state, isResilvering, hasErrors }, rows.slice(root ? 1 : 0));
+  const hasErrors = rows.some((row) => row.hasErrors && (row.state === 'ONLINE' || row.state === 'DEGRADED'));
+  // The footer is current, while the messages may date from before a repair.
+  const hasDamagedData = DAMAGE.test(footer ?? messages.map(({ text }) => text).join(' '));
+  const pool = { line: line.number, name, state, isResilvering, hasErrors, hasDamagedData };
+  addPool(context, pool, rows.slice(root ? 1 : 0));
   return { format: 'zpool status', count };
 };
 

@@ -4,6 +4,7 @@ import { LEFTOVER_LOCKS } from '../../simulator/ha/leftover-locks.ts';
 import type { Guest, Node, Storage } from '../inventory.ts';
 import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';
+import { lacksMachine } from './releases.ts';
 import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';
 import { deadUplinks, lacksCpus, unconnectedNetwork, unpluggedBridge } from './suitability.ts';
 import type { Impact, Outcome } from './types.ts';
@@ -82,6 +83,7 @@ function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obs
   const bridge = guest.bridges?.find(
     (each) => home?.bridges?.includes(each) && node.bridges?.includes(each) === false,
   );
+  const oldQemu = lacksMachine(guest, node, context.inventory.nodes);
   const cutOff = unpluggedBridge(guest, node) ?? unconnectedNetwork(guest, node, context.inventory.nodes);
   return [
     ...storagesIn(context, guest.fileStorages)
@@ -98,6 +100,8 @@ function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obs
     guest.type === 'vm' &&
       guest.memoryMib > (node.memoryMib ?? guest.memoryMib) && { kind: 'down', reason: 'noMemory' },
     lacksCpus(guest, node) && { kind: 'down', reason: 'noCpu' },
+    oldQemu === 'certain' && { kind: 'down', reason: 'noMachine' },
+    oldQemu === 'possible' && { kind: 'unknown', doubt: 'machine' },
     cutOff !== undefined && { kind: 'down', reason: 'unreachable', bridge: cutOff },
     context.unclear.has(guest.id) && { kind: 'unknown', doubt: 'config' },
   ];

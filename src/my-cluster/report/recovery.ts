@@ -67,7 +67,8 @@ function restart(
     const fits = candidates.some((node) => neededMib <= (freeMib.get(node) ?? neededMib));
     return fits ? { kind: 'unknown', doubt: 'target' } : { kind: 'unknown', doubt: 'memory', node: target };
   }
-  const isMovable = first?.kind === 'down' && ['noBridge', 'noMemory', 'noCpu'].includes(first.reason);
+  const isMovable =
+    first?.kind === 'down' && ['noBridge', 'noMemory', 'noCpu', 'noMachine'].includes(first.reason);
   const node = isMovable && !guest.isNeverRelocated && fallback !== undefined ? fallback : target;
   const obstacle = obstacles.get(node);
   if (obstacle?.kind === 'down') return obstacle;

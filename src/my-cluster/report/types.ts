@@ -77,6 +77,8 @@ export type DownReason =
   | 'noBridge'
   | 'noMemory'
   | 'noCpu'
+  /** The node's QEMU is older than the VM's pinned machine version. */
+  | 'noMachine'
   /** A strict rule, a restricted group or resource affinity leaves no node. */
   | 'rule'
   | 'tie'
@@ -113,6 +115,8 @@ export type Doubt =
   | 'tie'
   /** The guest starts, but needs more RAM than is free. */
   | 'memory'
+  /** Only with its latest updates does the node's QEMU know the VM's machine version. */
+  | 'machine'
   /** The guest's node is unknown. */
   | 'node'
   | 'layout'

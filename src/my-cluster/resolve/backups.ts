@@ -2,9 +2,12 @@
 
 import type { Guest } from '../inventory.ts';
 import type { Paste, PastedBackupJob, PastedGuest } from '../parse/paste.ts';
-import { isRecurring } from '../report/schedule-gap.ts';
+import { isRecurring, longestPauseDays } from '../report/schedule-gap.ts';
 import type { Topic } from '../topics.ts';
 import type { Nodes } from './nodes.ts';
+import type { Storages } from './storages.ts';
+
+const WEEK_DAYS = 7;
 
 type Home = Pick<Guest, 'node' | 'isNodeAssumed'>;
 
@@ -44,7 +47,7 @@ function canWrite(paste: Paste, job: PastedBackupJob, home: Home, nodes: Nodes):
 /** Returns the jobs that will keep running, and reports the schedules that cannot be read. */
 export function recurringJobs({ backupJobs, settings, flaws }: Paste): PastedBackupJob[] {
   return backupJobs.filter(({ schedule, line }) => {
-    const recurs = schedule === undefined || isRecurring(schedule, settings.date);
+    const recurs = schedule !== undefined && isRecurring(schedule, settings.date);
     if (recurs === undefined)
       flaws.push({ kind: 'unclear', topic: 'backups', line, text: `schedule ${schedule}` });
     return recurs;
@@ -63,6 +66,21 @@ export function backupJobsOf(
   const jobs = all.filter((_, at) => answers[at]);
   const isListed = isTopicComplete(paste, 'backups');
   return jobs.length > 0 || (isListed && !answers.includes(undefined)) ? jobs : undefined;
+}
+
+/** The storages to which none of the jobs writes at least once a week, each with its jobs' shortest pause. */
+export function rareBackupsOf(
+  { settings }: Paste,
+  jobs: readonly PastedBackupJob[],
+  storages: Storages,
+): Guest['rareBackups'] {
+  const rare = [...Map.groupBy(jobs, ({ storage, line }) => storages.nameOf(storage, line))]
+    .map(([storage, own]) => ({
+      storage,
+      days: Math.min(...own.map(({ schedule = '' }) => longestPauseDays(schedule, settings.date))),
+    }))
+    .filter(({ days }) => days > WEEK_DAYS);
+  return rare.length > 0 ? rare.slice(0, 16) : undefined;
 }
 
 /** Returns the nodes on which no job would back up the guest, because jobs or their storages are bound to others. */

@@ -19,6 +19,7 @@ const MESSAGES_MAX = 32;
 const COPIES_MAX = 32;
 /** States of placement groups that lack a copy. */
 const DEGRADED = ['degraded', 'undersized'];
+const DAMAGE = /data damage|scrub errors|inconsistent$|unfound/i;
 
 /** Whether Ceph's output names one of the cluster's nodes as the host of an OSD or a monitor. */
 export function runsCeph({ ceph }: Paste, nodes: Nodes): boolean {
@@ -85,6 +86,12 @@ function osdsOf(ceph: PastedCeph, nodes: Nodes): Ceph['osds'] {
       isOut: osd.isOut || undefined,
       sizeGib: osd.sizeGib,
     }));
+}
+
+/** Each OSD whose host is unknown may have one of its own. Only the status and the tree show all OSDs. */
+function osdHostsMax(ceph: PastedCeph): number | undefined {
+  if (!ceph.counts && ceph.roots.size === 0) return undefined;
+  return new Set(countedOsds(ceph).map(([id, { host }]) => host ?? id)).size;
 }
 
 function ruleOf({ rules }: PastedCeph, pool: PastedCephPool): CrushRule | undefined {
@@ -168,7 +175,9 @@ export function resolveCeph(paste: Paste, nodes: Nodes, storages: readonly Stora
     flags:
       flags.size > 0 ? [...flags].slice(0, MESSAGES_MAX).map((flag) => safeName('pool', flag)) : undefined,
     monitors: monitorsOf(pasted, nodes),
+    monitorCount: pasted.monitorCount || undefined,
     osds: osdsOf(pasted, nodes),
+    osdHostsMax: osdHostsMax(pasted),
     pools: [...pasted.pools].slice(0, POOLS_MAX).map(([name, pool]) => poolOf(pasted, name, pool)),
     hasOtherDefaults: pasted.hasOtherDefaults || undefined,
     rawGib: pasted.rawGib,
@@ -176,6 +185,7 @@ export function resolveCeph(paste: Paste, nodes: Nodes, storages: readonly Stora
     lacksMonitor: inQuorum < (pasted.monitorCount ?? 0) || undefined,
     isDegraded: DEGRADED.some((state) => groupStates.has(state)) || undefined,
     isInactive: groupStates.has('inactive') || undefined,
+    hasDamagedData: [...messages, ...groupStates].some((text) => DAMAGE.test(text)) || undefined,
   };
   const unknownHost = cephHosts(pasted).find((host) => nodes.find(host) === undefined);
   if (unknownHost !== undefined)

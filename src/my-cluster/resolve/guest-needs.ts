@@ -19,12 +19,16 @@ type Needs = Pick<
   | 'bridges'
   | 'unsavedDisks'
   | 'diskSizes'
+  | 'unsharedDisks'
+  | 'unflushedDisks'
+  | 'machine'
   | 'vlans'
 >;
 
 const STORAGES_MAX = 16;
 const LOCAL_RESOURCES_MAX = 32;
 const BRIDGES_MAX = 32;
+const DISKS_MAX = 64;
 
 const isShared = (storage: Storage | undefined) => storage?.kind === 'ceph' || storage?.kind === 'external';
 const distinct = (names: readonly string[]) => [...new Set(names)];
@@ -43,14 +47,36 @@ function nonEmpty<T>(list: T[]): T[] | undefined {
   return list.length > 0 ? list : undefined;
 }
 
+/** A disk's size, or NaN. Firmware and cloud-init disks take a few megabytes, and often state no size. */
+function bytesOf({ key, value, size }: GuestNeeds['disks'][number]): number {
+  return (
+    parseSize(size) || (/^(?:efidisk|tpmstate)/.test(key) || value.includes('cloudinit') ? 0 : Number.NaN)
+  );
+}
+
+function unsharedDisksOf(
+  disks: GuestNeeds['disks'],
+  storages: Storages,
+  line: number,
+): Needs['unsharedDisks'] {
+  const isSpread = disks.some(({ storage }) => storage !== disks[0]?.storage);
+  const unshared = disks.flatMap((disk) => {
+    const storage = storages.register(disk.storage, line);
+    if (storage?.kind !== 'local' && !(storage?.kind === 'zfs' && isSpread)) return [];
+    const gib = Math.ceil(bytesOf(disk) / 2 ** 30);
+    return {
+      key: disk.key.slice(0, 40),
+      storage: storage.id,
+      isCloudInit: /[:-]cloudinit\b/.test(disk.value) || undefined,
+      gib: Number.isFinite(gib) ? gib : undefined,
+    };
+  });
+  return nonEmpty(unshared.slice(0, DISKS_MAX));
+}
+
 function diskSizesOf(disks: GuestNeeds['disks'], storages: Storages, line: number): Needs['diskSizes'] {
   const sizes = [...Map.groupBy(disks, ({ storage }) => storage)].map(([storage, own]) => {
-    // Firmware and cloud-init disks take a few megabytes, and often state no size.
-    const bytes = own.map(
-      ({ key, value, size }) =>
-        parseSize(size) ||
-        (/^(?:efidisk|tpmstate)/.test(key) || value.includes('cloudinit') ? 0 : Number.NaN),
-    );
+    const bytes = own.map(bytesOf);
     return {
       storage: storages.nameOf(storage, line),
       gib: Math.ceil(bytes.reduce((sum, each) => sum + each, 0) / 2 ** 30),
@@ -122,6 +148,9 @@ export function guestNeeds(
   return {
     storages: names,
     diskSizes: isConfigWhole && areDisksKnown ? diskSizesOf(requiredDisks, storages, line) : undefined,
+    unsharedDisks: areDisksKnown ? unsharedDisksOf(requiredDisks, storages, line) : undefined,
+    unflushedDisks: nonEmpty(needs?.unflushedDisks.slice(0, DISKS_MAX) ?? []),
+    machine: needs?.machine,
     vlans: nonEmpty(
       vlans.slice(0, BRIDGES_MAX).map(({ bridge, tag }) => ({ bridge: safeName('storage', bridge), tag })),
     ),

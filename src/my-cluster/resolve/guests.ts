@@ -2,7 +2,7 @@
 import type { Guest } from '../inventory.ts';
 import { LIMITS } from '../limits.ts';
 import { LimitError, type Paste, type PastedGuest, type PastedJob } from '../parse/paste.ts';
-import { backupJobsOf, nodesWithoutBackup, recurringJobs } from './backups.ts';
+import { backupJobsOf, nodesWithoutBackup, rareBackupsOf, recurringJobs } from './backups.ts';
 import { guestNeeds } from './guest-needs.ts';
 import { guestHa } from './ha.ts';
 import { clamp, safeName } from './names.ts';
@@ -47,9 +47,8 @@ export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): G
       const { id, type = 'vm', lock } = guest;
       const home = homeOf(nodes, guest, jobs.get(id) ?? []);
       const replicas = replicasOf(paste, nodes, home.node, jobs.get(id) ?? []);
-      const backups = backupJobsOf(paste, backupJobs, nodes, guest, home)?.map(({ storage, line }) =>
-        storages.nameOf(storage, line),
-      );
+      const ownJobs = backupJobsOf(paste, backupJobs, nodes, guest, home);
+      const backups = ownJobs?.map(({ storage, line }) => storages.nameOf(storage, line));
       return {
         id,
         type,
@@ -68,6 +67,7 @@ export function resolveGuests(paste: Paste, nodes: Nodes, storages: Storages): G
         lock: lock ? safeName('storage', lock) : undefined,
         unsavedOn: backups?.length ? nodesWithoutBackup(paste, backupJobs, nodes, guest) : undefined,
         backups: backups && [...new Set(backups)].slice(0, 16),
+        rareBackups: ownJobs && rareBackupsOf(paste, ownJobs, storages),
       };
     });
 }

@@ -117,8 +117,8 @@ export function resolveHa(
   paste: Paste,
   nodes: Nodes,
   guests: readonly Guest[],
-): Pick<Inventory, 'master' | 'haFault' | 'scheduler' | 'affinities'> {
-  const { master, masterState, scheduler } = paste.settings;
+): Pick<Inventory, 'master' | 'haFault' | 'lacksMaster' | 'scheduler' | 'affinities'> {
+  const { master, masterState, fencing, scheduler } = paste.settings;
   for (const [name, lrm] of paste.lrms) {
     const node = nodes.list.find((each) => each.name === nodes.find(name));
     if (node) node.lrm = lrm;
@@ -134,6 +134,8 @@ export function resolveHa(
   return {
     master: masterState === 'gone' ? undefined : nodes.find(master),
     haFault: faultOf(paste, guests),
+    lacksMaster:
+      (fencing === 'disarmed' && masterState === 'gone' && guests.some(({ isHa }) => isHa)) || undefined,
     scheduler: scheduler === 'static' || scheduler === 'dynamic' ? scheduler : undefined,
     affinities: affinities.length > 0 ? affinities : undefined,
   };

@@ -142,7 +142,7 @@ function completeNodes(paste: Paste): PastedNode[] {
 function offlineNodes(paste: Paste, nodes: readonly PastedNode[]): Set<PastedNode> {
   const { expectedVotes, totalVotes, isQdeviceSilent } = paste.settings;
   const absent = nodes.filter(({ isMember }) => !isMember).reverse();
-  const dead = absent.filter(({ isDead }) => isDead);
+  const dead = absent.filter(({ isDead, hasOldLrm }) => isDead || hasOldLrm);
   const qdeviceVotes = isQdeviceSilent ? (expectedVotes ?? 0) - (expectedNodeVotes(paste) ?? 0) : 0;
   let missing =
     expectedVotes === undefined || totalVotes === undefined
@@ -186,6 +186,7 @@ export function resolveNodes(paste: Paste): Nodes {
   const pasted = completeNodes(paste);
   const offline = offlineNodes(paste, pasted);
   const isVoting = isQdeviceVoting(paste);
+  const showsVotes = paste.settings.expectedVotes !== undefined && paste.settings.totalVotes !== undefined;
   const rename = renamer('host', paste);
   const names = new Map<string, string>();
   const [takenNames, takenIds] = [new Set<string>(), new Set(pasted.map(({ id }) => id))];
@@ -204,6 +205,7 @@ export function resolveNodes(paste: Paste): Nodes {
       addresses,
       isAssumed: node.line === 0 || undefined,
       isOffline: offline.has(node) || undefined,
+      isOfflineAssumed: (offline.has(node) && !node.isDead && !showsVotes) || undefined,
       lacksQdevice: (isVoting && node.hasQdeviceVote === false) || undefined,
       ...hostFacts(named ?? (pasted.length === 1 ? paste.hosts.get('') : undefined)),
     };

@@ -104,6 +104,7 @@ export function resolvePools(
         vdevs.some(({ disks }) => disks.some((disk) => disk.isResilvering)) ||
         undefined,
       hasErrors: pasted.hasErrors || undefined,
+      hasDamagedData: pasted.hasDamagedData || undefined,
       isRoot: name === 'rpool' || undefined,
       isNodeAssumed: (nodes.list.length > 1 && nodes.find(pasted.host) === undefined) || undefined,
     };

@@ -43,7 +43,7 @@ function stateOf(
   paste: Paste,
   { isDisabled, sync }: PastedJob,
   gapS: number,
-): Pick<Replica, 'state' | 'ageS' | 'isEmpty'> {
+): Pick<Replica, 'state' | 'ageS' | 'isEmpty' | 'hasFailed'> {
   if (!sync) return { state: isDisabled ? 'disabled' : undefined };
   const { lastS, nextS, durationS = 0, isFailing } = sync;
   // NextSync is shown only while it is in the future.
@@ -52,7 +52,7 @@ function stateOf(
   const ageS =
     lastS === undefined || nowS === Infinity ? undefined : clamp(Math.round(nowS - lastS), 0, 2 ** 32);
   const isEmpty = lastS === undefined || undefined;
-  if (isDisabled) return { state: 'disabled', ageS, isEmpty };
+  if (isDisabled) return { state: 'disabled', ageS, isEmpty, hasFailed: isFailing || undefined };
   if (isFailing) return { state: 'failing', ageS, isEmpty };
   if (lastS === undefined) return { state: 'neverRun' };
   if (ageS === undefined) return {};

@@ -69,6 +69,10 @@ function inventoryOf(paste: Paste): Inventory {
     missingVotes: missingVotes > 0 ? clamp(missingVotes, 1, 100_000) : undefined,
     lacksQuorum: settings.quorate === false || undefined,
     pools: withNeededPools(pools, storages, guests),
+    unsyncedDatasets: paste.unsyncedDatasets?.map(({ name, host }) => ({
+      name: name.slice(0, 120),
+      node: nodes.find(host),
+    })),
     storages,
     guests,
   };

@@ -29,6 +29,7 @@ function hasPoolFault({ inventory, node, subject = '' }: Case): boolean {
       (!node || pool.node === node.name) &&
       (pool.state ||
         pool.hasErrors ||
+        pool.hasDamagedData ||
         pool.isResilvering ||
         pool.vdevs.some(({ disks }) => disks.some(({ isFailed }) => isFailed))),
   );

@@ -1,9 +1,10 @@
 /** Finds risks in Ceph's health, daemons and pool settings for the cluster report. */
 
 import type { Cluster } from '../assumptions.ts';
-import type { Ceph } from '../inventory.ts';
+import type { Ceph, Inventory } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
-import type { Finding } from './finding.ts';
+import { isRead } from '../topics.ts';
+import { distinct, type Finding } from './finding.ts';
 
 /** The health messages that a stopped OSD or monitor causes. */
 export const DAEMON_MESSAGES = {
@@ -11,7 +12,8 @@ export const DAEMON_MESSAGES = {
   monitorDown: /mons? down|MON_DOWN/i,
 } as const;
 
-function daemonFindings({ osds, monitors }: Ceph): Finding[] {
+function daemonFindings({ osds, monitors, lacksMonitor }: Ceph): Finding[] {
+  const down = monitors.filter(({ isDown }) => isDown);
   return [
     ...osds
       .filter(({ isDown, isOut }) => isDown || isOut)
@@ -19,20 +21,24 @@ function daemonFindings({ osds, monitors }: Ceph): Finding[] {
         const severity = isDown ? 'critical' : 'warning';
         return { code: 'osdDown', node, name: node === undefined ? undefined : `osd.${id}`, severity };
       }),
-    ...monitors.filter(({ isDown }) => isDown).map(({ node }): Finding => ({ code: 'monitorDown', node })),
+    ...down.map(({ node }): Finding => ({ code: 'monitorDown', node })),
+    ...(lacksMonitor && down.length === 0 ? [{ code: 'monitorDown' } as const] : []),
   ];
 }
 
 function healthFindings(ceph: Ceph, daemons: readonly Finding[]): Finding[] {
-  const { health, messages, isDegraded, isInactive, lacksMonitor } = ceph;
+  const { health, messages, isDegraded, isInactive } = ceph;
   if (health === 'ERR' || isInactive) return [{ code: 'cephHealth', severity: 'critical' }];
   const isExplained = (message: string) =>
     Object.entries(DAEMON_MESSAGES).some(
       ([code, pattern]) => pattern.test(message) && daemons.some((daemon) => daemon.code === code),
     );
 
-  const hasOtherCause = daemons.length === 0 || !messages.every(isExplained);
-  return (health === 'WARN' || isDegraded || lacksMonitor) && hasOtherCause ? [{ code: 'cephHealth' }] : [];
+  const hasOtherCause =
+    daemons.length === 0 ||
+    !messages.every(isExplained) ||
+    (isDegraded && !daemons.some(({ code }) => code === 'osdDown'));
+  return (health === 'WARN' || isDegraded) && hasOtherCause ? [{ code: 'cephHealth' }] : [];
 }
 
 /** Ceph's default `backfillfull_ratio`. */
@@ -70,14 +76,51 @@ function reserveFindings({ osds, pools, usedGib = 0, rawGib = 0 }: Ceph): Findin
   });
 }
 
-export function cephFindings({ inventory: { ceph } }: Cluster): Finding[] {
+function poolFindings({ name, size, minSize }: Ceph['pools'][number]): Finding[] {
+  const findings: Finding[] = [];
+  if (size < 3) findings.push({ code: 'cephSize', name, severity: size === 1 ? 'critical' : 'warning' });
+  if (size > 1 && minSize === 1) findings.push({ code: 'cephMinSize', name });
+  return findings;
+}
+
+/**
+ * Finds the layouts with which one failure stops Ceph, whether or not the paste shows a guest on it. A row of the
+ * failure table makes them critical.
+ */
+function layoutFindings(inventory: Inventory, ceph: Ceph): Finding[] {
+  if (inventory.nodes.length === 1 && isRead(inventory, 'corosync')) return [];
+  const { monitors, monitorCount = monitors.length, osds, osdHostsMax = Infinity, pools } = ceph;
+  const findings: Finding[] = [];
+  if (monitorCount > 0 && monitorCount < 3) {
+    // `ceph.conf` need not have a section for every monitor.
+    const isAssumed = ceph.monitorCount === undefined && !isRead(inventory, 'ceph');
+    for (const { node } of monitors.length > 0 ? monitors : [{ node: undefined }])
+      findings.push({ code: 'cephMonitors', node, isAssumed });
+  }
+  const hasOneOsdEach = osds.length > 0 && distinct(osds.map(({ node }) => node)).length === osds.length;
+  for (const { name, size, minSize, domain } of pools) {
+    if (domain === 'osd' && size > 1 && !hasOneOsdEach)
+      findings.push({ code: 'cephDomain', name, severity: 'warning' });
+    if (size >= 3 && minSize >= Math.min(size, domain === 'osd' ? size : osdHostsMax))
+      findings.push({ code: 'cephStops', name, severity: 'warning' });
+  }
+  if (pools.length === 0 && osdHostsMax > 0 && osdHostsMax < 3)
+    findings.push({ code: 'cephStops', isAssumed: true });
+  return findings;
+}
+
+export function cephFindings({ inventory }: Cluster): Finding[] {
+  const { ceph } = inventory;
   if (!ceph) return [];
   const daemons = daemonFindings(ceph);
-  const pools = ceph.pools.flatMap(({ name, size, minSize }): Finding[] => {
-    if (size < 3) return [{ code: 'cephSize', name, severity: size === 1 ? 'critical' : 'warning' }];
-    return minSize === 1 ? [{ code: 'cephMinSize', name }] : [];
-  });
-  return [...daemons, ...healthFindings(ceph, daemons), ...pools, ...reserveFindings(ceph)];
+  return [
+    ...daemons,
+    ...(ceph.hasDamagedData ? [{ code: 'cephDamagedData' } as const] : []),
+    ...healthFindings(ceph, daemons),
+    ...ceph.pools.flatMap(poolFindings),
+    ...layoutFindings(inventory, ceph),
+    ...reserveFindings(ceph),
+  ];
 }
 
 /** The reasons why the loss of a node or an OSD stops this Ceph pool. */

@@ -28,13 +28,15 @@ function corosyncFindings({ inventory: { nodes, guests }, assumptions }: Cluster
     const own = uplinks.filter(({ links }) => links.length > 0);
     const [first, second] = own;
     if (!first || own.flatMap(({ links }) => links).length < assumptions.links) return [];
+    const hazards = own.every((uplink) => hazardsOf(uplink).length > 0)
+      ? own.flatMap((uplink) =>
+          hazardsOf(uplink).map((code): Finding => ({ code, severity, node, name: uplink.name })),
+        )
+      : [];
     // The failure table reveals a single cable.
-    if (!second && first.ports.length === 1) return [];
-    if (own.every((uplink) => hazardsOf(uplink).length > 0))
-      return own.flatMap((uplink) =>
-        hazardsOf(uplink).map((code) => ({ code, severity, node, name: uplink.name })),
-      );
-    return second ? [] : [{ code: 'sharedBond', node, name: first.name }];
+    return second || first.ports.length === 1
+      ? hazards
+      : [...hazards, { code: 'sharedBond', node, name: first.name }];
   });
 }
 

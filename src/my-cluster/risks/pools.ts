@@ -1,5 +1,6 @@
 /** Finds risks in the health and redundancy of ZFS pools for the cluster report. */
 import type { Pool, Vdev } from '../inventory.ts';
+import { isPoolDown } from '../report/running.ts';
 import type { RiskCode } from './codes.ts';
 import type { Finding } from './finding.ts';
 
@@ -17,41 +18,66 @@ export function failedDisks({ vdevs }: Pool): string[] {
   return vdevs.flatMap(({ disks }) => disks.filter(({ isFailed }) => isFailed).map(({ name }) => name));
 }
 
+/** The failed disks that no resilver is making up for. */
+export function unreplacedDisks({ vdevs }: Pick<Pool, 'vdevs'>): string[] {
+  return vdevs.flatMap(({ disks }) =>
+    disks.filter(({ isFailed, isResilvering }) => isFailed && !isResilvering).map(({ name }) => name),
+  );
+}
+
 /** The failed disks that hot spares have taken over from. */
 export function replacedDisks({ vdevs }: Pool): string[] {
   return vdevs.flatMap(({ disks }) => disks.flatMap(({ replaces }) => replaces ?? []));
 }
 
-function healthCode(pool: Pool): RiskCode | undefined {
+/** Every reason why the pool lacks its usual redundancy. */
+function healthCodes(pool: Pool): RiskCode[] {
   const hasFailedDisk = failedDisks(pool).length > 0;
-  if (hasFailedDisk && pool.state !== undefined && pool.state !== 'DEGRADED') return 'poolDown';
-  if (pool.isResilvering) return 'resilvering';
-  if (hasFailedDisk) return 'failedDisk';
-  if (pool.state === 'DEGRADED' && replacedDisks(pool).length > 0) return 'spareInUse';
-  return pool.state && 'unhealthyPool';
+  const hasSpare = pool.state !== undefined && replacedDisks(pool).length > 0;
+  const isExplained = hasFailedDisk || (!isPoolDown(pool) && (pool.isResilvering || hasSpare));
+  const codes = [
+    hasFailedDisk && isPoolDown(pool) && 'poolDown',
+    // `poolDown` names the disks, which have to be reconnected instead of replaced.
+    !isPoolDown(pool) && unreplacedDisks(pool).length > 0 && 'failedDisk',
+    pool.state !== undefined && !isExplained && 'unhealthyPool',
+    pool.isResilvering === true && 'resilvering',
+    hasSpare && 'spareInUse',
+  ] as const;
+  return codes.filter((code) => code !== false);
+}
+
+function layoutCode({ vdevs }: Pool): RiskCode {
+  const vital = vdevs.filter(isVital);
+  return vital.some(isLoneDisk) && !vital.every(isLoneDisk) ? 'loneDisk' : 'noRedundancy';
 }
 
 export function poolFindings(pool: Pool): Finding[] {
-  const { node, name } = pool;
-  const code = healthCode(pool);
+  const { node, name, vdevs } = pool;
   // A failed cache, log or spare does not endanger the stored data.
-  const isIntact =
-    code === 'failedDisk' && failedDisks({ ...pool, vdevs: pool.vdevs.filter(isVital) }).length === 0;
-  const findings: Finding[] = code ? [{ code, node, name, severity: isIntact ? 'warning' : undefined }] : [];
-  if (pool.hasErrors && code !== 'poolDown') findings.push({ code: 'diskErrors', node, name });
-
+  const isIntact = unreplacedDisks({ vdevs: vdevs.filter(isVital) }).length === 0;
+  const findings = healthCodes(pool).map(
+    (code): Finding => ({
+      code,
+      node,
+      name,
+      severity: code === 'failedDisk' && isIntact ? 'warning' : undefined,
+    }),
+  );
+  if (pool.hasDamagedData) findings.push({ code: 'damagedData', node, name });
+  if (pool.hasErrors) findings.push({ code: 'diskErrors', node, name });
+  if (!pool.assumed && vdevs.some(isLoneDisk)) findings.push({ code: layoutCode(pool), node, name });
   return findings;
 }
 
-/** Returns the finding that explains why the pool does not survive the loss of one of the `lost` disks. */
-export function poolLossCause(pool: Pool, lost: readonly string[]): Finding {
+/** Returns the findings that explain why the pool does not survive the loss of one of the `lost` disks. */
+export function poolLossCauses(pool: Pool, lost: readonly string[]): Finding[] {
   const place = { node: pool.node, name: pool.name, isAssumed: pool.assumed !== undefined };
-  const health = healthCode(pool);
-  const lone = pool.vdevs.filter(isLoneDisk);
-  const isLone = lone.some(({ disks }) =>
-    disks.some(({ name }) => lost.some((each) => name.startsWith(each))),
-  );
-  if (health === 'poolDown' || (health && !isLone)) return { code: health, severity: 'critical', ...place };
-  const isMixed = lone.length > 0 && lone.length < pool.vdevs.filter(isVital).length;
-  return { code: isMixed ? 'loneDisk' : 'noRedundancy', ...place };
+  // A spare that has taken over has restored the redundancy.
+  const health = healthCodes(pool).filter((code) => code !== 'spareInUse');
+  const isLone = pool.vdevs
+    .filter(isLoneDisk)
+    .some(({ disks }) => disks.some(({ name }) => lost.some((each) => name.startsWith(each))));
+  if (health.includes('poolDown') || (health.length > 0 && !isLone))
+    return health.map((code) => ({ code, severity: 'critical', ...place }));
+  return [{ code: layoutCode(pool), ...place }];
 }

@@ -1,10 +1,11 @@
 /** Findings about the cluster's present state, before any further failure. */
 
 import { CRASHED_STATES, type Guest, type Replica, type Storage } from '../inventory.ts';
+import { releaseOf } from '../report/releases.ts';
 import { cephFindings } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
 import { fillLevelFindings } from './fill-levels.ts';
-import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
+import { type ClusterIndex, diskStorages, distinct, type Finding } from './finding.ts';
 import { networkFindings } from './network.ts';
 import { poolFindings } from './pools.ts';
 import { failoverNodes } from './targets.ts';
@@ -19,15 +20,20 @@ const REPLICA_CODES = {
 } as const satisfies Record<NonNullable<Replica['state']>, RiskCode | undefined>;
 
 export function replicaFindings({ id, replicas }: Guest): Finding[] {
-  return replicas.flatMap(({ node, state = 'ok' }) => {
-    const code = REPLICA_CODES[state];
-    return code ? [{ code, guest: id, node }] : [];
-  });
+  return replicas.flatMap(({ node, state = 'ok', hasFailed }) =>
+    distinct([REPLICA_CODES[state], hasFailed ? REPLICA_CODES.failing : undefined]).map((code) => ({
+      code,
+      guest: id,
+      node,
+    })),
+  );
 }
 
-export function haFaultFindings({ inventory: { haFault } }: ClusterIndex): Finding[] {
-  if (haFault === 'disarmed') return [{ code: 'haDisarmed' }];
-  return haFault === 'noMaster' ? [{ code: 'haNoMaster' }] : [];
+export function haFaultFindings({ inventory: { haFault, lacksMaster } }: ClusterIndex): Finding[] {
+  return [
+    ...(haFault === 'disarmed' ? [{ code: 'haDisarmed' } as const] : []),
+    ...(haFault === 'noMaster' || lacksMaster ? [{ code: 'haNoMaster' } as const] : []),
+  ];
 }
 
 /**
@@ -59,8 +65,13 @@ function lrmFindings({ inventory: { nodes, guests } }: ClusterIndex): Finding[] 
 
 function inactiveStorageFindings({ inventory: { storages, guests } }: ClusterIndex): Finding[] {
   const used = new Set(guests.flatMap((guest) => guest.storages.map((id) => `${id} ${guest.node}`)));
+  // A disabled storage matters only where a guest should be running from it.
+  const usersOf = (id: string) =>
+    distinct(
+      guests.filter((guest) => !guest.isStopped && guest.storages.includes(id)).map(({ node }) => node),
+    );
   return storages.flatMap(({ id, inactiveOn = [], isDisabled }) =>
-    (isDisabled ? [] : inactiveOn).map((node): Finding => {
+    (isDisabled ? usersOf(id) : inactiveOn).map((node): Finding => {
       const severity = used.has(`${id} ${node}`) ? 'critical' : 'warning';
       return { code: 'inactiveStorage', name: id, node, severity };
     }),
@@ -89,6 +100,15 @@ export function backupFindings(lookup: ClusterIndex, guest: Guest): Finding[] {
   if (backups.length === 0) return [{ code: 'noBackup', guest: id }];
   const isUnsafe = backups.every((name) => sharesFate(lookup, guest, lookup.storages.get(name)));
   return isUnsafe ? backups.map((name) => ({ code: 'localBackup', guest: id, name })) : [];
+}
+
+/** Frequent backups inside the cluster do not make up for rare ones outside. */
+function rareBackupFindings(lookup: ClusterIndex, guest: Guest): Finding[] {
+  const { id, backups = [], rareBackups = [] } = guest;
+  const safe = backups.filter((name) => !sharesFate(lookup, guest, lookup.storages.get(name)));
+  const counted = safe.length > 0 ? safe : backups;
+  const isRare = counted.every((name) => rareBackups.some(({ storage }) => storage === name));
+  return isRare ? counted.map((name) => ({ code: 'rareBackup', guest: id, name })) : [];
 }
 
 function boundBackupFindings(lookup: ClusterIndex, guest: Guest): Finding[] {
@@ -129,6 +149,24 @@ function excludedDiskFindings({ id: guest, backups = [], unsavedDisks = [] }: Gu
   }));
 }
 
+function releaseFindings({ inventory: { nodes } }: ClusterIndex): Finding[] {
+  const findings = nodes.flatMap((node): Finding[] => {
+    const name = releaseOf(node);
+    return name ? [{ code: 'mixedReleases', node: node.name, name }] : [];
+  });
+  return distinct(findings.map(({ name }) => name)).length > 1 ? findings : [];
+}
+
+/** Findings for the settings that confirm a write before it is on a disk. */
+function unsafeWriteFindings({ inventory: { guests, unsyncedDatasets = [] } }: ClusterIndex): Finding[] {
+  return [
+    ...guests.flatMap(({ id: guest, unflushedDisks = [] }) =>
+      unflushedDisks.map((name): Finding => ({ code: 'unsafeCache', guest, name })),
+    ),
+    ...unsyncedDatasets.map((dataset): Finding => ({ code: 'syncDisabled', ...dataset })),
+  ];
+}
+
 export function currentStateFindings(lookup: ClusterIndex): Finding[] {
   const { guests, pools } = lookup.inventory;
   return [
@@ -140,12 +178,15 @@ export function currentStateFindings(lookup: ClusterIndex): Finding[] {
     ...networkFindings(lookup),
     ...fillLevelFindings(lookup.inventory),
     ...inactiveStorageFindings(lookup),
+    ...releaseFindings(lookup),
+    ...unsafeWriteFindings(lookup),
     ...guests.flatMap((guest) => [
       ...haStateFindings(lookup, guest),
       ...replicaFindings(guest),
       ...haltFindings(guest),
       ...guestServerFindings(lookup, guest),
       ...backupFindings(lookup, guest),
+      ...rareBackupFindings(lookup, guest),
       ...boundBackupFindings(lookup, guest),
       ...excludedDiskFindings(guest),
     ]),

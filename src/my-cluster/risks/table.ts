@@ -5,10 +5,11 @@ import type { DownReason, Outcome, Row, StorageImpact } from '../report/types.ts
 import { isRead } from '../topics.ts';
 import { cephStopCauses } from './ceph.ts';
 import type { RiskCode } from './codes.ts';
-import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
-import { poolLossCause } from './pools.ts';
+import { missingDiskFindings } from './disks.ts';
+import type { ClusterIndex, Finding } from './finding.ts';
+import { poolLossCauses } from './pools.ts';
 import { backupFindings, haFaultFindings, haStateFindings, isOnNodeOf, replicaFindings } from './present.ts';
-import { failoverNodes, hasReplicaOn, missingResourceFindings, needsReplica } from './targets.ts';
+import { failoverNodes, missingResourceFindings, needsReplica } from './targets.ts';
 import { quorumCauses } from './votes.ts';
 
 interface Case {
@@ -42,15 +43,10 @@ function localResourceCauses({ guest, outcome: { tie } }: Case): Finding[] {
 }
 
 function diskCauses(lookup: ClusterIndex, guest: Guest, node: string | undefined): Finding[] {
-  const isAssumed = guest.isStorageAssumed;
-  const local = diskStorages(lookup, guest).filter(({ kind }) => kind === 'local');
-  if (local.length > 0)
-    return local.map(({ id }) => ({ code: 'localStorage', guest: guest.id, name: id, isAssumed }));
-  if (!needsReplica(lookup, guest)) return [];
-  if (guest.replicas.length === 0) return [{ code: 'noReplica', guest: guest.id, isAssumed }];
-  if (node !== undefined && !hasReplicaOn(guest, node))
-    return [{ code: 'partialReplica', guest: guest.id, node }];
-  return replicaFindings(guest);
+  return [
+    ...missingDiskFindings(lookup, guest, node),
+    ...(needsReplica(lookup, guest) ? replicaFindings(guest) : []),
+  ];
 }
 
 /**
@@ -63,9 +59,8 @@ function targetCauses(lookup: ClusterIndex, guest: Guest, names: readonly string
   return inventory.nodes
     .filter(({ name }) => names.includes(name))
     .flatMap((target) => {
-      const missing = missingResourceFindings(lookup, guest, target);
-      if (missing.length > 0 || !isRead(inventory, 'replication')) return missing;
-      return diskCauses(lookup, guest, target.name);
+      const disks = isRead(inventory, 'replication') ? diskCauses(lookup, guest, target.name) : [];
+      return [...missingResourceFindings(lookup, guest, target), ...disks];
     });
 }
 
@@ -87,8 +82,14 @@ function failoverObstacles(each: Case): Finding[] {
   const { inventory } = lookup;
   if (!hasGuestNodeFailed(each) || inventory.nodes.length === 1) return [];
   const targets = guest.isHa ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
+  const mayBeReplicated = ({ code, name }: Finding) =>
+    code === 'noReplica' ||
+    (code === 'strayDisk' &&
+      guest.unsharedDisks?.some(
+        ({ key, storage }) => key === name && lookup.storages.get(storage)?.kind === 'zfs',
+      ));
   const disks = [...diskCauses(lookup, guest, undefined), ...targetCauses(lookup, guest, targets)].filter(
-    ({ code }) => !guest.isStorageAssumed && (code !== 'noReplica' || isRead(inventory, 'replication')),
+    (finding) => !guest.isStorageAssumed && (isRead(inventory, 'replication') || !mayBeReplicated(finding)),
   );
   const isLocked = guest.lock !== undefined && !LEFTOVER_LOCKS.includes(guest.lock);
   return [
@@ -131,9 +132,9 @@ function isStopping({ state }: StorageImpact): boolean {
 function lostPoolCauses({ inventory }: ClusterIndex, { failure, impact }: Row): Finding[] {
   return impact.pools
     .filter(({ state }) => !/^(?:ONLINE|DEGRADED|UNKNOWN)$/.test(state))
-    .map(({ name }): Finding => {
+    .flatMap(({ name }): Finding[] => {
       const pool = inventory.pools.find((each) => each.name === name && each.node === failure.node);
-      return pool ? poolLossCause(pool, failure.disks ?? []) : { code: 'outage', node: failure.node };
+      return pool ? poolLossCauses(pool, failure.disks ?? []) : [{ code: 'outage', node: failure.node }];
     });
 }
 
@@ -166,6 +167,9 @@ const DOWN_CAUSES: Record<DownReason, (each: Case) => Finding[]> = {
     return [{ code: 'memory', guest: guest.id, node, isAssumed, severity: isAssumed && 'note' }];
   },
   noCpu: ({ guest, outcome }) => [{ code: 'cpu', guest: guest.id, node: outcome.node }],
+  noMachine: ({ guest, outcome }) => [
+    { code: 'newMachine', guest: guest.id, node: outcome.node, name: guest.machine },
+  ],
   rule: ruleCauses,
   tie: localResourceCauses,
   locked: ({ guest }) => [{ code: 'locked', guest: guest.id, name: guest.lock }],
@@ -206,9 +210,10 @@ function guestCauses(lookup: ClusterIndex, row: Row, guest: Guest, outcome: Outc
       ...unsaved.map((finding): Finding => ({ ...finding, severity: 'critical' })),
     ];
   }
-  // The doubts `memory`, `tie` and `target` come from pasted facts. The others only mean that the pasted output is
+  // The doubts `memory`, `machine`, `tie` and `target` come from pasted facts. The others only mean that the pasted output is
   // incomplete.
   if (outcome.doubt === 'memory') return [...DOWN_CAUSES.noMemory(each), ...failoverObstacles(each)];
+  if (outcome.doubt === 'machine') return [...DOWN_CAUSES.noMachine(each), ...failoverObstacles(each)];
   if (outcome.doubt === 'tie') return [...localResourceCauses(each), ...failoverObstacles(each)];
   const targets = outcome.doubt === 'target' ? failoverNodes(lookup, guest).map(({ name }) => name) : [];
   // A local resource still pins the guest, even if something else is in doubt.

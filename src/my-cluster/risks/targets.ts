@@ -1,6 +1,7 @@
 /** Finds a guest's failover targets, and the resources that it would lack on them. */
 
 import type { Guest, Node } from '../inventory.ts';
+import { lacksMachine } from '../report/releases.ts';
 import { lacksCpus, unconnectedNetwork, unpluggedBridge } from '../report/suitability.ts';
 import { isRead } from '../topics.ts';
 import { type ClusterIndex, diskStorages, type Finding } from './finding.ts';
@@ -19,7 +20,7 @@ export function failoverNodes({ inventory }: ClusterIndex, { node, rule }: Guest
 
 /**
  * Returns a finding for each storage or bridge that the guest needs and the target node lacks, and one if the node
- * has too little RAM, too few CPUs or no connection for the guest.
+ * has too little RAM, too few CPUs, too old a QEMU or no connection for the guest.
  */
 export function missingResourceFindings(lookup: ClusterIndex, guest: Guest, target: Node): Finding[] {
   const place = { guest: guest.id, node: target.name };
@@ -51,6 +52,9 @@ export function missingResourceFindings(lookup: ClusterIndex, guest: Guest, targ
       ? deadLinkFindings(target).map((finding) => ({ ...finding, ...place }))
       : []),
     ...(lacksCpus(guest, target) ? [{ code: 'cpu', ...place } as const] : []),
+    ...(lacksMachine(guest, target, lookup.inventory.nodes)
+      ? [{ code: 'newMachine', name: guest.machine, ...place } as const]
+      : []),
     ...(isTooLarge ? [{ code: 'memory', ...place } as const] : []),
   ];
 }

@@ -1,10 +1,14 @@
 /** Finds risks in the quorum votes and corosync links for the cluster report. */
 
+import { consensusMs, tokenMs } from '../../simulator/quorum/timing.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Node } from '../inventory.ts';
 import type { Row } from '../report/types.ts';
+import { isRead } from '../topics.ts';
 import type { Finding } from './finding.ts';
 import { deadLinkFindings } from './network.ts';
+
+const WATCHDOG_MS = 60_000;
 
 function nodeVotes({ inventory }: Cluster): number {
   return inventory.nodes.reduce((sum, { votes }) => sum + votes, 0);
@@ -15,7 +19,10 @@ function absentVotes({ inventory }: Cluster): Finding[] {
   const code = lacksQuorum ? 'noQuorum' : 'missingVotes';
   const absent = nodes
     .filter(({ isOffline }) => isOffline)
-    .map(({ name }): Finding => ({ code, node: name }));
+    .map(
+      ({ name: node, isOfflineAssumed }): Finding =>
+        isOfflineAssumed && !lacksQuorum ? { code: 'oldLrm', node, isAssumed: true } : { code, node },
+    );
   if (isQdeviceSilent || nodes.some(({ lacksQdevice }) => lacksQdevice))
     absent.push({ code, name: 'QDevice' });
   return absent.length === 0 && (lacksQuorum || missingVotes) ? [{ code }] : absent;
@@ -29,10 +36,30 @@ function hasWeakenedLink({ deadLinks, deadPorts = [], uplinks = [] }: Node): boo
   );
 }
 
+/** Finds the nodes without which the others have no majority, even with every vote present. */
+function decisiveVotes(cluster: Cluster): Finding[] {
+  const { nodes, hasQdevice, isLms, twoNode, autoTieBreaker } = cluster.inventory;
+  if (hasQdevice !== cluster.assumptions.hasQdevice || isLms || twoNode || autoTieBreaker) return [];
+  const total = nodeVotes(cluster) + (hasQdevice ? 1 : 0);
+  // Two votes are a risk of their own.
+  if (total === 2) return [];
+  return nodes
+    .filter(({ votes }) => 2 * votes >= total)
+    .map(({ name }) => ({ code: 'decisiveVotes', node: name }));
+}
+
+/** Finds timeouts with which a new membership takes longer than the watchdog waits. */
+function tokenFindings({ inventory }: Cluster): Finding[] {
+  const mayUseHa = inventory.guests.some(({ isHa }) => isHa) || !isRead(inventory, 'haResources');
+  const isTooLong = tokenMs(inventory) + consensusMs(inventory) >= WATCHDOG_MS;
+  return mayUseHa && isTooLong ? [{ code: 'longToken', severity: 'warning' }] : [];
+}
+
 export function voteFindings(cluster: Cluster): Finding[] {
   const { inventory, assumptions } = cluster;
   const findings = absentVotes(cluster);
   if (inventory.nodes.length === 1) return findings;
+  findings.push(...decisiveVotes(cluster), ...tokenFindings(cluster));
   const votes = nodeVotes(cluster);
   if (assumptions.hasQdevice) {
     if (votes % 2 === 1) findings.push({ code: 'oddQdevice', isAssumed: !inventory.hasQdevice });
@@ -76,8 +103,10 @@ export function quorumCauses(cluster: Cluster, row: Row): Finding[] {
   const dead = /cable|switch/.test(row.failure.kind)
     ? inventory.nodes.filter(hasWeakenedLink).flatMap(deadLinkFindings)
     : [];
-  if (dead.length > 0) return dead.map((finding) => ({ ...finding, severity: 'critical' }));
-  const links = linkCauses(cluster, row);
+  const links = [
+    ...dead.map((finding): Finding => ({ ...finding, severity: 'critical' })),
+    ...linkCauses(cluster, row),
+  ];
   if (links.length > 0) return links;
   const { kind, node } = row.failure;
   if (kind === 'node' && row.impact.quorum === 'holds' && row.impact.fenced.length > 0)

@@ -1,7 +1,7 @@
 /** Describes the outcomes for the guests in one row of the failure table, or in several merged rows. */
 import type { Tone } from '../../course/base/tone.ts';
 import type { Guest, Inventory } from '../inventory.ts';
-import type { Outcome, Row } from '../report/types.ts';
+import type { DownReason, Outcome, Row } from '../report/types.ts';
 import { guestLabel, nameList } from './names.ts';
 import type { ClusterTexts } from './texts.ts';
 import { timeRangeText, timeText } from './time-text.ts';
@@ -25,6 +25,7 @@ const EXAMPLES = 3;
 const DETAILED_MAX = 8;
 const TONES = { down: 'failed', unknown: 'unknown', back: 'degraded', paused: 'degraded' } as const;
 const WORST_FIRST = Object.keys(TONES);
+const IN_PLACE: readonly DownReason[] = ['unreachable', 'storage', 'poolLost'];
 
 const guestMaps = new WeakMap<Inventory, ReadonlyMap<number, Guest>>();
 
@@ -211,6 +212,22 @@ export function guestLossText(
   text: ClusterTexts,
   affectedGuests: readonly AffectedGuest[],
 ): string | undefined {
+  const loss = copyLossText(text, affectedGuests);
+  // The cache survives only while the guest's node keeps running.
+  const losesCache = affectedGuests.some(
+    ({ guest, outcome }) =>
+      guest.unflushedDisks &&
+      (outcome.kind === 'back' ||
+        (outcome.kind === 'down' &&
+          !outcome.isOnlyCopy &&
+          (outcome.node !== undefined || !IN_PLACE.includes(outcome.reason)))),
+  );
+  if (!losesCache) return loss;
+  return loss ? text('loss.alsoUnflushed', { loss }) : text('loss.unflushed');
+}
+
+/** The loss that comes from the age of the newest copy. */
+function copyLossText(text: ClusterTexts, affectedGuests: readonly AffectedGuest[]): string | undefined {
   const onlyCopies = affectedGuests.filter(({ outcome }) => outcome.kind === 'down' && outcome.isOnlyCopy);
   if (onlyCopies.length > 0)
     return text(

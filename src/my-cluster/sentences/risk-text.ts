@@ -4,8 +4,9 @@ import { durationText } from '../../i18n/duration.ts';
 import type { Cluster } from '../assumptions.ts';
 import type { Guest, Inventory, Pool } from '../inventory.ts';
 import { distinct } from '../risks/finding.ts';
-import { failedDisks, isLoneDisk, replacedDisks } from '../risks/pools.ts';
+import { failedDisks, isLoneDisk, replacedDisks, unreplacedDisks } from '../risks/pools.ts';
 import type { Risk } from '../risks/risks.ts';
+import { diskTexts } from './disk-text.ts';
 import { guestLabel, nameList } from './names.ts';
 import { type RemedyText, remedyText } from './remedy-text.ts';
 import type { ClusterTexts } from './texts.ts';
@@ -30,7 +31,7 @@ function poolLabel(text: ClusterTexts, { code }: Risk, pool: Pool): string {
   const lone = pool.vdevs.filter(isLoneDisk).flatMap(({ disks }) => disks.map(({ name }) => name));
   let details = [...(pool.state ? [pool.state] : []), ...failedDisks(pool)];
   if (code === 'spareInUse') details = replacedDisks(pool);
-
+  if (code === 'failedDisk') details = [...(pool.state ? [pool.state] : []), ...unreplacedDisks(pool)];
   if (code === 'loneDisk' || code === 'noRedundancy') details = pool.assumed ? [] : lone;
   const label = text('why.on', { name: pool.name, nodes: pool.node });
   return details.length > 0 ? `${label} (${nameList(text, details)})` : label;
@@ -76,11 +77,12 @@ function hostsText(
 
 function valuesOf(
   text: ClusterTexts,
-  { inventory }: Cluster,
+  cluster: Cluster,
   risk: Risk,
   guests: readonly Guest[],
   pools: readonly Pool[],
 ) {
+  const { inventory } = cluster;
   const { findings } = risk;
   const jobs = new Set(findings.map(({ guest, node }) => `${guest} ${node}`));
   const ages = guests.flatMap(({ id, replicas }) =>
@@ -90,7 +92,14 @@ function valuesOf(
   const places = placesText(text, risk);
   const { health, messages = [] } = inventory.ceph ?? {};
   const detail = (list: string) => (list ? ` (${list})` : '');
+  const { disks, targets } = diskTexts(text, cluster, risk, guests);
+  const pauses = guests.flatMap(({ rareBackups = [] }) =>
+    rareBackups.flatMap(({ storage, days }) => (names.includes(storage) ? days : [])),
+  );
   return {
+    disks,
+    targets,
+    days: Math.max(0, ...pauses),
     guests: nameList(text, guests.map(guestLabel)),
     nodes: distinct(findings.map(({ node }) => node)).join(', '),
     names: nameList(text, names),
@@ -102,6 +111,7 @@ function valuesOf(
     ),
     // The following values include their own punctuation, and are empty if the pasted output lacks the detail.
     namesDetail: detail(nameList(text, names)),
+    disksDetail: disks && ` ${text('why.disks', { disks })}`,
     placesDetail: detail(places),
     cephDetail: detail(nameList(text, [...(health ? [`HEALTH_${health}`] : []), ...messages])),
     age: ages.length > 0 ? ` ${text('why.age', { age: ageText(text, Math.max(...ages)) })}` : '',

@@ -14,7 +14,7 @@ type GuestCode = (typeof GUEST_CODES)[number];
 /**
  * One deviation of the simulation from the report, with the guests concerned. The less obvious codes are:
  * - `omitted`: the guests are not simulated.
- * - `tie`: they depend on a local resource, lock, bridge or number of CPUs.
+ * - `tie`: they depend on a local resource, lock, bridge, machine version or number of CPUs.
  * - `bond`, `noFault`: the failure has no simulated fault.
  * - `external`: NFS stands in for another storage type.
  * - `crush`: custom CRUSH rules are not simulated.
@@ -37,6 +37,7 @@ function codeOf(cluster: Cluster, guest: Guest, outcome: Outcome): GuestCode | u
     reason === 'tie' ||
     reason === 'locked' ||
     reason === 'noCpu' ||
+    reason === 'noMachine' ||
     (outcome.kind === 'down' && outcome.bridge) ||
     reason === 'noBridge'
   )

@@ -8,18 +8,22 @@ const TOKEN_DEFAULT_MS = 3000;
 const TOKEN_COEFFICIENT_DEFAULT_MS = 650;
 const BASE_NODE_COUNT = 2;
 
+type Timeouts = Pick<CorosyncConfig, 'tokenMs' | 'tokenCoefficientMs' | 'consensusMs'> & {
+  readonly nodes: readonly unknown[];
+};
+
 /** A range in milliseconds from which a delay is drawn. */
 export type DelayRange = readonly [minMs: number, maxMs: number];
 
 /** Milliseconds without a token after which a member counts as failed: grows with each node beyond two. */
-export function tokenMs(config: CorosyncConfig): number {
+export function tokenMs(config: Timeouts): number {
   const base = config.tokenMs ?? TOKEN_DEFAULT_MS;
   const perNode = config.tokenCoefficientMs ?? TOKEN_COEFFICIENT_DEFAULT_MS;
   return base + Math.max(0, config.nodes.length - BASE_NODE_COUNT) * perNode;
 }
 
 /** The consensus timeout, after which a membership is formed without the unresponsive nodes. */
-export function consensusMs(config: CorosyncConfig): number {
+export function consensusMs(config: Timeouts): number {
   return config.consensusMs ?? Math.round(tokenMs(config) * 1.2);
 }
 

@@ -40,6 +40,7 @@ it('prints the report with changed assumptions', async () => {
 it('prints every row with every running guest with --json', async () => {
   const { code, output } = await inspect(EXAMPLE, '--json');
   const { verdict, dataDate, risks, notChecked, failures } = JSON.parse(output);
+  expect(JSON.parse(output).neverChecked).toContainEqual({ text: 'MTU' });
   expect([code, verdict, dataDate, notChecked]).toEqual([0, 'risks', '2026-03-02', []]);
   expect(risks.find(({ id }) => id === 'noReplica')).toMatchObject({
     text: expect.stringContaining('mail (102)'),

@@ -4,7 +4,14 @@ import { inventorySchema } from '../../../src/my-cluster/inventory.ts';
 import { clusterOf, corosyncConf } from './support.ts';
 
 /** The only strings that an anonymised link keeps. Their formats cannot contain a name. */
-const KEPT = { schedule: '*/15', job: '100-0', key: 'hostpci0', date: '2026-03-02' };
+const KEPT = {
+  schedule: '*/15',
+  job: '100-0',
+  key: 'hostpci0',
+  unflushedDisks: 'scsi0',
+  machine: '10.1',
+  date: '2026-03-02',
+};
 
 /**
  * Builds a value with every field of the schema and a planted name in every string, so that new fields are covered

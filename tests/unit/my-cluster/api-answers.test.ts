@@ -60,7 +60,7 @@ describe('/cluster/resources', () => {
 
   it('determines which guests a backup job of a pool covers', () => {
     const jobs = get('/cluster/backup', [
-      { id: 'b', type: 'vzdump', pool: 'web', storage: 'pbs', enabled: true },
+      { id: 'b', type: 'vzdump', schedule: '21:00', pool: 'web', storage: 'pbs', enabled: true },
     ]);
     expect(inventory(`${compact}\n${jobs}`).guests.map(({ backups }) => backups)).toEqual([['pbs'], []]);
   });
@@ -125,12 +125,12 @@ describe('a long line', () => {
   const ids = Array.from({ length: 300 }, (_, at) => 100 + at);
   const job = (list: string) =>
     inventory(
-      `root@elm:~# qm list\n399 last running 512\nroot@elm:~# cat /etc/pve/jobs.cfg\nvzdump: a\n\tvmid ${list}\n`,
+      `root@elm:~# qm list\n399 last running 512\nroot@elm:~# cat /etc/pve/jobs.cfg\nvzdump: a\n\tschedule 21:00\n\tvmid ${list}\n`,
     );
 
   it('is read in full if it is a list', () => expect(job(ids.join()).guests[0]?.backups).toEqual(['local']));
 
   it('is otherwise reported as cut off', () => {
-    expect(job(ids.join(', ')).flaws).toMatchObject([{ kind: 'cutOff', topic: 'backups', line: 5 }]);
+    expect(job(ids.join(', ')).flaws).toMatchObject([{ kind: 'cutOff', topic: 'backups', line: 6 }]);
   });
 });

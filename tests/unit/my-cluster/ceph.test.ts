@@ -12,6 +12,8 @@ const HEALTHY = {
   health: 'OK',
   messages: [],
   monitors: [{ node: 'a' }, { node: 'b' }, { node: 'c' }],
+  monitorCount: 3,
+  osdHostsMax: 3,
   osds: ['a', 'b', 'c'].map((node, id) => ({ id, node, class: 'ssd', sizeGib: 1024 })),
   pools: [{ name: 'vms', size: 3, minSize: 2, domain: 'host' }],
   isRead: true,

@@ -221,7 +221,7 @@ describe('backups', () => {
     risksOf(
       clusterWith({
         'cat /etc/pve/storage.cfg': `${STORAGES}\npbs: vault\n\tserver 10.0.0.9`,
-        'cat /etc/pve/jobs.cfg': `vzdump: daily\n\tall 1\n\tstorage ${storage}`,
+        'cat /etc/pve/jobs.cfg': `vzdump: daily\n\tschedule 21:00\n\tall 1\n\tstorage ${storage}`,
         'qm config 100': config,
       }),
     ).map(({ code, severity }) => `${code} ${severity}`);

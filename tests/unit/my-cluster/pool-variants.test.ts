@@ -80,8 +80,8 @@ describe('zpool status', () => {
     const table = mirror('sda ONLINE 0 0 0', 'sdb ONLINE 0 0 0');
     const head = 'pool: lake\nstate: ONLINE\nscan: resilver in progress since Tue\nconfig:';
     expect(risks(`${head}\n${table}`)).toEqual(['resilvering']);
-    expect(risks(`${table}\nerrors: Permanent errors have been detected`)).toEqual(['diskErrors']);
-    expect(risks(`${table}\nerrors: 3 data errors, use '-v' for a list`)).toEqual(['diskErrors']);
+    expect(risks(`${table}\nerrors: Permanent errors have been detected`)).toEqual(['damagedData']);
+    expect(risks(`${table}\nerrors: 3 data errors, use '-v' for a list`)).toEqual(['damagedData']);
     expect(risks(`${table}\nerrors: No known data errors`)).toEqual([]);
   });
 });

@@ -104,7 +104,7 @@ describe('backups', () => {
     ['all 1\n\npbs: vault\n nodes oak', [[], ['vault']]],
     ['all 1\n\npbs: vault\n disable', [[], []]],
     ['pool shop', [undefined, undefined]],
-    ['vmid 100\n\nvzdump: backup-2\n pool shop', [['vault'], undefined]],
+    ['vmid 100\n\nvzdump: backup-2\n schedule 22:00\n pool shop', [['vault'], undefined]],
   ])('applies a job with %j', (lines, expected) => {
     expect(backups(jobs(lines))).toEqual(expected);
   });

@@ -341,7 +341,7 @@ describe('commands', () => {
 
   it('use a placeholder for a sanitised name, which an anonymised link omits', () => {
     const each = clusterOf(
-      '  pool: my:pool\n state: ONLINE\nconfig:\nmy:pool ONLINE 0 0 0\n  sda ONLINE 3 0 0\n',
+      '  pool: my:pool\n state: ONLINE\nconfig:\nmy:pool ONLINE 0 0 0\n  mirror-0 ONLINE 0 0 0\n    sda ONLINE 3 0 0\n    sdb ONLINE 0 0 0\n',
     );
     const { lines, fix } = first(each);
     expect(lines[0]).toBe("zpool status -v '<REAL-NAME-OF-my-pool>'");

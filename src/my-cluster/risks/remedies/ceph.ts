@@ -60,19 +60,20 @@ export const startMonitors = forCeph((plan, ceph) => {
   for (const node of nodesOf(plan))
     addCommands(plan, node, ...restart(sh`${`ceph-mon@${nameOrPlaceholder(plan, node)}`}`));
   const monitors = ceph.monitors.map(({ node }) => ({ node }));
-  return { monitors, ...withoutMessages(ceph, DAEMON_MESSAGES.monitorDown) };
+  return { monitors, lacksMonitor: undefined, ...withoutMessages(ceph, DAEMON_MESSAGES.monitorDown) };
 });
 
-export const addMonitors = forCeph((plan, { monitors, osds }) => {
+export const addMonitors = forCeph((plan, { monitors, monitorCount = 0, osds }) => {
   // Prefer nodes with an OSD, because they already have Ceph installed.
   const hasOsd = (name: string) => Number(osds.some(({ node }) => node === name));
   const free = onlineNodes(plan)
     .filter((name) => !monitors.some(({ node }) => node === name))
     .sort((one, other) => hasOsd(other) - hasOsd(one));
-  if (monitors.length + free.length < MONITORS) return {};
+  // Without their names, a node that looks free may have a monitor.
+  if (monitors.length < monitorCount || monitors.length + free.length < MONITORS) return {};
   const added = free.slice(0, MONITORS - monitors.length);
   for (const node of added) onlyWhen(plan, 'monitorsUp', () => addCommands(plan, node, 'pveceph mon create'));
-  return { monitors: [...monitors, ...added.map((node) => ({ node }))] };
+  return { monitors: [...monitors, ...added.map((node) => ({ node }))], monitorCount: MONITORS };
 });
 
 function setPool(plan: Plan, { name }: CephPool, setting: string): string {
@@ -139,9 +140,9 @@ export const raiseMinSize = forCeph((plan, { pools, osds }) => {
     const usable = osds.filter((osd) => !wanted || (osd.class ?? wanted) === wanted);
     return distinct(usable.map(({ node }) => node)).length;
   };
-  const chosen = pools.filter(
-    (pool) => names.includes(pool.name) && !pool.isErasure && hostsOf(pool.class) >= COPIES,
-  );
+  const affected = pools.filter((pool) => names.includes(pool.name) && !pool.isErasure);
+  for (const { name, size } of affected) if (size < COPIES) plan.notes.push({ code: 'cephSizeFirst', name });
+  const chosen = affected.filter((pool) => pool.size >= COPIES && hostsOf(pool.class) >= COPIES);
   requireTwoCopies(plan, chosen);
   return { pools: pools.map((pool) => (chosen.includes(pool) ? { ...pool, minSize: 2 } : pool)) };
 });

@@ -164,22 +164,40 @@ export function reconnectLinks(plan: Plan): void {
   changeNodes(plan, nodesOf(plan), () => ({ deadLinks: undefined, deadPorts: undefined }));
 }
 
-export function restoreVotes(plan: Plan): void {
+/** After a failover, the job points at the failed node and has no last run. */
+function noteFailovers(plan: Plan): void {
   const absent = nodesOf(plan);
-  // After a failover, the job points at the failed node and has no last run.
   for (const { id, replicas } of plan.fixed.inventory.guests)
     if (replicas.some((each) => absent.includes(each.node) && (!each.state || !hasData(each))))
       plan.notes.push({ code: 'failedOver', guest: id });
+}
+
+function markOnline(plan: Plan): void {
+  changeNodes(plan, nodesOf(plan), ({ lrm }) => ({
+    isOffline: undefined,
+    isOfflineAssumed: undefined,
+    lrm: lrm === 'stopped' ? 'idle' : lrm,
+  }));
+}
+
+/** Starts the HA services of a node with an old timestamp, if it turns out to be running. */
+export function checkMembership(plan: Plan): void {
+  noteFailovers(plan);
+  addCommands(plan, undefined, 'pvecm status');
+  for (const node of nodesOf(plan))
+    onlyWhen(plan, 'isMember', () => addCommands(plan, node, 'systemctl enable --now pve-ha-crm pve-ha-lrm'));
+  markOnline(plan);
+}
+
+export function restoreVotes(plan: Plan): void {
+  noteFailovers(plan);
   for (const node of nodesOf(plan)) addCommands(plan, node, 'systemctl start corosync');
   if (namesOf(plan).length > 0) {
     addCommands(plan, 'QDevice', 'systemctl start corosync-qnetd');
     for (const node of onlineNodes(plan)) addCommands(plan, node, 'systemctl start corosync-qdevice');
   }
   addCommands(plan, undefined, 'pvecm status');
-  changeNodes(plan, nodesOf(plan), ({ lrm }) => ({
-    isOffline: undefined,
-    lrm: lrm === 'stopped' ? 'idle' : lrm,
-  }));
+  markOnline(plan);
   changeNodes(plan, onlineNodes(plan), () => ({ lacksQdevice: undefined }));
   changeCluster(plan, { lacksQuorum: undefined, missingVotes: undefined, isQdeviceSilent: undefined });
 }

@@ -27,7 +27,7 @@ import {
 import { placementOf } from './release.ts';
 
 /** With these risks, HA turns one failure into a reset of the healthy nodes, or starts a guest twice. */
-const UNSAFE_VOTES: readonly RiskCode[] = ['twoVotes', 'twoNode', 'noQuorum', 'missingVotes'];
+const UNSAFE_VOTES: readonly RiskCode[] = ['twoVotes', 'twoNode', 'noQuorum', 'missingVotes', 'oldLrm'];
 
 interface FailoverScope {
   /** The nodes that HA has to be limited to. */

@@ -57,7 +57,7 @@ export function activateStorages(plan: Plan): void {
   for (const node of nodesOf(plan)) addCommands(plan, node, 'pvesm status');
   const names = namesOf(plan);
   const storages = plan.fixed.inventory.storages.map((each) =>
-    names.includes(each.id) ? { ...each, inactiveOn: undefined } : each,
+    names.includes(each.id) ? { ...each, inactiveOn: undefined, isDisabled: undefined } : each,
   );
   changeCluster(plan, { storages });
 }

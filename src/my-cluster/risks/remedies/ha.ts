@@ -27,7 +27,8 @@ function resume(plan: Plan, guests: readonly Guest[]): void {
 
 export function armHa(plan: Plan): void {
   onlyWhen(plan, 'linksChecked', () => addCommands(plan, undefined, 'ha-manager crm-command arm-ha'));
-  changeCluster(plan, { haFault: undefined });
+  const haFault = plan.fixed.inventory.lacksMaster ? 'noMaster' : undefined;
+  changeCluster(plan, { haFault, lacksMaster: undefined });
   resume(plan, plan.fixed.inventory.guests);
 }
 
@@ -35,7 +36,8 @@ export function startManagers(plan: Plan): void {
   for (const node of onlineNodes(plan))
     addCommands(plan, node, 'systemctl enable --now pve-ha-crm pve-ha-lrm');
   changeNodes(plan, onlineNodes(plan), ({ lrm }) => ({ lrm: lrm === 'stopped' ? 'active' : lrm }));
-  changeCluster(plan, { haFault: undefined });
+  const haFault = plan.fixed.inventory.haFault === 'disarmed' ? 'disarmed' : undefined;
+  changeCluster(plan, { haFault, lacksMaster: undefined });
   resume(plan, plan.fixed.inventory.guests);
 }
 

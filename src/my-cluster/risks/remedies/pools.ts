@@ -1,7 +1,7 @@
 /** Fixes for the cluster report's risks about ZFS pools. */
 import type { Inventory, Pool, Vdev } from '../../inventory.ts';
 import type { RiskCode } from '../codes.ts';
-import { failedDisks, isLoneDisk, replacedDisks } from '../pools.ts';
+import { failedDisks, isLoneDisk, replacedDisks, unreplacedDisks } from '../pools.ts';
 import type { Risk } from '../risks.ts';
 import {
   addCommands,
@@ -14,6 +14,8 @@ import {
   type Remedy,
   sh,
 } from './plan.ts';
+
+type Disk = Vdev['disks'][number];
 
 interface PoolRepair {
   readonly lines?: string[];
@@ -47,6 +49,8 @@ function newDevice(disk: string): string {
   return `/dev/disk/by-id/<NEW-DISK-FOR-${disk}>`;
 }
 
+const DATASET = /^[a-z][\w.:/-]{0,118}$/i;
+
 /** A partition other than the first, which is the one that ZFS creates on a whole disk. */
 const LATER_PARTITION = /(?:-part|^(?:[shv]|xv)d[a-z]+|^(?:nvme\d+n|mmcblk)\d+p)(?!1$)\d+$/;
 
@@ -59,7 +63,13 @@ function mayBoot({ isRoot }: Pool, vdev: Vdev): boolean {
 }
 
 /** The risks at which a disk is replaced or added, although their fix has no command for it. */
-const ADVISES_DISKS: readonly RiskCode[] = ['diskErrors', 'unhealthyPool', 'fullPool', 'resilvering'];
+const ADVISES_DISKS: readonly RiskCode[] = [
+  'diskErrors',
+  'damagedData',
+  'unhealthyPool',
+  'fullPool',
+  'resilvering',
+];
 
 /** Returns a note for each boot pool that the advice would give another disk, including one that lacks room. */
 export function bootPoolNotes(
@@ -94,17 +104,19 @@ function exceptBootDisks(
   };
 }
 
-function healthyPoolState({ vdevs }: Pool): Partial<Pool> {
-  const healthy = vdevs.map((vdev) => ({
+/** The pool after `mend` has changed each disk. It is ONLINE again only if no other trouble remains. */
+function mended(pool: Pool, mend: (disk: Disk) => Partial<Disk>): Pool {
+  const vdevs = pool.vdevs.map((vdev) => ({
     ...vdev,
-    disks: vdev.disks.map((disk) => ({
-      ...disk,
-      isFailed: undefined,
-      isResilvering: undefined,
-      replaces: undefined,
-    })),
+    disks: vdev.disks.map((disk) => ({ ...disk, ...mend(disk) })),
   }));
-  return { vdevs: healthy, state: undefined, isResilvering: undefined };
+  const isDegraded = vdevs.some(({ disks }) => disks.some(({ isFailed, replaces }) => isFailed || replaces));
+  return { ...pool, vdevs, state: isDegraded ? pool.state && 'DEGRADED' : undefined };
+}
+
+/** Leaves out the disks that a resilver is still filling. */
+function withoutFailure({ isResilvering }: Disk): Partial<Disk> {
+  return isResilvering ? {} : { isFailed: undefined };
 }
 
 function toMirror(vdev: Vdev): Vdev {
@@ -127,14 +139,14 @@ export const attachMirrors = forPools((pool, name) => {
 
 export const replaceDisks = forPools((pool, name) => {
   const { lines, notes } = exceptBootDisks(pool, 'bootDisk', (vdev) =>
-    failedDisks({ ...pool, vdevs: [vdev] }).flatMap((disk) => {
+    unreplacedDisks({ vdevs: [vdev] }).flatMap((disk) => {
       const device = newDevice(disk);
       if (vdev.class !== 'cache' && vdev.class !== 'spare')
         return [sh`zpool replace ${name} ${disk} ${device}`];
       return [sh`zpool remove ${name} ${disk}`, sh`zpool add ${name} ${{ syntax: vdev.class }} ${device}`];
     }),
   );
-  return { notes, later: { condition: 'newDisk', lines }, changed: healthyPoolState(pool) };
+  return { notes, later: { condition: 'newDisk', lines }, changed: mended(pool, withoutFailure) };
 });
 
 /** Detaches the failed disks, which makes the hot spares that replaced them permanent. */
@@ -142,28 +154,24 @@ export const keepSpares = forPools((pool, name) => ({
   ...exceptBootDisks(pool, 'bootDisk', (vdev) =>
     replacedDisks({ ...pool, vdevs: [vdev] }).map((disk) => sh`zpool detach ${name} ${disk}`),
   ),
-  changed: healthyPoolState(pool),
+  changed: mended(pool, () => ({ replaces: undefined })),
 }));
 
 export const resumePool = forPools((pool, name) => ({
   lines: [sh`zpool status -v ${name}`],
   later: { condition: 'reconnected', lines: [sh`zpool clear ${name}`] },
-  changed: healthyPoolState(pool),
+  changed: { ...mended(pool, withoutFailure), hasErrors: undefined },
 }));
 
-export const awaitResilver = forPools((pool, name) => {
-  const vdevs = pool.vdevs.map((vdev) => ({
-    ...vdev,
-    disks: vdev.disks.map((disk) =>
-      disk.isResilvering ? { ...disk, isFailed: undefined, isResilvering: undefined } : disk,
+export const awaitResilver = forPools((pool, name) => ({
+  lines: [sh`zpool wait -t resilver ${name}`],
+  changed: {
+    ...mended(pool, ({ isResilvering }) =>
+      isResilvering ? { isFailed: undefined, isResilvering: undefined } : {},
     ),
-  }));
-  const isDamaged = failedDisks({ ...pool, vdevs }).length > 0;
-  return {
-    lines: [sh`zpool wait -t resilver ${name}`],
-    changed: isDamaged ? { vdevs, isResilvering: undefined } : healthyPoolState(pool),
-  };
-});
+    isResilvering: undefined,
+  },
+}));
 
 /**
  * Clears a pool's errors and scrubs it. Only shows the status if a disk has failed or a resilver is running:
@@ -178,6 +186,13 @@ export const scrubPool = forPools((pool, name) => {
     changed: { hasErrors: undefined },
   };
 });
+
+export function enableSync(plan: Plan): void {
+  const { nodes, unsyncedDatasets = [] } = plan.fixed.inventory;
+  for (const { name, node = nodes.length === 1 ? nodes[0]?.name : '<NODE>' } of unsyncedDatasets)
+    addCommands(plan, node, sh`zfs set sync=standard ${DATASET.test(name) ? name : '<DATASET>'}`);
+  changeCluster(plan, { unsyncedDatasets: undefined });
+}
 
 export const showPool = forPools((_, name) => ({ lines: [sh`zpool status -v ${name}`] }));
 

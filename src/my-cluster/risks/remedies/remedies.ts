@@ -1,6 +1,6 @@
 /**
  * Maps each risk to its fix. Risks without an entry have only a description: they need hardware or a decision, or
- * would move disks or write backups.
+ * would write backups.
  */
 import type { Cluster } from '../../assumptions.ts';
 import type { RiskCode } from '../codes.ts';
@@ -9,12 +9,14 @@ import { addMonitors, raiseMinSize, raiseSize, spreadOverHosts, startMonitors, s
 import {
   addLink,
   addQdevice,
+  checkMembership,
   moveQdevice,
   reconnectLinks,
   removeQdevice,
   resetToken,
   restoreVotes,
 } from './corosync.ts';
+import { moveStrayDisks } from './disks.ts';
 import { addToHa, extendStorage, restrictToViableNodes } from './failover.ts';
 import { activateStorages, addBridges, ejectIso, removeLocalResources, unlock } from './guests.ts';
 import { armHa, clearError, endMaintenance, relaxRules, startLrm, startManagers } from './ha.ts';
@@ -23,6 +25,7 @@ import {
   type Command,
   type Condition,
   changeCluster,
+  changeGuests,
   guestsOf,
   type Plan,
   type Remedy,
@@ -30,6 +33,7 @@ import {
 import {
   attachMirrors,
   awaitResilver,
+  enableSync,
   keepSpares,
   replaceDisks,
   resumePool,
@@ -43,6 +47,7 @@ import { addReplicas, enableJobs, retryJobs, startScheduler } from './replicatio
 const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   noQuorum: restoreVotes,
   missingVotes: restoreVotes,
+  oldLrm: checkMembership,
   twoVotes: addQdevice,
   evenVotes: addQdevice,
   twoNode: addQdevice,
@@ -67,6 +72,9 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   notHa: addToHa,
   noReplica: addReplicas,
   partialReplica: (plan) => restrictToViableNodes(plan, guestsOf(plan)),
+  strayDisk: moveStrayDisks,
+  unsafeCache: (plan) => changeGuests(plan, guestsOf(plan), () => ({ unflushedDisks: undefined })),
+  syncDisabled: enableSync,
   missingStorage: extendStorage,
   missingBridge: addBridges,
   inactiveStorage: activateStorages,
@@ -84,9 +92,11 @@ const REMEDIES: Partial<Record<RiskCode, Remedy>> = {
   poolDown: resumePool,
   resilvering: awaitResilver,
   diskErrors: scrubPool,
+  damagedData: showPool,
   unhealthyPool: showPool,
   fullPool: showSpace,
   cephHealth: (plan) => addCommands(plan, undefined, 'ceph health detail'),
+  cephDamagedData: (plan) => addCommands(plan, undefined, 'ceph health detail'),
   osdDown: startOsds,
   monitorDown: startMonitors,
   cephMonitors: addMonitors,
@@ -107,7 +117,7 @@ function withPreconditions({ inventory }: Cluster, commands: readonly Command[])
     const { node, conditions = [] } = command;
     isComplete ||= conditions.includes('allVotes');
     const added: Condition[] = [];
-    if (offline.delete(node)) added.push('nodeOnline');
+    if (offline.delete(node) && !conditions.includes('isMember')) added.push('nodeOnline');
     if (command === firstWrite) added.push('quorate');
     return isComplete || added.length === 0 ? command : { ...command, conditions: [...added, ...conditions] };
   });

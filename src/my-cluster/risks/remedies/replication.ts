@@ -144,7 +144,7 @@ function runJobs(plan: Plan, jobsOf: JobFilter, condition?: Condition): void {
   onlyWhen(plan, condition, () => addJobCommands(plan, jobsOf, 'pvesr schedule-now '));
   changeGuests(plan, guestsOf(plan), (guest) => ({
     replicas: guest.replicas.map((each) =>
-      jobsOf(guest).includes(each) ? { ...each, state: 'ok', ageS: 0 } : each,
+      jobsOf(guest).includes(each) ? { ...each, state: 'ok', ageS: 0, hasFailed: undefined } : each,
     ),
   }));
 }
@@ -157,7 +157,9 @@ export function enableJobs(plan: Plan): void {
 
 export function retryJobs(plan: Plan): void {
   addJobCommands(plan, affectedJobs(plan), 'tail /var/log/pve/replicate/');
-  runJobs(plan, safeJobs(plan), 'causeRemoved');
+  const jobsOf = safeJobs(plan);
+  // A disabled job runs once it is enabled, which is the fix of its other risk.
+  runJobs(plan, (guest) => jobsOf(guest).filter(({ state }) => state !== 'disabled'), 'causeRemoved');
 }
 
 /** The scheduler runs every enabled job of its node, so all of them have to be safe. */

@@ -106,6 +106,7 @@ Swap:              0           0           0`,
     ),
     'zpool status': design.pools.map(poolStatus).join('\n\n'),
     'zpool list -v': `${POOL_HEADER}\n${each(design.pools, poolList)}`,
+    'zfs get -H -s local,received sync': '',
     'ip link': '',
     'cat /etc/network/interfaces': interfaces(design, design.nodes.indexOf(node) + 1),
   };

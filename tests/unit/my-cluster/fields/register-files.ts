@@ -79,8 +79,8 @@ export const FILE_REGISTER: Register = {
     'vzdump:': state(/(vzdump):/, 'realm-sync'),
     schedule: state(
       /schedule (.*)/,
-      '2020-01-01 03:00',
-      'daily|sun 01:00|mon..fri 2,22:30|*-*-01 04:00|sat *-1..7 15:00',
+      '2020-01-01 03:00|*-*-01 04:00|sat *-1..7 15:00',
+      'daily|sun 01:00|mon..fri 2,22:30',
     ),
     enabled: state(/enabled (1)/, '0'),
     'all, vmid, exclude, pool, node': judged(
@@ -149,6 +149,7 @@ export const FILE_REGISTER: Register = {
       ...PAIR,
     },
     memory: state(/10\d.conf:memory: (.*)/, '60000', 'current=4096'),
+    machine: { ...added(VM, '', 'machine: q35'), altering: [`\n${VM}machine: pc-q35-9.2`] },
     balloon: 'A VM starts with all of its memory.',
     cores: [judged(/10\d.conf:cores: (4)/, '24', '16'), judged(/200.conf:cores: (4)/, '', '24')],
     sockets: judged(/sockets: (1)/, '8', '2'),
@@ -162,7 +163,12 @@ export const FILE_REGISTER: Register = {
     ),
     'scsi0, rootfs': [
       state(/(?:scsi0|rootfs): (guests)/, 'local'),
-      judged(/scsi0: .*()/, ',replicate=0|,replicate=no|,backup=0|,backup=off', ',backup=yes', PAIR),
+      judged(
+        /scsi0: .*()/,
+        ',replicate=0|,replicate=no|,backup=0|,backup=off|,cache=unsafe',
+        ',backup=yes|,cache=writeback',
+        PAIR,
+      ),
     ],
     'virtio0, sata0, efidisk0, tpmstate0, vmstate': added(
       VM,

@@ -38,7 +38,7 @@ const stanza = (name: string, setting: string): string =>
 
 export const NODE_REGISTER: Register = {
   pveversion: {
-    'pve-manager': read(/manager\/(\d\.\d)/, '9.0'),
+    'pve-manager': judged(/manager\/(\d\.\d)/, '9.0|7.4'),
     'running kernel': 'The simulated behaviour does not depend on the kernel.',
   },
   date: { time: read(/:(36):/, '40', PAIR) },
@@ -133,6 +133,9 @@ export const NODE_REGISTER: Register = {
     ],
     'CKPOINT, EXPANDSZ, FRAG, DEDUP, ALTROOT':
       'They change neither the redundancy nor the fill level in CAP.',
+  },
+  'zfs get -H -s local,received sync': {
+    sync: judged(END, 'rpool\tsync\tdisabled\tlocal\n', 'rpool/swap\tsync\talways\tlocal\n'),
   },
   'ip link': {
     '2: nic0: <NO-CARRIER': [

@@ -34,11 +34,9 @@ describe('a ZFS pool', () => {
     ['poolDown', { ...BROKEN, state: 'SUSPENDED' }, [STATUS, "[reconnected] a# zpool clear 'tank'"]],
     ['resilvering', { state: 'DEGRADED', isResilvering: true }, ["a# zpool wait -t resilver 'tank'"]],
   ])('is healthy after the fix for %s (%#)', (code, pool, steps) => {
-    expect(fix(code, pool)).toMatchObject({
-      steps,
-      notes: [],
-      pools: [{ state: undefined, isResilvering: undefined }],
-    });
+    const plan = fix(code, pool);
+    expect(plan).toMatchObject({ steps, notes: [] });
+    expect(plan.pools.map(({ state, isResilvering }) => state ?? isResilvering)).toEqual([undefined]);
   });
 
   it('keeps its failed disk after a resilver', () => {

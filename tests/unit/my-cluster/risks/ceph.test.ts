@@ -25,7 +25,7 @@ const withCeph = (more: Partial<Ceph>) =>
 const OSD_DOWN: Partial<Ceph> = { health: 'WARN', osds: [{ id: 1, node: 'b', isDown: true }] };
 const MONITOR_DOWN: Partial<Ceph> = {
   health: 'WARN',
-  monitors: [{ node: 'a' }, { node: 'b', isDown: true }],
+  monitors: [{ node: 'a' }, { node: 'b', isDown: true }, { node: 'c' }],
 };
 
 it.each<[string, Partial<Ceph>, string[]]>([
@@ -62,11 +62,17 @@ it.each<[string, Partial<Ceph>, string[]]>([
   ],
   ['warns without a reason', { health: 'WARN' }, ['warning cephHealth']],
   ['is degraded', { isDegraded: true }, ['warning cephHealth']],
-  ['lacks an unnamed monitor', { lacksMonitor: true }, ['warning cephHealth']],
+  ['lacks an unnamed monitor', { lacksMonitor: true }, ['critical monitorDown']],
   ['reports an error', { health: 'ERR' }, ['critical cephHealth']],
   ['has inactive placement groups', { isInactive: true }, ['critical cephHealth']],
   ['keeps one copy', { pools: [{ ...POOL, size: 1, minSize: 1 }] }, ['critical cephSize vms']],
-  ['keeps two copies', { pools: [{ ...POOL, size: 2, minSize: 1 }] }, ['warning cephSize vms']],
+  [
+    'keeps two copies',
+    { pools: [{ ...POOL, size: 2, minSize: 1 }] },
+    ['warning cephSize vms', 'warning cephMinSize vms'],
+  ],
+  ['needs all its copies', { pools: [{ ...POOL, minSize: 3 }] }, ['warning cephStops vms']],
+  ['has OSDs on two nodes', { osdHostsMax: 2 }, ['warning cephStops vms']],
   ['writes with one of three copies', { pools: [{ ...POOL, minSize: 1 }] }, ['warning cephMinSize vms']],
 ])('Ceph that %s', (_, facts, expected) => {
   expect(linesOf(cephFindings(withCeph(facts)))).toEqual(expected);

@@ -9,11 +9,23 @@ const bond = (more: Partial<Uplink>) =>
 
 it.each<[string, Uplink[], string[]]>([
   ['two ports', [uplinkOf('eno1', { links: [0] }), uplinkOf('eno2', { links: [1] })], []],
-  ['one port, which the failure table reveals', [uplinkOf('eno1', { links: [0, 1], storages: ['nas'] })], []],
+  [
+    'the port of the disks',
+    [uplinkOf('eno1', { links: [0, 1], storages: ['nas'] })],
+    ['warning corosyncOnStorage a eno1'],
+  ],
   ['one bond', [bond({}), uplinkOf('eno3')], ['note sharedBond a bond0']],
   ['a bond, and a second link that is not shown', [bond({ links: [0], isBalancing: true })], []],
-  ['a balancing bond', [bond({ isBalancing: true })], ['warning corosyncBondMode a bond0']],
-  ['the bond of the disks', [bond({ storages: ['iso', 'nas'] })], ['warning corosyncOnStorage a bond0']],
+  [
+    'a balancing bond',
+    [bond({ isBalancing: true })],
+    ['warning corosyncBondMode a bond0', 'note sharedBond a bond0'],
+  ],
+  [
+    'the bond of the disks',
+    [bond({ storages: ['iso', 'nas'] })],
+    ['warning corosyncOnStorage a bond0', 'note sharedBond a bond0'],
+  ],
   ['the bond of a storage without disks', [bond({ storages: ['iso'] })], ['note sharedBond a bond0']],
   [
     'a busy bond and a free port',
@@ -32,7 +44,10 @@ it.each<[string, Uplink[], string[]]>([
 
 it('only notes a hazard for Corosync without HA, because nothing fences', () => {
   const nodes = nodesOf({ uplinks: [bond({ isBalancing: true })] });
-  expect(findingsOf({ ...withGuest({ isHa: false }), nodes })).toEqual(['note corosyncBondMode a bond0']);
+  expect(findingsOf({ ...withGuest({ isHa: false }), nodes })).toEqual([
+    'note corosyncBondMode a bond0',
+    'note sharedBond a bond0',
+  ]);
 });
 
 it('names dead links, dead ports and a mesh', () => {

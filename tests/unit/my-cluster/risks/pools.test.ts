@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pool, Vdev } from '../../../../src/my-cluster/inventory.ts';
-import { isLoneDisk, poolFindings, poolLossCause } from '../../../../src/my-cluster/risks/pools.ts';
+import { isLoneDisk, poolFindings, poolLossCauses } from '../../../../src/my-cluster/risks/pools.ts';
 import { rowFindings } from '../../../../src/my-cluster/risks/table.ts';
 import { clusterWith, linesOf, poolOf, rowOf, vdevOf } from './support.ts';
 
@@ -35,11 +35,19 @@ it.each<[string, Partial<Pool>, string[]]>([
     { vdevs: [MIRROR, vdevOf('cache', 'sdc!')] },
     ['warning failedDisk a tank'],
   ],
-  ['is suspended', { state: 'SUSPENDED', vdevs: [BROKEN], hasErrors: true }, ['critical poolDown a tank']],
+  [
+    'is suspended',
+    { state: 'SUSPENDED', vdevs: [BROKEN], hasErrors: true },
+    ['critical poolDown a tank', 'warning diskErrors a tank'],
+  ],
   ['is faulted for no visible reason', { state: 'FAULTED' }, ['critical unhealthyPool a tank']],
   ['is degraded for no visible reason', { state: 'DEGRADED' }, ['critical unhealthyPool a tank']],
   ['runs on a spare', { state: 'DEGRADED', vdevs: [SPARED] }, ['warning spareInUse a tank']],
-  ['is faulted despite a spare', { state: 'FAULTED', vdevs: [SPARED] }, ['critical unhealthyPool a tank']],
+  [
+    'is faulted despite a spare',
+    { state: 'FAULTED', vdevs: [SPARED] },
+    ['critical unhealthyPool a tank', 'warning spareInUse a tank'],
+  ],
   ['resilvers', { isResilvering: true }, ['warning resilvering a tank']],
 ])('a pool that %s', (_, facts, expected) => {
   expect(linesOf(poolFindings(poolOf(facts)))).toEqual(expected);
@@ -74,7 +82,7 @@ it.each<[string, Partial<Pool>, string]>([
   ],
   ['an assumed disk', { assumed: 'copy', vdevs: [vdevOf('data', 'sda')] }, 'noRedundancy a tank (assumed)'],
 ])('names the cause when a pool is lost with %s', (_, facts, expected) => {
-  expect(linesOf([poolLossCause(poolOf(facts), ['sda', 'sdq'])])).toEqual([`critical ${expected}`]);
+  expect(linesOf(poolLossCauses(poolOf(facts), ['sda', 'sdq']))).toEqual([`critical ${expected}`]);
 });
 
 it('takes the disk that is lost from the row of the failure table', () => {

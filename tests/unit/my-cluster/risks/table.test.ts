@@ -173,9 +173,9 @@ describe('when a guest’s node fails', () => {
     ['nothing about a guessed storage', onZfs({ isStorageAssumed: true }), []],
     ['a target without a replica', ONLY_ON_B, ['warning partialReplica 100 c']],
     [
-      'what a target lacks, before its replica',
+      'what a target lacks, and its replica',
       { ...onZfs({ replicas: [replicaOn('b')], cpus: 8 }), nodes: nodesOf({}, {}, { cpus: 4 }) },
-      ['warning cpu 100 c'],
+      ['warning cpu 100 c', 'warning partialReplica 100 c'],
     ],
     ['nothing if every target has a replica', onZfs({ replicas: [replicaOn('b'), replicaOn('c')] }), []],
     ['no target without HA', onZfs({ replicas: [replicaOn('b')], isHa: false }), []],

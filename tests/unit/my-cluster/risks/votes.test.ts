@@ -14,7 +14,11 @@ it.each<Case>([
   ['a single node with two votes', { nodes: nodesOf({ votes: 2 }) }, []],
   ['two nodes', PAIR, ['critical twoVotes']],
   ['four nodes', FOUR, ['note evenVotes']],
-  ['three nodes with four votes', { nodes: nodesOf({ votes: 2 }, {}, {}) }, ['note evenVotes']],
+  [
+    'three nodes with four votes',
+    { nodes: nodesOf({ votes: 2 }, {}, {}) },
+    ['critical decisiveVotes a', 'note evenVotes'],
+  ],
   ['two nodes with auto_tie_breaker', { ...PAIR, autoTieBreaker: true }, []],
   ['four nodes with auto_tie_breaker', { ...FOUR, autoTieBreaker: true }, []],
   ['two_node', { ...PAIR, twoNode: true }, ['warning twoNode']],
