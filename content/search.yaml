@@ -81,6 +81,16 @@ ignored: >-
 # Stop words that do have a meaning here.
 kept: down off
 
+# Words that a longer query mentions without being about them. They only decide between pages that fit equally well.
+incidentals:
+  names: >-
+    samsung seagate wd toshiba kingston crucial micron kioxia ironwolf evo dell hp hpe lenovo supermicro fujitsu
+    minisforum nuc unifi ubiquiti mikrotik cisco netgear aruba fritzbox synology qnap truenas
+    windows linux ubuntu debian nextcloud docker opnsense pfsense plex jellyfin pihole homeassistant
+  # An event is incidental only after one of the prepositions: "after a reboot", "seit dem letzten Update".
+  events: reboot update last letzten
+  prepositions: after since following nach seit
+
 # Further terms for pages that are no guides, by address. A ticket's terms name its symptom, never a cause.
 pages:
   course/:

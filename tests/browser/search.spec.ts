@@ -22,12 +22,22 @@ for (const [lang, root] of [
       const hits = search(query);
       if (answers === '-')
         return hits.filter(({ isWeak }) => !isWeak).map(({ page }) => `${query}: ${page.path}`);
-      const first = hits.slice(0, answers.startsWith('!') ? 1 : 3).map(({ page }) => page.path);
+      const leading = answers.startsWith('!')
+        ? hits.slice(0, 1).filter(({ isWeak }) => !isWeak)
+        : hits.slice(0, 3);
+      const first = leading.map(({ page }) => page.path);
       const wanted = answers.replace('!', '').split(' ');
       const isAnswered = first.some(
         (path) => wanted.includes(path) || wanted.includes(path.replace(/\/$/, '')),
       );
-      return isAnswered ? [] : [`${query}: ${first.join(', ')}`];
+      return isAnswered
+        ? []
+        : [
+            `${query}: ${hits
+              .slice(0, 3)
+              .map(({ page }) => page.path)
+              .join(', ')}`,
+          ];
     });
     expect(missed).toEqual([]);
   });

@@ -20,6 +20,7 @@ const vocabularySchema = z.strictObject({
   synonyms: z.array(words),
   ignored: words,
   kept: words,
+  incidentals: z.strictObject({ names: words, events: words, prepositions: words }),
   pages: z.record(z.string(), z.record(z.enum(LANGUAGES), z.array(z.string()))),
 });
 const vocabulary = contentFile('content/search.yaml', (text) => vocabularySchema.parse(parse(text)));
@@ -61,13 +62,14 @@ export async function buildIndex(site: SiteFiles, lang: Lang): Promise<SearchInd
     return readPage(html.toString(), path, kindOf(path));
   });
   const pages = [...built, ...(await ticketPages(lang))];
-  const { synonyms, ignored, kept, pages: terms } = vocabulary();
+  const { synonyms, ignored, kept, incidentals, pages: terms } = vocabulary();
   const unknown = Object.keys(terms).find((path) => !pages.some((page) => page.path === path));
   if (unknown) throw new Error(`content/search.yaml: there is no searchable page '${unknown}'.`);
   return {
     lang,
     pages: pages.map((page) => ({ ...page, terms: [...page.terms, ...(terms[page.path]?.[lang] ?? [])] })),
     synonyms,
+    incidentals,
     stopWords: [...STOP_WORDS[lang], ...ignored].filter((word) => !kept.includes(word)),
   };
 }

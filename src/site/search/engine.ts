@@ -1,5 +1,6 @@
 /** Ranks pages for a query, which may be a word, a question or a pasted error message. */
 import { contentsOf, createFit } from './fit.ts';
+import { createSubjectFilter } from './incidental.ts';
 import type { SearchIndex, SearchPage } from './index-file.ts';
 import { bestPassage, type Passage } from './passage.ts';
 import { containsPhrase, createPhraseMatcher, labelsOf, textsOf, wordingOf } from './phrase.ts';
@@ -16,10 +17,13 @@ export interface Hit {
 }
 
 const CLAUSE_END = /[:,.!?]\s|\s-\s/;
+/** Incidental words only decide between pages that fit the subject equally well. */
+const INCIDENTAL_WEIGHT = 0.25;
 
 export function createSearch(index: SearchIndex): (query: string) => readonly Hit[] {
   const vocabulary = createVocabulary(index);
   const wordIndex = createWordIndex(index, vocabulary);
+  const { isName, subjectOf } = createSubjectFilter(vocabulary, index.incidentals);
   const means =
     (written: string) =>
     ({ meaning }: Word): boolean =>
@@ -44,24 +48,41 @@ export function createSearch(index: SearchIndex): (query: string) => readonly Hi
   }
 
   /** Keeps unknown words, which show that the course lacks the topic, unless they are part of an id or a path. */
-  function searchWords(text: string): readonly Word[] {
-    const typed = vocabulary.words(text);
+  function searchWords(typed: readonly Word[], text: string): readonly Word[] {
     const fixed = new Set(vocabulary.words(withoutValues(text)));
     return (typed.some(isMeaningful) ? typed.filter(isMeaningful) : typed).flatMap((word) => {
-      const known = wordIndex.knownWords(word);
+      const known = isName(word) ? [word] : wordIndex.knownWords(word);
       return known.length === 0 && fixed.has(word) ? [word] : known;
     });
+  }
+
+  /** A message about a guest's disk is seldom about disks, but a rarer kind of volume does name the subject. */
+  function wordsOf(text: string, volumeKinds: string) {
+    const typed = vocabulary.words(text);
+    const kinds = vocabulary.words(volumeKinds);
+    const subject = [...subjectOf(typed), ...kinds.filter((kind) => !means('disk')(kind))];
+    return {
+      words: withoutImplied(searchWords(subject, text)),
+      incidental: [...new Set([...typed, ...kinds])].filter((word) => !subject.includes(word)),
+    };
   }
 
   const quotes = (page: SearchPage, phrase: readonly Word[]): boolean =>
     [...labelsOf(page), ...textsOf(page)].some((text) => containsPhrase(vocabulary.words(text), phrase));
 
   return (input) => {
-    const { text, quotations } = parseQuery(input);
+    const { text, volumeKinds, quotations } = parseQuery(input);
     const quoted = quotations.map(vocabulary.words).filter(({ length }) => length > 0);
-    const words = withoutImplied(searchWords(text));
+    const { words, incidental } = wordsOf(text, volumeKinds);
     const matches = [...new Map(words.map((word) => [word.meaning, word])).values()].map(wordIndex.match);
-    const scored = [...matches, ...wordIndex.matchPairs(words).map((scores) => ({ scores, weight: 1 }))];
+    const tieBreakers = incidental
+      .map(wordIndex.match)
+      .map(({ scores, weight }) => ({ scores, weight: weight * INCIDENTAL_WEIGHT }));
+    const scored = [
+      ...matches,
+      ...tieBreakers,
+      ...wordIndex.matchPairs(words).map((scores) => ({ scores, weight: 1 })),
+    ];
     const fitOf = createFit(matches);
     const clauses = text.split(CLAUSE_END).map((clause) => vocabulary.words(withoutValues(clause)));
     const phraseIn = createPhraseMatcher(clauses.filter(({ length }) => length > 0));

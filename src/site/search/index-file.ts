@@ -26,10 +26,20 @@ export interface SearchPage {
   readonly sections: readonly Section[];
 }
 
+/** Words that a longer query mentions without being about them. */
+export interface Incidentals {
+  /** Makers and applications. */
+  readonly names: readonly string[];
+  /** Routine events. They are incidental only after one of the prepositions, as in "after a reboot". */
+  readonly events: readonly string[];
+  readonly prepositions: readonly string[];
+}
+
 export interface SearchIndex {
   readonly lang: Lang;
   readonly pages: readonly SearchPage[];
   /** Groups of words that mean the same. */
   readonly synonyms: readonly (readonly string[])[];
   readonly stopWords: readonly string[];
+  readonly incidentals?: Incidentals;
 }

@@ -9,20 +9,30 @@ const TAG = /TASK ERROR:|\[\p{Lu}+ *\]/gu;
 const QUOTED_NAME = /(?<!\p{L})['‘][^\s'’]+['’]/gu;
 /** A number, id, address, path or prompt. */
 const VALUE = /[\d@]|\/.*\//;
+/** A guest's volume with its pool or storage and snapshot, such as `rpool/data/vm-100-disk-0@daily`. It captures "disk". */
+const VOLUME = /[\w./:-]{0,200}\b(?:vm|subvol|base|basevol)-\d+-([a-z]+)[\w@.-]*/g;
+/** Any other dataset of the system pool, or a snapshot of a dataset. */
+const DATASET = /(?<![\w./-])(?=rpool\/|[\w.-]+\/[\w./-]+@)[\w./-]+(?:@[\w.:-]*\w)?/g;
 const QUOTATION = /["„“«»]([^"„“”«»]+)["“”«»]|^['‘‚](.+)['’‘]$/gu;
 
 export interface Query {
-  /** What was typed, without log prefixes and quoted names. */
+  /** What was typed, without log prefixes, quoted names, volumes and datasets. */
   readonly text: string;
+  /** The kinds of the volumes that were left out, such as "disk" or "cloudinit". */
+  readonly volumeKinds: string;
   /** What was typed in quotation marks. */
   readonly quotations: readonly string[];
 }
 
 export function parseQuery(input: string): Query {
   const typed = input.trim().slice(0, QUERY_LENGTH_MAX);
-  const text = typed.replaceAll(JOURNAL_PREFIX, ' ').replaceAll(TAG, ' ').replaceAll(QUOTED_NAME, ' ');
+  const text = [JOURNAL_PREFIX, TAG, QUOTED_NAME, VOLUME, DATASET].reduce(
+    (rest, part) => rest.replaceAll(part, ' '),
+    typed,
+  );
   return {
     text: text.trim() || typed,
+    volumeKinds: [...typed.matchAll(VOLUME)].map(([, kind]) => kind).join(' '),
     quotations: [...typed.matchAll(QUOTATION)].map(([, double, single]) => double ?? single ?? ''),
   };
 }

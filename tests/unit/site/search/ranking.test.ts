@@ -144,3 +144,40 @@ describe('the first hit', () => {
     expect(find('failed').map((hit) => hit.page.path)).toEqual(['recover']);
   });
 });
+
+describe('incidental words', () => {
+  const find = createSearch({
+    lang: 'en',
+    synonyms: [],
+    stopWords: 'a after has in is my of on the'.split(' '),
+    incidentals: { names: ['acme', 'nextcloud'], events: ['reboot'], prepositions: ['after'] },
+    pages: [
+      page('restart', 'guide', 'Reboot a node', 'If it fails, look at the next cloud.', ['reboot fails']),
+      page('boot', 'guide', 'Replace a boot disk', 'The rpool holds data.', ['rpool data disk, vm disk']),
+      page('sync', 'guide', 'Repair replication', 'Read the log.', [
+        'replication job fails',
+        "volume 'tank/vm-1-disk-0' already exists",
+      ]),
+      page('back', 'guide', 'Move guests back', 'Rename it.', [
+        "volume 'tank/vm-1-cloudinit' already exists",
+      ]),
+    ],
+  });
+
+  it.each([
+    ['replication fails after a reboot', 'sync'],
+    ['reboot fails', 'restart'],
+    ['replication of rpool/data/vm-230-disk-1@__replicate_230-0_17__ fails', 'sync'],
+    ['replication of rpool/data fails', 'sync'],
+    ['replication job fails on my Acme', 'sync'],
+    ['replace disk in rpool', 'boot'],
+    ["volume 'fast/vm-230-disk-1' already exists", 'sync'],
+    ["volume 'fast/vm-230-cloudinit' already exists", 'back'],
+  ])('do not decide "%s"', (query, path) => {
+    expect(find(query)[0]).toMatchObject({ page: { path }, isWeak: false });
+  });
+
+  it.each(['reboot Acme', 'reboot Nextcloud'])('are the subject of the short query "%s"', (query) => {
+    expect(find(query).filter(({ isWeak }) => !isWeak)).toEqual([]);
+  });
+});
