@@ -70,6 +70,7 @@ const SLOW = [
   'unit/my-cluster/lab-check/judge',
   'unit/my-cluster/mutated-pastes',
   'unit/my-cluster/risk-fixes',
+  'unit/my-cluster/risks/pairs',
   'unit/my-cluster/round-trip',
   'unit/released/setups',
   'unit/released/unfinished-labs',

@@ -19,6 +19,7 @@ interface Case {
   readonly code: RiskCode;
   readonly shape?: Design['shape'];
   readonly release?: Start['release'];
+  readonly extras?: Design['extras'];
   readonly broken?: readonly string[];
   /** Manual steps that the fix requires before its commands. */
   readonly prepared?: readonly string[];
@@ -47,6 +48,22 @@ const SETTLE = '@ advance 150s';
 const table = { isFromTable: true };
 const NO_JOB = ['PMX1# pvesr delete 101-0', '@ advance 2m'];
 const NO_JOBS_TO_THIRD = ['PMX1# for id in 101 102 103; do pvesr delete $id-1; done', '@ advance 2m'];
+
+const CONTAINER = { type: 'ct', place: 0, isHa: true, minutes: 0 } as const;
+const LOCAL_DISKS = 'PMX1# pvesm set local --content iso,images,rootdir';
+const SCRATCH_POOL = [
+  'PMX1# zpool create scratch mirror sdd sde',
+  'PMX1# pvesm add zfspool scratch --pool scratch --nodes PMX1',
+];
+
+function strayDisk(shape: Design['shape'], broken: readonly string[]): Case {
+  return { code: 'strayDisk', shape, broken, ...table };
+}
+
+function whileStopped(line: string): string[] {
+  const request = (state: string) => [`PMX1# ha-manager set vm:101 --state ${state}`, '@ advance 1m'];
+  return [...request('stopped'), line, ...request('started')];
+}
 
 const CASES: readonly Case[] = [
   { code: 'twoVotes', shape: 'pair', ...table },
@@ -134,6 +151,22 @@ const CASES: readonly Case[] = [
       ...table,
     }),
   ),
+  strayDisk('ceph', [...SCRATCH_POOL, ...whileStopped('PMX1# qm set 101 --tpmstate0 scratch:1')]),
+  strayDisk('nas', [...SCRATCH_POOL, 'PMX1# qm set 101 --scsi1 scratch:1']),
+  strayDisk('dualNode', [LOCAL_DISKS, 'PMX1# qm set 101 --scsi1 local:1']),
+  {
+    ...strayDisk('nas', [LOCAL_DISKS, ...whileStopped('PMX1# qm set 101 --efidisk0 local:1')]),
+    release: '8.4',
+  },
+  {
+    ...strayDisk('ceph', [LOCAL_DISKS, 'PMX1# pct set 104 --mp0 local:1,mp=/data,backup=1']),
+    extras: [CONTAINER],
+  },
+  {
+    ...strayDisk('nas', [...SCRATCH_POOL, 'PMX1# pct set 104 --mp0 scratch:1,mp=/data,backup=1']),
+    extras: [{ ...CONTAINER, isHa: false }],
+  },
+  { code: 'syncDisabled', broken: ['PMX2# zfs set sync=disabled tank'] },
   { code: 'localIso', broken: [`PMX1# qm set 101 --cdrom local:iso/${ISO}`], ...table },
   { code: 'locked', broken: ['PMX1# qm set 101 --lock create'], ...table },
   { code: 'replicaDisabled', broken: ['PMX1# pvesr disable 101-0'] },
@@ -165,8 +198,8 @@ const CASES: readonly Case[] = [
   { code: 'cephMinSize', shape: 'ceph', broken: ['PMX1# ceph osd pool set vm_nvme min_size 1'] },
 ];
 
-function soundCluster(shape: Design['shape'], release?: Start['release']) {
-  const start = { ...startOf({ shape, vdevs: 'mirror sda sdb', extras: [], faults: [], seed: 1 }), release };
+function soundCluster(shape: Design['shape'], release?: Start['release'], extras: Design['extras'] = []) {
+  const start = { ...startOf({ shape, vdevs: 'mirror sda sdb', extras, faults: [], seed: 1 }), release };
   const simulation = simulationOf(start);
   return {
     play: (setup: readonly SetupEntry[]) =>
@@ -188,10 +221,10 @@ function scriptOf({ node, line }: { node: string; line: string }): SetupEntry[] 
 
 it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.2' as const, ...each })))(
   'the commands for $code remove it on $shape with $release',
-  ({ code, shape, release, broken = [], prepared = [], isFromTable }) => {
+  ({ code, shape, release, extras, broken = [], prepared = [], isFromTable }) => {
     const find = (cluster: Cluster) =>
       risksOf(cluster, isFromTable ? rowsOf(cluster) : []).find((risk) => risk.code === code);
-    const { play, read } = soundCluster(shape, release);
+    const { play, read } = soundCluster(shape, release, extras);
     play([...broken, '@ advance 40s']);
     const before = read();
     const risk = find(before);
@@ -213,6 +246,8 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.2' as con
     const after = read();
     expect(after.inventory.flaws ?? []).toEqual([]);
     expect(find(after)).toBeUndefined();
+    const running = ({ inventory }: Cluster) => inventory.guests.map(({ isSeenRunning }) => isSeenRunning);
+    if (code === 'strayDisk') expect(running(after)).toEqual(running(before));
     const present = (cluster: Cluster) => risksOf(cluster).map((each) => each.code);
     expect(present(after)).toEqual(present(predicted));
   },
