@@ -1,6 +1,13 @@
 /** Finds what would let a guide's page differ from what the matrix plays. */
-import { actionsOf, allInstructions, type Instruction } from '../../src/course/how-to/guide.ts';
+import {
+  actionsOf,
+  allInstructions,
+  beginsWith,
+  containsStop,
+  type Instruction,
+} from '../../src/course/how-to/guide.ts';
 import { EXAMPLE_NAME, GUEST_WORDS } from '../../src/course/how-to/names.ts';
+import { factsDecidedBy, termsOf } from '../../src/course/how-to/questions.ts';
 import { variantsOf } from '../../src/course/how-to/run-variant.ts';
 import { fillText, valuesOf } from '../../src/course/how-to/template.ts';
 import { type loadGuide, runContext } from '../../src/site/how-to/files.ts';
@@ -49,11 +56,39 @@ function* repeatProblems(guide: Guide): Generator<string> {
 
 function* conditionProblems(guide: Guide): Generator<string> {
   const sources = [guide.guide, ...runContext().matrix, ...(guide.variants ?? [])];
-  const known = [...Object.keys(guide.guide.signs ?? {}), ...sources.flatMap(({ given = [] }) => given)];
+  const signs = Object.keys(guide.guide.signs ?? {});
+  const asked = guide.questions.flatMap(factsDecidedBy);
+  const known = [...signs, ...asked, ...sources.flatMap(({ given = [] }) => given)];
+  for (const name of asked) if (signs.includes(name)) yield `'${name}' is both a sign and an answer.`;
+  for (const { id } of guide.questions)
+    if (id in guide.guide.names) yield `'${id}' is both a name and a question.`;
   for (const one of allInstructions(guide.instructions))
     for (const name of 'condition' in one ? one.condition.replaceAll('!', '').split(/\s+/) : [])
       if (!known.includes(name))
-        yield `Line ${one.line}: '${name}' is neither a sign nor given in a variant.`;
+        yield `Line ${one.line}: '${name}' is neither a sign nor an answer, nor given in a variant.`;
+}
+
+/** Finds each check that reads the output of a command that an answer can hide. */
+function* hiddenEvidenceProblems(guide: Guide): Generator<string> {
+  const asked = guide.questions.flatMap(factsDecidedBy);
+  const canHide = (one: Instruction): boolean =>
+    one.kind === 'if' &&
+    !containsStop(one.body) &&
+    termsOf(one.condition).some(([name]) => asked.includes(name));
+  const all = allInstructions(guide.instructions);
+  const hidden = new Set(allInstructions(all.filter(canHide)));
+  const commands: string[] = [];
+  for (const one of all) {
+    if (one.kind === 'play' && !hidden.has(one))
+      commands.push(
+        ...actionsOf(guide, one.step, one.prefixes).flatMap(({ command }) => command?.text ?? []),
+      );
+    for (const [name] of one.kind === 'stop' ? termsOf(one.condition) : []) {
+      const sign = guide.guide.signs?.[name];
+      if (sign && !commands.some((command) => beginsWith(guide, command, sign.in)))
+        yield `Line ${one.line}: no command shows '${name}' whatever the answers are.`;
+    }
+  }
 }
 
 function* labelProblems(guide: Guide, lang: string): Generator<string> {
@@ -74,9 +109,12 @@ export function lintGuide(pages: Readonly<Record<'de' | 'en', Guide>>): readonly
       ...commandProblems(guide),
       ...repeatProblems(guide),
       ...conditionProblems(guide),
+      ...hiddenEvidenceProblems(guide),
       ...labelProblems(guide, lang),
     ].map((problem) => `${lang}: ${problem}`),
   );
-  const [de, en] = [pages.de, pages.en].map((page) => outline([...page.instructions, ...page.unplayed]));
-  return de === en ? problems : [...problems, 'The languages differ in their commands, checks or links.'];
+  const [de, en] = [pages.de, pages.en].map((page) => `${page.asked} ${outline(page.shown)}`);
+  return de === en
+    ? problems
+    : [...problems, 'The languages differ in their questions, commands, checks or links.'];
 }

@@ -6,10 +6,12 @@ import { allInstructions, type Guide, type Instruction } from '../../src/course/
 import type { Observer } from '../../src/course/how-to/reader.ts';
 import {
   type Outcome,
+  runMistaken,
   runVariant,
   type VariantResult,
   variantsOf,
 } from '../../src/course/how-to/run-variant.ts';
+import type { Variant } from '../../src/course/how-to/schema.ts';
 import { MAIN_FILE } from '../../src/site/exercises/files.ts';
 import {
   GUIDES_FOLDER,
@@ -25,15 +27,44 @@ const codeByGuide = await loadGuideCode();
 export const guideIds = (): readonly string[] =>
   globSync(`*/${MAIN_FILE}`, { cwd: GUIDES_FOLDER }).map(dirname).sort();
 
+function variantOf(guide: Guide, id: string): Variant {
+  const variant = variantsOf(guide, runContext().matrix).find((one) => one.id === id);
+  if (!variant) throw new RangeError(`The guide '${guide.lab.id}' has no variant '${id}'.`);
+  return variant;
+}
+
 export function playVariant(guide: Guide, id: string, observer: Observer = {}): VariantResult {
   const context = { ...runContext(), codeByGuide, ...observer };
-  const variant = variantsOf(guide, context.matrix).find((one) => one.id === id);
-  if (!variant) throw new RangeError(`The guide '${guide.lab.id}' has no variant '${id}'.`);
+  const variant = variantOf(guide, id);
   try {
     return runVariant(guide, variant, context);
   } catch (error) {
     return { problems: [`Setup: ${problemOf(error, []).message}`] };
   }
+}
+
+/** Plays a variant again with one wrong answer, written as `QUESTION=OPTION`. */
+function playMistake(
+  guide: Guide,
+  id: string,
+  mistake: string,
+  { stoppedBy }: Outcome,
+  observer: Observer = {},
+): readonly string[] {
+  const [question = '', option = ''] = mistake.split('=');
+  const context = { ...runContext(), codeByGuide, ...observer };
+  return runMistaken(guide, variantOf(guide, id), context, { mistakes: { [question]: option }, stoppedBy });
+}
+
+/** Plays a variant once for each wrong answer to each question. */
+export function playMistakes(guide: Guide, id: string, result: VariantResult): readonly string[] {
+  return (guide.questions ?? [])
+    .flatMap(({ id: question, options }) =>
+      options.filter((one) => one.id !== result.answers?.[question]).map((one) => `${question}=${one.id}`),
+    )
+    .flatMap((mistake) =>
+      playMistake(guide, id, mistake, result).map((problem) => `${id}/${mistake}: ${problem}`),
+    );
 }
 
 /** Reports each command and check that no run reached, and each linked guide that no run went to. */
@@ -53,11 +84,11 @@ export function playMatrix(guide: Guide): { outcomes: Record<string, Outcome>; p
   const outcomes: Record<string, Outcome> = {};
   const problems: string[] = [];
   for (const { id } of variantsOf(guide, runContext().matrix)) {
-    const { problems: own, ...outcome } = playVariant(guide, id, {
-      onInstruction: (_, one) => reached.add(one),
-    });
-    if (own.length === 0) outcomes[id] = outcome;
-    problems.push(...own.map((problem) => `${id}: ${problem}`));
+    const result = playVariant(guide, id, { onInstruction: (_, one) => reached.add(one) });
+    problems.push(...result.problems.map((problem) => `${id}: ${problem}`));
+    if (result.problems.length > 0) continue;
+    outcomes[id] = { stoppedBy: result.stoppedBy, costs: result.costs };
+    problems.push(...playMistakes(guide, id, result));
   }
   return { outcomes, problems: [...problems, ...gapsIn(guide, reached)] };
 }
@@ -78,15 +109,19 @@ const printTranscript: Observer['onCommand'] = (_, { host, text }) => {
   return (output) => process.stdout.write(output);
 };
 
-/** Plays each `GUIDE` and records its outcomes, or prints the transcript of a `GUIDE/VARIANT`. */
+function printRun(guide: Guide, variant: string, mistake: string | undefined): readonly string[] {
+  const observer = { onCommand: printTranscript };
+  if (!mistake) return playVariant(guide, variant, observer).problems;
+  return playMistake(guide, variant, mistake, playVariant(guide, variant), observer);
+}
+
+/** Plays each `GUIDE` and records its outcomes, or prints the transcript of a `GUIDE/VARIANT[/QUESTION=OPTION]`. */
 export function runMatrixCommand(names: readonly string[]): void {
   const startMs = performance.now();
   const problems = (names.length > 0 ? names : guideIds()).flatMap((name) => {
-    const [id = '', variant] = name.split('/');
+    const [id = '', variant, mistake] = name.split('/');
     if (!guideIds().includes(id)) return `There is no guide '${id}'.`;
-    const found = variant
-      ? playVariant(loadGuide(id), variant, { onCommand: printTranscript }).problems
-      : recordGuide(id);
+    const found = variant ? printRun(loadGuide(id), variant, mistake) : recordGuide(id);
     return found.map((problem) => `${name}: ${problem}`);
   });
   console.log(`Played in ${Math.round((performance.now() - startMs) / 1000)} s.`);

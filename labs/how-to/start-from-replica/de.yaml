@@ -48,6 +48,8 @@ variants:
   node-runs: { label: 'Ein Node, der noch läuft' }
   with-ha: { label: 'Ein Gast mit HA' }
   skipped-disk: { label: 'Eine Disk ohne Replikat' }
+  container-on-directory: { label: 'Container auf Verzeichnis-Storage' }
+  stale-replica: { label: 'Disk, die nicht mehr repliziert wird' }
   ceph: { label: 'Ein Gast auf Ceph' }
   held-by-rule: { label: 'Gast, den HA nicht wiederherstellen kann' }
   pair-qdevice: { label: '2 Nodes mit QDevice (ohne HA)' }

@@ -48,6 +48,8 @@ variants:
   node-runs: { label: 'A node that is still running' }
   with-ha: { label: 'A guest with HA' }
   skipped-disk: { label: 'A disk without a replica' }
+  container-on-directory: { label: 'container on directory storage' }
+  stale-replica: { label: 'disk that is no longer replicated' }
   ceph: { label: 'A guest on Ceph' }
   held-by-rule: { label: 'guest that HA cannot recover' }
   pair-qdevice: { label: '2 nodes with QDevice (no HA)' }

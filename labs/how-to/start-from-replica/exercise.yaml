@@ -70,8 +70,8 @@ guide:
       solution: '{replica}# {qm} unlock {guest}'
     - id: disks
       solution: |
-        {replica}# grep -e ^lock -e {prefix}-{guest}-disk /etc/pve/nodes/{failed}/{configs}/{guest}.conf | grep -v ^unused
-        ? {replica}# zfs list -t snapshot -o name,creation | grep /{prefix}-{guest}-
+        {replica}# grep -E '^(lock|rootfs|(mp|scsi|virtio|sata|ide|efidisk|tpmstate)[0-9]+):' /etc/pve/nodes/{failed}/{configs}/{guest}.conf | grep -v media=cdrom
+        ? {replica}# zfs list -t snapshot -o name,creation | grep -e -{guest}-disk
     - id: jobs
       solution: |
         {replica}# pvesr list
@@ -79,10 +79,11 @@ guide:
         {replica}# pvesr enable {job}
   signs:
     member: { in: pvecm nodes, shows: ' {failed}( |$)' }
-    quorate: { in: pvecm status, shows: 'Quorate: +Yes' }
+    quorate: { in: ha-manager status, shows: '^quorum OK' }
     managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (?!ignored|disabled|freeze|recovery)' }
     stuck: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (freeze|recovery)' }
-    disks: { in: grep, shows: '{prefix}-{guest}-disk-\d+' }
+    disks: { in: grep, shows: '^(?!lock)\w+: (?:[^,\s]*[:/])?([^,\s]+)' }
+    skipped: { in: grep, shows: replicate=0 }
     locked: { in: grep, shows: '^lock: backup' }
     copy: { in: zfs list, shows: '/{disk}@__replicate_' }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
@@ -127,6 +128,21 @@ variants:
     setup: |
       PMX1# qm set 100 --scsi1 vmdata:1,replicate=0
       @ advance 7m
+      @ fault power-off PMX1
+      @ advance 1m
+  - id: container-on-directory
+    cluster: container
+    setup: |
+      PMX1# pvesm set local --content iso,vztmpl,backup,rootdir
+      PMX1# pct create 105 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs local:2
+      @ fault power-off PMX1
+      @ advance 6m
+    values: { guest: 105, job: 105-0 }
+  - id: stale-replica
+    cluster: no-ha
+    setup: |
+      @ advance 7m
+      PMX1# qm set 100 --scsi0 vmdata:vm-100-disk-0,replicate=0
       @ fault power-off PMX1
       @ advance 1m
   - id: ceph

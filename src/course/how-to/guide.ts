@@ -1,5 +1,6 @@
 /** A guide as the runner sees it: its exercise, and what its page tells the reader to do. */
 import type { ExerciseFile, StepFile } from '../exercise/schema.ts';
+import type { Question } from './questions.ts';
 import { fillText, type GuideTemplate, valuesOf } from './template.ts';
 
 export type Instruction = { readonly line: number } & (
@@ -23,6 +24,7 @@ export type Instruction = { readonly line: number } & (
 
 export interface Guide extends GuideTemplate {
   readonly instructions: readonly Instruction[];
+  readonly questions?: readonly Question[];
 }
 
 /** A command with its placeholders, and the answers, waits and faults that belong to it. */
@@ -38,6 +40,10 @@ const COMMAND = /^\??\s*([\w{][\w.}-]*)#\s?(.*)$/;
 
 export const allInstructions = (instructions: readonly Instruction[]): readonly Instruction[] =>
   instructions.flatMap((one) => [one, ...('body' in one ? allInstructions(one.body) : [])]);
+
+/** An answer may be wrong, so it never hides a branch that contains a check. */
+export const containsStop = (body: readonly Instruction[]): boolean =>
+  allInstructions(body).some(({ kind }) => kind === 'stop');
 
 /** Splits a solution before each command but the first. */
 function splitSolution(step: Action['step'], solution: string): readonly Action[] {

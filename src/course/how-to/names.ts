@@ -1,4 +1,4 @@
-/** The names that a reader fills in at the top of a guide. */
+/** The names that a reader enters for a guide's commands. */
 
 export const NAME_KINDS = [
   ...(['node', 'nodes', 'guest', 'pool', 'dataset', 'storage', 'disk', 'vdev', 'snapshot', 'job'] as const),
@@ -33,6 +33,17 @@ export interface NameRule {
   readonly differsFrom?: readonly string[] | undefined;
   /** Whether a job, disk or backup is refused if its name has another id than the field `guest`. */
   readonly ofGuest?: boolean | undefined;
+  /** What the name means across guides, if not its id. With `false`, it stays in its guide. */
+  readonly role?: string | false | undefined;
+}
+
+/** The other kinds name a disk or snapshot that a command destroys, or a value that the guide itself changes. */
+const SHARED_KINDS: readonly NameKind[] = ['node', 'guest', 'pool', 'dataset', 'storage', 'job', 'rule'];
+
+/** The key under which a name carries over to other guides. Undefined if it does not. */
+export function sharedKeyOf(name: string, { kind, role }: NameRule): string | undefined {
+  const meaning = role ?? (SHARED_KINDS.includes(kind) && name);
+  return meaning ? `${kind}:${meaning}` : undefined;
 }
 
 export type NameRules = Readonly<Record<string, NameRule>>;

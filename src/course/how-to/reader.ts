@@ -1,15 +1,17 @@
-/** Follows a guide's page from top to bottom, and decides each branch from the output that a reader would see. */
+/** Follows a guide's page from top to bottom, and decides each branch from the answers and the output that a reader would see. */
 import type { ExerciseCode } from '../exercise/exercise.ts';
 import { nodesOf } from '../exercise/facts/since-start.ts';
 import { type Command, commandsOf } from '../script/script.ts';
 import { placeholdersIn } from './fill-command.ts';
-import { type Action, actionsOf, beginsWith, type Guide, type Instruction } from './guide.ts';
+import { type Action, actionsOf, beginsWith, containsStop, type Guide, type Instruction } from './guide.ts';
 import { EVERY_NODE } from './names.ts';
+import { type Answers, type Facts, factsFrom, isRuledOut, termsOf } from './questions.ts';
 import { readNames } from './read-names.ts';
 import { isReadOnly } from './read-only.ts';
 import type { Follow, GuideValues } from './schema.ts';
 import { mergeGoals, parseScript, play, type Stage } from './stage.ts';
 import { fillText, valuesOf } from './template.ts';
+import { trueAnswers } from './true-answers.ts';
 
 /** The time that a reader needs from one command to the next. */
 const READING_MS = 5000;
@@ -34,29 +36,50 @@ export interface Journey extends Pick<Stage, 'simulation' | 'wording'>, Observer
   readonly changedBy: Set<Guide>;
 }
 
+interface Situation extends Pick<Follow, 'values' | 'given' | 'goals'> {
+  /** The answers that the reader gets wrong. */
+  readonly mistakes?: Answers;
+}
+
+export type Ending = 'done' | 'left' | 'stopped';
+
 type Next = NonNullable<Follow['next']> | 'stopped';
 
 export class Reader {
   /** The condition of the first check that stopped the reader. */
   stoppedBy: string | undefined;
+  /** The true answers to the guide's questions when the reader opened it. */
+  readonly answers: Answers;
   readonly #journey: Journey;
   readonly #guide: Guide;
-  readonly #own: Pick<Follow, 'values' | 'given' | 'goals'>;
+  readonly #own: Situation;
+  readonly #given: readonly string[];
+  readonly #trueFacts: Facts;
+  readonly #answeredFacts: Facts;
   readonly #seen: { readonly command: string; readonly output: string }[] = [];
   /** The fields that the reader has needed so far. */
   readonly #entered = new Set<string>();
   #loopValues: GuideValues = {};
   #firstChange: string | undefined;
 
-  constructor(journey: Journey, guide: Guide, own: Pick<Follow, 'values' | 'given' | 'goals'>) {
+  constructor(journey: Journey, guide: Guide, own: Situation) {
     this.#journey = journey;
     this.#guide = guide;
     this.#own = own;
+    const { type } = { ...guide.guide.values, ...journey.cluster.values, ...own.values };
+    const given = [...(journey.cluster.given ?? []), ...(own.given ?? guide.guide.given ?? [])];
+    this.#given = type === 'ct' ? [...given, 'container'] : given.filter((fact) => fact !== 'container');
+    const { questions = [] } = guide;
+    this.answers = trueAnswers(questions, journey.simulation.world, this.#given);
+    this.#trueFacts = factsFrom(questions, this.answers);
+    this.#answeredFacts = factsFrom(questions, { ...this.answers, ...own.mistakes });
   }
 
   get stage(): Stage {
     const { simulation, wording, cluster, codeByGuide } = this.#journey;
-    const values = valuesOf(this.#guide, { ...cluster.values, ...this.#own.values, ...this.#loopValues });
+    const type = this.#own.mistakes?.type;
+    const own = { ...this.#own.values, ...(type && { type }) };
+    const values = valuesOf(this.#guide, { ...cluster.values, ...own, ...this.#loopValues });
     return { simulation, wording, values, guide: this.#guide, code: codeByGuide?.get(this.#guide.lab.id) };
   }
 
@@ -64,7 +87,7 @@ export class Reader {
    * Reads the page, and waits for the guide's goals if the reader gets to its end.
    * @throws Error when a command fails, a goal is missed, or a check stops the reader after a change.
    */
-  read(): 'done' | 'left' | 'stopped' {
+  read(): Ending {
     const next = this.#readAll(this.#guide.instructions, false);
     if (next === 'restart') return this.read();
     if (next !== 'continue') return next === 'end' ? 'left' : next;
@@ -82,7 +105,7 @@ export class Reader {
 
   #readOne(instruction: Instruction, isInStop: boolean): Next {
     if (instruction.kind === 'link') return this.#follow(instruction, isInStop);
-    if ('condition' in instruction && !this.#holds(instruction.condition)) return 'continue';
+    if ('condition' in instruction && !this.#applies(instruction)) return 'continue';
     this.#journey.onInstruction?.(this.#guide, instruction);
     switch (instruction.kind) {
       case 'play':
@@ -136,14 +159,14 @@ export class Reader {
     return link.next ?? (isInStop ? 'end' : 'continue');
   }
 
-  #holds(condition: string): boolean {
-    const { signs = {}, given: usual = [] } = this.#guide.guide;
-    const given = [...(this.#journey.cluster.given ?? []), ...(this.#own.given ?? usual)];
-    return condition.split(/\s+/).every((term) => {
-      const name = term.replace(/^!/, '');
-      const isTrue = name in signs ? this.#matches(name).length > 0 : given.includes(name);
-      return isTrue !== term.startsWith('!');
-    });
+  /** The reader takes a branch as answered, but reads a check and the branch around it with the cluster in view. */
+  #applies({ kind, condition, body }: Extract<Instruction, { condition: string }>): boolean {
+    const facts = kind === 'stop' || containsStop(body) ? this.#trueFacts : this.#answeredFacts;
+    if (isRuledOut(condition, facts)) return false;
+    const { signs = {} } = this.#guide.guide;
+    const holds = (name: string): boolean =>
+      name in signs ? this.#matches(name).length > 0 : this.#given.includes(name);
+    return termsOf(condition).every(([name, isTrue]) => (facts.get(name) ?? holds(name)) === isTrue);
   }
 
   /** What a sign finds in the latest output of its command: each match, or its first group. */

@@ -9,7 +9,8 @@ import { stepBaseline } from '../judge/step-baseline.ts';
 import { hideSetup } from '../start/hide-setup.ts';
 import { openCluster } from './clusters.ts';
 import type { Guide } from './guide.ts';
-import { type Journey, type Observer, Reader } from './reader.ts';
+import type { Answers } from './questions.ts';
+import { type Ending, type Journey, type Observer, Reader } from './reader.ts';
 import type { MatrixCluster, Variant } from './schema.ts';
 import { mergeGoals, parseScript, play } from './stage.ts';
 import { fillTemplate, valuesOf } from './template.ts';
@@ -29,6 +30,8 @@ export interface Outcome {
 }
 
 export interface VariantResult extends Outcome {
+  /** The true answers to the guide's questions. */
+  readonly answers?: Answers;
   readonly problems: readonly string[];
 }
 
@@ -69,8 +72,7 @@ export function beginJourney(
   return { ...context, start, cluster, links, simulation: runFrom(start), changedBy: new Set() };
 }
 
-function readToEnd(reader: Reader, { guide }: Guide, variant: Variant): void {
-  const ending = reader.read();
+function playLater(reader: Reader, ending: Ending, { guide }: Guide, variant: Variant): void {
   if (ending === 'stopped') return;
   const usual = ending === 'done' ? guide.later : undefined;
   const goals = mergeGoals(usual?.goals, variant.later?.goals);
@@ -86,22 +88,63 @@ export function harmsSince(
   return runSync(harmsOfFinished(baseline, { world: simulation.world, entries: simulation.journal.entries }));
 }
 
+/** Compares the harms of a run with those that its guides announce. */
+function judgeHarms(
+  journey: Journey & { readonly start: World },
+  variant: Variant,
+  tolerated: readonly string[] = [],
+): Pick<VariantResult, 'costs' | 'problems'> {
+  const harms = harmsSince(journey.start, journey);
+  const parts = [variant, ...[...journey.changedBy].map((one) => one.guide)];
+  const unavoidable = new Set(parts.flatMap((part) => part.unavoidable ?? []));
+  const costs = [...unavoidable].filter((id) => harms.some((harm) => harm.id === id)).sort();
+  const problems = harms
+    .filter(({ id }) => !unavoidable.has(id) && !tolerated.includes(id))
+    .map(({ id, text }) => `Harm '${id}': ${text}.`);
+  return { costs: costs.length > 0 ? costs : undefined, problems };
+}
+
 /** @throws Error when the variant's setup fails. */
 export function runVariant(guide: Guide, variant: Variant, context: RunContext): VariantResult {
   const journey = beginJourney(guide, variant, context);
   const reader = new Reader(journey, guide, variant);
   const problems: string[] = [];
   try {
-    readToEnd(reader, guide, variant);
+    playLater(reader, reader.read(), guide, variant);
     problems.push(...journey.links.map((link) => `The reader found no link to '${link.guide}'.`));
   } catch (error) {
     problems.push(problemOf(error, []).message);
   }
-  const isUntouched = reader.stoppedBy !== undefined && journey.changedBy.size === 0;
-  const harms = isUntouched ? [] : harmsSince(journey.start, journey);
-  const parts = [variant, ...[...journey.changedBy].map((one) => one.guide)];
-  const unavoidable = new Set(parts.flatMap((part) => part.unavoidable ?? []));
-  for (const { id, text } of harms) if (!unavoidable.has(id)) problems.push(`Harm '${id}': ${text}.`);
-  const costs = [...unavoidable].filter((id) => harms.some((harm) => harm.id === id)).sort();
-  return { stoppedBy: reader.stoppedBy, costs: costs.length > 0 ? costs : undefined, problems };
+  const { stoppedBy, answers } = reader;
+  if (stoppedBy !== undefined && journey.changedBy.size === 0) return { stoppedBy, answers, problems };
+  const harms = judgeHarms(journey, variant);
+  return { stoppedBy, answers, costs: harms.costs, problems: [...problems, ...harms.problems] };
+}
+
+/** The harms that only say that the guide has not been followed to its end. */
+const UNFINISHED = ['unprotected', 'unreplicated'];
+
+/**
+ * Plays a variant with wrong answers. The reader may get stuck at a command that fails or at a missed goal, because
+ * both can be seen. Harm, and getting past the check that stops the run with the right answers, are problems.
+ */
+export function runMistaken(
+  guide: Guide,
+  variant: Variant,
+  context: RunContext,
+  { mistakes, stoppedBy }: Pick<Outcome, 'stoppedBy'> & { readonly mistakes: Answers },
+): readonly string[] {
+  const journey = beginJourney(guide, variant, context);
+  const reader = new Reader(journey, guide, { ...variant, mistakes });
+  const problems: string[] = [];
+  let ending: Ending | undefined;
+  try {
+    ending = reader.read();
+    playLater(reader, ending, guide, variant);
+  } catch (error) {
+    if (ending) problems.push(problemOf(error, []).message);
+  }
+  if (journey.changedBy.size === 0) return [];
+  if (stoppedBy && !reader.stoppedBy) problems.push(`The reader gets past the check '${stoppedBy}'.`);
+  return [...problems, ...judgeHarms(journey, variant, ending ? [] : UNFINISHED).problems];
 }

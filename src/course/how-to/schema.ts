@@ -1,5 +1,6 @@
 /** The fields that make a lab the script of a how-to guide. `docs/authoring/how-to.md` describes them. */
 import * as z from 'zod/mini';
+import { LANGUAGES } from '../../i18n/language.ts';
 import { variant as drillVariant, layout } from '../exercise/drill-schema.ts';
 import { exerciseSchema, step } from '../exercise/schema.ts';
 import { fields, id, listById, script } from '../exercise/schema-parts.ts';
@@ -59,6 +60,7 @@ export const nameSchema = fields({
   /** The names for which the form refuses the same value. It always does so for two of the kind `disk`. */
   differsFrom: z.optional(z.array(placeholder)),
   ofGuest: z.optional(z.boolean()),
+  role: z.optional(z.union([id, z.literal(false)])),
 });
 
 export const guideFields = {
@@ -87,6 +89,20 @@ export const guideSchema = z.object({
 /** The clusters on which every guide is played. */
 export const matrixSchema = listById(fields({ id, start: start.def.innerType, values, given }));
 
+const translated = z.record(z.enum(LANGUAGES), z.string());
+
+/** The questions that guides can ask, by id. */
+export const questionsSchema = z.record(
+  id,
+  fields({
+    label: translated,
+    hint: z.optional(translated),
+    isShared: z.optional(z.boolean()),
+    options: z.array(fields({ id: z.string(), label: translated, facts: given })),
+  }),
+);
+
+export type WordedQuestion = z.infer<typeof questionsSchema>[string] & { readonly id: string };
 export type GuideFile = z.infer<typeof guideSchema>;
 export type Variant = z.infer<typeof variant>;
 export type Follow = z.infer<typeof follow>;

@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { withCurrentPaths } from '../../compat/lesson-paths.ts';
+import { withPlayedLines } from './played-lines.ts';
 
 const FOLDERS = ['../components/', '../figures/', '../../compat/components/'].map(
   (folder) => new URL(folder, import.meta.url),
@@ -43,7 +44,10 @@ export function lessonImports() {
       filter: { id: /content\/docs\/.*\.mdx$/ },
       handler: (code: string) => {
         components ??= lessonComponents();
-        return { code: withImports(withCurrentPaths(code, components), components), map: null };
+        return {
+          code: withImports(withCurrentPaths(withPlayedLines(code), components), components),
+          map: null,
+        };
       },
     },
   };

@@ -3,9 +3,11 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExerciseCode } from '../../course/exercise/exercise.ts';
 import { readYaml } from '../../course/exercise/read.ts';
-import { type Guide, guideOfLab } from '../../course/how-to/guide.ts';
+import { placeholdersIn } from '../../course/how-to/fill-command.ts';
+import { actionsOf, allInstructions, type Guide, guideOfLab } from '../../course/how-to/guide.ts';
+import { isGuestWord } from '../../course/how-to/names.ts';
 import type { Outcome, RunContext } from '../../course/how-to/run-variant.ts';
-import { matrixSchema } from '../../course/how-to/schema.ts';
+import { matrixSchema, questionsSchema, type WordedQuestion } from '../../course/how-to/schema.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { checkSentences } from '../../widgets/ui/text/check-sentences.ts';
 import { contentFile } from '../build/content-file.ts';
@@ -20,15 +22,37 @@ const pageFile = (id: string, lang: Lang): string =>
 
 export const outcomesFile = (id: string): string => join(GUIDES_FOLDER, id, 'outcomes.json');
 
-const guides = new Map<string, Guide & GuidePage>();
-
-function readGuide(id: string, lang: Lang): Guide & GuidePage {
-  const { file, template } = readExercise(join(GUIDES_FOLDER, id));
-  const page = readPage(readFileSync(pageFile(id, lang), 'utf8'));
-  return { ...page, ...(template ?? guideOfLab(file)) };
+export interface LoadedGuide extends Guide, GuidePage {
+  readonly questions: readonly WordedQuestion[];
 }
 
-export function loadGuide(id: string, lang: Lang = 'en'): Guide & GuidePage {
+const QUESTIONS_FILE = join(GUIDES_FOLDER, 'questions.yaml');
+const readQuestions = contentFile(QUESTIONS_FILE, (text) => questionsSchema.parse(readYaml(text).data));
+
+/** @throws RangeError when there is no such question. */
+export function questionOf(id: string): WordedQuestion {
+  const question = readQuestions()[id];
+  if (!question) throw new RangeError(`${QUESTIONS_FILE} has no question '${id}'.`);
+  return { ...question, id };
+}
+
+/** The page's commands, with their placeholders. */
+export const templatesOf = (guide: Guide & GuidePage): readonly string[] =>
+  allInstructions(guide.shown)
+    .flatMap((one) => (one.kind === 'play' ? actionsOf(guide, one.step, one.prefixes) : []))
+    .flatMap(({ command }) => command?.text ?? []);
+
+const guides = new Map<string, LoadedGuide>();
+
+function readGuide(id: string, lang: Lang): LoadedGuide {
+  const { file, template } = readExercise(join(GUIDES_FOLDER, id));
+  const page = { ...readPage(readFileSync(pageFile(id, lang), 'utf8')), ...(template ?? guideOfLab(file)) };
+  const needsType = templatesOf(page).flatMap(placeholdersIn).some(isGuestWord);
+  const asked = new Set([...(page.asked ?? []), ...(needsType ? ['type'] : [])]);
+  return { ...page, questions: [...asked].map(questionOf) };
+}
+
+export function loadGuide(id: string, lang: Lang = 'en'): LoadedGuide {
   const guide = guides.get(`${lang}/${id}`) ?? readGuide(id, lang);
   guides.set(`${lang}/${id}`, guide);
   return guide;

@@ -12,6 +12,7 @@ import { excerpt } from './excerpt.ts';
 import { loadGuide, loadGuideCode, runContext } from './files.ts';
 
 export interface PlayedCommand {
+  readonly key: string;
   readonly host: string;
   readonly text: string;
   /** The host and the command with their placeholders. */
@@ -72,6 +73,6 @@ export async function playedCommands(
   return actionsOf(guide, step, prefixes).flatMap(({ key, command }) => {
     if (!command) return [];
     const filled = { host: fillText(command.host, example), text: fillText(command.text, example) };
-    return { ...filled, template: command, output: '', path: [], ...played.get(key) };
+    return { ...filled, key, template: command, output: '', path: [], ...played.get(key) };
   });
 }

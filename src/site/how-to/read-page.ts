@@ -9,6 +9,10 @@ export interface GuidePage {
   readonly instructions: readonly Instruction[];
   /** The `<Played>` elements inside `<NotSimulated>`, which are shown but not run. */
   readonly unplayed: readonly Instruction[];
+  /** The whole page, with each `<NotSimulated>` as a branch. */
+  readonly shown: readonly Instruction[];
+  /** The ids of the questions that `<Overview>` asks. Undefined if the page lacks that element. */
+  readonly asked: readonly string[] | undefined;
   /** The inline code of the instructions' prose. */
   readonly code: readonly { readonly text: string; readonly line: number }[];
 }
@@ -36,11 +40,11 @@ function prefixesOf(node: MdastNode): readonly string[] | undefined {
     : undefined;
 }
 
-function instructionsOf(node: MdastNode): readonly Instruction[] {
+function instructionsOf(node: MdastNode, withUnplayed = false): readonly Instruction[] {
   const line = lineOf(node);
   const guide = node.type === 'link' && /^(?:\/\w\w)?\/how-to\/([\w-]+)/.exec(node.url)?.[1];
   if (guide) return [{ kind: 'link', line, guide }];
-  const body = childrenOf(node).flatMap(instructionsOf);
+  const body = childrenOf(node).flatMap((child) => instructionsOf(child, withUnplayed));
   switch (componentOf(node)) {
     case 'Played':
       return [
@@ -61,7 +65,7 @@ function instructionsOf(node: MdastNode): readonly Instruction[] {
     case 'ForEach':
       return [{ kind: 'each', line, name: attribute(node, 'name'), sign: attribute(node, 'in'), body }];
     case 'NotSimulated':
-      return [];
+      return withUnplayed ? [{ kind: 'if', line, condition: '', body }] : [];
     default:
       return body;
   }
@@ -69,7 +73,10 @@ function instructionsOf(node: MdastNode): readonly Instruction[] {
 
 function codeOf(node: MdastNode): GuidePage['code'] {
   if (node.type === 'inlineCode') return [{ text: node.value, line: lineOf(node) }];
-  return componentOf(node) === 'NotSimulated' ? [] : childrenOf(node).flatMap(codeOf);
+  if (componentOf(node) === 'NotSimulated') return [];
+  const summary = attribute(node, 'expect') + attribute(node, 'summary');
+  const own = [...summary.matchAll(/`([^`]+)`/g)].map(([, text = '']) => ({ text, line: lineOf(node) }));
+  return [...own, ...childrenOf(node).flatMap(codeOf)];
 }
 
 export function readPage(mdx: string): GuidePage {
@@ -79,9 +86,12 @@ export function readPage(mdx: string): GuidePage {
   );
   const read = blocks.slice(0, headings[WARNINGS_SECTION]);
   const notes = read.flatMap(descendantsOf).filter((node) => componentOf(node) === 'NotSimulated');
+  const overview = read.find((node) => componentOf(node) === 'Overview');
   return {
-    instructions: read.flatMap(instructionsOf),
-    unplayed: notes.flatMap(childrenOf).flatMap(instructionsOf),
+    instructions: read.flatMap((node) => instructionsOf(node)),
+    unplayed: notes.flatMap(childrenOf).flatMap((node) => instructionsOf(node)),
+    shown: read.flatMap((node) => instructionsOf(node, true)),
+    asked: overview && (attribute(overview, 'ask').match(/\S+/g) ?? []),
     code: read.flatMap(codeOf),
   };
 }

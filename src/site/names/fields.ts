@@ -1,7 +1,8 @@
-/** Describes the fields of a page's form for the reader's names. */
+/** Describes a page's fields for the reader's names. */
 import * as z from 'zod/mini';
-import type { NameRule } from '../../course/how-to/names.ts';
-import { nameSchema } from '../../course/how-to/schema.ts';
+import { type NameRule, type NameRules, sharedKeyOf } from '../../course/how-to/names.ts';
+import type { Question } from '../../course/how-to/questions.ts';
+import { type GuideFile, nameSchema } from '../../course/how-to/schema.ts';
 import { LANGUAGES, type Lang } from '../../i18n/language.ts';
 
 export interface NameField extends NameRule {
@@ -9,6 +10,41 @@ export interface NameField extends NameRule {
   readonly example: string | number;
   readonly label: string;
   readonly hint?: string | undefined;
+}
+
+/** What the page's script needs to know. */
+export interface FormSetup {
+  readonly rules: NameRules;
+  readonly questions: readonly Question[];
+  /** For each name and question that carries over to other guides, the key that they have in common. */
+  readonly sharedKeys: Readonly<Record<string, string>>;
+}
+
+export function formSetup(fields: readonly NameField[], questions: readonly Question[]): FormSetup {
+  const keys = [
+    ...fields.map((field) => [field.name, sharedKeyOf(field.name, field)]),
+    ...questions.map(({ id, isShared }) => [id, isShared && id]),
+  ];
+  return {
+    rules: Object.fromEntries(
+      fields.map(({ name, kind, differsFrom, ofGuest }) => [name, { kind, differsFrom, ofGuest }]),
+    ),
+    questions: questions.map(({ id, options }) => ({
+      id,
+      options: options.map((option) => ({ id: option.id, facts: option.facts })),
+    })),
+    sharedKeys: Object.fromEntries(keys.filter(([, key]) => key)),
+  };
+}
+
+export function fieldsOfGuide({ guide, texts }: GuideFile, lang: Lang): readonly NameField[] {
+  const labels = texts[lang]?.names;
+  return Object.entries(guide.names).map(([name, rule]) => ({
+    ...rule,
+    name,
+    label: name,
+    ...labels?.[name],
+  }));
 }
 
 const translated = z.record(z.enum(LANGUAGES), z.string());

@@ -1,11 +1,14 @@
 /** Holds what the reader has typed, and shows it in the fields and placeholders of the page. */
 import { markOf, type OwnNames, shellWords, wordFor } from '../../course/how-to/fill-command.ts';
-import { isGuestWord, type NameRules } from '../../course/how-to/names.ts';
+import { isGuestWord } from '../../course/how-to/names.ts';
+import { factsFrom } from '../../course/how-to/questions.ts';
 import { guestTypeIn, ownerTypeIn, type Reading, readNames } from '../../course/how-to/read-names.ts';
 import { toLang } from '../../i18n/language.ts';
-import { readSessionStorage, writeSessionStorage } from '../../widgets/ui/browser/web-storage.ts';
 import { inRootLanguage } from '../../widgets/ui/frame/page-path.ts';
 import { guideTexts } from '../how-to/texts.ts';
+import { showBranches } from './branches.ts';
+import { Entries } from './entries.ts';
+import type { FormSetup } from './fields.ts';
 
 export type Control = HTMLInputElement | HTMLSelectElement;
 
@@ -20,7 +23,7 @@ export const all = <Found extends HTMLElement>(selector: string, root: ParentNod
 export const fieldNameOf = (name = ''): string => (isGuestWord(name) ? 'type' : name);
 
 export const labelOf = (name = ''): string =>
-  document.querySelector(`label[for="name-${fieldNameOf(name)}"]`)?.textContent ?? name;
+  document.querySelector(`[data-field="${fieldNameOf(name)}"] label`)?.textContent ?? name;
 
 export function announce(message: string): void {
   document.querySelector('.names-status')?.replaceChildren(message);
@@ -32,18 +35,17 @@ function showWord(slot: HTMLElement, word: string | undefined): void {
 }
 
 export class NameForm implements OwnNames {
-  /** Per page, because the same name can have another role in the next guide. */
-  readonly #key = `quorate-kept ${inRootLanguage(location.pathname)} names`;
-  readonly #rules: NameRules;
-  #typed: Record<string, string> = {};
+  readonly #setup: FormSetup;
+  readonly #entries: Entries;
   #readings: ReadonlyMap<string, Reading> = new Map();
 
-  constructor(rules: NameRules) {
-    this.#rules = rules;
+  constructor(setup: FormSetup) {
+    this.#setup = setup;
+    this.#entries = new Entries(inRootLanguage(location.pathname), setup.sharedKeys);
   }
 
   get type(): OwnNames['type'] {
-    return this.#typed.type === 'ct' ? 'ct' : 'vm';
+    return this.#entries.values.type === 'ct' ? 'ct' : 'vm';
   }
 
   valueFor(name: string): string | undefined {
@@ -52,7 +54,7 @@ export class NameForm implements OwnNames {
 
   /** Commands show a VM's words until the type is chosen, but they are not copied. */
   isMissing(name: string): boolean {
-    return isGuestWord(name) ? !this.#typed.type : this.valueFor(name) === undefined;
+    return isGuestWord(name) ? !this.#entries.values.type : this.valueFor(name) === undefined;
   }
 
   /** Empty if the field is valid or empty. */
@@ -61,11 +63,10 @@ export class NameForm implements OwnNames {
     return problem ? text(`invalid.${problem}`, { other: labelOf(other) }) : '';
   }
 
-  /** Loads the saved names. What was typed before the script arrived takes precedence. */
-  restore(): void {
-    const early = all<Control>(CONTROLS).filter(({ value }) => value !== '');
-    this.#typed = Object.fromEntries(new URLSearchParams(readSessionStorage(this.#key) ?? ''));
-    for (const control of early) this.#take(control);
+  /** Loads the saved names. What was `typed` before the script arrived takes precedence. */
+  restore(typed: readonly Control[] = []): void {
+    this.#entries.load();
+    for (const control of typed) this.#take(control);
     this.#update();
     this.showIssues();
   }
@@ -76,7 +77,7 @@ export class NameForm implements OwnNames {
   }
 
   clear(): void {
-    this.#typed = {};
+    this.#entries.clear();
     this.#update();
   }
 
@@ -84,27 +85,29 @@ export class NameForm implements OwnNames {
     for (const control of controls) {
       const issue = this.issueOf(control.name);
       control.setAttribute('aria-invalid', String(issue !== ''));
-      document.getElementById(`${control.id}-issue`)?.replaceChildren(issue);
+      const note = this.#entries.isFromOtherPage(control.name) ? text('names.carried') : '';
+      document.getElementById(`${control.id}-issue`)?.replaceChildren(issue || note);
     }
   }
 
   #take({ name, value }: Control): void {
-    this.#typed[name] = value;
-    const { kind, ofGuest } = this.#rules[name] ?? {};
+    this.#entries.set(name, value);
+    const { kind, ofGuest } = this.#setup.rules[name] ?? {};
     const type = kind === 'guest' ? guestTypeIn(value) : ofGuest && ownerTypeIn(value);
-    if (type && document.getElementById('name-type')) this.#typed.type = type;
+    if (type && document.getElementById('name-type')) this.#entries.set('type', type);
   }
 
   #update(): void {
-    this.#readings = readNames(this.#rules, this.#typed);
-    writeSessionStorage(this.#key, String(new URLSearchParams(this.#typed)) || undefined);
+    const { values } = this.#entries;
+    this.#readings = readNames(this.#setup.rules, values);
     const controls = all<Control>(CONTROLS);
     for (const control of controls) {
-      const value = this.#typed[control.name] ?? '';
+      const value = values[control.name] ?? '';
       if (control.value !== value) control.value = value;
     }
     this.showIssues(controls.filter(({ name }) => !this.issueOf(name)));
     this.#fillPlaceholders();
+    showBranches(factsFrom(this.#setup.questions, values));
   }
 
   #fillPlaceholders(): void {
@@ -114,6 +117,6 @@ export class NameForm implements OwnNames {
       const words = shellWords(command.dataset.template ?? '', this);
       for (const [index, slot] of all('var', command).entries()) showWord(slot, words[index]);
     }
-    for (const part of all('[data-vm-only], [data-if~="!container"]')) part.hidden = this.type === 'ct';
+    for (const part of all('[data-vm-only]')) part.hidden = this.type === 'ct';
   }
 }

@@ -8,7 +8,7 @@ import { closePanel, openPanel, showMessage } from './panel.ts';
 const PAUSE_MS = 700;
 const COPIED_MS = 2000;
 
-const form = new NameForm(JSON.parse(all('.names')[0]?.dataset.rules ?? '{}'));
+const form = new NameForm(JSON.parse(all('.names')[0]?.dataset.setup ?? '{}'));
 let pause: number | undefined;
 
 const isMissing = (name: string): boolean => form.isMissing(name);
@@ -80,7 +80,9 @@ function onInput({ target }: Event): void {
   }, PAUSE_MS);
 }
 
-for (const [index, row] of all('.own-command').entries()) {
+for (const [index, command] of all('.own-command').entries()) {
+  // In a guide, the row includes the fields that stand at the command.
+  const row = command.closest<HTMLElement>('.guide-command') ?? command;
   row.querySelector('[data-template]')?.setAttribute('id', `own-command-${index}`);
   row.querySelector('.own-copy')?.setAttribute('aria-describedby', `own-command-${index}`);
   row.addEventListener('click', (event) => onClick(row, event));
@@ -94,4 +96,6 @@ for (const [index, row] of all('.own-command').entries()) {
 }
 document.addEventListener('input', onInput);
 all('.names-clear')[0]?.addEventListener('click', () => form.clear());
-form.restore();
+form.restore(all<Control>(CONTROLS).filter(({ value }) => value !== ''));
+// After Back, the browser shows the page as it was, but another guide may have changed a name since.
+addEventListener('pageshow', ({ persisted }) => persisted && form.restore());

@@ -1,5 +1,5 @@
 /** Repeats a command's fields right below it, so that the reader does not lose their place in the guide. */
-import { all, CONTROLS, type Control, fieldNameOf, text } from './form.ts';
+import { all, announce, CONTROLS, type Control, fieldNameOf, text } from './form.ts';
 
 function create(tag: string, className: string, ...children: (Node | string)[]): HTMLElement {
   const element = Object.assign(document.createElement(tag), { className });
@@ -31,21 +31,30 @@ export function showMessage(row: HTMLElement, message: string): HTMLElement {
   return row.appendChild(create('div', 'names-panel', note));
 }
 
-/** Shows the fields of a command and focuses the one for `name`. */
+const fieldOf = (name = '', root: ParentNode = document): HTMLElement[] =>
+  all(`[data-field="${name}"]`, root).slice(0, 1);
+
+/** Shows those fields of a command that do not already stand at it, and focuses the one for `name`. */
 export function openPanel(row: HTMLElement, name: string | undefined, message = ''): void {
-  const used = all('var', row).map((slot) => fieldNameOf(slot.dataset.name));
-  const fieldsNamed = (names: readonly (string | undefined)[]): HTMLElement[] =>
-    all('.names .name-field').filter(({ dataset }) => names.includes(dataset.field));
-  // A job, disk or backup must match the guest, so that field comes along.
-  const fields = fieldsNamed([...used, ...fieldsNamed(used).map(({ dataset }) => dataset.with)]);
   const panel = showMessage(row, message);
-  panel.append(
-    create('div', 'name-fields', ...fields.map(cloneField)),
-    create('button', 'button names-done', text('names.done')),
-  );
-  panel.setAttribute('role', 'group');
-  panel.setAttribute('aria-labelledby', 'names-message names-title');
-  const control = all<Control>(CONTROLS, panel).find((one) => one.name === fieldNameOf(name));
+  const used = all('var', row).map((slot) => fieldNameOf(slot.dataset.name));
+  // A job, disk or backup must match the guest, so that field comes along.
+  const companions = used.flatMap((one) => fieldOf(one)).map(({ dataset }) => dataset.with);
+  const fields = all('.name-field').filter((field) => {
+    const { field: own } = field.dataset;
+    const isNeeded = [...used, ...companions].includes(own) && fieldOf(own, row).length === 0;
+    return isNeeded && field === fieldOf(own)[0];
+  });
+  if (fields.length > 0) {
+    panel.append(
+      create('div', 'name-fields', ...fields.map(cloneField)),
+      create('button', 'button names-done', text('names.done')),
+    );
+    panel.setAttribute('role', 'group');
+    panel.setAttribute('aria-labelledby', 'names-message names-title');
+  } else if (message) announce(message);
+  else panel.remove();
+  const control = all<Control>(CONTROLS, row).find((one) => one.name === fieldNameOf(name));
   panel.scrollIntoView({ block: 'nearest' });
   control?.focus();
   if (control instanceof HTMLInputElement) control.select();

@@ -1,0 +1,57 @@
+# What a guide can ask its reader. docs/authoring/how-to.md describes the fields.
+type:
+  label: { de: Art des Gasts, en: Guest type }
+  isShared: true
+  options:
+    - { id: vm, label: { de: VM, en: VM } }
+    - { id: ct, facts: [container], label: { de: Container, en: Container } }
+
+release:
+  label: { de: Proxmox VE, en: Proxmox VE }
+  hint: { de: Oben links in der Weboberfläche, en: Top left in the web interface }
+  isShared: true
+  options:
+    - { id: '9.2', facts: [can-disarm], label: { de: 9.2 oder neuer, en: 9.2 or newer } }
+    - { id: '9.0', label: { de: 9.0 oder 9.1, en: 9.0 or 9.1 } }
+    - { id: '8', facts: [has-groups], label: { de: 8 oder älter, en: 8 or older } }
+
+size:
+  label: { de: Nodes im Cluster, en: Nodes in the cluster }
+  hint: { de: Ausgefallene zählen mit, en: Including any that are down }
+  isShared: true
+  options:
+    - { id: '1', facts: [one-node], label: { de: Einer, en: One } }
+    - { id: '2', facts: [two-nodes], label: { de: Zwei, en: Two } }
+    - { id: '3', facts: [three-nodes], label: { de: Drei oder mehr, en: Three or more } }
+
+qdevice:
+  label: { de: QDevice, en: QDevice }
+  hint: { de: '`pvecm status` nennt `Qdevice`', en: '`pvecm status` lists `Qdevice`' }
+  isShared: true
+  options:
+    - { id: 'yes', facts: [qdevice], label: { de: Mit QDevice, en: With a QDevice } }
+    - { id: 'no', label: { de: Ohne QDevice, en: Without a QDevice } }
+
+links:
+  label: { de: Corosync-Links, en: Corosync links }
+  hint: { de: Unter Datacenter → Cluster, en: Under Datacenter → Cluster }
+  isShared: true
+  options:
+    - { id: '1', label: { de: Einer, en: One } }
+    - { id: '2', facts: [two-links], label: { de: Zwei oder mehr, en: Two or more } }
+
+ceph:
+  label: { de: Ceph, en: Ceph }
+  hint: { de: Auf den Nodes dieses Clusters, en: On the nodes of this cluster }
+  isShared: true
+  options:
+    - { id: 'yes', facts: [ceph], label: { de: Mit Ceph, en: With Ceph } }
+    - { id: 'no', label: { de: Ohne Ceph, en: Without Ceph } }
+
+# The questions below are about one task, so the variants of the matrix answer them with `given`.
+bay:
+  label: { de: Schacht für die neue Disk, en: Bay for the new disk }
+  isShared: true
+  options:
+    - { id: free, label: { de: Einer ist frei, en: One is free } }
+    - { id: none, facts: [no-bay], label: { de: Keiner ist frei, en: None is free } }

@@ -1,0 +1,33 @@
+/** Decides at which command of a guide the reader enters each name. */
+import { placeholdersIn } from './fill-command.ts';
+import { actionsOf, type Guide, type Instruction } from './guide.ts';
+
+/** The names whose fields stand at a command, by `placeOf`. */
+export type FieldPlaces = ReadonlyMap<string, readonly string[]>;
+
+export const placeOf = (line: number, actionKey: string): string => `${line} ${actionKey}`;
+
+/**
+ * A field stands at the first command that needs its name. If that is in a branch, which the reader may skip, the
+ * field returns at the next such command outside it. A loop asks for its own name again.
+ */
+export function fieldPlaces(guide: Guide, instructions: readonly Instruction[]): FieldPlaces {
+  const places = new Map<string, readonly string[]>();
+  const visit = (block: readonly Instruction[], entered: Set<string>): void => {
+    for (const one of block) {
+      if (one.kind === 'each') {
+        entered.delete(one.name);
+        visit(one.body, entered);
+      } else if ('body' in one) visit(one.body, new Set(entered));
+      if (one.kind !== 'play') continue;
+      for (const { key, command } of actionsOf(guide, one.step, one.prefixes)) {
+        const needed = new Set(placeholdersIn(`${command?.host} ${command?.text}`));
+        const names = [...needed].filter((name) => name in guide.guide.names && !entered.has(name));
+        for (const name of names) entered.add(name);
+        places.set(placeOf(one.line, key), names);
+      }
+    }
+  };
+  visit(instructions, new Set());
+  return places;
+}

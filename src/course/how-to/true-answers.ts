@@ -1,0 +1,49 @@
+/** Answers a guide's questions as someone who knows the simulated cluster would. */
+import { parseCorosyncConfig } from '../../simulator/quorum/config.ts';
+import { CONFIG_PATH } from '../../simulator/quorum/config-check.ts';
+import type { CorosyncConfig } from '../../simulator/quorum/config-types.ts';
+import type { World } from '../exercise/exercise.ts';
+import { nodesOf } from '../exercise/facts/since-start.ts';
+import { type Answers, factsDecidedBy, type Question } from './questions.ts';
+
+/** A node that is off may have an older one. */
+function newestConfig(world: World): CorosyncConfig | undefined {
+  return nodesOf(world)
+    .map((node) => parseCorosyncConfig(world.os[node]?.files[CONFIG_PATH]?.content ?? ''))
+    .flatMap((result) => (result.ok ? [result.config] : []))
+    .toSorted((a, b) => b.configVersion - a.configVersion)[0];
+}
+
+function releaseOf(world: World): string {
+  const [node = ''] = nodesOf(world);
+  const [major = 0, minor = 0] = (world.os[node]?.packages['pve-manager'] ?? '').split('.').map(Number);
+  if (major < 9) return '8';
+  return major === 9 && minor < 2 ? '9.0' : '9.2';
+}
+
+function answersAbout(world: World): Answers {
+  const config = newestConfig(world);
+  return {
+    release: releaseOf(world),
+    size: String(Math.min(config?.nodes.length ?? 1, 3)),
+    qdevice: config?.device ? 'yes' : 'no',
+    links: (config?.linkNumbers.length ?? 1) > 1 ? '2' : '1',
+    ceph: Object.keys(world.ceph).length > 0 ? 'yes' : 'no',
+  };
+}
+
+/**
+ * Reads what it can from the cluster, and takes the other answers from the facts that are `given`.
+ * @throws RangeError when no option of a question fits them.
+ */
+export function trueAnswers(questions: readonly Question[], world: World, given: readonly string[]): Answers {
+  const known = answersAbout(world);
+  const answerTo = (question: Question): string => {
+    const option = question.options.find(({ facts = [] }) =>
+      factsDecidedBy(question).every((fact) => facts.includes(fact) === given.includes(fact)),
+    );
+    if (!option) throw new RangeError(`No answer to '${question.id}' fits what is given: [${given}].`);
+    return option.id;
+  };
+  return Object.fromEntries(questions.map((one) => [one.id, known[one.id] ?? answerTo(one)]));
+}
