@@ -74,7 +74,7 @@ test('pveum pool list shows the members of one pool', () => {
     => "storage":"local"
     !> "poolid":"test"
     PMX1# pveum pool list --poolid web
-    => members │
+    => │ members
     PMX1# pveum pool list
     => test
     PMX1# pvesh get /pools --poolid web --type storage --output-format json

@@ -138,7 +138,7 @@ describe('pvenode', () => {
     type('PMX1', "printf '#50%% full, 100%%ig, gr%%C3%%BCn %%FF\\n' > /etc/pve/nodes/PMX1/config");
     expect(stdout('pvenode config get')).toBe('#50% full, 100%ig, gr%C3%BCn %EF%BF%BD\n');
     expect(type('PMX1', 'pvenode config set --wakeonlan BD:24:11:00:00:01').stderr).toContain(
-      'mac: value does not look like a valid unicast MAC address\n',
+      'wakeonlan.mac: invalid format - value does not look like a valid unicast MAC address\n',
     );
   });
 });
