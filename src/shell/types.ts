@@ -337,6 +337,8 @@ export interface Process {
   signal(pid: number, signal: number): boolean;
   /** Makes signals to this task's worker end the command, and SIGKILL to the command end the worker. */
   ownTask(upid: string): void;
+  /** Inside a task, the process ID of its worker, which owns the task's locks. */
+  readonly workerPid?: number;
   /** Called when the program starts a Proxmox VE task. */
   readonly begunTask?: (upid: string) => void;
   /** Runs another command line on a host (for `watch`, `ssh HOST command`, `xargs`) and returns its exit code. */

@@ -1,6 +1,6 @@
 /** Runs a command as a Proxmox VE worker task, whose output goes to both the terminal and the task log. */
 import { allocatePid } from '../../simulator/os/units.ts';
-import { endTask, startTask, type TaskSpec, writeTaskLog } from '../../simulator/tasks/tasks.ts';
+import { endTask, startTask, type TaskSpec, workerPid, writeTaskLog } from '../../simulator/tasks/tasks.ts';
 import type { Process, ProgramRun } from '../types.ts';
 import { PveError } from './errors.ts';
 
@@ -14,7 +14,7 @@ const INTERRUPTED = 'received interrupt';
 
 /**
  * Runs `run` as a foreground task of root. The whole log streams to standard output. The final status line is not
- * printed; an error is printed by the code that catches the `PveError`.
+ * printed; an error is printed by the code that catches the `PveError`. The task's locks end with it.
  */
 export function* runAsTask(
   process: Process,
@@ -26,6 +26,7 @@ export function* runAsTask(
   if (os === undefined) return yield* run(process);
   const program = { name: tool, pid: allocatePid(os), isForeground: true };
   const upid = startTask(ctx, host, { type, id, program });
+  process.ownTask(upid);
   process.begunTask?.(upid);
   const out = (text: string) => {
     writeTaskLog(ctx, host, upid, text);
@@ -35,7 +36,7 @@ export function* runAsTask(
     process.spawn(where, line, { capture: out, ...options });
   let status = INTERRUPTED;
   try {
-    const exitCode = yield* run({ ...process, out, err: out, spawn });
+    const exitCode = yield* run({ ...process, out, err: out, spawn, workerPid: workerPid(upid) });
     status = 'OK';
     return exitCode;
   } catch (error) {

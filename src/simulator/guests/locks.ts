@@ -1,11 +1,32 @@
-/** Handles the `lock` setting of a guest's configuration when the guest is started. */
+/** The lock files that guard a guest, and the `lock` setting of its configuration. */
+
 import type { Context } from '../kernel/types.ts';
+import { LOCK_LINES, type LockRequest, lockTimeoutText } from '../os/locks.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { isOn } from '../settings/values.ts';
 import { clusterGuests, findGuest, guestConfig, guestConfigFile, guestPath } from './config.ts';
 import { formatGuestConfigFile, withLock } from './config-text.ts';
+import type { GuestKind } from './kinds.ts';
 import { type GuestResult, startGuest } from './lifecycle.ts';
 import type { GuestsWorld, Vmid } from './types.ts';
+
+/** The time that Proxmox VE waits for a lock file unless the caller chooses another. */
+const DEFAULT_TIMEOUT_S = 10;
+
+/** The lock file of a guest's configuration. Every change to the guest takes it, and some keep it while they run. */
+export function configLock({ type }: GuestKind, vmid: Vmid, timeoutS = DEFAULT_TIMEOUT_S): LockRequest {
+  const name =
+    type === 'qemu' ? `/var/lock/qemu-server/lock-${vmid}.conf` : `/run/lock/lxc/pve-config-${vmid}.lock`;
+  return { name, timeoutS };
+}
+
+/** The lock file that keeps a guest's migration, replication, rollback and snapshot deletion apart. */
+export function migrationLock(vmid: Vmid, timeoutS = DEFAULT_TIMEOUT_S): LockRequest {
+  return { name: `/var/lock/pve-manager/pve-migrate-${vmid}`, timeoutS };
+}
+
+/** A node runs one backup job at a time. The next waits for up to 180 minutes. */
+export const BACKUP_LOCK: LockRequest = { name: '/var/run/vzdump.lock', timeoutS: 180 * 60 };
 
 /** Starts a guest unless it is locked, as without `--skiplock`. A container with the lock `mounted` may start. */
 export function startUnlockedGuest<W extends GuestsWorld>(
@@ -33,10 +54,5 @@ export function removeBackupLocks<W extends GuestsWorld>(ctx: Context<W>, host: 
   });
 }
 
-export function isBackupRunning({ tasks }: GuestsWorld, host: string): boolean {
-  return tasks[host]?.some(({ upid }) => upid.includes(':vzdump:')) === true;
-}
-
 /** The message that `startall` prints, instead of removing the locks, while a backup is running. */
-export const BACKUP_BUSY_MESSAGE =
-  "trying to acquire lock...\ncan't lock file '/var/run/vzdump.lock' - got timeout";
+export const BACKUP_BUSY_MESSAGE = `${LOCK_LINES.blocked}\n${lockTimeoutText(BACKUP_LOCK)}`;

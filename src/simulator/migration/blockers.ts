@@ -5,7 +5,6 @@ import { attachedDisks, guestDisks } from '../guests/disks.ts';
 import type { GuestKind } from '../guests/kinds.ts';
 import { isWritable } from '../pmxcfs/cluster-status.ts';
 import { jobsOf } from '../replication/jobs.ts';
-import { isReplicating } from '../replication/run.ts';
 import { isOn } from '../settings/values.ts';
 import { usableStorage } from '../storage/config.ts';
 import type { StorageRefusal } from '../storage/types.ts';
@@ -17,8 +16,6 @@ export type MigrationRefusal =
   | { readonly rule: 'migration.no-config' }
   | { readonly rule: 'migration.no-quorum' }
   | { readonly rule: 'migration.locked'; readonly lock: string }
-  /** A running replication job has to finish first. */
-  | { readonly rule: 'migration.replicating' }
   | { readonly rule: 'migration.storage-not-there'; readonly cause: StorageRefusal }
   | { readonly rule: 'migration.not-a-replication-target'; readonly node: string };
 
@@ -43,7 +40,6 @@ export function migrationRefusal(
   if (!isHere || config === undefined) return { rule: 'migration.no-config' };
   if (!isWritable(world, host)) return { rule: 'migration.no-quorum' };
   if (config.lock !== undefined) return { rule: 'migration.locked', lock: config.lock };
-  if (isReplicating(world, host, vmid)) return { rule: 'migration.replicating' };
   for (const { volume } of attachedDisks(config)) {
     const storage = usableStorage(world, target, targetStorage ?? storageOf(volume));
     if (!storage.ok) return { rule: 'migration.storage-not-there', cause: storage.refusal };

@@ -15,7 +15,7 @@ import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
 import { releaseVariantsOf } from './release-texts.ts';
 import { isCloudInitVolume } from './scan.ts';
-import { diskToCopy, dropSnapshot, onlineDisks, SNAPSHOT } from './snapshot.ts';
+import { diskToCopy, dropSnapshot, holdSnapshots, onlineDisks, SNAPSHOT } from './snapshot.ts';
 import { logMigration, scheduleStep, updateMigration } from './state.ts';
 import { type Transport, transportOf } from './transport.ts';
 import type { LocalVolume, Migration, MigrationStep, MigrationWorld } from './types.ts';
@@ -107,6 +107,7 @@ export function copyNextDisk<W extends MigrationWorld>(ctx: Context<W>, before: 
       const sent = format === 'zfs' ? prepared.value : [];
       abortCopy(ctx, logMigration(ctx, begun, ...sent), { receiver: [conflict], sender: [brokenPipe] });
     } else {
+      holdSnapshots(ctx.world, begun, disk);
       const renamed = conflict === undefined ? [] : [`${conflict} - importing with a different name`];
       const migration = updateMigration(ctx, logMigration(ctx, begun, ...prepared.value, ...renamed), {
         stepAtMs: ctx.nowMs,

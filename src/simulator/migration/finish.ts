@@ -16,7 +16,7 @@ import { guestStates, saveGuestStates, targetId } from '../replication/state.ts'
 import { freeVolume } from '../storage/allocate.ts';
 import { dropSnapshot } from './snapshot.ts';
 import { logMigration, logPlain, migrationOf, updateMigration } from './state.ts';
-import { clockDuration } from './texts.ts';
+import { abortedText, clockDuration } from './texts.ts';
 import type { Migration, MigrationWorld } from './types.ts';
 
 /** Edits the guest's configuration file in the directory of `node`. */
@@ -118,7 +118,7 @@ export function abort<W extends MigrationWorld>(ctx: Context<W>, before: Migrati
   const bitmaps = volumes.flatMap(({ key, isTracked }) =>
     isTracked ? [`${key}: removing block-dirty-bitmap 'repl_${key}'`] : [],
   );
-  const aborted = `ERROR: migration aborted ${duration}: ${error}`;
+  const aborted = abortedText(ctx.nowMs - before.startedAtMs, error);
   const lines = {
     0: [aborted],
     1: [`ERROR: ${error}`, 'aborting phase 1 - cleanup resources', ...bitmaps, ...restart, aborted],

@@ -1,7 +1,10 @@
 /**
  * Selects the disks of a migration to copy or mirror, and removes the temporary snapshot from which a disk is copied.
  */
+import { migrationLock } from '../guests/locks.ts';
 import type { Context } from '../kernel/types.ts';
+import { holdersOf } from '../os/locks.ts';
+import { holdForSend, releaseSendHolds } from '../storage/send-holds.ts';
 import { deleteVolumeSnapshot } from '../storage/snapshots.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
@@ -20,8 +23,19 @@ export function diskToCopy(migration: Migration): LocalVolume | undefined {
   );
 }
 
+/** The process of the migration's task, which holds the guest's migration lock. */
+function workerOf(world: MigrationWorld, { host, vmid }: Migration): number {
+  return holdersOf(world, host, migrationLock(vmid).name)[0]?.pid ?? 0;
+}
+
+/** Holds the snapshots of the disk whose copy begins. */
+export function holdSnapshots(world: MigrationWorld, migration: Migration, { volume }: LocalVolume): void {
+  holdForSend(world, migration.host, { pid: workerOf(world, migration) }, { volume, snapshot: SNAPSHOT });
+}
+
 /** Deletes the temporary snapshot of the disk being copied. Returns false if there is none. */
 export function dropSnapshot<W extends MigrationWorld>(ctx: Context<W>, migration: Migration): boolean {
   const disk = diskToCopy(migration);
+  releaseSendHolds(ctx.world, migration.host, workerOf(ctx.world, migration));
   return disk !== undefined && deleteVolumeSnapshot(ctx, migration.host, disk.volume, SNAPSHOT).ok;
 }

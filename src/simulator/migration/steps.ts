@@ -34,7 +34,7 @@ const POLL_MS = 500;
 /** The duration of `pct start` on the target. */
 const START_MS = 1500;
 
-/** Starts a migration, or returns the reason why it is refused. */
+/** Starts a migration, or returns why it is refused. The caller holds the migration lock and the configuration's. */
 export function startMigration<W extends MigrationWorld>(
   ctx: Context<W>,
   host: string,

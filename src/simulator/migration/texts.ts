@@ -21,8 +21,6 @@ export function migrationRefusalText(
       return 'cluster not ready - no quorum?';
     case 'migration.locked':
       return `${kind.noun} is locked (${refusal.lock})`;
-    case 'migration.replicating':
-      return `can't lock file '/var/lock/pve-manager/pve-migrate-${vmid}' - got timeout`;
     case 'migration.storage-not-there':
       return storageRefusalText(refusal.cause);
     case 'migration.not-a-replication-target':
@@ -43,6 +41,11 @@ export function blockerText(blocker: MigrationBlocker): string {
     case 'migration.job-in-removal':
       return 'refusing to migrate replicated VM whose replication job is marked for removal';
   }
+}
+
+/** The log line of a migration that fails before it has begun, without its timestamp. */
+export function abortedText(lastedMs: number, error: string): string {
+  return `ERROR: migration aborted (duration ${clockDuration(lastedMs)}): ${error}`;
 }
 
 /** Formats a duration, for example as `00:01:13`. */

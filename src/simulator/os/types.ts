@@ -48,6 +48,8 @@ export interface HeldLock {
   readonly name: string;
   readonly pid: number;
   readonly sinceMs: number;
+  /** `shared` excludes only exclusive holders. `wanted` is not held yet: the process waits for it. */
+  readonly mode?: 'shared' | 'wanted';
   /** The command line that `ps` shows for a process that is no task worker. */
   readonly command?: string;
   /** The tag under which `zfs holds` lists it. */

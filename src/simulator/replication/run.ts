@@ -1,9 +1,11 @@
 /** Starts and ends a run of a replication job (`PVE::Replication::run_replication`). */
 
-import { findGuest, guestConfig } from '../guests/config.ts';
+import { migrationLock } from '../guests/locks.ts';
 import type { Context } from '../kernel/types.ts';
+import { addLocks, isHeld, releaseLocks } from '../os/locks.ts';
 import { allocatePid } from '../os/units.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
+import { releaseSendHolds } from '../storage/send-holds.ts';
 import { deleteVolumeSnapshot, hasSnapshot } from '../storage/snapshots.ts';
 import { changeRun, logRun, runOf } from './run-state.ts';
 import { saveState, stateOf } from './state.ts';
@@ -11,8 +13,8 @@ import type { ReplicationJob, ReplicationRun, ReplicationStep, ReplicationWorld 
 import { snapshotName } from './volumes.ts';
 
 /**
- * The result of `startRun`. `locked` means that the run did not start, because the guest is being migrated or
- * replicated.
+ * The result of `startRun`. `locked` means that the run did not start, because another operation holds the
+ * guest's migration lock.
  */
 export type StartOutcome = 'started' | 'locked';
 
@@ -26,18 +28,9 @@ export function scheduleStep<W extends ReplicationWorld>(
   ctx.schedule(delayMs, 'replication.step', { host, job: job.id, pid, step });
 }
 
-/** Is a run for this guest under way? */
-export function isReplicating(world: ReplicationWorld, host: string, guest: string): boolean {
-  const runs = Object.values(world.replication[host]?.runs ?? {});
-  return runs.some((run) => run.job.guest === guest && run.result === undefined);
-}
-
-/** Must this job wait: for another run of its guest, or for the guest's migration? */
+/** Whether the job must wait, because another operation holds its guest's migration lock. */
 export function isLocked(world: ReplicationWorld, host: string, job: ReplicationJob): boolean {
-  const type = findGuest(world, host, job.guest)?.type ?? 'qemu';
-  return (
-    isReplicating(world, host, job.guest) || guestConfig(world, host, type, job.guest)?.lock === 'migrate'
-  );
+  return isHeld(world, host, migrationLock(job.guest).name);
 }
 
 /**
@@ -59,6 +52,7 @@ export function startRun<W extends ReplicationWorld>(
   if (os === undefined || (!isForMigration && isLocked(world, host, job))) return 'locked';
   const startedAtS = epochSecondsOf(world, ctx.nowMs);
   const pid = allocatePid(os);
+  if (!isForMigration) addLocks(world, host, { pid }, [migrationLock(job.guest).name]);
   world.replication[host] ??= { runs: {} };
   const state = stateOf(world, host, job);
   saveState(ctx, host, job, {
@@ -106,6 +100,7 @@ export function finishReplicationRun<W extends ReplicationWorld>(
   }
   const run = runOf(ctx.world, host, job.id) ?? before;
   changeRun(ctx, run, { result: error === undefined ? 'ok' : { error }, transfer: undefined });
+  releaseLocks(ctx.world, host, run.pid);
   const payload = { job: job.id, guest: job.guest, target: job.target };
   if (error !== undefined && run.isScheduled)
     ctx.emit('replication.job-failed', { job: job.id, pid: run.pid, error }, host);
@@ -120,6 +115,7 @@ export function abortReplicationRun<W extends ReplicationWorld>(
 ): void {
   let run = before;
   const name = snapshotName(run.job, run.startedAtS);
+  releaseSendHolds(ctx.world, run.host, run.pid);
   for (const volume of run.volumes) {
     if (!hasSnapshot(ctx.world, run.host, volume, name)) continue;
     run = logRun(ctx, run, `delete previous replication snapshot '${name}' on ${volume}`);

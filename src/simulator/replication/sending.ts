@@ -4,6 +4,7 @@ import type { Context } from '../kernel/types.ts';
 import { type ConnectionState, connectionState } from '../pmxcfs/connection.ts';
 import { copyFailureLines } from '../storage/copy-failure.ts';
 import { copyVolume, estimateExport, type VolumeExport } from '../storage/copy-volume.ts';
+import { holdForSend, isSending, releaseSendHolds } from '../storage/send-holds.ts';
 import { storageRefusalText } from '../storage/texts.ts';
 import { nextTick, SSH_BYTES_PER_SECOND, sendProgressLine } from '../storage/transfer.ts';
 import { datasetOf } from '../storage/volumes.ts';
@@ -60,6 +61,9 @@ export function sendVolume<W extends ReplicationWorld>(
     bytesPerSecond: Math.min(SSH_BYTES_PER_SECOND, limit),
     ...connectVia(ctx.world, run.job.target, replicationTraffic(ctx.world, run)),
   };
+  const from = wanted.base === undefined ? '' : `-I ${wanted.base} `;
+  const command = `zfs send -Rpv ${from}-- ${datasetOf(ctx.world, run.host, volume)}@${wanted.snapshot}`;
+  holdForSend(ctx.world, run.host, { pid: run.pid, command }, wanted);
   const sending = changeRun(ctx, logRun(ctx, run, ...lines), { transfer });
   const tick = nextTick(transfer, ctx.nowMs);
   scheduleStep(ctx, sending, tick.step, tick.ms);
@@ -83,12 +87,19 @@ function abortOnDisconnect<W extends ReplicationWorld>(
   abortReplicationRun(ctx, run, exportFailure(ctx.world, run, transfer));
 }
 
-/** Returns whether the connection is open. If it is silent, schedules another check; if it is lost, aborts the run. */
+/**
+ * Returns whether the connection is open. If it is silent, schedules another check; if it is
+ * lost or the send was killed, aborts the run.
+ */
 function checkConnection<W extends ReplicationWorld>(
   ctx: Context<W>,
   run: ReplicationRun,
   transfer: Transfer,
 ): boolean {
+  if (!isSending(ctx.world, run.host, run.pid)) {
+    abortReplicationRun(ctx, run, exportFailure(ctx.world, run, transfer));
+    return false;
+  }
   const state = connectionOf(ctx.world, run, transfer);
   if (state === 'lost') abortOnDisconnect(ctx, run, transfer);
   if (state === 'silent') scheduleStep(ctx, run, 'progress', 1000);
@@ -128,6 +139,7 @@ export function finishTransfer<W extends ReplicationWorld>(
     scheduleStep(ctx, changeRun(ctx, before, { transfer: longer }), tick.step, tick.ms);
     return;
   }
+  releaseSendHolds(ctx.world, host, before.pid);
   const failure = copyVolume(ctx, host, wanted);
   if (failure) {
     const { isInsecure } = replicationTraffic(ctx.world, before);

@@ -3,6 +3,7 @@
 import type { Context } from '../kernel/types.ts';
 import { localFileSystem } from '../os/files/filesystem.ts';
 import { placeFile } from '../os/files/local-space.ts';
+import { LOCK_LINES, type LockAnswer, type LockRequest, releaseLocks, requestLock } from '../os/locks.ts';
 import { allocatePid, unitState } from '../os/units.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
 import { writeClusterLog } from '../pmxcfs/cluster-log.ts';
@@ -104,6 +105,23 @@ export function logTask<W extends TasksWorld>(ctx: Context<W>, host: string, upi
   writeTaskLog(ctx, host, upid, `${line}\n`);
 }
 
+export function workerPid(upid: Upid): number {
+  return parseUpid(upid)?.pid ?? 0;
+}
+
+/** Asks for a lock file on behalf of a task, and logs the wait. The lock ends with the task at the latest. */
+export function requestTaskLock<W extends TasksWorld>(
+  ctx: Context<W>,
+  host: string,
+  upid: Upid,
+  request: LockRequest,
+): LockAnswer {
+  const answer = requestLock(ctx.world, host, workerPid(upid), request);
+  const line = LOCK_LINES[answer];
+  if (line !== undefined) logTask(ctx, host, upid, line);
+  return answer;
+}
+
 /** The closing line of a log. Foreground tools put a newline before an error. */
 function lastLine(status: string, { isForeground }: TaskProgram): string {
   if (!isFailure(status)) return `TASK ${status}\n`;
@@ -122,6 +140,7 @@ export function endTask<W extends TasksWorld>(
   const line = status.trimEnd().replaceAll('\n', ' ');
   writeTaskLog(ctx, host, upid, lastLine(line, worker.program));
   ctx.world.tasks[host] = (ctx.world.tasks[host] ?? []).filter((other) => other !== worker);
+  releaseLocks(ctx.world, host, workerPid(upid));
   updateTaskLists(ctx, host);
   ctx.emit('tasks.ended', { upid, status: line, program: worker.program.name }, host);
   logToCluster(ctx, host, worker, isFailure(line) ? ERROR : INFO, `end task ${upid} ${line}`);
@@ -134,6 +153,7 @@ export function isTaskRunning(world: TasksWorld, host: string, upid: Upid): bool
 /** Removes a worker that was killed. Its log gets no closing line, so the task ends with `unexpected status`. */
 export function loseTask<W extends TasksWorld>(ctx: Context<W>, host: string, upid: Upid): void {
   ctx.world.tasks[host] = (ctx.world.tasks[host] ?? []).filter((worker) => worker.upid !== upid);
+  releaseLocks(ctx.world, host, workerPid(upid));
   updateTaskLists(ctx, host);
 }
 

@@ -3,6 +3,7 @@
 import { type Backup, backupBytes, type SavedVolume, writeBackup } from '../../../simulator/guests/backup.ts';
 import { clusterGuests, guestConfigFile } from '../../../simulator/guests/config.ts';
 import { type GuestKind, guestKindOf } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { clockDuration } from '../../../simulator/migration/texts.ts';
 import { putFile } from '../../../simulator/os/files/put-file.ts';
 import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
@@ -10,6 +11,7 @@ import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storeFile } from '../../../simulator/storage/directory/files.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
 import { fail, PveError } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { isHaStarted, requireUnlocked, writeGuest } from '../guest/guest-helpers.ts';
@@ -78,6 +80,7 @@ function* backUp(
   const isUp = isRunning(worker, vmid);
   logLine(`status = ${isUp ? 'running' : 'stopped'}`);
   const mode: Mode = isUp ? options.mode : 'stop';
+  yield* awaitLock(worker, configLock(kind, vmid));
   const text = guestConfigFile(ctx.world, host, kind.type, vmid) ?? fail(`unable to find VM '${vmid}'`);
   const config = requireUnlocked(worker, kind, vmid);
   const archive = `${name}.${kind.type === 'lxc' ? 'tar' : 'vma'}${options.ending}`;

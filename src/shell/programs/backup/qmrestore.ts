@@ -8,8 +8,14 @@ import { singleCommandProgram } from '../../pve-cli/tool.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, Program, ProgramRun } from '../../types.ts';
-import { bwlimitOption } from '../guest/bandwidth.ts';
-import { requireGuest, requireQuorum, requireUnprotected, vmidArgument } from '../guest/guest-helpers.ts';
+import { fractionalBwlimitOption } from '../guest/bandwidth.ts';
+import {
+  awaitVmid,
+  requireGuest,
+  requireQuorum,
+  requireUnprotected,
+  vmidArgument,
+} from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { storageArgument } from '../pvesm/arguments.ts';
 import { archivesOf, checkOverwrite, openArchive } from './archive.ts';
@@ -20,6 +26,7 @@ function* run(process: Process, parameters: Parameters): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   const archive = openArchive(process, VM, name);
+  yield* awaitVmid(process, VM, vmid, 'restore');
   const isOverwriting = checkOverwrite(process, VM, vmid, force === '1');
   // The real message has two dashes.
   if (isOverwriting) requireUnprotected(requireGuest(process, VM, vmid), `unable to restore VM ${vmid} -`);
@@ -49,7 +56,8 @@ const command: CommandDeclaration = {
       description: 'Storage for the restored disks. By default, each disk returns to its original storage.',
     },
     { name: 'unique', type: 'boolean', description: 'Give the network devices new random MAC addresses.' },
-    bwlimitOption,
+    fractionalBwlimitOption,
+    unsimulatedOption('ha-managed'),
     unsimulatedOption('live-restore'),
   ],
   description: 'Restore a VM from a backup.',

@@ -1,10 +1,12 @@
 /** Restores a VM from an archive (PVE::QemuServer, vma). */
+
 import { dataBytes, type SavedVolume } from '../../../simulator/guests/backup.ts';
 import { cloudInitDrive } from '../../../simulator/guests/cloud-init.ts';
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { formatGuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { withNewIds } from '../../../simulator/guests/new-vm.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
 import { allocatePid } from '../../../simulator/os/units.ts';
@@ -19,10 +21,11 @@ import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
 import { statFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
 import { percentThatFits } from '../guest/fill-volume.ts';
-import { requireConfigFile, requireUnlocked, writeConfigFile } from '../guest/guest-helpers.ts';
+import { requireConfigFile, requireUnlocked, writeConfigFile, writeGuest } from '../guest/guest-helpers.ts';
 import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
 import { printVolumeCreated, requireStorage } from '../pvesm/arguments.ts';
 import { rescan } from '../qm/rescan.ts';
@@ -196,12 +199,17 @@ export function* restoreVm(
   isOverwriting: boolean,
 ): ProgramRun {
   const { vmid = '', unique, start } = text;
+  yield* holdLock(worker, configLock(VM, vmid));
   // Check every target before anything is deleted.
   for (const { volume } of archive.backup.volumes) {
     const { id, content } = requireStorage(worker, text.storage ?? storageOf(volume));
     if (!content.includes('images')) fail(`Content type 'images' is not available on storage '${id}'`);
   }
   if (isOverwriting) clearOld(worker, vmid, archive);
+  writeGuest(worker, VM, vmid, {
+    ...(isOverwriting ? requireUnlocked(worker, VM, vmid) : {}),
+    lock: 'create',
+  });
   describe(worker, archive);
   const disks = yield* restoreDisks(worker, archive, text);
   const config = withRenamedCloudInitDrive(settingsOf(worker, archive, disks, unique === '1'), vmid);

@@ -1,6 +1,7 @@
 /** `vzdump`: backups of guests. */
 
 import { clusterGuests } from '../../../simulator/guests/config.ts';
+import { BACKUP_LOCK } from '../../../simulator/guests/locks.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { basePath } from '../../../simulator/storage/directory/volumes.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
@@ -9,6 +10,7 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { expandNames } from '../../not-simulated.ts';
 import { type CommandDeclaration, enumValidator, type Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
+import { holdLock, type LockTexts } from '../../pve-cli/file-lock.ts';
 import { singleCommandProgram, type ToolProgram } from '../../pve-cli/tool.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
@@ -25,6 +27,11 @@ const EXTENSIONS: Readonly<Record<string, string>> = {
   gzip: '.gz',
   lzo: '.lzo',
   zstd: '.zst',
+};
+
+const GLOBAL_LOCK_TEXTS: LockTexts = {
+  lines: { blocked: 'INFO: trying to get global lock - waiting...', acquired: 'INFO: got global lock' },
+  error: `can't acquire lock '${BACKUP_LOCK.name}' - got timeout`,
 };
 
 /**
@@ -93,6 +100,7 @@ function* backUpAll(
     worker.out(`INFO: ${line}\n`);
     options.syslog(line, 'INFO');
   };
+  yield* holdLock(worker, BACKUP_LOCK, GLOBAL_LOCK_TEXTS);
   announce(`starting new backup job: vzdump ${worker.args.join(' ')}`);
   if (elsewhere.length > 0) worker.out(`INFO: skip external VMs: ${elsewhere.join(', ')}\n`);
   let failed = 0;
@@ -113,7 +121,6 @@ function* run(process: Process, parameters: Parameters): ProgramRun {
   let upid = '';
   const begunTask = (begun: string) => {
     upid = begun;
-    process.ownTask(upid);
     process.begunTask?.(upid);
   };
   const isKilled = () => !isTaskRunning(process.ctx.world, process.host, upid);

@@ -1,4 +1,5 @@
 /** Helpers shared by `qm` and `pct`: the VMID argument, precondition checks, HA lookups and configuration writes. */
+
 import {
   clusterGuests,
   type GuestConfig,
@@ -8,8 +9,10 @@ import {
 } from '../../../simulator/guests/config.ts';
 import { formatGuestConfigFile, type GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { missingConfigText } from '../../../simulator/guests/texts.ts';
 import { type Resource, resourcesOf } from '../../../simulator/ha/live/resources.ts';
+import { lockTimeoutText } from '../../../simulator/os/locks.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { commitFile, commitRemoval } from '../../../simulator/pmxcfs/replicate.ts';
@@ -17,7 +20,10 @@ import { isOn } from '../../../simulator/settings/values.ts';
 import { removeGuestAccess } from '../../access/remove-guest.ts';
 import type { OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
-import type { Process, ProgramRun } from '../../types.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
+import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
+
+const NEW_GUEST_TIMEOUT_S = 5;
 
 type HostContext = Pick<Process, 'ctx' | 'host'>;
 
@@ -184,6 +190,30 @@ export function writeConfigFile(
 export function writeGuest(where: HostContext, kind: GuestKind, vmid: string, config: GuestConfig): void {
   const before = guestConfigFile(where.ctx.world, where.host, kind.type, vmid) ?? { snapshots: {} };
   writeConfigFile(where, kind, vmid, { ...before, config });
+}
+
+/** Removes this `lock` from a guest's settings at the end of an operation. It stays if the node cannot write. */
+export function removeLockSetting(where: HostContext, kind: GuestKind, vmid: string, reason: string): void {
+  const { world } = where.ctx;
+  if (!isWritable(world, where.host)) return;
+  const { lock, ...config } = guestConfigFile(world, where.host, kind.type, vmid)?.config ?? {};
+  if (lock === reason) writeGuest(where, kind, vmid, config);
+}
+
+/**
+ * Waits for an operation that is creating or changing a guest with this VMID, before a new guest takes it.
+ * @throws PveError after the timeout
+ */
+export function awaitVmid(
+  process: Process,
+  kind: GuestKind,
+  vmid: string,
+  verb: 'create' | 'restore',
+): Generator<Wait, void, Resume> {
+  const lock = configLock(kind, vmid, NEW_GUEST_TIMEOUT_S);
+  return awaitLock(process, lock, {
+    error: `unable to ${verb} ${kind.noun} ${vmid} - ${lockTimeoutText(lock)}`,
+  });
 }
 
 /** Removes a guest's configuration file and its permissions. */

@@ -2,22 +2,24 @@
 
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
+import { configLock, migrationLock } from '../../../simulator/guests/locks.ts';
 import { migrationRefusal } from '../../../simulator/migration/blockers.ts';
 import { cancelMigration } from '../../../simulator/migration/finish.ts';
 import { migrationOf } from '../../../simulator/migration/state.ts';
 import { startMigration } from '../../../simulator/migration/steps.ts';
-import { migrationRefusalText } from '../../../simulator/migration/texts.ts';
+import { abortedText, migrationRefusalText } from '../../../simulator/migration/texts.ts';
 import type { MigrationMode, MigrationRequest } from '../../../simulator/migration/types.ts';
 import { clockText, dateText, wallTime } from '../../../simulator/os/wall-clock.ts';
 import { addressIn } from '../../../simulator/replication/traffic.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { clusterNodes, validateNodeName } from '../../pve-cli/cluster-nodes.ts';
 import { type CommandDeclaration, enumValidator, type OptionDeclaration } from '../../pve-cli/declaration.ts';
-import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
+import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { bwlimitOption } from './bandwidth.ts';
+import { bwlimitOption, fractionalBwlimitOption } from './bandwidth.ts';
 import {
   guestWord,
   isHaManaged,
@@ -29,8 +31,6 @@ import {
 
 const POLL_MS = 100;
 const KIB = 1024;
-/** Maximum time that a migration waits for a running replication job. */
-const LOCK_MS = 10_000;
 
 type Options = Readonly<Record<string, string | undefined>>;
 
@@ -57,27 +57,30 @@ function migrationModeOf(
 }
 
 /** Ends the task with an error from the migration's preparation, which only its log names. */
-function failPreparation({ ctx, host, out }: Process, error: string): never {
+function failPreparation({ ctx, host, out }: Process, error: string, sinceMs: number): never {
   const time = wallTime(ctx.world, host, ctx.nowMs);
-  out(`${dateText(time)} ${clockText(time)} ERROR: migration aborted (duration 00:00:00): ${error}\n`);
+  out(`${dateText(time)} ${clockText(time)} ${abortedText(ctx.nowMs - sinceMs, error)}\n`);
   return fail('migration aborted');
 }
 
-/** Starts the migration, after waiting for any running replication job. */
-function* begin(process: Process, kind: GuestKind, order: MigrationRequest): ProgramRun {
-  const { ctx, host } = process;
+/** Takes the guest's migration lock and that of its configuration, and starts the migration. */
+function* begin(worker: Process, kind: GuestKind, order: MigrationRequest): ProgramRun {
+  const { ctx, host } = worker;
+  yield* holdLock(worker, migrationLock(order.vmid));
+  const sinceMs = ctx.nowMs;
+  try {
+    yield* holdLock(worker, configLock(kind, order.vmid));
+  } catch (error) {
+    if (!(error instanceof PveError)) throw error;
+    failPreparation(worker, error.message, sinceMs);
+  }
   const isContainer = kind.type === 'lxc';
   if (isContainer && order.mode === 'live')
-    failPreparation(process, 'lxc live migration is currently not implemented');
-  for (let waitedMs = 0; ; waitedMs += POLL_MS) {
-    const refusal = startMigration(ctx, host, order);
-    if (refusal === undefined) return 0;
-    const error = migrationRefusalText(host, kind, order.vmid, refusal);
-    const isWaiting = refusal.rule === 'migration.replicating';
-    if (isContainer && !isWaiting) failPreparation(process, error);
-    if (!isWaiting || waitedMs >= LOCK_MS) fail(error);
-    yield { for: 'time', ms: POLL_MS };
-  }
+    failPreparation(worker, 'lxc live migration is currently not implemented', sinceMs);
+  const refusal = startMigration(ctx, host, order);
+  if (refusal === undefined) return 0;
+  const error = migrationRefusalText(host, kind, order.vmid, refusal);
+  return isContainer ? failPreparation(worker, error, sinceMs) : fail(error);
 }
 
 /** Starts the migration and prints its log until it ends. Interrupting the command cancels the migration. */
@@ -208,7 +211,7 @@ const VM_OPTIONS: readonly OptionDeclaration[] = [
 ];
 
 const CONTAINER_OPTIONS: readonly OptionDeclaration[] = [
-  bwlimitOption,
+  fractionalBwlimitOption,
   unsimulatedOption('target-storage'),
   {
     name: 'online',

@@ -1,9 +1,12 @@
 /** `start`, `stop`, `shutdown` and `reboot` of `qm` and `pct`, executed locally or delegated to HA. */
+
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import { endTask } from '../../../simulator/tasks/tasks.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -17,11 +20,10 @@ import {
   vmidArgument,
 } from './guest-helpers.ts';
 import { detailedStatusOf } from './queries.ts';
-import { isRunning, pollUntil, shutDownLocalGuest, startLocalGuest, stopLocalGuest } from './start-stop.ts';
+import { isRunning, shutDownLocalGuest, startLocalGuest, stopLocalGuest } from './start-stop.ts';
 
 /** Default time to wait for a guest to shut down, in seconds. */
 const SHUTDOWN_TIMEOUT_S = 60;
-const LOCK_TIMEOUT_S = 10;
 
 /** The local guest that a command acts on, and the process that runs the command. */
 interface PowerRequest {
@@ -32,21 +34,35 @@ interface PowerRequest {
   readonly ignoresLock: boolean;
 }
 
+/** Aborts the guest's shutdown tasks, which releases their lock. */
+function overruleShutdowns({ process: { ctx, host, out }, kind, vmid }: PowerRequest): void {
+  const type = `${kind.task}shutdown`;
+  const tasks = (ctx.world.tasks[host] ?? [])
+    .map(({ upid }) => upid)
+    .filter((upid) => upid.includes(`:${type}:${vmid}:`));
+  for (const upid of tasks) endTask(ctx, host, upid, 'received interrupt');
+  if (tasks.length > 0) out(`overruled ${type} tasks: ${tasks.join(', ')}\n`);
+}
+
 /**
- * Runs an action as a task, after checking that the guest is not locked. A container with the `mounted` lock may
- * still start and stop.
+ * Runs an action as a task that holds the configuration's lock file, after checking that the guest is not locked. A
+ * container with the `mounted` lock may still start and stop.
  */
 function runPowerTask(
   subject: PowerRequest,
   action: string,
   run: (inTask: PowerRequest) => ProgramRun,
+  overrules = false,
 ): ProgramRun {
   const { process, kind, vmid, ignoresLock } = subject;
-  return runAsTask(process, { tool: kind.tool, type: `${kind.task}${action}`, id: vmid }, (worker) => {
+  return runAsTask(process, { tool: kind.tool, type: `${kind.task}${action}`, id: vmid }, function* (worker) {
+    const inTask = { ...subject, process: worker };
+    if (overrules) overruleShutdowns(inTask);
+    yield* holdLock(worker, configLock(kind, vmid));
     const isMounted = kind.type === 'lxc' && requireGuest(worker, kind, vmid).lock === 'mounted';
     if (ignoresLock || (isMounted && /^(?:start|stop)$/.test(action))) requireGuest(worker, kind, vmid);
     else requireUnlocked(worker, kind, vmid);
-    return run({ ...subject, process: worker });
+    return yield* run(inTask);
   });
 }
 
@@ -112,32 +128,13 @@ function start(subject: PowerRequest): ProgramRun {
   });
 }
 
-/**
- * Stops a guest. A running shutdown task holds a VM's lock, so this first waits for it, or aborts it if `overrules`
- * is set.
- */
-function* stopAfterShutdown({ process, kind, vmid }: PowerRequest, overrules: boolean): ProgramRun {
-  const { ctx, host } = process;
-  const shutdowns = () =>
-    (ctx.world.tasks[host] ?? []).filter(({ upid }) => upid.includes(`:${kind.task}shutdown:${vmid}:`));
-  for (const { upid } of overrules ? shutdowns() : []) endTask(ctx, host, upid, 'received interrupt');
-  if (kind.type === 'qemu' && shutdowns().length > 0) {
-    process.err('trying to acquire lock...\n');
-    if (!(yield* pollUntil(() => shutdowns().length === 0, LOCK_TIMEOUT_S)))
-      fail(`can't lock file '/var/lock/qemu-server/lock-${vmid}.conf' - got timeout`);
-    process.err(' OK\n');
-  }
-  return yield* stopLocalGuest(process, vmid);
-}
-
 function stop(subject: PowerRequest, { text }: Parameters): ProgramRun {
   const { process, kind, vmid } = subject;
   requireState(subject, true);
   if (isHaManaged(process, kind, vmid))
     return requestFromHa(subject, 'stop', `crm-command stop ${kind.service}:${vmid} 0`);
-  return runPowerTask(subject, 'stop', (inTask) =>
-    stopAfterShutdown(inTask, text['overrule-shutdown'] === '1'),
-  );
+  const overrules = text['overrule-shutdown'] === '1';
+  return runPowerTask(subject, 'stop', (inTask) => stopLocalGuest(inTask.process, vmid), overrules);
 }
 
 function shutdown(subject: PowerRequest, { text }: Parameters): ProgramRun {

@@ -1,13 +1,16 @@
 /** Logic shared by `qm disk rescan` and `pct rescan`. Each tool supplies its own messages. */
+
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { guestDisks } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import type { Volume } from '../../../simulator/storage/types.ts';
 import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { localVmids, requireUnlocked, writeGuest } from './guest-helpers.ts';
 
@@ -53,6 +56,7 @@ export function* rescanGuests(process: Process, { text }: Parameters, rescan: Re
     .flatMap((storage) => volumesOf(ctx.world, host, storage))
     .filter((volume) => volume.content === content);
   for (const vmid of text.vmid === undefined ? localVmids(process, kind) : [text.vmid]) {
+    yield* awaitLock(process, configLock(kind, vmid));
     const config = requireUnlocked(process, kind, vmid);
     const own = volumes.filter((volume) => volume.vmid === vmid);
     const next = update(config, own, (line) => out(`${prefix(vmid)}${line}\n`));

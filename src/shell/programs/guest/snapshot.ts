@@ -3,6 +3,7 @@
 import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, guestDisks } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { configLock, migrationLock } from '../../../simulator/guests/locks.ts';
 import {
   clearRollbackPath,
   deleteGuestSnapshot,
@@ -19,6 +20,7 @@ import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
@@ -58,6 +60,7 @@ function* lock(
   { kind, vmid }: SnapshotTarget,
   reason: string,
 ): Generator<Wait, GuestConfigFile, Resume> {
+  yield* holdLock(worker, configLock(kind, vmid));
   yield* waitForDelivery(worker.ctx, worker.host);
   const config = requireUnlocked(worker, kind, vmid);
   const before = requireConfigFile(worker, kind, vmid);
@@ -107,6 +110,8 @@ function* remove(worker: Process, subject: SnapshotTarget, { text }: Parameters)
   const { ctx, host } = worker;
   const { kind, vmid, name } = subject;
   const isForced = text.force === '1';
+  const error = 'Failed to obtain guest migration lock - replication running?';
+  if (!isForced) yield* holdLock(worker, migrationLock(vmid), { error });
   const snapshot = requireConfigFile(worker, kind, vmid).snapshots[name] ?? {};
   const volumes = attachedDisks(snapshot).map(({ volume }) => volume);
   const job = isForced ? undefined : jobWithoutSnapshot(ctx.world, host, { vmid, type: kind.type }, volumes);
@@ -129,6 +134,8 @@ function volumesWithJob({ ctx, host }: Process, { kind, vmid }: SnapshotTarget):
 function* rollBack(worker: Process, subject: SnapshotTarget, { text }: Parameters): ProgramRun {
   const { ctx, host } = worker;
   const { kind, vmid, name } = subject;
+  yield* holdLock(worker, migrationLock(vmid));
+  yield* holdLock(worker, configLock(kind, vmid));
   const file = requireConfigFile(worker, kind, vmid);
   const refusal = rollbackRefusal(ctx.world, host, file, name, volumesWithJob(worker, subject));
   if (refusal) fail(refusalText(refusal));

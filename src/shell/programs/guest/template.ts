@@ -2,12 +2,14 @@
 
 import { attachedDisks, formatDiskEntry } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import { makeBase } from '../../../simulator/storage/base-volume.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -15,6 +17,7 @@ import { guestWord, requireConfigFile, requireUnlocked, vmidArgument, writeGuest
 import { isRunning } from './start-stop.ts';
 
 function* convert(worker: Process, kind: GuestKind, vmid: string): ProgramRun {
+  yield* holdLock(worker, configLock(kind, vmid));
   yield* waitForDelivery(worker.ctx, worker.host);
   const config = requireUnlocked(worker, kind, vmid);
   // A VM is marked first, so its disks keep their names if the file cannot be written.

@@ -1,12 +1,16 @@
 /** `qm unlock` and `pct unlock`: remove the lock from a guest's configuration. */
+
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { guestWord, requireGuest, vmidArgument, writeGuest } from './guest-helpers.ts';
 
 function* unlock(process: Process, kind: GuestKind, vmid: string): ProgramRun {
+  yield* awaitLock(process, configLock(kind, vmid));
   yield* waitForDelivery(process.ctx, process.host);
   const { lock: _, ...config } = requireGuest(process, kind, vmid);
   writeGuest(process, kind, vmid, config);

@@ -1,7 +1,9 @@
 /** `pct set`, `unlock`, `destroy`. */
+
 import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { guestDisks, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
@@ -12,6 +14,7 @@ import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { awaitLock, holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -61,6 +64,7 @@ function* set(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', delete: gone = '', digest, ...settings } = text;
   yield* waitForDelivery(process.ctx, process.host);
   if (Object.keys(text).length < 2) fail('no options specified');
+  yield* awaitLock(process, configLock(CT, vmid));
   const { snapshots } = requireConfigFile(process, CT, vmid);
   requireUnchanged(process, CT, vmid, digest);
   requireWritable(process, CT, vmid);
@@ -89,8 +93,10 @@ function* runDestroyTask(
   unreferenced: readonly string[],
 ): ProgramRun {
   const { ctx, host } = worker;
+  yield* holdLock(worker, configLock(CT, vmid));
   yield* waitForDelivery(ctx, host);
   requireQuorum(worker);
+  requireUnlocked(worker, CT, vmid);
   if (isRunning(worker, vmid)) {
     worker.err(`forced to stop CT ${vmid} before destroying!\n`);
     yield* stopLocalGuest(worker, vmid);
@@ -112,7 +118,6 @@ function* runDestroyTask(
 function destroy(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', purge, force } = text;
   requireUnprotected(requireGuest(process, CT, vmid), `can't remove CT ${vmid}`);
-  requireUnlocked(process, CT, vmid);
   if (purge !== '1') requireUnreferenced(process, CT, vmid);
   if (force !== '1' && isRunning(process, vmid)) {
     fail(`unable to destroy CT ${vmid} - container is running`);

@@ -2,9 +2,12 @@
  * `pct suspend` and `resume`, which checkpoint and restore a container's processes with `lxc-checkpoint`. That fails
  * on current systems, so the container is left unchanged.
  */
+
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireGuest, requireUnlocked, vmidArgument } from '../guest/guest-helpers.ts';
@@ -17,6 +20,7 @@ function checkpoint(process: Process, vmid: string, isSuspend: boolean): Program
   if (isRunning(process, vmid) !== isSuspend) fail(`CT ${vmid} ${isSuspend ? 'not' : 'already'} running`);
   const type = isSuspend ? 'vzsuspend' : 'vzresume';
   return runAsTask(process, { tool: CT.tool, type, id: vmid }, function* (worker) {
+    if (isSuspend) yield* holdLock(worker, configLock(CT, vmid));
     if (isSuspend) requireUnlocked(worker, CT, vmid);
     yield { for: 'time', ms: ATTEMPT_MS };
     const words = `-n ${vmid} ${isSuspend ? '-s' : '-r --foreground'} -D /var/lib/vz/dump`;

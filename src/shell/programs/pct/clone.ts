@@ -1,8 +1,10 @@
 /** `pct clone`: creates a full or linked clone of a container. */
+
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { filesOfDisk } from '../../../simulator/guests/container-disk.ts';
 import { attachedDisks, formatDiskEntry, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { newMacAddress } from '../../../simulator/guests/network-card.ts';
 import { isNetworkCard } from '../../../simulator/settings/guest-options.ts';
 import { DNS_NAME } from '../../../simulator/settings/schemas.ts';
@@ -16,9 +18,10 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { writeFile } from '../../files.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { copyLimit, fractionalBwlimitOption } from '../guest/bandwidth.ts';
 import { runAsCloneTask } from '../guest/clone-task.ts';
 import {
   requireConfigFile,
@@ -30,6 +33,7 @@ import {
 } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning } from '../guest/start-stop.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { containerView } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
 import { copyMs } from './volume.ts';
@@ -122,6 +126,7 @@ function requireCopyable(process: Process, from: string, source: GuestConfig, co
 
 function* clone(process: Process, { text }: Parameters): ProgramRun {
   const { vmid: from = '', newid: vmid = '', snapname: snapshot, storage, description } = text;
+  yield* awaitLock(process, configLock(CT, from));
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   const config = requireUnlocked(process, CT, from);
@@ -133,7 +138,7 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
   const hostname = text.hostname ?? source.hostname ?? `CT${vmid}`;
   const copy = { vmid, hostname, snapshot, storage, isLinked, bwlimit: text.bwlimit };
   requireCopyable(process, from, source, copy);
-  return yield* runAsCloneTask(process, CT, from, (worker, created) =>
+  return yield* runAsCloneTask(process, CT, { from, vmid }, (worker, created) =>
     copyGuest(worker, source, copy, description, created),
   );
 }
@@ -156,11 +161,11 @@ export const cloneCommand: CommandDeclaration = {
         'Copy all disks in full. By default, cloning a template creates a linked clone, and cloning any other guest creates a full copy.',
     },
     { ...stringOption('hostname', 'Host name of the clone.'), ...DNS_NAME },
-    bwlimitOption,
+    fractionalBwlimitOption,
     poolOption,
     unsimulatedOption('target'),
     stringOption('snapname', 'Clone the container as it was at this snapshot.'),
-    stringOption('storage', 'Storage for the volumes of a full clone.'),
+    { ...storageArgument, description: 'Storage for the volumes of a full clone.' },
   ],
   description: 'Clone a container or a container template.',
   run: (process, parameters) =>

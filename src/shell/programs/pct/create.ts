@@ -1,12 +1,15 @@
 /** `pct create`: creates a container from a template. */
+
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
 import { containerFiles } from '../../../simulator/guests/container-files.ts';
 import { formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { parseVolumeRequest } from '../../../simulator/guests/vm-disks.ts';
 import { fingerprintOf } from '../../../simulator/os/network/ssh-keys.ts';
 import { shadowLine } from '../../../simulator/os/shadow.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { propertyString, REQUIRED_TEXT } from '../../../simulator/settings/schemas.ts';
 import { formatSize } from '../../../simulator/settings/values.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -18,11 +21,13 @@ import { readFile } from '../../files.ts';
 import { NotSimulated } from '../../not-simulated.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { copyLimit, fractionalBwlimitOption } from '../guest/bandwidth.ts';
 import {
+  awaitVmid,
   removeGuestConfig,
   requireFreeVmid,
   requireQuorum,
@@ -31,6 +36,7 @@ import {
 } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { startLocalGuest } from '../guest/start-stop.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { allocateMounts, freeAllocatedVolumes, makeMountDirectories } from './mounts.ts';
 import { newContainerDisk } from './new-disk.ts';
 import { containerOptions, normaliseSettings } from './settings.ts';
@@ -179,6 +185,7 @@ function* runCreateTask(worker: Process, vmid: string, template: string, given: 
     ...(keyFile === undefined ? {} : { keys: keysIn(worker, keyFile) }),
   };
   const archive = templatePath(worker, vmid, template);
+  yield* holdLock(worker, configLock(CT, vmid));
   try {
     yield* buildContainer(worker, { vmid, archive, config, disk: rootDisk(given), bwlimit, ...secret });
   } catch (error) {
@@ -194,6 +201,7 @@ function* create(process: Process, { text }: Parameters): ProgramRun {
   const given = Object.fromEntries(Object.entries(all).filter(([key]) => !unused.includes(key)));
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
+  yield* awaitVmid(process, CT, vmid, 'create');
   requireFreeVmid(process, CT, vmid);
   for (const key of unused) process.err(`ignoring '${key}', cannot create/restore with unused volume\n`);
   return yield* runAsTask(process, { tool: CT.tool, type: 'vzcreate', id: vmid }, (worker) =>
@@ -209,7 +217,7 @@ function templates({ ctx, host }: Pick<Process, 'ctx' | 'host'>): string[] {
 
 const CREATE_ONLY_OPTIONS: readonly OptionDeclaration[] = [
   { name: 'password', type: 'string', description: 'Password for root in the container.' },
-  bwlimitOption,
+  fractionalBwlimitOption,
   ignoredOption('ignore-unpack-errors', 'Continue after errors while extracting the archive.'),
   ...['force', 'ha-managed', 'restore', 'unique'].map((name) => unsimulatedOption(name)),
   poolOption,
@@ -220,12 +228,12 @@ const CREATE_ONLY_OPTIONS: readonly OptionDeclaration[] = [
   },
   { name: 'start', type: 'boolean', description: 'Start the container after creating it.' },
   {
-    name: 'storage',
-    type: 'string',
+    ...storageArgument,
     description: 'Storage for the root disk, unless --rootfs names one. Default: local.',
   },
   {
     ...ignoredOption('unused[n]', 'Volume that belongs to the container but is not mounted.', 'string'),
+    ...propertyString({ volume: REQUIRED_TEXT }, 'volume'),
     highestNumber: 255,
   },
 ];

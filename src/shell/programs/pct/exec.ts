@@ -1,11 +1,13 @@
 /** `pct enter`, `exec`, `push`, `pull` and `fstrim`: commands that act inside a container. */
 
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { bytesText } from '../../../simulator/os/format.ts';
 import { changeMode, type PathContext, readFile, writeFile } from '../../files.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { strerror } from '../../strerror.ts';
@@ -87,7 +89,8 @@ function transfer(process: Process, { text }: Parameters, isPush: boolean): Prog
   ];
   const [from, to] = isPush ? [outside, inside] : [inside, outside];
   const task = { tool: CT.tool, type: isPush ? 'push_file' : 'pull_file', id: vmid };
-  return runAsTask(process, task, function* () {
+  return runAsTask(process, task, function* (worker) {
+    yield* holdLock(worker, configLock(CT, vmid));
     yield { for: 'time', ms: 10 };
     return copy({ from, path: file, to, target, perms });
   });

@@ -1,12 +1,15 @@
 /** `pct mount` and `unmount`: mount a container's file systems on its host. */
+
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { bind, unbind } from '../../../simulator/os/files/binds.ts';
 import type { BindMount } from '../../../simulator/os/types.ts';
 import { optionProperties } from '../../../simulator/settings/guest-options.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireGuest, requireUnlocked, vmidArgument, writeGuest } from '../guest/guest-helpers.ts';
 import { openContainer } from './mounts.ts';
@@ -27,6 +30,7 @@ function bindMountsOf(process: Process, vmid: string, config: GuestConfig): read
 
 function* mount(process: Process, vmid: string): ProgramRun {
   const { ctx, host } = process;
+  yield* awaitLock(process, configLock(CT, vmid));
   yield* waitForDelivery(ctx, host);
   const config = requireUnlocked(process, CT, vmid);
   const bindMounts = bindMountsOf(process, vmid, config);
@@ -38,6 +42,7 @@ function* mount(process: Process, vmid: string): ProgramRun {
 
 function* unmount(process: Process, vmid: string): ProgramRun {
   const { ctx, host } = process;
+  yield* awaitLock(process, configLock(CT, vmid));
   yield* waitForDelivery(ctx, host);
   const { lock, ...config } = requireGuest(process, CT, vmid);
   for (const { at } of bindMountsOf(process, vmid, config).toReversed()) unbind(ctx, host, at);

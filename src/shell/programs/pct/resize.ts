@@ -1,7 +1,10 @@
 /** `pct resize`: grows a container's disk and its file system. */
+
 import { imageTreeOn } from '../../../simulator/guests/container-disk.ts';
 import { formatDiskEntry, guestDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
+import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
 import { formatSize, parseSize } from '../../../simulator/settings/values.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -11,6 +14,7 @@ import { waitForDelivery } from '../../cluster-wait.ts';
 import { mountedImage } from '../../loop-devices.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { fsckForcedText, grownFileSystemText } from '../block/ext4-text.ts';
@@ -77,6 +81,7 @@ function resize(process: Process, { text }: Parameters): ProgramRun {
   const found = unwrap(findVolume(ctx.world, host, volume));
   const bytes = newSize(size, found.sizeBytes);
   return runAsTask(process, { tool: CT.tool, type: 'resize', id: vmid }, function* (worker) {
+    yield* holdLock(worker, configLock(CT, vmid));
     yield* waitForDelivery(ctx, host);
     const now = requireUnlocked(worker, CT, vmid);
     const grown = { ...options, size: formatSize(unwrap(resizeVolume(ctx, host, found, bytes))) };
@@ -94,12 +99,14 @@ export const resizeCommand: CommandDeclaration = {
     {
       name: 'disk',
       type: 'string',
+      choices: deviceKeys('lxc', 'disk'),
       candidates: () => ['rootfs'],
       description: 'Disk to enlarge: rootfs or a mount point such as mp0.',
     },
     {
       name: 'size',
       type: 'string',
+      pattern: /^\+?\d+(?:\.\d+)?[KMGT]?$/,
       description: 'New size, such as 12G, or the amount to add, such as +4G.',
     },
   ],

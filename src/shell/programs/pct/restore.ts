@@ -1,14 +1,18 @@
 /** `pct restore`: restores a container from a backup. */
+
 import type { SavedVolume } from '../../../simulator/guests/backup.ts';
 import { archiveBytes } from '../../../simulator/guests/container-disk.ts';
 import { formatDiskEntry, guestDisks, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
+import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { formatSize } from '../../../simulator/settings/values.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter, PveError } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { ignoredOption, unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
@@ -19,8 +23,9 @@ import {
   openArchive,
   restoredSettings,
 } from '../backup/archive.ts';
-import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { copyLimit, fractionalBwlimitOption } from '../guest/bandwidth.ts';
 import {
+  awaitVmid,
   removeGuestConfig,
   requireConfigFile,
   requireGuest,
@@ -29,6 +34,7 @@ import {
   requireUnprotected,
   vmidArgument,
   writeConfigFile,
+  writeGuest,
 } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
@@ -70,7 +76,7 @@ function oldVolumes(worker: Process, vmid: string): ReadonlySet<VolumeId> {
 function abandon(worker: Process, vmid: string, made: readonly VolumeId[], old: ReadonlySet<VolumeId>): void {
   if (worker.ctx.world.os[worker.host]?.boot !== 'up') return;
   freeAllocatedVolumes(worker, [...made, ...old]);
-  if (old.size > 0) removeGuestConfig(worker, CT, vmid);
+  if (isWritable(worker.ctx.world, worker.host)) removeGuestConfig(worker, CT, vmid);
 }
 
 function* restoreContents(
@@ -127,13 +133,19 @@ function* restore(process: Process, parameters: Parameters): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
   requireQuorum(process);
   const archive = openArchive(process, CT, name);
+  yield* awaitVmid(process, CT, vmid, 'restore');
   const isOverwrite = checkOverwrite(process, CT, vmid, force === '1');
   if (isOverwrite) requireUnprotected(requireGuest(process, CT, vmid), `unable to restore CT ${vmid}`);
   if (!requireStorage(process, storage).content.includes('rootdir'))
     failParameter('storage', `storage '${storage}' does not support container directories`);
   return yield* runAsTask(process, { tool: CT.tool, type: 'vzrestore', id: vmid }, function* (worker) {
     try {
+      yield* holdLock(worker, configLock(CT, vmid));
       const old = isOverwrite ? oldVolumes(worker, vmid) : new Set<VolumeId>();
+      writeGuest(worker, CT, vmid, {
+        ...(isOverwrite ? requireGuest(worker, CT, vmid) : {}),
+        lock: 'create',
+      });
       worker.out(`recovering backed-up configuration from '${name}'\n`);
       yield* restoreContents(worker, archive, parameters, old);
     } catch (error) {
@@ -161,7 +173,7 @@ export const restoreCommand: CommandDeclaration = {
   options: containerOptions('create', [
     { ...unsimulatedOption('mp[n]'), highestNumber: 255 },
     ...UNSIMULATED_OPTIONS.map((name) => unsimulatedOption(name)),
-    bwlimitOption,
+    fractionalBwlimitOption,
     ignoredOption('ignore-unpack-errors', 'Continue after errors while extracting the archive.'),
     { name: 'force', type: 'boolean', description: 'Overwrite an existing container that has the same ID.' },
     poolOption,

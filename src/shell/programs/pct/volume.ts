@@ -1,25 +1,31 @@
 /** `pct move-volume` and `fsck`, which act on a single container volume. */
+
 import type { GuestConfig } from '../../../simulator/guests/config-text.ts';
 import { archiveBytes, filesOfDisk, imageTreeOn } from '../../../simulator/guests/container-disk.ts';
 import { formatDiskEntry, type GuestDisk, guestDisks } from '../../../simulator/guests/disks.ts';
 import { CT } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
+import { deviceKeys } from '../../../simulator/settings/guest-options.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
+import { SSH_BYTES_PER_SECOND } from '../../../simulator/storage/transfer.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { fsckCleanText, fsckForcedText } from '../block/ext4-text.ts';
-import { bwlimitOption, copyLimit } from '../guest/bandwidth.ts';
+import { copyLimit, fractionalBwlimitOption } from '../guest/bandwidth.ts';
 import {
+  removeLockSetting,
   requireConfigFile,
   requireGuest,
   requireUnlocked,
@@ -27,6 +33,7 @@ import {
   writeGuest,
 } from '../guest/guest-helpers.ts';
 import { isRunning } from '../guest/start-stop.ts';
+import { storageArgument } from '../pvesm/arguments.ts';
 import { newContainerDisk } from './new-disk.ts';
 
 /** `rsync` takes about this long for the files of a small system. */
@@ -34,7 +41,8 @@ const COPY_MS = 6000;
 
 /** Time to copy a volume's files, given a bandwidth limit in bytes per second. */
 export function copyMs({ ctx, host }: Process, volume: VolumeId, limit: number): number {
-  return Math.max(COPY_MS, Math.ceil((archiveBytes(filesOfDisk(ctx.world, host, volume)) / limit) * 1000));
+  const bytes = archiveBytes(filesOfDisk(ctx.world, host, volume));
+  return Math.max(COPY_MS, Math.ceil((bytes / Math.min(limit, SSH_BYTES_PER_SECOND)) * 1000));
 }
 
 function diskNamed(config: GuestConfig, key: string): GuestDisk {
@@ -67,26 +75,25 @@ function* move(
   const config = requireUnlocked(worker, CT, vmid);
   const { volume, options } = diskNamed(config, key);
   writeGuest(worker, CT, vmid, { ...config, lock: 'disk' });
-  yield { for: 'time', ms: copyMs(worker, volume, limit) };
-  let copy: VolumeId;
   try {
-    copy = copyOf(worker, vmid, volume, storage);
-  } catch (error) {
-    writeGuest(worker, CT, vmid, config);
-    throw error;
+    yield { for: 'time', ms: copyMs(worker, volume, limit) };
+    const copy = copyOf(worker, vmid, volume, storage);
+    const moved = { ...config, [key]: formatDiskEntry({ volume: copy, options }) };
+    const isGone = isDeleted && freeVolume(ctx, host, volume).ok;
+    writeGuest(worker, CT, vmid, isGone ? moved : withUnused(moved, volume).config);
+    return 0;
+  } finally {
+    removeLockSetting(worker, CT, vmid, 'disk');
   }
-  const moved = { ...config, [key]: formatDiskEntry({ volume: copy, options }) };
-  const isGone = isDeleted && freeVolume(ctx, host, volume).ok;
-  writeGuest(worker, CT, vmid, isGone ? moved : withUnused(moved, volume).config);
-  return 0;
 }
 
-function moveVolume(process: Process, { text }: Parameters): ProgramRun {
+function* moveVolume(process: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', volume: key = '', storage = '', delete: isDeleted } = text;
   if (text['target-vmid'] !== undefined) fail('pct move-volume to another container: not simulated yet');
   if (storage === '') {
     failParameter('storage', "both 'storage' and 'target-vmid' missing, either needs to be set");
   }
+  yield* awaitLock(process, configLock(CT, vmid));
   const { volume } = diskNamed(requireUnlocked(process, CT, vmid), key);
   if (isRunning(process, vmid)) fail('cannot move volumes of a running container');
   if (key.startsWith('unused')) {
@@ -95,7 +102,7 @@ function moveVolume(process: Process, { text }: Parameters): ProgramRun {
   if (isDeleted === '1' && isInSnapshot(requireConfigFile(process, CT, vmid), volume)) {
     fail("you can't move a volume with snapshots and delete the source");
   }
-  return runAsTask(process, { tool: CT.tool, type: 'move_volume', id: vmid }, (worker) =>
+  return yield* runAsTask(process, { tool: CT.tool, type: 'move_volume', id: vmid }, (worker) =>
     move(
       worker,
       vmid,
@@ -128,6 +135,9 @@ function check(process: Process, { text: { vmid = '', device = 'rootfs', force }
 
 const stringOption = (name: string, description: string) => ({ name, type: 'string', description }) as const;
 
+const DISKS = deviceKeys('lxc', 'disk');
+const VOLUMES = [...DISKS, ...deviceKeys('lxc', 'unused')];
+
 export const volumeCommands: readonly CommandDeclaration[] = [
   {
     words: ['move-volume'],
@@ -136,14 +146,15 @@ export const volumeCommands: readonly CommandDeclaration[] = [
       vmidArgument(CT),
       {
         ...stringOption('volume', 'Volume to move: rootfs or a mount point such as mp0.'),
+        choices: VOLUMES,
         candidates: () => ['rootfs'],
       },
-      { ...stringOption('storage', 'Storage to move the volume to.'), isOptional: true },
-      { ...stringOption('target-vmid', 'Not simulated yet.'), isOptional: true },
-      { ...stringOption('target-volume', 'Not simulated yet.'), isOptional: true },
+      { ...storageArgument, description: 'Storage to move the volume to.', isOptional: true },
+      { ...vmidArgument(CT), name: 'target-vmid', description: 'Not simulated yet.', isOptional: true },
+      { ...stringOption('target-volume', 'Not simulated yet.'), choices: VOLUMES, isOptional: true },
     ],
     options: [
-      bwlimitOption,
+      fractionalBwlimitOption,
       {
         name: 'delete',
         type: 'boolean',
@@ -160,7 +171,10 @@ export const volumeCommands: readonly CommandDeclaration[] = [
     implementedBy: 'PVE::CLI::pct',
     arguments: [vmidArgument(CT)],
     options: [
-      stringOption('device', 'Volume to check: rootfs (the default) or a mount point such as mp0.'),
+      {
+        ...stringOption('device', 'Volume to check: rootfs (the default) or a mount point such as mp0.'),
+        choices: DISKS,
+      },
       { name: 'force', type: 'boolean', description: 'Check the file system even if it is marked as clean.' },
     ],
     description: 'Check the file system of a stopped container.',

@@ -1,7 +1,9 @@
 /** `pvenode startall`, `stopall` and `migrateall`: bulk tasks that run one subtask per guest. */
+
 import { CT, VM } from '../../../simulator/guests/kinds.ts';
-import { BACKUP_BUSY_MESSAGE, isBackupRunning, removeBackupLocks } from '../../../simulator/guests/locks.ts';
+import { BACKUP_BUSY_MESSAGE, BACKUP_LOCK, removeBackupLocks } from '../../../simulator/guests/locks.ts';
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
+import { isHeld } from '../../../simulator/os/locks.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
@@ -57,7 +59,8 @@ function* startAll(worker: Process, { text }: Parameters): ProgramRun {
     while (!isWritable(ctx.world, host)) yield { for: 'time', ms: SECOND_MS };
     out('got quorum\n');
   }
-  const warnings = isBackupRunning(ctx.world, host) ? [BACKUP_BUSY_MESSAGE] : removeBackupLocks(ctx, host);
+  const isBackingUp = isHeld(ctx.world, host, BACKUP_LOCK.name);
+  const warnings = isBackingUp ? [BACKUP_BUSY_MESSAGE] : removeBackupLocks(ctx, host);
   for (const warning of warnings) out(`${warning}\n`);
   for (const guest of guestsInStartupOrder(worker, text.vms)) {
     if (text.force !== '1' && !isOn(guest.config.onboot)) continue;

@@ -1,6 +1,7 @@
 /** `pvesr run`, `schedule-now` and the internal commands that nodes call on each other. */
 
 import { findGuest } from '../../../simulator/guests/config.ts';
+import { migrationLock } from '../../../simulator/guests/locks.ts';
 import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { localJobs, nextJob } from '../../../simulator/replication/due.ts';
 import { findJob } from '../../../simulator/replication/jobs.ts';
@@ -11,14 +12,15 @@ import { saveState, stateOf } from '../../../simulator/replication/state.ts';
 import type { ReplicationJob } from '../../../simulator/replication/types.ts';
 import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { ignoredOption } from '../../pve-cli/unsimulated.ts';
 import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { jobArgument } from './arguments.ts';
+import { guestOption, jobArgument } from './arguments.ts';
 
 const POLL_MS = 100;
 /** Maximum wait for a guest's migration lock. */
-const LOCK_MS = 2000;
+const LOCK_TIMEOUT_S = 2;
 
 /** Runs a job to completion and, if verbose, prints its log. */
 function* runAndWait(
@@ -29,11 +31,8 @@ function* runAndWait(
 ): ProgramRun {
   const { ctx, host, out } = process;
   const options = iterationS === undefined ? {} : { iterationS };
-  for (let waitedMs = 0; startRun(ctx, host, job, options) === 'locked'; waitedMs += POLL_MS) {
-    const lock = `/var/lock/pve-manager/pve-migrate-${job.guest}`;
-    if (waitedMs >= LOCK_MS) fail(`can't lock file '${lock}' - got timeout`);
-    yield { for: 'time', ms: POLL_MS };
-  }
+  yield* awaitLock(process, migrationLock(job.guest, LOCK_TIMEOUT_S));
+  startRun(ctx, host, job, options);
   const pid = runOf(ctx.world, host, job.id)?.pid;
   let shown = 0;
   for (;;) {
@@ -103,7 +102,7 @@ function internal(
 }
 
 const ofVolumes: CommandDeclaration['arguments'] = [
-  { name: 'id', type: 'string', description: 'ID of the replication job, such as 100-0.' },
+  jobArgument,
   {
     name: 'extra-args',
     type: 'string',
@@ -149,7 +148,7 @@ export const runCommands: readonly CommandDeclaration[] = [
   },
   internal('set-state', 'Store the replication state of a migrated guest.', {
     arguments: [
-      { name: 'vmid', type: 'integer', description: 'VMID of the replicated guest.' },
+      { ...guestOption, name: 'vmid', description: 'VMID of the replicated guest.' },
       { name: 'state', type: 'string', description: "State of the guest's replication jobs, as JSON." },
     ],
     options: [],

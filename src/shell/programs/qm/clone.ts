@@ -26,7 +26,7 @@ import { runAsCloneTask } from '../guest/clone-task.ts';
 import { requireFreeVmid, requireQuorum, requireUnlocked } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning } from '../guest/start-stop.ts';
-import { requireStorage } from '../pvesm/arguments.ts';
+import { requireStorage, storageArgument } from '../pvesm/arguments.ts';
 import { copyToNewVolume } from './copy-disk.ts';
 import { vmidArgument, writeVm } from './vm-helpers.ts';
 
@@ -130,7 +130,7 @@ function* clone(process: Process, { text }: Parameters): ProgramRun {
     ...(name === undefined ? {} : { name }),
     ...(description === undefined ? {} : { description: `${description}\n` }),
   };
-  return yield* runAsCloneTask(process, VM, from, (worker, created) =>
+  return yield* runAsCloneTask(process, VM, copy, (worker, created) =>
     copyGuest(worker, source, copy, notes, created),
   );
 }
@@ -157,7 +157,7 @@ export const cloneCommand: CommandDeclaration = {
     { ...stringOption('name', 'Name of the clone.'), ...DNS_NAME },
     poolOption,
     unsimulatedOption('snapname'),
-    stringOption('storage', 'Storage for the disks of a full clone.'),
+    { ...storageArgument, description: 'Storage for the disks of a full clone.' },
     unsimulatedOption('target'),
   ],
   description: 'Clone a VM or a VM template.',

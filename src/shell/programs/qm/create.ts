@@ -2,14 +2,16 @@
 
 import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { completeVm } from '../../../simulator/guests/new-vm.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, PveError } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { requireFreeVmid } from '../guest/guest-helpers.ts';
+import { awaitVmid, requireFreeVmid } from '../guest/guest-helpers.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { startLocalGuest } from '../guest/start-stop.ts';
 import { storageArgument } from '../pvesm/arguments.ts';
@@ -32,6 +34,7 @@ function* make(
   settings: GuestConfig,
 ): ProgramRun {
   const { ctx, host } = worker;
+  yield* holdLock(worker, configLock(VM, vmid));
   try {
     const config = makeDisks(worker, { vmid, settings, ...(storage === undefined ? {} : { storage }) });
     writeVm(ctx, host, vmid, completeVm(ctx, host, config));
@@ -61,6 +64,7 @@ function* create(process: Process, { text }: Parameters): ProgramRun {
   };
   checkDisks(process, { ...createOptions, settings });
   const complete = completeCards(process, settings);
+  yield* awaitVmid(process, VM, vmid, 'create');
   requireFreeVmid(process, VM, vmid);
   return yield* runAsTask(process, { tool: 'qm', type: 'qmcreate', id: vmid }, (worker) =>
     make(worker, createOptions, complete),

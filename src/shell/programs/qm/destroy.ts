@@ -1,7 +1,9 @@
 /** `qm destroy`: deletes a VM and its volumes. */
+
 import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { isOwnVolume } from '../../../simulator/guests/vm-changes.ts';
 import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import { storagesOf } from '../../../simulator/storage/config.ts';
@@ -12,8 +14,8 @@ import { volumesOf } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
-import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
   removeGuestConfig,
@@ -78,9 +80,11 @@ function* destroy(process: Process, parameters: Parameters): ProgramRun {
   const { vmid = '', purge: purged } = parameters.text;
   yield* waitForDelivery(process.ctx, process.host);
   requireDestroyable(process, vmid, purged === '1');
-  return yield* runAsTask(process, { tool: 'qm', type: 'qmdestroy', id: vmid }, (worker) =>
-    syncProgram(() => remove(worker, parameters)),
-  );
+  return yield* runAsTask(process, { tool: 'qm', type: 'qmdestroy', id: vmid }, function* (worker) {
+    yield* holdLock(worker, configLock(VM, vmid));
+    requireDestroyable(worker, vmid, purged === '1');
+    return remove(worker, parameters);
+  });
 }
 
 export const destroyCommand: CommandDeclaration = {

@@ -1,13 +1,18 @@
 /** `qm disk import`: copies a disk image from a file into a new volume of a VM. */
+
+import type { GuestConfig } from '../../../simulator/guests/config.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { byteLength } from '../../../simulator/os/files/content.ts';
+import { freeVolume } from '../../../simulator/storage/allocate.ts';
 import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { findGuestDisk } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import { readFile } from '../../files.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireUnlocked } from '../guest/guest-helpers.ts';
 import { requireStorage } from '../pvesm/arguments.ts';
@@ -41,7 +46,14 @@ export function* importDisk(process: Process, { text }: Parameters): ProgramRun 
     fill: (copy) => writeImage(process, copy, image.value),
     bytesFor: () => sizeBytes,
   });
-  const config = requireUnlocked(process, VM, vmid);
+  let config: GuestConfig;
+  try {
+    yield* awaitLock(process, configLock(VM, vmid));
+    config = requireUnlocked(process, VM, vmid);
+  } catch (error) {
+    freeVolume(ctx, host, volume);
+    throw error;
+  }
   if (target !== undefined) {
     changeVm(process, { vmid, settings: { [target]: volume }, gone: [], freesVolumes: false });
     process.out(`${target}: successfully imported disk '${requireUnlocked(process, VM, vmid)[target]}'\n`);

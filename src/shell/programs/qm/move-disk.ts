@@ -1,7 +1,9 @@
 /** `qm disk move`: copies a VM's disk to another storage and switches the VM to the copy. */
+
 import { formatDiskEntry, type GuestDisk, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { isInSnapshot } from '../../../simulator/guests/snapshots.ts';
 import { withUnused } from '../../../simulator/guests/vm-changes.ts';
 import { beginWriting, endWriting } from '../../../simulator/guests/written-data.ts';
@@ -13,6 +15,7 @@ import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail, failParameter, prefixError } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
@@ -66,6 +69,7 @@ function switchDisk(
 function* move(worker: Process, wanted: Move): ProgramRun {
   const { ctx, host } = worker;
   const { vmid, key, storage } = wanted;
+  yield* holdLock(worker, configLock(VM, vmid));
   const disk = requireMovableDisk(worker, wanted);
   if (isInSnapshot(requireConfigFile(worker, VM, vmid), disk.volume))
     worker.err('moving disk with snapshots, snapshots will not be moved!\n');

@@ -1,6 +1,8 @@
 /** `qm disk resize`: grows a VM's disk. */
+
 import { formatDiskEntry, parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { formatSize, parseSize } from '../../../simulator/settings/values.ts';
 import { resizeVolume } from '../../../simulator/storage/allocate.ts';
 import { storageRefusalText } from '../../../simulator/storage/texts.ts';
@@ -8,6 +10,7 @@ import { findVolume } from '../../../simulator/storage/volumes.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { Parameters } from '../../pve-cli/declaration.ts';
 import { fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireUnlocked } from '../guest/guest-helpers.ts';
@@ -18,6 +21,7 @@ import { requireVm, writeVm } from './vm-helpers.ts';
 function* resize(worker: Process, { text }: Parameters): ProgramRun {
   const { vmid = '', disk: key = '', size = '', skiplock } = text;
   const { ctx, host } = worker;
+  yield* holdLock(worker, configLock(VM, vmid));
   yield* waitForDelivery(ctx, host);
   const config = skiplock === '1' ? requireVm(worker, vmid) : requireUnlocked(worker, VM, vmid);
   const disk = parseDiskEntry(key, config[key] ?? fail(`disk '${key}' does not exist`));

@@ -2,50 +2,43 @@
 
 import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
-import type { CommandDeclaration, OptionDeclaration } from '../../pve-cli/declaration.ts';
+import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
+import { holdLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
-import { syncProgram } from '../../sync-program.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import { requireUnlocked } from '../guest/guest-helpers.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { requireVm, vmidArgument } from './vm-helpers.ts';
 
-/** Throws a `PveError` if the VM is not running. */
-function requireRunning(process: Process, vmid: string): void {
+type Change = (worker: Process, vmid: string) => void;
+
+const reset: Change = ({ ctx, host }, vmid) => resetGuest(ctx, host, vmid);
+
+/** Returns the change of `qm suspend` or `resume`. The QEMU process keeps running. */
+function pause(isPaused: boolean): Change {
+  return ({ ctx, host }, vmid) => setPaused(ctx, host, vmid, isPaused);
+}
+
+function run(process: Process, word: string, { text }: Parameters, change: Change): ProgramRun {
+  const { vmid = '', skiplock } = text;
+  requireVm(process, vmid);
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);
-}
-
-function reset(process: Process, vmid: string): ProgramRun {
-  requireRunning(process, vmid);
-  return runAsTask(process, { tool: 'qm', type: 'qmreset', id: vmid }, ({ ctx, host }) =>
-    syncProgram(() => {
-      resetGuest(ctx, host, vmid);
-      return 0;
-    }),
-  );
-}
-
-/** Returns the handler for `qm suspend` or `resume`. The QEMU process keeps running. */
-function pause(isPaused: boolean): (process: Process, vmid: string) => ProgramRun {
-  const type = isPaused ? 'qmsuspend' : 'qmresume';
-  return (process, vmid) => {
-    requireRunning(process, vmid);
-    return runAsTask(process, { tool: 'qm', type, id: vmid }, ({ ctx, host }) =>
-      syncProgram(() => {
-        setPaused(ctx, host, vmid, isPaused);
-        return 0;
-      }),
-    );
-  };
+  return runAsTask(process, { tool: 'qm', type: `qm${word}`, id: vmid }, function* (worker) {
+    yield* holdLock(worker, configLock(VM, vmid));
+    if (skiplock !== '1') requireUnlocked(worker, VM, vmid);
+    change(worker, vmid);
+    return 0;
+  });
 }
 
 function command(
   word: string,
   description: string,
-  run: (process: Process, vmid: string) => ProgramRun,
+  change: Change,
   options: readonly OptionDeclaration[] = [],
 ): CommandDeclaration {
   return {
@@ -57,12 +50,7 @@ function command(
       ...options,
     ],
     description,
-    run: (process, { text: { vmid = '', skiplock } }) =>
-      catchPveError(process, () => {
-        if (skiplock === '1') requireVm(process, vmid);
-        else requireUnlocked(process, VM, vmid);
-        return run(process, vmid);
-      }),
+    run: (process, parameters) => catchPveError(process, () => run(process, word, parameters, change)),
   };
 }
 

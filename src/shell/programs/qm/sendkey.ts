@@ -1,9 +1,12 @@
 /** `qm sendkey`: sends key presses to a VM. */
+
+import { VM } from '../../../simulator/guests/kinds.ts';
 import { resetGuest } from '../../../simulator/guests/lifecycle.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
-import { syncProgram } from '../../sync-program.ts';
-import type { Process } from '../../types.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
+import type { Process, ProgramRun } from '../../types.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { requireVm, vmidArgument } from './vm-helpers.ts';
 
@@ -17,8 +20,9 @@ const PLAIN = /^(?:[a-z\d]|f(?:[1-9]|1[0-2])|kp_\w+|0x[\da-f]+)$/;
 /** The key combination on which systemd reboots the guest. */
 const RESTART = /^ctrl-alt-delete$/;
 
-function sendKey(process: Process, vmid: string, keys: string): number {
+function* sendKey(process: Process, vmid: string, keys: string): ProgramRun {
   const { ctx, host } = process;
+  yield* awaitLock(process, configLock(VM, vmid));
   requireVm(process, vmid);
   if (!isRunning(process, vmid)) fail(`VM ${vmid} not running`);
   const unknown = keys.split('-').find((key) => !NAMES.has(key) && !PLAIN.test(key));
@@ -38,5 +42,5 @@ export const sendkeyCommand: CommandDeclaration = {
   options: [{ name: 'skiplock', type: 'boolean', description: 'Run the command even if the VM is locked.' }],
   description: 'Send a key press to a VM.',
   run: (process, { text: { vmid = '', key = '' } }) =>
-    catchPveError(process, () => syncProgram(() => sendKey(process, vmid, key))),
+    catchPveError(process, () => sendKey(process, vmid, key)),
 };

@@ -6,6 +6,7 @@ import { GENERATING_ISO_MESSAGE, regenerateCloudInit } from '../../../simulator/
 import type { GuestConfig, GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { parseDiskEntry } from '../../../simulator/guests/disks.ts';
 import { VM } from '../../../simulator/guests/kinds.ts';
+import { configLock } from '../../../simulator/guests/locks.ts';
 import { bootOrder, DRIVE_NAMES, writeBootOrder } from '../../../simulator/guests/vm-boot.ts';
 import { applyPending, type VmChange, withPending } from '../../../simulator/guests/vm-changes.ts';
 import { readProperties } from '../../../simulator/settings/property-string.ts';
@@ -13,6 +14,7 @@ import { splitList } from '../../../simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail, failParameter } from '../../pve-cli/errors.ts';
+import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import type { Process, ProgramRun } from '../../types.ts';
 import {
@@ -144,6 +146,7 @@ export function* setVm(process: Process, text: GuestConfig): ProgramRun {
   };
   rejectSetAndDelete(change);
   checkDisks(process, change);
+  yield* awaitLock(process, configLock(VM, vmid));
   requireUnchanged(process, VM, vmid, digest);
   if (skiplock !== '1') requireUnlocked(process, VM, vmid);
   const words = Object.keys(options)

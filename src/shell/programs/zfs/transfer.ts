@@ -1,6 +1,6 @@
 /** The time that `zfs send` and `zfs receive` take, and the locks that they hold meanwhile. */
 import { byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
-import { holdsLock, releaseLocks, shareLocks } from '../../../simulator/os/locks.ts';
+import { addLocks, holdsLock, releaseLocks } from '../../../simulator/os/locks.ts';
 import { allocatePid } from '../../../simulator/os/units.ts';
 import {
   nextTick,
@@ -72,7 +72,7 @@ export function beginTransfer(call: Invocation, locks: readonly string[], isTagg
   const os = world.os[call.host];
   const pid = os ? allocatePid(os) : 0;
   const command = ['zfs', ...call.process.args].join(' ');
-  shareLocks(world, call.host, { pid, command, ...(isTagged ? { tag: sendHoldTag(pid) } : {}) }, locks);
+  addLocks(world, call.host, { pid, command, ...(isTagged ? { tag: sendHoldTag(pid) } : {}) }, locks);
   return { pid, locks };
 }
 

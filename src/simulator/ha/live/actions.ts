@@ -3,22 +3,42 @@
  * until it ends.
  */
 
-import { findGuest } from '../../guests/config.ts';
+import { findGuest, guestConfig } from '../../guests/config.ts';
+import { guestKindOf } from '../../guests/kinds.ts';
 import { runningGuest, shutDownGuest, stopGuest } from '../../guests/lifecycle.ts';
-import { startUnlockedGuest } from '../../guests/locks.ts';
+import { configLock, migrationLock, startUnlockedGuest } from '../../guests/locks.ts';
 import { guestRefusalText, startWarnings } from '../../guests/texts.ts';
 import type { Context } from '../../kernel/types.ts';
 import { migrationOf } from '../../migration/state.ts';
 import { startMigration } from '../../migration/steps.ts';
-import { migrationRefusalText } from '../../migration/texts.ts';
+import { abortedText, migrationRefusalText } from '../../migration/texts.ts';
 import type { Migration, MigrationMode } from '../../migration/types.ts';
-import { isReplicating } from '../../replication/run.ts';
-import { logTask } from '../../tasks/tasks.ts';
+import { holdsLock, type LockAnswer, lockTimeoutText, releaseLocks } from '../../os/locks.ts';
+import { clockText, dateText, wallTime } from '../../os/wall-clock.ts';
+import { logTask, requestTaskLock, workerPid } from '../../tasks/tasks.ts';
+import type { Upid } from '../../tasks/types.ts';
 import type { ActionProgress } from '../environment.ts';
 import type { MoveKind } from '../types.ts';
-import { beginGuestTask, currentTask, endGuestTask } from './guest-tasks.ts';
+import { beginGuestTask, currentTask, endGuestTask, isTaskFor } from './guest-tasks.ts';
 import type { ServiceGuest } from './service-guests.ts';
 import type { HaWorld } from './types.ts';
+
+/** The time that a guest has for its shutdown unless the request names another. Then it is stopped. */
+const SHUTDOWN_TIMEOUT_S = 60;
+
+/** The action's progress if its task has not got the lock: `busy` while it waits, and `failed` after the timeout. */
+function withoutLock<W extends HaWorld>(
+  ctx: Context<W>,
+  host: string,
+  service: ServiceGuest,
+  answer: LockAnswer,
+  error: string,
+): ActionProgress | undefined {
+  if (answer === 'blocked' || answer === 'waiting') return 'busy';
+  if (answer !== 'timeout') return undefined;
+  endGuestTask(ctx, host, service, error);
+  return 'failed';
+}
 
 /** Starts a guest, or polls a start in progress. */
 export function startService<W extends HaWorld>(
@@ -30,6 +50,15 @@ export function startService<W extends HaWorld>(
   const guest = runningGuest(ctx.world, host, vmid);
   if (guest === undefined) {
     const upid = beginGuestTask(ctx, host, service, 'start');
+    const lock = configLock(kind, vmid);
+    const held = withoutLock(
+      ctx,
+      host,
+      service,
+      requestTaskLock(ctx, host, upid, lock),
+      lockTimeoutText(lock),
+    );
+    if (held !== undefined) return held;
     const started = startUnlockedGuest(ctx, host, vmid);
     if (started.ok) return 'busy';
     for (const warning of startWarnings(vmid, started)) logTask(ctx, host, upid, warning);
@@ -41,22 +70,81 @@ export function startService<W extends HaWorld>(
   return 'done';
 }
 
-/** Shuts a guest down, or stops it immediately if the timeout is 0. */
+/** Shuts a guest down, or stops it immediately if the timeout is 0. This fails if the guest is locked. */
 export function stopService<W extends HaWorld>(
   ctx: Context<W>,
   host: string,
   service: ServiceGuest,
   timeoutS: number | undefined,
 ): ActionProgress {
-  const { vmid } = service;
+  const { kind, vmid } = service;
   if (runningGuest(ctx.world, host, vmid) === undefined) {
     endGuestTask(ctx, host, service, 'OK');
     return 'done';
   }
-  beginGuestTask(ctx, host, service, timeoutS === 0 ? 'stop' : 'shutdown');
+  const upid = beginGuestTask(ctx, host, service, timeoutS === 0 ? 'stop' : 'shutdown');
+  const lock = configLock(kind, vmid);
+  const answer = requestTaskLock(ctx, host, upid, lock);
+  const held = withoutLock(ctx, host, service, answer, lockTimeoutText(lock));
+  if (held !== undefined) return held;
+  if (answer !== 'own') {
+    const setting = guestConfig(ctx.world, host, kind.type, vmid)?.lock;
+    if (setting !== undefined && !(setting === 'mounted' && timeoutS === 0)) {
+      endGuestTask(
+        ctx,
+        host,
+        service,
+        guestRefusalText(host, kind, vmid, { reason: 'locked', lock: setting }),
+      );
+      return 'failed';
+    }
+    if (timeoutS !== 0)
+      ctx.schedule((timeoutS ?? SHUTDOWN_TIMEOUT_S) * 1000, 'ha.force-stop', { host, vmid, upid });
+  }
   if (timeoutS === 0) stopGuest(ctx, host, vmid);
   else shutDownGuest(ctx, host, vmid);
   return 'busy';
+}
+
+/** Stops a guest that has not shut down in time. */
+export function forceStop<W extends HaWorld>(
+  ctx: Context<W>,
+  { host, vmid, upid }: { host: string; vmid: string; upid: Upid },
+): void {
+  const guest = runningGuest(ctx.world, host, vmid);
+  if (guest === undefined) return;
+  if (!holdsLock(ctx.world, host, workerPid(upid), configLock(guestKindOf(guest.type), vmid).name)) return;
+  if (guest.type === 'qemu')
+    logTask(ctx, host, upid, 'VM quit/powerdown failed - terminating now with SIGTERM');
+  stopGuest(ctx, host, vmid);
+}
+
+/** Takes the two locks of a migration. Returns the action's progress unless the task has both. */
+function lockForMove<W extends HaWorld>(
+  ctx: Context<W>,
+  host: string,
+  service: ServiceGuest,
+  upid: Upid,
+): ActionProgress | undefined {
+  const [outer, inner] = [migrationLock(service.vmid), configLock(service.kind, service.vmid)];
+  const held = withoutLock(
+    ctx,
+    host,
+    service,
+    requestTaskLock(ctx, host, upid, outer),
+    lockTimeoutText(outer),
+  );
+  if (held !== undefined) return held;
+  const answer = requestTaskLock(ctx, host, upid, inner);
+  if (answer === 'timeout') {
+    const time = wallTime(ctx.world, host, ctx.nowMs);
+    const line = abortedText(inner.timeoutS * 1000, lockTimeoutText(inner));
+    logTask(ctx, host, upid, `${dateText(time)} ${clockText(time)} ${line}`);
+  }
+  const progress = withoutLock(ctx, host, service, answer, 'migration aborted');
+  // The LRM may never poll this task again, so it must not hold anything while it waits.
+  if (progress === 'busy') releaseLocks(ctx.world, host, workerPid(upid), ({ name }) => name === outer.name);
+  return progress;
 }
 
 /** The guest's migration that this LRM started and whose result it has not yet handled. */
@@ -75,9 +163,12 @@ function beginMove<W extends HaWorld>(
 ): ActionProgress {
   const { kind, vmid } = service;
   // End the shutdown task that may have preceded the move.
-  endGuestTask(ctx, host, service, 'OK');
-  if (findGuest(ctx.world, host, vmid)?.node === target) return 'done';
+  const hasArrived = findGuest(ctx.world, host, vmid)?.node === target;
+  if (hasArrived || !isTaskFor(ctx.world, host, vmid, 'migrate')) endGuestTask(ctx, host, service, 'OK');
+  if (hasArrived) return 'done';
   const task = beginGuestTask(ctx, host, service, 'migrate');
+  const held = lockForMove(ctx, host, service, task);
+  if (held !== undefined) return held;
   const refusal = startMigration(ctx, host, { vmid, target, mode, withLocalDisks: true, task });
   if (refusal === undefined) return 'busy';
   endGuestTask(ctx, host, service, migrationRefusalText(host, kind, vmid, refusal));
@@ -106,7 +197,5 @@ export function moveService<W extends HaWorld>(
   if (isRunning && (move === 'relocate' || kind.type === 'lxc')) {
     return stopService(ctx, host, service, undefined) === 'failed' ? 'failed' : 'busy';
   }
-  // A migration waits for the guest's lock, which a running replication job holds.
-  if (isReplicating(ctx.world, host, vmid)) return 'busy';
   return beginMove(ctx, host, service, target, isRunning ? 'live' : 'offline');
 }

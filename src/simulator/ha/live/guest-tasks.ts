@@ -1,6 +1,8 @@
 /** Runs the guest actions of the local resource manager (LRM) as Proxmox VE tasks, like those of an administrator. */
+
 import type { Context } from '../../kernel/types.ts';
-import { endTask, logTask, startTask } from '../../tasks/tasks.ts';
+import { releaseLocks } from '../../os/locks.ts';
+import { endTask, logTask, startTask, workerPid } from '../../tasks/tasks.ts';
 import type { Upid } from '../../tasks/types.ts';
 import { parseUpid } from '../../tasks/upid.ts';
 import type { ServiceGuest } from './service-guests.ts';
@@ -33,6 +35,17 @@ export function beginGuestTask<W extends HaWorld>(
   const upid = startTask(ctx, host, { type: typeOf(kind, what), id: vmid, program });
   logTask(ctx, host, upid, 'task started by HA resource agent');
   return upid;
+}
+
+/** Whether the LRM's current task for this guest does `what`. */
+export function isTaskFor(world: HaWorld, host: string, vmid: string, what: 'start' | 'migrate'): boolean {
+  return parseUpid(currentTask(world, host, vmid) ?? '')?.type.endsWith(what) === true;
+}
+
+/** Releases the locks of the guest's task as soon as its work is done. The task itself ends at the LRM's next poll. */
+export function releaseTaskLocks(world: HaWorld, host: string, vmid: string): void {
+  const upid = currentTask(world, host, vmid);
+  if (upid !== undefined) releaseLocks(world, host, workerPid(upid));
 }
 
 /** Ends the task of a guest, if there is one, with `OK` or its error. */

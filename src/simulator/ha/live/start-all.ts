@@ -2,10 +2,11 @@
  * Implements the `startall` task, with which the `pve-guests` unit starts a node's `onboot` guests. The unit is
  * `activating` until the task ends.
  */
+
 import { runningGuest } from '../../guests/lifecycle.ts';
 import {
   BACKUP_BUSY_MESSAGE,
-  isBackupRunning,
+  BACKUP_LOCK,
   removeBackupLocks,
   startUnlockedGuest,
 } from '../../guests/locks.ts';
@@ -13,6 +14,7 @@ import { startupOf } from '../../guests/startup.ts';
 import { guestRefusalText, startWarnings } from '../../guests/texts.ts';
 import type { Vmid } from '../../guests/types.ts';
 import type { Context } from '../../kernel/types.ts';
+import { isHeld } from '../../os/locks.ts';
 import { completeStart, holdStart } from '../../os/units.ts';
 import { isWritable } from '../../pmxcfs/cluster-status.ts';
 import { readNodeConfig } from '../../pmxcfs/node-config.ts';
@@ -94,7 +96,7 @@ function startOne<W extends HaWorld>(
 
 /** Removes the backup locks and returns the guests with `onboot` set. Requires quorum. */
 function prepare<W extends HaWorld>(ctx: Context<W>, host: string, task: BulkTask): Vmid[] {
-  if (isBackupRunning(ctx.world, host))
+  if (isHeld(ctx.world, host, BACKUP_LOCK.name))
     for (const line of BACKUP_BUSY_MESSAGE.split('\n')) logBulkTask(ctx, host, task, line);
   else {
     for (const text of removeBackupLocks(ctx, host)) {

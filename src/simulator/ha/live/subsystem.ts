@@ -4,7 +4,9 @@ import '../../hardware/events.ts';
 import '../../os/events.ts';
 import { migrationOf } from '../../migration/state.ts';
 import { endTask } from '../../tasks/tasks.ts';
+import { forceStop } from './actions.ts';
 import { recordAdminRequest, recordMembershipChange, recordPmxcfsStop } from './causes.ts';
+import { isTaskFor, releaseTaskLocks } from './guest-tasks.ts';
 import { GUESTS_UNIT } from './node-guests.ts';
 import { pollJobs, runRound, startDaemon, wakeDaemons } from './rounds.ts';
 import { onDaemonCrash, requestDaemonShutdown, stopDaemon } from './shutdown.ts';
@@ -37,6 +39,7 @@ export function haSubsystem<W extends HaWorld>(): Subsystem<W> {
     keepsTopology: [
       'ha.round',
       'ha.jobs',
+      'ha.force-stop',
       'ha.report',
       'ha.watchdog',
       'ha.watchdog-warning',
@@ -45,6 +48,7 @@ export function haSubsystem<W extends HaWorld>(): Subsystem<W> {
     timers: {
       'ha.round': (ctx, { host, daemon, pid }) => runRound(ctx, host, daemon, pid),
       'ha.jobs': pollJobs,
+      'ha.force-stop': forceStop,
       'ha.watchdog': checkWatchdog,
       'ha.reset': resetByWatchdog,
       'ha.start-guests': stepStartAll,
@@ -87,10 +91,17 @@ export function haSubsystem<W extends HaWorld>(): Subsystem<W> {
         recordAdminRequest(ctx.world, event);
         wakeDaemons(ctx);
       },
+      'guests.started'({ world }, { host = '', data: { vmid } }) {
+        if (isTaskFor(world, host, vmid, 'start')) releaseTaskLocks(world, host, vmid);
+      },
+      'guests.ended'({ world }, { host = '', data: { vmid } }) {
+        if (!isTaskFor(world, host, vmid, 'migrate')) releaseTaskLocks(world, host, vmid);
+      },
       'migration.ended'(ctx, { host = '', data }) {
         // The LRM polls a migration only while the guest is still on its node, so end the task here.
         const task = migrationOf(ctx.world, host, data.vmid)?.task;
         if (task !== undefined && data.error === undefined) endTask(ctx, host, task, 'OK');
+        else if (task !== undefined) releaseTaskLocks(ctx.world, host, data.vmid);
       },
       'pmxcfs.stopped': (ctx, event) => recordPmxcfsStop(ctx.world, event),
       'pmxcfs.logged'(ctx, event) {

@@ -40,6 +40,8 @@ export interface StopAll {
   readonly upid: Upid;
   /** The guests that are shutting down, each with the deadline for a forced stop. */
   ending: readonly { readonly vmid: Vmid; readonly upid: Upid; readonly untilAtMs: number }[];
+  /** The guests that were left running, because another task did not release their lock in time. */
+  skipped?: readonly Vmid[];
 }
 
 export interface HaHost {
@@ -93,6 +95,8 @@ declare module '../../kernel/types.ts' {
   interface TimerMap {
     'ha.start-guests': { host: string };
     'ha.end-guests': { host: string };
+    /** The time for a shutdown by the local resource manager has run out. */
+    'ha.force-stop': { host: string; vmid: Vmid; upid: Upid };
     'ha.round': { host: string; daemon: DaemonKind; pid: number };
     /** A local resource manager polls its running jobs. */
     'ha.jobs': { host: string; pid: number; untilAtMs: number };

@@ -1,5 +1,5 @@
 /** The snapshots and datasets that a running `zfs send` or `zfs receive` keeps busy. */
-import { isLocked, locksOf } from '../../os/locks.ts';
+import { isHeld, locksOf } from '../../os/locks.ts';
 import type { HeldLock } from '../../os/types.ts';
 import { isAtLeast } from '../features.ts';
 import { zfsOf } from '../pool-state.ts';
@@ -19,7 +19,7 @@ export function sendHoldTag(pid: number): string {
 }
 
 export function isInTransfer(world: ZfsWorld, host: string, pool: Pool, name: string): boolean {
-  return locksOf(world, host).length > 0 && isLocked(world, host, zfsLockName(pool, name));
+  return locksOf(world, host).length > 0 && isHeld(world, host, zfsLockName(pool, name));
 }
 
 export function isPoolInTransfer(world: ZfsWorld, host: string, pool: Pool): boolean {
@@ -45,9 +45,9 @@ export function busyRefusal(
   pool: Pool,
   names: readonly string[],
 ): (DatasetRefusal & { readonly name: string }) | undefined {
-  const isHeld = (name: string) => holdsOn(world, host, pool, name).length > 0;
-  const name = names.find((each) => isHeld(each) || isInTransfer(world, host, pool, each));
+  const hasHolds = (name: string) => holdsOn(world, host, pool, name).length > 0;
+  const name = names.find((each) => hasHolds(each) || isInTransfer(world, host, pool, each));
   if (name === undefined) return undefined;
   const namesHolds = isAtLeast(zfsOf(world, host)?.version ?? '2.3', '2.3');
-  return { rule: namesHolds && isHeld(name) ? 'snapshot.held' : 'dataset.busy', name };
+  return { rule: namesHolds && hasHolds(name) ? 'snapshot.held' : 'dataset.busy', name };
 }
