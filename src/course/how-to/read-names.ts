@@ -78,6 +78,10 @@ const FORMATS: Readonly<Record<NameKind, Format>> = {
   },
   job: { valid: /^[1-9]\d{2,8}-\d{1,9}$/ },
   rule: { valid: /^[a-z][\w-]+$/i },
+  resources: {
+    tidy: (text) => [...new Set(text.replace(/^resources\s+/, '').match(/[^\s,;]+/g))].join(','),
+    valid: { test: (text) => text.split(',').every((id) => /^(vm|ct):[1-9]\d{2,8}$/.test(id)) },
+  },
   address: {
     tidy: (text) => text.replace(/\/\d{1,3}$/, '').replace(/^\[(.*)\]$/, '$1'),
     valid: { test: (text) => IPV4.test(text) || isIpv6(text) },
