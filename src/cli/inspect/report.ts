@@ -112,10 +112,12 @@ export async function* reportLines(lang: Lang, paste: Paste, pasted: Cluster): A
   const cluster = withAssumedStorage(pasted);
   const { date } = cluster.inventory;
   yield* [titleText(text, cluster), dateText(text, lang, isoDay(new Date()), date), text('disclaimer')];
-  yield* ['', assess(text, cluster).summary];
+  yield* ['', `${text('state.provisional')}: ${assess(text, cluster).lines[0].text}`];
   const rows = await simulateRows(text, cluster);
-  const { summary, findings, notChecked } = assess(text, cluster, rows);
-  yield* ['', `${text('report.verdict')}: ${summary}`];
+  const { verdict, lines, findings, notChecked } = assess(text, cluster, rows);
+  const labelWidth = Math.max(...lines.map(({ label }) => label.length)) + 1;
+  yield* ['', `${text('report.verdict')}: ${text(`state.${verdict}`)}`];
+  yield* lines.map((line) => `  ${`${line.label}:`.padEnd(labelWidth)} ${line.text}`);
   yield `${text('never.title')}: ${neverChecked(text).join('; ')}.`;
   if (findings.length > 0)
     yield* ['', text('report.risks'), ...findings.flatMap((finding) => riskLines(lang, finding))];

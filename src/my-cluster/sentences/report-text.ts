@@ -11,14 +11,22 @@ import { gapTexts } from './gap-text.ts';
 import { riskText } from './risk-text.ts';
 import { groupRows, groupText, mergeKey, type RowGroup, type RowText } from './row-text.ts';
 import type { ClusterTexts } from './texts.ts';
-import { verdictText } from './verdict-text.ts';
-import { worstCaseText } from './worst-case-text.ts';
+import { foundText } from './verdict-text.ts';
+import { worstCaseTexts } from './worst-case-text.ts';
 
 export type Finding = ReturnType<typeof riskText> & { readonly risk: Risk };
+
+interface VerdictLine {
+  readonly label: string;
+  readonly text: string;
+}
 
 export interface Assessment {
   /** The overall verdict, which is `provisional` until every failure has been simulated. */
   readonly verdict: ReturnType<typeof verdictOf> | 'provisional';
+  /** What was found, the worst downtime and the worst data loss. */
+  readonly lines: readonly [VerdictLine, VerdictLine, VerdictLine];
+  /** The three lines as one paragraph. */
   readonly summary: string;
   readonly findings: readonly Finding[];
   readonly notChecked: readonly string[];
@@ -38,15 +46,22 @@ export function assess(text: ClusterTexts, cluster: Cluster, rows?: readonly Row
   const risks = risksOf(cluster, rows ?? []);
   const gaps = gapsOf(cluster, rows ?? []);
   const findings = risks.map((risk) => ({ ...riskText(text, cluster, risk), risk }));
+  const { downtime, loss } = rows
+    ? worstCaseTexts(text, cluster.inventory, rows)
+    : { downtime: text('verdict.notSimulated'), loss: text('verdict.notSimulated') };
+  const found = foundText(text, { findings, gaps, isFinished: rows !== undefined });
+  const lines = [
+    {
+      label: text('verdict.label.found'),
+      text: cluster.assumptions.hasRedundantStorage ? text('verdict.redundantStorage', { found }) : found,
+    },
+    { label: text('verdict.label.downtime'), text: downtime },
+    { label: text('verdict.label.loss'), text: loss },
+  ] as const;
   return {
     verdict: rows ? verdictOf(risks, gaps) : 'provisional',
-    summary: [
-      verdictText(text, { findings, gaps, isFinished: rows !== undefined }),
-      rows && worstCaseText(text, cluster.inventory, rows),
-      cluster.assumptions.hasRedundantStorage && text('verdict.redundantStorage'),
-    ]
-      .filter(Boolean)
-      .join(' '),
+    lines,
+    summary: lines.map((line) => `${line.label}: ${line.text}.`).join(' '),
     findings,
     notChecked: gapTexts(text, cluster, gaps),
   };

@@ -16,28 +16,31 @@ function worstLoss(text: ClusterTexts, affected: readonly AffectedGuest[], isUnc
   );
   const needsReplica = affected.some(isSavedByReplica) && !stopped.some(({ isOnlyCopy }) => isOnlyCopy);
   const loss = needsReplica ? text('sinceLastSync') : guestLossText(text, affected);
-  if (isUncertain) return loss ? text('loss.partly', { loss }) : text('cannotTell');
+  // Nothing that is unknown can be worse than losing everything.
+  if (loss === text('loss.onlyCopy')) return loss;
+  if (isUncertain) return loss ? text('verdict.orMore', { loss }) : text('cannotTell');
   return loss ?? text(stopped.length > 0 ? 'loss.ifRepaired' : 'noLoss');
 }
 
-/** Undefined if the table has no certain outcome for any guest. Rows about assumed hardware are left out. */
-export function worstCaseText(
+/** Rows about assumed hardware are left out. */
+export function worstCaseTexts(
   text: ClusterTexts,
   inventory: Inventory,
   rows: readonly Row[],
-): string | undefined {
+): { readonly downtime: string; readonly loss: string } {
   const affected = rows
     .filter(({ failure }) => !failure.isAssumed)
     .flatMap((row) => affectedGuestsOf(inventory, row));
-  if (affected.every(({ outcome }) => outcome.kind === 'unknown')) return undefined;
+  if (affected.every(({ outcome }) => outcome.kind === 'unknown'))
+    return { downtime: text('cannotTell'), loss: text('cannotTell') };
   const isUncertain =
     rows.some(({ failure, unseen }) => failure.isAssumed || unseen.length > 0) ||
     affected.some(({ outcome }) => outcome.kind === 'unknown');
   const restarted = affected.filter(({ outcome }) => outcome.kind === 'back');
   const [worst, failover] = [downtimeText(text, affected, isUncertain), downtimeText(text, restarted, false)];
-  return text('verdict.worstCase', {
+  return {
     downtime:
       restarted.length > 0 && worst !== failover ? text('verdict.withFailover', { worst, failover }) : worst,
     loss: worstLoss(text, affected, isUncertain),
-  });
+  };
 }

@@ -33,7 +33,7 @@ it('prints the report with changed assumptions', async () => {
   expect(output).toContain('Two votes without a QDevice');
   expect(output).toMatch(/Node atlas\n +Quorum: lost/);
   expect(output).toMatch(
-    /not all failures have been simulated.*\nVerdict: .*\nRisks\n.*\nNot checked\n.*\nWhat happens.*\nNodes\n/s,
+    /Provisional: so far.*\nVerdict: Action needed\n {2}Found: .*\n {2}Worst downtime: .*\n {2}Worst data loss: .*\nNever checked: .*\nRisks\n.*\nNot checked\n.*\nWhat happens.*\nNodes\n/s,
   );
 }, 60_000);
 

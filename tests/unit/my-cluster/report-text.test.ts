@@ -5,7 +5,7 @@ import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
 import { assess, titleText } from '../../../src/my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
-import { verdictText } from '../../../src/my-cluster/sentences/verdict-text.ts';
+import { foundText } from '../../../src/my-cluster/sentences/verdict-text.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
 import { clusterOf, facts, rowsOf } from './support.ts';
 
@@ -14,28 +14,37 @@ const example = clusterOf(EXAMPLE);
 
 describe('the verdict', () => {
   const finding = (code, severity) => ({ title: text(`risk.${code}`), risk: { code, severity } });
-  const sentence = (findings, gaps = []) => verdictText(text, { findings, gaps, isFinished: true });
+  const sentence = (findings, gaps = []) => foundText(text, { findings, gaps, isFinished: true });
 
   it('names the worst risk', () => {
     expect(sentence([finding('loneDisk', 'critical'), finding('noBackup', 'warning')])).toBe(
-      'The check found 1 critical risk and 1 warning, above all “A single disk can destroy a pool”.',
+      '1 critical risk and 1 warning, above all “A single disk can destroy a pool”',
     );
     expect(sentence([finding('noBackup', 'warning'), finding('evenVotes', 'note')])).toBe(
-      'The check found 1 warning, namely “No backup job”.',
+      '1 warning, “No backup job”',
     );
+  });
+
+  it.each(['de', 'en'] as const)('has three short, labelled lines in %s', (lang) => {
+    for (const rows of [undefined, rowsOf(example)]) {
+      const { lines } = assess(myClusterTexts(lang), example, rows);
+      expect(new Set(lines.map(({ label }) => label)).size).toBe(3);
+      for (const line of lines) expect(line.text.split(' ').length, line.text).toBeLessThan(20);
+    }
   });
 
   it('adds caveats to an all-clear if there are notes', () => {
     expect(sentence([])).not.toContain('but');
     expect(sentence([finding('evenVotes', 'note'), finding('clientNetwork', 'note')])).toMatch(
-      /but .* unreachable until it is repaired, and the report points out “Even number of votes/,
+      /but a failed cable or switch can cut guests off/,
     );
+    expect(sentence([finding('evenVotes', 'note')])).toMatch(/no serious risk.*1 note$/);
   });
 
   it('says that it is a what-if when assumptions override the output', () => {
-    expect(assess(text, clusterOf(EXAMPLE, { hasQdevice: false })).summary).toMatch(/^What-if/);
-    expect(assess(text, example).summary).not.toContain('What-if');
-    expect(sentence([], [{ kind: 'whatIf' }])).toMatch(/^What-if.*No risk found/);
+    expect(assess(text, clusterOf(EXAMPLE, { hasQdevice: false })).summary).toContain('what-if');
+    expect(assess(text, example).summary).not.toContain('what-if');
+    expect(sentence([], [{ kind: 'whatIf' }])).toMatch(/^no risk.*what-if/);
   });
 });
 

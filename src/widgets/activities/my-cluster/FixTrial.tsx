@@ -11,7 +11,7 @@ import type { RowText } from '../../../my-cluster/sentences/row-text.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { Progress } from './Progress.tsx';
-import { Badge, Verdict } from './Severity.tsx';
+import { Badge, Verdict, VerdictLines } from './Severity.tsx';
 import { Statements } from './Statements.tsx';
 import { useSimulation } from './useSimulation.ts';
 
@@ -97,7 +97,7 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
                 {side === 'after' &&
                 result.verdicts.after.verdict === 'ok' &&
                 result.changes.some(({ harm }) => harm) ? (
-                  <p>{result.verdicts.after.summary}</p>
+                  <VerdictLines assessment={result.verdicts.after} />
                 ) : (
                   <Verdict text={text} assessment={result.verdicts[side]} />
                 )}

@@ -4,6 +4,7 @@ import { useRef } from 'preact/hooks';
 import { decodeFile } from '../../../course/files/decode-file.ts';
 import { COLLECT_COMMAND } from '../../../my-cluster/collect-command.ts';
 import { LIMITS } from '../../../my-cluster/limits.ts';
+import { screenText } from '../../../my-cluster/parse/terminal-log.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
@@ -36,7 +37,8 @@ export function PasteForm(props: Props) {
     for (const file of files) {
       const bytes = await file.arrayBuffer().catch(() => undefined);
       if (!bytes) return onProblem(text('input.unreadable', { name: file.name }));
-      parts.push(decodeFile(new Uint8Array(bytes)));
+      // The text box would turn a log's carriage returns into line breaks.
+      parts.push(screenText(decodeFile(new Uint8Array(bytes))));
     }
     if (files.length > 0) fill(parts.join('\n'));
   };

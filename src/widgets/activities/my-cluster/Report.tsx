@@ -7,6 +7,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
+import { neverChecked } from '../../../my-cluster/sentences/never-checked.ts';
 import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
@@ -95,8 +96,13 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
       <h2 id="mc-title" ref={heading} tabIndex={-1} aria-describedby="mc-verdict">
         {titleText(text, cluster)}
       </h2>
-      <div id="mc-verdict" role="status">
-        <Verdict {...{ text, assessment }} />
+      <div class="mc-result">
+        <div id="mc-verdict" role="status">
+          <Verdict {...{ text, assessment }} />
+        </div>
+        <p class="mc-never">
+          <b>{text('never.title')}:</b> {neverChecked(text).join('; ')}.
+        </p>
       </div>
       <p class="mc-muted">
         {dateText(text, lang, isoDay(new Date()), date)} {text('disclaimer')}

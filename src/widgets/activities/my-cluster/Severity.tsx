@@ -20,6 +20,18 @@ export function Badge({ tone, word }: { readonly tone: Tone; readonly word: stri
   );
 }
 
+export function VerdictLines({ assessment }: { readonly assessment: Assessment }) {
+  return (
+    <dl class="mc-verdict-lines">
+      {assessment.lines.map(({ label, text }) => (
+        <div key={label}>
+          <dt>{label}</dt> <dd>{text}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
 export function Verdict({
   text,
   assessment,
@@ -29,8 +41,9 @@ export function Verdict({
 }) {
   const tone = verdictTone(assessment);
   return (
-    <p class="mc-verdict" data-tone={tone} data-verdict={assessment.verdict}>
-      <Badge tone={tone} word={text(`state.${assessment.verdict}`)} /> <span>{assessment.summary}</span>
-    </p>
+    <div class="mc-verdict" data-tone={tone} data-verdict={assessment.verdict}>
+      <Badge tone={tone} word={text(`state.${assessment.verdict}`)} />
+      <VerdictLines assessment={assessment} />
+    </div>
   );
 }

@@ -158,7 +158,7 @@ describe('external storage', () => {
 describe('the wording', () => {
   it('gives the worst downtime and loss', () => {
     expect(report(soundText('pair')).summary).toMatch(
-      /^No risk found in what was checked\..*: \d\smin.*loss: up to 15\smin\.$/,
+      /^Found: no risk in what was checked\..*: \d\smin.*loss: up to 15\smin\.$/,
     );
     expect(report(soundText('pair', ['replication.cfg', '*/15', 'sun 01:00'])).summary).toMatch(
       /loss: up to 7\sdays\.$/,
