@@ -6,7 +6,7 @@ const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ sourc
 const PROMPT = anyOf(/(?:\(\w+\) )?\[?[\w.-]+@[\w.-]+[: ]\S*? ?[#$%]/, /==== \w/, /==> \//);
 const GREP_MATCH = /^(?:\S*\/)?\d{3,9}\.conf:/;
 
-const AT_ANY_INDENT = anyOf(
+const OUTPUT = anyOf(
   /#(?:[ \w]|$)/,
   // Settings, and the lines of `ceph status`.
   /[a-z][\w.-]*:(?: |$)/,
@@ -22,9 +22,7 @@ const AT_ANY_INDENT = anyOf(
   /VMID +(?:NAME|Status)|\d{3,9} +(?:[a-zA-Z]\S* +)?(?:running|stopped|paused|unknown)\b/,
   /total +used/,
   /-\d+ +[\d.]+ +[a-z-]|\d+ +(?:[a-z]+ +)?\d+\.\d+ +osd\.\d/,
-);
-
-const AT_MARGIN = anyOf(
+  // Everything else begins at the margin.
   /\/etc\/pve\/\S|\d{3,9}\.conf:|\[\{"|\[[\w:-]+\]$|-{17,}$|---$/,
   /(?:Cluster|Quorum|Votequorum|Membership) information/,
   /[A-Z][a-z]+(?: [A-Za-z]+)?:(?: |$)/,
@@ -40,6 +38,7 @@ const AT_MARGIN = anyOf(
 /** An indented setting or message, whose words are not spaced out like the cells of a table. */
 const INDENTED = anyOf(
   / {2,}[a-z][\w-]*(?: \S+)+ ?$/,
+  / {8}[a-z][\w-]+$/,
   / {4,}(?:addr += |\S+ +(?:AVAIL|INUSE)\b)/,
   / {8}(?: {4})?[^\s,]+(?: [^\s,]+)? [a-z]{2}/,
   /\t(?!(?:(?:dis)?connected|localhost)$|= )/,
@@ -57,9 +56,7 @@ export function startsLine(text: string): boolean {
   if (/^ (?!state: |-?\d+ {2})\S/.test(text)) return false;
   const [key = '', ...values] = content.split(' ');
   if (KNOWN_KEY.test(key) && (isIndented ? !content.includes('  ') : values.length === 1)) return true;
-  return (
-    PROMPT.test(content) || AT_ANY_INDENT.test(content) || (isIndented ? INDENTED : AT_MARGIN).test(text)
-  );
+  return PROMPT.test(content) || OUTPUT.test(content) || (isIndented && INDENTED.test(text));
 }
 
 /** Whether the line lacks its end, or can only be followed by its like, so that `next` must belong to it. */

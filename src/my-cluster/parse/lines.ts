@@ -79,10 +79,9 @@ function withoutEcho(lines: Line[]): Line[] {
 /** Returns the lines of the pasted text as a screen shows them, without quoting or a common indentation. */
 export function splitRows(pasted: string): Row[] {
   const lines = screenText(pasted.replace(INVISIBLE, '').replace(SPACES, ' ')).split('\n');
-  const indent = lines.reduce(
-    (least, line) => (/\S/.test(line) ? Math.min(least, line.search(/[^ ]/)) : least),
-    Infinity,
-  );
+  const indents = lines.flatMap((line) => (/\S/.test(line) ? line.search(/[^ ]/) : []));
+  const [first = 0] = indents;
+  const indent = indents.every((each) => each >= first) ? first : 0;
   return lines.map((line, index) => {
     const margin = MARGIN.exec(line)?.[0].length ?? Math.min(indent, line.length);
     return { number: index + 1, lastNumber: index + 1, margin, text: line.slice(margin) };

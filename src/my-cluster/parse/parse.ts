@@ -225,23 +225,32 @@ function readAroundStrays(lines: readonly Line[]): Context {
   return context;
 }
 
-const troubleOf = ({ unread, paste }: Context) => unread.size + paste.flaws.length + paste.notes.length;
+const troubleOf = ({ unread, paste }: Context) =>
+  unread.size + paste.flaws.filter(({ kind }) => kind !== 'state').length + paste.notes.length;
+const unclearLines = ({ paste }: Context) =>
+  paste.flaws.flatMap(({ kind, line }) => (kind === 'unclear' ? line : []));
 
-/** Reads the text with its wrapped lines rejoined, and reports the wrapping unless it was undone for certain. */
+/** Reads the text in the way that leaves least in doubt, and reports wrapping unless it was undone for certain. */
 function readUnwrapped(text: string): Context {
   const rows = splitRows(text);
-  const readings: { readonly context: Context; readonly firstBreak: number }[] = [];
-  for (const { rows: rejoined, firstBreak, isCertain } of unwrap(rows)) {
-    const context = readAroundStrays(linesOf(rejoined));
-    const isUnderstood = !context.paste.flaws.some(({ kind }) => kind === 'unclear');
-    if (isCertain && isUnderstood && readings.length === 0) return context;
-    readings.push({ context, firstBreak });
+  const readings = [];
+  for (const way of unwrap(rows)) {
+    const context = readAroundStrays(linesOf(way.rows));
+    if (way.evidence === 'proven' && unclearLines(context).length === 0) return context;
+    readings.push({ ...way, context, trouble: troubleOf(context) });
   }
+  const [best, other] = readings.sort((one, next) => one.trouble - next.trouble);
+  const isOnlyWay = best?.evidence === 'cut' && best.trouble < (other?.trouble ?? Infinity);
+  if (isOnlyWay && unclearLines(best.context).length === 0) return best.context;
   const plain = readAroundStrays(linesOf(rows));
-  const [best] = readings.sort((one, other) => troubleOf(one.context) - troubleOf(other.context));
-  if (!best || troubleOf(plain) <= troubleOf(best.context)) return plain;
-  best.context.paste.flaws.unshift({ kind: 'wrapped', line: best.firstBreak });
-  return best.context;
+  if (!best) return plain;
+  const context = best.trouble < troubleOf(plain) ? best.context : plain;
+  const unclear = new Set(unclearLines(plain));
+  const line = best.continuations.find(
+    (number) => context !== plain || unclear.has(number) || unclear.has(number - 1),
+  );
+  if (line !== undefined) context.paste.flaws.unshift({ kind: 'wrapped', line });
+  return context;
 }
 
 function parseText(text: string): ParseResult {

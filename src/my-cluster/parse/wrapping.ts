@@ -16,10 +16,15 @@ export interface Row {
 }
 
 interface Unwrapped {
+  /** The rejoined rows, or the original ones if the few continuations may as well be remarks. */
   readonly rows: readonly Row[];
-  /** The number of the first line that continues another. */
-  readonly firstBreak: number;
-  readonly isCertain: boolean;
+  /** The numbers of the lines that continue another. */
+  readonly continuations: readonly number[];
+  /**
+   * `cut`: every break is at the same column. `proven`: one of them is also next to a space, where a mail program
+   * leaves none.
+   */
+  readonly evidence: 'weak' | 'cut' | 'proven';
 }
 
 interface Wrap {
@@ -31,7 +36,7 @@ interface Wrap {
 
 const WIDTH_MIN = 16;
 const WIDTH_MAX = 320;
-/** How many continued lines show that the text is wrapped. Fewer may be remarks. */
+/** How many lines show that the text is wrapped. Fewer may be remarks. */
 const EVIDENCE_MIN = 3;
 /** The width from which fewer will do, because a remark seldom follows the longest line by chance. */
 const USUAL_WIDTH_MIN = 60;
@@ -44,6 +49,8 @@ const COLUMNS = /\S(?: {2}|\t)|:$|^ {4,}\S+$|^[A-Z]+$|^[\d.]{7,}$|\d_[\d:]{8}$|l
 const SENTENCE = /^[A-ZÄÖÜ][a-zäöü]+,? [a-zäöü]{2,}\b.*[.?!:]$|\?$/;
 
 const lengthOf = ({ margin, text }: Row) => margin + text.length;
+/** The length without the indentation of a single word, which may push that word past the edge. */
+const divisibleLengthOf = (row: Row) => (/^\s+\S+$/.test(row.text) ? row.text.trim().length : lengthOf(row));
 
 /** The number of columns that the text takes on a screen. */
 export function columnsOf(text: string): number {
@@ -103,6 +110,9 @@ interface Join {
   readonly isExact: boolean;
   /** The row before it has several words and no columns, so the place of the break shows how the text was wrapped. */
   readonly isTelling: boolean;
+  /** The row before it ends with a sign that no word continues. */
+  readonly isAtWordEnd: boolean;
+  readonly isAtSpace: boolean;
   readonly isSentence: boolean;
 }
 
@@ -118,6 +128,8 @@ function rejoin(rows: readonly Row[], wrap: Wrap): { rows: Row[]; joins: Join[] 
         number: row.number,
         isExact: isFull(previous, wrap.width),
         isTelling: /\S \S/.test(previous.text) && !COLUMNS.test(previous.text),
+        isAtWordEnd: previous.text.endsWith('%') && /^\w/.test(row.text),
+        isAtSpace: gap === '' && (previous.text.endsWith(' ') || row.text.startsWith(' ')),
         isSentence: SENTENCE.test(row.text.slice(0, WIDTH_MAX)),
       });
     } else {
@@ -131,6 +143,9 @@ function rejoin(rows: readonly Row[], wrap: Wrap): { rows: Row[]; joins: Join[] 
 
 /** The width of the longest line of output. Prose may be longer, and so may a word that was not divided. */
 function widthOf(rows: readonly Row[]): number {
+  const longest = rows.reduce((most, row) => Math.max(most, divisibleLengthOf(row)), 0);
+  const full = rows.filter((row) => lengthOf(row) === longest);
+  if (full.length >= EVIDENCE_MIN && full.some(({ text }) => /\S\s+\S/.test(text))) return longest;
   return rows.reduce((width, row) => {
     if (lengthOf(row) <= width) return width;
     const text = withoutMarkup(row.text.slice(0, 2 * WIDTH_MAX));
@@ -139,23 +154,32 @@ function widthOf(rows: readonly Row[]): number {
   }, 0);
 }
 
+function looksCut(joins: readonly Join[]): boolean {
+  const telling = joins.filter(({ isTelling }) => isTelling);
+  if (joins.some(({ isAtSpace }) => isAtSpace)) return true;
+  if (telling.length > 0) return 2 * telling.filter(({ isExact }) => isExact).length >= telling.length;
+  return joins.some(({ isExact }) => isExact) && !joins.some(({ isAtWordEnd }) => isAtWordEnd);
+}
+
 /** Returns the ways in which the rows can be rejoined, the likeliest first. Empty if the text does not look wrapped. */
 export function unwrap(rows: readonly Row[]): Unwrapped[] {
   const width = widthOf(rows);
   if (width < WIDTH_MIN || width > WIDTH_MAX) return [];
-  const dividesWords = !rows.some((row) => lengthOf(row) > width && !/\S\s+\S/.test(row.text));
+  const dividesWords = !rows.some((row) => divisibleLengthOf(row) > width && !/\S\s+\S/.test(row.text));
   const byWords = rejoin(rows, { width, isBetweenWords: true, dividesWords });
   const cut = rejoin(rows, { width, isBetweenWords: false });
-  const telling = cut.joins.filter(({ isTelling }) => isTelling);
-  const isCut =
-    dividesWords &&
-    2 * telling.filter(({ isExact }) => isExact).length >= telling.length &&
-    cut.joins.some(({ isExact }) => isExact);
-  return (isCut ? [cut, byWords] : [byWords, cut]).flatMap((way) => {
-    const { joins } = way;
-    const evidence = joins.filter(({ isSentence }) => !isSentence).length;
-    if (!joins[0] || evidence < (width < USUAL_WIDTH_MIN ? EVIDENCE_MIN : 1)) return [];
-    const isCertain = way === cut && evidence >= EVIDENCE_MIN && joins.every(({ isExact }) => isExact);
-    return { rows: way.rows, firstBreak: joins[0].number, isCertain };
+  const isSame = cut.rows.every(({ text }, at) => text === byWords.rows[at]?.text);
+  const ways = isSame ? [cut] : dividesWords && looksCut(cut.joins) ? [cut, byWords] : [byWords, cut];
+  return ways.flatMap((way): Unwrapped | [] => {
+    const joins = way.joins.filter(({ isSentence }) => !isSentence);
+    const isEnough = joins.length >= EVIDENCE_MIN;
+    if (joins.length === 0) return [];
+    const isLikely = isEnough || joins.some(({ isExact }) => isExact || width >= USUAL_WIDTH_MIN);
+    const isCut = way === cut && isEnough && way.joins.every(({ isExact }) => isExact);
+    return {
+      rows: isLikely ? way.rows : rows,
+      continuations: way.joins.map(({ number }) => number),
+      evidence: isCut ? (joins.some(({ isAtSpace }) => isAtSpace) ? 'proven' : 'cut') : 'weak',
+    };
   });
 }
