@@ -81,7 +81,7 @@ ignored: >-
 # Stop words that do have a meaning here.
 kept: down off
 
-# Words that a longer query mentions without being about them. They only decide between pages that fit equally well.
+# Words that a longer query mentions without being about them. They affect the order, but never make a page fit.
 incidentals:
   names: >-
     samsung seagate wd toshiba kingston crucial micron kioxia ironwolf evo dell hp hpe lenovo supermicro fujitsu

@@ -17,8 +17,8 @@ export interface Hit {
 }
 
 const CLAUSE_END = /[:,.!?]\s|\s-\s/;
-/** Incidental words only decide between pages that fit the subject equally well. */
-const INCIDENTAL_WEIGHT = 0.25;
+/** Incidental words raise the score of a page by this share, but never make it fit. */
+const INCIDENTAL_WEIGHT = 0.5;
 
 export function createSearch(index: SearchIndex): (query: string) => readonly Hit[] {
   const vocabulary = createVocabulary(index);
