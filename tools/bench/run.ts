@@ -5,14 +5,13 @@
  */
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { guideOf } from '../../src/site/exercises/catalog.ts';
-import { CATALOG } from '../../src/site/exercises/index.ts';
 import { measureColdLoad } from './cold-load.ts';
 import { measureDeck } from './deck-speed.ts';
 import { measureDemoHeap } from './demo-heap.ts';
 import { measureDemoSeeks } from './demo-seek.ts';
 import { measureFirstHour } from './first-hour-size.ts';
 import { measureGrading } from './grading-speed.ts';
+import { measureGuides } from './guide-shape.ts';
 import { measureHa } from './ha-speed.ts';
 import { measureIdleCpu } from './idle-cpu.ts';
 import { measureInspect } from './inspect-speed.ts';
@@ -38,7 +37,6 @@ const PAGES = [
   '/en/availability/formula/',
   '/live-demo/setting-up/',
 ];
-const GUIDE_PAGES = CATALOG.filter(guideOf).map(({ id }) => `/how-to/${id}/`);
 /**
  * The performance targets, which are printed with the results. The first two apply to a lesson without a terminal, in
  * bytes after gzip.
@@ -77,6 +75,8 @@ const GOALS = {
   longRunFactor: 2,
   linkTaskMs: 300,
   guideBytes: 90_000,
+  guideStepsScreens: 1.5,
+  guideFirstScreenFields: 4,
   firstHourWords: 2500,
   firstHourSteps: 25,
 };
@@ -104,7 +104,7 @@ function serveSite(): Promise<string> {
 
 const parts = new Map<string, () => unknown>([
   ['pages', async () => weighPages(await serveSite(), PAGES)],
-  ['guides', async () => weighPages(await serveSite(), GUIDE_PAGES)],
+  ['guides', async () => measureGuides(await serveSite())],
   ['lessons', async () => measureLessons(await serveSite())],
   [
     'cold-load',

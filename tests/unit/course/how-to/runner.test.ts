@@ -8,36 +8,7 @@ import { runContext } from '../../../../src/site/how-to/files.ts';
 import { readPage } from '../../../../src/site/how-to/read-page.ts';
 import { lintGuide } from '../../../../tools/exercise/lint-guide.ts';
 import { guideIds, playMatrix } from '../../../../tools/exercise/matrix.ts';
-
-const STEPS = {
-  look: '{node}# {qm} status {guest}',
-  tag: '{node}# {qm} set {guest} --tags done',
-  halt: '{node}# {qm} stop {guest}',
-  typo: '{node}# zpool status nothing',
-  literal: '{node}# qm stop 100',
-};
-const STOP = '<Stop if="running">See [the other guide](/en/how-to/other/).</Stop>';
-
-/** A guide whose goal is a tagged guest. Each part of its page is a step's id or MDX. */
-function guideWith(...parts: string[]) {
-  const names = { node: { kind: 'node', example: 'PMX1' }, guest: { kind: 'guest', example: 100 } };
-  const tagged = { host: '{node}', path: '/etc/pve/{configs}/{guest}.conf', text: 'tags: done' };
-  const labels = { names: { node: { label: 'Node' }, guest: { label: 'ID' } } };
-  return {
-    ...readPage(parts.map((part) => (part in STEPS ? `<Played step="${part}" />` : part)).join('\n\n')),
-    lab: {
-      id: 'sample',
-      start: runContext().matrix[0].start,
-      steps: Object.entries(STEPS).map(([id, solution]) => ({ id, solution })),
-    },
-    guide: {
-      names,
-      signs: { running: { in: '{qm} status', shows: 'running' } },
-      goals: [{ id: 'tagged', 'file-contains': tagged }],
-    },
-    texts: { de: labels, en: labels },
-  };
-}
+import { guideWith, STEPS, STOP } from './sample-guide.ts';
 
 const run = (parts: string[], variant = {}, other = ['tag']) =>
   runVariant(
@@ -103,7 +74,7 @@ it('refuses a check without a link', () => {
 it.each([
   ['literal', "the example's '100'"],
   ['Run `qm migrate --online`.', 'stands only in prose'],
-  ['<If is="raining">Wait.</If>', 'neither a sign nor given'],
+  ['<If is="raining">Wait.</If>', 'neither a sign nor an answer'],
   ['tag', 'its earlier output'],
   ['halt', 'The languages differ'],
 ])('lints a page with %s', (part, problem) => {

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { fieldPlaces } from '../../../../src/course/how-to/field-places.ts';
+import { sharedKeyOf } from '../../../../src/course/how-to/names.ts';
+import { factsFrom, isConfirmed, isRuledOut } from '../../../../src/course/how-to/questions.ts';
+import { withPlayedLines } from '../../../../src/site/build/played-lines.ts';
+import { questionOf } from '../../../../src/site/how-to/files.ts';
+import { lintGuide } from '../../../../tools/exercise/lint-guide.ts';
+import { playMistakes, playVariant } from '../../../../tools/exercise/matrix.ts';
+import { guideWith, STOP } from './sample-guide.ts';
+
+const ASK = '<Overview ask="qdevice" />';
+const branch = (is: string, ...parts: string[]) => [`<If is="${is}">`, ...parts, '</If>'];
+
+describe('an answer', () => {
+  const questions = ['release', 'qdevice'].map(questionOf);
+
+  it.each([
+    [{}, 'qdevice', false, false],
+    [{}, '!qdevice', false, false],
+    [{ qdevice: 'perhaps' }, 'qdevice', false, false],
+    [{ qdevice: 'no' }, 'qdevice blocked', true, false],
+    [{ qdevice: 'yes' }, 'qdevice blocked', false, false],
+    [{ release: '9.0' }, '!can-disarm !has-groups', false, true],
+    [{ release: '8' }, 'can-disarm', true, false],
+  ])('%j rules out or confirms "%s": %s, %s', (answers, condition, isOut, isIn) => {
+    const facts = factsFrom(questions, answers);
+    expect([isRuledOut(condition, facts), isConfirmed(condition, facts)]).toEqual([isOut, isIn]);
+  });
+
+  it.each([
+    ['pair-qdevice', { release: '9.2', size: '2', qdevice: 'yes', ceph: 'no', type: 'vm' }],
+    ['trio-one-replica', { size: '3', qdevice: 'no' }],
+    ['release-8-4', { release: '8' }],
+    ['container', { type: 'ct' }],
+  ])('is read from the cluster %s', (cluster, answers) => {
+    const guide = guideWith('<Overview ask="release size qdevice ceph type" />', 'tag');
+    expect(playVariant(guide, cluster).answers).toMatchObject(answers);
+  });
+});
+
+describe('the matrix', () => {
+  function mistakesIn(variant: string, ...parts: string[]) {
+    const guide = guideWith(ASK, ...parts);
+    const result = playVariant(guide, variant);
+    expect(result.problems).toEqual([]);
+    return playMistakes(guide, variant, result);
+  }
+
+  it('skips what the true answer hides', () => {
+    const guide = guideWith(ASK, ...branch('qdevice', 'tag'));
+    expect(playVariant(guide, 'no-ha').problems).toEqual([]);
+    expect(playVariant(guide, 'pair').problems).toEqual([expect.stringContaining('Timed out')]);
+  });
+
+  it('reports the harm of a wrong answer', () => {
+    expect(mistakesIn('no-ha', 'tag', ...branch('!qdevice', 'halt'))).toEqual([
+      expect.stringContaining("no-ha/qdevice=no: Harm 'outage'"),
+    ]);
+  });
+
+  it('accepts a wrong answer that only leads to an error or a missed goal', () => {
+    expect(mistakesIn('no-ha', ...branch('!qdevice', 'typo'), 'tag')).toEqual([]);
+    expect(mistakesIn('no-ha', ...branch('qdevice', 'tag'))).toEqual([]);
+  });
+
+  it('keeps a check in a branch that a wrong answer contradicts', () => {
+    expect(mistakesIn('no-ha', ...branch('qdevice', 'look', STOP), 'halt')).toEqual([]);
+  });
+
+  it('reports a check whose output a wrong answer changes', () => {
+    const guide = guideWith('<Overview ask="type" />', 'search', STOP.replace('running', 'found'), 'note');
+    expect(playMistakes(guide, 'container', playVariant(guide, 'container'))).toEqual([
+      "container/type=vm: The reader gets past the check 'found'.",
+    ]);
+  });
+
+  it('lints a check whose command an answer can hide', () => {
+    const guide = guideWith(ASK, ...branch('qdevice', 'look'), STOP);
+    expect(lintGuide({ de: guide, en: guide }).join()).toContain("no command shows 'running' whatever");
+  });
+});
+
+describe('a name', () => {
+  function fieldsOf(...parts: string[]) {
+    const guide = guideWith(...parts);
+    return [...fieldPlaces(guide, guide.shown).values()].map(String);
+  }
+
+  it('is entered at the first command that needs it', () => {
+    expect(fieldsOf('typo', 'look', 'tag')).toEqual(['node', 'guest', '']);
+  });
+
+  it('is asked for again after a branch, and in its loop', () => {
+    expect(fieldsOf('typo', ...branch('qdevice', 'look', 'tag'), 'halt')).toEqual([
+      'node',
+      'guest',
+      '',
+      'guest',
+    ]);
+    expect(fieldsOf('look', '<ForEach name="guest" in="running">', 'tag', '</ForEach>')).toEqual([
+      'node,guest',
+      'guest',
+    ]);
+  });
+
+  it('carries over by kind and meaning, but a disk only on request', () => {
+    expect(sharedKeyOf('dead', { kind: 'node', role: 'failed' })).toBe(
+      sharedKeyOf('failed', { kind: 'node' }),
+    );
+    expect(sharedKeyOf('new', { kind: 'pool' })).not.toBe(sharedKeyOf('new', { kind: 'node' }));
+    expect(sharedKeyOf('node', { kind: 'node', role: false })).toBeUndefined();
+    expect(sharedKeyOf('new', { kind: 'disk' })).toBeUndefined();
+  });
+
+  it('finds its place by the line that the build adds', () => {
+    expect(withPlayedLines('a\r\n  <Played step="x" />\r\n<PlayedPage />')).toBe(
+      'a\r\n  <Played line={2} step="x" />\r\n<PlayedPage />',
+    );
+  });
+});
