@@ -1,5 +1,5 @@
 import type { World } from '../../simulator/cluster.ts';
-import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
+import { hasQuorum, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { hostAddress } from '../../simulator/pmxcfs/host-address.ts';
 import { nodesSeenBy } from './membership.ts';
 
@@ -44,6 +44,6 @@ export function clusterStatus(world: World, host: string): ClusterStatusRow[] {
   }));
   if (cluster === undefined) return nodes;
   const { name, configVersion: version } = cluster;
-  const quorate = Number(isWritable(world, host));
+  const quorate = Number(hasQuorum(world, host));
   return [{ type: 'cluster', id: 'cluster', name, nodes: nodes.length, quorate, version }, ...nodes];
 }

@@ -4,7 +4,7 @@ import { managerStatusOrEmpty } from '../../simulator/ha/live/files.ts';
 import { requestedStateOf, resourcesOf } from '../../simulator/ha/live/resources.ts';
 import { haStatus, type StatusEntry } from '../../simulator/ha/live/status.ts';
 import { asctimeText, timezoneOf, toWallTime } from '../../simulator/os/wall-clock.ts';
-import { isWritable } from '../../simulator/pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../../simulator/pmxcfs/cluster-status.ts';
 
 /** A row of `/cluster/ha/status/current`, equivalent to one line of `ha-manager status`. Flags are 0 or 1. */
 export type HaStatusRow = {
@@ -55,7 +55,7 @@ function rowOf(world: World, host: string, entry: StatusEntry): HaStatusRow {
   const common = { type, status: textOf(world, host, entry) };
   switch (type) {
     case 'quorum':
-      return { ...common, id: type, node: host, quorate: Number(isWritable(world, host)) };
+      return { ...common, id: type, node: host, quorate: Number(hasQuorum(world, host)) };
     case 'master':
       return { ...common, id: type, node: id, timestamp };
     case 'fencing': {

@@ -1,5 +1,5 @@
 /** Cluster-wide locks, held while changing files under /etc/pve. */
-import { isWritable } from '../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText } from '../../simulator/pmxcfs/cluster-status.ts';
 import type { Process } from '../types.ts';
 import { fail, PveError } from './errors.ts';
 
@@ -16,7 +16,8 @@ export function underClusterLock(
   act: () => void,
 ): number {
   try {
-    if (!isWritable(process.ctx.world, process.host)) fail(`cfs-lock '${lock}' error: no quorum!`);
+    if (!isWritable(process.ctx.world, process.host))
+      fail(lockErrorText(process.ctx.world, process.host, lock));
     act();
   } catch (error) {
     if (!(error instanceof PveError) || errorPrefix === undefined) throw error;

@@ -6,7 +6,7 @@
 import { guestConfig } from '../../simulator/guests/config.ts';
 import { attachedDisks } from '../../simulator/guests/disks.ts';
 import { localFileSystem } from '../../simulator/os/files/filesystem.ts';
-import { freeBytes } from '../../simulator/os/files/local-space.ts';
+import { isRootFull } from '../../simulator/os/files/local-space.ts';
 import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
 import { writeWithoutSpace } from '../../simulator/storage/guest-writes.ts';
 import { storageOf } from '../../simulator/storage/volume-id.ts';
@@ -58,8 +58,8 @@ function damagedNode({ world }: ShellContext, host: string): string[] {
   const os = world.os[host];
   if (!os || !runningPmxcfs(world, host)) return [];
   const found = REQUIRED_PATHS.filter((path) => !os.files[path]).map((path) => `missing ${path}`);
-  if (freeBytes(world, host, os.files) === 0)
-    found.push(`${host}: service failures on a full root file system`);
+  if (isRootFull(world, host))
+    found.push(`${host}: failures of services other than pve-cluster on a full root file system`);
   if (os.hostname.split('.')[0] !== host) found.push(`${host}: new node name in /etc/pve`);
   return found;
 }

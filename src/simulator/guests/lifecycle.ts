@@ -3,7 +3,7 @@
 import { PROCESSORS } from '../hardware/processors.ts';
 import type { Context } from '../kernel/types.ts';
 import { allocatePid } from '../os/units.ts';
-import { isWritable } from '../pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../pmxcfs/cluster-status.ts';
 import type { GuestFile } from '../pmxcfs/guests.ts';
 import { nfsServerRefusal } from '../storage/activate.ts';
 import { writeWithoutSpace } from '../storage/guest-writes.ts';
@@ -110,7 +110,7 @@ export function startGuest<W extends GuestsWorld>(ctx: Context<W>, host: string,
   const file = findGuest(ctx.world, host, vmid);
   if (os === undefined || file?.node !== host) return refuse('no-config');
   if (runningGuest(ctx.world, host, vmid) !== undefined) return refuse('already-running');
-  if (!isWritable(ctx.world, host)) return refuse('no-quorum');
+  if (!hasQuorum(ctx.world, host)) return refuse('no-quorum');
   const { type } = file;
   commitPendingChanges(ctx, host, vmid);
   const config = guestConfig(ctx.world, host, type, vmid) ?? {};

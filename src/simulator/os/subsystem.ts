@@ -10,6 +10,7 @@ import { startSshd } from './network/sshd.ts';
 import './events.ts';
 import { discardOverwritten } from './disks/partition-tables.ts';
 import { faultInputSchema, injectFault } from './faults.ts';
+import { checkRootSpace } from './space-check.ts';
 import type { OsWorld } from './types.ts';
 import { restartFailedUnit } from './units.ts';
 
@@ -18,6 +19,7 @@ export const osSubsystem: SubsystemFactory<OsWorld> = () => ({
   timers: {
     'os.boot-step': (ctx, { host, bootCount, step }) => bootStep(ctx, host, bootCount, step),
     'os.shutdown-step': (ctx, { host, bootCount, then }) => shutdownStep(ctx, host, bootCount, then),
+    'os.root-check': (ctx, { host }) => checkRootSpace(ctx, host),
     'os.unit-restart': (ctx, { host, unit, bootCount }) => restartFailedUnit(ctx, host, unit, bootCount),
   },
   listeners: {

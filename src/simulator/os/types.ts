@@ -70,6 +70,8 @@ export interface OsHost {
   bootProblem?: 'no-boot-device' | 'no-root';
   /** With root on ZFS: the pool, and the module parameters that the initramfs was built with. */
   zfsRoot?: { readonly poolGuid: string; readonly parameters: Readonly<Record<string, number>> };
+  /** With root on ZFS: set while the root dataset has no space left. */
+  isRootDatasetFull?: true;
   nextPid: number;
   units: Record<string, UnitState>;
   /** The locks that running processes hold; absent = none. */

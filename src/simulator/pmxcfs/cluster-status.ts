@@ -2,6 +2,7 @@
  * Queries on a host's pmxcfs: whether it is mounted and writable, and the membership it gets from corosync (quorum,
  * cmap, cpg).
  */
+import { isRootFull } from '../os/files/local-space.ts';
 import { isQuorate, nodeName, type ShownRing, shownRing } from '../quorum/views.ts';
 import type { PmxcfsHost, PmxcfsProcess, PmxcfsWorld } from './types.ts';
 
@@ -27,11 +28,37 @@ function connectedRing(world: PmxcfsWorld, host: string): ShownRing | undefined 
   return runningPmxcfs(world, host)?.process.isConnected === true ? shownRing(world, host) : undefined;
 }
 
-/** Whether `/etc/pve` is writable: always on a standalone node, and only with quorum in a cluster. */
-export function isWritable(world: PmxcfsWorld, host: string): boolean {
+/** Whether pmxcfs reports quorum, as it always does on a standalone node. */
+export function hasQuorum(world: PmxcfsWorld, host: string): boolean {
   const process = world.pmxcfs.hosts[host]?.process;
   if (process === undefined) return false;
   return !process.isClustered || (process.isConnected && isQuorate(world, host));
+}
+
+/**
+ * The error of a write that the database cannot store. It is EIO, except that a node which has already left its
+ * cluster's group cannot even send the write (`dcdb_send_fuse_message`).
+ */
+export function databaseErrorOf(world: PmxcfsWorld, host: string): 'EIO' | 'EBUSY' | undefined {
+  const process = world.pmxcfs.hosts[host]?.process;
+  if (process?.hasDatabaseFailed) return process.isClustered ? 'EBUSY' : 'EIO';
+  return isRootFull(world, host) ? 'EIO' : undefined;
+}
+
+/** Whether `/etc/pve` is writable, which needs quorum and a working database. */
+export function isWritable(world: PmxcfsWorld, host: string): boolean {
+  return hasQuorum(world, host) && databaseErrorOf(world, host) === undefined;
+}
+
+/** The system's message for a write to an `/etc/pve` that is not writable. */
+export function writeErrorText(world: PmxcfsWorld, host: string): string {
+  if (!hasQuorum(world, host)) return 'Permission denied';
+  return databaseErrorOf(world, host) === 'EIO' ? 'Input/output error' : 'Device or resource busy';
+}
+
+/** The error of `cfs_lock` while `/etc/pve` is not writable. */
+export function lockErrorText(world: PmxcfsWorld, host: string, lock: string): string {
+  return `cfs-lock '${lock}' error: ${hasQuorum(world, host) ? 'got lock request timeout' : 'no quorum!'}`;
 }
 
 function isSameRing({ ringId: a }: ShownRing, { ringId: b }: ShownRing): boolean {

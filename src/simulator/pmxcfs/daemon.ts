@@ -1,6 +1,7 @@
 /** Starts and stops pmxcfs, the daemon of pve-cluster.service that mounts /etc/pve. */
 
 import type { Context } from '../kernel/types.ts';
+import { watchRootSpace } from '../os/space-check.ts';
 import { reportIgnored } from '../os/unit-reports.ts';
 import { createClusterLogEntry } from './cluster-log.ts';
 import { isMounted, runningPmxcfs } from './cluster-status.ts';
@@ -96,6 +97,7 @@ export function startPmxcfs<W extends PmxcfsWorld>(
   ctx.emit('pmxcfs.started', { pid }, host);
   acceptCorosyncConf(ctx, host);
   tryToConnect(ctx, running, true);
+  watchRootSpace(ctx, host);
   return true;
 }
 

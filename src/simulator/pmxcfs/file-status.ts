@@ -1,7 +1,7 @@
 /** Modes, owners and sizes as `stat` shows them in /etc/pve. */
 import { byteLength } from '../os/files/content.ts';
 import type { FileStat } from '../os/types.ts';
-import { isWritable, type RunningPmxcfs } from './cluster-status.ts';
+import { hasQuorum, type RunningPmxcfs } from './cluster-status.ts';
 import { entryAt } from './database.ts';
 import { type GeneratedFile, isGeneratedFile, renderGeneratedFile } from './generated-files.ts';
 import { isPrivate, linkTarget, MOUNT_POINT } from './paths.ts';
@@ -47,7 +47,7 @@ export function statusOf(world: PmxcfsWorld, running: RunningPmxcfs, path: strin
   const epochMs = -world.kernel.startEpochMs;
   if (path === '') return { ...status('', 0o755, 0, epochMs, 1), kind: 'directory', links: 2 };
   if (isGeneratedFile(path)) return generatedStatus(world, running, path);
-  const mask = isWritable(world, running.host) ? 0 : WRITE_BITS;
+  const mask = hasQuorum(world, running.host) ? 0 : WRITE_BITS;
   const target = linkTarget(running.host, path);
   if (target !== undefined) {
     return { ...status(path, 0o755 & ~mask, target.length, epochMs, 1), kind: 'symlink', content: target };

@@ -8,7 +8,7 @@ import {
   sliceContent,
 } from '../os/files/content.ts';
 import type { Errno, FileResult, FileStat, FileSystem } from '../os/types.ts';
-import { isWritable, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
+import { databaseErrorOf, hasQuorum, type RunningPmxcfs, runningPmxcfs } from './cluster-status.ts';
 import {
   childNames,
   entryAt,
@@ -19,6 +19,7 @@ import {
   TOTAL_BYTES_MAX,
   totalBytes,
 } from './database.ts';
+import { failDatabase } from './database-failure.ts';
 import { statusOf } from './file-status.ts';
 import { GENERATED_FILES, isGeneratedFile } from './generated-files.ts';
 import { isVmidFree } from './guests.ts';
@@ -49,8 +50,8 @@ function locate(
 }
 
 /**
- * The error for a write at this moment, if any. EACCES: there is no quorum. EPERM: the write hung until quorum was
- * lost, or the Corosync token is lost and the caller did not wait for it.
+ * The error for a write at this moment, if any. EACCES: there is no quorum. EIO, EBUSY: see `databaseErrorOf`.
+ * EPERM: the write hung until quorum was lost, or the Corosync token is lost and the caller did not wait for it.
  */
 function refusalOfWrites<W extends PmxcfsWorld>(
   ctx: Context<W>,
@@ -60,8 +61,11 @@ function refusalOfWrites<W extends PmxcfsWorld>(
     running.process.failedWrites -= 1;
     return 'EPERM';
   }
-  if (!isWritable(ctx.world, running.host)) return 'EACCES';
-  return isTokenLost(ctx.world, running.host) ? 'EPERM' : undefined;
+  if (!hasQuorum(ctx.world, running.host)) return 'EACCES';
+  if (isTokenLost(ctx.world, running.host)) return 'EPERM';
+  const error = databaseErrorOf(ctx.world, running.host);
+  if (error) failDatabase(ctx, running.host);
+  return error;
 }
 
 /** The error for creating an entry at this path, if any. Quorum is checked separately. */

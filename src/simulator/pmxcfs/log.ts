@@ -100,6 +100,11 @@ export function renderPmxcfsLog(entry: PmxcfsLogEntry): string[] {
         '[dcdb] crit: received write while not quorate - trigger resync',
         '[dcdb] crit: leaving CPG group',
       ];
+    case 'database-failed':
+      return [
+        '[database] crit: commit transaction failed: database or disk is full#010',
+        ...(entry.isClustered ? ['[dcdb] crit: serious internal error - stop cluster connection'] : []),
+      ];
     case 'corosync-conf-written':
       return [
         `[dcdb] notice: wrote new corosync config '/etc/corosync/corosync.conf' (version = ${entry.version})`,

@@ -8,9 +8,12 @@ import { type Change, deleteEntry, isDirectory, isFirstVersion, moveEntry, putEn
 import { refreshMemberships } from './membership.ts';
 import type { DatabaseEntry, PmxcfsWorld } from './types.ts';
 
-const cachedProcessGroup = cacheByTopology((ctx: Context<PmxcfsWorld>, host): readonly RunningPmxcfs[] =>
-  processGroupOf(ctx.world, host).flatMap((member) => runningPmxcfs(ctx.world, member) ?? []),
-);
+const cachedProcessGroup = cacheByTopology((ctx: Context<PmxcfsWorld>, host): readonly RunningPmxcfs[] => {
+  if (runningPmxcfs(ctx.world, host)?.process.hasDatabaseFailed) return [];
+  return processGroupOf(ctx.world, host)
+    .flatMap((member) => runningPmxcfs(ctx.world, member) ?? [])
+    .filter(({ process }) => !process.hasDatabaseFailed);
+});
 
 function replicas<W extends PmxcfsWorld>(ctx: Context<W>, host: string): readonly RunningPmxcfs[] {
   if (ctx.world.pmxcfs.isRefreshDue) refreshMemberships(ctx);

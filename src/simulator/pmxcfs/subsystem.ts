@@ -13,6 +13,7 @@ import { reloadConfig } from '../quorum/operations.ts';
 import { provideBaseFiles } from './base-files.ts';
 import { runningPmxcfs } from './cluster-status.ts';
 import { startPmxcfs, stopPmxcfs } from './daemon.ts';
+import { failDatabase } from './database-failure.ts';
 import { publishLrmStatus } from './lrm-status.ts';
 import {
   onCorosyncEvent,
@@ -74,6 +75,9 @@ export function pmxcfsSubsystem<W extends PmxcfsWorld>(): Subsystem<W> {
         if (data.unit === UNIT && runningPmxcfs(ctx.world, host)?.process.pid === data.pid)
           stopPmxcfs(ctx, host, false);
         if (data.unit === 'corosync') requestRefresh(ctx);
+      },
+      'os.root-full'(ctx, { host }) {
+        if (host !== undefined) failDatabase(ctx, host);
       },
       'hardware.power-off'(ctx, { host }) {
         if (host !== undefined) stopPmxcfs(ctx, host, false);

@@ -35,7 +35,9 @@ function electLeader(group: readonly RunningPmxcfs[]): RunningPmxcfs | undefined
 
 /** Copies the leader's database to all other members. Changes that only they had are lost. */
 export function synchroniseGroup<W extends PmxcfsWorld>(ctx: Context<W>, hosts: readonly string[]): void {
-  const group = hosts.flatMap((host) => runningPmxcfs(ctx.world, host) ?? []);
+  const group = hosts
+    .flatMap((host) => runningPmxcfs(ctx.world, host) ?? [])
+    .filter(({ process }) => !process.hasDatabaseFailed);
   const leader = electLeader(group);
   const [lowest] = group;
   if (leader === undefined || lowest === undefined || group.length < 2) return;

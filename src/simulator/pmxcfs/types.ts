@@ -70,6 +70,8 @@ export interface PmxcfsProcess {
   waitingWrites: number;
   /** Writes whose wait ended without quorum: they fail with EPERM. */
   failedWrites: number;
+  /** Set once a write to the database has failed. */
+  hasDatabaseFailed?: true;
   isDebugging: boolean;
   /** The uid of this process's last cluster log entry. */
   clusterLogUid: number;
@@ -138,6 +140,7 @@ export type PmxcfsLogEntry =
   | { readonly kind: 'disconnected' }
   | { readonly kind: 'reconnect-failed'; readonly isFirst: boolean }
   | { readonly kind: 'write-without-quorum' }
+  | { readonly kind: 'database-failed'; readonly isClustered: boolean }
   | { readonly kind: 'corosync-conf-written'; readonly version: number }
   | { readonly kind: 'corosync-conf-older' }
   | { readonly kind: 'forced-local' }

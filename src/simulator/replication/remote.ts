@@ -1,7 +1,7 @@
 /** The target's side of a replication run: checks that it is ready, and removes stale snapshots and volumes. */
 
 import type { Context } from '../kernel/types.ts';
-import { isWritable } from '../pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText } from '../pmxcfs/cluster-status.ts';
 import { sshFailure } from '../pmxcfs/ssh-command.ts';
 import { freeVolume } from '../storage/allocate.ts';
 import { storagesOf, usableStorage } from '../storage/config.ts';
@@ -128,7 +128,7 @@ export function removeJobAndReplicas<W extends ReplicationWorld>(
       deleteVolumeSnapshot(ctx, host, volume, name);
     }
   }
-  if (!isWritable(ctx.world, host)) return "cfs-lock 'file-replication_cfg' error: no quorum!";
+  if (!isWritable(ctx.world, host)) return lockErrorText(ctx.world, host, 'file-replication_cfg');
   writeJobs(
     ctx,
     host,

@@ -6,7 +6,7 @@
 import type { Context } from '../kernel/types.ts';
 import { isUnitActive, unitState } from '../os/units.ts';
 import { epochSecondsOf } from '../os/wall-clock.ts';
-import { isWritable, runningPmxcfs } from '../pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText, runningPmxcfs } from '../pmxcfs/cluster-status.ts';
 import { localJobs, nextJob } from './due.ts';
 import { jobsOf, switchJobTargets, writeJobs } from './jobs.ts';
 import { isLocked, startRun } from './run.ts';
@@ -98,7 +98,7 @@ export function beginRound<W extends ReplicationWorld>(ctx: Context<W>, host: st
   if (!isWritable(ctx.world, host)) {
     ctx.emit(
       'replication.round-failed',
-      { pid, error: "cfs-lock 'file-replication_cfg' error: no quorum!" },
+      { pid, error: lockErrorText(ctx.world, host, 'file-replication_cfg') },
       host,
     );
     planRound(ctx, host);

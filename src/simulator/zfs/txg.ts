@@ -16,6 +16,7 @@ import { poolAllocationUnit } from './space/allocation-unit.ts';
 import { Allocator } from './space/allocator.ts';
 import { metaslabsInUse } from './space/metaslab-search.ts';
 import { uniteRanges } from './space/ranges.ts';
+import { reportRootSpace } from './space/root-space.ts';
 import { treesOf, usedSpace } from './space/used-space.ts';
 import type { Pool, PoolContent } from './types.ts';
 import { changeLeaves, liveTopLevels, poolLeaves } from './vdev/tree.ts';
@@ -165,6 +166,7 @@ export function syncPool(ctx: ZfsContext, pool: Pool): void {
   }
   if (host === undefined) return;
   beginDueResilver(ctx, host, pool);
+  reportRootSpace(ctx, host, pool);
   if (ctx.world.zfs[host]?.writers) scheduleSpaceCheck(ctx, 'zfs.space-check', host);
 }
 

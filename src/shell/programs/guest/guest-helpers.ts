@@ -14,7 +14,12 @@ import { missingConfigText } from '../../../simulator/guests/texts.ts';
 import { type Resource, resourcesOf } from '../../../simulator/ha/live/resources.ts';
 import { lockTimeoutText } from '../../../simulator/os/locks.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import {
+  databaseErrorOf,
+  hasQuorum,
+  isWritable,
+  writeErrorText,
+} from '../../../simulator/pmxcfs/cluster-status.ts';
 import { commitFile, commitRemoval } from '../../../simulator/pmxcfs/replicate.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import { removeGuestAccess } from '../../access/remove-guest.ts';
@@ -153,7 +158,7 @@ export function isHaStarted(where: HostContext, kind: GuestKind, vmid: string): 
  * @throws PveError if it is not
  */
 export function requireQuorum({ ctx, host }: HostContext): void {
-  if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
+  if (!hasQuorum(ctx.world, host)) fail('cluster not ready - no quorum?');
 }
 
 /**
@@ -163,7 +168,9 @@ export function requireQuorum({ ctx, host }: HostContext): void {
 export function requireWritable({ ctx, host }: HostContext, kind: GuestKind, vmid: string): void {
   if (isWritable(ctx.world, host)) return;
   const pid = ctx.world.os[host]?.nextPid ?? 0;
-  fail(`unable to open file '/etc/pve/${guestPath(host, kind.type, vmid)}.tmp.${pid}' - Permission denied`);
+  fail(
+    `unable to open file '/etc/pve/${guestPath(host, kind.type, vmid)}.tmp.${pid}' - ${writeErrorText(ctx.world, host)}`,
+  );
 }
 
 /**
@@ -218,6 +225,7 @@ export function awaitVmid(
 
 /** Removes a guest's configuration file and its permissions. */
 export function removeGuestConfig({ ctx, host }: HostContext, kind: GuestKind, vmid: string): void {
+  if (databaseErrorOf(ctx.world, host)) requireWritable({ ctx, host }, kind, vmid);
   commitRemoval(ctx, host, guestPath(host, kind.type, vmid));
   removeGuestAccess(ctx, host, vmid);
 }

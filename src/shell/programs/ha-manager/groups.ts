@@ -3,7 +3,7 @@
  */
 import { GROUPS, writeText } from '../../../simulator/ha/live/files.ts';
 import { formatRuleSections } from '../../../simulator/ha/live/rules-text.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { groupSections, requireGroups } from '../../api/ha-rules.ts';
@@ -54,7 +54,7 @@ function* edit(
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
   requireGroups(ctx.world, host, verb);
-  if (verb === 'create' && !isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
+  if (verb === 'create' && !hasQuorum(ctx.world, host)) fail('cluster not ready - no quorum?');
   return withHaLock(process, `${verb} ha group failed`, () =>
     writeText(ctx, host, GROUPS, formatRuleSections(change(groupSections(ctx.world, host)))),
   );

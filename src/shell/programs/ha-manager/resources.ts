@@ -1,7 +1,7 @@
 /** The `ha-manager` subcommands for HA resources: `add`, `set`, `remove` and `config`. */
 import { clusterGuests, findGuest } from '../../../simulator/guests/config.ts';
 import type { Resource } from '../../../simulator/ha/live/resources.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { areGroupsMigrated } from '../../api/ha-rules.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
@@ -74,7 +74,7 @@ function requireGroup(process: Process, name: string | undefined): void {
 function* add(process: Process, typed: string, { type, ...settings }: Settings): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
-  if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
+  if (!hasQuorum(ctx.world, host)) fail('cluster not ready - no quorum?');
   const sid = resolveSid(process, typed);
   if (type !== undefined && !sid.startsWith(`${type}:`)) fail('types does not match');
   requireGuest(process, sid);

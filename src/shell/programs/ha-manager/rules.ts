@@ -2,7 +2,7 @@
 
 import { REQUIRED_PROPERTIES } from '../../../simulator/ha/live/rules-text.ts';
 import type { Rule } from '../../../simulator/ha/rules/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { Section } from '../../../simulator/pmxcfs/section-config.ts';
 import { splitList } from '../../../simulator/settings/values.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
@@ -43,7 +43,7 @@ function ruleArgumentsOf({ text }: Parameters): RuleArguments {
 function* add(process: Process, { type, id, properties }: RuleArguments): ProgramRun {
   const { ctx, host } = process;
   yield* waitForDelivery(ctx, host);
-  if (!isWritable(ctx.world, host)) fail('cluster not ready - no quorum?');
+  if (!hasQuorum(ctx.world, host)) fail('cluster not ready - no quorum?');
   if (oldGroups(process).length > 0) fail('cannot create ha rule: ha groups have not been migrated yet');
   const missing = REQUIRED_PROPERTIES[type].find((name) => properties[name] === undefined);
   if (missing !== undefined) fail(`missing value for required option '${missing}'`);

@@ -3,7 +3,7 @@ import { cephClusterOf, cephConfigText } from '../../../simulator/ceph/config.ts
 import { createOsd, initCeph } from '../../../simulator/ceph/create.ts';
 import { createMonitor } from '../../../simulator/ceph/daemons.ts';
 import { findDisk } from '../../../simulator/hardware/disks.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { isBusy } from '../../block-devices/busy.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
@@ -40,7 +40,7 @@ function* init(process: Process, { network, size = '3', min_size: minSize = '2' 
 }
 
 function requireQuorum({ ctx, host }: Process): void {
-  if (!isWritable(ctx.world, host)) fail("cfs-lock 'file-ceph_conf' error: no quorum!");
+  if (!isWritable(ctx.world, host)) fail(lockErrorText(ctx.world, host, 'file-ceph_conf'));
 }
 
 function publicAddress(process: Process): string {

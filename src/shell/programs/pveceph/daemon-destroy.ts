@@ -1,7 +1,7 @@
 /** `pveceph mon destroy`, `mgr destroy` and `mds destroy`. */
 import { removeManager, removeMetadataServer, removeMonitor } from '../../../simulator/ceph/daemons.ts';
 import type { CephCluster } from '../../../simulator/ceph/types.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
 import type { CommandDeclaration } from '../../pve-cli/declaration.ts';
 import { catchPveError, fail } from '../../pve-cli/errors.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
@@ -19,7 +19,7 @@ function* destroyMonitor(process: Process, id: string): ProgramRun {
     process,
     { tool: 'pveceph', type: 'cephdestroymon', id: `mon.${id}` },
     function* (worker) {
-      if (!isWritable(ctx.world, host)) fail("cfs-lock 'file-ceph_conf' error: no quorum!");
+      if (!isWritable(ctx.world, host)) fail(lockErrorText(ctx.world, host, 'file-ceph_conf'));
       yield* requireMonitors(worker, WORKER_TIMEOUT_MS);
       removeMonitor(ctx, cluster, id);
       return 0;

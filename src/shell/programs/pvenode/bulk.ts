@@ -4,7 +4,7 @@ import { CT, VM } from '../../../simulator/guests/kinds.ts';
 import { BACKUP_BUSY_MESSAGE, BACKUP_LOCK, removeBackupLocks } from '../../../simulator/guests/locks.ts';
 import { PROCESSORS } from '../../../simulator/hardware/processors.ts';
 import { isHeld } from '../../../simulator/os/locks.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { datacenterConfig } from '../../../simulator/pmxcfs/datacenter.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import { tasksOf } from '../../../simulator/tasks/tasks.ts';
@@ -54,9 +54,9 @@ function* startOne(worker: Process, { vmid, kind, upS }: ListedGuest): ProgramRu
 
 function* startAll(worker: Process, { text }: Parameters): ProgramRun {
   const { ctx, host, out } = worker;
-  if (!isWritable(ctx.world, host)) {
+  if (!hasQuorum(ctx.world, host)) {
     out('waiting for quorum ...\n');
-    while (!isWritable(ctx.world, host)) yield { for: 'time', ms: SECOND_MS };
+    while (!hasQuorum(ctx.world, host)) yield { for: 'time', ms: SECOND_MS };
     out('got quorum\n');
   }
   const isBackingUp = isHeld(ctx.world, host, BACKUP_LOCK.name);

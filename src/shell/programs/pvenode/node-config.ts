@@ -1,5 +1,5 @@
 /** Writes a node's configuration and parses its `wakeonlan` option. */
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, writeErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { formatNodeConfig, type NodeConfig, nodeConfigPath } from '../../../simulator/pmxcfs/node-config.ts';
 import { commitFile } from '../../../simulator/pmxcfs/replicate.ts';
 import { readProperties } from '../../../simulator/settings/property-string.ts';
@@ -11,7 +11,7 @@ export function writeNodeConfig({ ctx, host }: Pick<Process, 'ctx' | 'host'>, co
   const path = nodeConfigPath(host);
   if (!isWritable(ctx.world, host)) {
     const temporary = `/etc/pve/${path}.tmp.${ctx.world.os[host]?.nextPid ?? 0}`;
-    fail(`unable to open file '${temporary}' - Permission denied`);
+    fail(`unable to open file '${temporary}' - ${writeErrorText(ctx.world, host)}`);
   }
   const text = formatNodeConfig(config);
   commitFile(ctx, host, path, text, text);

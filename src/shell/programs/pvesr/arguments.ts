@@ -1,6 +1,6 @@
 /** Arguments, options and locking shared by the `pvesr` commands. */
 import { clusterGuests } from '../../../simulator/guests/config.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { scheduleProblem } from '../../../simulator/replication/calendar.ts';
 import { jobsOf } from '../../../simulator/replication/jobs.ts';
 import { waitForDelivery } from '../../cluster-wait.ts';
@@ -76,7 +76,8 @@ export const settingOptions: readonly OptionDeclaration[] = [
  */
 export function* withReplicationLock(process: Process, act: () => void): ProgramRun {
   yield* waitForDelivery(process.ctx, process.host);
-  if (!isWritable(process.ctx.world, process.host)) fail("cfs-lock 'file-replication_cfg' error: no quorum!");
+  if (!isWritable(process.ctx.world, process.host))
+    fail(lockErrorText(process.ctx.world, process.host, 'file-replication_cfg'));
   act();
   return 0;
 }

@@ -6,7 +6,7 @@ import {
   epochSecondsOf,
   wallTime,
 } from '../../../simulator/os/wall-clock.ts';
-import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
+import { isWritable, lockErrorText } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { type LocalJob, listedJobs } from '../../../simulator/replication/due.ts';
 import { DEFAULT_SCHEDULE, jobsOf } from '../../../simulator/replication/jobs.ts';
 import { updateJobSources } from '../../../simulator/replication/scheduler.ts';
@@ -75,7 +75,7 @@ function statusRow(process: Process, { job, state, nextSyncS }: LocalJob): strin
  */
 function status(process: Process, guest: string | undefined): number {
   const { ctx, host, out } = process;
-  if (!isWritable(ctx.world, host)) fail("cfs-lock 'file-replication_cfg' error: no quorum!");
+  if (!isWritable(ctx.world, host)) fail(lockErrorText(ctx.world, host, 'file-replication_cfg'));
   updateJobSources(ctx, host);
   out(
     row(STATUS_WIDTHS, [

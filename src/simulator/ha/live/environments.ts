@@ -7,7 +7,7 @@ import { cacheByTopology } from '../../kernel/topology-cache.ts';
 import type { Context } from '../../kernel/types.ts';
 import { isPveAtLeast } from '../../os/version-order.ts';
 import { epochSecondsOf } from '../../os/wall-clock.ts';
-import { isMounted, isWritable, runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
+import { hasQuorum, isMounted, runningPmxcfs } from '../../pmxcfs/cluster-status.ts';
 import { clusterFileError } from '../cluster-error.ts';
 import type { CrmEnvironment, DaemonEnvironment, LrmEnvironment } from '../environment.ts';
 import type { HaFacts, HaMessages, HaMessageType } from '../messages.ts';
@@ -120,7 +120,7 @@ function daemonEnvironment<W extends HaWorld>(daemonContext: DaemonContext<W>): 
     node: host,
     nowS: () => epochSecondsOf(world, ctx.nowMs),
     report: (type, data) => report(daemonContext, type, data),
-    isQuorate: () => isWritable(world, host),
+    isQuorate: () => hasQuorum(world, host),
     isViewCurrent: () => isMounted(world, host),
     readManagerStatus: (): ManagerStatus => readManagerStatus(world, host),
     readServices() {

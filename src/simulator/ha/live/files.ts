@@ -1,7 +1,7 @@
 /** The files below `/etc/pve/ha`, as a daemon of one host reads and writes them. */
 import { intern, memoize } from '../../kernel/memoize.ts';
 import type { Context } from '../../kernel/types.ts';
-import { isMounted, isWritable } from '../../pmxcfs/cluster-status.ts';
+import { isMounted, isWritable, writeErrorText } from '../../pmxcfs/cluster-status.ts';
 import { entryAt } from '../../pmxcfs/database.ts';
 import { commitFile, commitRemoval } from '../../pmxcfs/replicate.ts';
 import type { DatabaseEntry } from '../../pmxcfs/types.ts';
@@ -48,7 +48,7 @@ export function writeText<W extends HaWorld>(
   if (!isWritable(ctx.world, host)) {
     throw clusterFileError(
       isMounted(ctx.world, host)
-        ? `unable to open file '/etc/pve/${path}.tmp.${pid}' - Permission denied`
+        ? `unable to open file '/etc/pve/${path}.tmp.${pid}' - ${writeErrorText(ctx.world, host)}`
         : 'cfs connection refused - not mounted?',
     );
   }

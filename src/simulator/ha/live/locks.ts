@@ -4,7 +4,7 @@
  * (HA/Env/PVE2.pm).
  */
 import type { Context } from '../../kernel/types.ts';
-import { isWritable } from '../../pmxcfs/cluster-status.ts';
+import { isWritable, writeErrorText } from '../../pmxcfs/cluster-status.ts';
 import { acquireLock, LOCK_LIFETIME_MS, releaseLock, renewLock, type TakenLock } from '../../pmxcfs/locks.ts';
 import type { Daemon, HaWorld } from './types.ts';
 
@@ -40,7 +40,7 @@ export function holdLock<W extends HaWorld>(
   if (!wasHeld) return 'refused';
   return {
     isTaken: false,
-    reason: isRecent ? 'cfs lock update failed - Permission denied' : "can't get cfs lock",
+    reason: isRecent ? `cfs lock update failed - ${writeErrorText(ctx.world, host)}` : "can't get cfs lock",
   };
 }
 

@@ -16,7 +16,7 @@ import type { Vmid } from '../../guests/types.ts';
 import type { Context } from '../../kernel/types.ts';
 import { isHeld } from '../../os/locks.ts';
 import { completeStart, holdStart } from '../../os/units.ts';
-import { isWritable } from '../../pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../../pmxcfs/cluster-status.ts';
 import { readNodeConfig } from '../../pmxcfs/node-config.ts';
 import { isOn } from '../../settings/values.ts';
 import { endTask, logTask } from '../../tasks/tasks.ts';
@@ -119,15 +119,15 @@ export function stepStartAll<W extends HaWorld>(ctx: Context<W>, { host }: { hos
   // During boot, the pid that follows each unit's pid is left free.
   state.upid ??= beginTask(ctx, host, pid, { type: 'startall', id: '', workerPid: pid + 1 });
   const task = { pid, upid: state.upid };
-  const hasQuorum = isWritable(ctx.world, host);
+  const isQuorate = hasQuorum(ctx.world, host);
   if (state.waiting === undefined) {
-    if (isNew && !hasQuorum) logBulkTask(ctx, host, task, 'waiting for quorum ...');
-    if (!hasQuorum) return;
+    if (isNew && !isQuorate) logBulkTask(ctx, host, task, 'waiting for quorum ...');
+    if (!isQuorate) return;
     if (!isNew) logBulkTask(ctx, host, task, 'got quorum');
     state.waiting = prepare(ctx, host, task);
   }
   const vmid = state.waiting.shift();
-  if (vmid === undefined || !hasQuorum) {
+  if (vmid === undefined || !isQuorate) {
     endStartAll(ctx, host, vmid === undefined ? 'OK' : 'cluster not ready - no quorum?');
     return;
   }

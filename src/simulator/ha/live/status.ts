@@ -2,7 +2,7 @@
 
 import { isPveAtLeast } from '../../os/version-order.ts';
 import { epochSecondsOf } from '../../os/wall-clock.ts';
-import { isWritable } from '../../pmxcfs/cluster-status.ts';
+import { hasQuorum } from '../../pmxcfs/cluster-status.ts';
 import { isActiveState, type LrmStatus, type ManagerStatus, type Sid } from '../types.ts';
 import { lrmStatusPath, managerStatusOrEmpty, readLrmStatus, readText } from './files.ts';
 import { type Resource, requestedStateOf, resourcesOf, serviceConfigs } from './resources.ts';
@@ -159,7 +159,7 @@ function schedulerText(scheduler: string | undefined, { imbalance }: ManagerStat
 
 /** The status as this host sees it: quorum, master, fencing, local resource managers, services. */
 export function haStatus(world: HaWorld, host: string, nowMs: number, scheduler?: string): StatusEntry[] {
-  const isQuorate = isWritable(world, host);
+  const isQuorate = hasQuorum(world, host);
   const status = managerStatusOrEmpty(world, host);
   const view: StatusView = {
     status,
@@ -200,6 +200,6 @@ export function clusterState(world: HaWorld, host: string): ClusterState {
   return {
     ...(nodes.length === 0 ? {} : { lrm_status: Object.fromEntries(lrms) }),
     manager_status,
-    quorum: { node: host, quorate: isWritable(world, host) ? '1' : '' },
+    quorum: { node: host, quorate: hasQuorum(world, host) ? '1' : '' },
   };
 }

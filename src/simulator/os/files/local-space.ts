@@ -85,6 +85,11 @@ export function freeBytes(world: OsWorld, host: string, files: Files): number {
   return Math.max(0, capacityBytes - filesBytes(files));
 }
 
+export function isRootFull(world: OsWorld, host: string): boolean {
+  const os = world.os[host];
+  return os !== undefined && (os.isRootDatasetFull ?? freeBytes(world, host, os.files) === 0);
+}
+
 /** The used and free bytes of the root file system. Files on other mounted disks do not count. */
 export function rootSpace(
   world: OsWorld,

@@ -2,7 +2,13 @@
 import type { Context } from '../../kernel/types.ts';
 import { catchUpImage } from '../../os/disks/guest-image.ts';
 import { allocatedBytes, fileBytes, freeBytes } from '../../os/files/local-space.ts';
-import { earliestFullAtMs, isGrowing, MIN_FREE_BYTES, scheduleSpaceCheck } from '../../os/space-check.ts';
+import {
+  earliestFullAtMs,
+  isGrowing,
+  MIN_FREE_BYTES,
+  scheduleSpaceCheck,
+  watchRootSpace,
+} from '../../os/space-check.ts';
 import type { OsWorld } from '../../os/types.ts';
 
 /** Whether an image has holes, and no space is left to fill them. */
@@ -19,6 +25,7 @@ export function checkImageSpace(ctx: Context<OsWorld>, host: string): void {
   const paths = Object.keys(guestImages);
   const free = freeBytes(ctx.world, host, files);
   if (free < MIN_FREE_BYTES) {
+    watchRootSpace(ctx, host);
     if (paths.some((path) => isImageFull(ctx.world, host, path))) ctx.emit('os.space-exhausted', {}, host);
     return;
   }

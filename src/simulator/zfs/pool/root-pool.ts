@@ -11,11 +11,10 @@ import { compatibleFeatures, newFeatures } from '../features.ts';
 import { configuredParameters } from '../parameters.ts';
 import type { ZfsContext } from '../pool-state.ts';
 import { datasetSpace } from '../space/dataset-space.ts';
+import { ROOT_DATASET } from '../space/root-space.ts';
 import type { ZfsHost } from '../types.ts';
 import { importByGuid } from './cache-file.ts';
 import { createPool } from './create.ts';
-
-const ROOT_DATASET = 'rpool/ROOT/pve-1';
 
 /** Creates `rpool` and its datasets on the disks that have a boot loader, as the Proxmox VE installer does. */
 function install(ctx: ZfsContext, { name: host, disks }: Host, os: OsHost, { version }: ZfsHost): void {

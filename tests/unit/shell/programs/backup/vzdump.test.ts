@@ -87,7 +87,7 @@ INFO: notified via target \`mail-to-root\`
     const lab = withVm();
     const outputOf = (line: string) => lab.run('PMX1', line).text;
     expect(outputOf('vzdump')).toContain('vmid: property is missing\nvzdump {<vmid>} [OPTIONS]\n');
-    outputOf('fallocate -l 20G /root/big || head -c 25G /dev/urandom > /root/big');
+    outputOf('head -c 1M /dev/urandom > /root/spare; cat /dev/zero > /root/big; rm /root/spare');
     const failed = lab.run('PMX1', 'vzdump 999 100');
     expect(failed.text).toMatch(/ERROR: Backup of VM 999 failed - unable to find VM '999'\n/);
     expect(failed.text).toMatch(/ERROR: Backup of VM 100 failed - .*No space left on device\n/);
