@@ -155,7 +155,7 @@ const restricted = new WeakMap<ToolDeclaration, Map<string | undefined, ToolDecl
 
 /** Restricts a tool to the commands and options of the host's release. */
 export function toolForHost(
-  { ctx, host }: Pick<Process, 'ctx' | 'host'>,
+  { ctx, host }: { readonly ctx: Pick<Process['ctx'], 'world'>; readonly host: Process['host'] },
   tool: ToolDeclaration,
 ): ToolDeclaration {
   const os = ctx.world.os[host];
