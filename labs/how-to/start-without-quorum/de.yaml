@@ -31,16 +31,16 @@ steps:
 names:
   node:
     label: Laufender Node
-    hint: Der Node, auf dem Sie die Befehle eingeben
+    hint: Auf ihm geben Sie die Befehle ein
   count:
     label: Zahl der laufenden Nodes
     hint: Die Zeile „Nodes“ von pvecm status
   address:
     label: IP-Adresse des fehlenden Nodes
-    hint: Die Adresse, unter der Sie seine Weboberfläche öffnen
+    hint: Die Adresse seiner Weboberfläche
   guest:
     label: Zu startender Gast
-    hint: Seine ID aus der Liste in Schritt 2
+    hint: Seine ID aus der Liste oben
 variants:
   four-nodes:
     label: Ausfall von zwei der vier Nodes

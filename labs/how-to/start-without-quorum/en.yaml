@@ -37,10 +37,10 @@ names:
     hint: The line “Nodes” of pvecm status
   address:
     label: IP address of the missing node
-    hint: The address at which you open its web interface
+    hint: The address of its web interface
   guest:
     label: Guest to start
-    hint: Its ID from the list in step 2
+    hint: Its ID from the list above
 variants:
   four-nodes:
     label: Two of four nodes down

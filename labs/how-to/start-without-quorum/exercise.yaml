@@ -68,9 +68,6 @@ guide:
       solution: '{node}# pvecm status'
       show: ['Quorate:', 'Total votes:']
       inShell: [pvecm status]
-    - id: device
-      solution: |
-        {node}# grep -cw device /etc/pve/corosync.conf
     - id: override
       solution: |
         {all}# systemctl stop corosync-qdevice
@@ -78,7 +75,7 @@ guide:
     - id: guests
       solution: |
         @ advance 5m
-        {node}# {qm} list
+        {node}# qm list; pct list
         {node}# ha-manager status
     - id: switch-on
       solution: |
@@ -91,9 +88,8 @@ guide:
   signs:
     blocked: { in: pvecm status, shows: '^Quorate: +No' }
     answers: { in: ping, shows: bytes from }
-    qdevice: { in: grep, shows: '^[1-9]' }
-    stopped: { in: '{qm} list', shows: '^ *{guest} .*stopped' }
-    error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
+    stopped: { in: qm list, shows: '^ *{guest} .*stopped' }
+    error: { in: ha-manager status, shows: '^service \w+:{guest} \(\S+, error' }
     no-vote: { in: pvecm status, shows: ',NV,' }
   goals:
     - id: quorate
