@@ -49,7 +49,7 @@ steps:
 names:
   failed:
     label: Ausgefallener Node
-    hint: Dort lief der Gast zuvor; siehe Task-Log
+    hint: Dort lief der Gast laut Task-Log zuvor
   replica:
     label: Aktueller Node des Gasts
     hint: Im Ressourcenbaum über dem Gast
@@ -58,13 +58,16 @@ names:
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   job:
     label: Replikationsjob
-    hint: Die JobID aus `pvesr status`; mehrere tragen Sie nacheinander ein
+    hint: JobID in Schritt 1, eine nach der anderen
   dataset:
     label: Dataset des Storage
-    hint: NAME in Schritt 3, vor dem letzten Schrägstrich
+    hint: In der Liste vor dem letzten Schrägstrich
   disk:
     label: Disk des Gasts
-    hint: NAME in Schritt 3, nach dem letzten Schrägstrich
+    hint: Nach dem letzten Schrägstrich oder Doppelpunkt
+  cloudinit:
+    label: Storage des Cloud-Init-Laufwerks
+    hint: Unter „Hardware“ der VM, vor dem Doppelpunkt
 variants:
   trio-one-replica: { label: '3 Nodes, wenn HA den ohne Replikat gewählt hat' }
   after-failover: { label: Ein zweites Failover }
@@ -79,3 +82,9 @@ variants:
   stopped: { label: Ein gestoppter Gast }
   pair: { label: '2 Nodes mit erzwungenem Quorum' }
   no-ha: { label: 'von Hand verschobener Gast' }
+  cloud-init: { label: 'VM mit Cloud-Init' }
+  cloud-init-returned: { label: 'Cloud-Init nach selbstständiger Rückkehr des Nodes' }
+  cloud-init-on-directory: { label: 'Cloud-Init auf Verzeichnis-Storage' }
+  unused-disk: { label: 'unbenutzte Disk' }
+  detached-disk: { label: 'ausgehängte Disk ohne Replikat' }
+  skipped-disk: { label: 'gestoppter Gast mit nicht replizierter Disk' }

@@ -49,7 +49,7 @@ steps:
 names:
   failed:
     label: Failed node
-    hint: Where the guest ran before; see the task log
+    hint: Where the guest ran before, in the task log
   replica:
     label: Current node of the guest
     hint: Above the guest in the resource tree
@@ -58,13 +58,16 @@ names:
     hint: The number before its name in the resource tree
   job:
     label: Replication job
-    hint: Its JobID in `pvesr status`; enter one at a time
+    hint: JobID in step 1, one after the other
   dataset:
     label: Dataset of the storage
-    hint: NAME in step 3, before the last slash
+    hint: In the list, before the last slash
   disk:
     label: Disk of the guest
-    hint: NAME in step 3, after the last slash
+    hint: In the list, after the last slash or colon
+  cloudinit:
+    label: Storage of the cloud-init drive
+    hint: Under the VM’s Hardware, before the colon
 variants:
   trio-one-replica: { label: '3 nodes, if HA chose the one without a replica' }
   after-failover: { label: A second failover }
@@ -79,3 +82,9 @@ variants:
   stopped: { label: A stopped guest }
   pair: { label: '2 nodes with forced quorum' }
   no-ha: { label: 'guest moved by hand' }
+  cloud-init: { label: 'VM with cloud-init' }
+  cloud-init-returned: { label: 'cloud-init after the node returned by itself' }
+  cloud-init-on-directory: { label: 'cloud-init on directory storage' }
+  unused-disk: { label: 'unused disk' }
+  detached-disk: { label: 'detached disk without a replica' }
+  skipped-disk: { label: 'stopped guest with an unreplicated disk' }

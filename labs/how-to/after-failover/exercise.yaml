@@ -71,6 +71,7 @@ guide:
     job: { kind: job, example: 100-0, ofGuest: true }
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, example: vm-100-disk-0, ofGuest: true }
+    cloudinit: { kind: storage, example: local, role: false }
   steps:
     - id: check
       solution: |
@@ -83,7 +84,22 @@ guide:
     - id: repair
       solution: '@ advance 6m'
     - id: disks
-      solution: '{failed}# zfs list -o name,used | grep -e NAME -e /{prefix}-{guest}-'
+      solution: |
+        {failed}# zfs list -o name,used | grep -E 'NAME|/(vm|subvol)-{guest}-'
+    - id: leftovers
+      solution: |
+        {failed}# zfs list -t all -o name | grep -E '/(vm|subvol)-{guest}-'
+    - id: missing
+      solution: |
+        {replica}# {qm} config {guest} | grep -E '^unused|replicate=0'
+        {replica}# zfs list -o name | grep -e -{guest}-
+        {replica}# sed -i -E '/^unused.*:{disk}$|:{disk},.*replicate=0/d' /etc/pve/{configs}/{guest}.conf
+    - id: migrate
+      solution: |
+        ? {replica}# {qm} migrate {guest} {failed} {migration}
+    - id: cloud-init
+      solution: |
+        {failed}# pvesm list {cloudinit} --vmid {guest} | grep -o '^\S*-cloudinit\S*' | xargs pvesm free
     - id: mount
       solution: |
         {failed}# zfs snapshot {dataset}/old-{disk}@rescue
@@ -110,7 +126,11 @@ guide:
     jobs: { in: pvesr status, shows: '^{guest}-\d+' }
     job-back: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} ' }
     overwritten: { in: pvesr status, shows: '^{guest}-\d+ +\w+ +local/{failed} +\d' }
-    disks: { in: zfs list, shows: '/({prefix}-{guest}-\S+)' }
+    disks: { in: zfs list, shows: '/(\w+-{guest}-\S+)' }
+    leftovers: { in: zfs list, shows: '/(\w+-{guest}-[^@\s]+)$(?![\s\S]*/\1@__replicate_)' }
+    unreplicated: { in: '{qm} config', shows: '^\w+: [^:]+:([^,\s]+)' }
+    present: { in: zfs list, shows: '/{disk}$' }
+    blocked: { in: '{qm} migrate', shows: 'cloudinit.* already exists' }
   # The snapshot marks the writes since the last run, and is lost with them.
   setup: &failure |
     @ advance 7m
@@ -217,3 +237,50 @@ variants:
     cluster: pair-qdevice
     given: [gone]
     follow: [{ guide: remove-dead-node, values: { node: PMX2, dead: PMX1, address: 192.0.2.11 } }]
+  - id: cloud-init
+    cluster: zfs-root
+    start: &cloud-init { setup: 'PMX1# qm set 100 --ide2 local-zfs:cloudinit' }
+  - id: cloud-init-returned
+    cluster: zfs-root
+    start: *cloud-init
+    setup: *returned
+    later:
+      goals: [{ id: original, dataset-exists: { node: PMX1, dataset: rpool/data/old-vm-100-cloudinit } }]
+  - id: cloud-init-on-directory
+    cluster: pair-qdevice
+    start:
+      setup: |
+        PMX1# pvesm set local --content iso,vztmpl,backup,images
+        PMX1# qm set 100 --ide2 local:cloudinit,format=raw
+  # The node fails before the new, unused disk has been replicated.
+  - id: unused-disk
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# qm set 100 --scsi1 vmdata:1 && qm set 100 --delete scsi1' }
+    setup: *returned
+    given: [left-behind]
+    later:
+      goals: [{ id: original, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1 } }]
+  # The VM could start on PMX2 only without its second disk, which is now listed as unused.
+  - id: detached-disk
+    cluster: no-ha
+    start: { setup: 'PMX1# qm set 100 --scsi1 vmdata:1,replicate=0' }
+    setup: |
+      @ advance 7m
+      PMX1# zfs snapshot -r tank@unreplicated
+      @ fault power-off PMX1
+      @ advance 1m
+      PMX2# mv /etc/pve/nodes/PMX1/qemu-server/100.conf /etc/pve/nodes/PMX2/qemu-server/
+      PMX2# qm set 100 --delete scsi1 && qm start 100
+      @ advance 10m
+    given: [left-behind]
+    later:
+      goals: [{ id: second, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1 } }]
+  - id: skipped-disk
+    cluster: pair-qdevice
+    start: { setup: 'PMX1# qm set 100 --scsi1 vmdata:1,replicate=0 && ha-manager set vm:100 --state stopped' }
+    setup: *returned
+    given: [left-behind]
+    goals:
+      - { id: home, file-exists: { host: PMX1, path: /etc/pve/nodes/PMX1/qemu-server/100.conf } }
+    later:
+      goals: [{ id: original, dataset-exists: { node: PMX1, dataset: tank/old-vm-100-disk-1 } }]
