@@ -55,3 +55,10 @@ bay:
   options:
     - { id: free, label: { de: Einer ist frei, en: One is free } }
     - { id: none, facts: [no-bay], label: { de: Keiner ist frei, en: None is free } }
+
+restore:
+  label: { de: Was möchten Sie tun?, en: What do you want to do? }
+  options:
+    - { id: 'no', facts: [backup-only], label: { de: Nur sichern, en: Only back up } }
+    - { id: here, label: { de: Auf seinem Node wiederherstellen, en: Restore on the guest’s node } }
+    - { id: lost, facts: [node-lost], label: { de: Nach Node-Ausfall wiederherstellen, en: Restore after its node is lost } }

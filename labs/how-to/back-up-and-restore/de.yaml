@@ -31,19 +31,21 @@ names:
   node:
     label: Ihr Node
     hint: Auf ihm liegt der Gast oder soll er laufen
-  backups: { label: Backup-Storage }
+  backups:
+    label: Backup-Storage
+    hint: Name in der Liste der Storages
   archive:
     label: Backup
-    hint: "`Volid` in Schritt 2"
+    hint: "`Volid` in Schritt 1"
   storage:
     label: Storage für die Disks
-    hint: Nur zum Wiederherstellen
+    hint: Name in der Storage-Liste in Schritt 1
   lost:
     label: Ausgefallener Node
-    hint: Nur wenn der Gast noch dort liegt
+    hint: Der Node aus der ersten Prüfung
   job:
     label: Replikationsjob
-    hint: Nur nach einem Ausfall; JobID in Schritt 3
+    hint: JobID in der Liste, eine nach der anderen
 variants:
   deleted: { label: gelöschter Gast (Stand des Backups) }
   keep-last: { label: Storage mit nur einem aufbewahrten Backup }

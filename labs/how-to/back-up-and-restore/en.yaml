@@ -31,19 +31,21 @@ names:
   node:
     label: Your node
     hint: Where the guest is or will run
-  backups: { label: Backup storage }
+  backups:
+    label: Backup storage
+    hint: Name in the list of storages
   archive:
     label: Backup to restore
-    hint: "`Volid` in step 2"
+    hint: "`Volid` in step 1"
   storage:
     label: Storage for the disks
-    hint: Only for a restore
+    hint: Name in the list of storages in step 1
   lost:
     label: Failed node
-    hint: Only if the guest is still on it
+    hint: The node that the first check named
   job:
     label: Replication job
-    hint: Only after a failure; JobID in step 3
+    hint: JobID in the list, one after the other
 variants:
   deleted: { label: deleted guest (as of its backup) }
   keep-last: { label: storage that keeps one backup }

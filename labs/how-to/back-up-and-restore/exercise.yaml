@@ -67,7 +67,7 @@ guide:
     backups: { kind: storage, example: local }
     archive: { kind: volume, example: 'local:backup/vzdump-qemu-100-2026_03_02-09_01_41.vma.zst', ofGuest: true }
     storage: { kind: storage, example: vmdata }
-    lost: { kind: node, example: PMX2, differsFrom: [node] }
+    lost: { kind: node, example: PMX2, differsFrom: [node], role: failed }
     job: { kind: job, example: 100-0, ofGuest: true }
   steps:
     - id: check
@@ -90,6 +90,8 @@ guide:
     - id: set-aside
       solution: |
         {node}# cp /etc/pve/{configs}/{guest}.conf /root/ && echo 'memory: 128' > /etc/pve/{configs}/{guest}.conf
+    - id: replication
+      solution: '{node}# pvesr status'
     - id: pause
       solution: |
         {node}# pvesr list
@@ -125,6 +127,10 @@ guide:
     saved: { in: vzdump, shows: finished successfully }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
     oldest: { in: pvesm list, shows: '^Volid.*\n(\S+)' }
+    # A job that fails or has not run since a failover, or no job on this node, as when the guest's node is lost.
+    at-risk:
+      in: pvesr status
+      shows: '^{guest}-\d+ +\w+ +\S+ +- |^{guest}-\d+ (?!.* (OK|SYNCING)\s*$)|^JobID(?![\s\S]*^{guest}-)'
     job-fails: { in: pvesr status, shows: '^{guest}-\d+ (?!.* (OK|SYNCING)\s*$)' }
   goals:
     - id: restored
@@ -206,7 +212,6 @@ variants:
       {node}# qm set {guest} --lock backup
     follow: [{ guide: unlock-guest, next: restart }]
   - id: backup-only
-    cluster: pair-qdevice
     given: [backup-only]
     goals:
       - { id: restored, has-backups: { guest: 100, node: PMX1, count: 2 } }
