@@ -62,3 +62,15 @@ restore:
     - { id: 'no', facts: [backup-only], label: { de: Nur sichern, en: Only back up } }
     - { id: here, label: { de: Auf seinem Node wiederherstellen, en: Restore on the guest’s node } }
     - { id: lost, facts: [node-lost], label: { de: Nach Node-Ausfall wiederherstellen, en: Restore after its node is lost } }
+
+growth:
+  label: { de: Wie soll der Pool wachsen?, en: How should the pool grow? }
+  options:
+    - { id: add, label: { de: Disks hinzufügen, en: Add disks } }
+    - { id: swap, facts: [swap], label: { de: Gegen größere tauschen, en: Swap to larger disks } }
+
+full:
+  label: { de: Was ist voll?, en: What is full? }
+  options:
+    - { id: data, label: { de: Ein Daten-Pool, en: A data pool } }
+    - { id: system, facts: [system-full], label: { de: rpool oder die System-Disk, en: rpool or the system disk } }
