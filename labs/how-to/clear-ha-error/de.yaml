@@ -42,22 +42,32 @@ names:
     hint: Die Zahl vor seinem Namen im Ressourcenbaum
   drive:
     label: CD-Laufwerk
-    hint: Nur bei fehlendem ISO-Image; siehe Hardware der VM
+    hint: In Klammern unter „Hardware“ der VM
   replica:
     label: Node mit der neuesten Kopie
-    hint: Nur bei fehlender Disk; siehe Prüfen
+    hint: Aus der Snapshot-Liste unter „Prüfen“
   holders:
     label: Alle Nodes mit einer Kopie
-    hint: Nur bei fehlender Disk; der ausgefallene Node und die mit Replikat
+    hint: Der ausgefallene Node und die mit Replikat
   job:
     label: Replikationsjob
-    hint: Nur bei fehlender Disk; JobID in Schritt 2
+    hint: JobID in der Liste, eine nach der anderen
   rule:
     label: HA-Regel oder Gruppe
-    hint: Nur bei fehlender Disk; die Regel aus Schritt 2 oder ein freier Name
+    hint: Die angezeigte Regel, sonst ein freier Name
+  resources:
+    label: Übrige Gäste der Regel
+    hint: Ihre `resources` ohne diesen Gast
 variants:
   stranded-8-4: { label: 'Eine fehlende Disk unter Proxmox VE 8.4' }
   failback-rule: { label: 'Eine vorhandene HA-Regel' }
   node-back: { label: 'Ein zurückgekehrter Node' }
   no-copy: { label: 'Keine erreichbare Kopie der Disk' }
   skipped-disk: { label: 'zweite Disk ohne Replikat' }
+  stale-replica: { label: 'Disk, die nicht mehr repliziert wird' }
+  container-on-directory: { label: 'Container auf Verzeichnis-Storage' }
+  lvm-thin: { label: 'Volume auf LVM-thin' }
+  linked-clone: { label: 'Linked Clone ohne Replikat' }
+  shared-rule: { label: 'HA-Regel für mehrere Gäste' }
+  moved-to-lvm-thin: { label: 'auf LVM-thin verschobene Disk' }
+  ceph: { label: 'Disks auf Ceph und ZFS' }

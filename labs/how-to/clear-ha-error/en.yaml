@@ -42,22 +42,32 @@ names:
     hint: The number before its name in the resource tree
   drive:
     label: CD drive
-    hint: Only for a missing ISO image; see the VM’s Hardware page
+    hint: In brackets on the VM’s Hardware page
   replica:
     label: Node with the newest copy
-    hint: Only for a missing disk; see Checks
+    hint: From the snapshot list under Checks
   holders:
     label: All nodes with a copy
-    hint: Only for a missing disk; the failed node and those with a replica
+    hint: The failed node and those with a replica
   job:
     label: Replication job
-    hint: Only for a missing disk; JobID in step 2
+    hint: JobID in the list, one after the other
   rule:
     label: HA rule or group
-    hint: Only for a missing disk; the rule from step 2, or an unused name
+    hint: The listed rule, or else an unused name
+  resources:
+    label: Other guests of the rule
+    hint: Its `resources`, without this guest
 variants:
   stranded-8-4: { label: 'A missing disk on Proxmox VE 8.4' }
   failback-rule: { label: 'An existing HA rule' }
   node-back: { label: 'A failed node that is back' }
   no-copy: { label: 'No reachable copy of the disk' }
   skipped-disk: { label: 'second disk without a replica' }
+  stale-replica: { label: 'disk that is no longer replicated' }
+  container-on-directory: { label: 'container on directory storage' }
+  lvm-thin: { label: 'volume on LVM-thin' }
+  linked-clone: { label: 'linked clone without a replica' }
+  shared-rule: { label: 'HA rule for several guests' }
+  moved-to-lvm-thin: { label: 'disk moved to LVM-thin' }
+  ceph: { label: 'disks on both Ceph and ZFS' }

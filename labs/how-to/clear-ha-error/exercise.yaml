@@ -70,7 +70,8 @@ guide:
     replica: { kind: node, example: PMX2 }
     holders: { kind: nodes, example: 'PMX1,PMX2' }
     job: { kind: job, example: 100-0, ofGuest: true }
-    rule: { kind: rule, example: has-copy }
+    rule: { kind: rule, example: has-copy, role: false }
+    resources: { kind: resources, example: 'vm:101' }
   steps:
     - id: cause
       solution: |
@@ -78,8 +79,8 @@ guide:
         {node}# {qm} status {guest}
     - id: copies
       solution: |
-        {node}# {qm} config {guest} | grep {prefix}-{guest}-disk | grep -v ^unused
-        ? {all}# zfs list -t snapshot -o name,creation | grep /{prefix}-{guest}-
+        {node}# {qm} config {guest} | grep -E '^(rootfs|(mp|scsi|virtio|sata|ide|efidisk|tpmstate)[0-9]+):' | grep -v media=cdrom
+        ? {all}# zfs list -t snapshot -o name,creation | grep -e -{guest}-disk
     - id: jobs
       solution: |
         {node}# pvesr list
@@ -87,7 +88,6 @@ guide:
     - id: move
       solution: |
         {node}# mv /etc/pve/nodes/{node}/{configs}/{guest}.conf /etc/pve/nodes/{replica}/{configs}/
-        {node}# pveversion
     - id: group
       solution: |
         {node}# ha-manager groupadd {rule} --nodes {holders} --restricted 1
@@ -95,17 +95,24 @@ guide:
     - id: rule
       solution: |
         {node}# ha-manager rules config --type node-affinity --resource {type}:{guest}
+        {node}# ha-manager rules set node-affinity {rule} --resources {type}:{guest} --nodes {holders} --strict 1
+    - id: split-rule
+      solution: |
+        {node}# ha-manager rules set node-affinity {rule} --resources {resources}
+        {node}# ha-manager rules add node-affinity has-copy-{guest} --resources {type}:{guest} --nodes {holders} --strict 1
+    - id: add-rule
+      solution: |
         {node}# ha-manager rules add node-affinity {rule} --resources {type}:{guest} --nodes {holders} --strict 1
-        {node}# ha-manager rules set node-affinity {rule} --nodes {holders} --strict 1
   signs:
     error: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, error' }
     no-iso: { in: journalctl, shows: ':iso/' }
     no-disk: { in: journalctl, shows: 'no zvol device link|-disk-.*does not exist|no such logical volume|no such pool|not available on node' }
-    disks: { in: '{qm} config', shows: '{prefix}-{guest}-disk-\d+' }
+    disks: { in: '{qm} config', shows: '^\w+: (?:[^,\s]*[:/])?([^,\s]+)' }
+    skipped: { in: '{qm} config', shows: 'replicate=0|: local(-lvm)?:' }
     copy: { in: zfs list, shows: '/{disk}@__replicate_' }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
-    groups: { in: pveversion, shows: 'pve-manager/[78]\.' }
     rule: { in: ha-manager rules config, shows: '{type}:{guest}\b' }
+    other-guests: { in: ha-manager rules config, shows: '(vm|ct):\d+,(vm|ct):' }
   goals:
     - { id: started, ha-started: { guest: '{guest}' } }
     - { id: runs, guest-runs: '{guest}' }
@@ -212,3 +219,82 @@ variants:
       @ advance 7m
       @ fault power-off PMX1
       @ advance 20m
+  - id: stale-replica
+    cluster: trio-one-replica
+    values: *stranded
+    setup: |
+      @ advance 2m
+      PMX1# qm set 100 --scsi0 vmdata:vm-100-disk-0,replicate=0
+      @ fault power-off PMX1
+      @ advance 6m
+  - id: container-on-directory
+    cluster: container
+    values: { node: PMX2, guest: 105, job: 105-0 }
+    setup: |
+      PMX1# pvesm set local --content iso,vztmpl,backup,rootdir
+      PMX1# pct create 105 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs local:2
+      PMX1# ha-manager add ct:105
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 8m
+  # LVM-thin volumes are not simulated, but the check needs only the storage's and the guest's configuration.
+  - id: lvm-thin
+    cluster: container
+    values: { node: PMX2 }
+    setup: |
+      @ advance 2m
+      PMX1# printf '\nlvmthin: local-lvm\n\tthinpool data\n\tvgname pve\n\tcontent rootdir,images\n\tnodes PMX1\n' >> /etc/pve/storage.cfg
+      PMX1# echo 'mp0: local-lvm:vm-100-disk-0,mp=/srv,size=1G' >> /etc/pve/lxc/100.conf
+      @ fault power-off PMX1
+      @ advance 8m
+  # The disk has kept its name, so its old replica looks like a current one.
+  - id: moved-to-lvm-thin
+    cluster: pair-qdevice
+    values: { node: PMX2 }
+    setup: |
+      @ advance 2m
+      PMX1# printf '\nlvmthin: local-lvm\n\tthinpool data\n\tvgname pve\n\tcontent rootdir,images\n\tnodes PMX1\n' >> /etc/pve/storage.cfg
+      PMX1# sed -i s/vmdata:/local-lvm:/ /etc/pve/qemu-server/100.conf
+      @ fault power-off PMX1
+      @ advance 8m
+  - id: linked-clone
+    cluster: pair-qdevice
+    values: { node: PMX2, guest: 105, job: 105-0 }
+    setup: |
+      PMX1# qm create 900 --memory 512 --scsi0 vmdata:1 && qm template 900 && qm clone 900 105
+      PMX1# ha-manager add vm:105
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 20m
+  - id: shared-rule
+    cluster: trio-one-replica
+    start:
+      setup: |
+        PMX1# qm create 101 --memory 512 --scsi0 vmdata:1 && ha-manager add vm:101
+        PMX1# pvesr create-local-job 101-0 PMX2 && pvesr create-local-job 101-1 PMX3
+        PMX1# ha-manager rules add node-affinity home --resources vm:100,vm:101 --nodes PMX1
+        @ advance 2m
+    values: { node: PMX2, holders: 'PMX1,PMX3', rule: home }
+    setup: *failure
+    goals:
+      - { id: kept, file-contains: { host: PMX2, path: /etc/pve/ha/rules.cfg, text: 'resources vm:101' } }
+    unavoidable: *costs
+    later: *returns
+  # Only the second disk is local.
+  - id: ceph
+    start:
+      cluster: trio-ceph
+      workload: {}
+      setup: |
+        PMX1# zpool create tank sda && pvesm add zfspool vmdata --pool tank
+        PMX2# zpool create tank sda
+        PMX3# zpool create tank sda
+        PMX1# qm set 100 --scsi1 vmdata:1 && pvesr create-local-job 100-0 PMX3
+        ? PMX1# ha-manager add vm:100
+    values: { node: PMX2, replica: PMX3, holders: 'PMX1,PMX3' }
+    given: [shared]
+    setup: |
+      @ advance 2m
+      @ fault power-off PMX1
+      @ advance 20m
+    unavoidable: *costs

@@ -57,3 +57,7 @@ variants:
   trio-two-replicas: { label: '3 nodes with two replicas (no HA)' }
   no-ha: { label: 'cluster that never used HA' }
   during-backup: { label: 'failure during a backup' }
+  lvm-thin: { label: 'volume on LVM-thin' }
+  linked-clone: { label: 'linked clone without a replica' }
+  cloud-init: { label: 'VM with cloud-init' }
+  moved-to-lvm-thin: { label: 'disk moved to LVM-thin' }

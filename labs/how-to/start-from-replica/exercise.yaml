@@ -83,7 +83,7 @@ guide:
     managed: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (?!ignored|disabled|freeze|recovery)' }
     stuck: { in: ha-manager status, shows: '^service {type}:{guest} \(\S+, (freeze|recovery)' }
     disks: { in: grep, shows: '^(?!lock)\w+: (?:[^,\s]*[:/])?([^,\s]+)' }
-    skipped: { in: grep, shows: replicate=0 }
+    skipped: { in: grep, shows: 'replicate=0|: local(-lvm)?:' }
     locked: { in: grep, shows: '^lock: backup' }
     copy: { in: zfs list, shows: '/{disk}@__replicate_' }
     jobs: { in: pvesr list, shows: '^{guest}-\d+' }
@@ -138,6 +138,35 @@ variants:
       @ fault power-off PMX1
       @ advance 6m
     values: { guest: 105, job: 105-0 }
+  # LVM-thin volumes are not simulated, but the check needs only the configuration of a guest whose node is off.
+  - id: lvm-thin
+    cluster: container
+    setup: |
+      PMX1# ha-manager remove ct:100
+      @ advance 7m
+      PMX1# printf '\nlvmthin: local-lvm\n\tthinpool data\n\tvgname pve\n\tcontent rootdir,images\n' >> /etc/pve/storage.cfg
+      PMX1# echo 'mp0: local-lvm:vm-100-disk-0,mp=/srv,size=1G' >> /etc/pve/lxc/100.conf
+      @ fault power-off PMX1
+      @ advance 3m
+  # The disk has kept its name, so its old replica looks like a current one.
+  - id: moved-to-lvm-thin
+    cluster: no-ha
+    setup: |
+      @ advance 7m
+      PMX1# printf '\nlvmthin: local-lvm\n\tthinpool data\n\tvgname pve\n\tcontent rootdir,images\n' >> /etc/pve/storage.cfg
+      PMX1# sed -i s/vmdata:/local-lvm:/ /etc/pve/qemu-server/100.conf
+      @ fault power-off PMX1
+      @ advance 1m
+  - id: linked-clone
+    cluster: no-ha
+    setup: |
+      PMX1# qm create 900 --memory 512 --scsi0 vmdata:1 && qm template 900 && qm clone 900 105
+      PMX1# pvesr create-local-job 900-0 PMX2
+      @ advance 3m
+      @ fault power-off PMX1
+      @ advance 1m
+    values: { guest: 105, job: 105-0 }
+  - { id: cloud-init, cluster: no-ha, start: { setup: 'PMX1# qm set 100 --ide2 vmdata:cloudinit' } }
   - id: stale-replica
     cluster: no-ha
     setup: |
