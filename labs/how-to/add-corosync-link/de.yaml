@@ -40,10 +40,10 @@ steps:
 names:
   node:
     label: Node für die Befehle
-    hint: Ein beliebiger Node aus dem Baum der Weboberfläche
+    hint: Ein beliebiger Node im Ressourcenbaum
   address:
     label: Adresse für den Ping
-    hint: Die Adresse eines Nodes im zweiten Netz (siehe „Prüfen“)
+    hint: Nacheinander jede Adresse im zweiten Netz
 variants:
   higher-version: { label: Eine oft geänderte Konfiguration }
   no-second-network: { label: Kein funktionierendes zweites Netz }

@@ -40,10 +40,10 @@ steps:
 names:
   node:
     label: Node to work on
-    hint: Any node in the tree of the web interface
+    hint: Any node in the resource tree
   address:
     label: Address to ping
-    hint: A node’s address in the second network (see “Checks”)
+    hint: Each address in the second network in turn
 variants:
   higher-version: { label: A configuration that was often changed }
   no-second-network: { label: No working second network }

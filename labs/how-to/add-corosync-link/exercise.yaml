@@ -112,15 +112,15 @@ guide:
         {node}# diff /etc/pve/corosync.conf /etc/pve/corosync.conf.new
         {node}# corosync -t -c /etc/pve/corosync.conf.new && mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf
       show: ['^<', '^>']
-    - id: ha-status
-      solution: |
-        {node}# ha-manager status
-      show: ['^fencing']
+    # An older release refuses the command. The reader overlooks that, so `ha-off` has to catch it.
     - id: disarm-ha
       solution: |
-        {node}# ha-manager crm-command disarm-ha freeze
-        @ until disarmed
+        ? {node}# ha-manager crm-command disarm-ha freeze
+    - id: ha-off
+      solution: |
+        @ until ha-off
         {node}# ha-manager status
+        {all}# systemctl is-active pve-ha-lrm pve-ha-crm
       show: ['^fencing']
     - id: stop-ha
       solution: |
@@ -141,10 +141,11 @@ guide:
     all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
     two-links: { in: corosync-cfgtool -s, shows: 'LINK ID[^]*LINK ID' }
     unreachable: { in: ping, shows: ' [1-9][\d.]*% packet loss' }
-    can-disarm: { in: ha-manager status, shows: '^fencing ' }
   conditions:
-    disarmed:
-      file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+    ha-off:
+      any:
+        - file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+        - not: { service-runs: { host: '{node}', unit: pve-ha-crm } }
     complete:
       all:
         - cluster-complete: '{nodes}'

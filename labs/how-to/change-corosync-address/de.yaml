@@ -31,10 +31,10 @@ steps:
 names:
   node:
     label: Node mit der neuen Adresse
-    hint: Sein Name im Baum der Weboberfläche
+    hint: Sein Name im Ressourcenbaum
   old:
     label: Alte Adresse
-    hint: Die Zeile addr des Links unter „Prüfen“
+    hint: "„addr“ des Links in der Ausgabe oben"
   new:
     label: Neue Adresse
     hint: Eine freie Adresse ohne Netzmaske

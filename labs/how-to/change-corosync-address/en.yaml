@@ -31,13 +31,13 @@ steps:
 names:
   node:
     label: Node whose address changes
-    hint: Its name in the tree of the web interface
+    hint: Its name in the resource tree
   old:
     label: Old address
-    hint: The link’s addr under “Checks”
+    hint: The link’s “addr” in the output above
   new:
     label: New address
-    hint: An unused address without the prefix length
+    hint: An unused one, without the prefix length
 variants:
   higher-version: { label: A configuration that was often changed }
   management-address: { label: A link on the management address }

@@ -81,7 +81,7 @@ steps:
     show: ['Total votes:', 'LINK:', '^fencing']
 guide:
   names:
-    node: { kind: node, example: PMX2 }
+    node: { kind: node, example: PMX2, role: false }
     old: { kind: address, example: 10.10.20.12 }
     new: { kind: address, example: 10.10.20.22, differsFrom: [old] }
   values: { nodes: [PMX1, PMX2], votes: 3, link: 1, nextVersion: 4 }
@@ -134,15 +134,15 @@ guide:
     - id: announce
       solution: |
         {node}# systemctl restart pve-cluster
-    - id: ha-status
-      solution: |
-        {node}# ha-manager status
-      show: ['^fencing']
+    # An older release refuses the command. The reader overlooks that, so `ha-off` has to catch it.
     - id: disarm-ha
       solution: |
-        {node}# ha-manager crm-command disarm-ha freeze
-        @ until disarmed
+        ? {node}# ha-manager crm-command disarm-ha freeze
+    - id: ha-off
+      solution: |
+        @ until ha-off
         {node}# ha-manager status
+        {all}# systemctl is-active pve-ha-lrm pve-ha-crm
       show: ['^fencing']
     - id: stop-ha
       solution: |
@@ -167,10 +167,11 @@ guide:
       shows: 'addr\s+= (?!{old}$).*\n\s+status:\n(?:\s+nodeid:.*\s(?:localhost|connected)\n)+(?!\s+nodeid)'
     ceph-address: { in: grep -swF, shows: '^/etc/pve/ceph.conf' }
     management: { in: grep -swF, shows: '^/etc/hosts' }
-    can-disarm: { in: ha-manager status, shows: '^fencing ' }
   conditions:
-    disarmed:
-      file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+    ha-off:
+      any:
+        - file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+        - not: { service-runs: { host: '{node}', unit: pve-ha-crm } }
     complete:
       all:
         - cluster-complete: '{nodes}'

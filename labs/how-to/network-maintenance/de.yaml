@@ -51,7 +51,7 @@ wayBack:
 names:
   node:
     label: Node für die Befehle
-    hint: Ein beliebiger Node aus dem Baum der Weboberfläche
+    hint: Ein beliebiger Node im Ressourcenbaum
 variants:
   one-link: { label: Ein Corosync-Link }
   all-networks: { label: Arbeit an allen Netzen }

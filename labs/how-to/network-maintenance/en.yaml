@@ -51,7 +51,7 @@ wayBack:
 names:
   node:
     label: Node to work on
-    hint: Any node in the tree of the web interface
+    hint: Any node in the resource tree
 variants:
   one-link: { label: One Corosync link }
   all-networks: { label: Work on all networks }

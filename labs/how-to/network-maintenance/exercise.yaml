@@ -109,15 +109,15 @@ guide:
         {node}# pvecm status
       show: ['LINK:', 'Expected votes:', 'Total votes:']
       inShell: [pvecm status]
-    - id: ha-status
-      solution: |
-        {node}# ha-manager status
-      show: ['^fencing']
+    # An older release refuses the command. The reader overlooks that, so `ha-off` has to catch it.
     - id: disarm-ha
       solution: |
-        {node}# ha-manager crm-command disarm-ha freeze
-        @ until disarmed
+        ? {node}# ha-manager crm-command disarm-ha freeze
+    - id: ha-off
+      solution: |
+        @ until ha-off
         {node}# ha-manager status
+        {all}# systemctl is-active pve-ha-lrm pve-ha-crm
       show: ['^fencing']
     - id: stop-ha
       solution: |
@@ -134,11 +134,11 @@ guide:
         @ advance 2m
         {node}# ha-manager status
       show: ['^fencing', '^service']
-  signs:
-    can-disarm: { in: ha-manager status, shows: '^fencing ' }
   conditions:
-    disarmed:
-      file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+    ha-off:
+      any:
+        - file-contains: { host: '{node}', path: /etc/pve/ha/manager_status, text: disarmed }
+        - not: { service-runs: { host: '{node}', unit: pve-ha-crm } }
     complete:
       all:
         - cluster-complete: '{nodes}'
@@ -176,7 +176,6 @@ variants:
     given: [cuts-storage]
     follow:
       - guide: shut-down-cluster
-        given: [ceph]
         values: { nodes: [PMX1, PMX2, PMX3], early: PMX3 }
   - id: add-link-first
     layout: { hasSingleLink: true }

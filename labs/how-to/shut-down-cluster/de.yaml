@@ -27,11 +27,11 @@ steps:
     done: Die HA-Dienste sind beim Booten gestartet, und die VM läuft wieder auf ihrem eigenen Node.
 names:
   node:
-    label: Node des Gasts
-    hint: Aus Ihrer Liste unter „Prüfen“; für die übrigen Befehle ein beliebiger Node
+    label: Node für die Befehle
+    hint: Beliebig; bei einem Gast dessen Node
   guest:
     label: Gast-ID
-    hint: Nacheinander jede VMID aus dieser Liste
+    hint: Nacheinander jede VMID Ihrer Liste
 variants:
   policy-migrate: { label: Die Shutdown-Policy „migrate“ }
   more-guests: { label: Mehrere laufende und gestoppte Gäste }

@@ -27,11 +27,11 @@ steps:
     done: The HA services started at boot, and the VM runs on its own node again.
 names:
   node:
-    label: Node of the guest
-    hint: From your list under “Checks”; any node for the other commands
+    label: Node to work on
+    hint: Any node; for a guest, the one it runs on
   guest:
     label: Guest ID
-    hint: Each VMID from that list in turn
+    hint: Each VMID from your list in turn
 variants:
   policy-migrate: { label: The shutdown policy “migrate” }
   more-guests: { label: Several running and stopped guests }

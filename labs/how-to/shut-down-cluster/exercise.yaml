@@ -221,14 +221,12 @@ variants:
       @ fault power-off PMX2
       @ advance 1m
   - id: ceph
-    given: [ceph]
     start: { cluster: trio-ceph, workload: {} }
     values: { nodes: [PMX1, PMX2, PMX3], early: PMX3 }
     setup: |
       PMX1# ha-manager add vm:100
       @ advance 1m
   - id: ceph-degraded
-    given: [ceph]
     start: { cluster: trio-ceph, workload: {} }
     setup: |
       @ fault pull-disk PMX3 nvme0n1
