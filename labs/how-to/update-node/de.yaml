@@ -40,19 +40,28 @@ steps:
 names:
   node:
     label: Node für das Update
-    hint: Sein Name im Baum der Weboberfläche
+    hint: Sein Name im Ressourcenbaum
   replica:
     label: Ziel-Node
-    hint: Übernimmt den Gast; mit Replikation das Target unter „Prüfen“
+    hint: Mit Replikation das Target unter „Prüfen“
   guest:
     label: Gast-ID
-    hint: Ein HA-Gast in Schritt 1 oder eine VM aus der Liste in Schritt 2
+    hint: Aus der Liste oben, eine nach der anderen
   ct:
     label: Container ohne HA
     hint: Seine ID aus der Liste in Schritt 2
+  resource:
+    label: HA-Ressource
+    hint: Derselbe Gast, wie in der Zeile „service“
   copies:
     label: Nodes mit einer Kopie
-    hint: Der Node des Gasts und jedes seiner Ziele unter „Prüfen“
+    hint: Der Node des Gasts und jedes seiner Ziele
+  rule:
+    label: HA-Regel oder -Gruppe
+    hint: Ihr Name in der Ausgabe unter „Prüfen“
+  resources:
+    label: Ressourcen dieser Regel
+    hint: Ihre ganze Zeile „resources“, unverändert
 variants:
   trio-8-4: { label: Drei Nodes mit Proxmox VE 8.4 }
   pair-8-4: { label: Proxmox VE 8.4 auf zwei Nodes ohne QDevice }
@@ -64,3 +73,8 @@ variants:
   failing-job: { label: Ein fehlschlagender Replikationsjob }
   node-down: { label: Ein ausgefallener Node }
   no-cluster: { label: Ein einzelner Node ohne Cluster }
+  keep-apart: { label: 'Eine Regel, die Gäste trennt' }
+  keep-apart-trio: { label: 'Getrennte Gäste auf drei Nodes' }
+  pinned: { label: 'Eine Regel, die nur diesen Node erlaubt' }
+  pinned-trio: { label: 'Eine Regel, die einen von drei Nodes erlaubt' }
+  pinned-8-4: { label: 'Eine HA-Gruppe, die nur diesen Node erlaubt' }

@@ -40,19 +40,28 @@ steps:
 names:
   node:
     label: Node to update
-    hint: Its name in the tree of the web interface
+    hint: Its name in the resource tree
   replica:
     label: Target node
-    hint: Takes over the guest; with replication the Target under “Checks”
+    hint: With replication, the Target under “Checks”
   guest:
     label: Guest ID
-    hint: An HA guest in step 1 or a VM from the list in step 2
+    hint: From the list above, one after the other
   ct:
     label: Container without HA
     hint: Its ID from the list in step 2
+  resource:
+    label: HA resource
+    hint: The same guest, as in its “service” line
   copies:
     label: Nodes with a copy
-    hint: The guest’s node and each of its targets under “Checks”
+    hint: The guest’s node and each of its targets
+  rule:
+    label: HA rule or group
+    hint: Its name in the output under “Checks”
+  resources:
+    label: Resources of this rule
+    hint: Its whole line “resources”, unchanged
 variants:
   trio-8-4: { label: Three nodes with Proxmox VE 8.4 }
   pair-8-4: { label: Proxmox VE 8.4 on two nodes without a QDevice }
@@ -64,3 +73,8 @@ variants:
   failing-job: { label: A failing replication job }
   node-down: { label: A node that is offline }
   no-cluster: { label: A single node without a cluster }
+  keep-apart: { label: 'A rule that keeps guests apart' }
+  keep-apart-trio: { label: 'Guests kept apart on three nodes' }
+  pinned: { label: 'A rule that allows only this node' }
+  pinned-trio: { label: 'A rule that allows one of three nodes' }
+  pinned-8-4: { label: 'An HA group that allows only this node' }

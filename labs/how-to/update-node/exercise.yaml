@@ -83,12 +83,15 @@ steps:
     wait: 1m
 guide:
   names:
-    node: { kind: node, example: PMX1 }
+    node: { kind: node, example: PMX1, role: false }
     replica: { kind: node, example: PMX2, differsFrom: [node] }
     guest: { kind: guest, example: 100 }
     ct: { kind: guest, example: 101 }
+    resource: { kind: resources, example: 'vm:100' }
     copies: { kind: nodes, example: 'PMX1,PMX2' }
-  values: { nodes: [PMX1, PMX2], votes: 3 }
+    rule: { kind: rule, example: apart, role: false }
+    resources: { kind: resources, example: 'vm:100,vm:102' }
+  values: { nodes: [PMX1, PMX2], votes: 3, type: vm, resource: '{type}:{guest}' }
   # No run begins with the lab's HA rule: the page has to create one where it is needed.
   setup: ''
   steps:
@@ -106,15 +109,28 @@ guide:
         {node}# ceph health
     - id: rules
       solution: |
-        {node}# pveversion
-        {node}# grep -s . /etc/pve/ha/rules.cfg
+        {node}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
+    - id: apart
+      solution: |
+        {node}# ha-manager rules set resource-affinity {rule} --resources {resources} --disable 1
+    - id: apart-again
+      solution: |
+        {node}# ha-manager rules set resource-affinity {rule} --resources {resources} --delete disable
+    - id: unpin
+      solution: |
+        {node}# ha-manager rules set node-affinity {rule} --resources {resources} --nodes {node},{replica}
+        {node}# ha-manager groupset {rule} --nodes {node},{replica}
+    - id: pin-again
+      solution: |
+        {node}# ha-manager rules set node-affinity {rule} --resources {resources} --nodes {node}
+        {node}# ha-manager groupset {rule} --nodes {node}
     - id: add-rule
       solution: |
-        {node}# ha-manager rules add node-affinity copies-{guest} --resources {type}:{guest} --nodes {copies} --strict 1
+        {node}# ha-manager rules add node-affinity copies-{guest} --resources {resource} --nodes {copies} --strict 1
     - id: add-group
       solution: |
         {node}# ha-manager groupadd copies-{guest} --nodes {copies} --restricted 1
-        {node}# ha-manager set {type}:{guest} --group copies-{guest}
+        {node}# ha-manager set {resource} --group copies-{guest}
     - id: maintenance
       solution: |
         {node}# ha-manager crm-command node-maintenance enable {node}
@@ -155,27 +171,33 @@ guide:
     - id: return-container
       solution: |
         {replica}# pct migrate {ct} {node} --restart
+    - id: end-maintenance
+      solution: |
+        {node}# ha-manager crm-command node-maintenance disable {node}
+        @ until returned
     - id: verify
       solution: |
-        @ until returned
+        @ advance 1m
         {node}# ha-manager status
       show: ['^lrm {node}', '^service']
   signs:
     alone: { in: pvecm status, shows: 'Expected votes: +1$|part of a cluster\?' }
     all-votes: { in: pvecm status, shows: 'Expected votes: +(\d+)\n.*\nTotal votes: +\1\b' }
     two-votes: { in: pvecm status, shows: 'Expected votes: +2$' }
-    three-nodes: { in: pvecm status, shows: '^Nodes: +(?![12]$)\d' }
     replicated: { in: pvesr status, shows: '^(\d+)-\d+ ' }
     job-fails: { in: pvesr status, shows: '^\d+-\d+(?: +\S+){5} +[1-9]' }
     ceph-ok: { in: ceph health, shows: HEALTH_OK }
     ha: { in: ha-manager status, shows: '^service ' }
     managed: { in: ha-manager status, shows: '^service \w+:{guest} ' }
-    has-groups: { in: pveversion, shows: 'pve-manager/[78]\.' }
     has-rule: { in: grep, shows: '^node-affinity:.*(?:\n\t.*)*\n\tresources .*:{guest}\b' }
-    # For a guest with one replica: an enabled, strict rule that names the replica's node and at most the guest's own.
+    # For a guest with one replica: an enabled, strict rule that names no other node than these two.
     rule-fits:
       in: grep
-      shows: '^node-affinity:.*(?!(?:\n\t.*)*\n\tdisable)(?=(?:\n\t.*)*\n\tstrict 1)(?=(?:\n\t.*)*\n\tnodes (?=.*{replica})(?:(?:{node}|{replica})(?::\d+)?,?)+$)(?:\n\t.*)*\n\tresources .*:{guest}\b'
+      shows: '^node-affinity:.*(?!(?:\n\t.*)*\n\tdisable)(?=(?:\n\t.*)*\n\tstrict 1)(?=(?:\n\t.*)*\n\tnodes (?:(?:{node}|{replica})(?::\d+)?,?)+$)(?:\n\t.*)*\n\tresources .*:{guest}\b'
+    apart: { in: grep, shows: '^resource-affinity: (\S+)(?!(?:\n\t.*)*\n\tdisable)(?:\n\t.*)*\n\taffinity negative' }
+    pinned:
+      in: grep
+      shows: '^(?:node-affinity|group): (\S+)(?!(?:\n\t.*)*\n\tdisable)(?=(?:\n\t.*)*\n\t(?:strict|restricted) 1)(?:\n\t.*)*\n\tnodes {node}(?::\d+)?$'
     running-vms: { in: qm list, shows: '^ *(\d+) .* running ' }
     running-containers: { in: pct list, shows: '^(\d+) +running ' }
   conditions:
@@ -238,6 +260,48 @@ variants:
     cluster: trio-one-replica
     setup: |
       PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1
+  - id: keep-apart
+    cluster: pair-qdevice
+    setup: |
+      PMX2# qm create 102 --memory 512 --scsi0 vmdata:1 --start 1
+      PMX2# pvesr create-local-job 102-0 PMX1
+      PMX2# ha-manager add vm:102
+      PMX1# ha-manager rules add resource-affinity apart --resources vm:100,vm:102 --affinity negative
+      @ advance 2m
+    goals: &apart-again
+      - { id: other, guest-process: { guest: 102, node: PMX2 } }
+      - { id: rule, file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: 'resources {resources}' } }
+      - { id: enabled, not: { file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: disable } } }
+  # PMX3 is free, but has no replica.
+  - id: keep-apart-trio
+    cluster: trio-one-replica
+    start:
+      workload:
+        pools: [{ name: tank, vdevs: mirror sda sdb, storage: vmdata }]
+        guests:
+          - { id: 100, type: ct, name: dns1, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX2] }, ha: true }
+          - { id: 102, type: vm, name: dns2, host: PMX2, memoryMib: 512, storage: vmdata, diskGib: 4, replication: { schedule: '*/5', to: [PMX1] }, ha: true }
+    values: { type: ct, replica: PMX2, resources: 'ct:100,vm:102' }
+    setup: |
+      PMX1# ha-manager rules add resource-affinity apart --resources ct:100,vm:102 --affinity negative
+      @ advance 2m
+    unavoidable: [outage]
+    goals: *apart-again
+  - id: pinned
+    cluster: pair-qdevice
+    values: { resources: 'vm:100' }
+    setup: &pin |
+      PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1 --strict 1
+    goals: &pinned-again
+      - { id: rule, not: { file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: '{replica}' } } }
+  - { id: pinned-trio, cluster: trio-one-replica, values: { resources: 'vm:100' }, setup: *pin, goals: *pinned-again }
+  - id: pinned-8-4
+    cluster: release-8-4
+    setup: |
+      PMX1# ha-manager groupadd home --nodes PMX1 --restricted 1
+      PMX1# ha-manager set vm:100 --group home
+    goals:
+      - { id: group, not: { file-contains: { host: PMX1, path: /etc/pve/ha/groups.cfg, text: '{replica}' } } }
   - id: more-guests
     cluster: pair
     setup: |
@@ -252,14 +316,12 @@ variants:
       - id: still-stopped
         not: { guest-process: 102 }
   - id: ceph
-    given: [ceph]
     start: { cluster: trio-ceph, workload: {} }
     values: { nodes: [PMX1, PMX2, PMX3] }
     setup: |
       PMX1# ha-manager add vm:100
       @ advance 1m
   - id: ceph-degraded
-    given: [ceph]
     start: { cluster: trio-ceph, workload: {} }
     setup: |
       @ fault pull-disk PMX3 nvme0n1
