@@ -20,7 +20,7 @@ steps:
     warnings:
       kept: Die Regel hält VM 100 von Nodes ohne Replikat fern. Setzen Sie den Schritt zurück und ändern Sie die Regel, statt sie zu löschen.
     hints:
-      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
+      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --resources vm:100 --nodes PMX1`"
   remove:
     title: Node und QDevice entfernen
     task: Entfernen Sie PMX2 mit `pvecm delnode PMX2`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist.
@@ -49,16 +49,25 @@ names:
     hint: Die Adresse seiner Weboberfläche
   count:
     label: Zahl der laufenden Nodes
-    hint: Die Zeile „Nodes“ von pvecm status
+    hint: Die Zeile „Nodes“ in der Ausgabe oben
+  lost:
+    label: Aufgegebener Gast
+    hint: Seine ID in der Ausgabe oben
+  owner:
+    label: Sein Node
+    hint: Der defekte oder der in der Zeile „service“
   job:
     label: Replikationsjob
-    hint: Die Spalte „JobID“ in Schritt 1
+    hint: JobID in der Liste, eine nach der anderen
   rule:
     label: HA-Regel oder -Gruppe
-    hint: Der Name aus der Liste in Schritt 2
+    hint: Ihr Name in der Liste oben
+  resources:
+    label: Ressourcen dieser Regel
+    hint: Zeile „resources“, ohne aufgegebene Gäste
   allowed:
-    label: Übrige Nodes der Regel
-    hint: Die Zeile „nodes“ in Schritt 2, ohne den defekten Node
+    label: Ihre übrigen Nodes
+    hint: Zeile „nodes“, ohne den defekten Node
 variants:
   ha-group:
     label: HA-Gruppe unter Proxmox VE 8.4
@@ -84,3 +93,7 @@ variants:
     label: Zwei von vier Nodes defekt, mit QDevice
   guest-in-error:
     label: Gast nach gescheiterter Übernahme durch HA
+  expendable-guests: { label: 'Aufgegebene VM samt Container und Template' }
+  expendable-with-rule: { label: 'Aufgegebener Gast mit HA-Regel und Job' }
+  expendable-in-error: { label: 'Aufgegebener Gast nach gescheiterter Übernahme' }
+  rule-for-dead-node: { label: 'HA-Regel, die nur den defekten Node nennt' }

@@ -20,7 +20,7 @@ steps:
     warnings:
       kept: The rule keeps VM 100 away from nodes without a replica. Reset the step and edit it instead of deleting it.
     hints:
-      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
+      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --resources vm:100 --nodes PMX1`"
   remove:
     title: Remove the node and the QDevice
     task: Remove PMX2 with `pvecm delnode PMX2`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline.
@@ -49,16 +49,25 @@ names:
     hint: The address of its web interface
   count:
     label: Number of running nodes
-    hint: The line “Nodes” of pvecm status
+    hint: The line “Nodes” in the output above
+  lost:
+    label: Guest to give up
+    hint: Its ID in the output above
+  owner:
+    label: Its node
+    hint: The dead one, or that in its “service” line
   job:
     label: Replication job
-    hint: The column “JobID” in step 1
+    hint: JobID in the list, one after the other
   rule:
     label: HA rule or group
-    hint: Its name from the list in step 2
+    hint: Its name in the list above
+  resources:
+    label: Resources of this rule
+    hint: Its line “resources”, without lost guests
   allowed:
-    label: Other nodes of the rule
-    hint: The line “nodes” in step 2, without the dead node
+    label: Its other nodes
+    hint: Its line “nodes”, without the dead node
 variants:
   ha-group:
     label: HA group on Proxmox VE 8.4
@@ -84,3 +93,7 @@ variants:
     label: Two of four nodes dead, with a QDevice
   guest-in-error:
     label: Guest whose HA recovery failed
+  expendable-guests: { label: 'VM, container and template to give up' }
+  expendable-with-rule: { label: 'Guest to give up, with HA rule and job' }
+  expendable-in-error: { label: 'Guest to give up after a failed recovery' }
+  rule-for-dead-node: { label: 'HA rule that names only the dead node' }

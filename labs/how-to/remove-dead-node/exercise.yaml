@@ -33,7 +33,7 @@ steps:
   - id: references
     solution: |
       {node}# pvesr delete {job} --keep
-      {node}# ha-manager rules set node-affinity {rule} --nodes {allowed}
+      {node}# ha-manager rules set node-affinity {rule} --resources {resources} --nodes {allowed}
     goals:
       - id: job
         not: { replication-job: { guest: vm:100, to: PMX2 } }
@@ -81,11 +81,14 @@ steps:
 guide:
   names:
     node: { kind: node, example: PMX1 }
-    dead: { kind: node, example: PMX2, differsFrom: [node, allowed] }
+    dead: { kind: node, example: PMX2, differsFrom: [node, allowed], role: failed }
     address: { kind: address, example: 192.0.2.12 }
     count: { kind: number, example: 1 }
-    job: { kind: job, example: 100-0 }
-    rule: { kind: rule, example: web-nodes }
+    owner: { kind: node, example: PMX2, role: false }
+    lost: { kind: guest, example: 101, role: false }
+    job: { kind: job, example: 100-0, role: false }
+    rule: { kind: rule, example: web-nodes, role: false }
+    resources: { kind: resources, example: 'vm:100' }
     allowed: { kind: nodes, example: PMX1 }
   values: { guest: 100 }
   setup: |
@@ -105,6 +108,18 @@ guide:
     - id: device
       solution: |
         {node}# grep -cw device /etc/pve/corosync.conf
+    - id: given-up
+      solution: |
+        {node}# ha-manager status; ls /etc/pve/nodes/{dead}/qemu-server /etc/pve/nodes/{dead}/lxc
+    - id: give-up
+      solution: |
+        {node}# ha-manager remove {lost}
+        {node}# pvesr list
+        {node}# pvesr delete {job} --force
+        {node}# mv /etc/pve/nodes/{owner}/*/{lost}.conf /root/
+    - id: remove-rule
+      solution: |
+        {node}# ha-manager rules remove {rule}
     - id: jobs-gone
       solution: |
         @ advance 2m
@@ -140,12 +155,17 @@ guide:
     answers: { in: ping, shows: bytes from }
     blocked: { in: pvecm status, shows: '^Quorate: +No' }
     even: { in: pvecm status, shows: '^Nodes: +\d*[02468]$' }
-    guests-left: { in: ls, shows: '\d\.conf' }
-    ha-error: { in: ha-manager status, shows: ', error\)' }
-    qdevice: { in: grep -cw, shows: '^[1-9]' }
+    quorate: { in: ha-manager status, shows: '^quorum OK' }
+    guests-left: { in: ls, shows: '(\d+)\.conf' }
+    ha-error: { in: ha-manager status, shows: '^service \w+:(\d+) .*, error\)' }
+    given-up: { in: 'ha-manager status;', shows: '\d+(?=\.conf| \(\S+, error)' }
+    managed: { in: ha-manager status, shows: '^service \w+:{lost} ' }
+    own-jobs: { in: pvesr list, shows: '^{lost}-\d+' }
+    has-device: { in: grep -cw, shows: '^[1-9]' }
     jobs: { in: pvesr list, shows: '^(\d+-\d+) +local/{dead} ' }
     paused: { in: pvesr list, shows: '^(\d+-\d+) .* no *$' }
-    rules: { in: grep -hs, shows: '^node-affinity: (\S+)(?:\n\t.*)*\n\tnodes (?:\S*,)?{dead}(?:[:,]|$)' }
+    rules: { in: grep -hs, shows: '^node-affinity: (\S+)(?:\n\t.*)*\n\tnodes (?=\S*,)(?:\S*,)?{dead}(?:[:,]|$)' }
+    dead-rules: { in: grep -hs, shows: '^node-affinity: (\S+)(?:\n\t.*)*\n\tnodes {dead}(?::\d+)?$' }
     groups: { in: grep -hs, shows: '^group: (\S+)(?:\n\t.*)*\n\tnodes (?:\S*,)?{dead}(?:[:,]|$)' }
   unavoidable: [node-removed, unreplicated, fewer-replicas]
   goals:
@@ -274,6 +294,57 @@ variants:
     cluster: no-ha
     values: { node: PMX2, dead: PMX1, address: 192.0.2.11 }
     follow: [{ guide: start-from-replica, next: restart }]
+  - id: expendable-guests
+    cluster: pair-qdevice
+    given: [expendable]
+    setup: |
+      PMX2# qm create 101 --memory 512 --scsi0 vmdata:1 --start 1
+      PMX2# pct create 102 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:2
+      PMX2# qm create 9000 --scsi0 vmdata:1
+      PMX2# qm template 9000
+      @ fault power-off PMX2
+      @ advance 6m
+    goals:
+      - { id: vm, file-exists: { host: PMX1, path: /root/101.conf } }
+      - { id: container, file-exists: { host: PMX1, path: /root/102.conf } }
+      - { id: template, file-exists: { host: PMX1, path: /root/9000.conf } }
+  # HA cannot recover the guest, and its job has never run.
+  - id: expendable-with-rule
+    cluster: pair-qdevice
+    given: [expendable]
+    setup: |
+      PMX2# qm create 101 --memory 512 --scsi0 vmdata:1 --start 1
+      PMX2# pvesr create-local-job 101-0 PMX1 --disable 1
+      PMX2# ha-manager add vm:101
+      PMX2# ha-manager rules add node-affinity test --resources vm:101 --nodes PMX2 --strict 1
+      @ advance 1m
+      @ fault power-off PMX2
+      @ advance 6m
+    unavoidable: [unprotected]
+    goals: &forgotten
+      - { id: saved, file-exists: { host: PMX1, path: /root/101.conf } }
+      - { id: no-resource, not: { file-contains: { host: PMX1, path: /etc/pve/ha/resources.cfg, text: '101' } } }
+      - { id: no-job, not: { file-contains: { host: PMX1, path: /etc/pve/replication.cfg, text: 101-0 } } }
+  # HA has moved the configuration to PMX1, which lacks the disk.
+  - id: expendable-in-error
+    cluster: pair-qdevice
+    given: [expendable]
+    values: { owner: PMX1 }
+    setup: |
+      PMX2# pct create 101 local:vztmpl/debian-13-standard_13.1-2_amd64.tar.zst --rootfs vmdata:2 --start 1
+      PMX2# ha-manager add ct:101
+      @ advance 1m
+      @ fault power-off PMX2
+      @ advance 8m
+    unavoidable: [unprotected]
+    goals: *forgotten
+  - id: rule-for-dead-node
+    cluster: pair-qdevice
+    setup: |
+      PMX1# ha-manager rules add node-affinity home --resources vm:100 --nodes PMX2
+      @ advance 3m
+      @ fault power-off PMX2
+      @ advance 6m
   - id: guest-in-error
     cluster: trio-one-replica
     values: { node: PMX3, dead: PMX1, address: 192.0.2.11, count: 2, allowed: PMX3 }
