@@ -28,43 +28,46 @@ steps:
 names:
   node:
     label: Vorhandener Node
-    hint: Ein beliebiger Node unter Rechenzentrum → Cluster
+    hint: Ein Node unter Rechenzentrum → Cluster
   address:
     label: IP-Adresse des vorhandenen Nodes
-    hint: Der Wert „ip“ in der ersten Prüfung
+    hint: Sein Wert „ip“ in der ersten Prüfung
   new:
     label: Neuer Node
     hint: Sein Name in seiner eigenen Weboberfläche
   link0:
-    label: Neue Adresse für Link 0
-    hint: Auf dem neuen Node unter System → Netzwerk
+    label: Seine Adresse für Link 0
+    hint: Am neuen Node unter System → Netzwerk
   link1:
-    label: Neue Adresse für Link 1
-    hint: Auf derselben Seite; nur bei zwei Links
+    label: Seine Adresse für Link 1
+    hint: Am neuen Node unter System → Netzwerk
   storage:
     label: Storage
-    hint: Sein Name aus der Liste in Schritt 3
+    hint: Sein Name in der Liste von Schritt 3
   nodes:
-    label: Bisherige Nodes des Storage
-    hint: Die Zeile „nodes“ in Schritt 3, ohne entfernte Nodes
+    label: Seine bisherigen Nodes
+    hint: Seine Zeile „nodes“, ohne entfernte Nodes
   pool:
     label: Pool
-    hint: Die Zeile „pool“ in Schritt 3, bis zum ersten Schrägstrich
+    hint: Zeile „pool“, bis zum ersten Schrägstrich
   disk1:
     label: Erste leere Disk
-    hint: Der Name aus Schritt 3; die Seite „Disks“ zeigt die unbenutzten
+    hint: Die Seite „Disks“ zeigt die unbenutzten
   disk2:
     label: Zweite leere Disk
-    hint: Der Name aus Schritt 3
+    hint: Ihr Name in der Liste oben
   job:
     label: Neuer Replikationsjob
-    hint: Die ID des Gasts aus Schritt 3, ein Bindestrich und eine noch freie Jobnummer
+    hint: Gast-ID, Bindestrich und eine freie Nummer
   rule:
     label: HA-Regel oder -Gruppe
-    hint: Der Name aus der Liste in Schritt 4
+    hint: Ihr Name in der Liste oben
+  resources:
+    label: Ressourcen dieser Regel
+    hint: Ihre ganze Zeile „resources“, unverändert
   allowed:
-    label: Bisherige Nodes der Regel
-    hint: Die Zeile „nodes“ in Schritt 4
+    label: Ihre bisherigen Nodes
+    hint: Ihre Zeile „nodes“
 variants:
   ha-group:
     label: HA-Gruppe unter Proxmox VE 8.4
@@ -80,3 +83,5 @@ variants:
     label: Neuer Node mit gestörtem Link
   replacement:
     label: Defekter Node, der noch nicht entfernt ist
+  shared-rule: { label: 'HA-Regel mit mehreren Gästen' }
+  first-link-down: { label: 'Neuer Node ohne Link 0' }

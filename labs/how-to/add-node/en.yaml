@@ -31,40 +31,43 @@ names:
     hint: Any node under Datacenter → Cluster
   address:
     label: IP address of the existing node
-    hint: The value “ip” in the first check
+    hint: Its “ip” in the first check
   new:
     label: New node
     hint: Its name in its own web interface
   link0:
-    label: New address for link 0
+    label: Its address for link 0
     hint: On the new node under System → Network
   link1:
-    label: New address for link 1
-    hint: On the same page; only with two links
+    label: Its address for link 1
+    hint: On the new node under System → Network
   storage:
     label: Storage
-    hint: Its name from the list in step 3
+    hint: Its name in the list of step 3
   nodes:
-    label: Current nodes of the storage
-    hint: The line “nodes” in step 3, without removed nodes
+    label: Its current nodes
+    hint: Its line “nodes”, without removed nodes
   pool:
     label: Pool
-    hint: The line “pool” in step 3, up to the first slash
+    hint: The line “pool”, up to the first slash
   disk1:
     label: First empty disk
-    hint: Its name from step 3; the page Disks shows which are unused
+    hint: The page Disks shows which are unused
   disk2:
     label: Second empty disk
-    hint: Its name from step 3
+    hint: Its name in the list above
   job:
     label: New replication job
-    hint: The guest’s ID from step 3, a hyphen and a number that none of its jobs has
+    hint: Guest ID, a hyphen and an unused number
   rule:
     label: HA rule or group
-    hint: Its name from the list in step 4
+    hint: Its name in the list above
+  resources:
+    label: Resources of this rule
+    hint: Its whole line “resources”, unchanged
   allowed:
-    label: Current nodes of the rule
-    hint: The line “nodes” in step 4
+    label: Its current nodes
+    hint: Its line “nodes”
 variants:
   ha-group:
     label: HA group on Proxmox VE 8.4
@@ -80,3 +83,5 @@ variants:
     label: New node with a broken link
   replacement:
     label: Dead node that has not been removed
+  shared-rule: { label: 'HA rule with several guests' }
+  first-link-down: { label: 'New node without link 0' }

@@ -57,7 +57,7 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     address: { kind: address, example: 192.0.2.11 }
-    new: { kind: node, example: PMX2, differsFrom: [node, nodes, allowed] }
+    new: { kind: node, example: PMX2, differsFrom: [node, nodes, allowed], role: false }
     link0: { kind: address, example: 10.10.10.12, differsFrom: [address] }
     link1: { kind: address, example: 10.10.20.12, differsFrom: [address, link0] }
     storage: { kind: storage, example: vmdata }
@@ -65,8 +65,9 @@ guide:
     pool: { kind: pool, example: tank }
     disk1: { kind: disk, example: nvme-A }
     disk2: { kind: disk, example: nvme-B }
-    job: { kind: job, example: 100-2 }
-    rule: { kind: rule, example: web-nodes }
+    job: { kind: job, example: 100-2, role: false }
+    rule: { kind: rule, example: web-nodes, role: false }
+    resources: { kind: resources, example: 'vm:100' }
     allowed: { kind: nodes, example: PMX1 }
   values: { guest: 100, job: '{guest}-2' }
   layout: { hasOutsider: true }
@@ -74,22 +75,18 @@ guide:
   steps:
     - id: members
       solution: |
-        {node}# grep online /etc/pve/.members
+        {node}# grep -hsE 'online|ring._addr|device' /etc/pve/.members /etc/pve/corosync.conf
     - id: fresh
       solution: |
         @ fault power-on {new}
         @ advance 3m
         {new}# ls /etc/pve/qemu-server/ /etc/pve/lxc/ /etc/corosync/
-    - id: links
-      solution: |
-        {node}# grep -E 'ring._addr|device' /etc/pve/corosync.conf
-    - id: two-links
-      solution: |
-        {node}# ping -c 2 {link0} && ping -c 2 {link1}
-      show: [received]
-    - id: one-link
+    - id: ping
       solution: |
         {node}# ping -c 2 {link0}
+        {node}# ping -c 2 {link1}
+    - id: one-link
+      solution: |
         {new}# pvecm add {address} --link0 {link0}
         @ answer "password" proxmox
         @ answer "yes/no" yes
@@ -122,7 +119,7 @@ guide:
     - id: rules
       solution: |
         {node}# grep -hs . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
-        {node}# ha-manager rules set node-affinity {rule} --nodes {allowed},{new}
+        {node}# ha-manager rules set node-affinity {rule} --resources {resources} --nodes {allowed},{new}
         {node}# ha-manager groupset {rule} --nodes {allowed},{new}
     - id: verify
       solution: |
@@ -132,12 +129,12 @@ guide:
       show: ['^Nodes:', 'Quorate:']
       inShell: [pvecm status]
   signs:
-    clustered: { in: grep online, shows: online }
-    offline: { in: grep online, shows: '"online": 0' }
-    several: { in: grep online, shows: 'online.*\n.*online' }
+    clustered: { in: grep -hsE, shows: online }
+    offline: { in: grep -hsE, shows: '"online": 0' }
+    several: { in: grep -hsE, shows: 'online.*\n.*online' }
+    qdevice: { in: grep -hsE, shows: device }
+    two-links: { in: grep -hsE, shows: ring1_addr }
     used: { in: ls /etc/pve, shows: '\.conf\b' }
-    qdevice: { in: grep -E, shows: device }
-    two-links: { in: grep -E, shows: ring1_addr }
     unreachable: { in: ping, shows: '100% packet loss' }
     zfs: { in: cat, shows: '^zfspool: {storage}$' }
     restricted: { in: cat, shows: '^\w+: {storage}(?:\n\t.*)*\n\tnodes ' }
@@ -199,9 +196,20 @@ variants:
     goals:
       - id: second
         replicated: { guest: 1000, to: PMX3 }
+  - id: shared-rule
+    cluster: pair-qdevice
+    values: { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, allowed: [PMX1, PMX2], resources: 'vm:100,vm:1000' }
+    setup: |
+      PMX1# qm create 1000 --scsi0 vmdata:1
+      PMX1# ha-manager add vm:1000 --state stopped
+      PMX1# ha-manager rules add node-affinity both --resources vm:100,vm:1000 --nodes PMX1,PMX2 --strict 1
+    goals:
+      - { id: nodes, file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: 'nodes PMX1,PMX2,PMX3' } }
+      - { id: resources, file-contains: { host: PMX1, path: /etc/pve/ha/rules.cfg, text: 'resources vm:100,vm:1000' } }
   - { id: no-cluster, setup: '' }
   - { id: has-guests, cluster: pair-qdevice, values: *third, setup: 'PMX3# qm create 200' }
   - { id: loose-cable, cluster: pair-qdevice, values: *third, setup: '@ fault unplug PMX3 eno3' }
+  - { id: first-link-down, cluster: pair-qdevice, values: *third, setup: '@ fault unplug PMX3 eno2' }
   - id: replacement
     cluster: pair-qdevice
     values: { new: PMX3, link0: 10.10.10.13, link1: 10.10.20.13, nodes: [PMX1] }
