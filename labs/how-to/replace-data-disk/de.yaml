@@ -39,10 +39,10 @@ names:
     hint: Auf der Seite Disks → ZFS des Nodes
   old:
     label: Alte Disk
-    hint: Name oder Nummer, genau wie im Status des Pools
+    hint: Name oder lange Nummer im Pool-Status
   new:
     label: Neue Disk
-    hint: Der Name in /dev/disk/by-id; siehe „Prüfen“
+    hint: Ihr Name in /dev/disk/by-id
 variants:
   zfs-root: { label: Der Boot-Pool bei Root auf ZFS }
   no-bay: { label: Kein freier Schacht }

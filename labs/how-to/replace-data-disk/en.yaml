@@ -39,10 +39,10 @@ names:
     hint: On the node’s page Disks → ZFS
   old:
     label: Old disk
-    hint: Its name or number, exactly as in the pool’s status
+    hint: Name or long number in the pool’s status
   new:
     label: New disk
-    hint: Its name in /dev/disk/by-id; see “Checks”
+    hint: Its name in /dev/disk/by-id
 variants:
   zfs-root: { label: The boot pool of a ZFS root }
   no-bay: { label: No free disk bay }
