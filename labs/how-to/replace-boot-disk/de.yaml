@@ -43,13 +43,13 @@ names:
     hint: Der Installer nennt ihn rpool
   old:
     label: Alte Partition
-    hint: Name oder Nummer, genau wie im Status des Pools
+    hint: Name oder lange Nummer im Pool-Status
   healthy:
     label: Intakte Disk
-    hint: Der Name in /dev/disk/by-id, ohne -part3; siehe „Prüfen“
+    hint: Wie im Pool-Status, ohne -part3
   new:
     label: Neue Disk
-    hint: Der Name in /dev/disk/by-id; siehe „Prüfen“
+    hint: Ihr Name in /dev/disk/by-id
 variants:
   no-bay: { label: Kein freier Schacht }
   used-disk: { label: 'Neue Disk, die nicht leer ist' }

@@ -43,13 +43,13 @@ names:
     hint: The installer names it rpool
   old:
     label: Old partition
-    hint: Its name or number, exactly as in the pool’s status
+    hint: Name or long number in the pool’s status
   healthy:
     label: Healthy disk
-    hint: Its name in /dev/disk/by-id, without -part3; see “Checks”
+    hint: As in the pool’s status, without -part3
   new:
     label: New disk
-    hint: Its name in /dev/disk/by-id; see “Checks”
+    hint: Its name in /dev/disk/by-id
 variants:
   no-bay: { label: No free disk bay }
   used-disk: { label: A new disk that is not empty }
