@@ -40,13 +40,13 @@ names:
     hint: Auf der Seite Disks → ZFS des Nodes
   new:
     label: Neue Disk
-    hint: Der Name in /dev/disk/by-id; siehe „Prüfen“
+    hint: Der Name oben mit ihrer Seriennummer
   second:
     label: Zweite neue Disk
-    hint: Nur für einen Spiegel; ihr Name in /dev/disk/by-id
+    hint: Der Name oben mit ihrer Seriennummer
   vdev:
     label: RAIDZ-vdev
-    hint: Nur für ein RAIDZ; sein Name im Status des Pools
+    hint: Sein Name im Pool-Status
 variants:
   zfs-root: { label: Der Boot-Pool bei Root auf ZFS }
   raidz: { label: RAIDZ }

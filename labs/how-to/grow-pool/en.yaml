@@ -40,13 +40,13 @@ names:
     hint: On the node’s page Disks → ZFS
   new:
     label: New disk
-    hint: Its name in /dev/disk/by-id; see “Checks”
+    hint: The name above with its serial number
   second:
     label: Second new disk
-    hint: Only for a mirror; its name in /dev/disk/by-id
+    hint: The name above with its serial number
   vdev:
     label: RAIDZ vdev
-    hint: Only for a RAIDZ; its name in the pool’s status
+    hint: Its name in the pool’s status
 variants:
   zfs-root: { label: The boot pool of a ZFS root }
   raidz: { label: A RAIDZ }
