@@ -43,7 +43,7 @@ names:
     hint: Wie im Prompt seiner Shell
   address:
     label: IP-Adresse des QDevice-Hosts
-    hint: Die feste Adresse, unter der alle Nodes ihn erreichen
+    hint: Fest und für alle Nodes erreichbar
 variants:
   four-nodes:
     label: Vier Nodes

@@ -40,10 +40,10 @@ names:
     hint: The node on which you type the commands
   witness:
     label: Name of the QDevice host
-    hint: As in its shell prompt; “zeuge” is German for witness
+    hint: As in its shell prompt
   address:
     label: IP address of the QDevice host
-    hint: The fixed address at which all nodes reach it
+    hint: A fixed one that all nodes reach
 variants:
   four-nodes:
     label: Four nodes

@@ -63,15 +63,12 @@ steps:
 guide:
   names:
     node: { kind: node, example: PMX1 }
-    witness: { kind: node, example: zeuge, differsFrom: [node] }
+    witness: { kind: node, example: zeuge, differsFrom: [node], role: false }
     address: { kind: address, example: 192.0.2.20 }
   steps:
     - id: members
       solution: |
         {node}# grep online /etc/pve/.members
-    - id: device
-      solution: |
-        {node}# grep -cw device /etc/pve/corosync.conf
     - id: revive
       solution: |
         {witness}# systemctl enable --now corosync-qnetd
@@ -95,7 +92,6 @@ guide:
   signs:
     offline: { in: grep online, shows: '"online": 0' }
     odd: { in: pvecm status, shows: '^Nodes: +\d*[13579]$' }
-    qdevice: { in: grep -cw, shows: '^[1-9]' }
   goals:
     - id: voting
       qdevice-votes: '{node}'
