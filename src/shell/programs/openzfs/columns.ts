@@ -19,7 +19,7 @@ interface PropertyDescription {
   readonly name: string;
   readonly header: string;
   readonly type: 'number' | 'text' | 'index';
-  readonly values: string;
+  readonly values?: string;
   readonly words?: readonly string[];
   readonly isFlexible?: boolean;
 }
