@@ -7,6 +7,7 @@ const STANZA = /^iface ([\w.:@-]{1,40})(?: inet6?(?: (\w+))?)?(?: #.*)?$/;
 const AUTO = /^(?:auto|allow-[\w.-]+)((?: [\w.:@-]+)+)(?: #.*)?$/;
 const SOURCE = /^source(?:-directory)? \S*[/.]\S*$/;
 const OPTION = /^([a-z][\w-]*)(?: (.*))?$/;
+const PROSE = /^\p{L}+(?: [\p{L}\d]+)*[.!?]?$/u;
 const HOOK = /^(?:pre-|post-)?up$/;
 /** Options that say how interfaces are stacked and addressed. */
 const STRUCTURE =
@@ -109,11 +110,10 @@ export const readInterfaces: Reader = (context, first, at) => {
     if (name !== undefined) [stanza, stanzaIndent] = [addStanza(network, line, name, method), line.indent];
     else if (SOURCE.test(text)) network.sources ??= 'hidden';
     else if (!AUTO.test(text) && !(stanza && addOption(stanza, line))) {
-      const next = lines[index + 1];
-      const isOption = stanza !== undefined && line.indent > stanzaIndent && OPTION.test(text);
-      const goesOn = next !== undefined && startsFile(next, lines[index + 2]);
+      const isOption =
+        stanza !== undefined && line.indent > stanzaIndent && OPTION.test(text) && !PROSE.test(text);
       const isSyntax = /^(?:iface|mapping|rename|vlan|%|\.\.\.|…|\[\.\.\.\])(?: |$)/.test(text);
-      if (!isOption && !isSyntax && !(goesOn && command.includes('network/interfaces'))) break;
+      if (!isOption && !isSyntax) break;
       network.unclear ??= line;
     }
     count = index - at + 1;

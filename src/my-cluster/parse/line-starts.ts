@@ -9,19 +9,21 @@ const GREP_MATCH = /^(?:\S*\/)?\d{3,9}\.conf:/;
 const OUTPUT = anyOf(
   /#(?:[ \w]|$)/,
   // Settings, and the lines of `ceph status`.
-  /[a-z][\w.-]*:(?: |$)/,
+  /[a-z][\w.-]*:(?: |$)|(?:scsi|virtio|sata|ide|mp|net)\d+\b/,
   /task status:|\d+(?:\.\d+%)? +(?:(?:active|undersized|stale|unknown|down|peering|incomplete)\b(?! +\d)|pgs |osds: )/,
   /[a-z_]+ \{$|[[\]{}],?$|"\w+": /,
-  /(?:[a-z]+[_ ])+(?:network|addr|host) ?=|\[(?:global|client|mon|mds|mgr|osd)\b/,
+  /(?:[a-z]+[_ ])+(?:network|addr|host) ?=|[a-z]+(?:_[a-z]+)+ = |\[(?:global|client|mon|mds|mgr|osd)\b/,
   // Pools.
   /NAME +(?:STATE|SIZE)\b|(?:logs|cache|spares|special|dedup)$/,
-  /[^\s%]{2,} +(?:ONLINE|DEGRADED|FAULTED|OFFLINE|UNAVAIL|REMOVED|SUSPENDED)(?: +[\d.]+[KMG]?){3}/,
+  /[^\s%]{2,} +[A-Z]{6,9}(?: +[\d.]+[KMG]?){3}/,
   /[a-z/][\w./:-]*(?: +(?:-|[\d.,]+[BKMGTPE])){3} +[-\d]/,
   // Tables of members, guests, memory and OSDs.
   /Nodeid +Votes|0x[\da-f]{8} +\d/,
   /VMID +(?:NAME|Status)|\d{3,9} +(?:[a-zA-Z]\S* +)?(?:running|stopped|paused|unknown)\b/,
   /total +used/,
   /-\d+ +[\d.]+ +[a-z-]|\d+ +(?:[a-z]+ +)?\d+\.\d+ +osd\.\d/,
+  /(?:osd|mon)\.\S+ +(?:\(|up |down )|(?:pg|pool) \S+ (?:is|has) |TOTAL +\d|MIN\/MAX|\d+ +\S+ +[\d.]+[kMGT] /,
+  /[┌├╞└│]|\+[-=]{3}|\| \S|- [\w.-]+:(?: |$)|\S+ +sync +[a-z]+|\d+ +[MX] +\d/,
   // Everything else begins at the margin.
   /\/etc\/pve\/\S|\d{3,9}\.conf:|\[\{"|\[[\w:-]+\]$|-{17,}$|---$/,
   /(?:Cluster|Quorum|Votequorum|Membership) information/,

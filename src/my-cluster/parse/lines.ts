@@ -1,5 +1,6 @@
 /** Splits pasted text into lines and removes what terminals, forums and mail programs add. */
-import { FENCE, MARGIN, withoutMarkedRemark, withoutMarkup } from './markup.ts';
+import { withoutRemark } from './appended-remarks.ts';
+import { FENCE, MARGIN, withoutMarkup } from './markup.ts';
 import { screenText } from './terminal-log.ts';
 import { columnsOf, type Row } from './wrapping.ts';
 
@@ -20,6 +21,8 @@ export interface Line {
   readonly isAfterFence?: boolean;
   /** Whether a stray line before this one was taken out. */
   readonly isAfterStray?: boolean;
+  /** Whether words at its end were taken for a remark, and removed. */
+  readonly hadRemark?: boolean;
   /** The complete line, present only if `text` was truncated. */
   readonly whole?: string;
 }
@@ -101,27 +104,32 @@ export function linesOf(rows: readonly Row[]): Line[] {
   const lines: Line[] = [];
   const spacing = Number(isDoubleSpaced(rows));
   let isAfterFence = false;
-  for (const { number, lastNumber, text: whole } of rows) {
+  for (const [at, { number, lastNumber, text: whole }] of rows.entries()) {
     const isCut = whole.trimEnd().length > LINE_LENGTH_MAX && !LONG_LIST.test(whole.trimEnd());
     const raw = isCut ? whole.slice(0, LINE_LENGTH_MAX) : whole.trimEnd();
     const isFence = FENCE.test(raw);
     isAfterFence ||= isFence;
     if (raw === '' || isFence || LOG_FRAME.test(raw)) continue;
     const plain = withoutMarkup(raw);
-    const text = withoutMarkedRemark(plain.trim().replace(/\s{2,}|\t/g, ' '));
+    const indent = columnsOf(plain.slice(0, plain.search(/\S/)));
+    const { text, isGuessed } = withoutRemark(plain.trim().replace(/\s{2,}|\t/g, ' '), {
+      isIndented: indent > 0,
+      isAboveSetting: /^\s{1,16}(?:[a-z][\w-]*(?: |$)|state: )/.test(rows[at + 1 + spacing]?.text ?? ''),
+    });
     if (text !== '') {
       const { command, host, isBare } = commandOf(text) ?? {};
       // Every line has every key, because objects of one shape are much faster to read.
       lines.push({
         number,
         lastNumber: lastNumber + spacing,
-        indent: columnsOf(plain.slice(0, plain.search(/\S/))),
+        indent,
         text,
         command,
         host,
         isBare,
         isAfterFence: isAfterFence || undefined,
         isAfterStray: undefined,
+        hadRemark: isGuessed || undefined,
         whole: isCut ? withoutMarkup(whole).trim() : undefined,
       });
       isAfterFence = false;

@@ -14,8 +14,6 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '&quot;': '"',
   '&#39;': "'",
 };
-/** Matches a remark that an arrow or `//` sets off from the output before it. */
-const MARKED_REMARK = /(?<=\S)(?: ?(?:<-|←|⬅)| (?:<<|<=+ (?!\d)|\/\/ |-{2,}> ))(?!.*["}]$).*/;
 
 /** Matches the start or the end of a code block. */
 export const FENCE = /^\s*(?:(?:`{3,}|~{3,}) ?[\w-]*|(?:Code|Bash):|\{(?:code|noformat)(?::[^}]*)?\})\s*$/;
@@ -31,8 +29,4 @@ export function withoutMarkup(line: string): string {
     .replace(LINK_TARGET, '')
     .replace(/[‘’]/g, "'")
     .replace(/(?<= )–(?=[a-zA-Z])/g, '-');
-}
-
-export function withoutMarkedRemark(text: string): string {
-  return text.replace(MARKED_REMARK, '');
 }

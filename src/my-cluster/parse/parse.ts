@@ -225,27 +225,37 @@ function readAroundStrays(lines: readonly Line[]): Context {
   return context;
 }
 
-const troubleOf = ({ unread, paste }: Context) =>
-  unread.size + paste.flaws.filter(({ kind }) => kind !== 'state').length + paste.notes.length;
 const unclearLines = ({ paste }: Context) =>
   paste.flaws.flatMap(({ kind, line }) => (kind === 'unclear' ? line : []));
+
+/** How much is left in doubt. A rejoined line counts with all its parts, so that joining alone gains nothing. */
+function troubleOf({ lines, unread, paste }: Context, continuations: readonly number[] = []): number {
+  const joined = new Set(continuations);
+  let trouble = unread.size + paste.notes.length + paste.flaws.filter(({ kind }) => kind !== 'state').length;
+  for (const { number } of lines)
+    for (let next = number + 1; unread.has(number) && joined.has(next); next++) trouble++;
+  return trouble;
+}
 
 /** Reads the text in the way that leaves least in doubt, and reports wrapping unless it was undone for certain. */
 function readUnwrapped(text: string): Context {
   const rows = splitRows(text);
+  const plain = readAroundStrays(linesOf(rows));
+  const unclear = new Set(unclearLines(plain));
+  if (unclear.size + plain.unread.size === 0) return plain;
   const readings = [];
   for (const way of unwrap(rows)) {
-    const context = readAroundStrays(linesOf(way.rows));
-    if (way.evidence === 'proven' && unclearLines(context).length === 0) return context;
-    readings.push({ ...way, context, trouble: troubleOf(context) });
+    const context = way.rows === rows ? plain : readAroundStrays(linesOf(way.rows));
+    const trouble = troubleOf(context, context === plain ? [] : way.continuations);
+    const isUnderstood = unclearLines(context).length === 0 && trouble < troubleOf(plain);
+    if (way.evidence === 'proven' && isUnderstood) return context;
+    readings.push({ ...way, context, trouble, isUnderstood });
   }
   const [best, other] = readings.sort((one, next) => one.trouble - next.trouble);
-  const isOnlyWay = best?.evidence === 'cut' && best.trouble < (other?.trouble ?? Infinity);
-  if (isOnlyWay && unclearLines(best.context).length === 0) return best.context;
-  const plain = readAroundStrays(linesOf(rows));
   if (!best) return plain;
+  if (best.evidence === 'cut' && best.isUnderstood && best.trouble < (other?.trouble ?? Infinity))
+    return best.context;
   const context = best.trouble < troubleOf(plain) ? best.context : plain;
-  const unclear = new Set(unclearLines(plain));
   const line = best.continuations.find(
     (number) => context !== plain || unclear.has(number) || unclear.has(number - 1),
   );

@@ -117,7 +117,8 @@ function readProperties(context: Context, head: Line, at: number) {
 
 /** Whether a line such as "todo: check" would take the `content` of the storage above, and so pass for a plugin's. */
 function interruptsStorage({ lines }: Context, type: string, at: number): boolean {
-  if (STORAGE_TYPE.test(type) || !isAttached(lines[at], lines[at - 1])) return false;
+  const isInside = isAttached(lines[at], lines[at - 1]) || HEAD.test(lines[at - 1]?.text ?? '');
+  if (STORAGE_TYPE.test(type) || !isInside) return false;
   const above = lines.slice(Math.max(at - PROPERTIES_MAX, 0), at);
   const last = above.findLast(({ text }) => HEAD.test(text) || text.startsWith('content '));
   return STORAGE_TYPE.test(HEAD.exec(last?.text ?? '')?.[1] ?? '');

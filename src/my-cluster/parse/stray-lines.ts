@@ -138,8 +138,8 @@ export function findStrays(
 }
 
 /**
- * Returns an input issue for each stray line, and for each line that should have been understood. The text is not
- * quoted, because it may be part of a password.
+ * Returns an input issue for each stray line, for each line that should have been understood, and for each remark
+ * at the end of a line. The text is not quoted, because it may be part of a password.
  */
 export function unreadIssues(
   lines: readonly Line[],
@@ -154,6 +154,8 @@ export function unreadIssues(
     let guest = printsWholeConfigs(command) ? guestIn(command) : undefined;
     return output.lines.flatMap((line): PastedInputIssue | [] => {
       const isUnread = strays.has(line.number) || (isStrict && unread.has(line.number));
+      if (line.hadRemark && !isUnread && !unread.has(line.number))
+        return { kind: 'unclear', line: line.number };
       if (line.text.includes('.conf:')) guest = guestIn(line.text) ?? guest;
       const isNew = guest !== undefined || !isReported;
       return isUnread && isNew && !isNoise(line.text) ? { kind: 'unclear', line: line.number, guest } : [];

@@ -1,14 +1,21 @@
 /** Turns a terminal's log, as PuTTY or `script` writes it, into the text that the screen showed. */
 
-/** The escape character, and what viewers and ticket systems show in its place. */
-const ESCAPE_SIGN = /(?:\^\[|\u241B|\uFFFD|←|\bESC)(?=\[[\d;?]{0,20}[a-zA-Z@]|\][0-2];)/g;
-/** Matches sequences that are still unmistakable after their escape character was dropped. */
-const BARE_SEQUENCE = /(?<!\p{Cc})\[(?:\?\d{1,4}[hl]|\d\d?(?:;\d{1,3}){0,5}m(?!\])|20[01]~)/gu;
-/** Matches a window title that has lost the bell at its end, and so runs into the prompt. */
-const BARE_TITLE = /\p{Cc}?(?<!\w)\][0-2];([\w.-]{1,40}@[\w.-]{1,64})[^\p{Cc}@]{0,120}?(?=\1)/gu;
-const HAS_CONTROLS = /[^\P{Cc}\t]/u;
 const ESCAPE = '\u001B';
 const BELL = '\u0007';
+/** Matches what viewers and ticket systems show in place of the escape character. */
+const ESCAPE_SIGN = /(?:\^\[|\u241B|\uFFFD|←|\bESC)(?=\[[\d;?]{0,20}[a-zA-Z@~]|\][0-2];)/g;
+/** Matches sequences that are still unmistakable after their escape character was dropped. */
+const BARE_SEQUENCE = new RegExp(
+  String.raw`(?<!${ESCAPE})\[(?:\?\d{1,4}[hl]|\d\d?(?:;\d{1,3}){0,5}m(?!\])|20[01]~)`,
+  'g',
+);
+/** Matches a window title that has lost the bell at its end, and so runs into the prompt. */
+const BARE_TITLE = new RegExp(
+  String.raw`${ESCAPE}?\][0-2];([\w.-]{1,40}@[\w.-]{1,64})[^\p{Cc}@]{0,120}?(?=\1)`,
+  'gu',
+);
+const CONTROL_SIGNS: Readonly<Record<string, string>> = { G: BELL, H: '\b', M: '\r', '\u2407': BELL };
+const HAS_CONTROLS = /[^\P{Cc}\t]/u;
 const TOKEN = new RegExp(
   [
     String.raw`${ESCAPE}\[(?<numbers>[\d;:?<=>]{0,40})[ -/]?(?<action>[@-~])`,
@@ -97,12 +104,13 @@ function render(line: string): string {
 
 /** Returns the text without control characters other than tabs and line feeds. */
 export function screenText(log: string): string {
+  const hasSigns = /\^\[[[\]]|\u241B|\^M\n/.test(log);
   const text = log
     .replace(ESCAPE_SIGN, ESCAPE)
-    .replace(/(\][0-2];[^\n^]{0,200})(?:\^G|\u2407)/g, `$1${BELL}`)
+    .replace(/\^[GHM]|\u2407/g, (sign) => (hasSigns && CONTROL_SIGNS[sign.slice(-1)]) || sign)
     .replace(BARE_SEQUENCE, '')
     .replace(BARE_TITLE, '')
-    .replace(/(?:\r|\^M){1,3}\n/g, '\n');
+    .replace(/\r{1,3}\n/g, '\n');
   const count = (pattern: RegExp) => text.match(pattern)?.length ?? 0;
   const endsLinesWithReturn = !text.includes(ESCAPE) && count(/\r/g) > 3 * count(/\n/g);
   return text

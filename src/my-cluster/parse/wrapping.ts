@@ -67,18 +67,18 @@ function gapBetween(row: Row, next: Row, { width, isBetweenWords, dividesWords }
   if (next.text === '' || row.text === '' || FENCE.test(next.text)) return undefined;
   const room = width - row.margin - columnsOf(row.text);
   const word = /^\S*/.exec(next.text)?.[0] ?? '';
+  const gap = COLUMNS.test(row.text) || COLUMNS.test(next.text) ? GAP_MAX : 1;
   if (!isBetweenWords) {
     if (isFull(row, width)) return '';
-    return room > 0 && room <= GAP_MAX && !row.text.endsWith(' ') ? ' '.repeat(room) : undefined;
+    return room > 0 && room <= gap && !row.text.endsWith(' ') ? ' '.repeat(room) : undefined;
   }
   if (dividesWords && isFull(row, width)) {
     const head = row.text.slice(row.text.search(/\s\S*$/) + 1);
     const isWhole = /^\w+:$|\.conf:[\w.]+:$/.test(head);
     if (head.length + word.length > width - row.margin && !isWhole) return '';
   }
-  const gap = COLUMNS.test(row.text) || COLUMNS.test(next.text) ? GAP_MAX : 1;
   // Some programs leave the space at the end of the row, or at the start of the next.
-  return (word === '' ? room <= 0 : gap + word.length > room) ? ' ' : undefined;
+  return (word === '' ? room <= 0 && !/^\s\s/.test(next.text) : gap + word.length > room) ? ' ' : undefined;
 }
 
 /** The row at index `at`, with as much of the following rows as may belong to it. */
@@ -113,6 +113,7 @@ interface Join {
   /** The row before it ends with a sign that no word continues. */
   readonly isAtWordEnd: boolean;
   readonly isAtSpace: boolean;
+  readonly isWords: boolean;
   readonly isSentence: boolean;
 }
 
@@ -130,12 +131,18 @@ function rejoin(rows: readonly Row[], wrap: Wrap): { rows: Row[]; joins: Join[] 
         isTelling: /\S \S/.test(previous.text) && !COLUMNS.test(previous.text),
         isAtWordEnd: previous.text.endsWith('%') && /^\w/.test(row.text),
         isAtSpace: gap === '' && (previous.text.endsWith(' ') || row.text.startsWith(' ')),
+        isWords: /^[\p{L} ]+$/u.test(row.text.slice(0, WIDTH_MAX)),
         isSentence: SENTENCE.test(row.text.slice(0, WIDTH_MAX)),
       });
     } else {
       joined.push(row);
       // Prose and the output of other programs are left as they are.
-      isOutput = isPrompt(open?.text.slice(0, WIDTH_MAX) ?? '') || beginsLine(rows, at, wrap, '');
+      isOutput = beginsLine(
+        rows,
+        at,
+        wrap,
+        isPrompt(open?.text.slice(0, WIDTH_MAX) ?? '') ? (open?.text ?? '') : '',
+      );
     }
   }
   return { rows: joined, joins };
@@ -173,8 +180,8 @@ export function unwrap(rows: readonly Row[]): Unwrapped[] {
   return ways.flatMap((way): Unwrapped | [] => {
     const joins = way.joins.filter(({ isSentence }) => !isSentence);
     const isEnough = joins.length >= EVIDENCE_MIN;
-    if (joins.length === 0) return [];
     const isLikely = isEnough || joins.some(({ isExact }) => isExact || width >= USUAL_WIDTH_MIN);
+    if (!isLikely && joins.every(({ isWords }) => isWords)) return [];
     const isCut = way === cut && isEnough && way.joins.every(({ isExact }) => isExact);
     return {
       rows: isLikely ? way.rows : rows,

@@ -2,38 +2,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Inventory } from '../../../src/my-cluster/inventory.ts';
-import { gapsOf } from '../../../src/my-cluster/report/gaps.ts';
-import { verdictOf } from '../../../src/my-cluster/report/verdict.ts';
-import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { assess } from '../../../src/my-cluster/sentences/report-text.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import {
+  assertNeverBetter,
+  factsIn,
+  NO_REPLICA,
+  PASTES,
+  REMARKS,
+  remarked,
+  rewrapped,
+  wrapped,
+} from './altered-pastes.ts';
 import { reportOf, soundText } from './fields/sound-clusters.ts';
 import { clusterOf, facts, importOrThrow } from './support.ts';
-
-const NO_REPLICA = soundText(
-  'pair',
-  ['replication.cfg', /local: 100-0\n(?:\t.*\n)+/, ''],
-  ['pvesr status', /100-0.*\n/, ''],
-);
-const PASTES = [
-  soundText('pair'),
-  soundText('ceph'),
-  soundText('san'),
-  NO_REPLICA,
-  soundText('ceph', ['pool ls detail', /size 3 min_size 2/g, 'size 2 min_size 1']),
-  soundText('nfs', ['pve1 zpool', /(rpool_B.*)ONLINE/, '$1FAULTED']),
-];
-const REMARKS = [
-  '(the old one)',
-  'check this',
-  'Note: bought in May',
-  'nodes are new\nand Fast',
-  'qm list agrees',
-];
-
-/** The verdict that needs no simulation. */
-function verdict(text: string) {
-  const cluster = clusterOf(text);
-  return verdictOf(risksOf(cluster), gapsOf(cluster, []));
-}
 
 /** Everything that was read, without the record of what is in doubt. */
 function settingsOf({ guests, storages, pools, nodes, ceph, links, hasQdevice }: Inventory): string {
@@ -45,31 +27,36 @@ function settingsOf({ guests, storages, pools, nodes, ceph, links, hasQdevice }:
 }
 
 /** Any paste, divided before any line between its first prompt and its end marker. */
-const places = fc.tuple(fc.constantFrom(...PASTES), fc.noBias(fc.nat())).map(([text, number]) => {
-  const lines = text.split('\n');
-  const at = 2 + (number % (lines.length - 3));
-  return { text, above: lines.slice(0, at).join('\n'), below: lines.slice(at).join('\n') };
-});
+const places = fc
+  .tuple(fc.constantFrom(...Object.values(PASTES)), fc.noBias(fc.nat()))
+  .map(([text, number]) => {
+    const lines = text.split('\n');
+    const at = 2 + (number % (lines.length - 3));
+    return { text, above: lines.slice(0, at).join('\n'), below: lines.slice(at).join('\n') };
+  });
 
 const insertAfter = (text: string, line: RegExp, remark: string) =>
   text.replace(new RegExp(`${line.source}.*\n`), `$&${remark}\n`);
 
 describe('at any line of a sound or a risky cluster', () => {
-  it('a remark keeps the facts and never improves the verdict', () => {
+  it('a remark keeps the facts', () => {
     fc.assert(
       fc.property(places, fc.constantFrom(...REMARKS), ({ text, above, below }, remark) => {
         const changed = `${above}\n${remark}\n${below}`;
         expect(settingsOf(importOrThrow(changed).inventory)).toBe(settingsOf(importOrThrow(text).inventory));
-        expect(verdict(changed)).toMatch(verdict(text) === 'risks' ? /risks/ : /risks|incomplete/);
       }),
       { numRuns: 15 },
     );
   });
 
+  it('a remark never improves the report', () => assertNeverBetter(remarked, 20));
+
+  it('wrapping never improves the report', () => assertNeverBetter(rewrapped, 15));
+
   it('a blank line or a comment changes nothing', () => {
     fc.assert(
       fc.property(places, fc.constantFrom('', '# since May'), ({ text, above, below }, line) => {
-        expect(importOrThrow(`${above}\n${line}\n${below}`).inventory).toEqual(importOrThrow(text).inventory);
+        expect(factsIn(`${above}\n${line}\n${below}`)).toEqual(factsIn(text));
       }),
       { numRuns: 10 },
     );
@@ -125,6 +112,61 @@ describe('a remark', () => {
     const text = 'zfspool: fast\n\tpool tank\nzfspool: slow <- this one\n\tnodes elm\n\tpool pond\n';
     const { paste } = importOrThrow(`root@elm:~# cat /etc/pve/storage.cfg\n${text}`);
     expect(paste.storages.get('fast')).toMatchObject({ pool: 'tank', nodes: undefined });
+  });
+});
+
+describe('a remark at the end of a line', () => {
+  it.each([
+    ['pinnedGuests', /restricted 1/],
+    ['pinnedGuests', /replicate=0,size=32G/],
+    ['staleReplicas', /\tdisable/],
+    ['resilver', /zfspool: guests/],
+    ['resilver', /pool tank/],
+    ['resilver', /pool: tank/],
+    ['oneSided', /tag=20/],
+    ['oneSided', /iface vmbr0 inet static/],
+    ['twoCopies', /host pve2/],
+    ['localResources', /lock: create/],
+  ])(
+    'in the cluster "%s" after %s keeps the facts, and is reported unless a sign sets it off',
+    (name, line) => {
+      const text = PASTES[name] ?? '';
+      const { inventory } = importOrThrow(text.replace(line, '$& bitte prüfen'));
+      expect(settingsOf(inventory)).toBe(settingsOf(importOrThrow(text).inventory));
+      expect(inventory.flaws).toContainEqual(expect.objectContaining({ kind: 'unclear' }));
+      expect(factsIn(text.replace(line, '$& <-- this one'))).toEqual(factsIn(text));
+    },
+  );
+});
+
+describe('a wrapped text', () => {
+  it.each([
+    ['staleReplicas', 'terminal', 80],
+    ['pinnedGuests', 'cut', 47],
+    ['twoCopies', 'terminal', 132],
+  ] as const)('of the cluster "%s" is rejoined if it was cut (%s, %i)', (name, how, width) => {
+    const text = PASTES[name] ?? '';
+    expect(factsIn(wrapped(text, how, width))).toEqual(factsIn(text));
+  });
+
+  it.each([
+    ['resilver', 'mail', 72],
+    ['osdDown', 'editor', 76],
+    ['oneSided', 'trimmed', 60],
+  ] as const)(
+    'of the cluster "%s" keeps its facts, and the report names the cause (%s, %i)',
+    (name, how, width) => {
+      const text = PASTES[name] ?? '';
+      const cluster = clusterOf(wrapped(text, how, width));
+      expect(settingsOf(cluster.inventory)).toBe(settingsOf(clusterOf(text).inventory));
+      expect(assess(myClusterTexts('en'), cluster).notChecked[0]).toContain('wrapped');
+    },
+  );
+
+  it('is not seen in the output of another program', () => {
+    const table = ['Model: a', 'one', 'two', 'three', 'four'].map((row) => `${row.padEnd(110)} x\n`).join('');
+    const pair = soundText('pair');
+    expect(factsIn(`${pair}root@pve1:~# smartctl -a /dev/sda\n${table}`)).toEqual(factsIn(pair));
   });
 });
 
