@@ -33,9 +33,18 @@ names:
   guest: { label: Gast-ID }
   snapshot:
     label: Defekter Snapshot
-    hint: Nur für Schritt 2
+    hint: In eckigen Klammern über `snapstate`
+  held:
+    label: Disk mit dem Hold
+    hint: NAME in der Liste, vor dem @
+  tag:
+    label: Tag des Holds
+    hint: TAG in der Liste
 variants:
   backup-lock: { label: laufender Gast mit Backup-Sperre }
   task-running: { label: laufende Migration }
   hibernated: { label: VM im Ruhezustand }
   no-lock: { label: 'Gast ohne Sperre' }
+  send-running: { label: 'Snapshot, der gerade übertragen wird' }
+  held: { label: 'Snapshot mit Holds' }
+  held-8-4: { label: 'Holds unter Proxmox VE 8.4' }

@@ -33,9 +33,18 @@ names:
   guest: { label: Guest ID }
   snapshot:
     label: Broken snapshot
-    hint: Only for step 2
+    hint: In square brackets above `snapstate`
+  held:
+    label: Disk with the hold
+    hint: NAME in the list, before the @
+  tag:
+    label: Tag of the hold
+    hint: TAG in the list
 variants:
   backup-lock: { label: running guest with a backup lock }
   task-running: { label: migration in progress }
   hibernated: { label: hibernated VM }
   no-lock: { label: 'guest without a lock' }
+  send-running: { label: 'snapshot that is being sent' }
+  held: { label: 'snapshot with holds' }
+  held-8-4: { label: 'holds on Proxmox VE 8.4' }

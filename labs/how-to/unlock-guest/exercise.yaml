@@ -53,6 +53,8 @@ guide:
     node: { kind: node, example: PMX1 }
     guest: { kind: guest, example: 100 }
     snapshot: { kind: snapshot, example: before-update }
+    held: { kind: dataset, example: tank/vm-100-disk-0, ofGuest: true, role: false }
+    tag: { kind: word, example: keep }
   values: { dataset: tank }
   setup: |
     {node}# {qm} snapshot {guest} {snapshot}
@@ -68,6 +70,18 @@ guide:
       solution: |
         {node}# grep -E '^(\[|snapstate)' /etc/pve/{configs}/{guest}.conf
         ? {node}# {qm} delsnapshot {guest} {snapshot}
+    - id: sends
+      solution: |
+        ? {node}# pgrep -af 'zfs send'
+    - id: send-ends
+      solution: '@ advance 5m'
+    - id: holds
+      solution: |
+        {node}# zfs list -H -t snapshot -o name | grep -e '-{guest}-.*@{snapshot}$' | xargs zfs holds
+        {node}# zfs release {tag} {held}@{snapshot}
+    - id: retry
+      solution: |
+        {node}# {qm} unlock {guest} && {qm} delsnapshot {guest} {snapshot}
     - id: restart
       solution: |
         ? {node}# {qm} start {guest}
@@ -76,6 +90,10 @@ guide:
     hibernated: { in: '{qm} config', shows: '^lock: suspended' }
     snapshot-lock: { in: '{qm} config', shows: '^lock: snapshot' }
     busy: { in: pvenode task list --source, shows: '(?<!vncproxy):{guest}:|:vzdump::' }
+    snapshot-busy: { in: '{qm} delsnapshot', shows: dataset is busy|being held }
+    sending: { in: pgrep, shows: 'zfs send .*-{guest}-' }
+    held: { in: zfs list, shows: '^(\S+)@{snapshot} ' }
+    tags: { in: zfs list, shows: '^{held}@{snapshot} +(\S+)' }
     snapshot-gone: { in: '{qm} delsnapshot', shows: could not find any snapshots }
     stopped: { in: '{qm} status', shows: stopped }
     ha-error: { in: '{qm} start', shows: in error state }
@@ -114,3 +132,26 @@ variants:
       @ advance 3m
     follow: [{ guide: clear-ha-error }]
   - { id: no-lock, setup: '' }
+  - id: send-running
+    cluster: container
+    setup: |
+      {node}# pct resize {guest} rootfs 100G
+      {node}# dd if=/dev/urandom of=/tank/subvol-{guest}-disk-0/big bs=1M count=50000
+      @ advance 10m
+      {node}# pct snapshot {guest} {snapshot}
+      {node}# zfs send tank/subvol-{guest}-disk-0@{snapshot} > /dev/null &
+      ? {node}# pct delsnapshot {guest} {snapshot}
+    goals: &deleted
+      - id: deleted
+        not: { snapshot-exists: { node: '{node}', dataset: 'tank/{prefix}-{guest}-disk-0', name: '{snapshot}' } }
+  - id: held
+    cluster: no-ha
+    setup: &held |
+      {node}# qm set {guest} --scsi1 vmdata:1
+      @ advance 6m
+      {node}# qm snapshot {guest} {snapshot}
+      {node}# zfs hold keep tank/vm-{guest}-disk-0@{snapshot} tank/vm-{guest}-disk-1@{snapshot}
+      {node}# zfs hold offsite tank/vm-{guest}-disk-1@{snapshot}
+      ? {node}# qm delsnapshot {guest} {snapshot}
+    goals: *deleted
+  - { id: held-8-4, cluster: release-8-4, setup: *held, goals: *deleted }

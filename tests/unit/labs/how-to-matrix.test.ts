@@ -1,7 +1,7 @@
 /** Follows every guide's page on every cluster of the matrix. */
 import { describe, expect, it } from 'vitest';
 import { loadGuide, readOutcomes } from '../../../src/site/how-to/files.ts';
-import { guideIds, playMatrix, playVariant } from '../../../tools/exercise/matrix.ts';
+import { guideIds, playMatrix, playMistakes, playVariant } from '../../../tools/exercise/matrix.ts';
 
 it.each(guideIds())(
   '%s reaches its goal or stops the reader, as its page says',
@@ -23,13 +23,27 @@ const without = (instructions, safeguard: string) =>
 
 describe('without its safeguard', () => {
   it.each([
+    ['free-full-pool', 'zfs-root', 'play restart', /Device or resource busy/],
+    ['repair-replication', 'host-keys', 'if host-key', /Timed out/],
+    ['repair-replication', 'source-full', 'if source-full', /Timed out/],
     ['grow-pool', 'zfs-root', 'stop boot-pool', /Harm 'no-boot-loader'/],
     ['replace-data-disk', 'zfs-root', 'stop partition', /Harm 'no-boot-loader'/],
     ['remove-dead-node', 'two-of-three', 'if blocked', /Harm 'fewer-votes'/],
     ['remove-dead-node', 'qdevice-dead', 'play stop-ha', /Harm 'fenced'/],
     ['repair-replication', 'no-ssh-before-failover', 'stop never-synced', /@unreplicated/],
     ['start-from-replica', 'trio-two-replicas', 'each jobs', /@unreplicated/],
+    ['start-from-replica', 'moved-to-lvm-thin', 'stop skipped', /qm start 100' exited/],
+    ['clear-ha-error', 'stale-replica', 'stop skipped', /Harm 'data-loss'/],
+    ['after-failover', 'cloud-init-on-directory', 'if !container', /Timed out.*responds on PMX1/],
+    ['after-failover', 'detached-disk', 'if left-behind', /Timed out.*responds on PMX1/],
+    ['unlock-guest', 'send-running', 'if sending', /dataset is busy/],
+    ['unlock-guest', 'held', 'each tags', /being held/],
     ['update-node', 'trio-one-replica', 'if three-nodes', /Timed out/],
+    ['update-node', 'keep-apart', 'if apart', /Timed out/],
+    ['update-node', 'keep-apart', 'play apart-again', /Timed out.*disable/],
+    ['update-node', 'pinned', 'if pinned', /Timed out/],
+    ['update-node', 'pinned-8-4', 'play pin-again', /Timed out.*groups\.cfg/],
+    ['remove-dead-node', 'expendable-guests', 'if expendable', /Timed out.*101\.conf/],
   ])('%s fails on %s', (id, variant, safeguard, damage) => {
     const guide = loadGuide(id);
     const { problems } = playVariant(
@@ -38,4 +52,12 @@ describe('without its safeguard', () => {
     );
     expect(problems.join('\n')).toMatch(damage);
   });
+});
+
+it('a wrong release ends in fencing only without the check that HA is off', { timeout: 60_000 }, () => {
+  const guide = loadGuide('network-maintenance');
+  const result = playVariant(guide, 'release-8-4');
+  const unchecked = { ...guide, instructions: without(guide.instructions, 'play ha-off') };
+  expect(playMistakes(guide, 'release-8-4', result)).toEqual([]);
+  expect(playMistakes(unchecked, 'release-8-4', result).join('\n')).toMatch(/release=9.2: Harm 'fenced'/);
 });
