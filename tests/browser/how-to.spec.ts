@@ -7,11 +7,12 @@ import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibil
 const GUIDES = CATALOG.flatMap((entry) => guideOf(entry) ?? []);
 /** Catches a broken print layout. Raise it rather than drop a check from a guide. */
 const MAX_PAGES = 4;
-const CONTROLS = ':is(.names, .own-command) :is(input, select, button):visible';
+const CONTROLS = ':is(.names, .guide-command) :is(input, select, button):visible';
 const UNLOCK = '/en/how-to/unlock-guest/';
 
-const rowOf = (page: Page, hasText: string): Locator => page.locator('.own-command', { hasText }).first();
-const fieldOf = (page: Page, name: string): Locator => page.locator(`.names [name=${name}]`);
+const rowOf = (page: Page, hasText: string): Locator =>
+  page.locator('.guide-command, .own-command', { hasText }).first();
+const fieldOf = (page: Page, name: string): Locator => page.locator(`main [name=${name}]`).first();
 const clipboardOf = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -30,7 +31,7 @@ for (const root of ['/', '/en/']) {
         .not.toMatch(EXAMPLE_NAME);
       await page.emulateMedia({ media: 'print' });
       await expect(page.locator(CONTROLS)).toHaveCount(0);
-      await expect(page.locator('.guide-start .button')).toBeHidden();
+      await expect(page.locator('.guide-practise .button')).toBeHidden();
       await page.emulateMedia({ media: null });
     }
   });
@@ -43,9 +44,12 @@ test('the keyboard leads from the index to a guide, its exercise and back', asyn
   await expect(page.locator('.lab-index a')).toHaveCount(GUIDES.length);
   await expectNoViolations(page);
   await follow('Replace a boot disk');
+  await expectNoViolations(page);
+  await page.getByText('Example output').first().press('Enter');
   await expect(page.getByRole('group', { name: 'Output of zpool status rpool' }).first()).toContainText(
     'FAULTED',
   );
+  await page.locator('.guide-stop > summary', { hasText: 'vfat' }).press('Enter');
   await expect(page.getByRole('link', { name: 'admin guide’s steps' })).toHaveAttribute('href', /pve-docs/);
   await expectNoViolations(page);
   await follow('Practise this');
@@ -83,7 +87,9 @@ test('Copy asks for missing names at the command, and copies only valid ones', a
   await expect(copy).toBeFocused();
 });
 
-test('names survive a reload, Back and the other language, and stay in their guide', async ({ page }) => {
+test('names survive a reload, Back and the other language, and stay out of the cheat sheet', async ({
+  page,
+}) => {
   const command = rowOf(page, ' unlock ').locator('.command-line');
   await page.goto(UNLOCK);
   await fieldOf(page, 'guest').fill('105');
@@ -100,6 +106,59 @@ test('names survive a reload, Back and the other language, and stay in their gui
   await page.getByRole('button', { name: 'Felder leeren' }).click();
   await page.reload();
   await expect(command).toHaveText('qm unlock {GUEST}');
+});
+
+test('names carry over to the next guide by their meaning, and can be changed there', async ({ page }) => {
+  await page.goto('/en/how-to/start-from-replica/');
+  await fieldOf(page, 'failed').fill('cellar');
+  await fieldOf(page, 'guest').fill('CT 105');
+  await page.goto('/how-to/remove-dead-node/');
+  await expect(rowOf(page, 'delnode')).toContainText('pvecm delnode cellar');
+  await page.goto(UNLOCK);
+  await expect(rowOf(page, ' unlock ')).toContainText('{NODE}# pct unlock 105');
+  await expect(fieldOf(page, 'guest')).toHaveAccessibleDescription(/From another guide/);
+  await fieldOf(page, 'guest').fill('106');
+  await expect(fieldOf(page, 'guest')).not.toHaveAccessibleDescription(/From another guide/);
+  await page.goto('/en/how-to/start-from-replica/');
+  await expect(rowOf(page, 'pct start')).toContainText('pct start 106');
+});
+
+test('an answer hides its branch in every guide, but not on paper', async ({ page }) => {
+  const removal = rowOf(page, 'pvecm qdevice remove');
+  await page.goto('/en/how-to/add-node/');
+  await page.getByLabel('QDevice', { exact: true }).selectOption('With a QDevice');
+  await expect(removal).toBeVisible();
+  await page.getByLabel('QDevice', { exact: true }).selectOption('Without a QDevice');
+  await expect(removal).toBeHidden();
+  await page.goto('/how-to/remove-dead-node/');
+  await expect(fieldOf(page, 'qdevice')).toHaveValue('no');
+  await expect(removal).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(removal).toBeVisible();
+});
+
+test('no answer hides a check, and no first screen has more than four fields', async ({ page }) => {
+  test.slow();
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const path of GUIDES.flatMap((guide) => [`/how-to/${guide}/`, `/en/how-to/${guide}/`])) {
+    await page.goto(path);
+    const { fields, hidden } = await page.evaluate(() => {
+      const all = (selector: string) => [...document.querySelectorAll(selector)];
+      const checks = all('.guide-stop').filter((check) => check.checkVisibility());
+      const fields = all('main :is(input, select)').filter(
+        (field) => field.checkVisibility() && field.getBoundingClientRect().top < innerHeight,
+      );
+      const hidden = all('main option').flatMap((option) => {
+        option.selected = true;
+        option.parentElement.dispatchEvent(new Event('input', { bubbles: true }));
+        return checks.filter((check) => !check.checkVisibility()).map((check) => check.textContent);
+      });
+      sessionStorage.clear();
+      return { fields: fields.length, hidden };
+    });
+    expect.soft(hidden, path).toEqual([]);
+    expect.soft(fields, path).toBeLessThanOrEqual(4);
+  }
 });
 
 test('a block for the nested lab refuses one id twice, and is the same copied or selected', async ({
@@ -137,12 +196,13 @@ test('the cheat sheet copies without the Clipboard API, and selects the command 
 test.describe('without scripts', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a guide has placeholders, their legend and no controls', async ({ page }) => {
+  test('a guide has placeholders, their legend, every branch and no controls', async ({ page }) => {
     await page.goto(UNLOCK);
     await expect(rowOf(page, ' unlock ')).toContainText('{NODE}# qm unlock {GUEST}');
-    await expect(page.locator('.names')).toContainText(/\{GUEST\} Guest ID.*pct instead of qm/s, {
+    await expect(page.locator('main')).toContainText(/pct instead of qm.*\{GUEST\} Guest ID/s, {
       useInnerText: true,
     });
+    await expect(page.locator(':is(.own-command, .guide-stop a):not(:visible)')).toHaveCount(0);
     await expect(page.locator(CONTROLS)).toHaveCount(0);
   });
 });

@@ -108,7 +108,7 @@ test('with blocked storage, the first hour, a lab and a guide open without an er
   await expect(page.locator('[data-pane=terminal]')).toContainText('42x', { timeout: 60_000 });
 
   await page.goto('/en/how-to/unlock-guest/');
-  await expect(page.getByLabel('Guest ID')).toBeEditable();
+  await expect(page.getByLabel('Guest ID').first()).toBeEditable();
   expect(errors).toEqual([]);
 });
 
