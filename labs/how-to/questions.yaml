@@ -34,7 +34,7 @@ qdevice:
 
 links:
   label: { de: Corosync-Links, en: Corosync links }
-  hint: { de: Unter Datacenter → Cluster, en: Under Datacenter → Cluster }
+  hint: { de: Unter Rechenzentrum → Cluster, en: Under Datacenter → Cluster }
   isShared: true
   options:
     - { id: '1', label: { de: Einer, en: One } }

@@ -22,7 +22,7 @@ async function copy(row: HTMLElement, button: HTMLElement): Promise<void> {
     .sort((a, b) => order.indexOf(a) - order.indexOf(b));
   form.showIssues();
   if (missing.length > 0)
-    return openPanel(row, missing[0], text('copy.missing', { names: missing.map(labelOf).join(', ') }));
+    return openPanel(row, missing, text('copy.missing', { names: missing.map(labelOf).join(', ') }));
   closePanel(row);
   announce('');
   try {
@@ -56,13 +56,13 @@ function onClick(row: HTMLElement, { target }: Event): void {
   if (!(target instanceof HTMLElement)) return;
   if (target.matches('.own-copy')) void copy(row, target);
   else if (target.matches('.names-done')) returnToCommand(row);
-  else if (target.matches('var')) openPanel(row, target.dataset.name);
+  else if (target.matches('var')) openPanel(row, [target.dataset.name]);
 }
 
 function onKey(row: HTMLElement, event: KeyboardEvent): void {
   const { target, key } = event;
   if (!(target instanceof HTMLElement) || event.isComposing) return;
-  if (target.matches('var') && (key === 'Enter' || key === ' ')) openPanel(row, target.dataset.name);
+  if (target.matches('var') && (key === 'Enter' || key === ' ')) openPanel(row, [target.dataset.name]);
   else if (target instanceof HTMLInputElement && key === 'Enter') confirmField(row, target);
   else if (target.closest('.names-panel') && key === 'Escape') returnToCommand(row);
   else return;

@@ -34,8 +34,8 @@ export function showMessage(row: HTMLElement, message: string): HTMLElement {
 const fieldOf = (name = '', root: ParentNode = document): HTMLElement[] =>
   all(`[data-field="${name}"]`, root).slice(0, 1);
 
-/** Shows those fields of a command that do not already stand at it, and focuses the one for `name`. */
-export function openPanel(row: HTMLElement, name: string | undefined, message = ''): void {
+/** Focuses the field for the first of `names`. Unless all of them stand at the command, it repeats its other fields. */
+export function openPanel(row: HTMLElement, names: readonly (string | undefined)[], message = ''): void {
   const panel = showMessage(row, message);
   const used = all('var', row).map((slot) => fieldNameOf(slot.dataset.name));
   // A job, disk or backup must match the guest, so that field comes along.
@@ -45,7 +45,7 @@ export function openPanel(row: HTMLElement, name: string | undefined, message = 
     const isNeeded = [...used, ...companions].includes(own) && fieldOf(own, row).length === 0;
     return isNeeded && field === fieldOf(own)[0];
   });
-  if (fields.length > 0) {
+  if (names.some((name) => fieldOf(fieldNameOf(name), row).length === 0)) {
     panel.append(
       create('div', 'name-fields', ...fields.map(cloneField)),
       create('button', 'button names-done', text('names.done')),
@@ -54,7 +54,7 @@ export function openPanel(row: HTMLElement, name: string | undefined, message = 
     panel.setAttribute('aria-labelledby', 'names-message names-title');
   } else if (message) announce(message);
   else panel.remove();
-  const control = all<Control>(CONTROLS, row).find((one) => one.name === fieldNameOf(name));
+  const control = all<Control>(CONTROLS, row).find((one) => one.name === fieldNameOf(names[0]));
   panel.scrollIntoView({ block: 'nearest' });
   control?.focus();
   if (control instanceof HTMLInputElement) control.select();
