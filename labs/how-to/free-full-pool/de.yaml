@@ -42,16 +42,19 @@ names:
     hint: Auf der Seite Disks → ZFS des Nodes
   owner:
     label: Dataset des Snapshots
-    hint: Der Teil vor dem @ in der Liste der Snapshots
+    hint: Vor dem @ in der zweiten Liste
   snapshot:
     label: Snapshot
     hint: Der Teil hinter dem @
   guest:
     label: Gast-ID
-    hint: Die erste Zahl im Namen einer Gast-Disk oder eine pausierte VM
+    hint: Die erste Zahl im Namen der Disk
   reserved:
     label: Dataset mit Reservierung
     hint: Aus der ersten Liste unter „Prüfen“
+  file:
+    label: Zu löschende Datei
+    hint: Ihr ganzer Pfad in der Liste oben
 variants:
   guest-snapshot: { label: Snapshot eines Gasts }
   no-space: { label: Restlos voller Pool }
@@ -61,3 +64,6 @@ variants:
   leftover-beside-job: { label: Einer von zwei Replikationsjobs gelöscht }
   disabled-job: { label: Snapshot eines bestehenden Replikationsjobs }
   rescued-original: { label: Nach einem Failover gerettetes Original }
+  zfs-root: { label: 'Voller rpool, mit HA' }
+  system-disk: { label: 'System-Disk voller ISO-Images' }
+  only-snapshot: { label: 'Voller rpool, in dem nur ein Snapshot entbehrlich ist' }

@@ -42,16 +42,19 @@ names:
     hint: On the node’s page Disks → ZFS
   owner:
     label: Dataset of the snapshot
-    hint: The part before the @ in the list of snapshots
+    hint: Before the @ in the second list
   snapshot:
     label: Snapshot
     hint: The part after the @
   guest:
     label: Guest ID
-    hint: The first number in the name of a guest’s disk, or a VM to resume
+    hint: The first number in the disk’s name
   reserved:
     label: Dataset with a reservation
     hint: From the first list under “Checks”
+  file:
+    label: File to delete
+    hint: Its whole path in the list above
 variants:
   guest-snapshot: { label: A guest’s own snapshot }
   no-space: { label: A completely full pool }
@@ -61,3 +64,6 @@ variants:
   leftover-beside-job: { label: One of two replication jobs deleted }
   disabled-job: { label: The snapshot of an existing replication job }
   rescued-original: { label: An original rescued after a failover }
+  zfs-root: { label: 'A full rpool, with HA' }
+  system-disk: { label: 'A system disk full of ISO images' }
+  only-snapshot: { label: 'A full rpool in which only a snapshot can go' }

@@ -52,10 +52,11 @@ guide:
   names:
     node: { kind: node, example: PMX1 }
     pool: { kind: pool, example: tank }
-    owner: { kind: dataset, example: tank/archive, ofGuest: true }
+    owner: { kind: dataset, example: tank/archive, ofGuest: true, role: false }
     snapshot: { kind: snapshot, example: before-cleanup }
     guest: { kind: guest, example: 100 }
-    reserved: { kind: dataset, example: tank/import }
+    reserved: { kind: dataset, example: tank/import, role: false }
+    file: { kind: path, example: /var/lib/vz/template/iso/old.iso }
   # The reader takes `disk` and `job` from the snapshot's full name.
   values: { disk: vm-100-disk-0, job: 100-0 }
   given: [snapshot, reservation]
@@ -66,6 +67,19 @@ guide:
         ? {node}# {qm} listsnapshot {guest}
         {node}# pvesr list
         {node}# {qm} delsnapshot {guest} {snapshot}
+    - id: files
+      solution: |
+        {node}# du -ah /var/lib/vz/template /var/lib/vz/dump | sort -h | tail
+        {node}# rm {file}
+    - id: restart
+      solution: |
+        {node}# df -h /
+        {node}# systemctl restart pve-cluster
+    - id: force
+      solution: |
+        {node}# zfs destroy {owner}@{snapshot}
+        @ advance 1m
+        {node}# {qm} delsnapshot {guest} {snapshot} --force
     - id: halted
       solution: |
         {node}# qm list --full
@@ -86,7 +100,43 @@ guide:
     - id: freed
       space-available: { node: '{node}', pool: '{pool}', size: 800 GiB }
 variants:
-  - { id: zfs-root, values: { owner: rpool/archive, reserved: rpool/import } }
+  - id: system-disk
+    cluster: no-ha
+    given: [system-full, file]
+    setup: |
+      ? PMX1# dd if=/dev/zero of={file} bs=1G
+      @ advance 6m
+    later: &writable
+      script: PMX1# touch /etc/pve/writable
+      goals:
+        - { id: replicated, replicated-again: '{guest}' }
+        - { id: serves, guest-in-service: '{guest}' }
+  - id: zfs-root
+    given: [system-full, snapshot, reservation]
+    values: { owner: rpool/data/vm-100-disk-0, reserved: rpool/import }
+    setup: |
+      PMX1# qm snapshot 100 {snapshot}
+      @ advance 6m
+      PMX1# zfs create -o refreservation=805G {reserved}
+      @ fill-pool PMX1 rpool
+      @ advance 6m
+    later: *writable
+  - id: only-snapshot
+    cluster: zfs-root
+    given: [system-full, snapshot, still-full]
+    values: { owner: rpool/data/vm-100-disk-0 }
+    setup: |
+      PMX1# ha-manager remove vm:100
+      PMX1# zfs set refreservation=none {owner}
+      PMX1# dd if=/dev/urandom of=/dev/zvol/{owner} bs=1M seek=2048 count=2048
+      PMX1# qm snapshot 100 {snapshot}
+      PMX1# dd if=/dev/urandom of=/dev/zvol/{owner} bs=1M seek=2048 count=2048
+      @ advance 12m
+      @ fill-pool PMX1 rpool
+      @ advance 6m
+    goals:
+      - { id: freed, space-available: { node: PMX1, pool: rpool, size: 100 MiB } }
+    later: *writable
   - id: container
     values: { owner: tank/subvol-100-disk-0, disk: subvol-100-disk-0 }
     setup: &guest-snapshot |
