@@ -50,16 +50,16 @@ names:
     hint: JobID im Status
   dataset:
     label: Dataset des Storage
-    hint: ZFS-Pool unter Rechenzentrum → Storage → Bearbeiten
+    hint: ZFS-Pool in den Einstellungen des Storage
   disk:
     label: Disk des Gasts
-    hint: Im Log, hinter dem Storage und seinem Doppelpunkt
+    hint: Im Log, hinter dem Doppelpunkt
   pool:
     label: Pool auf dem Node des Gasts
-    hint: Nur bei abweichenden Namen; siehe Disks → ZFS
+    hint: Auf seiner Seite Disks → ZFS
   misnamed:
     label: Pool auf dem Ziel
-    hint: Nur bei abweichenden Namen; siehe Disks → ZFS
+    hint: Auf seiner Seite Disks → ZFS
 variants:
   two-disks: { label: 'Ein Gast mit zwei Disks' }
   quota: { label: 'Eine Quota auf dem Ziel' }
@@ -68,3 +68,10 @@ variants:
   target-down: { label: 'Ein ausgefallenes Ziel' }
   broken-before-failover: { label: 'Ein Failover seit dem letzten erfolgreichen Lauf' }
   new-job: { label: Ein neuer Job ohne SSH-Zugang }
+  source-full: { label: 'Voller Pool auf dem Node des Gasts' }
+  target-full: { label: 'Voller Pool auf dem Ziel' }
+  host-keys: { label: 'Geänderte Host-Schlüssel' }
+  root-key: { label: 'Geänderter Schlüssel von root' }
+  sshd-stopped: { label: 'Gestoppter SSH-Dienst' }
+  other-job: { label: 'Job, der auf einen anderen wartet' }
+  system-full: { label: 'Volle System-Disk' }

@@ -50,16 +50,16 @@ names:
     hint: JobID in the status
   dataset:
     label: Dataset of the storage
-    hint: ZFS Pool under Datacenter → Storage → Edit
+    hint: ZFS Pool in the storage’s settings
   disk:
     label: Disk of the guest
-    hint: In the log, after the storage and its colon
+    hint: In the log, after the storage’s colon
   pool:
     label: Pool on the guest’s node
-    hint: Only if the names differ; see Disks → ZFS
+    hint: On its page Disks → ZFS
   misnamed:
     label: Pool on the target
-    hint: Only if the names differ; see Disks → ZFS
+    hint: On its page Disks → ZFS
 variants:
   two-disks: { label: 'A guest with two disks' }
   quota: { label: 'A quota on the target' }
@@ -68,3 +68,10 @@ variants:
   target-down: { label: 'A failed target' }
   broken-before-failover: { label: 'A failover since the last good run' }
   new-job: { label: A new job without SSH access }
+  source-full: { label: 'A full pool on the guest’s node' }
+  target-full: { label: 'A full pool on the target' }
+  host-keys: { label: 'Changed host keys' }
+  root-key: { label: 'A changed key of root' }
+  sshd-stopped: { label: 'A stopped SSH service' }
+  other-job: { label: 'A job that waits for another' }
+  system-full: { label: 'A full system disk' }

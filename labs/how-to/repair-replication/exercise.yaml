@@ -52,11 +52,13 @@ guide:
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, example: vm-100-disk-0 }
     pool: { kind: pool, example: tank }
-    misnamed: { kind: pool, example: tank2, differsFrom: [pool] }
+    misnamed: { kind: pool, example: tank2, differsFrom: [pool], role: false }
   values: { guest: 100 }
   conditions:
     synced: { replicated: { guest: '{guest}', to: '{replica}' } }
   steps:
+    - id: status
+      solution: '? {node}# pvesr status'
     - id: members
       solution: '{node}# pvecm nodes'
       show: [Name, PMX]
@@ -67,8 +69,13 @@ guide:
       solution: |
         {replica}# zpool export {misnamed}
         {replica}# zpool import {misnamed} {pool}
+    - id: host-key
+      solution: '{replica}# pvecm updatecerts'
+    - id: sshd
+      solution: '{replica}# systemctl enable --now ssh'
     - id: ssh
       solution: |
+        {all}# pvecm updatecerts
         {replica}# grep -r ^PermitRootLogin /etc/ssh
         {replica}# sed -i 's/^PermitRootLogin no/PermitRootLogin prohibit-password/' $(grep -rl '^PermitRootLogin no' /etc/ssh)
         {replica}# systemctl reload ssh
@@ -77,15 +84,20 @@ guide:
     - id: wait
       solution: '@ until synced'
   signs:
+    lock-error: { in: pvesr status, shows: cfs-lock }
     never-synced: { in: pvesr status, shows: 'local/\S+ +- ' }
     disabled: { in: pvesr status, shows: '^{job} +No ' }
     member: { in: pvecm nodes, shows: ' {replica}( |$)' }
     no-base: { in: cat, shows: No common base|already exists }
     disks: { in: cat, shows: '(?<=volumes => .*:)[^,\s]+' }
+    source-full: { in: cat, shows: cannot create snapshot.*out of space }
     full: { in: cat, shows: out of space }
     quota: { in: cat, shows: quota exceeded }
     no-pool: { in: cat, shows: could not activate storage }
-    ssh: { in: cat, shows: exit code 255 }
+    host-key: { in: cat, shows: Host key verification failed }
+    denied: { in: cat, shows: 'Permission denied \(publickey' }
+    no-connection: { in: cat, shows: 'ssh: connect to host' }
+    error: { in: cat, shows: with error }
     root-denied: { in: grep, shows: PermitRootLogin no }
   setup: |
     @ until synced
@@ -141,6 +153,44 @@ variants:
       @ fill-pool PMX2 tank
       @ advance 12m
     follow: [{ guide: free-full-pool, values: { node: PMX2 }, given: [reservation] }]
+  - id: source-full
+    cluster: pair-qdevice
+    setup: |
+      PMX1# zfs create -o refreservation=805G tank/import
+      @ fill-pool PMX1 tank
+      @ advance 12m
+    follow: [{ guide: free-full-pool, given: [reservation] }]
+  - id: system-full
+    cluster: no-ha
+    setup: |
+      @ advance 6m
+      ? PMX1# dd if=/dev/zero of=/var/lib/vz/template/iso/old.iso bs=1G
+      @ advance 12m
+    follow: [{ guide: free-full-pool, given: [system-full, file], next: restart }]
+  - id: host-keys
+    cluster: pair-qdevice
+    setup: |
+      PMX2# rm /etc/ssh/ssh_host_*; ssh-keygen -A; systemctl restart ssh
+      @ advance 7m
+  - id: root-key
+    cluster: pair-qdevice
+    setup: |
+      PMX1# rm /root/.ssh/id_rsa*; ssh-keygen -q -t rsa -N '' -f /root/.ssh/id_rsa
+      @ advance 7m
+  - id: sshd-stopped
+    cluster: pair-qdevice
+    setup: |
+      PMX2# systemctl disable --now ssh
+      @ advance 7m
+  - id: other-job
+    cluster: no-ha
+    given: [nothing-to-rescue]
+    setup: |
+      PMX1# qm create 101 --scsi0 vmdata:2
+      PMX1# dd if=/dev/urandom of=/dev/zvol/tank/vm-101-disk-0 bs=1M count=1200
+      PMX1# pvesr create-local-job 101-0 PMX2 --rate 1
+      @ advance 12m
+      PMX1# pvesr status | grep SYNCING
   # From here on, the target holds the only copy of the writes that the snapshot marks.
   - id: broken-before-failover
     cluster: pair-qdevice
