@@ -138,6 +138,8 @@ export interface ShellState {
   nextChunkSeq: number;
   /** Set during an exam, when the `explain` command is unavailable. */
   isExam?: true;
+  /** Set to replay work from version 0.4.0 or earlier, in which `zfs send` and `zfs receive` took no time. */
+  hasInstantStreams?: true;
   /** Settings that have been reported as not simulated. */
   notedSettings?: readonly string[];
   /** Characters written to files and terminals in large pieces (see limits.ts). */

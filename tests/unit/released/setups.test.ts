@@ -12,7 +12,10 @@ async function startOf(name) {
   return { cluster: start.cluster, release: variant, setup: scripts[1]?.length > 0 ? [{ lab: id }] : [] };
 }
 
+/** Setups that include a `zfs send`, which took no time when they were released. A stored journal moves with them. */
+const SEND_MS = { 'demo replicate-back': 11_400 };
+
 test.each(Object.entries(setups))('the released setup of %s is unchanged', async (name, released) => {
   const { nowMs, world } = await loadSimulation(await startOf(name), loadSetup);
-  expect({ startMs: nowMs, outcome: outcomeOf(world) }).toEqual(released);
+  expect({ startMs: nowMs - (SEND_MS[name] ?? 0), outcome: outcomeOf(world) }).toEqual(released);
 });

@@ -65,15 +65,41 @@ function actionPositions({ journal, startMs, world }: GradedSimulation): number[
   return actionsOf({ ...journal, startMs }, world).map(({ mark }) => mark.position);
 }
 
-/** Grades an exercise with steps. A finished step stays finished. The learner's page calls this too. */
+function isDifferent({ note }: TaskVerdict): boolean {
+  return note?.reason === 'other-outcome' || note?.reason === 'other-steps';
+}
+
+function hasStream({ entries }: Journal): boolean {
+  return /zfs +(?:send|rec)|pvesm +(?:ex|im)port/.test(JSON.stringify(entries));
+}
+
+/**
+ * Grades an exercise with steps. The learner's page calls this too. Streams took no time up to version 0.4.0, so work
+ * that ends differently today gets a second replay by that rule.
+ */
 export function* gradeSteps(
   exercise: Exercise,
   start: Start,
   baseline: Baseline,
   work: PlayedWork,
 ): Task<TaskVerdict> {
+  const verdict = yield* replaySteps(exercise, start, baseline, work);
+  if (!isDifferent(verdict) || !hasStream(work.journal)) return verdict;
+  const world = { ...baseline.start, shell: { ...baseline.start.shell, hasInstantStreams: true as const } };
+  const earlier = yield* replaySteps(exercise, start, baseline, work, world);
+  return isDifferent(earlier) ? verdict : earlier;
+}
+
+/** Replays the work and judges its steps. A finished step stays finished. */
+function* replaySteps(
+  exercise: Exercise,
+  start: Start,
+  baseline: Baseline,
+  work: PlayedWork,
+  world = baseline.start,
+): Task<TaskVerdict> {
   const { journal } = work;
-  const run = runFrom(baseline.start);
+  const run = runFrom(world);
   const steps = new StepJudge(exercise, run, work);
   let finished: RunState | undefined;
   const later = new Map<number, Work>();

@@ -93,7 +93,7 @@ function* awaitStream(
         state.stream = limitedText(appendContent(state.stream, more ?? ''));
       }
       if (state.owner && isKilled(call, state.owner)) return undefined;
-      if (state.owner || !isLong(byteLength(state.stream))) continue;
+      if (state.owner || !isLong(call, byteLength(state.stream))) continue;
       const { received, refusal, pool } = receiveStream(ctx, host, state.stream, {
         ...request,
         isDryRun: true,

@@ -58,8 +58,8 @@ export const TERMINATED = 143;
 const PIECES = 100;
 
 /** Whether the bytes take more than half a second. Shorter transfers finish at once. */
-export function isLong(bytes: number): boolean {
-  return bytes > SSH_BYTES_PER_SECOND / 2;
+export function isLong({ ctx }: Invocation, bytes: number): boolean {
+  return !ctx.world.shell.hasInstantStreams && bytes > SSH_BYTES_PER_SECOND / 2;
 }
 
 export function transferOf(bytes: number, startedAtMs: number): StreamTransfer {
@@ -93,7 +93,7 @@ function finish(call: Invocation, { errors, exitCode }: Outgoing): number {
 function writeShortParts(call: Invocation, state: ProgramStateOf<'zfs.send'>): void {
   for (const part of state.outgoing.parts.slice(state.part)) {
     printHeading(call, part);
-    if (isLong(byteLength(part.content))) break;
+    if (isLong(call, byteLength(part.content))) break;
     call.out(part.content);
     state.part++;
   }
@@ -125,7 +125,7 @@ export function* transmit(call: Invocation, plan: () => Outgoing): ProgramRun {
   const { ctx, host, process } = call;
   const saved = process.savedState('zfs.send');
   const outgoing = saved?.outgoing ?? plan();
-  if (!outgoing.parts.some(({ content }) => isLong(byteLength(content)))) {
+  if (!outgoing.parts.some(({ content }) => isLong(call, byteLength(content)))) {
     for (const part of outgoing.parts) {
       printHeading(call, part);
       call.out(part.content);

@@ -39,6 +39,23 @@ describe.each(clusterLabs)('$id', (lab) => {
   });
 });
 
+it('credits a copy that was handed in at once, when zfs send took no time', async () => {
+  const learner = await openLab('LAB-11');
+  const { lab } = learner.guide;
+  const { answer, work } = recorder(learner);
+  const rescue = lab.steps.findIndex(({ id }) => id === 'rescue');
+  learner.stage.world.shell.hasInstantStreams = true;
+  while (learner.view().stepIndex <= rescue) {
+    learner.goOn();
+    if (learner.guide.isPredicting) learner.guide.predict('');
+    learner.solve();
+    answer();
+  }
+  const [{ items, note }] = await grade(labTask(lab), work());
+  expect(note).toBeUndefined();
+  expect(items.find(({ id }) => id === 'rescue/saved')?.isMet).toBe(true);
+});
+
 it.each(['first-hour', 'LAB-01', 'LAB-09', 'LAB-11'])(
   '%s agrees with the page for clicked work',
   async (id) => {
