@@ -20,7 +20,7 @@ steps:
     warnings:
       kept: Die Regel hält VM 100 von Nodes ohne Replikat fern. Setzen Sie den Schritt zurück und ändern Sie die Regel, statt sie zu löschen.
     hints:
-      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --resources vm:100 --nodes PMX1`"
+      - "Auf PMX1: `pvesr delete 100-0 --keep` und `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
   remove:
     title: Node und QDevice entfernen
     task: Entfernen Sie PMX2 mit `pvecm delnode PMX2`. Führen Sie danach `pvecm qdevice remove` aus. Dieser Befehl bricht ab, solange ein Node des Clusters offline ist.

@@ -20,7 +20,7 @@ steps:
     warnings:
       kept: The rule keeps VM 100 away from nodes without a replica. Reset the step and edit it instead of deleting it.
     hints:
-      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --resources vm:100 --nodes PMX1`"
+      - "On PMX1: `pvesr delete 100-0 --keep` and `ha-manager rules set node-affinity web-nodes --nodes PMX1`"
   remove:
     title: Remove the node and the QDevice
     task: Remove PMX2 with `pvecm delnode PMX2`. Then run `pvecm qdevice remove`, which refuses to work while a node of the cluster is offline.

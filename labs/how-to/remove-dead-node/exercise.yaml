@@ -33,7 +33,7 @@ steps:
   - id: references
     solution: |
       {node}# pvesr delete {job} --keep
-      {node}# ha-manager rules set node-affinity {rule} --resources {resources} --nodes {allowed}
+      {node}# ha-manager rules set node-affinity {rule} --nodes {allowed}
     goals:
       - id: job
         not: { replication-job: { guest: vm:100, to: PMX2 } }
@@ -117,6 +117,9 @@ guide:
         {node}# pvesr list
         {node}# pvesr delete {job} --force
         {node}# mv /etc/pve/nodes/{owner}/*/{lost}.conf /root/
+    - id: edit-rule
+      solution: |
+        {node}# ha-manager rules set node-affinity {rule} --resources {resources} --nodes {allowed}
     - id: remove-rule
       solution: |
         {node}# ha-manager rules remove {rule}

@@ -5,7 +5,7 @@ import { guideOf } from '../../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../../src/site/exercises/index.ts';
 import { groupRuns } from '../../../src/site/how-to/applies-to.ts';
 import { excerpt } from '../../../src/site/how-to/excerpt.ts';
-import { loadGuide, runContext } from '../../../src/site/how-to/files.ts';
+import { loadGuide, runContext, templatesOf } from '../../../src/site/how-to/files.ts';
 import { playedCommands } from '../../../src/site/how-to/play-guide.ts';
 import { lintGuide } from '../../../tools/exercise/lint-guide.ts';
 
@@ -36,6 +36,14 @@ it.each(exercises)(
     expect(lintGuide({ de: loadGuide(id, 'de'), en: loadGuide(id) })).toEqual([]);
   },
 );
+
+it('every `rules set` has `--resources`, which pve-ha-manager 5.1.2 and 5.1.3 demand', () => {
+  const changes = exercises
+    .flatMap(({ id }) => templatesOf(loadGuide(id)))
+    .filter((command) => command.includes('ha-manager rules set'));
+  expect(changes).not.toEqual([]);
+  expect(changes.filter((command) => !command.includes(' --resources '))).toEqual([]);
+});
 
 describe('"Applies to"', () => {
   it('groups the runs by outcome, and links each stopped one to its check', () => {

@@ -56,8 +56,8 @@ describe('without its safeguard', () => {
 
 it('a wrong release ends in fencing only without the check that HA is off', { timeout: 60_000 }, () => {
   const guide = loadGuide('network-maintenance');
-  const result = playVariant(guide, 'release-8-4');
+  const result = playVariant(guide, 'release-7-3');
   const unchecked = { ...guide, instructions: without(guide.instructions, 'play ha-off') };
-  expect(playMistakes(guide, 'release-8-4', result)).toEqual([]);
-  expect(playMistakes(unchecked, 'release-8-4', result).join('\n')).toMatch(/release=9.2: Harm 'fenced'/);
+  expect(playMistakes(guide, 'release-7-3', result)).toEqual([]);
+  expect(playMistakes(unchecked, 'release-7-3', result).join('\n')).toMatch(/release=9.2: Harm 'fenced'/);
 });
