@@ -99,7 +99,7 @@ guide:
       solution: |
         {node}# pvecm nodes
         {node}# ping -c 2 {address}
-      show: [Name, PMX, received]
+      inShell: [pvecm nodes]
     - id: quorum
       solution: |
         {node}# pvecm status
