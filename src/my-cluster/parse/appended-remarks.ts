@@ -30,6 +30,9 @@ const HEAD = anyOf(
 /** Lists, and other lines of any length, in which only punctuation can show where a remark begins. */
 const LIST =
   /^((?:auto|nodes|content|resources|vmid|exclude|schedule|monhost|path|bridge[-_](?:ports|vids)|bond[-_]slaves|mon_host) .*?[\w\]*])[ ]((?:[([?!]|- |\.{3}|…|\p{L}+:(?: |$)).*)$/u;
+/** Numbered ports, followed by several words. */
+const PORTS =
+  /^((?:auto|bridge[-_]ports|bond[-_]slaves)(?: [a-z][\w.-]*\d[\w.-]*)+) (?!regex |glob )([^\s\d]+ .+)$/;
 const PROMPT = /^([\w.-]+@[\w.-]+:\S*[#$] [^()[\]?!]*[\w/]) (\([^()]*\)|\[[^[\]]*\]|[?!]+|- \p{L}.*)$/u;
 const HEADING = /^(logs|cache|spares|special|dedup) (?!- -|[A-Z]{5}|[\d.,]+[KMGT] )(.+)$/;
 
@@ -50,9 +53,11 @@ export function withoutRemark(
     (isIndented ? (INDENTED_SETTING.exec(text) ?? HEADING.exec(text)) : null) ??
     (isAboveSetting ? HEAD.exec(text) : null) ??
     LIST.exec(text) ??
+    PORTS.exec(text) ??
     PROMPT.exec(text) ??
     [];
   // A value may have a space in it, such as the name of an ISO image, but then further options follow.
-  if (output === undefined || /^[^#]*(?:\w=|[{}"])/.test(remark)) return { text, isGuessed: false };
+  if (output === undefined || /^\S*\w=|^[^#]*(?:,[\w-]+=|[{}]|":)/.test(remark))
+    return { text, isGuessed: false };
   return { text: output, isGuessed: !remark.startsWith('#') };
 }

@@ -7,7 +7,7 @@ const STANZA = /^iface ([\w.:@-]{1,40})(?: inet6?(?: (\w+))?)?(?: #.*)?$/;
 const AUTO = /^(?:auto|allow-[\w.-]+)((?: [\w.:@-]+)+)(?: #.*)?$/;
 const SOURCE = /^source(?:-directory)? \S*[/.]\S*$/;
 const OPTION = /^([a-z][\w-]*)(?: (.*))?$/;
-const PROSE = /^\p{L}+(?: [\p{L}\d]+)*[.!?]?$/u;
+const PROSE = /^\p{L}+(?:(?: [\p{L}\d]+)*[.!?]?|(?: \S+){3,})$/u;
 const HOOK = /^(?:pre-|post-)?up$/;
 /** Options that say how interfaces are stacked and addressed. */
 const STRUCTURE =

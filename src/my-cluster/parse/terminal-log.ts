@@ -71,7 +71,8 @@ function effectOfReturn({ cells }: Row, text: string): 'overwrites' | 'continues
   if (shown.trim() === '' || text.trim() === '') return 'overwrites';
   const [word = ''] = shown.split(' ');
   const isPrompt = /@.*[#$] /.test(shown.slice(0, PADDING_MAX));
-  if ((isPrompt || /\d ?%/.test(shown)) && text.startsWith(word)) return 'overwrites';
+  if (isPrompt && text.startsWith(word)) return 'overwrites';
+  if (/^\D*\d+ ?%\D*$/.test(shown) && text.startsWith(word)) return 'overwrites';
   if (/^\((?:failed )?reverse-i-search|^--More--/.test(shown) || text.startsWith('(reverse-i-search'))
     return 'overwrites';
   // At the right edge of the window, bash prints a space and returns.

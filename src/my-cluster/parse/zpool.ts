@@ -108,7 +108,8 @@ function addUnclear(context: Context, { number: line, text }: Line): void {
 
 /** Whether a line is only a wrapped line or a remark between two rows of `zpool status`. */
 function isInterruption({ text }: Line, next: Line | undefined, root: Row | undefined): boolean {
-  if (!next || !root || STATUS_HEADER.test(text) || /^(?:errors|pool|config):/.test(text)) return false;
+  if (!next || !root || STATUS_HEADER.test(text) || /^(?:errors: [\dNP]|pool:|config:)/.test(text))
+    return false;
   return CLASS_HEADINGS.has(next.text) || (next.indent > root.indent && COUNTED_ROW.test(next.text));
 }
 

@@ -86,6 +86,8 @@ export const REMARKS = [
   '// temporary',
   '- wird getauscht',
   '[sic]',
+  '"wichtig"',
+  '(Anm.: 100 ist die DB, size=50G)',
   '!!!',
 ] as const;
 

@@ -69,6 +69,7 @@ it.each([
   ['zpol\b\x1b[1@o\x1b[C status', 'zpool status'],
   ['qm  list\b\b\b\b\b\x1b[P', 'qm list'],
   ['N\bNA\bAME', 'NAME'],
+  ['local 10 25%\rlocal-zfs 20 96%', 'local 10 25%\nlocal-zfs 20 96%'],
   ['scan 10%\rscan 100%', 'scan 100%'],
   ['--More--(40%)\r             \rpool: tank', 'pool: tank'],
   [`root@elm:~# cat ${'/x'.repeat(30)} \r/y`, `root@elm:~# cat ${'/x'.repeat(30)}/y`],

@@ -125,6 +125,7 @@ describe('a remark at the end of a line', () => {
     ['resilver', /pool: tank/],
     ['oneSided', /tag=20/],
     ['oneSided', /iface vmbr0 inet static/],
+    ['oneSided', /bridge-ports bond0/],
     ['twoCopies', /host pve2/],
     ['localResources', /lock: create/],
   ])(
