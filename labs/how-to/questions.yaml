@@ -60,8 +60,8 @@ restore:
   label: { de: Was möchten Sie tun?, en: What do you want to do? }
   options:
     - { id: 'no', facts: [backup-only], label: { de: Nur sichern, en: Only back up } }
-    - { id: here, label: { de: Auf seinem Node wiederherstellen, en: Restore on the guest’s node } }
-    - { id: lost, facts: [node-lost], label: { de: Nach Node-Ausfall wiederherstellen, en: Restore after its node is lost } }
+    - { id: here, label: { de: Wiederherstellen, en: Restore on its node } }
+    - { id: lost, facts: [node-lost], label: { de: Restore nach Node-Ausfall, en: Restore after node loss } }
 
 growth:
   label: { de: Wie soll der Pool wachsen?, en: How should the pool grow? }
