@@ -40,10 +40,10 @@ names:
     hint: Auf der Seite Disks → ZFS des Nodes
   new:
     label: Neue Disk
-    hint: Der Name oben mit ihrer Seriennummer
+    hint: Ihr Name in /dev/disk/by-id
   second:
     label: Zweite neue Disk
-    hint: Der Name oben mit ihrer Seriennummer
+    hint: Ihr Name in /dev/disk/by-id
   vdev:
     label: RAIDZ-vdev
     hint: Sein Name im Pool-Status

@@ -40,10 +40,10 @@ names:
     hint: On the node’s page Disks → ZFS
   new:
     label: New disk
-    hint: The name above with its serial number
+    hint: Its name in /dev/disk/by-id
   second:
     label: Second new disk
-    hint: The name above with its serial number
+    hint: Its name in /dev/disk/by-id
   vdev:
     label: RAIDZ vdev
     hint: Its name in the pool’s status
