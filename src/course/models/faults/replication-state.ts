@@ -6,7 +6,6 @@ import { epochSecondsOf } from '../../../simulator/os/wall-clock.ts';
 import { isWritable } from '../../../simulator/pmxcfs/cluster-status.ts';
 import { canReachNode } from '../../../simulator/pmxcfs/host-address.ts';
 import { localJobs } from '../../../simulator/replication/due.ts';
-import { isLocked } from '../../../simulator/replication/run.ts';
 import { stateOf } from '../../../simulator/replication/state.ts';
 import { networkFailure, trafficOf } from '../../../simulator/replication/traffic.ts';
 import type { ReplicationJob } from '../../../simulator/replication/types.ts';
@@ -66,7 +65,7 @@ export function replicationState(world: World, host: string, job: ReplicationJob
   const migration = world.migrations[host]?.[job.guest];
   const isMigrating = migration !== undefined && !migration.result;
   const isBehindLongRun = hasRun && runs.some(({ startedAtS }) => nowS > startedAtS + LATE_GRACE_S);
-  const isHeldUp = !isMigrating && (runs.length > 0 ? isBehindLongRun : isLocked(world, host, job));
+  const isHeldUp = !isMigrating && isBehindLongRun;
   if (isHeldUp || !isUnitActive(world, host, 'pvescheduler')) return 'late';
   return hasRun ? 'due' : 'first';
 }

@@ -1,8 +1,8 @@
 /** `zfs receive`. */
 
-import { appendContent, byteLength } from '../../../simulator/os/files/content.ts';
+import { appendContent, byteLength, sliceContent } from '../../../simulator/os/files/content.ts';
 import { releaseLocks } from '../../../simulator/os/locks.ts';
-import { nextTick, type StreamTransfer } from '../../../simulator/storage/transfer.ts';
+import { nextTick, type StreamTransfer, sentBytes } from '../../../simulator/storage/transfer.ts';
 import { zfsLockName } from '../../../simulator/zfs/dataset/in-transfer.ts';
 import { isValidFor } from '../../../simulator/zfs/dataset/property-scope.ts';
 import { type ReceiveRequest, receiveStream } from '../../../simulator/zfs/stream/receive.ts';
@@ -84,6 +84,7 @@ function* awaitStream(
     startedAtMs: ctx.nowMs,
     isEnded: false,
   }));
+  let isCutOff = true;
   try {
     while (!state.isEnded || (state.owner && nextTick(arrivalOf(state), ctx.nowMs).ms > 0)) {
       if (state.isEnded) yield { for: 'time', ms: nextTick(arrivalOf(state), ctx.nowMs).ms };
@@ -102,9 +103,18 @@ function* awaitStream(
       if (refusal && first === undefined && request.below !== 'd') break;
       state.owner = beginTransfer(call, pool ? [zfsLockName(pool, first ?? request.target)] : []);
     }
+    isCutOff = false;
     return state.stream;
   } finally {
     if (state.owner) releaseLocks(ctx.world, host, state.owner.pid);
+    // With `-s`, what has arrived before an interruption is kept for resuming.
+    if (state.owner && isCutOff && request.isResumable && ctx.world.os[host]?.boot === 'up')
+      receiveStream(
+        ctx,
+        host,
+        sliceContent(state.stream, 0, sentBytes(arrivalOf(state), ctx.nowMs)),
+        request,
+      );
     process.discardState();
   }
 }

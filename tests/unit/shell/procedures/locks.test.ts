@@ -267,7 +267,7 @@ describe('a long stream', () => {
     );
   });
 
-  it('can be resumed after the sender was killed', () => {
+  it.each(["pkill -f 'zfs send'", 'kill %1'])('can be resumed after %s', (kill) => {
     play(
       'pair',
       STORAGE,
@@ -275,7 +275,7 @@ describe('a long stream', () => {
       @ advance 15s
       PMX1# zfs send tank@one | zfs recv -s tank/copy &
       @ advance 5s
-      PMX1# pkill -f 'zfs send'
+      PMX1# ${kill}
       @ advance 2s
       PMX1# zfs send -t $(zfs get -Ho value receive_resume_token tank/copy) | zfs recv -s tank/copy
       @ advance 10s

@@ -211,11 +211,12 @@ describe('broken replication', { timeout: TIMEOUT_MS }, () => {
     expect(summary?.text).toContain('There is no replica yet.');
   });
 
-  it('is overdue behind a stale lock', () => {
+  it('is not held up by a stale lock setting', () => {
     const { run, watch, states } = cluster(DUAL_NODE);
     run('PMX1', 'qm set 100 --lock migrate');
     watch(420, 10_000);
-    expect([...states]).toContain('late');
+    expect([...states]).toContain('fresh');
+    expect([...states]).not.toContain('late');
   });
 
   it('is overdue behind the long transfer of another job', () => {
