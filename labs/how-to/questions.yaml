@@ -37,8 +37,8 @@ links:
   hint: { de: Unter Rechenzentrum → Cluster, en: Under Datacenter → Cluster }
   isShared: true
   options:
-    - { id: '1', label: { de: Einer, en: One } }
-    - { id: '2', facts: [two-links], label: { de: Zwei oder mehr, en: Two or more } }
+    - { id: '1', label: { de: Ein Link, en: One link } }
+    - { id: '2', facts: [two-links], label: { de: Mehrere Links, en: Several links } }
 
 ceph:
   label: { de: Ceph, en: Ceph }

@@ -130,6 +130,7 @@ test('an answer hides its branch in every guide, but not on paper', async ({ pag
   await expect(removal).toBeVisible();
   await page.getByLabel('QDevice', { exact: true }).selectOption('Without a QDevice');
   await expect(removal).toBeHidden();
+  await expect(page.locator('.guide-confirm:visible')).toContainText('must not contain device');
   await page.goto('/how-to/remove-dead-node/');
   await expect(fieldOf(page, 'qdevice')).toHaveValue('no');
   await expect(removal).toBeHidden();

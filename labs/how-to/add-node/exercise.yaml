@@ -132,8 +132,6 @@ guide:
     clustered: { in: grep -hsE, shows: online }
     offline: { in: grep -hsE, shows: '"online": 0' }
     several: { in: grep -hsE, shows: 'online.*\n.*online' }
-    qdevice: { in: grep -hsE, shows: device }
-    two-links: { in: grep -hsE, shows: ring1_addr }
     used: { in: ls /etc/pve, shows: '\.conf\b' }
     unreachable: { in: ping, shows: '100% packet loss' }
     zfs: { in: cat, shows: '^zfspool: {storage}$' }

@@ -107,7 +107,7 @@ guide:
       inShell: [pvecm status]
     - id: device
       solution: |
-        {node}# grep -cw device /etc/pve/corosync.conf
+        {node}# grep -w device /etc/pve/corosync.conf
     - id: given-up
       solution: |
         {node}# ha-manager status; ls /etc/pve/nodes/{dead}/qemu-server /etc/pve/nodes/{dead}/lxc
@@ -164,7 +164,6 @@ guide:
     given-up: { in: 'ha-manager status;', shows: '\d+(?=\.conf| \(\S+, error)' }
     managed: { in: ha-manager status, shows: '^service \w+:{lost} ' }
     own-jobs: { in: pvesr list, shows: '^{lost}-\d+' }
-    has-device: { in: grep -cw, shows: '^[1-9]' }
     jobs: { in: pvesr list, shows: '^(\d+-\d+) +local/{dead} ' }
     paused: { in: pvesr list, shows: '^(\d+-\d+) .* no *$' }
     rules: { in: grep -hs, shows: '^node-affinity: (\S+)(?:\n\t.*)*\n\tnodes (?=\S*,)(?:\S*,)?{dead}(?:[:,]|$)' }

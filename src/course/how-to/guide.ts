@@ -11,6 +11,8 @@ export type Instruction = { readonly line: number } & (
       readonly isQuiet?: boolean;
     }
   | { readonly kind: 'link'; readonly guide: string }
+  /** The reader compares an answer with the latest output, which contains `shows` exactly if the fact is true. */
+  | { readonly kind: 'confirm'; readonly fact: string; readonly shows: string }
   /** `condition` lists signs and given facts that must all hold, or with `!` must not. */
   | { readonly kind: 'if' | 'stop'; readonly condition: string; readonly body: readonly Instruction[] }
   /** Repeats the body with `name` set to each match of a sign. */

@@ -54,8 +54,8 @@ export class Reader {
   readonly #guide: Guide;
   readonly #own: Situation;
   readonly #given: readonly string[];
-  readonly #trueFacts: Facts;
-  readonly #answeredFacts: Facts;
+  #trueFacts: Facts = new Map();
+  #answeredFacts: Facts = new Map();
   readonly #seen: { readonly command: string; readonly output: string }[] = [];
   /** The fields that the reader has needed so far. */
   readonly #entered = new Set<string>();
@@ -69,10 +69,7 @@ export class Reader {
     const { type } = { ...guide.guide.values, ...journey.cluster.values, ...own.values };
     const given = [...(journey.cluster.given ?? []), ...(own.given ?? guide.guide.given ?? [])];
     this.#given = type === 'ct' ? [...given, 'container'] : given.filter((fact) => fact !== 'container');
-    const { questions = [] } = guide;
-    this.answers = trueAnswers(questions, journey.simulation.world, this.#given);
-    this.#trueFacts = factsFrom(questions, this.answers);
-    this.#answeredFacts = factsFrom(questions, { ...this.answers, ...own.mistakes });
+    this.answers = trueAnswers(guide.questions ?? [], journey.simulation.world, this.#given);
   }
 
   get stage(): Stage {
@@ -88,11 +85,20 @@ export class Reader {
    * @throws Error when a command fails, a goal is missed, or a check stops the reader after a change.
    */
   read(): Ending {
+    this.#answer();
     const next = this.#readAll(this.#guide.instructions, false);
     if (next === 'restart') return this.read();
     if (next !== 'continue') return next === 'end' ? 'left' : next;
     play(this.stage, [], mergeGoals(this.#guide.guide.goals, this.#own.goals));
     return 'done';
+  }
+
+  /** Another guide may have changed the cluster, so a reader who starts again also answers again. */
+  #answer(): void {
+    const { questions = [] } = this.#guide;
+    const answers = trueAnswers(questions, this.#journey.simulation.world, this.#given);
+    this.#trueFacts = factsFrom(questions, answers);
+    this.#answeredFacts = factsFrom(questions, { ...answers, ...this.#own.mistakes });
   }
 
   #readAll(instructions: readonly Instruction[], isInStop: boolean): Next {
@@ -112,6 +118,9 @@ export class Reader {
         for (const action of actionsOf(this.#guide, instruction.step, instruction.prefixes))
           this.#act(action);
         return 'continue';
+      case 'confirm':
+        this.#confirm(instruction);
+        return 'continue';
       case 'each':
         return this.#repeat(instruction, isInStop);
       case 'if':
@@ -119,6 +128,14 @@ export class Reader {
       case 'stop':
         return this.#stop(instruction.condition, instruction.body);
     }
+  }
+
+  /** A reader whose answer does not fit the output corrects it. */
+  #confirm({ fact, shows }: Extract<Instruction, { kind: 'confirm' }>): void {
+    const isShown = this.#seen.at(-1)?.output.includes(shows) ?? false;
+    if (isShown !== this.#trueFacts.get(fact))
+      throw new Error(`The text '${shows}' in the output does not tell whether '${fact}' holds.`);
+    if (isShown !== this.#answeredFacts.get(fact)) this.#answeredFacts = this.#trueFacts;
   }
 
   #stop(condition: string, body: readonly Instruction[]): Next {

@@ -56,6 +56,8 @@ function instructionsOf(node: MdastNode, withUnplayed = false): readonly Instruc
           isQuiet: attribute(node, 'quiet') !== '',
         },
       ];
+    case 'Confirm':
+      return [{ kind: 'confirm', line, fact: attribute(node, 'fact'), shows: attribute(node, 'shows') }];
     case 'If':
       return [{ kind: 'if', line, condition: attribute(node, 'is'), body }];
     case 'Stop':

@@ -28,5 +28,7 @@ export function showBranches(facts: Facts): void {
     branch.toggleAttribute(RULED_OUT, isRuledOut(condition, facts) && !branch.querySelector('.guide-stop'));
     if (branch instanceof HTMLDetailsElement && isConfirmed(condition, facts)) branch.open = true;
   }
+  for (const line of document.querySelectorAll<HTMLElement>('[data-answered]'))
+    line.hidden = !isConfirmed(line.dataset.answered ?? '', facts);
   markEmptySteps();
 }

@@ -58,6 +58,13 @@ describe('the matrix', () => {
     ]);
   });
 
+  it('lets the reader correct an answer that the output contradicts', () => {
+    const confirm = ['config', '<Confirm fact="qdevice" shows="device" />'];
+    expect(mistakesIn('no-ha', ...confirm, 'tag', ...branch('!qdevice', 'halt'))).toEqual([]);
+    const guide = guideWith(ASK, 'look', confirm[1], 'tag');
+    expect(playVariant(guide, 'no-ha').problems).toEqual([expect.stringContaining('does not tell whether')]);
+  });
+
   it('accepts a wrong answer that only leads to an error or a missed goal', () => {
     expect(mistakesIn('no-ha', ...branch('!qdevice', 'typo'), 'tag')).toEqual([]);
     expect(mistakesIn('no-ha', ...branch('qdevice', 'tag'))).toEqual([]);

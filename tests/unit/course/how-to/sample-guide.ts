@@ -7,6 +7,7 @@ export const STEPS = {
   halt: '{node}# {qm} stop {guest}',
   typo: '{node}# zpool status nothing',
   search: '? {node}# grep -s {prefix}-{guest} /etc/pve/{configs}/{guest}.conf',
+  config: '{node}# cat /etc/pve/corosync.conf',
   note: '{node}# touch /root/done',
   literal: '{node}# qm stop 100',
 };
