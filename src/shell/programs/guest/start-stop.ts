@@ -25,7 +25,7 @@ export function isRunning({ ctx, host }: Pick<Process, 'ctx' | 'host'>, vmid: st
 }
 
 /** Polls until `isDone` is true or the time limit expires. Returns whether it became true. */
-export function* pollUntil(isDone: () => boolean, limitS: number): Generator<Wait, boolean, Resume> {
+function* pollUntil(isDone: () => boolean, limitS: number): Generator<Wait, boolean, Resume> {
   for (let waitedMs = 0; waitedMs < limitS * SECOND_MS; waitedMs += POLL_MS) {
     if (isDone()) return true;
     yield { for: 'time', ms: POLL_MS };
