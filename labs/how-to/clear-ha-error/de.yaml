@@ -66,8 +66,8 @@ variants:
   skipped-disk: { label: 'zweite Disk ohne Replikat' }
   stale-replica: { label: 'Disk, die nicht mehr repliziert wird' }
   container-on-directory: { label: 'Container auf Verzeichnis-Storage' }
-  lvm-thin: { label: 'Volume auf LVM-thin' }
+  lvm-thin: { label: 'Volume auf LVM-Thin' }
   linked-clone: { label: 'Linked Clone ohne Replikat' }
   shared-rule: { label: 'HA-Regel für mehrere Gäste' }
-  moved-to-lvm-thin: { label: 'auf LVM-thin verschobene Disk' }
+  moved-to-lvm-thin: { label: 'auf LVM-Thin verschobene Disk' }
   ceph: { label: 'Disks auf Ceph und ZFS' }

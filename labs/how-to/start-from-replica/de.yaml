@@ -57,7 +57,7 @@ variants:
   trio-two-replicas: { label: '3 Nodes mit zwei Replikaten (ohne HA)' }
   no-ha: { label: 'Cluster, der HA nie genutzt hat' }
   during-backup: { label: 'Ausfall während eines Backups' }
-  lvm-thin: { label: 'Volume auf LVM-thin' }
+  lvm-thin: { label: 'Volume auf LVM-Thin' }
   linked-clone: { label: 'Linked Clone ohne Replikat' }
   cloud-init: { label: 'VM mit Cloud-Init' }
-  moved-to-lvm-thin: { label: 'auf LVM-thin verschobene Disk' }
+  moved-to-lvm-thin: { label: 'auf LVM-Thin verschobene Disk' }
