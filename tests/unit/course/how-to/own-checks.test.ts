@@ -24,7 +24,7 @@ it("the lab, the page and the matrix use the checks in a guide's checks.ts", () 
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const name of ['src', 'tools', 'content', 'node_modules'])
     symlinkSync(resolve(name), join(root, name));
-  for (const path of [GUIDE, 'labs/how-to/matrix.yaml', 'package.json'])
+  for (const path of [GUIDE, 'labs/how-to/matrix.yaml', 'labs/how-to/questions.yaml', 'package.json'])
     cpSync(path, join(root, path), { recursive: true });
   const edit = (name: string, change: (text: string) => string) =>
     writeFileSync(join(root, GUIDE, name), change(readFileSync(join(GUIDE, name), 'utf8')));

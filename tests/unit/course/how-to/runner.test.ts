@@ -19,12 +19,12 @@ const run = (parts: string[], variant = {}, other = ['tag']) =>
 
 describe('a run', () => {
   it.each(['no-ha', 'container'])('reaches the goal on %s', (id) => {
-    expect(run(['look', 'tag'], { id })).toEqual({ problems: [] });
+    expect(run(['look', 'tag'], { id })).toEqual({ answers: {}, problems: [] });
   });
 
   it('ends at a check whose sign is in the output', () => {
-    expect(run(['look', STOP, 'halt'])).toEqual({ stoppedBy: 'running', problems: [] });
-    expect(run(['look', STOP, 'tag'], { setup: STEPS.halt })).toEqual({ problems: [] });
+    expect(run(['look', STOP, 'halt'])).toEqual({ stoppedBy: 'running', answers: {}, problems: [] });
+    expect(run(['look', STOP, 'tag'], { setup: STEPS.halt })).toEqual({ answers: {}, problems: [] });
   });
 
   it.each([
@@ -45,6 +45,7 @@ describe('a run', () => {
 
   it('records a harm that the guide announces', () => {
     expect(run(['tag', 'halt'], { unavoidable: ['outage', 'fenced'] })).toEqual({
+      answers: {},
       costs: ['outage'],
       problems: [],
     });
