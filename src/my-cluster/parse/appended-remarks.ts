@@ -29,7 +29,7 @@ const HEAD = anyOf(
 );
 /** Lists, and other lines of any length, in which only punctuation can show where a remark begins. */
 const LIST =
-  /^((?:auto|nodes|content|resources|vmid|exclude|schedule|monhost|path|bridge[-_](?:ports|vids)|bond[-_]slaves|mon_host) .*?[\w\]*])[ ]((?:[([?!]|- |\.{3}|…|\p{L}+:(?: |$)).*)$/u;
+  /^((?:auto|nodes|content|resources|vmid|exclude|schedule|monhost|path|bridge[-_](?:ports|vids)|bond[-_]slaves|mon_host) .*?[\w\]*])[ ]((?:[([?!„“]|"\p{L}+"$|- |\.{3}|…|\p{L}+:(?: |$)).*)$/u;
 /** Numbered ports, followed by several words. */
 const PORTS =
   /^((?:auto|bridge[-_]ports|bond[-_]slaves)(?: [a-z][\w.-]*\d[\w.-]*)+) (?!regex |glob )([^\s\d]+ .+)$/;

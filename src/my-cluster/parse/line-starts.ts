@@ -1,5 +1,5 @@
 /** Tells the start of a line of the supported outputs from the rest of a wrapped one. */
-import { KNOWN_KEY } from './section-config.ts';
+import { KNOWN_KEY } from './section.ts';
 
 const anyOf = (...patterns: RegExp[]) => new RegExp(`^(?:${patterns.map(({ source }) => source).join('|')})`);
 

@@ -9,7 +9,7 @@ import { addGroup, addResource, addRule } from './ha-config.ts';
 import { reportValue } from './health.ts';
 import { isAttached, type Line } from './lines.ts';
 import type { Format } from './paste.ts';
-import { isSet, listOf, type Section } from './section.ts';
+import { isSet, KNOWN_KEY, listOf, type Section } from './section.ts';
 
 export const STORAGE_TYPE =
   /^(?:dir|lvm|lvmthin|zfspool|zfs|btrfs|nfs|cifs|pbs|rbd|cephfs|glusterfs|iscsi|iscsidirect|drbd|sheepdog|esxi)$/;
@@ -18,9 +18,6 @@ const PROPERTY = /^([a-z][\w-]*)(?: #.*| (.*?)(?: #.*)?)?$/;
 /** The types of section that cannot be used without their properties. */
 const NEEDS_PROPERTIES = /^(?:local|group|vzdump)$/;
 const PROPERTIES_MAX = 20;
-/** Property keys that are recognised even if their indentation was lost. */
-export const KNOWN_KEY =
-  /^(?:path|content|pool|nodes|shared|disable|sparse|mountpoint|blocksize|thinpool|vgname|base|server|export|share|options|portal|target|datastore|fingerprint|username|domain|namespace|encryption-key|maxfiles|prune-backups|is_mountpoint|mkdir|krbd|monhost|fs-name|preallocation|saferemove|comment|rate|schedule|source|remove_job|state|group|max_restart|max_relocate|failback|nofailback|restricted|resources|strict|affinity|enabled|all|exclude|vmid|node|storage|mode|compress|mailto|mailnotification|notes-template|notification-mode|repeat-missed|fleecing|bwlimit)$/;
 
 /**
  * Whether the storage is local even if marked `shared`. That flag only tells Proxmox VE to expect the same volumes on

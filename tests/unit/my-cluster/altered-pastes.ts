@@ -91,7 +91,7 @@ export const REMARKS = [
   '!!!',
 ] as const;
 
-export function withRemark(text: string, place: number, remark: string, before: string): string {
+function withRemark(text: string, place: number, remark: string, before: string): string {
   const lines = text.trimEnd().split('\n');
   const at = place % lines.length;
   return `${lines.with(at, `${lines[at]}${before}${remark}`).join('\n')}\n`;
@@ -113,7 +113,7 @@ function wrapWords(line: string, width: number, dividesWords: boolean): string[]
   return rows;
 }
 
-export const WRAPS = {
+const WRAPS = {
   cut,
   terminal: (line: string, width: number) => cut(expandTabs(line), width),
   trimmed: (line: string, width: number) => cut(expandTabs(line), width).map((row) => row.trimEnd()),
@@ -146,7 +146,7 @@ function harmOf(outcome: Outcome | undefined): [number, number] {
 }
 
 /** Lists what the second report presents as better. "Cannot tell" is never better. */
-export function improvements(before: Report, after: Report): string[] {
+function improvements(before: Report, after: Report): string[] {
   const found = after.verdict === 'ok' && before.verdict !== 'ok' ? ['the verdict'] : [];
   const remains = (id: string) => after.risks.some((risk) => risk.id === id && risk.severity !== 'note');
   for (const { id, severity } of before.risks)

@@ -33,6 +33,7 @@ export function readHaRows({ context, line, rows, isWhole }: ApiResponse): boole
   const { settings } = context.paste;
   const lines = rows.map((row) => ({
     number: line,
+    lastNumber: line,
     indent: 0,
     text: `${row.get('type')} ${row.get('status')}`.slice(0, 200).replace(/\s+/g, ' '),
   }));
