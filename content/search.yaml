@@ -91,11 +91,15 @@ incidentals:
   events: reboot update last letzten
   prepositions: after since following nach seit
 
-# Further terms for pages that are no guides, by address. A ticket's terms name its symptom, never a cause.
+# Further terms for pages, by address. A guide's usually belong in its front matter.
+# A ticket's terms name its symptom, never a cause.
 pages:
   course/:
     en: [webinar, talk, two hours, course overview, short route]
     de: [Webinar, Vortrag, zwei Stunden, Kursübersicht, kurzer Weg]
+  how-to/start-without-quorum/:
+    en: ["unable to open file '/etc/pve/nodes/PMX1/qemu-server/100.conf.tmp.4711' - Permission denied"]
+    de: ["unable to open file '/etc/pve/nodes/PMX1/qemu-server/100.conf.tmp.4711' - Permission denied"]
   drills/#vm-start:
     en: [VM does not start, start failed]
     de: [VM startet nicht, Start fehlgeschlagen]
