@@ -97,9 +97,6 @@ pages:
   course/:
     en: [webinar, talk, two hours, course overview, short route]
     de: [Webinar, Vortrag, zwei Stunden, Kursübersicht, kurzer Weg]
-  how-to/start-without-quorum/:
-    en: ["unable to open file '/etc/pve/nodes/PMX1/qemu-server/100.conf.tmp.4711' - Permission denied"]
-    de: ["unable to open file '/etc/pve/nodes/PMX1/qemu-server/100.conf.tmp.4711' - Permission denied"]
   drills/#vm-start:
     en: [VM does not start, start failed]
     de: [VM startet nicht, Start fehlgeschlagen]

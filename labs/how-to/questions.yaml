@@ -32,14 +32,6 @@ qdevice:
     - { id: 'yes', facts: [qdevice], label: { de: Mit QDevice, en: With a QDevice } }
     - { id: 'no', label: { de: Ohne QDevice, en: Without a QDevice } }
 
-links:
-  label: { de: Corosync-Links, en: Corosync links }
-  hint: { de: Unter Rechenzentrum → Cluster, en: Under Datacenter → Cluster }
-  isShared: true
-  options:
-    - { id: '1', label: { de: Ein Link, en: One link } }
-    - { id: '2', facts: [two-links], label: { de: Mehrere Links, en: Several links } }
-
 ceph:
   label: { de: Ceph, en: Ceph }
   hint: { de: Auf den Nodes dieses Clusters, en: On the nodes of this cluster }

@@ -129,6 +129,7 @@ guide:
       show: ['^Nodes:', 'Quorate:']
       inShell: [pvecm status]
   signs:
+    two-links: { in: grep -hsE, shows: ring1_addr }
     clustered: { in: grep -hsE, shows: online }
     offline: { in: grep -hsE, shows: '"online": 0' }
     several: { in: grep -hsE, shows: 'online.*\n.*online' }

@@ -27,7 +27,6 @@ function answersAbout(world: World): Answers {
     release: releaseOf(world),
     size: String(Math.min(config?.nodes.length ?? 1, 3)),
     qdevice: config?.device ? 'yes' : 'no',
-    links: (config?.linkNumbers.length ?? 1) > 1 ? '2' : '1',
     ceph: Object.keys(world.ceph).length > 0 ? 'yes' : 'no',
   };
 }
