@@ -53,7 +53,7 @@ restore:
   options:
     - { id: 'no', facts: [backup-only], label: { de: Nur sichern, en: Only back up } }
     - { id: here, label: { de: Wiederherstellen, en: Restore on its node } }
-    - { id: lost, facts: [node-lost], label: { de: Restore nach Node-Ausfall, en: Restore after node loss } }
+    - { id: lost, facts: [node-lost], label: { de: Nach Node-Ausfall retten, en: Restore after node loss } }
 
 growth:
   label: { de: Wie soll der Pool wachsen?, en: How should the pool grow? }

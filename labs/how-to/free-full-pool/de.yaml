@@ -39,7 +39,7 @@ names:
     hint: Wie im Baum der Weboberfläche
   pool:
     label: Pool
-    hint: Auf der Seite Disks → ZFS des Nodes
+    hint: Unter Disks → ZFS; beim System `rpool`
   owner:
     label: Dataset des Snapshots
     hint: Vor dem @ in der zweiten Liste

@@ -39,7 +39,7 @@ names:
     hint: As in the tree of the web interface
   pool:
     label: Pool
-    hint: On the node’s page Disks → ZFS
+    hint: Under Disks → ZFS; `rpool` for the system
   owner:
     label: Dataset of the snapshot
     hint: Before the @ in the second list

@@ -56,6 +56,9 @@ names:
   owner:
     label: Sein Node
     hint: Der defekte oder der in der Zeile „service“
+  lostJob:
+    label: Job dieses Gasts
+    hint: JobID in der Liste darüber
   job:
     label: Replikationsjob
     hint: JobID in der Liste, eine nach der anderen

@@ -56,6 +56,9 @@ names:
   owner:
     label: Its node
     hint: The dead one, or that in its “service” line
+  lostJob:
+    label: Job of that guest
+    hint: JobID in the list above
   job:
     label: Replication job
     hint: JobID in the list, one after the other

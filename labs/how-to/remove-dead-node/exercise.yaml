@@ -86,6 +86,7 @@ guide:
     count: { kind: number, example: 1 }
     owner: { kind: node, example: PMX2, role: false }
     lost: { kind: guest, example: 101, role: false }
+    lostJob: { kind: job, example: 101-0, role: false }
     job: { kind: job, example: 100-0, role: false }
     rule: { kind: rule, example: web-nodes, role: false }
     resources: { kind: resources, example: 'vm:100' }
@@ -115,7 +116,7 @@ guide:
       solution: |
         {node}# ha-manager remove {lost}
         {node}# pvesr list
-        {node}# pvesr delete {job} --force
+        {node}# pvesr delete {lostJob} --force
         {node}# mv /etc/pve/nodes/{owner}/*/{lost}.conf /root/
     - id: edit-rule
       solution: |

@@ -132,7 +132,7 @@ export class Reader {
 
   /** A reader whose answer does not fit the output corrects it. */
   #confirm({ fact, shows }: Extract<Instruction, { kind: 'confirm' }>): void {
-    const isShown = this.#seen.at(-1)?.output.includes(shows) ?? false;
+    const isShown = this.#seen.at(-1)?.output.replace(/ +/g, ' ').includes(shows) ?? false;
     if (isShown !== this.#trueFacts.get(fact))
       throw new Error(`The text '${shows}' in the output does not tell whether '${fact}' holds.`);
     if (isShown !== this.#answeredFacts.get(fact)) this.#answeredFacts = this.#trueFacts;
