@@ -297,6 +297,16 @@ export const inventorySchema = z.object({
   read: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
   /** Topics that the pasted output covers only in part, and that are therefore not in `read`. */
   partlyRead: z.optional(list(z.enum(CLUSTER_TOPICS), CLUSTER_TOPICS.length)),
+  /** Why the output that was pasted for a topic may not be all of it. */
+  excerpts: z.optional(
+    list(
+      z.object({
+        topic: z.enum([...CLUSTER_TOPICS, ...NODE_TOPICS]),
+        cause: z.enum(['narrowed', 'noPrompt']),
+      }),
+      CLUSTER_TOPICS.length + NODE_TOPICS.length,
+    ),
+  ),
   flaws: z.optional(list(inputIssue, 200)),
   /** All names were replaced for a share link. */
   isAnonymised: flag,

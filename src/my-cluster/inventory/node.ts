@@ -43,6 +43,8 @@ export const node = z.object({
    * mode.
    */
   lrm: z.optional(z.enum(['active', 'idle', 'maintenance', 'stopped', 'unknown'])),
+  /** The node is online and in maintenance mode, but its LRM has an old timestamp. */
+  isStoppedInMaintenance: flag,
   memoryMib: z.optional(mebibytes),
   usedMemoryMib: z.optional(mebibytes),
   cpus,

@@ -113,7 +113,8 @@ export function addHaStatus(
     const hasOldLrm = (isOld && !isUp) || undefined;
     const isFenced = services.some(({ node, state }) => node === name && state === 'recovery');
     addNode(context, { line: line.number, name, hasOldLrm, isDead: (hasOldLrm && isFenced) || undefined });
-    context.paste.lrms.set(name, lrm);
+    const stopped = lrm === 'maintenance' ? 'stoppedInMaintenance' : 'stopped';
+    context.paste.lrms.set(name, isOld && /^(?:maintenance|disarm)/.test(state) ? stopped : lrm);
     if (lrm === 'unknown') addUnclear(context, line);
   }
 

@@ -185,6 +185,7 @@ function readLines(lines: readonly Line[], strays: readonly Line[] = []): Contex
     storageStates: new Map(),
     clocks: [],
     shownCommands: new Set(),
+    prompts: new Map(),
     read: [],
     ignored: [],
     notes: [],

@@ -336,7 +336,7 @@ export interface Paste {
   unsyncedDatasets?: { readonly name: string; readonly host?: string }[];
   ceph?: PastedCeph;
   /** The state of each local resource manager, by node name. */
-  readonly lrms: Map<string, Node['lrm']>;
+  readonly lrms: Map<string, Node['lrm'] | 'stoppedInMaintenance'>;
   /** Resource affinity rules, by name. */
   readonly affinities: Map<string, { readonly isApart: boolean; readonly guests: readonly number[] }>;
   /** The ids of the guests that `ha-manager rules config` lists in an enabled rule. */
@@ -347,6 +347,8 @@ export interface Paste {
   readonly clocks: { readonly line: number; readonly host?: string; readonly seconds: number }[];
   /** The ids of the known commands whose output is complete. */
   readonly shownCommands: Set<string>;
+  /** The topics for which a command was pasted, and whether a pipe or an argument narrowed every such command. */
+  readonly prompts: Map<Topic, 'whole' | 'narrowed'>;
   readonly read: (LineRange & { format: Format })[];
   readonly ignored: (LineRange & { readonly text: string })[];
   readonly notes: Note[];

@@ -66,7 +66,11 @@ export function openSection(context: Context, line: Line): void {
   const plain = plainCommand(command);
   if (!knownCommands.has(plain)) knownCommands.set(plain, knownCommand(plain));
   const known = knownCommands.get(plain);
-  if (known) context.section = { known, line, isWhole: known.whole.test(plain) };
+  if (!known) return;
+  const isWhole = known.whole.test(plain);
+  context.section = { known, line, isWhole };
+  const { prompts } = context.paste;
+  if (isWhole || !prompts.has(known.topic)) prompts.set(known.topic, isWhole ? 'whole' : 'narrowed');
 }
 
 /** Records that output was read. Output in another format ends the section, because its prompt was omitted. */

@@ -32,6 +32,8 @@ interface Wrap {
   readonly isBetweenWords: boolean;
   /** A word that is longer than a whole line was divided. */
   readonly dividesWords?: boolean;
+  /** Every space was kept, so a row that is continued ends with one, unless it is a single word. */
+  readonly keepsSpaces?: boolean;
 }
 
 const WIDTH_MIN = 16;
@@ -63,15 +65,21 @@ function isFull(row: Row, width: number): boolean {
 }
 
 /** What stood between two rows if the first was too long for the second. Undefined if it was not. */
-function gapBetween(row: Row, next: Row, { width, isBetweenWords, dividesWords }: Wrap): string | undefined {
+function gapBetween(row: Row, next: Row, wrap: Wrap): string | undefined {
+  const { width, isBetweenWords, dividesWords, keepsSpaces } = wrap;
   if (next.text === '' || row.text === '' || FENCE.test(next.text)) return undefined;
   const room = width - row.margin - columnsOf(row.text);
   const word = /^\S*/.exec(next.text)?.[0] ?? '';
+  if (keepsSpaces) {
+    if (!/\s$/.test(row.text)) return isFull(row, width) && !/\s/.test(row.text) ? '' : undefined;
+    return word.length + Number(word !== next.text) > room ? '' : undefined;
+  }
   const gap = COLUMNS.test(row.text) || COLUMNS.test(next.text) ? GAP_MAX : 1;
   if (!isBetweenWords) {
     if (isFull(row, width)) return '';
     return room > 0 && room <= gap && !row.text.endsWith(' ') ? ' '.repeat(room) : undefined;
   }
+  if (/\w-$/.test(row.text) && word.length > room) return '';
   if (dividesWords && isFull(row, width)) {
     const head = row.text.slice(row.text.search(/\s\S*$/) + 1);
     const isWhole = /^\w+:$|\.conf:[\w.]+:$/.test(head);
@@ -124,7 +132,9 @@ function rejoin(rows: readonly Row[], wrap: Wrap): { rows: Row[]; joins: Join[] 
     const [previous, open] = [rows[at - 1], joined.at(-1)];
     const gap = previous && isOutput ? gapBetween(previous, row, wrap) : undefined;
     if (previous && open && gap !== undefined && !beginsLine(rows, at, wrap, open.text)) {
-      joined[joined.length - 1] = { ...open, lastNumber: row.number, text: open.text + gap + row.text };
+      // Compact JSON has no space outside its strings.
+      const glue = wrap.isBetweenWords && open.text.startsWith('[{"') ? '' : gap;
+      joined[joined.length - 1] = { ...open, lastNumber: row.number, text: open.text + glue + row.text };
       joins.push({
         number: row.number,
         isExact: isFull(previous, wrap.width),
@@ -168,8 +178,21 @@ function looksCut(joins: readonly Join[]): boolean {
   return joins.some(({ isExact }) => isExact) && !joins.some(({ isAtWordEnd }) => isAtWordEnd);
 }
 
+/** Rejoins the rows as `fold -s` leaves them. Nothing is longer than its width, and it ends rows with a space. */
+function unfold(rows: readonly Row[]): Unwrapped[] {
+  const width = rows.reduce((most, row) => Math.max(most, row.margin + columnsOf(row.text)), 0);
+  if (width < WIDTH_MIN || width > WIDTH_MAX) return [];
+  const way = rejoin(rows, { width, isBetweenWords: true, keepsSpaces: true });
+  if (!way.joins.some(({ isAtSpace, isSentence }) => isAtSpace && !isSentence)) return [];
+  return [{ rows: way.rows, continuations: way.joins.map(({ number }) => number), evidence: 'weak' }];
+}
+
 /** Returns the ways in which the rows can be rejoined, the likeliest first. Empty if the text does not look wrapped. */
 export function unwrap(rows: readonly Row[]): Unwrapped[] {
+  return [...uncut(rows), ...unfold(rows)];
+}
+
+function uncut(rows: readonly Row[]): Unwrapped[] {
   const width = widthOf(rows);
   if (width < WIDTH_MIN || width > WIDTH_MAX) return [];
   const dividesWords = !rows.some((row) => divisibleLengthOf(row) > width && !/\S\s+\S/.test(row.text));

@@ -13,6 +13,8 @@ export interface ReportContext extends Cluster {
   readonly rules: CompiledRules;
   /** Topics and guests with a line that was not understood. Nothing is assumed about them. */
   readonly unclear: ReadonlySet<Topic | number | undefined>;
+  /** The nodes whose network configuration was pasted, but did not yield their bridges. */
+  readonly unclearNetworks: ReadonlySet<string>;
   /** Whether the paste shows for every guest if it is an HA resource. */
   readonly listsHaResources: boolean;
 }
@@ -20,8 +22,13 @@ export interface ReportContext extends Cluster {
 export function reportContextOf(cluster: Cluster): ReportContext {
   const { inventory } = cluster;
   const unclear = (inventory.flaws ?? []).filter(({ kind }) => kind === 'unclear');
+  const unclearNetworks = inventory.nodes.filter(
+    ({ name, bridges }) =>
+      !bridges && inventory.flaws?.some(({ topic, node }) => topic === 'network' && node === name),
+  );
   return {
     ...cluster,
+    unclearNetworks: new Set(unclearNetworks.map(({ name }) => name)),
     nodes: new Map(inventory.nodes.map((node) => [node.name, node])),
     storages: storagesById(inventory),
     running: new Set(runningGuests(inventory)),

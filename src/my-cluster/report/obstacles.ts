@@ -6,7 +6,13 @@ import { isRead } from '../topics.ts';
 import { type ReportContext, storagesIn } from './context.ts';
 import { lacksMachine } from './releases.ts';
 import { hasData, hasUnknownStorage, isPoolDown } from './running.ts';
-import { deadUplinks, lacksCpus, unconnectedNetwork, unpluggedBridge } from './suitability.ts';
+import {
+  deadUplinks,
+  hasUnclearNetwork,
+  lacksCpus,
+  unconnectedNetwork,
+  unpluggedBridge,
+} from './suitability.ts';
 import type { Impact, Outcome } from './types.ts';
 
 export type Obstacle = Extract<Outcome, { kind: 'down' | 'unknown' }>;
@@ -104,6 +110,7 @@ function configObstacles(context: ReportContext, guest: Guest, node: Node): (Obs
     oldQemu === 'possible' && { kind: 'unknown', doubt: 'machine' },
     cutOff !== undefined && { kind: 'down', reason: 'unreachable', bridge: cutOff },
     context.unclear.has(guest.id) && { kind: 'unknown', doubt: 'config' },
+    hasUnclearNetwork(guest, node, context.unclearNetworks) && { kind: 'unknown', doubt: 'network' },
   ];
 }
 

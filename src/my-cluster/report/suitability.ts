@@ -36,6 +36,22 @@ export function unconnectedNetwork(guest: Guest, node: Node, others: readonly No
   return guest.bridges?.find((bridge) => isMissing(bridge)) ?? (vlan && `${vlan.bridge}, VLAN ${vlan.tag}`);
 }
 
+/**
+ * Whether the guest's network on this node depends on a configuration that was not understood: the node's own, or
+ * another that would show whether a bridge or VLAN is missing here or merely unused.
+ */
+export function hasUnclearNetwork(guest: Guest, node: Node, unclearNodes: ReadonlySet<string>): boolean {
+  const { bridges = [], vlans = [] } = guest;
+  if (unclearNodes.size === 0 || bridges.length === 0) return false;
+  return (
+    unclearNodes.has(node.name) ||
+    bridges.some(
+      (bridge) => node.bridges?.includes(bridge) === false || isConnected(node, bridge) === false,
+    ) ||
+    vlans.some(({ bridge, tag }) => isConnected(node, bridge, tag) === false)
+  );
+}
+
 /** A bridge of the guest whose ports are all unplugged on this node. */
 export function unpluggedBridge(guest: Guest, node: Node): string | undefined {
   return deadUplinks(node)

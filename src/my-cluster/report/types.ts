@@ -102,6 +102,8 @@ export type Doubt =
   | 'ha'
   /** The guest's configuration has a line that was not understood. */
   | 'config'
+  /** A network configuration that decides whether the guest is connected was not understood. */
+  | 'network'
   /** The guest's storage is unknown. */
   | 'storage'
   /** It is unknown whether the guest's storage keeps working. */

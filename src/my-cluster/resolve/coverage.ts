@@ -6,7 +6,7 @@
 import type { InputIssue, Inventory, Node } from '../inventory.ts';
 import { AMBIGUITIES } from '../limits.ts';
 import type { Paste, PastedInputIssue, PastedTopic } from '../parse/paste.ts';
-import { CLUSTER_TOPICS, type ClusterTopic, NODE_TOPICS, type NodeTopic } from '../topics.ts';
+import { CLUSTER_TOPICS, type ClusterTopic, NODE_TOPICS, type NodeTopic, type Topic } from '../topics.ts';
 import type { Nodes } from './nodes.ts';
 
 const ISSUES_MAX = 200;
@@ -79,6 +79,24 @@ export function ambiguitiesOf({ notes }: Paste): Pick<Inventory, 'ambiguousLines
     : {};
 }
 
+/** The topics whose output has no recognisable end, so that only its prompt shows it to be complete. */
+const NEEDS_PROMPT: readonly Topic[] = [
+  'haResources',
+  'storages',
+  'replication',
+  'backups',
+  'pools',
+  'poolUsage',
+];
+
+function excerptsOf({ prompts }: Paste, topics: readonly Topic[]): Inventory['excerpts'] {
+  const excerpts = topics.flatMap((topic): NonNullable<Inventory['excerpts']> => {
+    if (prompts.get(topic) === 'narrowed') return [{ topic, cause: 'narrowed' }];
+    return !prompts.has(topic) && NEEDS_PROMPT.includes(topic) ? [{ topic, cause: 'noPrompt' }] : [];
+  });
+  return excerpts.length > 0 ? excerpts : undefined;
+}
+
 /** Returns the inventory with its completely read topics and its input issues filled in. */
 export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): Inventory {
   // The prompt of a machine outside the cluster, such as the QDevice's host, says nothing about a node.
@@ -109,8 +127,12 @@ export function withCoverage(inventory: Inventory, paste: Paste, nodes: Nodes): 
   const partlyRead = CLUSTER_TOPICS.filter(
     (topic) => !read.includes(topic) && paste.read.some(({ format }) => TOPIC_FORMATS[topic].test(format)),
   );
+  const partlyShown = (['pools', 'poolUsage'] as const).filter((topic) =>
+    inventory.pools.some(({ node, assumed }) => !assumed && !isNodeRead(node, topic)),
+  );
   return {
     ...inventory,
+    excerpts: excerptsOf(paste, [...partlyRead, ...partlyShown]),
     hasQdevice: inventory.hasQdevice ?? (read.includes('corosync') ? false : undefined),
     read,
     partlyRead: partlyRead.length > 0 ? partlyRead : undefined,

@@ -121,7 +121,9 @@ export function resolveHa(
   const { master, masterState, fencing, scheduler } = paste.settings;
   for (const [name, lrm] of paste.lrms) {
     const node = nodes.list.find((each) => each.name === nodes.find(name));
-    if (node) node.lrm = lrm;
+    if (!node) continue;
+    node.lrm = lrm === 'stoppedInMaintenance' ? 'maintenance' : lrm;
+    if (lrm === 'stoppedInMaintenance' && !node.isOffline) node.isStoppedInMaintenance = true;
   }
   markUnlistedNodes(paste, nodes.list);
   if (showsRules(paste, nodes.list)) paste.topics.push({ topic: 'haRules' });

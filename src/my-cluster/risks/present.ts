@@ -57,9 +57,11 @@ export function haStateFindings(lookup: ClusterIndex, { id: guest, node, haState
 
 function lrmFindings({ inventory: { nodes, guests } }: ClusterIndex): Finding[] {
   const severity = guests.some(({ isHa }) => isHa) ? undefined : 'note';
-  return nodes.flatMap(({ name, lrm, isOffline }): Finding[] => {
-    if (lrm === 'maintenance') return [{ code: 'maintenance', node: name }];
-    return lrm === 'stopped' && !isOffline ? [{ code: 'lrmStopped', node: name, severity }] : [];
+  return nodes.flatMap(({ name, lrm, isOffline, isStoppedInMaintenance }) => {
+    const findings: Finding[] = lrm === 'maintenance' ? [{ code: 'maintenance', node: name }] : [];
+    if (isStoppedInMaintenance || (lrm === 'stopped' && !isOffline))
+      findings.push({ code: 'lrmStopped', node: name, severity });
+    return findings;
   });
 }
 

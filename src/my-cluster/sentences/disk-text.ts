@@ -14,6 +14,14 @@ function kindOf({ key, isCloudInit }: UnsharedDisk) {
   return key.startsWith('mp') ? 'mountPoint' : 'disk';
 }
 
+export function diskLabel(text: ClusterTexts, guest: Guest, disk: UnsharedDisk): string {
+  return text('disk.of', {
+    disk: text(`disk.${kindOf(disk)}`, { key: disk.key }),
+    guest: guestLabel(guest),
+    storage: disk.storage,
+  });
+}
+
 /** The disks that tie the guests to their nodes, and the storages to which stray disks belong. */
 export function diskTexts(
   text: ClusterTexts,
@@ -28,15 +36,7 @@ export function diskTexts(
     const kind = code === 'noReplica' ? 'zfs' : 'local';
     return guest.unsharedDisks?.filter(({ storage }) => lookup.storages.get(storage)?.kind === kind) ?? [];
   };
-  const labels = guests.flatMap((guest) =>
-    disksOf(guest).map((disk) =>
-      text('disk.of', {
-        disk: text(`disk.${kindOf(disk)}`, { key: disk.key }),
-        guest: guestLabel(guest),
-        storage: disk.storage,
-      }),
-    ),
-  );
+  const labels = guests.flatMap((guest) => disksOf(guest).map((disk) => diskLabel(text, guest, disk)));
   const targets = code === 'strayDisk' ? guests.map((guest) => strayDisksOf(lookup, guest)?.target.id) : [];
   return { disks: nameList(text, labels), targets: nameList(text, distinct(targets)) };
 }

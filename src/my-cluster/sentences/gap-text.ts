@@ -9,10 +9,13 @@ import type { ClusterTopic, NodeTopic, Topic } from '../topics.ts';
 import { guestLabel, nameList } from './names.ts';
 import type { ClusterTexts } from './texts.ts';
 
-function inputIssueText(text: ClusterTexts, { inventory }: Cluster, flaw: InputIssue): string {
+function subjectOf(text: ClusterTexts, { inventory }: Cluster, flaw: InputIssue): string | undefined {
   const guest = inventory.guests.find(({ id }) => id === flaw.guest);
-  const subject = guest ? guestLabel(guest) : flaw.topic && text(`gap.topic.${flaw.topic}`);
-  const place = [flaw.line && text('line', { from: flaw.line }), flaw.node, subject]
+  return guest ? guestLabel(guest) : flaw.topic && text(`gap.topic.${flaw.topic}`);
+}
+
+function inputIssueText(text: ClusterTexts, cluster: Cluster, flaw: InputIssue): string {
+  const place = [flaw.line && text('line', { from: flaw.line }), flaw.node, subjectOf(text, cluster, flaw)]
     .filter(Boolean)
     .join(', ');
   const sentence = text(`gap.${flaw.kind}`, { node: flaw.node ?? '?' });
@@ -26,11 +29,30 @@ function hasInputIssue({ flaws = [] }: Inventory, topic: Topic, node?: string): 
   );
 }
 
+function causeOf({ excerpts }: Inventory, topic: Topic) {
+  return excerpts?.find((each) => each.topic === topic)?.cause ?? 'partial';
+}
+
+/** The commands whose output would complete what was pasted about Ceph. */
+function missingCephCommands({ ceph }: Inventory): string[] {
+  return [
+    ...(ceph?.health && ceph.monitors.length > 0 ? [] : ['ceph status']),
+    ...(ceph?.osds.some(({ node }) => node !== undefined) ? [] : ['ceph osd tree']),
+    ...(ceph?.pools.length ? [] : ['ceph osd pool ls detail']),
+    ...(ceph?.pools.some(({ domain }) => !domain) ? ['ceph osd crush rule dump'] : []),
+  ];
+}
+
 /** Describes a missing topic, and says so if its output was pasted but is incomplete or unclear. */
 function clusterTopicText(text: ClusterTexts, inventory: Inventory, topic: ClusterTopic): string {
   const sentence = text(`gap.cluster.${topic}`);
   if (hasInputIssue(inventory, topic)) return text('gap.cluster.flawed', { sentence });
-  return inventory.partlyRead?.includes(topic) ? text('gap.cluster.partial', { sentence }) : sentence;
+  if (!inventory.partlyRead?.includes(topic)) return sentence;
+  const cause = causeOf(inventory, topic);
+  const commands = topic === 'ceph' && cause === 'partial' ? missingCephCommands(inventory) : [];
+  if (commands.length === 0) return text(`gap.cluster.${cause}`, { sentence });
+  const quoted = commands.map((command) => text('gap.command', { command }));
+  return text('gap.cluster.cephRest', { commands: nameList(text, quoted) });
 }
 
 function nodeTopicText(
@@ -39,18 +61,20 @@ function nodeTopicText(
   topic: NodeTopic,
   nodes: readonly string[],
 ): string {
-  const hasPool = (node: string) =>
-    inventory.pools.some(
-      (pool) =>
-        pool.node === node &&
-        !pool.assumed &&
-        (topic === 'pools' || (topic === 'poolUsage' && pool.usedPercent !== undefined)),
-    );
+  const shown = inventory.pools.filter(
+    (pool) =>
+      nodes.includes(pool.node) &&
+      !pool.assumed &&
+      (topic === 'pools' || (topic === 'poolUsage' && pool.usedPercent !== undefined)),
+  );
+  const hasPool = (node: string) => shown.some((pool) => pool.node === node);
   const flawed = nodes.filter((node) => hasInputIssue(inventory, topic, node));
   const pasted = flawed.length > 0 ? flawed : nodes.filter(hasPool);
   const values = { topic: text(`gap.node.${topic}`), nodes: nameList(text, pasted) };
   if (pasted.length === 0) return values.topic;
-  return text(flawed.length > 0 ? 'gap.node.flawed' : 'gap.node.partial', values);
+  if (flawed.length > 0) return text('gap.node.flawed', values);
+  const pools = nameList(text, [...new Set(shown.map(({ name }) => name))]);
+  return text(`gap.node.${causeOf(inventory, topic)}`, { ...values, pools });
 }
 
 function gapText(text: ClusterTexts, cluster: Cluster, gap: Gap): string {
@@ -121,15 +145,47 @@ function missingOutput(text: ClusterTexts, { inventory }: Cluster, gap: Gap): st
   return text(`gap.missing.${gap.topic}`);
 }
 
-export function gapTexts(text: ClusterTexts, cluster: Cluster, gaps: readonly Gap[]): string[] {
+const isConsequence = (gap: Gap) =>
+  gap.kind === 'rows' || (gap.kind === 'doubt' && MISSING_OUTPUT_DOUBTS.includes(gap.doubt));
+
+function distinctTexts(text: ClusterTexts, cluster: Cluster, gaps: readonly Gap[]): string[] {
   const sentencesOf = (some: readonly Gap[]) => [...new Set(some.map((gap) => gapText(text, cluster, gap)))];
   const names = gaps.map((gap) => missingOutput(text, cluster, gap));
   const missing = names.filter((name) => name !== undefined);
   if (missing.length < EXCERPT_GAPS_MIN) return sentencesOf(gaps);
-  const isConsequence = (gap: Gap) =>
-    gap.kind === 'rows' || (gap.kind === 'doubt' && MISSING_OUTPUT_DOUBTS.includes(gap.doubt));
   return [
     ...sentencesOf(gaps.filter((gap, at) => !names[at] && !isConsequence(gap))),
     text('gap.excerpt', { missing: missing.join('; ') }),
+  ];
+}
+
+/** The input issues that a wrapped line causes. */
+const WRAPPING_ISSUES: readonly InputIssue['kind'][] = ['wrapped', 'unclear', 'fillLevel'];
+
+/** Returns what remains of a gap once wrapping has been named as the cause of the unread lines. */
+function besidesWrapping(unread: readonly InputIssue[], gap: Gap): Gap | [] {
+  const isUnread = (topic: Topic) => unread.some((flaw) => flaw.topic === topic && flaw.guest === undefined);
+  if (gap.kind === 'flaw') return unread.includes(gap.flaw) ? [] : gap;
+  if (gap.kind === 'cluster') return isUnread(gap.topic) ? [] : gap;
+  if (gap.kind === 'nodes') {
+    const topics = gap.topics.filter((topic) => !isUnread(topic));
+    return topics.length > 0 ? { ...gap, topics } : [];
+  }
+  return unread.length > 1 && isConsequence(gap) ? [] : gap;
+}
+
+export function gapTexts(text: ClusterTexts, cluster: Cluster, gaps: readonly Gap[]): string[] {
+  const flaws = gaps.flatMap((gap) => (gap.kind === 'flaw' ? gap.flaw : []));
+  const wrapping = flaws.find(({ kind }) => kind === 'wrapped');
+  if (!wrapping) return distinctTexts(text, cluster, gaps);
+  const unread = flaws.filter(({ kind }) => WRAPPING_ISSUES.includes(kind));
+  const subjects = [...new Set(unread.flatMap((flaw) => subjectOf(text, cluster, flaw) ?? []))];
+  const sentence = inputIssueText(text, cluster, wrapping);
+  const others = gaps.flatMap((gap) => besidesWrapping(unread, gap));
+  return [
+    subjects.length > 0
+      ? text('gap.wrappedSubjects', { sentence, subjects: nameList(text, subjects) })
+      : sentence,
+    ...distinctTexts(text, cluster, others),
   ];
 }

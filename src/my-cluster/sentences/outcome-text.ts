@@ -1,7 +1,8 @@
 /** Describes the outcomes for the guests in one row of the failure table, or in several merged rows. */
 import type { Tone } from '../../course/base/tone.ts';
-import type { Guest, Inventory } from '../inventory.ts';
+import type { Guest, Inventory, UnsharedDisk } from '../inventory.ts';
 import type { DownReason, Outcome, Row } from '../report/types.ts';
+import { diskLabel } from './disk-text.ts';
 import { guestLabel, nameList } from './names.ts';
 import type { ClusterTexts } from './texts.ts';
 import { timeRangeText, timeText } from './time-text.ts';
@@ -48,8 +49,18 @@ export function isSavedByReplica({ guest, outcome }: Pick<AffectedGuest, 'guest'
   );
 }
 
+/** The disks that are lost with the node, if the guest's others are safe on shared storage. Otherwise empty. */
+function lostPartOf({ guest, outcome }: AffectedGuest): readonly UnsharedDisk[] {
+  const { unsharedDisks = [], storages, replicas } = guest;
+  if (outcome.kind !== 'down' || !outcome.isOnlyCopy || replicas.length > 0) return [];
+  const isLocal = (id?: string) => unsharedDisks.some(({ storage }) => storage === id);
+  const isSharedLost = outcome.reason === 'storage' && !isLocal(outcome.storage);
+  return isSharedLost || storages.every(isLocal) ? [] : unsharedDisks;
+}
+
 /** Returns a grouping key that is equal for guests whose outcomes can share one statement. Downtimes are ignored. */
-export function outcomeKeyOf({ guest, outcome }: AffectedGuest, isBrief: boolean): string {
+export function outcomeKeyOf(affected: AffectedGuest, isBrief: boolean): string {
+  const { guest, outcome } = affected;
   if (outcome.kind === 'paused') return outcome.kind;
   if (outcome.kind === 'back') {
     const { node, isStale = false, lossS, badTargets = [] } = outcome;
@@ -59,7 +70,7 @@ export function outcomeKeyOf({ guest, outcome }: AffectedGuest, isBrief: boolean
   const { node, storage, bridge, tie } = outcome;
   const cause =
     outcome.kind === 'down'
-      ? `${outcome.reason} ${outcome.isOnlyCopy ?? false} ${isSavedByReplica({ guest, outcome })}`
+      ? `${outcome.reason} ${outcome.isOnlyCopy ?? false} ${isSavedByReplica(affected)} ${lostPartOf(affected).length > 0}`
       : `${outcome.doubt} ${typeof outcome.downtimeS}`;
   return `${outcome.kind} ${cause} ${isBrief ? '' : [node, storage, bridge, tie?.key, tie?.value]}`;
 }
@@ -117,6 +128,7 @@ function groupText(text: ClusterTexts, group: Group, isBrief: boolean): string {
   if (outcome.kind === 'back') return backText(text, group, isBrief);
   if (outcome.kind === 'down') {
     const effect = withCause(text, text(`down.${outcome.reason}`), group, isBrief);
+    if (lostPartOf(group[0]).length > 0) return text('effect.onlyLocalCopy', { effect });
     if (outcome.isOnlyCopy) return text('effect.onlyCopy', { effect });
     return isSavedByReplica(group[0]) ? text('effect.replica', { effect }) : effect;
   }
@@ -229,10 +241,23 @@ export function guestLossText(
 /** The loss that comes from the age of the newest copy. */
 function copyLossText(text: ClusterTexts, affectedGuests: readonly AffectedGuest[]): string | undefined {
   const onlyCopies = affectedGuests.filter(({ outcome }) => outcome.kind === 'down' && outcome.isOnlyCopy);
-  if (onlyCopies.length > 0)
-    return text(
-      onlyCopies.every(({ guest }) => guest.backups?.length) ? 'loss.sinceBackup' : 'loss.onlyCopy',
-    );
+  if (onlyCopies.length === 0) return replicaLossText(text, affectedGuests);
+  const isSaved = onlyCopies.every(({ guest }) => guest.backups?.length);
+  const loss = text(isSaved ? 'loss.sinceBackup' : 'loss.onlyCopy');
+  if (onlyCopies.some((affected) => lostPartOf(affected).length === 0)) return loss;
+  const labels = onlyCopies.flatMap((affected) =>
+    lostPartOf(affected).map((disk) => diskLabel(text, affected.guest, disk)),
+  );
+  const disks = nameList(text, [...new Set(labels)], EXAMPLES);
+  const other = affectedGuests.some(isSavedByReplica)
+    ? text('sinceLastSync')
+    : replicaLossText(text, affectedGuests);
+  return other
+    ? text('loss.someDisksAndOther', { disks, loss, other })
+    : text('loss.someDisks', { disks, loss });
+}
+
+function replicaLossText(text: ClusterTexts, affectedGuests: readonly AffectedGuest[]): string | undefined {
   // A guest that starts from its replica loses data even if nobody can reach it.
   const isFromReplica = ({ guest, outcome }: AffectedGuest) =>
     outcome.kind === 'down' &&

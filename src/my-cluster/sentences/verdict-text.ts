@@ -37,14 +37,25 @@ function risksText(text: ClusterTexts, findings: readonly TitledRisk[]): string 
   });
 }
 
+/** Why part of the text was not read, so that it may hold further risks. */
+function unreadCause(gaps: readonly Gap[]) {
+  return (['wrapped', 'unclear', 'cutOff'] as const).find((kind) =>
+    gaps.some((gap) => gap.kind === 'flaw' && gap.flaw.kind === kind),
+  );
+}
+
 function sentenceOf(text: ClusterTexts, { findings, gaps, isFinished }: Result): string {
   const risks = findings.map(({ risk }) => risk);
   const verdict = verdictOf(risks, gaps);
+  const unread = unreadCause(gaps);
+  const cause = unread ? text(`verdict.cause.${unread}`) : '';
   if (verdict === 'risks') {
-    const values = { found: risksText(text, findings) };
+    const values = { found: risksText(text, findings), cause };
     if (!isFinished) return text('verdict.risksSoFar', values);
+    if (unread) return text('verdict.risksAndUnread', values);
     return gaps.length > 0 ? text('verdict.risksAndGaps', values) : values.found;
   }
+  if (unread) return text('verdict.unread', { cause });
   if (!isFinished) return text('verdict.pending');
   if (verdict === 'incomplete' || findings.length === 0) return text(`verdict.${verdict}`);
   return notesText(text, findings);

@@ -1,6 +1,8 @@
 /** Sound and risky pastes, the ways in which people and programs alter them, and what counts as a better report. */
 import fc from 'fast-check';
 import type { Outcome } from '../../../src/my-cluster/report/types.ts';
+import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { foundText } from '../../../src/my-cluster/sentences/verdict-text.ts';
 import { reportOf, soundText } from './fields/sound-clusters.ts';
 import { importOrThrow } from './support.ts';
 
@@ -37,6 +39,7 @@ export const PASTES: Readonly<Record<string, string>> = {
     withSetting('101', 'scsi1: local-zfs:vm-101-disk-1,size=8G'),
     withSetting('200', 'lock: create'),
   ),
+  localTpm: soundText('ceph', withSetting('100', 'tpmstate0: local-zfs:vm-100-disk-1,size=4M,version=v2.0')),
   twoCopies: soundText('ceph', ['pool ls detail', /size 3 min_size 2/g, 'size 2 min_size 2']),
   osdDown: soundText(
     'ceph',
@@ -113,7 +116,30 @@ function wrapWords(line: string, width: number, dividesWords: boolean): string[]
   return rows;
 }
 
+/** Like `fold -s`: breaks after the last space that fits, and keeps every character. */
+function fold(line: string, width: number): string[] {
+  let end = 1;
+  while (end < line.length && expandTabs(line.slice(0, end + 1)).length <= width) end++;
+  if (end >= line.length) return [line];
+  const at = line.slice(0, end).search(/\s\S*$/) + 1 || end;
+  return [line.slice(0, at), ...fold(line.slice(at), width)];
+}
+
+/** Like Python's `textwrap`: also breaks after a hyphen inside a word. */
+function wrapAtHyphens(line: string, width: number): string[] {
+  const rows = [''];
+  for (const [, gap = '', word = ''] of expandTabs(line).matchAll(/(\s*)(\S*?[a-z]-(?=[a-z])|\S+)/g)) {
+    const last = rows.pop() ?? '';
+    const longer = last + gap + word;
+    if (word.length > width) rows.push(...cut(longer, width).map((row) => row.trimEnd()));
+    else rows.push(...(longer.length <= width || last === '' ? [longer] : [last, word]));
+  }
+  return rows;
+}
+
 const WRAPS = {
+  fold,
+  hyphens: wrapAtHyphens,
   cut,
   terminal: (line: string, width: number) => cut(expandTabs(line), width),
   trimmed: (line: string, width: number) => cut(expandTabs(line), width).map((row) => row.trimEnd()),
@@ -145,12 +171,24 @@ function harmOf(outcome: Outcome | undefined): [number, number] {
   return outcome.kind === 'back' ? [2, outcome.lossS ?? Infinity] : [1, 0];
 }
 
+function firstLineOf({ risks, gaps }: Report): string {
+  const findings = risks.map((risk) => ({ title: risk.id, risk }));
+  return foundText(myClusterTexts('en'), { findings, gaps, isFinished: true });
+}
+
 /** Lists what the second report presents as better. "Cannot tell" is never better. */
 function improvements(before: Report, after: Report): string[] {
   const found = after.verdict === 'ok' && before.verdict !== 'ok' ? ['the verdict'] : [];
-  const remains = (id: string) => after.risks.some((risk) => risk.id === id && risk.severity !== 'note');
-  for (const { id, severity } of before.risks)
-    if (severity !== 'note' && !remains(id) && after.gaps.length <= before.gaps.length) found.push(id);
+  const line = firstLineOf(after);
+  if (before.verdict === 'risks' && /^no /.test(line)) found.push(`the first line, "${line}"`);
+  // A risk may be lost only if the first line says that text was not read.
+  const admitsLoss = /^cannot tell, because|there may be more, because/.test(line);
+  for (const { id, severity } of before.risks) {
+    const remains = after.risks.some(
+      (risk) => risk.id === id && (risk.severity === severity || risk.severity === 'critical'),
+    );
+    if (severity !== 'note' && !remains && !admitsLoss) found.push(id);
+  }
   for (const { failure, guests } of before.rows) {
     const row = after.rows.find((each) => each.failure.id === failure.id);
     for (const { id, outcome } of row ? guests : []) {

@@ -54,8 +54,8 @@ describe('the list of unchecked topics', () => {
 
   it('describes an excerpt as incomplete, but not an absent output', () => {
     const excerpt = 'lrm a (idle)\nlrm b (active)\nservice vm:100 (b, started)';
-    expect(about(excerpt, 'Whether HA is working')).toEqual([expect.stringContaining('is incomplete')]);
-    expect(about(excerpt, 'storage.cfg')).toEqual([expect.not.stringContaining('incomplete')]);
+    expect(about(excerpt, 'Whether HA is working')).toEqual([expect.stringContaining('only part')]);
+    expect(about(excerpt, 'storage.cfg')).toEqual([expect.not.stringContaining('only part')]);
   });
 
   it('names lost indentation as the cause', () => {

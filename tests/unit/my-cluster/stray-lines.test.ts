@@ -154,6 +154,10 @@ describe('a wrapped text', () => {
     ['resilver', 'mail', 72],
     ['osdDown', 'editor', 76],
     ['oneSided', 'trimmed', 60],
+    ['localTpm', 'fold', 72],
+    ['staleReplicas', 'fold', 56],
+    ['localTpm', 'hyphens', 72],
+    ['pinnedGuests', 'hyphens', 44],
   ] as const)(
     'of the cluster "%s" keeps its facts, and the report names the cause (%s, %i)',
     (name, how, width) => {
@@ -163,6 +167,16 @@ describe('a wrapped text', () => {
       expect(assess(myClusterTexts('en'), cluster).notChecked[0]).toContain('wrapped');
     },
   );
+
+  it('that stays unread says so first, and only once', () => {
+    const text = wrapped(soundText('ceph'), 'mail', 24);
+    const { lines, notChecked } = assess(myClusterTexts('en'), clusterOf(text));
+    expect(lines[0].text).toMatch(
+      /^cannot tell, because long lines were wrapped\. Load the output as a file/,
+    );
+    expect(notChecked[0]).toMatch(/wrapped.*could not be read in full/);
+    expect(notChecked.join()).not.toMatch(/not understood|could not be used/);
+  });
 
   it('is not seen in the output of another program', () => {
     const table = ['Model: a', 'one', 'two', 'three', 'four'].map((row) => `${row.padEnd(110)} x\n`).join('');

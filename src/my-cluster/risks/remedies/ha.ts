@@ -1,5 +1,5 @@
 /** Fixes for the HA services, the state of resources, and rules. */
-import type { Guest } from '../../inventory.ts';
+import type { Guest, Node } from '../../inventory.ts';
 import { isRead } from '../../topics.ts';
 import { distinct, indexCluster } from '../finding.ts';
 import { canFailOver, resourceList, restrictToViableNodes } from './failover.ts';
@@ -25,6 +25,10 @@ function resume(plan: Plan, guests: readonly Guest[]): void {
   changeGuests(plan, waiting, ({ isStopped }) => ({ haState: isStopped ? 'stopped' : 'started' }));
 }
 
+function withStartedLrm({ lrm }: Node): Partial<Node> {
+  return { lrm: lrm === 'stopped' ? 'active' : lrm, isStoppedInMaintenance: undefined };
+}
+
 export function armHa(plan: Plan): void {
   onlyWhen(plan, 'linksChecked', () => addCommands(plan, undefined, 'ha-manager crm-command arm-ha'));
   const haFault = plan.fixed.inventory.lacksMaster ? 'noMaster' : undefined;
@@ -35,7 +39,7 @@ export function armHa(plan: Plan): void {
 export function startManagers(plan: Plan): void {
   for (const node of onlineNodes(plan))
     addCommands(plan, node, 'systemctl enable --now pve-ha-crm pve-ha-lrm');
-  changeNodes(plan, onlineNodes(plan), ({ lrm }) => ({ lrm: lrm === 'stopped' ? 'active' : lrm }));
+  changeNodes(plan, onlineNodes(plan), withStartedLrm);
   const haFault = plan.fixed.inventory.haFault === 'disarmed' ? 'disarmed' : undefined;
   changeCluster(plan, { haFault, lacksMaster: undefined });
   resume(plan, plan.fixed.inventory.guests);
@@ -44,7 +48,7 @@ export function startManagers(plan: Plan): void {
 export function startLrm(plan: Plan): void {
   const nodes = distinct([...nodesOf(plan), ...guestsOf(plan).map(({ node }) => node)]);
   for (const node of nodes) addCommands(plan, node, 'systemctl enable --now pve-ha-lrm');
-  changeNodes(plan, nodes, ({ lrm }) => ({ lrm: lrm === 'stopped' ? 'active' : lrm }));
+  changeNodes(plan, nodes, withStartedLrm);
   resume(plan, guestsOf(plan));
 }
 
@@ -54,7 +58,10 @@ export function endMaintenance(plan: Plan): void {
     if (isBefore(node, 7, 4)) plan.notes.push({ code: 'maintenanceByBoot', name: node.name });
     else addCommands(plan, node.name, line);
   }
-  changeNodes(plan, nodesOf(plan), () => ({ lrm: 'active' }));
+  changeNodes(plan, nodesOf(plan), ({ isStoppedInMaintenance }) => ({
+    lrm: isStoppedInMaintenance ? 'stopped' : 'active',
+    isStoppedInMaintenance: undefined,
+  }));
 }
 
 export function clearError(plan: Plan): void {

@@ -7,7 +7,6 @@ import type { Lang } from '../../../i18n/language.ts';
 import type { Assumptions, Cluster } from '../../../my-cluster/assumptions.ts';
 import type { LineRange, Paste } from '../../../my-cluster/parse/paste.ts';
 import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts';
-import { neverChecked } from '../../../my-cluster/sentences/never-checked.ts';
 import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
@@ -16,6 +15,7 @@ import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { AssumptionFields } from './AssumptionFields.tsx';
 import { FailureTable } from './FailureTable.tsx';
+import { NeverChecked } from './NeverChecked.tsx';
 import { NodeCards } from './NodeCards.tsx';
 import { Progress } from './Progress.tsx';
 import { Notes, ReadLines } from './ReadLines.tsx';
@@ -100,9 +100,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
         <div id="mc-verdict" role="status">
           <Verdict {...{ text, assessment }} />
         </div>
-        <p class="mc-never">
-          <b>{text('never.title')}:</b> {neverChecked(text).join('; ')}.
-        </p>
+        <NeverChecked text={text} />
       </div>
       <p class="mc-muted">
         {dateText(text, lang, isoDay(new Date()), date)} {text('disclaimer')}
