@@ -9,6 +9,7 @@ export const courseProgramPages: Readonly<Record<string, ManualPage>> = {
     description: [
       'This program exists only in the course. On a real cluster, you have to piece the same information together from the logs of all nodes.',
       'explain lists the last fault, the events that followed and what the cluster waited for. Each entry shows the time of day and the time since the fault. The list ends with the downtime of each guest. It covers the whole cluster, including hosts that this host cannot reach.',
+      'If HA has given up on a guest after a failed start or stop, explain also names the cause and shows how to clear the error.',
       "The explanation is built from the simulator's event log, in which each event names its cause.",
     ],
     options: [

@@ -18,6 +18,7 @@ import type { Story } from '../../../simulator/story/stories.ts';
 import { CLIENT_LOG } from '../../client-log-location.ts';
 import { wrap } from '../../manual/page.ts';
 import type { Process } from '../../types.ts';
+import type { HaError } from './explain-ha-errors.ts';
 
 export const explainTexts = {
   de: {
@@ -37,6 +38,15 @@ export const explainTexts = {
     lasting: (span: string, from: string) => `seit ${from}, bisher ${span}`,
     lost: (span: string, from: string, to: string) =>
       `Was von ${from} bis ${to} geschrieben wurde, fehlt seither: ${span}.`,
+    haErrors: 'HA-Ressourcen im Zustand „error“',
+    haFailed: ({ action, node, problem }: HaError, at: string) =>
+      `HA konnte den Gast um ${at} auf ${node} nicht ${action === 'start' ? 'starten' : 'stoppen'}: ${problem}`,
+    stillBlocked: (task: string) =>
+      `Der Task ${task} hat den Gast gesperrt und läuft noch. Warten Sie, bis er beendet ist.`,
+    wasBlocked: (task: string) => `Der Task ${task} hatte den Gast gesperrt. Er ist inzwischen beendet.`,
+    fixCause: 'Beheben Sie die Ursache, die diese Meldung nennt.',
+    clearError: (sid: string) =>
+      `HA versucht es nicht von selbst erneut. Der Befehl ha-manager set ${sid} --state disabled hebt den Fehlerzustand auf und stoppt den Gast, falls er noch läuft. Sobald ha-manager status „disabled“ zeigt, können Sie ihn mit --state started wieder starten.`,
   },
   en: {
     nothing: 'Nothing has failed since this simulation started.',
@@ -54,6 +64,15 @@ export const explainTexts = {
     ended: (span: string, from: string, to: string) => `${span}, from ${from} to ${to}`,
     lasting: (span: string, from: string) => `since ${from}, ${span} so far`,
     lost: (span: string, from: string, to: string) => `Data written from ${from} to ${to} is lost: ${span}.`,
+    haErrors: 'HA resources in the state "error"',
+    haFailed: ({ action, node, problem }: HaError, at: string) =>
+      `HA could not ${action} the guest on ${node} at ${at}: ${problem}`,
+    stillBlocked: (task: string) =>
+      `The task ${task} has locked the guest and is still running. Wait until it has ended.`,
+    wasBlocked: (task: string) => `The task ${task} had locked the guest. It has ended since.`,
+    fixCause: 'Fix the cause that this message names.',
+    clearError: (sid: string) =>
+      `HA does not try again by itself. The command ha-manager set ${sid} --state disabled clears the error, and stops the guest if it is still running. Once ha-manager status shows "disabled", you can start it again with --state started.`,
   },
 } as const;
 
@@ -109,6 +128,19 @@ export class StoryFormatter {
       ? [text.lost(spanText(lost.untilMs - lost.fromMs, lang), clock(lost.fromMs), clock(lost.untilMs))]
       : [];
     return this.#entry(guest(vmid), `${name === undefined ? '' : `${name}: `}${when}`, ...why, ...missing);
+  }
+
+  /** Formats the resources that HA has given up on, each with the cause and the way out. */
+  haErrors(errors: readonly HaError[]): string {
+    const { lang, clock, guest } = this.#reader;
+    const text = explainTexts[lang];
+    const entries = errors.map((error) => {
+      const { sid, vmid, atMs, blocker } = error;
+      const blocked = blocker?.isRunning ? text.stillBlocked : text.wasBlocked;
+      const cause = blocker ? blocked(blocker.type) : text.fixCause;
+      return this.#entry(guest(vmid), text.haFailed(error, clock(atMs)), cause, text.clearError(sid));
+    });
+    return `${text.haErrors}\n${entries.join('')}`;
   }
 
   /** Formats a story. With `vmid`, lists only that guest's outages. */

@@ -7,12 +7,13 @@ import { type Story, storiesOf, storyOfGuest } from '../../../simulator/story/st
 import { syncProgram } from '../../sync-program.ts';
 import { typedLine } from '../../typed-line.ts';
 import type { Process, Program } from '../../types.ts';
+import { type HaError, haErrorsOf } from './explain-ha-errors.ts';
 import { explainTexts, StoryFormatter } from './explain-text.ts';
 import { wholeWords } from './whole-words.ts';
 
 /** Resolves a VMID or guest name to a VMID. */
-function guestOf({ ctx: { world } }: Process, word: string): string | undefined {
-  const known = Object.keys(world.guests.answering);
+function guestOf({ ctx: { world } }: Process, word: string, errors: readonly HaError[]): string | undefined {
+  const known = [...Object.keys(world.guests.answering), ...errors.map(({ vmid }) => vmid)];
   return known.find((vmid) => vmid === word || guestName(world, vmid) === word);
 }
 
@@ -37,13 +38,17 @@ function runExplain(process: Process): number {
   const formatter = new StoryFormatter(process);
   const stories = storiesOf(process.ctx.world, typedLine);
   const [word = '1'] = process.args;
-  const printStories = (...selected: readonly Story[]) => {
-    process.out(
-      selected.length === 0
-        ? `${text.nothing}\n`
-        : selected.map((story) => formatter.story(story)).join('\n'),
-    );
+  const haErrors = haErrorsOf(process.ctx.world);
+  /** Prints the stories and then the HA errors, or `otherwise` if there are neither. */
+  const print = (parts: readonly string[], errors: readonly HaError[], otherwise: string) => {
+    const all = errors.length > 0 ? [...parts, formatter.haErrors(errors)] : parts;
+    process.out(all.length > 0 ? all.join('\n') : `${otherwise}\n`);
     return 0;
+  };
+  const printStories = (...selected: readonly Story[]) => {
+    const isLatest = selected.at(-1) === stories.at(-1);
+    const parts = selected.map((story) => formatter.story(story));
+    return print(parts, isLatest ? haErrors : [], text.nothing);
   };
   if (word === '--all') return printStories(...stories);
   if (/^\d{1,2}$/.test(word) && Number(word) > 0 && Number(word) < FIRST_VMID) {
@@ -52,14 +57,18 @@ function runExplain(process: Process): number {
     process.err(`explain: ${text.noSuch(stories.length)}\n`);
     return 1;
   }
-  const vmid = guestOf(process, word);
+  const vmid = guestOf(process, word, haErrors);
   if (vmid === undefined) {
     process.err(`${text.unknown(word)}\n`);
     return 1;
   }
   const own = stories.map((story) => partOf(process, story, vmid)).findLast((story) => story !== undefined);
-  process.out(own ? formatter.story(own, vmid) : `${text.neverAway(guestLabel(process.ctx.world, vmid))}\n`);
-  return 0;
+  const ownErrors = haErrors.filter((error) => error.vmid === vmid);
+  return print(
+    own ? [formatter.story(own, vmid)] : [],
+    ownErrors,
+    text.neverAway(guestLabel(process.ctx.world, vmid)),
+  );
 }
 
 export const explain: Program = {

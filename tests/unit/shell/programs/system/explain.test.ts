@@ -72,6 +72,28 @@ describe('explain', () => {
     );
   });
 
+  it.each([
+    ['en', 'HA could not stop the guest on PMX1', 'and is still running', 'It has ended since'],
+    ['de', 'auf PMX1 nicht stoppen', 'und läuft noch', 'Er ist inzwischen beendet'],
+  ] as const)('names the task that made a stop by HA fail (%s)', (lang, failure, running, ended) => {
+    const simulation = startSimulation('trio-ceph', 1);
+    simulation.apply({ kind: 'shell.open', session: 'reader', host: 'PMX1', lang, columns: 80, rows: 24 });
+    const run = (text: string, ms = 0) => {
+      const from = simulation.world.output.length;
+      simulation.apply({ kind: 'shell.line', session: 'reader', text });
+      simulation.apply({ kind: 'advance', ms });
+      const chunks = simulation.world.output.slice(from).map((chunk) => chunk.text);
+      return chunks.join('').replaceAll(/\s+/g, ' ');
+    };
+    run('qm create 200 --scsi0 vm_nvme:32; ha-manager add vm:200', 120_000);
+    run('qm clone 200 201 --bwlimit 1000 >/dev/null & sleep 1; qm stop 200', 60_000);
+    for (const text of [failure, "can't lock file", 'qmclone', running, 'set vm:200 --state disabled'])
+      expect(run('explain')).toContain(text);
+    expect(run('explain 100')).not.toContain(failure);
+    run('kill %1', 2000);
+    expect(run('explain 200')).toContain(ended);
+  });
+
   it.each([30, 40, 80, 200])('fits a terminal of %i columns', (columns) => {
     const widest = Math.max(
       ...runExplain('de', columns)
