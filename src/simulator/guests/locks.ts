@@ -1,7 +1,7 @@
 /** The lock files that guard a guest, and the `lock` setting of its configuration. */
 
 import type { Context } from '../kernel/types.ts';
-import { LOCK_LINES, type LockRequest, lockTimeoutText } from '../os/locks.ts';
+import { isHeld, LOCK_LINES, type LockRequest, lockTimeoutText } from '../os/locks.ts';
 import { commitFile } from '../pmxcfs/replicate.ts';
 import { isOn } from '../settings/values.ts';
 import { clusterGuests, findGuest, guestConfig, guestConfigFile, guestPath } from './config.ts';
@@ -28,7 +28,13 @@ export function migrationLock(vmid: Vmid, timeoutS = DEFAULT_TIMEOUT_S): LockReq
 /** A node runs one backup job at a time. The next waits for up to 180 minutes. */
 export const BACKUP_LOCK: LockRequest = { name: '/var/run/vzdump.lock', timeoutS: 180 * 60 };
 
-/** Starts a guest unless it is locked, as without `--skiplock`. A container with the lock `mounted` may start. */
+/** The name under which a backup holds the QEMU process that copies a VM's disks, even if the VM is stopped. */
+export const backupProcessLock = (vmid: Vmid) => `kvm:${vmid}`;
+
+/**
+ * Starts a guest unless it is locked, as without `--skiplock`. A container with the lock `mounted` may start, and so
+ * may a VM whose backup is running.
+ */
 export function startUnlockedGuest<W extends GuestsWorld>(
   ctx: Context<W>,
   host: string,
@@ -36,8 +42,9 @@ export function startUnlockedGuest<W extends GuestsWorld>(
 ): GuestResult {
   const type = findGuest(ctx.world, host, vmid)?.type ?? 'qemu';
   const lock = guestConfig(ctx.world, host, type, vmid)?.lock;
-  const isFree = lock === undefined || (type === 'lxc' && lock === 'mounted');
-  return isFree ? startGuest(ctx, host, vmid) : { ok: false, reason: 'locked', lock };
+  return !lock || (type === 'lxc' && lock === 'mounted') || isHeld(ctx.world, host, backupProcessLock(vmid))
+    ? startGuest(ctx, host, vmid)
+    : { ok: false, reason: 'locked', lock };
 }
 
 /**

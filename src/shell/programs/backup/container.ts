@@ -9,6 +9,7 @@ import { storageRefusalText } from '../../../simulator/storage/texts.ts';
 import type { StorageRefusal, VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
+import { keepVolumesOpen } from '../guest/open-volumes.ts';
 import { shutDownLocalGuest, startLocalGuest } from '../guest/start-stop.ts';
 import { type BackupJob, includedDisks, logMode, type Mode, rootFirst } from './job.ts';
 import { checkArchiveSpace } from './write-error.ts';
@@ -66,8 +67,15 @@ function bytesOf(volumes: readonly SavedVolume[]): number {
   return volumes.reduce((sum, { files }) => sum + archiveBytes(files), 0);
 }
 
-function secondsFor(bytes: number): number {
-  return Math.ceil(bytes / RATE);
+/** Reads the volumes, or their `snapshot`, for this long. */
+function read(
+  { worker }: BackupJob,
+  volumes: readonly SavedVolume[],
+  ms: number,
+  snapshot?: string,
+): Steps<void> {
+  const sources = volumes.map(({ volume }) => volume);
+  return keepVolumesOpen(worker, sources, ms, snapshot);
 }
 
 /** Suspend mode: copies the files while the container runs, then the changes while it is suspended. */
@@ -75,10 +83,12 @@ function* synchronise(job: BackupJob): Steps<readonly SavedVolume[]> {
   const { worker, vmid, archive, logLine } = job;
   const pid = runningGuest(worker.ctx.world, worker.host, vmid)?.pid ?? 0;
   const sourceAndTarget = `/proc/${pid}/root/ to ${archive.replace(/\.tar.*$/, '.tmp')}`;
-  const bytes = bytesOf(copyFiles(job));
+  const first = copyFiles(job);
+  const bytes = bytesOf(first);
+  const seconds = Math.ceil(bytes / Math.min(RATE, job.limit));
   logLine(`starting first sync ${sourceAndTarget}`);
-  yield { for: 'time', ms: secondsFor(bytes) * SECOND_MS };
-  logLine(`first sync finished - transferred ${(bytes / MIB).toFixed(2)}M bytes in ${secondsFor(bytes)}s`);
+  yield* read(job, first, seconds * SECOND_MS);
+  logLine(`first sync finished - transferred ${(bytes / MIB).toFixed(2)}M bytes in ${seconds}s`);
   logLine('suspending guest');
   logLine(`starting final sync ${sourceAndTarget}`);
   const volumes = copyFiles(job);
@@ -89,13 +99,19 @@ function* synchronise(job: BackupJob): Steps<readonly SavedVolume[]> {
 }
 
 /** Runs `tar`. Returns its error, which the caller raises after cleaning up. */
-function* pack(job: BackupJob, volumes: readonly SavedVolume[]): Steps<string | undefined> {
+function* pack(
+  job: BackupJob,
+  volumes: readonly SavedVolume[],
+  snapshot?: string,
+): Steps<string | undefined> {
   const { archive, logLine } = job;
   const bytes = bytesOf(volumes);
+  const rate = Math.min(RATE, job.limit);
   logLine(`creating vzdump archive '${archive}'`);
-  yield { for: 'time', ms: Math.ceil((bytes / RATE) * SECOND_MS) };
+  yield* read(job, volumes, Math.ceil((bytes / rate) * SECOND_MS), snapshot);
   const error = checkArchiveSpace(job, bytes);
-  if (!error) logLine(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${RATE / MIB}MiB/s)`);
+  if (!error)
+    logLine(`Total bytes written: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${Math.ceil(rate / MIB)}MiB/s)`);
   return error;
 }
 
@@ -103,7 +119,7 @@ function* fromSnapshot(job: BackupJob): Steps<readonly SavedVolume[]> {
   const { ctx, host } = job.worker;
   const volumes = copyFiles(job, SNAPSHOT);
   try {
-    const error = yield* pack(job, volumes);
+    const error = yield* pack(job, volumes, SNAPSHOT);
     job.logLine(`cleanup temporary '${SNAPSHOT}' snapshot`);
     if (error) fail(error);
   } finally {

@@ -14,7 +14,7 @@ import { fail, PveError } from '../../pve-cli/errors.ts';
 import { awaitLock } from '../../pve-cli/file-lock.ts';
 import { strerror } from '../../strerror.ts';
 import type { Process, ProgramRun } from '../../types.ts';
-import { isHaStarted, requireUnlocked, writeGuest } from '../guest/guest-helpers.ts';
+import { isHaStarted, removeLockSetting, requireUnlocked, writeGuest } from '../guest/guest-helpers.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { backUpContainer } from './container.ts';
 import type { BackupJob, Mode } from './job.ts';
@@ -33,6 +33,9 @@ export interface BackupOptions {
   readonly retention?: Retention;
   /** Whether to prune backups beyond the retention policy. */
   readonly isRemoving: boolean;
+  readonly limit: BackupJob['limit'];
+  /** How long the job waits for the node's backup lock. */
+  readonly lockWaitS: number;
   readonly isKilled: BackupJob['isKilled'];
   /** Writes a line to the system log. */
   readonly syslog: (line: string, level: 'INFO' | 'ERROR') => void;
@@ -84,14 +87,25 @@ function* backUp(
   const text = guestConfigFile(ctx.world, host, kind.type, vmid) ?? fail(`unable to find VM '${vmid}'`);
   const config = requireUnlocked(worker, kind, vmid);
   const archive = `${name}.${kind.type === 'lxc' ? 'tar' : 'vma'}${options.ending}`;
-  const { isKilled } = options;
-  const job: BackupJob = { worker, kind, vmid, text, mode, isRunning: isUp, archive, isKilled, logLine };
+  const { isKilled, limit } = options;
+  const job: BackupJob = {
+    worker,
+    kind,
+    vmid,
+    text,
+    mode,
+    isRunning: isUp,
+    limit,
+    archive,
+    isKilled,
+    logLine,
+  };
   writeGuest(worker, kind, vmid, { ...config, lock: 'backup' });
   let volumes: readonly SavedVolume[];
   try {
     volumes = yield* kind.type === 'lxc' ? backUpContainer(job) : backUpVm(job);
   } finally {
-    if (ctx.world.os[host]?.boot === 'up' && !isKilled()) writeGuest(worker, kind, vmid, config);
+    if (ctx.world.os[host]?.boot === 'up' && !isKilled()) removeLockSetting(worker, kind, vmid, 'backup');
   }
   const backup: Backup = { type: kind.type === 'lxc' ? 'lxc' : 'qemu', vmid, config, volumes };
   store(job, backup);

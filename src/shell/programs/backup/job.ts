@@ -1,7 +1,9 @@
 /** The state of one guest's backup, and helpers shared by VMs and containers. */
+
 import type { GuestConfigFile } from '../../../simulator/guests/config-text.ts';
 import { attachedDisks, type GuestDisk } from '../../../simulator/guests/disks.ts';
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
+import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { optionProperties } from '../../../simulator/settings/guest-options.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import type { Process } from '../../types.ts';
@@ -15,6 +17,8 @@ export interface BackupJob {
   readonly text: GuestConfigFile;
   readonly mode: Mode;
   readonly isRunning: boolean;
+  /** Bandwidth limit in bytes per second; Infinity if there is none. */
+  readonly limit: number;
   /** Path of the archive. */
   readonly archive: string;
   /** Returns whether the task has been killed with SIGKILL, in which case cleanup is skipped. */
@@ -36,7 +40,9 @@ export function includedDisks({ kind, text }: Pick<BackupJob, 'kind' | 'text'>):
 }
 
 /** Logs the mode actually used, after any fallback. */
-export function logMode({ logLine }: BackupJob, mode: Mode): void {
+export function logMode({ worker: { ctx, host }, limit, logLine }: BackupJob, mode: Mode): void {
   logLine(`backup mode: ${mode}`);
+  const unit = isPveAtLeast(ctx.world.os[host], '8') ? 'KiB/s' : 'KB/s';
+  if (Number.isFinite(limit)) logLine(`bandwidth limit: ${limit / 1024} ${unit}`);
   logLine('ionice priority: 7');
 }

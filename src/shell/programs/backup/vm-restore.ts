@@ -26,6 +26,7 @@ import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { copyLimit } from '../guest/bandwidth.ts';
 import { percentThatFits } from '../guest/fill-volume.ts';
 import { requireConfigFile, requireUnlocked, writeConfigFile, writeGuest } from '../guest/guest-helpers.ts';
+import { withOpenVolumes } from '../guest/open-volumes.ts';
 import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
 import { printVolumeCreated, requireStorage } from '../pvesm/arguments.ts';
 import { rescan } from '../qm/rescan.ts';
@@ -155,7 +156,11 @@ function* restoreDisks(
       const found = findGuestDisk(ctx.world, host, made[index] ?? '');
       if (found.ok) out(`map 'drive-${key}' to '${found.value.volume.path}' (write zeros = 0)\n`);
     }
-    yield* extract(worker, archive, made, copyLimit(worker, 'restore', made.map(storageOf), bwlimit));
+    yield* withOpenVolumes(
+      worker,
+      made,
+      extract(worker, archive, made, copyLimit(worker, 'restore', made.map(storageOf), bwlimit)),
+    );
     isDone = true;
   } finally {
     if (!isDone) abandon(worker, vmid, made);

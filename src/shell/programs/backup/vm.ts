@@ -1,13 +1,18 @@
 /** `vzdump` of a VM: QEMU itself copies its disks as they were when the backup began. */
+
 import { dataBytes, type SavedVolume, saveVolume } from '../../../simulator/guests/backup.ts';
 import { hasAgent } from '../../../simulator/guests/config-text.ts';
 import { guestDisks } from '../../../simulator/guests/disks.ts';
 import { runningGuest } from '../../../simulator/guests/lifecycle.ts';
+import { backupProcessLock } from '../../../simulator/guests/locks.ts';
 import { setPaused } from '../../../simulator/guests/pausing.ts';
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
 import { bytesText, durationText } from '../../../simulator/os/format.ts';
+import { addLocks, releaseLocks } from '../../../simulator/os/locks.ts';
+import { isEventOfType } from '../../../simulator/story/event-steps.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
+import { withOpenVolumes } from '../guest/open-volumes.ts';
 import { shutDownLocalGuest, startLocalGuest } from '../guest/start-stop.ts';
 import { type BackupJob, includedDisks, logMode } from './job.ts';
 import { checkArchiveSpace } from './write-error.ts';
@@ -34,15 +39,27 @@ function speed(bytes: number, seconds: number): string {
   return bytes === 0 ? '0 B/s' : `${bytesText(bytes / seconds, 1)}/s`;
 }
 
+/** Whether QEMU, which does the copying, has been stopped. After a shutdown it stays until the backup has ended. */
+function wasStopped({ worker: { ctx, host }, vmid, isRunning }: BackupJob, sinceSeq: number): boolean {
+  if (!isRunning || runningGuest(ctx.world, host, vmid) !== undefined) return false;
+  const end = ctx.world.events.findLast(
+    (event) => event.seq <= sinceSeq || (isEventOfType(event, 'guests.ended') && event.data.vmid === vmid),
+  );
+  return isEventOfType(end, 'guests.ended') && end.seq > sinceSeq && end.data.reason === 'stop';
+}
+
 /** Waits for the duration of the copy and logs its progress. */
 function* transfer(job: BackupJob, volumes: readonly SavedVolume[]): Generator<Wait, void, Resume> {
   const { logLine } = job;
+  const sinceSeq = job.worker.ctx.world.events.at(-1)?.seq ?? 0;
   const total = volumes.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   const data = volumes.reduce((sum, { content }) => sum + dataBytes(content), 0);
-  const lastsS = Math.max(1, Math.ceil(data / WRITE_RATE + (total - data) / ZERO_RATE));
+  const copyS = data / Math.min(WRITE_RATE, job.limit) + (total - data) / ZERO_RATE;
+  const lastsS = Math.max(1, Math.ceil(copyS));
   for (let [atS, beforeS] = [0, 0]; atS < lastsS; beforeS = atS) {
     atS = Math.min(lastsS, atS + PROGRESS_INTERVAL_S);
     yield { for: 'time', ms: (atS - beforeS) * SECOND_MS };
+    if (wasStopped(job, sinceSeq)) fail(`VM ${job.vmid} not running`);
     const share = atS / lastsS;
     const error = checkArchiveSpace(job, data * share);
     if (error) fail(error);
@@ -113,7 +130,20 @@ export function* backUpVm(job: BackupJob): Generator<Wait, readonly SavedVolume[
   if (mode === 'suspend' || isHalted(worker, vmid)) setPaused(ctx, host, vmid, false);
   const pause = mode === 'snapshot' ? '' : ` after ${Math.floor((ctx.nowMs - sinceMs) / SECOND_MS)} seconds`;
   if (isRunning) logLine(`resuming VM again${pause}`);
-  yield* transfer(job, volumes);
-  if (!isRunning) logLine('stopping kvm after backup task');
+  const sources = volumes.map(({ volume }) => volume);
+  const { workerPid: pid = 0 } = worker;
+  const qemu = backupProcessLock(vmid);
+  addLocks(ctx.world, host, { pid }, [qemu]);
+  try {
+    yield* withOpenVolumes(worker, sources, transfer(job, volumes));
+  } finally {
+    releaseLocks(ctx.world, host, pid, ({ name }) => name === qemu);
+  }
+  if (isRunning) return volumes;
+  logLine(
+    runningGuest(ctx.world, host, vmid)
+      ? "kvm status changed after backup ('running') - keep VM running"
+      : 'stopping kvm after backup task',
+  );
   return volumes;
 }

@@ -3,6 +3,7 @@
 import { clusterGuests } from '../../../simulator/guests/config.ts';
 import { BACKUP_LOCK } from '../../../simulator/guests/locks.ts';
 import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
+import { parseLimit } from '../../../simulator/storage/bandwidth.ts';
 import { basePath } from '../../../simulator/storage/directory/volumes.ts';
 import type { Storage } from '../../../simulator/storage/types.ts';
 import { isTaskRunning } from '../../../simulator/tasks/tasks.ts';
@@ -15,6 +16,7 @@ import { singleCommandProgram, type ToolProgram } from '../../pve-cli/tool.ts';
 import { unsimulatedOption } from '../../pve-cli/unsimulated.ts';
 import { runAsTask } from '../../pve-cli/worker.ts';
 import type { Process, ProgramRun } from '../../types.ts';
+import { bwlimitOption } from '../guest/bandwidth.ts';
 import { requireStorage, storageArgument } from '../pvesm/arguments.ts';
 import { type BackupOptions, backUpGuest } from './guest-backup.ts';
 import type { Mode } from './job.ts';
@@ -29,10 +31,14 @@ const EXTENSIONS: Readonly<Record<string, string>> = {
   zstd: '.zst',
 };
 
-const GLOBAL_LOCK_TEXTS: LockTexts = {
-  lines: { blocked: 'INFO: trying to get global lock - waiting...', acquired: 'INFO: got global lock' },
-  error: `can't acquire lock '${BACKUP_LOCK.name}' - got timeout`,
-};
+function globalLockTexts(waitS: number): LockTexts {
+  const error = `can't acquire lock '${BACKUP_LOCK.name}' ${waitS === 0 ? '(wait = 0)' : '- got timeout'}`;
+  const waiting = {
+    blocked: 'INFO: trying to get global lock - waiting...',
+    acquired: 'INFO: got global lock',
+  };
+  return { lines: { ...(waitS === 0 ? {} : waiting), timeout: `ERROR: ${error}` }, error };
+}
 
 /**
  * Looks up the target storage.
@@ -65,6 +71,8 @@ function backupOptionsOf(
     storage,
     ...(retention === undefined ? {} : { retention }),
     isRemoving: text.remove !== '0',
+    limit: parseLimit(text.bwlimit),
+    lockWaitS: text.lockwait === undefined ? BACKUP_LOCK.timeoutS : Number(text.lockwait) * 60,
     ...task,
   };
 }
@@ -100,7 +108,11 @@ function* backUpAll(
     worker.out(`INFO: ${line}\n`);
     options.syslog(line, 'INFO');
   };
-  yield* holdLock(worker, BACKUP_LOCK, GLOBAL_LOCK_TEXTS);
+  yield* holdLock(
+    worker,
+    { ...BACKUP_LOCK, timeoutS: options.lockWaitS },
+    globalLockTexts(options.lockWaitS),
+  );
   announce(`starting new backup job: vzdump ${worker.args.join(' ')}`);
   if (elsewhere.length > 0) worker.out(`INFO: skip external VMs: ${elsewhere.join(', ')}\n`);
   let failed = 0;
@@ -139,7 +151,7 @@ function* run(process: Process, parameters: Parameters): ProgramRun {
 }
 
 const unsimulatedOptions = [
-  ...expandNames(`bwlimit dumpdir exclude exclude-path fleecing ionice job-id lockwait mailnotification mailto node
+  ...expandNames(`dumpdir exclude exclude-path fleecing ionice job-id mailnotification mailto node
     notes-template notification-mode pbs-change-detection-mode performance pigz pool script stopwait tmpdir zstd`).map(
     (name) => unsimulatedOption(name),
   ),
@@ -163,11 +175,18 @@ const command: CommandDeclaration = {
   ],
   options: [
     { name: 'all', type: 'boolean', description: 'Back up all guests on this node.' },
+    { ...bwlimitOption, description: 'Bandwidth limit in KiB/s. The default, 0, means unlimited.' },
     {
       name: 'compress',
       type: 'string',
       refuse: enumValidator(['0', '1', 'gzip', 'lzo', 'zstd']),
       description: 'Compress the backup with zstd, gzip or lzo. The default, 0, does not compress.',
+    },
+    {
+      name: 'lockwait',
+      type: 'integer',
+      minimum: 0,
+      description: 'Minutes to wait for another backup job on this node. Default: 180.',
     },
     {
       name: 'mode',

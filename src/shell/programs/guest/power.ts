@@ -1,7 +1,8 @@
 /** `start`, `stop`, `shutdown` and `reboot` of `qm` and `pct`, executed locally or delegated to HA. */
 
 import type { GuestKind } from '../../../simulator/guests/kinds.ts';
-import { configLock } from '../../../simulator/guests/locks.ts';
+import { backupProcessLock, configLock } from '../../../simulator/guests/locks.ts';
+import { isHeld } from '../../../simulator/os/locks.ts';
 import { isOn } from '../../../simulator/settings/values.ts';
 import { endTask } from '../../../simulator/tasks/tasks.ts';
 import type { CommandDeclaration, OptionDeclaration, Parameters } from '../../pve-cli/declaration.ts';
@@ -46,7 +47,7 @@ function overruleShutdowns({ process: { ctx, host, out }, kind, vmid }: PowerReq
 
 /**
  * Runs an action as a task that holds the configuration's lock file, after checking that the guest is not locked. A
- * container with the `mounted` lock may still start and stop.
+ * container with the `mounted` lock may still start and stop, and a VM may start while its backup is running.
  */
 function runPowerTask(
   subject: PowerRequest,
@@ -59,6 +60,8 @@ function runPowerTask(
     const inTask = { ...subject, process: worker };
     if (overrules) overruleShutdowns(inTask);
     yield* holdLock(worker, configLock(kind, vmid));
+    if (action === 'start' && isHeld(worker.ctx.world, worker.host, backupProcessLock(vmid)))
+      return isRunning(worker, vmid) ? 0 : yield* run(inTask);
     const isMounted = kind.type === 'lxc' && requireGuest(worker, kind, vmid).lock === 'mounted';
     if (ignoresLock || (isMounted && /^(?:start|stop)$/.test(action))) requireGuest(worker, kind, vmid);
     else requireUnlocked(worker, kind, vmid);

@@ -31,6 +31,7 @@ import {
   vmidArgument,
   writeGuest,
 } from '../guest/guest-helpers.ts';
+import { keepVolumesOpen } from '../guest/open-volumes.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { storageArgument } from '../pvesm/arguments.ts';
@@ -103,7 +104,7 @@ function* copyGuest(
     worker.out(`create ${what} ${disk.key} (${disk.volume})\n`);
     const storage = storageOf(disk.volume);
     const limit = copyLimit(worker, 'clone', [storage, copy.storage ?? storage], copy.bwlimit);
-    if (!copy.isLinked) yield { for: 'time', ms: copyMs(worker, disk.volume, limit) };
+    if (!copy.isLinked) yield* keepVolumesOpen(worker, [disk.volume], copyMs(worker, disk.volume, limit));
     disks[disk.key] = copyDisk(worker, disk, copy, created);
   }
   writeGuest(worker, CT, copy.vmid, { ...config, ...disks });

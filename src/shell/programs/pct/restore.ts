@@ -36,6 +36,7 @@ import {
   writeConfigFile,
   writeGuest,
 } from '../guest/guest-helpers.ts';
+import { keepVolumesOpen } from '../guest/open-volumes.ts';
 import { createInPool, poolOption } from '../guest/pool.ts';
 import { isRunning, startLocalGuest } from '../guest/start-stop.ts';
 import { requireStorage, storageArgument } from '../pvesm/arguments.ts';
@@ -112,7 +113,7 @@ function* restoreContents(
     out(`restoring '${name}' now..\nextracting archive '${path}'\n`);
     const bytes = backup.volumes.reduce((sum, { files }) => sum + archiveBytes(files), 0);
     const rate = Math.min(RATE, copyLimit(worker, 'restore', [storage], bwlimit));
-    yield { for: 'time', ms: Math.ceil((bytes / rate) * 1000) };
+    yield* keepVolumesOpen(worker, made, Math.ceil((bytes / rate) * 1000));
     out(`Total bytes read: ${bytes} (${Math.ceil(bytes / MIB)}MiB, ${Math.ceil(rate / MIB)}MiB/s)\n`);
     isDone = true;
   } finally {

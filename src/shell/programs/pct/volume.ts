@@ -32,6 +32,7 @@ import {
   vmidArgument,
   writeGuest,
 } from '../guest/guest-helpers.ts';
+import { keepVolumesOpen } from '../guest/open-volumes.ts';
 import { isRunning } from '../guest/start-stop.ts';
 import { storageArgument } from '../pvesm/arguments.ts';
 import { newContainerDisk } from './new-disk.ts';
@@ -76,7 +77,7 @@ function* move(
   const { volume, options } = diskNamed(config, key);
   writeGuest(worker, CT, vmid, { ...config, lock: 'disk' });
   try {
-    yield { for: 'time', ms: copyMs(worker, volume, limit) };
+    yield* keepVolumesOpen(worker, [volume], copyMs(worker, volume, limit));
     const copy = copyOf(worker, vmid, volume, storage);
     const moved = { ...config, [key]: formatDiskEntry({ volume: copy, options }) };
     const isGone = isDeleted && freeVolume(ctx, host, volume).ok;

@@ -67,6 +67,7 @@ function* fullClone(
     vmid,
     storage: storage ?? source.storage,
     sizeBytes: source.sizeBytes,
+    source: volume,
     limit: copyLimit(worker, 'clone', [source.storage, storage ?? source.storage], bwlimit),
     fill: (copy) => mirrorVolume(ctx, mirrored(copy)),
     bytesFor: (copy) => mirrorLagBytes(ctx, mirrored(copy)),

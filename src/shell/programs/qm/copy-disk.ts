@@ -10,6 +10,7 @@ import type { VolumeId } from '../../../simulator/storage/types.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Process, Resume, Wait } from '../../types.ts';
 import { percentThatFits } from '../guest/fill-volume.ts';
+import { withOpenVolumes } from '../guest/open-volumes.ts';
 import { printVolumeCreated } from '../pvesm/arguments.ts';
 
 const SECOND_MS = 1000;
@@ -20,6 +21,8 @@ interface Copy {
   readonly vmid: string;
   readonly storage: string;
   readonly sizeBytes: number;
+  /** The volume that is read, unless the source is a file. */
+  readonly source?: VolumeId;
   /** Fills the new volume. Returns false if it runs out of space. */
   readonly fill: (copy: VolumeId) => boolean;
   /** Number of bytes to write to the new volume. */
@@ -81,22 +84,23 @@ function* mirror(
  */
 export function* copyToNewVolume(process: Process, copy: Copy): Generator<Wait, VolumeId, Resume> {
   const { ctx, host } = process;
-  const { vmid, storage, sizeBytes, mirrored, limit = Number.POSITIVE_INFINITY } = copy;
+  const { vmid, storage, sizeBytes, source, mirrored, limit = Number.POSITIVE_INFINITY } = copy;
   const made = allocateVolume(ctx, host, { storage, vmid, format: 'raw', sizeBytes });
   if (!made.ok) return fail(storageRefusalText(made.refusal));
   printVolumeCreated(process, made.value);
   const fill = (): void => {
     if (!copy.fill(made.value)) fail('copy failed: No space left on device');
   };
+  const steps =
+    mirrored === undefined
+      ? convert(process, copy, copy.bytesFor(made.value), limit, fill)
+      : mirror(process, mirrored.key, sizeBytes, limit, (sent) =>
+          hasSpaceForMirror(ctx, { host, target: host, volume: mirrored.volume, copy: made.value }, sent),
+        );
   let isDone = false;
   try {
-    if (mirrored === undefined) yield* convert(process, copy, copy.bytesFor(made.value), limit, fill);
-    else {
-      yield* mirror(process, mirrored.key, sizeBytes, limit, (sent) =>
-        hasSpaceForMirror(ctx, { host, target: host, volume: mirrored.volume, copy: made.value }, sent),
-      );
-      fill();
-    }
+    yield* withOpenVolumes(process, source === undefined ? [made.value] : [source, made.value], steps);
+    if (mirrored !== undefined) fill();
     isDone = true;
   } finally {
     if (!isDone) freeVolume(ctx, host, made.value);

@@ -82,6 +82,7 @@ function* move(worker: Process, wanted: Move): ProgramRun {
     vmid,
     storage,
     sizeBytes,
+    source: disk.volume,
     limit: copyLimit(worker, 'move', [source.value.storage, storage], wanted.bwlimit),
     fill: (volume) => mirrorVolume(ctx, mirrored(volume)),
     bytesFor: (volume) => mirrorLagBytes(ctx, mirrored(volume)),

@@ -48,7 +48,7 @@ export function startService<W extends HaWorld>(
 ): ActionProgress {
   const { kind, vmid } = service;
   const guest = runningGuest(ctx.world, host, vmid);
-  if (guest === undefined) {
+  if (!guest) {
     const upid = beginGuestTask(ctx, host, service, 'start');
     const lock = configLock(kind, vmid);
     const held = withoutLock(
@@ -58,7 +58,7 @@ export function startService<W extends HaWorld>(
       requestTaskLock(ctx, host, upid, lock),
       lockTimeoutText(lock),
     );
-    if (held !== undefined) return held;
+    if (held) return held;
     const started = startUnlockedGuest(ctx, host, vmid);
     if (started.ok) return 'busy';
     for (const warning of startWarnings(vmid, started)) logTask(ctx, host, upid, warning);
@@ -78,7 +78,7 @@ export function stopService<W extends HaWorld>(
   timeoutS: number | undefined,
 ): ActionProgress {
   const { kind, vmid } = service;
-  if (runningGuest(ctx.world, host, vmid) === undefined) {
+  if (!runningGuest(ctx.world, host, vmid)) {
     endGuestTask(ctx, host, service, 'OK');
     return 'done';
   }
@@ -86,7 +86,7 @@ export function stopService<W extends HaWorld>(
   const lock = configLock(kind, vmid);
   const answer = requestTaskLock(ctx, host, upid, lock);
   const held = withoutLock(ctx, host, service, answer, lockTimeoutText(lock));
-  if (held !== undefined) return held;
+  if (held) return held;
   if (answer !== 'own') {
     const setting = guestConfig(ctx.world, host, kind.type, vmid)?.lock;
     if (setting !== undefined && !(setting === 'mounted' && timeoutS === 0)) {
@@ -112,7 +112,7 @@ export function forceStop<W extends HaWorld>(
   { host, vmid, upid }: { host: string; vmid: string; upid: Upid },
 ): void {
   const guest = runningGuest(ctx.world, host, vmid);
-  if (guest === undefined) return;
+  if (!guest) return;
   if (!holdsLock(ctx.world, host, workerPid(upid), configLock(guestKindOf(guest.type), vmid).name)) return;
   if (guest.type === 'qemu')
     logTask(ctx, host, upid, 'VM quit/powerdown failed - terminating now with SIGTERM');
@@ -134,7 +134,7 @@ function lockForMove<W extends HaWorld>(
     requestTaskLock(ctx, host, upid, outer),
     lockTimeoutText(outer),
   );
-  if (held !== undefined) return held;
+  if (held) return held;
   const answer = requestTaskLock(ctx, host, upid, inner);
   if (answer === 'timeout') {
     const time = wallTime(ctx.world, host, ctx.nowMs);
@@ -168,9 +168,9 @@ function beginMove<W extends HaWorld>(
   if (hasArrived) return 'done';
   const task = beginGuestTask(ctx, host, service, 'migrate');
   const held = lockForMove(ctx, host, service, task);
-  if (held !== undefined) return held;
+  if (held) return held;
   const refusal = startMigration(ctx, host, { vmid, target, mode, withLocalDisks: true, task });
-  if (refusal === undefined) return 'busy';
+  if (!refusal) return 'busy';
   endGuestTask(ctx, host, service, migrationRefusalText(host, kind, vmid, refusal));
   return 'failed';
 }
@@ -187,9 +187,9 @@ export function moveService<W extends HaWorld>(
 ): ActionProgress {
   const { kind, vmid } = service;
   const migration = ownMigration(ctx.world, host, service);
-  if (migration !== undefined) {
+  if (migration) {
     const { result } = migration;
-    if (result === undefined) return 'busy';
+    if (!result) return 'busy';
     endGuestTask(ctx, host, service, result === 'ok' ? 'OK' : result.error);
     return result === 'ok' ? 'done' : 'failed';
   }

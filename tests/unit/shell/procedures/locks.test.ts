@@ -46,6 +46,10 @@ const RUNNING = {
   'replication of an HA VM': `${HA}\nPMX1# pvesr create-local-job 100-0 PMX2 --rate 1\n@ advance 70s`,
   backup: `${BIG_DISK}\n${UP}\n${background('vzdump 100')}`,
   'backup of an HA VM': `${BIG_DISK}\n${HA}\n${background('vzdump 100')}`,
+  'backup of a stopped VM': background('vzdump 100 --bwlimit 1000'),
+  'backup of a stopped HA VM': `PMX1# ha-manager add vm:100 --state stopped\n@ advance 2m\n${background('vzdump 100 --bwlimit 1000')}`,
+  'container backup': `PMX1# pct start 101\n@ advance 10s\n${background('vzdump 101 --bwlimit 1000')}`,
+  'backup of an HA container': `PMX1# ha-manager add ct:101\n@ advance 2m\n${background('vzdump 101 --bwlimit 1000')}`,
   restore: `${BACKED_UP}\n${background(`qmrestore ${archive('qemu')} 200 --bwlimit 1000`)}`,
   'container restore': `${BACKED_UP}\n${background(`pct restore 201 ${archive('lxc')} --storage other --bwlimit 1000`)}`,
   send: `${BIG_DISK}\n${background(`zfs send ${DISK}@two | ssh PMX2 zfs recv tank/copy`)}`,
@@ -85,6 +89,9 @@ const PAIRS: readonly (readonly [keyof typeof RUNNING, string, Outcome, string?]
   ['disk move', 'pct start 101', 'allowed'],
   ['disk move of a stopped VM', 'qm start 100', 10, vmLock()],
   ['disk move of a stopped VM', 'qm destroy 100', 10, vmLock()],
+  ['disk move of a stopped VM', `zfs destroy -r ${DISK}`, 'refused', BUSY],
+  ['disk move of a stopped VM', 'zfs destroy tank/other/vm-100-disk-0', 'refused', BUSY],
+  ['disk move of a stopped VM', 'zpool export tank', 'refused', 'pool is busy'],
   ['short shutdown', 'qm start 100', 'waits'],
   ['ignored shutdown', 'qm stop 100', 10, vmLock()],
   ['ignored shutdown', 'qm stop 100 --overrule-shutdown 1', 'allowed', 'overruled qmshutdown tasks: UPID:'],
@@ -93,10 +100,14 @@ const PAIRS: readonly (readonly [keyof typeof RUNNING, string, Outcome, string?]
   ['clone of a stopped VM', 'qm start 100', 10, vmLock()],
   ['clone of a stopped VM', 'qm start 200', 10, vmLock(200)],
   ['clone of a stopped VM', 'qm config 200', 'allowed', 'lock: clone'],
+  ['clone of a stopped VM', 'pvesm free vmdata:vm-200-disk-0', 'refused', BUSY],
   ['clone of a running VM', 'qm clone 100 202', 1, vmLock()],
   ['container clone', 'pct clone 101 202', 'refused', 'CT is locked (disk)'],
   ['container clone', 'pct start 201', 'refused', 'CT is locked (create)'],
   ['volume move', 'pct start 101', 'refused', 'CT is locked (disk)'],
+  ['volume move', 'pct migrate 101 PMX2', 'refused', 'CT is locked (disk)'],
+  ['volume move', 'zpool export tank', 'refused', 'pool is busy'],
+  ['container clone', 'zfs destroy -r tank/subvol-101-disk-0', 'refused', BUSY],
   ['migration', 'qm start 100', 10, vmLock()],
   ['migration', 'qm unlock 100', 10, vmLock()],
   ['migration', 'qm migrate 100 PMX2', 'refused', 'VM is locked (migrate)'],
@@ -123,6 +134,29 @@ const PAIRS: readonly (readonly [keyof typeof RUNNING, string, Outcome, string?]
     'waits',
     'global lock - waiting...\nINFO: got global lock\nINFO: starting new backup job',
   ],
+  ['backup', 'qm start 100', 'allowed'],
+  ['backup', 'vzdump 101 --lockwait 0', 'refused', "can't acquire lock '/var/run/vzdump.lock' (wait = 0)"],
+  [
+    'backup',
+    'qm unlock 100; qm stop 100; sleep 5; tail /tmp/first',
+    'allowed',
+    'failed - VM 100 not running',
+  ],
+  [
+    'backup',
+    'qm set 100 --skiplock --name new; sleep 170; qm config 100 | grep -v lock',
+    'allowed',
+    'name: new',
+  ],
+  ['backup of a stopped VM', 'vzdump 101 --lockwait 1', 60, "'/var/run/vzdump.lock' - got timeout"],
+  ['backup of a stopped VM', 'qm start 100 && qm status 100', 'allowed', 'status: running'],
+  ['backup of a stopped VM', 'qm destroy 100', 'refused', 'VM is locked (backup)'],
+  ['backup of a stopped VM', 'qm create 202 --lock backup; qm start 202', 'refused', 'VM is locked (backup)'],
+  ['backup of a stopped VM', 'zpool export tank', 'refused', 'pool is busy'],
+  ['container backup', 'pct snapshot 101 two', 'refused', 'CT is locked (backup)'],
+  ['container backup', 'zfs destroy tank/subvol-101-disk-0@vzdump', 'refused', BUSY],
+  ['restore', 'zfs destroy tank/vm-200-disk-0', 'refused', BUSY],
+  ['container restore', 'zpool export tank', 'refused', 'pool is busy'],
   ['restore', 'qm start 200', 10, vmLock(200)],
   ['restore', 'qm config 200', 'allowed', 'lock: create'],
   ['restore', 'qm create 200', 5, `unable to create VM 200 - ${vmLock(200)}`],
@@ -167,6 +201,8 @@ describe('the HA manager', () => {
     ['disk move of an HA VM', 'ha-manager migrate vm:100 PMX2', `00:00:10): ${vmLock()}`, 'started'],
     ['disk move of a stopped HA VM', 'qm start 100', `TASK ERROR: ${vmLock()}`, 'error'],
     ['backup of an HA VM', 'qm stop 100', 'TASK ERROR: VM is locked (backup)', 'error'],
+    ['backup of an HA VM', 'ha-manager relocate vm:100 PMX2', 'VM is locked (backup)', 'started'],
+    ['backup of a stopped HA VM', 'qm start 100', 'HA resource agent\nTASK OK', 'started'],
     ['replication of an HA VM', 'ha-manager migrate vm:100 PMX2', `TASK ERROR: ${MIGRATION_LOCK}`, 'started'],
   ] as const)('during a %s: %s', (running, second, log, state) => {
     const { world } = play(
@@ -177,6 +213,25 @@ describe('the HA manager', () => {
       taskLogs,
     );
     expect(world.output.map(({ text }) => text).join('')).toContain(log);
+  });
+
+  it('cannot stop a container during its backup, and `explain` names the cause and the way out', () => {
+    play(
+      'pair',
+      GUESTS,
+      RUNNING['backup of an HA container'],
+      `PMX1# pct stop 101
+      @ advance 1m
+      PMX1# explain | tr -s '\\n ' ' '
+      => CT is locked (backup)
+      => vzdump
+      => ha-manager set ct:101 --state disabled
+      PMX1# kill %1; ha-manager set ct:101 --state disabled
+      @ advance 1m
+      PMX1# pct status 101; explain 101
+      => status: stopped
+      !> error`,
+    );
   });
 
   it('holds the lock during a shutdown, and stops the guest after 60 seconds', () => {
