@@ -130,3 +130,15 @@ test('the verdict stays provisional after a cancel, and the fixes are expanded i
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByText('zpool attach')).toBeVisible();
 });
+
+test('on a phone, what is never checked is folded, and print shows all of it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/my-cluster/');
+  await expect(page.locator('astro-island[ssr]:has(#my-cluster)')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Beispiel laden' }).click();
+  const list = page.locator('.mc-never');
+  await expect(list.getByText(/Nie geprüft/)).toBeVisible(PATIENT);
+  await expect(list).not.toContainText('Bootloader', { useInnerText: true });
+  await page.emulateMedia({ media: 'print' });
+  await expect(list).toContainText('Bootloader', { useInnerText: true });
+});

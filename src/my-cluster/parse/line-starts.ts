@@ -43,6 +43,7 @@ const INDENTED = anyOf(
   / {8}[a-z][\w-]+$/,
   / {4,}(?:addr += |\S+ +(?:AVAIL|INUSE)\b)/,
   / {8}(?: {4})?[^\s,]+(?: [^\s,]+)? [a-z]{2}/,
+  / {8}[a-z]+\. {2}[A-Z]/,
   /\t(?!(?:(?:dis)?connected|localhost)$|= )/,
 );
 
@@ -69,6 +70,13 @@ export function awaits(line: string, next: string): boolean {
   if (GREP_MATCH.test(content)) return !/^(?:\/etc\/pve\/|#|\d{3,9}\.conf:)/.test(next);
   if (content.startsWith('/etc/pve/nodes/')) return !content.endsWith('.conf');
   if (/^ {4,}[a-z]+:/.test(line) && /^[a-z\d]/.test(next)) return !/^[a-z]+:$/.test(next);
+  // The messages of `zpool status` go on with an indentation, or else the next label follows.
+  if (/^(?:status|action): [A-Z]/.test(line) && /^[A-Za-z]+ [a-z]/.test(next)) return true;
+  // A setting is not at the margin if the line above it has kept its tab.
+  if (line.startsWith('\t') && /^[a-z]+ \S+$/.test(next) && KNOWN_KEY.test(next.split(' ')[0] ?? ''))
+    return true;
+  // A row of `pvesr status` whose failure count and state are still to come.
+  if (/^\d{3,9}-\d+ +(?:Yes|No) .* \d+\.\d+$/.test(content)) return /^\s*\d+ /.test(next);
   if (content.startsWith('Flags:')) return /^[a-z]+ [A-Z]/.test(next);
   if (/^total +used/.test(content)) return !/^Mem:/.test(next);
   if (/^\s{4,}[\w./-]+ *$/.test(line)) return !startsLine(`  ${content}`) && /^\S/.test(next);

@@ -83,7 +83,8 @@ function gapBetween(row: Row, next: Row, wrap: Wrap): string | undefined {
   if (dividesWords && isFull(row, width)) {
     const head = row.text.slice(row.text.search(/\s\S*$/) + 1);
     const isWhole = /^\w+:$|\.conf:[\w.]+:$/.test(head);
-    if (head.length + word.length > width - row.margin && !isWhole) return '';
+    const isLong = head.length + word.length > width - row.margin || /^\S+-$/.test(next.text);
+    if (isLong && !isWhole) return '';
   }
   // Some programs leave the space at the end of the row, or at the start of the next.
   return (word === '' ? room <= 0 && !/^\s\s/.test(next.text) : gap + word.length > room) ? ' ' : undefined;
@@ -174,8 +175,9 @@ function widthOf(rows: readonly Row[]): number {
 function looksCut(joins: readonly Join[]): boolean {
   const telling = joins.filter(({ isTelling }) => isTelling);
   if (joins.some(({ isAtSpace }) => isAtSpace)) return true;
+  if (joins.some(({ isAtWordEnd }) => isAtWordEnd)) return false;
   if (telling.length > 0) return 2 * telling.filter(({ isExact }) => isExact).length >= telling.length;
-  return joins.some(({ isExact }) => isExact) && !joins.some(({ isAtWordEnd }) => isAtWordEnd);
+  return joins.some(({ isExact }) => isExact);
 }
 
 /** Rejoins the rows as `fold -s` leaves them. Nothing is longer than its width, and it ends rows with a space. */

@@ -158,6 +158,8 @@ describe('a wrapped text', () => {
     ['staleReplicas', 'fold', 56],
     ['localTpm', 'hyphens', 72],
     ['pinnedGuests', 'hyphens', 44],
+    ['staleReplicas', 'fold', 97],
+    ['resilver', 'hyphens', 71],
   ] as const)(
     'of the cluster "%s" keeps its facts, and the report names the cause (%s, %i)',
     (name, how, width) => {
