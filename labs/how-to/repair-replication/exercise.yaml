@@ -46,8 +46,9 @@ steps:
         options: { now: false, checked: true, automatic: false }
 guide:
   names:
-    node: { kind: node, example: PMX1 }
-    replica: { kind: node, example: PMX2, differsFrom: [node] }
+    # A failover reverses a job, so the nodes of an earlier guide would be the wrong way round.
+    node: { kind: node, example: PMX1, role: false }
+    replica: { kind: node, example: PMX2, differsFrom: [node], role: false }
     job: { kind: job, example: 100-0 }
     dataset: { kind: dataset, example: tank }
     disk: { kind: word, example: vm-100-disk-0 }

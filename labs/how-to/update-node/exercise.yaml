@@ -84,7 +84,7 @@ steps:
 guide:
   names:
     node: { kind: node, example: PMX1, role: false }
-    replica: { kind: node, example: PMX2, differsFrom: [node] }
+    replica: { kind: node, example: PMX2, differsFrom: [node], role: false }
     guest: { kind: guest, example: 100 }
     ct: { kind: guest, example: 101 }
     resource: { kind: resources, example: 'vm:100' }

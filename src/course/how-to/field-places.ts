@@ -8,17 +8,18 @@ export type FieldPlaces = ReadonlyMap<string, readonly string[]>;
 export const placeOf = (line: number, actionKey: string): string => `${line} ${actionKey}`;
 
 /**
- * A field stands at the first command that needs its name. If that is in a branch, which the reader may skip, the
+ * A field stands at the first command that needs its name. If that is in a branch or loop, which the reader may skip, the
  * field returns at the next such command outside it. A loop asks for its own name again.
  */
 export function fieldPlaces(guide: Guide, instructions: readonly Instruction[]): FieldPlaces {
   const places = new Map<string, readonly string[]>();
   const visit = (block: readonly Instruction[], entered: Set<string>): void => {
     for (const one of block) {
-      if (one.kind === 'each') {
-        entered.delete(one.name);
-        visit(one.body, entered);
-      } else if ('body' in one) visit(one.body, new Set(entered));
+      if ('body' in one) {
+        const own = new Set(entered);
+        if (one.kind === 'each') own.delete(one.name);
+        visit(one.body, own);
+      }
       if (one.kind !== 'play') continue;
       for (const { key, command } of actionsOf(guide, one.step, one.prefixes)) {
         const needed = new Set(placeholdersIn(`${command?.host} ${command?.text}`));
