@@ -45,7 +45,9 @@ function returnToCommand(row: HTMLElement): void {
 /** Stays in an invalid field. Otherwise goes to the next one that lacks a name, or back to the command. */
 function confirmField(row: HTMLElement, control: Control): void {
   form.showIssues();
-  const controls = all<Control>(CONTROLS, row);
+  // The panel has the names that came earlier on the page, so it comes before the command's own fields.
+  const inPanel = all<Control>(`.names-panel ${CONTROLS}`, row);
+  const controls = [...new Set([...inPanel, ...all<Control>(CONTROLS, row)])];
   const next = controls.slice(controls.indexOf(control) + 1).find(({ name }) => isMissing(name));
   if (form.issueOf(control.name)) announce(form.issueOf(control.name));
   else if (next) next.focus();
