@@ -70,7 +70,7 @@ test('links and own decks that name a former slide show its successor', async ({
     await page.keyboard.press('Shift+ArrowRight');
   }
   await page.goto('/en/presenter/builder/');
-  await expect(page.locator('.builder-slides').getByText(/each server can replace/)).toHaveCount(2);
+  await expect(page.locator('.builder-open', { hasText: 'each server can replace' })).toHaveCount(2);
   await expect(page.locator('.builder-library label', { hasText: 'each server can replace' })).toHaveCount(1);
 });
 
