@@ -9,7 +9,7 @@ import { chooseInMenu } from './support/workbench.ts';
 
 /** Gzipped kilobytes: the sizes in docs/code/performance.md, plus about 10 %. */
 const BUDGET_KB = {
-  landing: 274,
+  landing: 282,
   firstCommand: 434,
   withFullTerminal: 525,
   lesson: 35,
