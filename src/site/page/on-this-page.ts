@@ -4,10 +4,10 @@ const MAY_BE_WIDE = 'main :is(astro-island > *, figure, .table-frame, .wide):not
 /** A section is current once its heading has entered this upper part of the window. */
 const READING_LINE = 0.3;
 
-export function markCurrentSection(links: readonly HTMLAnchorElement[]): void {
+export function markCurrentSection(links: readonly HTMLAnchorElement[], line = READING_LINE): void {
   const current = links.findLast(({ hash }) => {
     const heading = document.getElementById(decodeURIComponent(hash.slice(1)));
-    return heading?.checkVisibility() && heading.getBoundingClientRect().top < innerHeight * READING_LINE;
+    return heading?.checkVisibility() && heading.getBoundingClientRect().top < innerHeight * line;
   });
   for (const link of links) link.ariaCurrent = link === current ? 'location' : null;
 }
