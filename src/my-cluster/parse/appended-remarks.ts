@@ -7,7 +7,7 @@ const anyOf = (...patterns: RegExp[]) =>
   new RegExp(`^(${patterns.map(({ source }) => source).join('|')}) (.+)$`);
 
 /** Matches a remark that an arrow or `//` sets off from the output before it. */
-const MARKED = /(?<=\S)(?: ?(?:<-|←|\u2B05)| (?:<<|<=+ (?!\d)|\/\/ |-{2,}> ))(?!.*["}]$).*/;
+const MARKED = /(?<=\S)(?: ?(?:<-|←)| (?:<<|<=+ (?!\d)|\/\/ |-{2,}> ))(?!.*["}]$).*/;
 
 /** Lines that end with a single value. */
 const COMPLETE = anyOf(
