@@ -40,6 +40,17 @@ function withoutLock<W extends HaWorld>(
   return 'failed';
 }
 
+/** Asks for a lock. Returns the action's progress unless the task has it. */
+function takeLock<W extends HaWorld>(
+  ctx: Context<W>,
+  host: string,
+  service: ServiceGuest,
+  upid: Upid,
+  lock: ReturnType<typeof configLock>,
+): ActionProgress | undefined {
+  return withoutLock(ctx, host, service, requestTaskLock(ctx, host, upid, lock), lockTimeoutText(lock));
+}
+
 /** Starts a guest, or polls a start in progress. */
 export function startService<W extends HaWorld>(
   ctx: Context<W>,
@@ -50,14 +61,7 @@ export function startService<W extends HaWorld>(
   const guest = runningGuest(ctx.world, host, vmid);
   if (!guest) {
     const upid = beginGuestTask(ctx, host, service, 'start');
-    const lock = configLock(kind, vmid);
-    const held = withoutLock(
-      ctx,
-      host,
-      service,
-      requestTaskLock(ctx, host, upid, lock),
-      lockTimeoutText(lock),
-    );
+    const held = takeLock(ctx, host, service, upid, configLock(kind, vmid));
     if (held) return held;
     const started = startUnlockedGuest(ctx, host, vmid);
     if (started.ok) return 'busy';
@@ -127,13 +131,7 @@ function lockForMove<W extends HaWorld>(
   upid: Upid,
 ): ActionProgress | undefined {
   const [outer, inner] = [migrationLock(service.vmid), configLock(service.kind, service.vmid)];
-  const held = withoutLock(
-    ctx,
-    host,
-    service,
-    requestTaskLock(ctx, host, upid, outer),
-    lockTimeoutText(outer),
-  );
+  const held = takeLock(ctx, host, service, upid, outer);
   if (held) return held;
   const answer = requestTaskLock(ctx, host, upid, inner);
   if (answer === 'timeout') {
