@@ -1,9 +1,18 @@
-/** `npm run check`: runs all static checks. */
+/** `npm run check`: runs all static checks. With `--styles PATH…`, it only lists what the style check counts there. */
 import { spawn } from 'node:child_process';
 import { checkLessonWords } from './lesson-words.ts';
 import { checkQuizzes } from './quizzes.ts';
 import { type CheckResult, checkSizes } from './sizes.ts';
 import { checkSpelling } from './spelling.ts';
+import { checkStyles, listOwnStyles } from './styles.ts';
+
+const [option, ...paths] = process.argv.slice(2);
+if (option === '--styles') {
+  const listing = listOwnStyles(paths.length > 0 ? paths : ['src']);
+  // A pipe is written asynchronously, and exiting at once would cut the listing short.
+  await new Promise((resolve) => process.stdout.write(`${listing.join('\n')}\n`, resolve));
+  process.exit();
+}
 
 /** Makes a check from an `npx` command. Reports its full output on failure, and its last line on success. */
 function npxCheck(command: string, ...args: string[]): () => Promise<CheckResult> {
@@ -45,6 +54,7 @@ const CHECKS: readonly { name: string; run: () => CheckResult | Promise<CheckRes
   { name: 'unused code', run: npxCheck('knip', '--no-progress') },
   { name: 'files that only tests use', run: npxCheck('knip', '--no-progress', '--production', '--files') },
   { name: 'file sizes', run: checkSizes },
+  { name: 'shared styles', run: checkStyles },
   { name: 'lessons', run: checkLessonWords },
   { name: 'questions', run: checkQuizzes },
   { name: 'spelling', run: checkSpelling },
