@@ -52,7 +52,7 @@ const STYLE_RULES: readonly Rule[] = [
 /** `<Button>` replaces the class `button` on buttons and links, but not `button-row` or `button-link`. */
 const BUTTON_RULE: Rule = {
   kind: 'buttons',
-  pattern: /<(button|a)\s[^<]*?\bclass=("[^"]*"|\{.*\})/g,
+  pattern: /<(button|a)\s[^<]*?\bclass=("[^"]*"|\{[^}]*\})/g,
   counts: (tag) => /["'` ]button["'` ]/.test(tag.slice(tag.indexOf('class='))),
 };
 
