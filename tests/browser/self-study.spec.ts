@@ -49,7 +49,7 @@ async function expectEverything(page: Page): Promise<void> {
   await page.goto('/en/labs/lab-01/');
   await expect(page.getByText('This lab counts towards your progress')).toBeVisible(PATIENT);
   await page.goto('/en/labs/');
-  await expect(page.locator('[data-lab-id="LAB-01"]')).toHaveText('Finished on the first try, unaided');
+  await expect(page.locator('[data-lab-id="LAB-01"]')).toHaveText('Finished without help');
   await page.goto('/en/progress/');
   await expect(page.locator('[data-total=labs] strong')).toHaveText('1');
   await expect(page.locator('[data-control=next-step]')).toContainText('Continue: Final exam');

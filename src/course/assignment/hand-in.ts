@@ -6,7 +6,7 @@ import * as z from 'zod/mini';
 import type { FileProblem } from '../files/problem.ts';
 import { type FileFormat, parseFields, readVersioned, writeVersioned } from '../files/versioned.ts';
 import { answerSchema } from '../quiz/saved-round.ts';
-import { HELP_KINDS } from '../record/help.ts';
+import { COUNTED_KINDS } from '../record/help.ts';
 import { RUN_LIMITS } from '../run/limits.ts';
 import { ASSIGNMENT_LIMITS, taskId } from './assignment.ts';
 
@@ -55,7 +55,7 @@ export const workSchema = z.partial(
      * self-reported.
      */
     marks: z.record(z.string(), moment),
-    help: z.partialRecord(z.enum(HELP_KINDS), count),
+    help: z.partialRecord(z.enum(COUNTED_KINDS), count),
     isRead: z.boolean(),
   }),
 );

@@ -69,18 +69,10 @@ export function withLabEvent(
   return withEntry(withEntry(record, 'runs', key, undefined, nowMs), 'labs', lab.id, result, nowMs);
 }
 
-/**
- * Returns the learner's status in a lab. `finished` means that no hints or solutions were used, but the result comes
- * from a version that counted no other kinds of help.
- */
-export function labStatus(
-  record: LearnerRecord,
-  id: string,
-): 'new' | 'started' | 'finished' | 'helped' | 'unaided' {
+export function labStatus(record: LearnerRecord, id: string): 'new' | 'started' | 'helped' | 'unaided' {
   const result = readEntry(record, 'labs', id);
   if (!result) return readEntry(record, 'runs', tallyKey(id)) ? 'started' : 'new';
-  const verdict = helpVerdict(result);
-  return verdict === 'unknown' ? 'finished' : verdict;
+  return helpVerdict(result) === 'helped' ? 'helped' : 'unaided';
 }
 
 /** Whether the learner has done these steps of the first hour, and nothing yet in the lab that repeats them. */

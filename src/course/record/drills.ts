@@ -3,7 +3,7 @@
  * shown the cause still knows it.
  */
 import { type Help, type HelpKind, helpVerdict, NO_HELP, withHelp } from './help.ts';
-import { type LearnerRecord, readEntry, withEntry } from './record.ts';
+import { type LearnerRecord, readEntry, withEntry, writtenAt } from './record.ts';
 import type { DrillResult } from './sections.ts';
 
 /**
@@ -22,7 +22,8 @@ export function withDrillHelp(
   kind: HelpKind,
   nowMs: number,
 ): LearnerRecord {
-  const { since = nowMs } = readEntry(record, 'help', drillId) ?? {};
+  const before = readEntry(record, 'help', drillId);
+  const since = before && helpVerdict(before) === 'helped' ? before.since : nowMs;
   return withEntry(record, 'help', drillId, { ...withHelp(drillHelp(record, drillId), kind), since }, nowMs);
 }
 
@@ -43,11 +44,20 @@ export function withDrillResult(
   return withEntry(seen, 'drills', drillId, { ...result, ...aid, finishedAt: nowMs }, nowMs);
 }
 
-/** The best result. It is not unaided if a merged record shows earlier help, such as a try on another computer. */
+/**
+ * The best result. It is not unaided if a merged record shows earlier help, such as a try on another computer.
+ * Releases up to 0.4.0 took an undo or a restart for help; such a result is unaided if the only solution ever shown was
+ * its own debrief.
+ */
 export function drillResult(record: LearnerRecord, drillId: string): DrillResult | undefined {
   const result = readEntry(record, 'drills', drillId);
-  const since = readEntry(record, 'help', drillId)?.since ?? Number.POSITIVE_INFINITY;
-  return result?.isUnaided && since < (result.finishedAt ?? 0) ? { ...result, isUnaided: false } : result;
+  const help = readEntry(record, 'help', drillId);
+  if (result?.isUnaided === undefined || !help || helpVerdict(help) !== 'helped') return result;
+  const { finishedAt = 0 } = result;
+  const hasOnlyOwnDebrief =
+    help.hints === 0 && help.solutions === 1 && writtenAt(record, 'help', drillId) >= finishedAt;
+  if (help.since >= finishedAt) return result;
+  return { ...result, isUnaided: hasOnlyOwnDebrief && Boolean(help.undos || help.resets) };
 }
 
 /**

@@ -1,16 +1,16 @@
-/**
- * Counts the help that a learner used in an exercise. A result is "first try, unaided" only if every kind of help was
- * counted and is zero.
- */
+/** Counts what a learner used in an exercise, and judges whether any of it was help. */
 
-/** The kinds of help that are counted. `retries` are wrong answers. */
-export const HELP_KINDS = ['hints', 'solutions', 'undos', 'resets', 'retries'] as const;
-export type HelpKind = (typeof HELP_KINDS)[number];
+/** Only hints and shown solutions count as help. */
+export const HELP_KINDS = ['hints', 'solutions'] as const;
+/** What a learner corrected without help. It is recorded, but lowers no result. `retries` are wrong answers. */
+export const CORRECTION_KINDS = ['undos', 'resets', 'retries'] as const;
+export const COUNTED_KINDS = [...HELP_KINDS, ...CORRECTION_KINDS] as const;
+export type HelpKind = (typeof COUNTED_KINDS)[number];
 
-/** How often each kind of help was used. A kind is absent if the attempt began in a version that did not count it. */
+/** How often each kind was used. A kind is absent if the attempt began in a version that did not count it. */
 export type Help = Readonly<Partial<Record<HelpKind, number>>>;
 
-export const NO_HELP: Help = Object.fromEntries(HELP_KINDS.map((kind) => [kind, 0]));
+export const NO_HELP: Help = Object.fromEntries(COUNTED_KINDS.map((kind) => [kind, 0]));
 
 export function withHelp(help: Help, kind: HelpKind): Help {
   return { ...help, [kind]: (help[kind] ?? 0) + 1 };
@@ -18,7 +18,7 @@ export function withHelp(help: Help, kind: HelpKind): Help {
 
 /** Reads the help counts from the fields of saved work. */
 export function readHelp(fields: Readonly<Record<string, string>>): Help {
-  const counted = HELP_KINDS.filter((kind) => /^\d{1,9}$/.test(fields[kind] ?? ''));
+  const counted = COUNTED_KINDS.filter((kind) => /^\d{1,9}$/.test(fields[kind] ?? ''));
   return Object.fromEntries(counted.map((kind) => [kind, Number(fields[kind])]));
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { isObject } from '../base/json.ts';
-import type { Help } from './help.ts';
+import { type Help, helpVerdict } from './help.ts';
 
 export interface Score {
   readonly right: number;
@@ -27,12 +27,12 @@ export interface DrillResult {
   readonly isHarmless: boolean;
   /** Whether the learner named the right cause. Results of version 0.2 lack this field and the following ones. */
   readonly isCauseRight?: boolean;
-  /** It was the first try at the drill, and no help was taken. */
+  /** No hint or solution of the drill had been shown, not even in an earlier debrief. */
   readonly isUnaided?: boolean;
   readonly finishedAt?: number;
 }
 
-/** The help used across all cases of a drill. `since` is the time of its first use. */
+/** The help used across all cases of a drill. `since` is the time of the first hint or solution, if any. */
 export type DrillHelp = Help & { readonly since: number };
 
 export interface ExamResult {
@@ -213,7 +213,8 @@ function drillRank({ isSolved, isHarmless, isUnaided, isCauseRight }: DrillResul
 export function rankOf(section: string, value: unknown): number {
   if (section === 'scores' && isScore(value)) return value.right / value.total;
   if (section === 'drills' && isSectionValue(section, value)) return drillRank(value);
-  // The earliest help decides whether a result was a first try.
-  if (section === 'help' && isSectionValue(section, value)) return COUNT_MAX - value.since;
+  // The earliest help decides whether a result was unaided.
+  if (section === 'help' && isSectionValue(section, value) && helpVerdict(value) === 'helped')
+    return COUNT_MAX - value.since;
   return 0;
 }

@@ -21,9 +21,7 @@ function helpText({ help, debrief }: ClosedTicket, lang: Lang): string | undefin
   const text = drillTexts(lang);
   const verdict = helpVerdict(help);
   if (verdict !== 'helped') return verdict === 'unaided' && debrief.isRestored ? text('unaided') : undefined;
-  const taken = HELP_KINDS.flatMap((kind) =>
-    help[kind] && kind !== 'retries' ? [text(`help.${kind}`, { count: help[kind] })] : [],
-  );
+  const taken = HELP_KINDS.flatMap((kind) => (help[kind] ? text(`help.${kind}`, { count: help[kind] }) : []));
   return text('helped', { help: taken.join(', ') });
 }
 

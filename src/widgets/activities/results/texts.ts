@@ -4,7 +4,13 @@ import en from '../../../../content/i18n/results.en.json' with { type: 'json' };
 import type { AssignedTask } from '../../../course/assignment/assignment.ts';
 import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import { plainText } from '../../../course/assignment/plain-text.ts';
-import { HELP_KINDS, type Help, helpVerdict } from '../../../course/record/help.ts';
+import {
+  CORRECTION_KINDS,
+  HELP_KINDS,
+  type Help,
+  type HelpKind,
+  helpVerdict,
+} from '../../../course/record/help.ts';
 import { type Lang, LOCALES } from '../../../i18n/language.ts';
 import { type Texts, textsFor } from '../../../i18n/texts.ts';
 
@@ -27,10 +33,11 @@ export function timeText(lang: Lang, atMs: number): string {
 
 export function helpText(text: ResultsTexts, help: Help): string {
   const verdict = helpVerdict(help);
-  if (verdict !== 'helped') return text(`help.${verdict}`);
-  return HELP_KINDS.flatMap((kind) => (help[kind] ? text(`help.${kind}`, { count: help[kind] }) : [])).join(
-    ', ',
-  );
+  const list = (kinds: readonly HelpKind[]) =>
+    kinds.flatMap((kind) => (help[kind] ? text(`help.${kind}`, { count: help[kind] }) : [])).join(', ');
+  const taken = verdict === 'helped' ? list(HELP_KINDS) : text(`help.${verdict}`);
+  const corrections = list(CORRECTION_KINDS);
+  return corrections ? text('help.besides', { taken, corrections }) : taken;
 }
 
 function causeText(text: ResultsTexts, { isCauseRight, namedCause }: TaskVerdict): string | undefined {

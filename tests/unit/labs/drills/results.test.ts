@@ -1,4 +1,4 @@
-/** "First try, unaided" survives export, merging and the SCORM summary only where it is true. */
+/** "Without help" survives export, merging and the SCORM summary only where it is true. */
 import { expect, it } from 'vitest';
 import {
   drillHelp,
@@ -30,6 +30,14 @@ const unaided = closed(EMPTY_RECORD, 2000);
 const hinted = withDrillHelp(EMPTY_RECORD, ID, 'hints', 1000);
 const gaveUp = closed(EMPTY_RECORD, 1000, { ...CLEAN, isSolved: false });
 const released = withEntry(EMPTY_RECORD, 'drills', ID, { isSolved: true, isHarmless: true }, 500);
+const undone = withDrillHelp(EMPTY_RECORD, ID, 'undos', 500);
+
+/** What 0.4.0 stored for a solved attempt with an undo and this further help. */
+function releasedWithUndo(help: object): LearnerRecord {
+  const counts = { since: 500, hints: 0, solutions: 1, undos: 1, resets: 0, retries: 0, ...help };
+  const record = withEntry(EMPTY_RECORD, 'help', ID, counts, 2000);
+  return withEntry(record, 'drills', ID, { ...CLEAN, isUnaided: false, finishedAt: 2000 }, 2000);
+}
 
 function exported(record: LearnerRecord): LearnerRecord {
   const parsed = parseRecord(formatRecord(record));
@@ -40,6 +48,16 @@ const summarized = (record: LearnerRecord) => withSummary(EMPTY_RECORD, summariz
 it.each([
   ['a first try', unaided, UNAIDED],
   ['a first try and a repeat', closed(unaided, 3000), UNAIDED],
+  ['an undo', closed(undone, 2000), UNAIDED],
+  [
+    'an undo and a repeat with a hint',
+    closed(withDrillHelp(closed(undone, 2000), ID, 'hints', 2500), 3000),
+    UNAIDED,
+  ],
+  ['an undo here and a hint elsewhere', closed(mergeRecords(undone, hinted), 2000), HELPED],
+  ['a released result with an undo', releasedWithUndo({}), UNAIDED],
+  ['a released result with an undo and a hint', releasedWithUndo({ hints: 1 }), HELPED],
+  ['a released result with an undo and an earlier debrief', releasedWithUndo({ solutions: 2 }), HELPED],
   ['a hint', closed(hinted, 2000), HELPED],
   ['giving up first', closed(gaveUp, 2000), HELPED],
   ['giving up earlier on another computer', mergeRecords(gaveUp, unaided), HELPED],

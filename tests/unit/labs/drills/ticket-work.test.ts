@@ -97,7 +97,7 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
     expect(fourth.store.get('drills', ID)?.isSolved).toBe(true);
   });
 
-  it('counts as an unaided first try after a reload and after only viewing another case', async () => {
+  it('counts as unaided after a reload and after only viewing another case', async () => {
     const visit = browser();
     await visit(2);
     (await visit()).type('zfs list');
@@ -120,7 +120,8 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
         await take(first);
         await first.work.restart();
         const next = await visit(variant);
-        expect(next.solve()).toMatchObject({ isSolved: true, isUnaided: false });
+        const isUnaided = kind === 'undos' || kind === 'resets';
+        expect(next.solve()).toMatchObject({ isSolved: true, isUnaided });
         expect(next.work.closing.value?.help).toMatchObject({ [kind]: 1 });
       }
     },
@@ -129,11 +130,11 @@ describe('the work on a ticket', { timeout: 60_000 }, () => {
   it.each([
     ['an unfinished case', ({ type }: Page) => type('zfs list')],
     ['the question for the cause', ({ close }: Page) => close()],
-  ])('counts leaving %s for another case as a reset', async (_, leave) => {
+  ])('counts leaving %s for another case as a reset, which is no help', async (_, leave) => {
     const visit = browser();
     leave(await visit());
     const next = await visit(2);
-    expect(next.solve()?.isUnaided).toBe(false);
+    expect(next.solve()?.isUnaided).toBe(true);
     expect(next.work.closing.value?.help.resets).toBe(1);
   });
 

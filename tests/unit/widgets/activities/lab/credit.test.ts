@@ -47,13 +47,13 @@ it.each([
     'a prediction and a look at the past',
     ({ guide, scene }) => [guide.predict('x'), scene.rewindTo(scene.startMs.value), scene.returnToPresent()],
   ],
-  ['helped', 'an undo', ({ scene }) => scene.undo()],
-  ['helped', 'a reset of the step', ({ guide }) => guide.resetStep()],
-  ['helped', 'a reset of the lab', ({ scene }) => scene.reset()],
-  ['helped', 'a wrong answer', ({ guide }) => guide.countHelp('retries')],
+  ['unaided', 'an undo', ({ scene }) => scene.undo()],
+  ['unaided', 'a reset of the step', ({ guide }) => guide.resetStep()],
+  ['unaided', 'a reset of the lab', ({ scene }) => scene.reset()],
+  ['unaided', 'a wrong answer', ({ guide }) => guide.countHelp('retries')],
   ['helped', 'a shown answer and a reset', ({ guide, scene }) => [guide.revealAnswer(), scene.reset()][1]],
   [
-    'helped',
+    'unaided',
     'continuing from the past',
     (learner) => [
       learner.scene.advance(1000),
@@ -71,14 +71,19 @@ it.each([
   expect(status()).toBe(verdict);
 });
 
-it('claims no first try for work of a version that did not count undo and reset', async () => {
-  const result = { finishedAt: 1, hints: 0, solutions: 0 };
-  expect(browser(withEntry(EMPTY_RECORD, 'labs', lab.id, result, 1)).status()).toBe('finished');
+it('judges the results of earlier releases by their hints and solutions', async () => {
+  const statusOf = (help: object) =>
+    browser(
+      withEntry(EMPTY_RECORD, 'labs', lab.id, { finishedAt: 1, hints: 0, solutions: 0, ...help }, 1),
+    ).status();
+  expect(statusOf({})).toBe('unaided');
+  expect(statusOf({ undos: 2, resets: 1, retries: 3 })).toBe('unaided');
+  expect(statusOf({ hints: 1, undos: 0, resets: 0, retries: 0 })).toBe('helped');
   const { open, status } = browser(
     withEntry(EMPTY_RECORD, 'runs', `lab:${lab.id}`, { done: '', hints: '0', solutions: '0' }, 1),
   );
   solve(await open(), 0);
-  expect(status()).toBe('finished');
+  expect(status()).toBe('unaided');
 });
 
 it('gives no credit for a link to a finished lab, whatever step it names', async () => {
