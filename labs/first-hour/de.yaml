@@ -36,7 +36,7 @@ steps:
         loses: PMX1 verliert das Quorum
       why: Eine von zwei Stimmen ist genau die Hälfte und damit keine Mehrheit.
     warnings:
-      spared: &Maschine Das war die falsche Maschine. Setzen Sie den Schritt zurück und nehmen Sie die Schaltfläche unten.
+      spared: &Maschine Das war die falsche Maschine. Setzen Sie den Schritt zurück und nehmen Sie danach die Schaltfläche unten.
     done: PMX1 ist intakt, aber allein.
   refused:
     title: Versuchen, die VM zu starten
@@ -156,7 +156,7 @@ steps:
       why: HA muss warten, bis das Fencing PMX1 sicher gestoppt hätte. Erst dann bootet die VM auf PMX2.
     warnings:
       other-plug: *Maschine
-      measured: VM 100 wurde verschoben, also gibt es keinen Ausfall zu messen. Setzen Sie den Schritt zurück und nehmen Sie die Schaltfläche unten.
+      measured: VM 100 wurde verschoben, also gibt es keinen Ausfall zu messen. Setzen Sie den Schritt zurück und nehmen Sie danach die Schaltfläche unten.
     done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Das Bild zeigt Ausfallzeit und Datenverlust.
   power-on:
     title: PMX1 zurückholen

@@ -34,7 +34,7 @@ steps:
       options: { keeps: PMX1 keeps quorum, loses: PMX1 loses quorum }
       why: One of two votes is exactly half, and half is no majority.
     warnings:
-      spared: &spared That was the wrong machine. Reset the step and use the button below.
+      spared: &spared That was the wrong machine. Reset the step, then use the button below.
     done: PMX1 is healthy, but alone.
   refused:
     title: Try to start the VM
@@ -152,7 +152,7 @@ steps:
       why: HA must wait until PMX1 would have fenced itself. Only then does the VM boot on PMX2.
     warnings:
       other-plug: *spared
-      measured: VM 100 was moved, so there is no outage to measure. Reset the step and use the button below.
+      measured: VM 100 was moved, so there is no outage to measure. Reset the step, then use the button below.
     done: HA has restarted the VM on PMX2 without your help. The picture shows the downtime and the data loss.
   power-on:
     title: Bring PMX1 back

@@ -43,7 +43,6 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
         <Button onClick={({ detail }) => detail <= 1 && onClose()}>{text('giveUp')}</Button>
       ) : null}
       {isConfirmingGiveUp || (isRestored && help === 'giveUp') ? null : <HelpButton {...{ lang, offer }} />}
-      <WaitButton {...{ lang, scene }} />
       <Button
         isPrimary={isRestored || isConfirmingGiveUp}
         onClick={() => (isRestored ? onClose() : setGivingUp(!isConfirmingGiveUp))}
@@ -63,6 +62,7 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
       <div role="status">{outdated && <p class="guide-warning">{text(`outdated.${outdated}`)}</p>}</div>
       {work.earlier ? <EarlierAttempt lang={lang} fields={work.earlier} /> : null}
       <TicketBrief {...{ lang, incident, met }} />
+      <p class="guide-moves">{isReady ? <WaitButton {...{ lang, scene }} /> : null}</p>
       <div aria-live="polite">
         {isReady && shown > 0 ? <TicketHints {...{ lang, incident, lessons, shown }} /> : null}
       </div>

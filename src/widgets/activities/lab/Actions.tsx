@@ -1,7 +1,4 @@
-/**
- * The buttons of an unfinished lab step: Help, one button per fault that the step can inject and, as needed, Reset,
- * Wait, Check and a shortcut to the next action.
- */
+/** The buttons of an unfinished lab step: Help, and the moves that the learner can make from the guide. */
 import { useComputed } from '@preact/signals';
 import { Hourglass } from 'lucide-preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
@@ -11,17 +8,17 @@ import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
 import type { GuideProps } from './guide-props.ts';
 import { CheckButton } from './LabQuestion.tsx';
-import { type HelpLevel, nextHelp, stepButtons } from './next-move.ts';
+import { type HelpLevel, type Move, nextHelp, stepButtons } from './next-move.ts';
 import { labTexts } from './texts.ts';
 import type { ClickHelp } from './useClickMode.ts';
 
 interface Props extends GuideProps {
   readonly step: Step;
   readonly help: ClickHelp;
-  readonly hintCount: number;
 }
 
-function Help({ lang, guide, help: { clicks, doIt }, hintCount }: Props) {
+export function Help({ lang, guide, help, hintCount }: Props & { readonly hintCount: number }) {
+  const { clicks, doIt } = help;
   const level = nextHelp(guide, clicks, hintCount);
   const give: Record<HelpLevel, () => void> = {
     hint: () => guide.showHint(),
@@ -43,52 +40,45 @@ function Help({ lang, guide, help: { clicks, doIt }, hintCount }: Props) {
   );
 }
 
-export function Actions(props: Props) {
-  const { lang, guide, scene, step } = props;
-  const { clicks, parts } = props.help;
+/** Renders the next move, for the row of actions, or the `others`, for the guide's text. */
+export function Moves({
+  lang,
+  guide,
+  scene,
+  step,
+  help,
+  which,
+}: Props & { readonly which: 'next' | 'others' }) {
   const text = labTexts(lang);
   // Renders again after each input, but not on each tick of the clock.
   useComputed(() => [scene.version.value, scene.generation.value, scene.mark().position].at(-1)).value;
   const isPaused = scene.pace.value === 'paused';
-  const { faults, offersWait, primary } = stepButtons(guide, step, clicks, isPaused);
   const marked = browserOf(scene).marker.value?.control;
-  const control = (name: string) => ({ 'data-control': name, 'data-next': name === marked });
-  const shortcut = clicks && parts?.shortcutOf(clicks, lang);
-  const needsReset = guide.view.value.warnings.length > 0 || clicks?.ending.value === 'stuck';
-  const isDoing = clicks?.activity.value === 'doing';
-  const hasWait =
-    marked === WAIT_CONTROL || (offersWait && !isDoing && !(shortcut && (needsReset || primary === 'open')));
-  return (
-    <>
-      <Help {...props} />
-      {needsReset ? (
-        <Button isPrimary={primary === 'reset'} onClick={() => guide.resetStep()}>
-          {text('reset')}
-        </Button>
-      ) : null}
-      {shortcut ? (
-        <Button isPrimary={primary === 'open'} onClick={shortcut.take}>
-          {shortcut.label}
-        </Button>
-      ) : null}
-      {hasWait ? (
-        <Button isPrimary={primary === 'wait'} {...control(WAIT_CONTROL)} onClick={() => guide.wait()}>
-          <Hourglass />
-          {text(isPaused ? 'wait' : 'waiting')}
-        </Button>
-      ) : null}
-      {faults.map((button) => (
-        <Button
-          key={button.label}
-          isPrimary={primary === button}
-          {...control(faultControl(button.fault))}
-          // This button appears where Next was, so ignore the second click of a double click.
-          onClick={({ detail }) => detail <= 1 && guide.inject(button.fault)}
-        >
-          {button.label}
-        </Button>
-      ))}
-      {guide.question ? <CheckButton lang={lang} isPrimary={primary === 'answer'} /> : null}
-    </>
+  const shortcut = help.clicks && help.parts?.shortcutOf(help.clicks, lang);
+  const situation = { isPaused, marked, hasShortcut: shortcut !== undefined };
+  const { moves, primary } = stepButtons(guide, step, help.clicks, situation);
+  const button = (move: Move, label: string, take: () => void, control?: string) => (
+    <Button
+      key={control ?? move}
+      isPrimary={move === primary}
+      data-control={control}
+      data-next={control && control === marked}
+      aria-disabled={move === 'wait' && !isPaused}
+      // The moves replace each other in one place, so ignore the second click of a double click.
+      onClick={({ detail }) => detail <= 1 && take()}
+    >
+      {move === 'wait' ? <Hourglass /> : null}
+      {label}
+    </Button>
   );
+  const render = (move: Move) => {
+    if (move === 'answer') return <CheckButton key={move} lang={lang} isPrimary={move === primary} />;
+    if (move === 'reset') return button(move, text('reset'), () => guide.resetStep());
+    if (move === 'open') return shortcut && button(move, shortcut.label, shortcut.take);
+    if (move === 'wait')
+      return button(move, text(isPaused ? 'wait' : 'waiting'), () => isPaused && guide.wait(), WAIT_CONTROL);
+    return button(move, move.label, () => guide.inject(move.fault), faultControl(move.fault));
+  };
+  if (which === 'next') return moves[0] ? render(moves[0]) : null;
+  return moves.length > 1 ? <p class="guide-moves button-row">{moves.slice(1).map(render)}</p> : null;
 }

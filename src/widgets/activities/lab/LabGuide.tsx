@@ -1,9 +1,8 @@
 /** The guide pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
-import { Actions } from './Actions.tsx';
+import { Help, Moves } from './Actions.tsx';
 import { Answered } from './Answered.tsx';
 import { endScreen } from './end-screens.tsx';
 import type { GuideProps, GuideScreen, LessonLink, StepLessons } from './guide-props.ts';
@@ -47,10 +46,8 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
         <PredictButtons lang={lang} onSkip={() => guide.predict('')} />
       ) : (
         <>
-          <p class="lab-sentence" role="status">
-            {clicks?.instruction.value ? <InlineMarkdown text={clicks.instruction.value.sentence} /> : null}
-          </p>
-          <Actions {...props} {...{ step, help }} hintCount={hints.length} />
+          <Help {...props} {...{ step, help }} hintCount={hints.length} />
+          <Moves {...props} {...{ step, help }} which="next" />
         </>
       ),
     };

@@ -4,6 +4,8 @@ import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
+import { reveal } from '../../workbench/guide/reveal.ts';
+import { Moves } from './Actions.tsx';
 import type { GuideProps } from './guide-props.ts';
 import { Hints } from './Hints.tsx';
 import { Predict } from './Prediction.tsx';
@@ -40,6 +42,7 @@ export function OpenStep(props: Props) {
   const text = labTexts(lang);
   const view = guide.view.value;
   const { isPredicting } = guide;
+  const sentence = help.clicks?.instruction.value?.sentence;
   const counts = { answered: view.settled.length, questions: step.questions.length };
   const isAskingOne = counts.questions === 1 && view.isReached;
   const answers = { text: text.plural('answerQuestions', counts.questions, counts), isMet: false };
@@ -73,7 +76,15 @@ export function OpenStep(props: Props) {
             onRight={(question, answer) => guide.settle(question, answer)}
             onWrong={() => guide.countHelp('retries')}
           />
+          <Moves {...props} which="others" />
           <Hints hints={hints} shown={view.hints} />
+          <div role="status">
+            {sentence ? (
+              <p key={sentence} class="lab-sentence" ref={reveal}>
+                <InlineMarkdown text={sentence} />
+              </p>
+            ) : null}
+          </div>
         </>
       )}
     </>

@@ -59,9 +59,9 @@ function PaperLab({ name, ...props }: Props) {
   };
   const solution = revealed === question ? undefined : { label: text('offer.answer'), give: revealAnswer };
   const restartButton = progress.step + progress.answered.length > 0 && (
-    <Button isQuiet onClick={startOver}>
-      {text('restart')}
-    </Button>
+    <p class="guide-moves">
+      <Button onClick={startOver}>{text('restart')}</Button>
+    </p>
   );
   const screen: GuideScreen = step
     ? {
@@ -79,24 +79,24 @@ function PaperLab({ name, ...props }: Props) {
               onWrong={() => countHelp('retries')}
             />
             <Hints hints={hints} shown={progress.hints} />
+            {restartButton}
           </>
         ),
         actions: (
           <>
             <HelpButton lang={lang} offer={progress.hints < hints.length ? hint : solution} />
-            {restartButton}
             <CheckButton lang={lang} isPrimary />
           </>
         ),
       }
     : {
-        content: ending?.content ?? <Credit {...{ lang, id }} isHowTo={lesson.isHowTo} />,
-        actions: (
+        content: (
           <>
+            {ending?.content ?? <Credit {...{ lang, id }} isHowTo={lesson.isHowTo} />}
             {restartButton}
-            {ending?.actions ?? <ContinueButton {...{ lang, lesson }} />}
           </>
         ),
+        actions: ending?.actions ?? <ContinueButton {...{ lang, lesson }} />,
       };
   return (
     <div class="lab-paper not-content" id={name} data-pagefind-ignore>

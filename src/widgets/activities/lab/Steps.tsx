@@ -1,5 +1,5 @@
 /** Shows one step of a lab at a time: its task, then its result until the learner continues. */
-import { Check } from 'lucide-preact';
+import { ArrowRight, Check } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
@@ -88,7 +88,6 @@ export function Steps(props: Props) {
   const isEarlier = index < openIndex;
   const isDone = index < stepIndex;
   const hasTask = step && (isEarlier || !isDone);
-  const following = steps[index + 1];
   const next = isEarlier ? (
     <Button key="back" isPrimary onClick={() => setChosen(undefined)}>
       {text(openIndex < steps.length ? 'backToStep' : 'backToEnd', { step: openIndex + 1 })}
@@ -96,13 +95,8 @@ export function Steps(props: Props) {
   ) : (
     // This button appears where Check was, so ignore the second click of a double click.
     <Button key="next" isPrimary class="lab-next" onClick={({ detail }) => detail <= 1 && onNext()}>
-      {following ? (
-        <>
-          {text('next')} <span>{following.title}</span>
-        </>
-      ) : (
-        text('finish')
-      )}
+      {text('next')}
+      <ArrowRight />
     </Button>
   );
   const title = step?.title ?? screen?.title ?? text('complete');

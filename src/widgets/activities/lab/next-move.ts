@@ -4,6 +4,7 @@ import { formatFault } from '../../../course/script/directives.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClickGuide } from './click/click-guide.ts';
+import { faultControl, WAIT_CONTROL } from './controls.ts';
 import type { Guide } from './guide.ts';
 
 /**
@@ -37,15 +38,21 @@ export function nextHelp(
   return clicks?.mode === 'click' && !activity && !ending ? 'where' : 'do';
 }
 
+/** A fault, Wait, the shortcut to the next tab or terminal (`open`), Check (`answer`) or Reset. */
+export type Move = Step['buttons'][number] | 'wait' | 'open' | 'answer' | 'reset';
+
 export interface StepButtons {
-  /** The step's fault buttons, except the one for the fault that the learner has just caused. */
-  readonly faults: Step['buttons'];
-  readonly offersWait: boolean;
-  /**
-   * The highlighted button: a fault, Wait, the shortcut to the next tab or terminal (`open`), Check (`answer`) or
-   * Reset. Undefined while the next action is outside the guide, or the clock is running.
-   */
-  readonly primary: Step['buttons'][number] | 'wait' | 'open' | 'answer' | 'reset' | undefined;
+  /** The moves on offer. The first goes into the guide's row of actions, and any others into its text. */
+  readonly moves: readonly Move[];
+  /** The highlighted move. Undefined while the next action is outside the guide, or the clock is running. */
+  readonly primary: Move | undefined;
+}
+
+interface Situation {
+  readonly isPaused: boolean;
+  readonly hasShortcut?: boolean;
+  /** The `data-control` value that "Show me where" points at. */
+  readonly marked?: string | undefined;
 }
 
 /**
@@ -69,33 +76,34 @@ export function stepButtons(
   guide: Guide,
   step: Step,
   clicks: ClickGuide | undefined,
-  isPaused: boolean,
+  { isPaused, hasShortcut, marked }: Situation,
 ): StepButtons {
   const { isReached, warnings } = guide.view.value;
-  if (guide.lab.kind !== 'lab')
-    return { faults: [], offersWait: !isReached, primary: isReached ? 'answer' : undefined };
+  const isLab = guide.lab.kind === 'lab';
+  const isDoing = clicks?.activity.value === 'doing';
+  // Only guided labs insist on Reset. Elsewhere the warning often suggests a repair, which teaches more.
+  const mustReset = isLab && guide.lab.guided && warnings.length > 0;
   const inputs = guide.inputs.slice(step.setup?.filter(({ kind }) => kind !== 'advance').length);
   const injectedFaults = inputs.flatMap((input) =>
     input.kind === 'hardware.fault' ? formatFault(input.fault) : [],
   );
-  const faults = isReached
-    ? []
-    : step.buttons.filter(({ fault }) => formatFault(fault) !== injectedFaults.at(-1));
+  const faults = (isLab && !isReached ? step.buttons : []).filter(({ fault }) =>
+    mustReset ? faultControl(fault) === marked : formatFault(fault) !== injectedFaults.at(-1),
+  );
   const action = nextSolutionAction(step, inputs, injectedFaults);
   const tracked = clicks?.mode === 'click' ? clicks : undefined;
   const kind = tracked ? tracked.nextKind.value : action?.kind;
-  const isWaitNext = kind !== 'command' && kind !== 'fault';
-  const offersWait =
-    !isReached &&
-    (isWaitNext ||
-      inputs.length > 0 ||
-      (step.clock === 'manual' && kind !== 'fault') ||
-      action !== step.solution[0] ||
-      warnings.length > 0);
-  const primary = (): StepButtons['primary'] => {
-    if (clicks?.activity.value === 'doing') return undefined;
-    // Only guided labs highlight Reset. Elsewhere the warning often suggests a repair, which teaches more.
-    if (warnings.length > 0) return guide.lab.guided ? 'reset' : undefined;
+  const mayNeedTime =
+    !isLab ||
+    (kind !== 'command' && kind !== 'fault') ||
+    inputs.length > 0 ||
+    (step.clock === 'manual' && kind !== 'fault') ||
+    action !== step.solution[0] ||
+    warnings.length > 0;
+  const recommend = (): Move | undefined => {
+    if (!isLab) return isReached ? 'answer' : undefined;
+    if (isDoing) return undefined;
+    if (warnings.length > 0) return mustReset ? 'reset' : undefined;
     if (!isReached && kind === 'fault')
       return faults.find(({ fault }) => !injectedFaults.includes(formatFault(fault)));
     if (kind === 'command') return tracked?.elsewhere.value ? 'open' : undefined;
@@ -104,5 +112,16 @@ export function stepButtons(
     const shouldSuggestWaiting = tracked || step.clock === 'manual' || !inputs.some(isCommand);
     return isPaused && shouldSuggestWaiting ? 'wait' : undefined;
   };
-  return { faults, offersWait, primary: primary() };
+  const recommended = recommend();
+  const isBusy = isDoing || mustReset || recommended === 'open';
+  const offered = [
+    (warnings.length > 0 || clicks?.ending.value === 'stuck') && 'reset',
+    guide.question !== undefined && 'answer',
+    hasShortcut && 'open',
+    ...faults,
+    (marked === WAIT_CONTROL || (mayNeedTime && !isReached && !isBusy)) && 'wait',
+  ] as const;
+  const moves = offered.flatMap((move) => move || []);
+  const primary = moves.find((move) => move === recommended);
+  return { primary, moves: primary ? [...new Set([primary, ...moves])] : moves };
 }

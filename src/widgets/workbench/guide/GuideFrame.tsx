@@ -16,7 +16,7 @@ interface Props {
   readonly position?: ComponentChildren;
   readonly title: string;
   readonly children: ComponentChildren;
-  /** The buttons, with Help first and the main action last. They stay in view. */
+  /** At most two buttons: Help or a way out, then the next move. Put any others into a `.guide-moves` in the text. */
   readonly actions?: ComponentChildren;
   readonly class?: string;
   /** Focuses the heading on the first render too. Set it when this frame replaces another one. */

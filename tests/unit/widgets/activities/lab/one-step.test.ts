@@ -75,7 +75,7 @@ describe('the view', () => {
     const learner = await open('LAB-10', mode);
     const { guide, clicks } = learner;
     const front = () => learner.browser().front ?? guide.paneSwitcher.front.value.pane;
-    const primary = () => stepButtons(guide, guide.step, clicks, true).primary;
+    const primary = () => stepButtons(guide, guide.step, clicks, { isPaused: true }).primary;
     finish(learner, 'arm');
     guide.next();
     guide.predict('');
@@ -92,7 +92,7 @@ describe('the view', () => {
 it('makes Reset the next move after a mistake in the first hour', async () => {
   const { guide, clicks, type } = await open('first-hour');
   type('PMX1', 'pvecm create demo');
-  expect(stepButtons(guide, guide.step, clicks, true).primary).toBe('reset');
+  expect(stepButtons(guide, guide.step, clicks, { isPaused: true }).primary).toBe('reset');
 });
 
 describe('Help', () => {
