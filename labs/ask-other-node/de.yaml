@@ -22,14 +22,18 @@ steps:
         options:
           running: "`running`"
           stopped: "`stopped`"
-          unknown: "`unknown`"
+          unknown:
+            text: "`unknown`"
+            why: PMX2 kann nicht erkennen, ob PMX1 aus oder nur unerreichbar ist, und kennt deshalb den Zustand seiner VMs nicht.
       write:
         question: Welcher Fehler erscheint, wenn Sie VM 101 ändern?
         why: Lesen Sie das Ende der Meldung. Schreiben in `/etc/pve` setzt Quorum voraus, auch wenn die Meldung das nicht sagt.
         options:
           accepted: Keiner, die Änderung wird gespeichert
           locked: "`VM is locked`"
-          denied: "`Permission denied`"
+          denied:
+            text: "`Permission denied`"
+            why: Schreiben in `/etc/pve` setzt Quorum voraus, auch wenn die Meldung das nicht sagt.
     done: PMX2 kann die VMs von PMX1 auflisten, weil er eine eigene Kopie von `/etc/pve` hat. Mit einer von zwei Stimmen darf er darin aber nichts ändern.
   back:
     title: VM 100 wieder starten

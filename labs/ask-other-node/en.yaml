@@ -22,14 +22,18 @@ steps:
         options:
           running: "`running`"
           stopped: "`stopped`"
-          unknown: "`unknown`"
+          unknown:
+            text: "`unknown`"
+            why: PMX2 cannot tell whether PMX1 is off or only unreachable, so it does not know the state of its VMs.
       write:
         question: Which error do you get when you change VM 101?
         why: Read the end of the message. Writing to `/etc/pve` requires quorum, although the message does not say so.
         options:
           accepted: None, the change is saved
           locked: "`VM is locked`"
-          denied: "`Permission denied`"
+          denied:
+            text: "`Permission denied`"
+            why: Writing to `/etc/pve` requires quorum, although the message does not say so.
     done: PMX2 can list the VMs of PMX1 because it has its own copy of `/etc/pve`. But with one vote out of two, it may not change anything there.
   back:
     title: Restart VM 100

@@ -59,6 +59,8 @@ steps:
         why: Das steht im Absatz zu `ffsplit`. Er nennt auch die Option `tie_breaker`, mit der Sie die Regel ändern.
         options:
           chance: Der Zufall
-          lowest: Die niedrigste Node-ID
+          lowest:
+            text: Die niedrigste Node-ID
+            why: In der Voreinstellung bekommt die Seite mit der niedrigsten Node-ID die Stimme. Die Option `tie_breaker` ändert diese Regel.
           fastest: Die schnellere Antwort
     done: Die Behauptung ist falsch. Sooft Sie den Test auch wiederholen, bekommt derselbe Node die Stimme.

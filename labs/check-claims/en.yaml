@@ -59,6 +59,8 @@ steps:
         why: See the paragraph on `ffsplit`. It also names the option `tie_breaker`, which changes the rule.
         options:
           chance: Chance
-          lowest: The lowest node ID
+          lowest:
+            text: The lowest node ID
+            why: By default, the side with the lowest node ID gets the vote. The option `tie_breaker` changes this rule.
           fastest: The faster reply
     done: The claim is wrong. However often you repeat the test, the same node gets the vote.

@@ -123,6 +123,7 @@ steps:
       one-node: Der Storage nennt jetzt nur PMX2. Bearbeiten Sie ihn noch einmal und wählen Sie beide Nodes.
       images: Der Storage erlaubt keine VM-Disks mehr. Bearbeiten Sie ihn und wählen Sie unter „Inhalt“ auch „Disk-Image“, oder setzen Sie den Schritt zurück.
       disabled: Der Storage ist deaktiviert. Bearbeiten Sie ihn und setzen Sie den Haken bei „Aktivieren“, oder setzen Sie den Schritt zurück.
+    alreadyDone: Bleibt beim Anlegen des Pools „Storage hinzufügen“ angehakt, trägt Proxmox VE den Node selbst in den gleichnamigen Storage ein.
     done: Der Storage tank nennt jetzt beide Nodes. Über diesen Eintrag, der für den ganzen Cluster gilt, legt jeder die Disks von VMs in seinem Pool ab.
   replicate:
     title: Die VM replizieren

@@ -119,6 +119,7 @@ steps:
       one-node: The storage now lists only PMX2. Edit it again and choose both nodes.
       images: The storage no longer allows VM disks. Edit it again and tick “Disk image” under “Content”, or reset the step.
       disabled: The storage is disabled. Edit it again and tick “Enable”, or reset the step.
+    alreadyDone: If “Add Storage” stays ticked when you create the pool, Proxmox VE adds the node to the existing storage of that name by itself.
     done: The storage tank now lists both nodes. This entry, shared by the whole cluster, lets each of them put VM disks in its pool.
   replicate:
     title: Replicate the VM

@@ -36,7 +36,9 @@ steps:
         question: Zeigt `ls /etc/pve` die Datei auch auf PMX2?
         why: Prüfen Sie, ob `ls /etc/pve` im Terminal von PMX2 `probe.txt` auflistet.
         options:
-          listed: Ja
+          listed:
+            text: Ja
+            why: Das Cluster-Dateisystem hat `probe.txt` sofort auf PMX2 übertragen, denn beide Nodes teilen sich `/etc/pve`.
           missing: Nein
     done: Der Cluster hält `/etc/pve` auf allen Nodes gleich. Storages, Benutzer und Gäste konfigurieren Sie deshalb nur einmal.
 mistake:

@@ -36,7 +36,9 @@ steps:
         question: Does `ls /etc/pve` list the file on PMX2 too?
         why: Check whether `ls /etc/pve` lists `probe.txt` in the PMX2 terminal.
         options:
-          listed: Yes
+          listed:
+            text: Yes
+            why: The cluster file system has copied `probe.txt` to PMX2 at once, because both nodes share `/etc/pve`.
           missing: No
     done: The cluster keeps `/etc/pve` identical on all nodes, so you configure storage, users and guests only once.
 mistake:

@@ -157,7 +157,7 @@ steps:
       - { id: active-pmx1, storage-active: { node: PMX1, storage: vmdata } }
       - { id: active-pmx2, storage-active: { node: PMX2, storage: vmdata } }
     show: ['^vmdata *active']
-    showClicked: ['^storage vmdata (PMX2)']
+    showClicked: ['^A*tiv']
     timeout: 30s
 
   - id: vm

@@ -68,7 +68,9 @@ steps:
         why: Prüfen Sie, ob die Ceph-Seite oder `ceph -s` auf PMX1 eine Antwort bekommt. Beide brauchen eine Mehrheit der Monitore.
         options:
           prints: Ja
-          hangs: Nein
+          hangs:
+            text: Nein
+            why: Die Ceph-Seite und `ceph -s` brauchen eine Mehrheit der Monitore, und von dreien läuft nur noch einer.
     done: Ein Monitor von dreien ist keine Mehrheit, und eine Kopie genügt nicht. Ceph blockiert alle Zugriffe, verliert aber keine Daten. PMX1 startet nur deshalb nicht neu, weil er keine HA-Ressource hat.
   return:
     title: Beide Nodes einschalten

@@ -68,7 +68,9 @@ steps:
         why: Check whether the Ceph page or `ceph -s` gets an answer on PMX1. Both need a majority of the monitors.
         options:
           prints: Yes
-          hangs: No
+          hangs:
+            text: No
+            why: The Ceph page and `ceph -s` need a majority of the monitors, and only one of three is left.
     done: One of three monitors is no majority, and one copy is not enough. Ceph blocks reads and writes, but loses no data. PMX1 does not reset itself, but only because it has no HA resource.
   return:
     title: Power on both nodes

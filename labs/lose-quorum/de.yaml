@@ -27,7 +27,9 @@ steps:
         why: Die Meldung ist der Status des gescheiterten Tasks. Im Terminal steht sie direkt unter dem Befehl.
         options:
           started: "`VM 100 already running`"
-          not-ready: "`cluster not ready - no quorum?`"
+          not-ready:
+            text: "`cluster not ready - no quorum?`"
+            why: Proxmox VE startet einen Gast nur auf einem Node, der Quorum hat.
           locked: "`VM is locked`"
     done: Eine von zwei Stimmen ist keine Mehrheit. `/etc/pve` ist nur noch lesbar, und kein Gast startet. Laufende Gäste laufen weiter.
   expected:

@@ -27,7 +27,9 @@ steps:
         why: The message is the status of the failed task. In the terminal, it follows the command.
         options:
           started: "`VM 100 already running`"
-          not-ready: "`cluster not ready - no quorum?`"
+          not-ready:
+            text: "`cluster not ready - no quorum?`"
+            why: Proxmox VE starts a guest only on a node that has quorum.
           locked: "`VM is locked`"
     done: One of two votes is not a majority. `/etc/pve` is read-only and no guest can start. Running guests keep running.
   expected:

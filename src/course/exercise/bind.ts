@@ -111,7 +111,7 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
     ...{ id, goals, solution, clock: file.clock, hidesPath: file.hidesPath, inShell: file.inShell },
     ...{ title: texts.title ?? id, task: texts.task ?? '', done: texts.done ?? '', notes: texts.notes ?? '' },
     ...{ view: file.view, isMilestone: file.milestone, showsOutage: file.outage },
-    ...{ chapter: texts.chapter, idea: texts.idea, lesson: file.lesson },
+    ...{ chapter: texts.chapter, idea: texts.idea, alreadyDone: texts.alreadyDone, lesson: file.lesson },
     setup: withErrorPath([...path, 'setup'], () =>
       parseSolution(file.setup ?? '', conditionFinder([])).map(setupInput),
     ),

@@ -50,6 +50,8 @@ export interface Step {
   readonly task: string;
   /** The explanation that remains once the step is done. */
   readonly done: string;
+  /** Explains how the goals can be met before the step opens. It is shown only if they were. */
+  readonly alreadyDone?: string | undefined;
   /** Speaker notes for the presenter. */
   readonly notes: string;
   readonly hints: readonly string[];

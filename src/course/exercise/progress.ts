@@ -20,6 +20,8 @@ export interface Progress {
   readonly marks: readonly (RunMark | undefined)[];
   /** The option that the learner predicted, by step id, or '' if the prediction was skipped. */
   readonly predicted: Fields;
+  /** The ids of the finished steps whose goals were already met when the learner opened them. */
+  readonly early?: readonly string[] | undefined;
 }
 
 export const NO_PROGRESS: Progress = { step: 0, answered: [], hints: 0, marks: [], predicted: {} };
@@ -47,6 +49,7 @@ export function readProgress(fields: Fields, order: StepOrder): Progress {
   const result = indexOf(fields.result ?? '', order);
   return {
     ...(result < 0 ? {} : { result }),
+    ...(fields.early ? { early: readList(fields.early) } : {}),
     step: Math.max(0, indexOf(fields.step ?? '', order)),
     answered: readList(fields.answered),
     hints: readCount(fields.hints),
@@ -58,7 +61,7 @@ export function readProgress(fields: Fields, order: StepOrder): Progress {
 }
 
 export function writeProgress(
-  { step, result = step, answered, hints, marks, predicted }: Progress,
+  { step, result = step, answered, hints, marks, predicted, early = [] }: Progress,
   { steps }: StepOrder,
 ): Fields {
   const idOf = (index: number) => steps[index]?.id ?? END;
@@ -71,6 +74,7 @@ export function writeProgress(
     answered: answered.join(SEPARATOR),
     hints: hints > 0 ? String(hints) : '',
     marks: begun.join(SEPARATOR),
+    early: early.join(SEPARATOR),
     predicted: Object.entries(predicted)
       .map((pair) => pair.join('.'))
       .join(SEPARATOR),

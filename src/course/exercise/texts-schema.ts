@@ -33,6 +33,7 @@ const step = z
       idea: text,
       task: text,
       done: text,
+      alreadyDone: text,
       notes: text,
       hints: z.array(text).check(z.maxLength(20)),
       /** Goal texts by id. They replace generated sentences that would give an answer away. */

@@ -3,6 +3,7 @@ import type texts from '../../../content/i18n/click-path.en.json';
 import { serviceRows } from '../../shell/api/node-settings.ts';
 import { zfsPoolRows } from '../../shell/api/zfs-pools.ts';
 import type { ShellWorld } from '../../shell/types.ts';
+import { isForNode, storagesOf } from '../../simulator/storage/config.ts';
 import type { Click } from './action.ts';
 import type { ParsedCommand } from './command-line.ts';
 import { DATACENTER, type PageId } from './menus.ts';
@@ -24,8 +25,8 @@ interface Rule {
   readonly page: PageId;
   /** The button that opens the window for the subject's row. */
   readonly action?: string;
-  /** The rows whose windows are opened if the command names none. */
-  readonly allRows?: (world: ShellWorld, host: string) => readonly string[];
+  /** The subjects whose pages or windows are opened if the command names none. */
+  readonly all?: (world: ShellWorld, host: string) => readonly string[];
   readonly lacks?: MissingInfo;
 }
 
@@ -35,12 +36,25 @@ const storage = (host: string, id: string) => `storage/${host}/${id}`;
 const vm = (_: string, vmid: string) => `qemu/${vmid}`;
 const container = (_: string, vmid: string) => `lxc/${vmid}`;
 
+/** A node's storages. Those of the installation are left out if it has others, which the reader then asks about. */
+function addedStorages(world: ShellWorld, host: string): readonly string[] {
+  const ids = storagesOf(world, host).flatMap((one) => (isForNode(one, host) ? one.id : []));
+  const added = ids.filter((id) => !/^local(?:-lvm|-zfs)?$/.test(id));
+  return added.length > 0 ? added : ids;
+}
+
 /** The page or window for each read-only command. The first matching rule applies. */
 const RULES: readonly Rule[] = [
   { command: /^(?:pveversion|uptime|free(?: -[hmg])?)$/, resource: node, page: 'summary' },
   { command: /^pvecm (?:status|nodes)$/, resource: datacenter, page: 'summary', lacks: 'votes' },
   { command: /^pvesh get \/cluster\/resources(?: |$)/, resource: datacenter, page: 'search' },
-  { command: /^(?:qm list|pct list|pvesm status)$/, resource: node, page: 'search' },
+  { command: /^(?:qm|pct) list$/, resource: node, page: 'search' },
+  {
+    command: /^pvesm status(?: --?storage (\w\S*))?$/,
+    resource: storage,
+    page: 'summary',
+    all: addedStorages,
+  },
   { command: /^systemctl (?:status|is-active) ([\w-]+)$/, resource: node, page: 'system' },
   {
     command: /^journalctl(?: -[fbe])* -[fbe]*u ([\w-]+)(?: -n ?\d+| -o \S+| --?[a-tv-z][\w-]*)*$/,
@@ -73,6 +87,7 @@ const RULES: readonly Rule[] = [
 
   { command: /^(?:cat|grep .*) \/etc\/pve\/storage\.cfg$/, resource: datacenter, page: 'storage' },
   { command: /^pveam list (\w[\w.-]*)$/, resource: storage, page: 'ct-templates' },
+  { command: /^lsblk .*-o (?!.*MOUNT)/, resource: node, page: 'disks' },
   { command: /^lsblk(?: |$)/, resource: node, page: 'disks', lacks: 'mounts' },
   { command: /^smartctl -[aAH] (\/dev\/\w+)$/, resource: node, page: 'disks', action: 'disk.smart' },
   {
@@ -80,7 +95,7 @@ const RULES: readonly Rule[] = [
     resource: node,
     page: 'zfs',
     action: 'zfs.detail',
-    allRows: (world, host) => zfsPoolRows(world, host).map(({ name }) => name),
+    all: (world, host) => zfsPoolRows(world, host).map(({ name }) => name),
   },
   { command: /^zpool (?:status -x|list(?: -o \S+)?)(?: \w\S*)?$/, resource: node, page: 'zfs' },
 
@@ -109,8 +124,13 @@ export function recognizeQuery(
   if (!rule || (isFiltered && rule.lacks === 'votes')) return undefined;
   const { resource, page, action, lacks } = rule;
   const subject = subjectOf(rule);
-  const place = { host, resource: resource(host, subject), page };
-  const rows = subject === '' ? (rule.allRows?.(world, host) ?? []) : [subject];
-  if (action === undefined || rows.length === 0) return [{ click: place, lacks }];
-  return rows.map((row) => ({ click: { ...place, row, action }, lacks }));
+  const subjects = subject === '' ? (rule.all?.(world, host) ?? []) : [subject];
+  if (subjects.length === 0)
+    return resource === storage
+      ? undefined
+      : [{ click: { host, resource: resource(host, ''), page }, lacks }];
+  return subjects.map((row) => ({
+    click: { host, resource: resource(host, row), page, ...(action === undefined ? {} : { row, action }) },
+    lacks,
+  }));
 }

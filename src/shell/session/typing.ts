@@ -10,6 +10,7 @@ import { promptOf } from './prompt.ts';
 import { readCommand } from './read-command.ts';
 import { reportError } from './report-error.ts';
 import { isControlFlow, Jump, ShellExit, type ShellRuntime, sessionShell } from './shell.ts';
+import { noteUnknownName } from './suggestions.ts';
 
 declare module '../frames.ts' {
   interface FrameMap {
@@ -78,6 +79,7 @@ export function* runLine(runtime: ShellRuntime, session: SessionState, root: Fra
     } else if (!isControlFlow(error)) exitCode = reportError(shell, 'bash', error);
     else if (!(error instanceof Jump)) throw error;
   }
+  if (exitCode !== 0) noteUnknownName(shell, line);
   noteIgnoredSettings(shell);
   session.lastExit = exitCode;
   if (isLeaving) setMode(session, 'closed', '');

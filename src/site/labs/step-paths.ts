@@ -4,8 +4,8 @@ import { asyncBuildResult } from '../../course/base/build-results.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { playStep } from '../../course/exercise/play.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
+import { stepPath } from '../../course/web-interface/step-path.ts';
 import type { Lang } from '../../i18n/language.ts';
-import { stepPath } from '../../widgets/activities/lab/click/step-path.ts';
 import { describePath } from '../../widgets/workbench/click-path/describe.ts';
 import type { PathStep } from '../../widgets/workbench/click-path/step.ts';
 import { loadSetup } from '../exercises/index.ts';
@@ -17,7 +17,7 @@ async function followSolution({ start, steps }: Exercise, lang: Lang): Promise<S
   const simulation = await loadSimulation(start, loadSetup);
   const paths: StepPaths = {};
   for (const step of steps) {
-    paths[step.id] = describePath(stepPath(step, simulation.world), simulation.world, lang);
+    paths[step.id] = describePath(stepPath(step, simulation.world), simulation.world, lang, step.buttons);
     const failure = playStep(step, simulation);
     if (failure) throw new Error(`The solution of step '${step.id}' fails: ${JSON.stringify(failure)}`);
   }

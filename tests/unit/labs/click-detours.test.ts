@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { tabOf } from '../../../src/course/web-interface/browser.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { taskForClicks } from '../../../src/widgets/activities/lab/click/step-path.ts';
 import { openClickLab } from './click-learner.ts';
 
 const CREATE = { host: 'PMX1', resource: 'datacenter', page: 'cluster', action: 'cluster.create' } as const;
@@ -82,8 +81,7 @@ it('explains a wrong password until the next attempt', async () => {
 });
 
 it.each(['de', 'en'] as const)('leaves the commands out of a task that needs no Shell (%s)', async (lang) => {
-  const [step] = (await loadExercise('LAB-10', lang)).steps;
-  const { clicks } = await openClickLab('LAB-10');
-  expect(taskForClicks(step, clicks.moves, lang)).toMatch(/^[^`]*(higher one|die höhere)\.$/);
-  expect(taskForClicks(step, [{ ...clicks.moves[0], kind: 'shell' }], lang)).toBe(step.task);
+  const lab = await loadExercise('LAB-10', lang);
+  expect((await openClickLab(lab)).clicks.task).toMatch(/^[^`]*(higher one|die höhere)\.$/);
+  expect((await openClickLab(lab, { mode: 'type' })).clicks.task).toBe(lab.steps[0].task);
 });

@@ -39,3 +39,37 @@ describe('a mistyped command', () => {
     expect(on.run('tab', 'pve version').text).toContain('Quorate: Meinten Sie „pveversion“?\n');
   });
 });
+
+describe('a mistyped name', () => {
+  const on = new Console('pair-qdevice');
+  on.run('PMX1', 'zpool create tank sda; pvesm add zfspool vmdata --pool tank; qm create 100');
+  on.simulation.apply({ kind: 'shell.open', session: 'tab', host: 'PMX1', lang: 'en' });
+
+  it.each([
+    ['apt install -y corosync-qnet', 'corosync-qnetd'],
+    ['apt instal corosync-qnetd', 'install'],
+    ['qm strat 100', 'start'],
+    ['pvecm qdevice setpu 192.0.2.20', 'setup'],
+    ['zpool stauts', 'status'],
+    ['zpool status tnak', 'tank'],
+    ['zfs list tnk', 'tank'],
+    ['pvesm set vmdta --nodes PMX1', 'vmdata'],
+    ['systemctl restart corosnyc', 'corosync'],
+    ['systemctl status pve-ha-lmr', 'pve-ha-lrm'],
+    ['qm start 1000', '100'],
+    ['qm migrate 100 PXM2', 'PMX2'],
+    ['qm migrate 100 pmx2', 'PMX2'],
+  ])('in %s gets the suggestion %s', (line, name) => {
+    const { text } = on.run('tab', line);
+    expect(text.match(/^Quorate: .*/gm), text).toEqual([`Quorate: Did you mean "${name}"?`]);
+  });
+
+  it.each(['zpool status backup', 'zpool create tank2 sdz', 'cat /etc/tank1', 'qm start 555'])(
+    'is not seen in %s',
+    (line) => expect(on.run('tab', line).text).not.toContain('Did you mean'),
+  );
+
+  it.each(['htop', 'nvtop', 'htpo'])('%s is a package that may be real, but is not simulated', (name) => {
+    expect(on.run('tab', `apt install ${name}`).text).toContain('not simulated');
+  });
+});

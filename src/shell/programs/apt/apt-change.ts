@@ -1,6 +1,6 @@
 /** `apt install`, `remove` and related commands: plan, summary, confirmation, download and unpacking. */
 import type { OsHost } from '../../../simulator/os/types.ts';
-import { NotSimulated, rejectIfListed, unlistedNote } from '../../not-simulated.ts';
+import { NotSimulated, rejectIfListed } from '../../not-simulated.ts';
 import type { Process, ProgramRun, Resume, Wait } from '../../types.ts';
 import { archiveOf, candidateOf } from './apt-archive.ts';
 import { downloadAll } from './apt-download.ts';
@@ -19,6 +19,7 @@ import {
   planRemoval,
   unpackOrder,
 } from './package-plan.ts';
+import { unknownPackageNote } from './unknown-package.ts';
 import { UNSIMULATED_PACKAGES } from './unsimulated-packages.ts';
 
 export type ChangeOperation = 'install' | 'remove' | 'autoremove';
@@ -69,7 +70,7 @@ function* confirm(process: Process, style: AptStyle, flags: ChangeFlags): Genera
 function reportUnknownPackages(process: Process, style: AptStyle, unknown: readonly string[]): number {
   for (const name of unknown) rejectIfListed(UNSIMULATED_PACKAGES, name);
   for (const name of unknown) process.err(`${style.error} Unable to locate package ${name}\n`);
-  process.err(unlistedNote(process.session.readerLang));
+  process.err(unknownPackageNote(process, unknown));
   return 100;
 }
 

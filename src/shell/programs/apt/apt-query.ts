@@ -2,13 +2,14 @@
 
 import type { OsHost } from '../../../simulator/os/types.ts';
 import { matchesGlob } from '../../language/patterns.ts';
-import { NotSimulated, partialNote, rejectIfListed, unlistedNote } from '../../not-simulated.ts';
+import { NotSimulated, partialNote, rejectIfListed } from '../../not-simulated.ts';
 import type { Process } from '../../types.ts';
 import { archiveOf, candidateOf } from './apt-archive.ts';
 import type { AptStyle } from './apt-style.ts';
 import { aptSize } from './apt-text.ts';
 import { packageCatalogue } from './package-catalogue.ts';
 import { installedPackages } from './package-plan.ts';
+import { unknownPackageNote } from './unknown-package.ts';
 import { PREINSTALLED_PACKAGES, UNSIMULATED_PACKAGES } from './unsimulated-packages.ts';
 
 function knownNames(os: OsHost): readonly string[] {
@@ -53,7 +54,7 @@ export function aptPolicy(process: Process, names: readonly string[]): number {
     const candidate = facts?.version ?? installed;
     if (candidate === undefined) {
       rejectIfListed(UNSIMULATED_PACKAGES, name);
-      process.err(unlistedNote(process.session.readerLang));
+      process.err(unknownPackageNote(process, [name]));
       continue;
     }
     const archive = facts && archiveOf(world, process.host, facts);
@@ -97,7 +98,7 @@ export function aptShow(process: Process, style: AptStyle, names: readonly strin
     if (!facts) {
       if (process.ctx.world.os[process.host]?.packages[name]) throw new NotSimulated(`show ${name}`);
       rejectIfListed(UNSIMULATED_PACKAGES, name);
-      process.err(`${style.error} No packages found\n${unlistedNote(process.session.readerLang)}`);
+      process.err(`${style.error} No packages found\n${unknownPackageNote(process, [name])}`);
       exitCode = 100;
       continue;
     }

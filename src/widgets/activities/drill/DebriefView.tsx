@@ -83,7 +83,7 @@ function Clues({ lang, incident, closing }: Props) {
           const isOnPage = steps.every((step) => step.command === undefined);
           return (
             <li key={command} data-status={status}>
-              <ClickPath steps={steps} detail="all" />
+              <ClickPath lang={lang} steps={steps} detail="all" />
               <samp>… {shows.trim()} …</samp>
               {isOnPage && status === 'untyped' ? null : (
                 <p class="guide-note">
@@ -106,7 +106,9 @@ function Fix({ lang, incident, lessons }: Props) {
       <p>
         <InlineMarkdown text={incident.fix} />
       </p>
-      <div class="guide-task">{directions && <ClickPath steps={directions.solution} detail="all" />}</div>
+      <div class="guide-task">
+        {directions && <ClickPath lang={lang} steps={directions.solution} detail="all" />}
+      </div>
       <h3>{drillTexts(lang)('trap')}</h3>
       <p>
         <InlineMarkdown text={incident.trap.text} />

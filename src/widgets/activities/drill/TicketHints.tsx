@@ -3,10 +3,12 @@
  * the fix. `shown` is the number of hints revealed so far.
  */
 import type { ComponentChildren } from 'preact';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { type Command, commandsOf } from '../../../course/script/script.ts';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
+import { TextWithCommands } from '../../workbench/guide/CommandLine.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
+import { commandsIn } from './directions.ts';
 import { type CaseProps, FurtherReading } from './FurtherReading.tsx';
 import { drillTexts } from './texts.ts';
 import { useDirections } from './useDirections.ts';
@@ -16,19 +18,22 @@ export function TicketHints({ shown, ...props }: CaseProps & { readonly shown: n
   const text = drillTexts(lang);
   const directions = useDirections(incident, lang);
   if (!directions) return null;
-  const hint = (markdown: string, more?: ComponentChildren) => (
+  const hint = (markdown: string, commands: readonly Command[], more?: ComponentChildren) => (
     <div key={markdown}>
       <p>
-        <InlineMarkdown text={markdown} />
+        <TextWithCommands {...{ lang, commands }} text={markdown} />
       </p>
       {more}
     </div>
   );
   const hints = [
-    ...directions.hints.map((markdown) => hint(markdown)),
-    hint(text('hintClues'), <ClickPath steps={directions.clues.flat()} detail="all" />),
+    ...directions.hints.map((markdown, at) =>
+      hint(markdown, commandsIn(incident.step.hints[at] ?? '', incident)),
+    ),
+    hint(text('hintClues'), [], <ClickPath lang={lang} steps={directions.clues.flat()} detail="all" />),
     hint(
       incident.fix,
+      commandsOf(incident.step.solution),
       <>
         {inputMode.value === 'click' ? <ClickPath steps={directions.solution} detail="where" /> : null}
         <FurtherReading {...props} />

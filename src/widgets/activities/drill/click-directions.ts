@@ -19,11 +19,6 @@ import { clusterViewTexts } from '../../workbench/web-interface/texts.ts';
 import { type Directions, hintsWith, stepAt, typedSteps } from './directions.ts';
 import { drillTexts } from './texts.ts';
 
-function overviewTab(lang: Lang): string {
-  const text = workbenchTexts(lang);
-  return `${text('pane.terminal')} ${text('tab.andOverview')}`;
-}
-
 /**
  * Returns the clicks for a command. Falls back to the shell if the page omits the vote counts, which a diagnosis
  * needs.
@@ -44,7 +39,7 @@ function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boo
   if (!isWebInterfaceUp(world, host)) {
     const isNode = world.os[host]?.pveVersion !== undefined;
     const note = drillTexts(lang)(isNode ? 'noAnswer' : 'noInterface', { host });
-    return [{ ...stepAt(overviewTab(lang), host), command: command.text, note }];
+    return [{ ...stepAt(workbenchTexts(lang)('view.terminal'), host), command, note }];
   }
   const shell = stepAt(host, clusterViewTexts(lang)('page.shell'));
   return movesFor(command, world, inShell).flatMap((move) => {
@@ -55,7 +50,7 @@ function stepsFor(command: Command, world: ShellWorld, lang: Lang, inShell?: boo
 
 function inlineStepText({ tab, crumbs, command }: PathStep, lang: Lang): string {
   const place = `**${crumbs.map(({ label }) => label).join(ARROW)}**`;
-  if (command !== undefined) return drillTexts(lang)('commandOnly', { command, place });
+  if (command !== undefined) return drillTexts(lang)('commandOnly', { command: command.text, place });
   return tab ? `${tab.charAt(0).toLowerCase()}${tab.slice(1)} ${place}` : place;
 }
 
@@ -65,7 +60,7 @@ function inlineStepText({ tab, crumbs, command }: PathStep, lang: Lang): string 
  */
 function solutionSteps({ step }: Incident, start: ShellWorld, lang: Lang): PathStep[] {
   const run = runFrom(start);
-  const serverRoomNote = drillTexts(lang)('roomPlace', { tab: overviewTab(lang) });
+  const serverRoomNote = drillTexts(lang)('roomPlace', { tab: workbenchTexts(lang)('view.cluster') });
   return step.solution.flatMap((line, index) => {
     const steps = line.kind === 'command' ? stepsFor(line, run.world, lang) : typedSteps(line, lang);
     if (index < step.solution.length - 1) runAtOnce([line], run, { timeoutMs: step.timeoutMs });

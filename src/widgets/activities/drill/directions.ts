@@ -17,13 +17,18 @@ export interface Directions {
   readonly solution: readonly PathStep[];
 }
 
-/** Returns the incident's hints, with each `HOST# COMMAND` in backticks replaced by the result of `describe`. */
-export function hintsWith({ step, start }: Incident, describe: (command: Command) => string): string[] {
-  const replace = (code: string): string => {
+/** Returns the commands that a hint quotes as `HOST# COMMAND`. */
+export function commandsIn(hint: string, { start }: Incident): Command[] {
+  return (hint.match(/`[^`]*`/g) ?? []).flatMap((code) => {
     const host = start.cluster.hosts.find(({ name }) => code.startsWith(`\`${name}# `))?.name;
-    return host ? describe({ kind: 'command', host, text: code.slice(code.indexOf(' ') + 1, -1) }) : code;
-  };
-  return step.hints.map((hint) => hint.replace(/`[^`]*`/g, replace));
+    return host ? [{ kind: 'command' as const, host, text: code.slice(code.indexOf(' ') + 1, -1) }] : [];
+  });
+}
+
+/** Returns the incident's hints, with each `HOST# COMMAND` in backticks replaced by the result of `describe`. */
+export function hintsWith(incident: Incident, describe: (command: Command) => string): string[] {
+  const replace = (code: string) => commandsIn(code, incident).map(describe)[0] ?? code;
+  return incident.step.hints.map((hint) => hint.replace(/`[^`]*`/g, replace));
 }
 
 /** Creates a path step whose breadcrumbs are the given labels. */
@@ -37,7 +42,7 @@ export function stepAt(...labels: readonly string[]): PathStep {
  */
 export function typedSteps(line: ScriptLine, lang: Lang): PathStep[] {
   const text = drillTexts(lang);
-  if (line.kind === 'command') return [{ ...stepAt(), command: `${line.host}# ${line.text}` }];
+  if (line.kind === 'command') return [{ ...stepAt(), command: line }];
   if (line.kind === 'advance') return [stepAt(text('wait', { span: spanText(line.ms, lang) }))];
   if (line.kind !== 'fault') return [];
   const { fault } = line;

@@ -11,8 +11,8 @@ interface Props {
 export function Hints({ hints, shown }: Props) {
   return (
     <ol class="lab-hints" aria-live="polite">
-      {hints.slice(0, shown).map((hint) => (
-        <li key={typeof hint === 'string' ? hint : ''} ref={reveal}>
+      {hints.slice(0, shown).map((hint, index) => (
+        <li key={index} ref={reveal}>
           {typeof hint === 'string' ? <InlineMarkdown text={hint} /> : hint}
         </li>
       ))}

@@ -1,6 +1,7 @@
 /** The guide pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import { Help, Moves } from './Actions.tsx';
 import { Answered } from './Answered.tsx';
@@ -29,7 +30,7 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
   const help = useClickMode(props);
   const { clicks, parts } = help;
   const { intro, steps, guided } = guide.lab;
-  const { stepIndex, openIndex, predicted, undoesInputs } = guide.view.value;
+  const { stepIndex, openIndex, predicted, undoesInputs, early } = guide.view.value;
   const stepScreen = (step: Step): GuideScreen => {
     const hints = (clicks && parts?.hintsOf(step, { ...props, clicks })) ?? step.hints;
     return {
@@ -53,10 +54,21 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
     };
   };
   const resultOf = (index: number) => {
-    const { id = '', prediction } = steps[index] ?? {};
+    const { id = '', prediction, alreadyDone } = steps[index] ?? {};
     const { goals = [], questions = [], outcome } = guide.history.finished[index] ?? {};
+    const isEarly = early?.includes(id);
     return {
-      before: <Goals {...{ lang, goals }} />,
+      before: (
+        <>
+          {isEarly ? <p>{text('alreadyDone')}</p> : null}
+          <Goals {...{ lang, goals }} />
+          {isEarly && alreadyDone ? (
+            <p>
+              <InlineMarkdown text={alreadyDone} />
+            </p>
+          ) : null}
+        </>
+      ),
       after: (
         <>
           {prediction ? (

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { CommandLine, TextWithCommands } from '../../workbench/guide/CommandLine.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { Moves } from './Actions.tsx';
@@ -29,9 +29,7 @@ function StepDirections({ help: { clicks, parts }, hints: _, ...props }: Props) 
   return (
     <>
       {commandsOf(guided && kind === 'lab' ? props.step.solution : []).map(({ host, text }, index) => (
-        <p key={index}>
-          <InlineMarkdown text={`${host}: \`${text}\``} />
-        </p>
+        <CommandLine key={index} lang={props.lang} host={host} line={text} />
       ))}
     </>
   );
@@ -42,7 +40,16 @@ export function OpenStep(props: Props) {
   const text = labTexts(lang);
   const view = guide.view.value;
   const { isPredicting } = guide;
-  const sentence = help.clicks?.instruction.value?.sentence;
+  const { sentence, terminal } = help.clicks?.instruction.value ?? {};
+  const commands = commandsOf(guide.lab.kind === 'lab' ? step.solution : []);
+  const withCommands = (markdown: string, host?: string) => (
+    <TextWithCommands
+      lang={lang}
+      text={markdown}
+      commands={commands.filter((one) => !host || one.host === host)}
+      inputs={guide.inputs}
+    />
+  );
   const counts = { answered: view.settled.length, questions: step.questions.length };
   const isAskingOne = counts.questions === 1 && view.isReached;
   const answers = { text: text.plural('answerQuestions', counts.questions, counts), isMet: false };
@@ -50,9 +57,7 @@ export function OpenStep(props: Props) {
     <>
       {view.isSetBack ? <p class="guide-warning">{text('setBack')}</p> : null}
       <div class="guide-task">
-        <p>
-          <InlineMarkdown text={(help.parts && help.clicks?.task) ?? step.task} />
-        </p>
+        <p>{withCommands((help.parts && help.clicks?.task) ?? step.task)}</p>
         {isPredicting ? null : <StepDirections {...props} />}
       </div>
       {step.prediction && isPredicting ? (
@@ -64,7 +69,12 @@ export function OpenStep(props: Props) {
               lang={lang}
               goals={counts.questions > 0 && !isAskingOne ? [...view.goals, answers] : view.goals}
             />
-            <Warnings lang={lang} warnings={view.warnings} failure={help.clicks?.failure.value} />
+            <Warnings
+              lang={lang}
+              warnings={view.warnings}
+              slip={view.slip}
+              failure={help.clicks?.failure.value}
+            />
           </div>
           <Questions
             lang={lang}
@@ -77,11 +87,14 @@ export function OpenStep(props: Props) {
             onWrong={() => guide.countHelp('retries')}
           />
           <Moves {...props} which="others" />
-          <Hints hints={hints} shown={view.hints} />
+          <Hints
+            hints={hints.map((hint) => (typeof hint === 'string' ? withCommands(hint) : hint))}
+            shown={view.hints}
+          />
           <div role="status">
             {sentence ? (
               <p key={sentence} class="lab-sentence" ref={reveal}>
-                <InlineMarkdown text={sentence} />
+                {withCommands(sentence, terminal)}
               </p>
             ) : null}
           </div>

@@ -1,18 +1,21 @@
 /** Shows a lab step's warnings about the learner's mistakes, such as a command run on the wrong host. */
 import type { Warning } from '../../../course/exercise/attempt.ts';
+import type { Slip } from '../../../course/exercise/step-commands.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { CommandLine } from '../../workbench/guide/CommandLine.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly warnings: readonly Warning[];
+  readonly slip: Slip | undefined;
   /** Advice about a failed web interface request. */
   readonly failure: string | undefined;
 }
 
-export function Warnings({ lang, warnings, failure }: Props) {
+export function Warnings({ lang, warnings, slip, failure }: Props) {
   const texts = warnings.map((warning) =>
     'text' in warning ? warning.text : labTexts(lang)('wrongHost', { ...warning }),
   );
@@ -23,6 +26,17 @@ export function Warnings({ lang, warnings, failure }: Props) {
           <InlineMarkdown text={text} />
         </p>
       ))}
+      {slip && (slip.kind === 'name' || warnings.length === 0) ? (
+        <p key={slip.line} class="guide-warning" ref={reveal}>
+          <InlineMarkdown
+            text={labTexts(lang)(`slip.${slip.kind}`, {
+              typed: slip.typed,
+              meant: slip.kind === 'name' ? slip.name : slip.host,
+            })}
+          />
+          <CommandLine lang={lang} host={slip.host} line={slip.line} />
+        </p>
+      ) : null}
     </>
   );
 }

@@ -15,6 +15,7 @@ import {
   readProgress,
   writeProgress,
 } from '../../../course/exercise/progress.ts';
+import { findSlip } from '../../../course/exercise/step-commands.ts';
 import { verifyProgress } from '../../../course/exercise/verify.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
@@ -151,15 +152,12 @@ export class Guide {
    * verified.
    */
   get fields(): Fields | undefined {
-    const { isReady, stepIndex, openIndex, settled, hints, predicted } = this.view.peek();
-    if (!isReady) return undefined;
+    const view = this.view.peek();
+    if (!view.isReady) return undefined;
     const startMs = this.#scene.startMs.peek();
     const marks = this.history.marks.map((mark) => ({ ...mark, atMs: mark.atMs - startMs }));
-    const progress = writeProgress(
-      { step: stepIndex, result: openIndex, answered: settled, hints, marks, predicted },
-      this.lab,
-    );
-    const fields = { ...progress, revision: String(this.lab.revision) };
+    const progress = { ...view, marks, step: view.stepIndex, result: view.openIndex, answered: view.settled };
+    const fields = { ...writeProgress(progress, this.lab), revision: String(this.lab.revision) };
     return this.#own ? { ...fields, [RUN_FIELD]: this.#own.saved } : fields;
   }
 
@@ -207,6 +205,9 @@ export class Guide {
       if (step && this.lab.kind === 'lab') this.paneSwitcher.open(step);
       this.#chooseTerminal(step);
       this.#update();
+      const { openIndex, early = [] } = this.view.peek();
+      const opened = this.lab.steps[openIndex];
+      if (opened?.goals.length && this.#isHeld) this.#change({ early: [...early, opened.id] });
     });
     this.#report({ kind: 'continued' });
   }
@@ -317,7 +318,7 @@ export class Guide {
     return yield* withDownloads(() => verifyProgress(this.lab, simulation, run, progress), importWithRetry);
   }
 
-  #resume(history: History, { step, result = step, answered, hints, predicted }: Progress): void {
+  #resume(history: History, { step, result = step, answered, hints, predicted, early }: Progress): void {
     this.#run.resume(history);
     const { stepIndex } = this.#run;
     const isSetBack = stepIndex < step;
@@ -326,7 +327,8 @@ export class Guide {
     const open = this.lab.steps[openIndex];
     if (open) this.paneSwitcher.prepare(paneOf(open));
     this.#chooseTerminal(open);
-    this.#change({ isReady: true, stepIndex, openIndex, isSetBack, predicted, hints: isSetBack ? 0 : hints });
+    this.#change({ early, predicted, isSetBack, hints: isSetBack ? 0 : hints });
+    this.#change({ isReady: true, stepIndex, openIndex });
     this.#update({ isOpening: true });
   }
 
@@ -372,8 +374,11 @@ export class Guide {
       batch(() => this.#run.setUpStep());
       state = this.#run.evaluate();
     }
-    const { stepIndex, settled } = this.#run;
+    const { stepIndex, settled, step } = this.#run;
+    const { world } = this.#scene;
     this.#change({
+      slip: step && world && this.lab.kind === 'lab' ? findSlip(step, this.inputs, world) : undefined,
+      early: before.early?.filter((id) => this.lab.steps.findIndex((one) => one.id === id) < stepIndex),
       stepIndex,
       settled,
       openIndex: Math.min(before.openIndex, stepIndex),

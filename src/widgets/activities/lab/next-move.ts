@@ -78,7 +78,7 @@ export function stepButtons(
   clicks: ClickGuide | undefined,
   { isPaused, hasShortcut, marked }: Situation,
 ): StepButtons {
-  const { isReached, warnings } = guide.view.value;
+  const { isReached, warnings, slip } = guide.view.value;
   const isLab = guide.lab.kind === 'lab';
   const isDoing = clicks?.activity.value === 'doing';
   // Only guided labs insist on Reset. Elsewhere the warning often suggests a repair, which teaches more.
@@ -113,7 +113,7 @@ export function stepButtons(
     return isPaused && shouldSuggestWaiting ? 'wait' : undefined;
   };
   const recommended = recommend();
-  const isBusy = isDoing || mustReset || recommended === 'open';
+  const isBusy = isDoing || mustReset || recommended === 'open' || slip?.hasFailed;
   const offered = [
     (warnings.length > 0 || clicks?.ending.value === 'stuck') && 'reset',
     guide.question !== undefined && 'answer',

@@ -1,6 +1,7 @@
 /** The view model of the lab's guide pane. */
 import type { StepState } from '../../../course/exercise/attempt.ts';
 import type { Progress } from '../../../course/exercise/progress.ts';
+import type { Slip } from '../../../course/exercise/step-commands.ts';
 
 /** A demonstration shown instead of the learner's attempt: the common mistake, or the recovery from it. */
 export type Demonstration = 'mistake' | 'way-back';
@@ -20,6 +21,9 @@ export interface LabView extends StepState {
   /** The question whose answer the learner has asked for. */
   readonly revealed?: string | undefined;
   readonly predicted: Progress['predicted'];
+  readonly early?: Progress['early'];
+  /** The mistyped name or wrong host in the learner's latest command. */
+  readonly slip?: Slip | undefined;
   /** Answered questions of the current step. */
   readonly settled: readonly string[];
   /** Number of revealed hints of the current step. */

@@ -1,4 +1,4 @@
-import { Fragment } from 'preact';
+import { type ComponentChildren, Fragment } from 'preact';
 import { mapCode } from './backticks.ts';
 
 /**
@@ -22,7 +22,15 @@ function Code({ text }: { readonly text: string }) {
   );
 }
 
-function renderMatch([whole, strong, emphasis, label, href, lineBreak]: RegExpExecArray) {
+interface Props {
+  readonly text: string;
+  readonly wrapCode?: ((text: string, code: ComponentChildren) => ComponentChildren) | undefined;
+}
+
+function renderMatch(
+  [whole, strong, emphasis, label, href, lineBreak]: RegExpExecArray,
+  { wrapCode }: Props,
+) {
   if (strong)
     return (
       <strong>
@@ -36,6 +44,7 @@ function renderMatch([whole, strong, emphasis, label, href, lineBreak]: RegExpEx
         <InlineMarkdown text={label} />
       </a>
     );
+  if (wrapCode && whole.startsWith('`')) return wrapCode(whole.slice(1, -1), <InlineMarkdown text={whole} />);
   return lineBreak ? <br /> : mapCode(whole, (piece) => <Code key={piece} text={piece} />);
 }
 
@@ -43,7 +52,8 @@ function renderMatch([whole, strong, emphasis, label, href, lineBreak]: RegExpEx
  * Renders the inline Markdown of a question or exercise: code, emphasis, links and line breaks. HTML is shown as
  * text.
  */
-export function InlineMarkdown({ text }: { readonly text: string }) {
+export function InlineMarkdown(props: Props) {
+  const { text } = props;
   let from = 0;
   const parts = [...text.matchAll(MARKUP)].map((match) => {
     const before = text.slice(from, match.index);
@@ -51,7 +61,7 @@ export function InlineMarkdown({ text }: { readonly text: string }) {
     return (
       <Fragment key={match.index}>
         {before}
-        {renderMatch(match)}
+        {renderMatch(match, props)}
       </Fragment>
     );
   });

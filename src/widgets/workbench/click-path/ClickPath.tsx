@@ -1,4 +1,6 @@
 /** Renders a click path: the steps that perform a task in the web interface. */
+import type { Lang } from '../../../i18n/language.ts';
+import { CommandLine } from '../guide/CommandLine.tsx';
 import './click-path.css';
 import { ARROW, type PathStep } from './step.ts';
 
@@ -9,20 +11,28 @@ interface Props {
    * commands.
    */
   readonly detail: 'where' | 'all';
+  /** Set beside a terminal, where a click inserts a command. */
+  readonly lang?: Lang | undefined;
 }
 
-/** Merges steps with the same location into one hint, keeping the first note. */
+/** Merges the steps with the same location, and the Shell steps with the same reason, into one hint each. */
 function hintsOf(steps: readonly PathStep[]): PathStep[] {
-  const hints = new Map<string, PathStep>();
-  for (const { tab, crumbs, note } of steps) {
-    const place = { tab, crumbs: crumbs.filter(({ isRow }) => !isRow), groups: [] };
-    const key = JSON.stringify(place);
-    hints.set(key, { ...place, note: hints.get(key)?.note ?? note });
-  }
-  return [...hints.values()];
+  const placeOf = ({ crumbs }: PathStep) => crumbs.filter(({ isRow }) => !isRow);
+  const keyOf = (step: PathStep) => JSON.stringify(step.command ? [step.note] : [step.tab, placeOf(step)]);
+  return steps.flatMap((step) => {
+    const same = steps.filter((other) => keyOf(other) === keyOf(step));
+    if (same[0] !== step) return [];
+    const hosts = [...new Set(same.map(({ command }) => command?.host))].join(', ');
+    const crumbs = step.command ? [{ label: `${step.crumbs.at(-1)?.label} (${hosts})` }] : placeOf(step);
+    return [{ tab: step.tab, crumbs, groups: [], note: same.find(({ note }) => note)?.note }];
+  });
 }
 
-function Step({ step, isNoteNew }: { readonly step: PathStep; readonly isNoteNew: boolean }) {
+function Step({
+  step,
+  isNoteNew,
+  lang,
+}: { readonly step: PathStep; readonly isNoteNew: boolean } & Pick<Props, 'lang'>) {
   const { tab, crumbs, groups, submit, command, note } = step;
   const labels = crumbs.map(({ label }) => label);
   const hasFields = groups.length > 0;
@@ -42,22 +52,22 @@ function Step({ step, isNoteNew }: { readonly step: PathStep; readonly isNoteNew
         </div>
       ))}
       {hasFields && <b class="click-path-line">→ {submit}</b>}
-      {command !== undefined && (
-        <code class="click-path-line" translate={false}>
-          {command}
-        </code>
-      )}
+      {command && <CommandLine lang={lang} host={command.host} line={command.text} />}
       {note !== undefined && isNoteNew && <small class="click-path-line">{note}</small>}
     </li>
   );
 }
 
-export function ClickPath({ steps, detail }: Props) {
+export function ClickPath({ steps, detail, lang }: Props) {
   const shown = detail === 'all' ? steps : hintsOf(steps);
   return (
     <ol class={shown.length === 1 ? 'click-path is-single' : 'click-path'}>
       {shown.map((step, at) => (
-        <Step key={at} step={step} isNoteNew={shown.findIndex(({ note }) => note === step.note) === at} />
+        <Step
+          key={at}
+          {...{ step, lang }}
+          isNoteNew={shown.findIndex(({ note }) => note === step.note) === at}
+        />
       ))}
     </ol>
   );

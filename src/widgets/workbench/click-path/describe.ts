@@ -2,6 +2,8 @@
  * Describes a click path (the steps that perform a task in the web interface) as text, using the dialogs' own labels.
  */
 
+import type { Step } from '../../../course/exercise/exercise.ts';
+import { formatFault } from '../../../course/script/directives.ts';
 import {
   type Action,
   type Click,
@@ -144,9 +146,9 @@ export function describeMove(move: ClickPathMove, world: ShellWorld, lang: Lang)
   if (move.kind === 'line') return undefined;
   const text = clickPathTexts(lang);
   if (move.kind === 'shell') {
-    const { host, text: command } = move.command;
+    const command = { host: move.command.host, text: move.command.text };
     const crumbs = [{ label: text('shell') }];
-    return { tab: text('on', { host }), crumbs, groups: [], command, note: text(`reason.${move.reason}`) };
+    return { tab: undefined, crumbs, groups: [], command, note: text(`reason.${move.reason}`) };
   }
   const { click } = move;
   const context = contextFor(click, world, lang);
@@ -161,9 +163,23 @@ export function describeMove(move: ClickPathMove, world: ShellWorld, lang: Lang)
   };
 }
 
-/** Describes a whole click path, omitting any step that is identical to the one before it. */
-export function describePath(moves: readonly ClickPathMove[], world: ShellWorld, lang: Lang): PathStep[] {
-  const steps = moves.map((move) => describeMove(move, world, lang));
+/**
+ * Describes a whole click path, omitting any step that is identical to the one before it. A fault is listed by its
+ * button in the guide, unless the path has nothing else.
+ */
+export function describePath(
+  moves: readonly ClickPathMove[],
+  world: ShellWorld,
+  lang: Lang,
+  buttons: Step['buttons'] = [],
+): PathStep[] {
+  if (moves.every(({ kind }) => kind === 'line')) return [];
+  const steps = moves.map((move): PathStep | undefined => {
+    const cause = move.kind === 'line' && move.line.kind === 'fault' && formatFault(move.line.fault);
+    const label = buttons.find(({ fault }) => formatFault(fault) === cause)?.label;
+    if (label === undefined) return describeMove(move, world, lang);
+    return { tab: clickPathTexts(lang)('inGuide'), crumbs: [{ label }], groups: [] };
+  });
   const isRepeat = (at: number) => JSON.stringify(steps[at]) === JSON.stringify(steps[at - 1]);
   return steps.flatMap((step, at) => (step && !isRepeat(at) ? [step] : []));
 }

@@ -30,7 +30,7 @@ export interface PathStep {
   /** The label of the dialog's submit button. For a wizard, it is preceded by the name of the last tab. */
   readonly submit?: string | undefined;
   /** The command to type, for a Shell step. */
-  readonly command?: string;
+  readonly command?: { readonly host: string; readonly text: string };
   /** Explains why the step needs the Shell, or what the page does not show. */
   readonly note?: string | undefined;
 }

@@ -20,6 +20,7 @@ export interface TerminalStatusInput {
 function hintText(text: Texts<TerminalText>, hint: Hint): string {
   if (hint.kind === 'paste') return text(`paste.${hint.problem}`, { found: hint.found });
   if (hint.kind === 'search') return text('search', { query: hint.query });
+  if (hint.kind !== 'candidates') return text(`insert.${hint.kind}`, { line: hint.line });
   const list = hint.words.slice(0, CANDIDATES_MAX).join('  ');
   return text('candidates', { list: hint.words.length > CANDIDATES_MAX ? `${list} …` : list });
 }

@@ -20,7 +20,8 @@ import { pendingLine } from './pending-line.ts';
 export type Hint =
   | ({ readonly kind: 'paste' } & PasteProblem)
   | { readonly kind: 'candidates'; readonly words: readonly string[] }
-  | { readonly kind: 'search'; readonly query: string };
+  | { readonly kind: 'search'; readonly query: string }
+  | { readonly kind: 'inserted' | 'replaced' | 'occupied'; readonly line: string };
 
 /** The visible input state: the active session and its current line. */
 export interface ShownInput {
@@ -214,6 +215,21 @@ export class TerminalController {
     this.#send(session, line);
   }
 
+  /**
+   * Puts a guide's command at its host's prompt without running it, unless a program is reading the keyboard there. A
+   * half-typed line moves to the cut buffer.
+   */
+  propose(session: string, text: string): void {
+    this.onUserInput?.();
+    this.choose(session);
+    const { text: line, cut } = this.#line(session).peek();
+    const isFree = ['prompt', 'busy', 'closed'].includes(this.#mode(session));
+    const isReplacing = line.trim() !== '' && line !== text;
+    if (isFree)
+      this.#line(session).value = withText({ ...EMPTY_LINE, cut: isReplacing ? line : (cut ?? '') }, text);
+    this.hint.value = { kind: isFree ? (isReplacing ? 'replaced' : 'inserted') : 'occupied', line };
+  }
+
   /** Shows a line typed by a demo or another window in its host's tab. */
   demonstrate(session: string, text: string): void {
     if (this.active.peek() !== session) this.choose(session);
@@ -225,6 +241,13 @@ export class TerminalController {
     const session = this.active.value;
     const { text } = this.#line(session).value;
     return { session, text: this.#mode(session) === 'secret' ? '' : text };
+  }
+
+  /** Whether the active session has a half-typed line or a running program. Subscribes to both. */
+  get isInUse(): boolean {
+    void this.#scene.version.value;
+    const { session, text } = this.shown;
+    return text !== '' || !['prompt', 'closed'].includes(this.#mode(session));
   }
 
   /** Discards the lines being edited in all sessions. */

@@ -9,8 +9,8 @@ import { type Field, isEditable } from '../../../../src/course/web-interface/for
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import type { ClickPathMove } from '../../../../src/course/web-interface/path.ts';
 import { isReady } from '../../../../src/course/web-interface/run.ts';
+import { stepPath } from '../../../../src/course/web-interface/step-path.ts';
 import { splitList } from '../../../../src/simulator/settings/values.ts';
-import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
 import { play, stageWithWorldCopy, typedMoves } from './play.ts';
 
 export interface Slip {

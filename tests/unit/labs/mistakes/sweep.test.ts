@@ -7,8 +7,8 @@ import type { Exercise, Step, World } from '../../../../src/course/exercise/exer
 import { playSetup } from '../../../../src/course/exercise/play.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
+import { stepPath } from '../../../../src/course/web-interface/step-path.ts';
 import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
-import { stepPath } from '../../../../src/widgets/activities/lab/click/step-path.ts';
 import { clusterLabs } from '../learner.ts';
 import { type Slip, slipsOf } from './generate.ts';
 import { passesStep, stageWithWorldCopy, typedMoves } from './play.ts';

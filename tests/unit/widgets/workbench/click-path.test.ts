@@ -56,16 +56,26 @@ describe('a written click path', () => {
 
   it('gives the reason for Shell steps once', () => {
     expect(written('PMX1# zfs create tank/a\nPMX1# zfs list')).toEqual([
-      'On PMX1: Terminal zfs create tank/a The web interface does not manage ZFS datasets or their properties.',
-      'On PMX1: Terminal zfs list',
+      'Terminal PMX1 zfs create tank/a The web interface does not manage ZFS datasets or their properties.',
+      'Terminal PMX1 zfs list',
     ]);
+  });
+
+  it('lists the terminals of Shell steps with the same reason together when shown as a hint', () => {
+    expect(written('PMX1# touch /etc/pve/probe.txt\nPMX2# ls /etc/pve', 'where')).toEqual([
+      'Terminal (PMX1, PMX2) The web interface has no way to browse or edit the files on a node.',
+    ]);
+  });
+
+  it('leads to the page that shows whether a storage is active', () => {
+    expect(written('PMX2# pvesm status --storage vmdata')).toEqual(['On PMX2: vmdata (PMX2) → Summary']);
   });
 
   it('omits rows, values and commands when shown as a hint', () => {
     const script = 'PMX2# pvesr disable 100-0\nPMX2# pvesr disable 101-0\nPMX2# pvecm expected 1';
     expect(written(script, 'where')).toEqual([
       'On PMX2: Datacenter → Replication → Edit',
-      'On PMX2: Terminal The web interface cannot change the expected votes.',
+      'Terminal (PMX2) The web interface cannot change the expected votes.',
     ]);
   });
 });

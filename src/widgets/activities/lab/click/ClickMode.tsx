@@ -18,9 +18,12 @@ interface Props extends GuideProps {
   readonly clicks: ClickGuide;
 }
 
-function Path({ lang, scene, clicks, detail }: Props & { readonly detail: 'where' | 'all' }) {
+function Path({ lang, guide, scene, clicks, detail }: Props & { readonly detail: 'where' | 'all' }) {
   return scene.world ? (
-    <ClickPath steps={describePath(clicks.moves, scene.world, lang)} detail={detail} />
+    <ClickPath
+      {...{ lang, detail }}
+      steps={describePath(clicks.moves, scene.world, lang, guide.step?.buttons)}
+    />
   ) : null;
 }
 

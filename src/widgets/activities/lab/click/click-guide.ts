@@ -7,8 +7,10 @@ import type { Step } from '../../../../course/exercise/exercise.ts';
 import { tabOf } from '../../../../course/web-interface/browser.ts';
 import { makeGesture } from '../../../../course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
+import { isChange, isRunning, remainingMoves } from '../../../../course/web-interface/open-moves.ts';
 import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
 import { isWebInterfaceUp } from '../../../../course/web-interface/press.ts';
+import { stepPath, typedPath } from '../../../../course/web-interface/step-path.ts';
 import { browserOf, showTab } from '../../../workbench/browser.ts';
 import type { InputMode } from '../../../workbench/input-mode.ts';
 import { type HasTime, runPageClock } from '../../../workbench/scene/page-clock.ts';
@@ -22,8 +24,6 @@ import { adaptMoveToLearner } from './adapt-move.ts';
 import { type Autoplay, type AutoplayContext, type AutoplayOutcome, autoplayMoves } from './autoplay.ts';
 import { failureAdvice } from './failure.ts';
 import { type Instruction, instructionFor } from './instruction.ts';
-import { isChange, isRunning, remainingMoves } from './open-moves.ts';
-import { stepPath, taskForClicks, typedPath } from './step-path.ts';
 import { clickTexts } from './texts.ts';
 
 /** A node's web interface, or a host's terminal. */
@@ -92,8 +92,13 @@ export class ClickGuide {
     return moves;
   }
 
+  /** The task text for Click mode. Drops its closing sentence about commands if no move uses the shell. */
   get task(): string {
-    return this.#step ? taskForClicks(this.#step, this.moves, this.#place.guide.lab.lang) : '';
+    const task = this.#step?.task ?? '';
+    if (this.moves.some(({ kind }) => kind === 'shell')) return task;
+    return (
+      task.split(new RegExp(clickTexts(this.#place.guide.lab.lang)('terminalSentencePattern')))[0] ?? task
+    );
   }
 
   /** Tracks the learner's actions until the returned function is called. Tests can replace `runClock`. */
@@ -137,7 +142,10 @@ export class ClickGuide {
     if (isTerminal) {
       terminalController.choose(host);
       guide.paneSwitcher.show('terminal');
-    } else showTab(scene, host);
+    } else {
+      guide.paneSwitcher.prepare('cluster');
+      showTab(scene, host);
+    }
   }
 
   showWhere(): void {

@@ -8,6 +8,7 @@ import { findAction } from '../../../../course/web-interface/actions/index.ts';
 import { controlOf, type Gesture, tabOf } from '../../../../course/web-interface/browser.ts';
 import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
+import { isRunning } from '../../../../course/web-interface/open-moves.ts';
 import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
 import { isWebInterfaceUp, readDialog } from '../../../../course/web-interface/press.ts';
 import { isReady } from '../../../../course/web-interface/run.ts';
@@ -17,7 +18,6 @@ import { describeValue, resourceLabel, rowLabel } from '../../../workbench/click
 import { faultControl, WAIT_CONTROL } from '../controls.ts';
 import { labTexts } from '../texts.ts';
 import type { LabView } from '../view.ts';
-import { isRunning } from './open-moves.ts';
 import { clickTexts } from './texts.ts';
 
 export interface Instruction {

@@ -3,8 +3,8 @@
  * needs next.
  */
 import type { Lang } from '../../../../i18n/language.ts';
+import { focusControl, focusTerminal } from '../../../workbench/focus.ts';
 import type { ClickGuide, HostView } from './click-guide.ts';
-import { focusControl, focusTerminal } from './focus.ts';
 import { clickTexts } from './texts.ts';
 
 export interface Shortcut {

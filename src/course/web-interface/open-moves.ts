@@ -3,16 +3,16 @@
  * inputs since the step began.
  */
 
-import { formatFault } from '../../../../course/script/directives.ts';
-import type { Command } from '../../../../course/script/script.ts';
-import { type Click, contextOf, fillForm } from '../../../../course/web-interface/action.ts';
-import { findAction } from '../../../../course/web-interface/actions/index.ts';
-import { statementsOf } from '../../../../course/web-interface/command-line.ts';
-import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
-import { type ClickPathMove, clickPath } from '../../../../course/web-interface/path.ts';
-import type { ShellWorld } from '../../../../shell/types.ts';
-import type { Input } from '../../../../simulator/kernel/types.ts';
-import { splitList } from '../../../../simulator/settings/values.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import type { Input } from '../../simulator/kernel/types.ts';
+import { splitList } from '../../simulator/settings/values.ts';
+import { formatFault } from '../script/directives.ts';
+import type { Command } from '../script/script.ts';
+import { type Click, contextOf, fillForm } from './action.ts';
+import { findAction } from './actions/index.ts';
+import { statementsOf } from './command-line.ts';
+import type { ClickTarget } from './make-gesture.ts';
+import { type ClickPathMove, clickPath } from './path.ts';
 
 export interface StepSoFar extends Pick<ClickTarget, 'world' | 'browser' | 'text'> {
   readonly inputs: readonly Input[];

@@ -1,0 +1,131 @@
+/** Compares what a learner typed, or what a text quotes, with the commands of a step's solution. */
+import { nearNames } from '../../shell/near-names.ts';
+import type { ShellWorld } from '../../shell/types.ts';
+import type { Input } from '../../simulator/kernel/types.ts';
+import { type Command, commandsOf } from '../script/script.ts';
+import type { Step } from './exercise.ts';
+
+/** A command that was probably meant as one of the solution's, and the `line` that corrects it on `host`. */
+export type Slip = { readonly host: string; readonly line: string; readonly hasFailed: boolean } & (
+  | { readonly kind: 'name'; readonly typed: string; readonly name: string }
+  | { readonly kind: 'host'; readonly typed: string }
+);
+
+/** Separates the names in a command, as in `vm:100`, `tank/data@today` and `--nodes=PMX1,PMX2`. */
+const SEPARATORS = /([\s=,:/@'"]+)/;
+/** Matches a command that, if it succeeds, does the same on every node of a cluster. */
+const CLUSTER_WIDE =
+  /^(?:pves[hmr]|pvecm (?:status|nodes|qdevice)|pveceph (?:pool|status)|ha-manager|ceph|qm|pct|man|explain)\b/;
+const LINE_LENGTH_MAX = 500;
+
+interface Part {
+  readonly host: string;
+  readonly text: string;
+  readonly names: readonly string[];
+}
+
+const namesIn = (text: string) => text.split(SEPARATORS).filter((name, at) => at % 2 === 0 && name !== '');
+
+/** Splits a line into its commands. One that is passed to `ssh` is listed for the remote host too. */
+function partsOf({ host, text: line }: Pick<Command, 'host' | 'text'>): readonly Part[] {
+  return line.split(/;|&&/).flatMap((piece) => {
+    const text = piece.trim();
+    const [, remote, command] = /^ssh (?:root@)?(\w\S*) (.+)/.exec(text) ?? [];
+    return [
+      { host, text, names: namesIn(text) },
+      ...(remote && command ? partsOf({ host: remote, text: command }) : []),
+    ];
+  });
+}
+
+const includesAll = (all: readonly string[], some: readonly string[]) =>
+  some.every((name) => all.includes(name));
+const sharedCount = (one: readonly string[], other: readonly string[]) =>
+  one.filter((name) => other.includes(name)).length;
+
+/**
+ * Returns the host on which to type `code`, a code span of a task or hint, or undefined if it is none of the
+ * `commands`. If several hosts need it, this is the first on which it is not among the `inputs` yet.
+ */
+export function hostFor(
+  code: string,
+  commands: readonly Command[],
+  inputs: readonly Input[] = [],
+): string | undefined {
+  const names = namesIn(code);
+  const hasArguments = /^\S+ \S/.test(code);
+  const isTyped = (host: string) =>
+    inputs.some((input) => input.kind === 'shell.line' && input.session === host && input.text === code);
+  const rank = ({ host, names: wanted }: Part) => 2 * sharedCount(names, wanted) - Number(isTyped(host));
+  return commands
+    .flatMap(partsOf)
+    .filter(({ text, names: [program] }) => text === code || (hasArguments && program === names[0]))
+    .toSorted((one, other) => rank(other) - rank(one))[0]?.host;
+}
+
+/** Returns the learner's latest command, if it has ended and nothing else has been done since. */
+function latestCommand(inputs: readonly Input[], world: Readonly<ShellWorld>) {
+  const last = inputs.findLast(({ kind }) => /^(?:shell\.(?:line|request)|hardware\.fault)$/.test(kind));
+  const session = last?.kind === 'shell.line' ? world.shell.sessions[last.session] : undefined;
+  const text = session?.history.at(-1) ?? '';
+  const isInStep = inputs.some((input) => input.kind === 'shell.line' && input.text === text);
+  if (session?.mode !== 'prompt' || !isInStep || text.length > LINE_LENGTH_MAX) return undefined;
+  return { host: session.host, text, hasFailed: session.lastExit !== 0 };
+}
+
+/** Maps each name in `given` that the solution lacks to the name in `wanted` that it is one or two slips from. */
+function correctionsFor(
+  given: readonly string[],
+  wanted: Part,
+  solution: readonly Part[],
+): Map<string, string> {
+  const missing = wanted.names.filter((name) => !given.includes(name));
+  return new Map(
+    given.flatMap((typed) => {
+      const isNeeded = solution.some(({ names }) => names[0] === wanted.names[0] && names.includes(typed));
+      const [name] = isNeeded ? [] : nearNames(typed, missing);
+      return name === undefined ? [] : [[typed, name] as const];
+    }),
+  );
+}
+
+/**
+ * Finds a mistyped name or a wrong host in the latest of the step's `inputs`. A command that succeeded may be another
+ * valid way, so its names are questioned only if an open goal mentions the right one.
+ */
+export function findSlip(
+  step: Step,
+  inputs: readonly Input[],
+  world: Readonly<ShellWorld>,
+): Slip | undefined {
+  const latest = latestCommand(inputs, world);
+  if (!latest) return undefined;
+  const { text, hasFailed } = latest;
+  const given = namesIn(text);
+  const solution = commandsOf(step.solution).flatMap(partsOf);
+  const isInOpenGoal = (name: string) =>
+    step.goals.some((goal) => !goal.isMet(world) && goal.text.split(/[^\w.-]+|\.$/).includes(name));
+  const matches = solution.flatMap((wanted) => {
+    const corrections = [...correctionsFor(given, wanted, solution)].filter(
+      ([, name]) => hasFailed || isInOpenGoal(name),
+    );
+    const correct = (name: string) => corrections.find(([typed]) => typed === name)?.[1] ?? name;
+    const names = given.map(correct);
+    const needed = wanted.names.filter((name) => !name.startsWith('-'));
+    const isSameAction = names[0] === wanted.names[0] && includesAll(names, needed.slice(0, 2));
+    const isSameCommand = includesAll(names, needed) || (hasFailed && includesAll(wanted.names, names));
+    if (!isSameAction || (corrections.length === 0 && !isSameCommand)) return [];
+    const line = text.split(SEPARATORS).map(correct).join('');
+    const rank =
+      4 * sharedCount(wanted.names, names) - 2 * corrections.length + Number(wanted.host === latest.host);
+    return [{ host: wanted.host, line, correction: corrections[0], rank }];
+  });
+  const [best] = matches.toSorted((one, other) => other.rank - one.rank);
+  if (!best) return undefined;
+  const { host, line, correction } = best;
+  if (correction) return { kind: 'name', typed: correction[0], name: correction[1], host, line, hasFailed };
+  const isAnywhere = !hasFailed && (CLUSTER_WIDE.test(text) || text.startsWith('ssh '));
+  return host === latest.host || isAnywhere
+    ? undefined
+    : { kind: 'host', typed: latest.host, host, line, hasFailed };
+}

@@ -1,0 +1,50 @@
+/** Shows a command to type. A click puts it at its host's prompt; `useInsertCommand.ts` handles that. */
+import { TextCursorInput } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import { hostFor } from '../../../course/exercise/step-commands.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { terminalTexts } from '../terminal/texts.ts';
+import './command-line.css';
+
+interface Props {
+  /** The language of the button. Without it, the command is plain text, for pages that have no terminal to type in. */
+  readonly lang?: Lang | undefined;
+  readonly host: string;
+  readonly line: string;
+  /** Replaces the host and the line, for a command within a sentence. */
+  readonly children?: ComponentChildren;
+}
+
+export function CommandLine({ lang, host, line, children }: Props) {
+  const name = children ? 'guide-command is-inline' : 'guide-command';
+  const content = children ?? (
+    <>
+      <small>{host}</small> <code translate={false}>{line}</code>
+    </>
+  );
+  if (!lang) return <span class={name}>{content}</span>;
+  const title = terminalTexts(lang)('insert', { host });
+  return (
+    <button type="button" class={name} title={title} data-insert={line} data-host={host}>
+      {content}
+      <TextCursorInput />
+    </button>
+  );
+}
+
+interface TextProps {
+  readonly lang: Lang;
+  readonly text: string;
+  readonly commands: Parameters<typeof hostFor>[1];
+  readonly inputs?: Parameters<typeof hostFor>[2];
+}
+
+/** Renders Markdown in which each code span that quotes one of the `commands` can be inserted. */
+export function TextWithCommands({ lang, text, commands, inputs }: TextProps) {
+  const wrapCode = (line: string, code: ComponentChildren) => {
+    const host = hostFor(line, commands, inputs);
+    return host === undefined ? code : <CommandLine {...{ lang, host, line }}>{code}</CommandLine>;
+  };
+  return <InlineMarkdown {...{ text, wrapCode }} />;
+}

@@ -1,0 +1,129 @@
+/** What the guide shows beside a task helps with that task, in every lab. */
+import { describe, expect, it } from 'vitest';
+import { hostFor } from '../../../src/course/exercise/step-commands.ts';
+import { commandsOf } from '../../../src/course/script/script.ts';
+import { simulationOf } from '../../../src/course/start/simulation.ts';
+import { isChange } from '../../../src/course/web-interface/open-moves.ts';
+import { stepPath } from '../../../src/course/web-interface/step-path.ts';
+import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { stepButtons } from '../../../src/widgets/activities/lab/next-move.ts';
+import { describePath } from '../../../src/widgets/workbench/click-path/describe.ts';
+import { clusterLabs, openLab } from './learner.ts';
+
+const firstHour = await loadExercise('first-hour');
+const stepOf = (id: string) => firstHour.steps.find((step) => step.id === id);
+
+async function openAt(id: string) {
+  const learner = await openLab(firstHour, undefined, undefined, undefined, false);
+  while (learner.guide.step?.id !== id) {
+    if (!learner.guide.step) learner.guide.next();
+    else if (learner.view().isReached) learner.answer();
+    else learner.solve();
+  }
+  return learner;
+}
+
+describe.each(clusterLabs)('$id', (lab) => {
+  const { world } = simulationOf({ cluster: lab.start.cluster });
+
+  it('shows only click paths that perform their step', () => {
+    for (const step of lab.steps) {
+      const moves = stepPath(step, world);
+      const shown = describePath(moves, world, 'en', step.buttons);
+      if (shown.length === 0) continue;
+      const labels = shown.flatMap(({ crumbs }) => crumbs.map(({ label }) => label));
+      for (const { line } of moves.filter((move) => move.kind === 'line' && isChange(move))) {
+        const button = step.buttons.find(({ fault }) => JSON.stringify(fault) === JSON.stringify(line.fault));
+        expect.soft(labels, step.id).toContain(button?.label);
+      }
+      if (step.questions.length === 0)
+        expect
+          .soft(isChange(moves.findLast((move) => move.kind !== 'line' || isChange(move))), step.id)
+          .toBe(true);
+    }
+  });
+});
+
+it('shows no click path for plugging in a disk', async () => {
+  const { steps, start } = await loadExercise('L0.1');
+  const { world } = simulationOf({ cluster: start.cluster });
+  expect(describePath(stepPath(steps[2], world), world, 'en', steps[2].buttons)).toEqual([]);
+});
+
+describe('a slip in a command', async () => {
+  const learner = await openAt('witness');
+  const slipAfter = (host: string, line: string) => {
+    learner.guide.resetStep();
+    learner.type(host, line);
+    return learner.view().slip;
+  };
+  const line = 'apt install -y corosync-qnetd';
+
+  it.each([
+    ['apt install -y corosync-qnet', 'corosync-qnetd'],
+    ['apt install -y corosnyc-qnet', 'corosync-qnetd'],
+    ['apt instal -y corosync-qnetd', 'install'],
+    ['atp install -y corosync-qnetd', 'apt'],
+  ])('%s gets the suggestion %s, and no offer to wait', (typed, name) => {
+    expect(slipAfter('zeuge', typed)).toMatchObject({ kind: 'name', name, host: 'zeuge', line });
+    const { guide } = learner;
+    expect(stepButtons(guide, guide.step, undefined, { isPaused: true }).moves).toEqual([]);
+  });
+
+  it('names the right host', () => {
+    expect(slipAfter('PMX1', line)).toMatchObject({ kind: 'host', typed: 'PMX1', host: 'zeuge', line });
+  });
+
+  it.each(['apt install -y htop', 'apt update', 'ls /nothing', 'apt install -y corosync-qdevice'])(
+    'is not seen in %s',
+    (typed) => expect(slipAfter('zeuge', typed)).toBeUndefined(),
+  );
+
+  it('is forgotten when the step is reset', () => {
+    slipAfter('zeuge', 'apt install -y corosync-qnet');
+    learner.guide.resetStep();
+    expect(learner.view().slip).toBeUndefined();
+  });
+});
+
+describe('a command of the guide', () => {
+  it('belongs on the first host that still needs it', () => {
+    const commands = commandsOf(stepOf('packages').solution);
+    const [{ text }] = commands;
+    expect(hostFor(text, commands)).toBe('PMX1');
+    expect(hostFor(text, commands, [{ kind: 'shell.line', session: 'PMX1', text }])).toBe('PMX2');
+    expect(hostFor('corosync-qdevice', commands)).toBeUndefined();
+    expect(hostFor('apt', commands)).toBeUndefined();
+  });
+
+  it('is inserted without being run, and keeps a half-typed line for Ctrl-Y', async () => {
+    const { terminals, guide } = await openAt('create');
+    terminals.insert('PMX2', 'ls -');
+    terminals.propose('PMX2', 'uptime');
+    expect(terminals.shown).toEqual({ session: 'PMX2', text: 'uptime' });
+    expect(terminals.hint.value).toEqual({ kind: 'replaced', line: 'ls -' });
+    expect(guide.inputs).toEqual([]);
+    terminals.submit('PMX2');
+    terminals.press('PMX2', { name: 'y', ctrl: true, alt: false });
+    expect(terminals.shown.text).toBe('ls -');
+  });
+
+  it('is not inserted as the answer to a program’s question', async () => {
+    const { terminals, type } = await openAt('join');
+    type('PMX2', 'pvecm add 192.0.2.11');
+    terminals.propose('PMX2', 'uptime');
+    expect(terminals.line('PMX2').text).toBe('');
+    expect(terminals.hint.value?.kind).toBe('occupied');
+  });
+});
+
+it('remembers which step was already done when it opened, also in a link', async () => {
+  const learner = await openAt('pool');
+  learner.type('PMX2', `${commandsOf(stepOf('pool').solution)[0].text} && pvesm set tank --nodes PMX1,PMX2`);
+  expect(learner.view().early).toBeUndefined();
+  learner.guide.next();
+  expect(learner.view().early).toEqual(['storage']);
+  expect((await openLab(firstHour, learner.link())).view().early).toEqual(['storage']);
+  learner.scene.undo();
+  expect(learner.view().early).toEqual([]);
+});
