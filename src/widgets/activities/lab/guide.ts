@@ -15,6 +15,7 @@ import {
   readProgress,
   writeProgress,
 } from '../../../course/exercise/progress.ts';
+import { repairsFor } from '../../../course/exercise/repairs.ts';
 import { findSlip } from '../../../course/exercise/step-commands.ts';
 import { verifyProgress } from '../../../course/exercise/verify.ts';
 import type { Answer } from '../../../course/quiz/grade.ts';
@@ -36,7 +37,6 @@ import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import type { TerminalController } from '../../workbench/terminal/terminal-controller.ts';
 import { LabClock } from './clock.ts';
 import { PaneSwitcher, paneOf } from './pane-switcher.ts';
-import { repairsFor } from './repairs.ts';
 import { type Demonstration, INITIAL_LAB_VIEW, type LabView } from './view.ts';
 
 export class Guide {

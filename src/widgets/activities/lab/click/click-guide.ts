@@ -4,6 +4,7 @@
  */
 import { batch, effect, type Signal, signal, untracked } from '@preact/signals';
 import type { Step } from '../../../../course/exercise/exercise.ts';
+import { adaptMoveToLearner } from '../../../../course/web-interface/adapt-move.ts';
 import { tabOf } from '../../../../course/web-interface/browser.ts';
 import { makeGesture } from '../../../../course/web-interface/make-gesture.ts';
 import { nextGesture } from '../../../../course/web-interface/next-gesture.ts';
@@ -20,7 +21,6 @@ import { clickTargetOf } from '../../../workbench/web-interface/click-target.ts'
 import type { Guide } from '../guide.ts';
 import { paneOf } from '../pane-switcher.ts';
 import type { LabView } from '../view.ts';
-import { adaptMoveToLearner } from './adapt-move.ts';
 import { type Autoplay, type AutoplayContext, type AutoplayOutcome, autoplayMoves } from './autoplay.ts';
 import { failureAdvice } from './failure.ts';
 import { type Instruction, instructionFor } from './instruction.ts';

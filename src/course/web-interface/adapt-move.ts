@@ -2,11 +2,11 @@
  * Adapts a move (one action of a step's solution) when the learner has made an equally valid choice, such as another
  * cluster name.
  */
-import type { Click } from '../../../../course/web-interface/action.ts';
-import { tabOf } from '../../../../course/web-interface/browser.ts';
-import type { ClickTarget } from '../../../../course/web-interface/make-gesture.ts';
-import type { ClickPathMove } from '../../../../course/web-interface/path.ts';
-import { readDialog } from '../../../../course/web-interface/press.ts';
+import type { Click } from './action.ts';
+import { tabOf } from './browser.ts';
+import type { ClickTarget } from './make-gesture.ts';
+import type { ClickPathMove } from './path.ts';
+import { readDialog } from './press.ts';
 
 /** Dialog fields that accept any valid value unless the task names one, because no later click depends on them. */
 const LEARNER_CHOSEN_FIELDS = ['clustername', 'comment', 'description'];

@@ -2,10 +2,11 @@
  * Finds extra repairs for a step's repair button. A learner may have cut off a node in the cluster picture instead of
  * with the step's button, and that must be undone too.
  */
-import type { Exercise } from '../../../course/exercise/exercise.ts';
-import { formatFault } from '../../../course/script/directives.ts';
-import type { Fault } from '../../../simulator/hardware/types.ts';
-import type { Input } from '../../../simulator/kernel/types.ts';
+
+import type { Fault } from '../../simulator/hardware/types.ts';
+import type { Input } from '../../simulator/kernel/types.ts';
+import { formatFault } from '../script/directives.ts';
+import type { Exercise } from './exercise.ts';
 
 function inverseOf(fault: Fault): Fault | undefined {
   if (fault.kind === 'unplug') return { ...fault, kind: 'plug' };
