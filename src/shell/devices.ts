@@ -1,5 +1,6 @@
 /** `/dev` and `/proc`: files whose content is generated when they are read. */
 
+import { throwNotLoaded } from '../simulator/kernel/missing-code.ts';
 import { byteLength, randomContent, zeroContent } from '../simulator/os/files/content.ts';
 import { kernelReleaseOf } from '../simulator/os/release.ts';
 import type { DeviceNumber, FileResult, FileStat, FileSystem } from '../simulator/os/types.ts';
@@ -7,7 +8,6 @@ import { zfsOf } from '../simulator/zfs/pool-state.ts';
 import { blockNodes, flattenBlockNodes } from './block-devices/nodes.ts';
 import { deviceSource } from './block-devices/read.ts';
 import { deviceTarget } from './block-devices/write.ts';
-import { throwNotLoaded } from './missing-code.ts';
 import type { ProcReports } from './proc-reports.ts';
 import type { ShellContext } from './types.ts';
 

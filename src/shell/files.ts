@@ -3,7 +3,7 @@
  * mounted there.
  */
 
-import { mappedContent, mappedFileSystem } from '../simulator/ceph/mapped-images.ts';
+import { mappedContent, mappedFileSystem } from '../simulator/ceph/on-demand.ts';
 import { vmFileSystem } from '../simulator/guests/vm-files.ts';
 import { imageFileSystem } from '../simulator/os/disks/image-file-system.ts';
 import { localFileSystem } from '../simulator/os/files/filesystem.ts';

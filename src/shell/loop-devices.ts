@@ -1,5 +1,5 @@
 /** Device names and usage of disk images that are mounted by a running container or by the user. */
-import { mappedContent } from '../simulator/ceph/mapped-images.ts';
+import { mappedContent } from '../simulator/ceph/on-demand.ts';
 import type { World } from '../simulator/cluster.ts';
 import { guestConfig } from '../simulator/guests/config.ts';
 import { attachedDisks } from '../simulator/guests/disks.ts';

@@ -1,8 +1,9 @@
 /**
- * Creates cluster simulations with shells whose programs load on demand. Running one that is not loaded throws
- * `NotLoaded`.
+ * Creates cluster simulations with shells whose programs and rules load on demand. Running one that is not loaded
+ * throws `NotLoaded`.
  */
-import { clusterSubsystems } from '../simulator/cluster.ts';
+
+import { bootWorld, type ClusterSpec, createWorld } from '../simulator/boot.ts';
 import { memoize } from '../simulator/kernel/memoize.ts';
 import {
   cloneWorld,
@@ -11,7 +12,6 @@ import {
   type SimulationDefinition,
 } from '../simulator/kernel/simulation.ts';
 import type { SubsystemFactory } from '../simulator/kernel/types.ts';
-import { bootWorld, type ClusterSpec, createWorld } from '../simulator/scenario.ts';
 import { customClusterSpec } from '../simulator/scenarios/custom-cluster.ts';
 import { parseCustomClusterName } from '../simulator/scenarios/custom-cluster-name.ts';
 import { presets } from '../simulator/scenarios/presets.ts';
@@ -19,6 +19,7 @@ import { NEWEST_RELEASE } from '../simulator/scenarios/release-name.ts';
 import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
 import { zfsSandboxSpec } from '../simulator/scenarios/zfs-sandbox.ts';
 import { readZfsSandbox, splitSandboxName } from '../simulator/scenarios/zfs-sandbox-name.ts';
+import { clusterSubsystems } from '../simulator/subsystems.ts';
 import { registry } from './programs/registry.ts';
 import { emptyShellState, shellSubsystem } from './session/subsystem.ts';
 import type { ShellWorld } from './types.ts';

@@ -17,10 +17,10 @@ const name = z.string().check(z.maxLength(64));
 const delay = z.int().check(z.gte(0), z.lte(WAIT_MS_MAX));
 
 export const recordedInput = z.discriminatedUnion('kind', [
-  z.extend(lineSchema, { kind: z.literal('shell.line') }),
-  z.extend(keySchema, { kind: z.literal('shell.key') }),
-  z.extend(typeSchema, { kind: z.literal('shell.type') }),
-  z.extend(requestSchema, { kind: z.literal('shell.request') }),
+  z.extend(lineSchema(), { kind: z.literal('shell.line') }),
+  z.extend(keySchema(), { kind: z.literal('shell.key') }),
+  z.extend(typeSchema(), { kind: z.literal('shell.type') }),
+  z.extend(requestSchema(), { kind: z.literal('shell.request') }),
   z.object({ kind: z.literal('hardware.fault'), fault: faultSchema }),
   z.object({ kind: z.literal('zfs.fill'), host: inputName, pool: name, isFull: z.boolean() }),
   z.object({ kind: z.literal('guests.kill'), host: inputName, vmid: name }),

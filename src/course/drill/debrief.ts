@@ -1,5 +1,6 @@
 /** The debrief of a drill: the judge's verdict, what is left to do, downtime, data loss and the clues that were found. */
 import { shellDefinition } from '../../shell/on-demand.ts';
+import '../../simulator/all-rules.ts';
 import { importedPools } from '../../simulator/zfs/pool-state.ts';
 import { runSync } from '../base/task.ts';
 import type { Goal, World } from '../exercise/exercise.ts';

@@ -15,25 +15,25 @@ export const name = z.string().check(
   z.regex(/^[a-z\d][\w.-]{0,62}$/i, 'expected up to 63 letters, digits, dots, hyphens or underscores'),
   z.refine((value) => !(value in Object.prototype), 'this name is reserved'),
 );
-export const hostNames = list(name, HOSTS_MAX);
-
-const word = text(200);
-const file = text(100_000);
-const count = z.int().check(z.gte(0));
-const flag = z.optional(z.boolean());
-const address = z.ipv4('expected an IPv4 address');
+export const hostNames = () => list(name, HOSTS_MAX);
 
 // These schemas are functions, so that they are built only for a Start that describes its cluster in full.
+const word = () => text(200);
+const file = () => text(100_000);
+const count = () => z.int().check(z.gte(0));
+const flag = () => z.optional(z.boolean());
+const address = () => z.ipv4('expected an IPv4 address');
+
 const disk = () =>
   z.strictObject({
     device: name,
-    byId: word,
+    byId: word(),
     sizeBytes: integer(1, 1e15),
     sectorBytes: integer(512, 65_536),
     physicalSectorBytes: z.optional(integer(512, 65_536)),
-    serial: z.optional(word),
-    model: z.optional(word),
-    isRotational: flag,
+    serial: z.optional(word()),
+    model: z.optional(word()),
+    isRotational: flag(),
   });
 
 const host = () =>
@@ -41,63 +41,63 @@ const host = () =>
     name,
     role: z.enum(['pve', 'witness', 'storage']),
     release: z.optional(z.enum(RELEASE_NAMES)),
-    addresses: z.record(name, address),
-    packages: z.optional(z.record(word, word)),
-    disabledUnits: z.optional(list(word, 100)),
-    enabledUnits: z.optional(list(word, 100)),
-    memoryBytes: z.optional(count),
+    addresses: z.record(name, address()),
+    packages: z.optional(z.record(word(), word())),
+    disabledUnits: z.optional(list(word(), 100)),
+    enabledUnits: z.optional(list(word(), 100)),
+    memoryBytes: z.optional(count()),
     disks: z.optional(list(disk(), 100)),
-    zfs: z.optional(z.strictObject({ version: z.enum(OPENZFS_VERSIONS), hostId: z.optional(word) })),
-    exports: z.optional(list(word.check(z.regex(/^(?:\/\w[\w.-]*)+$/, 'expected an absolute path')), 1000)),
-    isOff: flag,
+    zfs: z.optional(z.strictObject({ version: z.enum(OPENZFS_VERSIONS), hostId: z.optional(word()) })),
+    exports: z.optional(list(word().check(z.regex(/^(?:\/\w[\w.-]*)+$/, 'expected an absolute path')), 1000)),
+    isOff: flag(),
     bootMirror: z.optional(z.tuple([z.string(), z.string()])),
   });
 
 const corosync = () =>
   z.strictObject({
     clusterName: name,
-    configVersion: count,
-    transport: z.optional(word),
-    secauth: z.optional(word),
+    configVersion: count(),
+    transport: z.optional(word()),
+    secauth: z.optional(word()),
     linkNumbers: list(integer(0, 7), 8),
-    linkPriorities: z.optional(z.record(word, integer(0, 255))),
-    consensusMs: z.optional(count),
+    linkPriorities: z.optional(z.record(word(), integer(0, 255))),
+    consensusMs: z.optional(count()),
     tokenWarningPercent: z.optional(integer(0, 100)),
-    tokenMs: z.optional(count),
-    tokenCoefficientMs: z.optional(count),
+    tokenMs: z.optional(count()),
+    tokenCoefficientMs: z.optional(count()),
     nodes: list(
-      z.strictObject({ name, nodeId: count, votes: count, addresses: z.record(word, word) }),
+      z.strictObject({ name, nodeId: count(), votes: count(), addresses: z.record(word(), word()) }),
       HOSTS_MAX,
     ),
     device: z.optional(
       z.strictObject({
-        host: word,
+        host: word(),
         algorithm: z.enum(['ffsplit', 'lms']),
-        tls: word,
+        tls: word(),
         port: z.optional(integer(1, 65_535)),
-        tieBreaker: z.optional(word),
-        keepsActivePartition: flag,
-        votes: z.optional(count),
+        tieBreaker: z.optional(word()),
+        keepsActivePartition: flag(),
+        votes: z.optional(count()),
       }),
     ),
-    twoNode: flag,
-    waitForAll: flag,
-    lastManStanding: flag,
-    lastManStandingWindowMs: z.optional(count),
-    autoTieBreaker: flag,
-    autoTieBreakerNode: z.optional(word),
-    expectedVotes: z.optional(count),
+    twoNode: flag(),
+    waitForAll: flag(),
+    lastManStanding: flag(),
+    lastManStandingWindowMs: z.optional(count()),
+    autoTieBreaker: flag(),
+    autoTieBreakerNode: z.optional(word()),
+    expectedVotes: z.optional(count()),
   });
 
 const cephPool = () =>
   z.strictObject({
-    name: word,
+    name: word(),
     size: integer(1, 10),
     minSize: integer(1, 10),
     pgCount: integer(1, 32_768),
     application: z.enum(['rbd', 'cephfs', 'rgw', 'mgr']),
     autoscale: z.enum(['on', 'off', 'warn']),
-    objects: count,
+    objects: count(),
     storedBytes: z.number().check(z.gte(0)),
     writtenObjectsPerSecond: z.number().check(z.gte(0)),
   });
@@ -105,22 +105,22 @@ const cephPool = () =>
 const ceph = () =>
   z.strictObject({
     fsid: name,
-    network: word,
-    monitors: list(z.strictObject({ host: name, address }), HOSTS_MAX),
+    network: word(),
+    monitors: list(z.strictObject({ host: name, address: address() }), HOSTS_MAX),
     disks: list(
       z.strictObject({
         host: name,
         device: name,
-        sizeBytes: count,
-        id: z.optional(count),
+        sizeBytes: count(),
+        id: z.optional(count()),
         deviceClass: z.optional(name),
       }),
       500,
     ),
     pools: list(cephPool(), 32),
-    metadataServers: z.optional(hostNames),
+    metadataServers: z.optional(hostNames()),
     fileSystems: z.optional(list(name, 32)),
-    images: z.optional(list(z.strictObject({ name, pool: word, sizeBytes: count }), 500)),
+    images: z.optional(list(z.strictObject({ name, pool: word(), sizeBytes: count() }), 500)),
   });
 
 function duplicates(what: string, values: readonly string[]): string[] {
@@ -158,16 +158,16 @@ export const clusterSchema = z.lazy(() =>
   z.strictObject({
     name: text(2500),
     startEpochMs: integer(0, 4e12),
-    networks: list(z.strictObject({ name, label: word, prefixLength: integer(1, 32), nic: name }), 16),
+    networks: list(z.strictObject({ name, label: word(), prefixLength: integer(1, 32), nic: name }), 16),
     clientNetwork: z.optional(name),
     // A full cluster may still have a QDevice and storage servers.
     hosts: list(host(), 2 * HOSTS_MAX),
     cluster: z.optional(corosync()),
-    hasDeviceCertificates: flag,
+    hasDeviceCertificates: flag(),
     clusterFiles: z.optional(
-      z.record(name, z.strictObject({ config: z.optional(file), authkey: z.optional(word) })),
+      z.record(name, z.strictObject({ config: z.optional(file()), authkey: z.optional(word()) })),
     ),
-    pveFiles: z.optional(z.record(word, file)),
+    pveFiles: z.optional(z.record(word(), file())),
     ceph: z.optional(ceph()),
     runningForMs: z.optional(integer(0, 3_600_000)),
     vmBootMs: z.optional(integer(1000, 900_000)),

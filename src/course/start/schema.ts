@@ -9,11 +9,11 @@ const pool = () =>
   z.strictObject({
     name,
     vdevs: text(4000).check(z.regex(/^[\w ./:-]+$/, "expected vdevs such as 'mirror sda sdb'")),
-    hosts: z.optional(hostNames),
+    hosts: z.optional(hostNames()),
     storage: z.optional(name),
   });
 
-const schedule = text(100).check(z.regex(/^[\w */:.,-]+$/, "expected a schedule such as '*/5'"));
+const schedule = () => text(100).check(z.regex(/^[\w */:.,-]+$/, "expected a schedule such as '*/5'"));
 
 const guest = () =>
   z.strictObject({
@@ -24,16 +24,16 @@ const guest = () =>
     memoryMib: integer(16, 2 ** 24),
     storage: name,
     diskGib: integer(1, 2 ** 20),
-    replication: z.optional(z.strictObject({ schedule, to: z.optional(hostNames) })),
+    replication: z.optional(z.strictObject({ schedule: schedule(), to: z.optional(hostNames()) })),
     ha: z.optional(z.boolean()),
   });
 
-const line = text(10_000);
+const line = () => text(10_000);
 
 const setupEntry = () =>
   z.union([
-    line,
-    z.strictObject({ line, exit: z.union([integer(0, 255), z.literal('any')]) }),
+    line(),
+    z.strictObject({ line: line(), exit: z.union([integer(0, 255), z.literal('any')]) }),
     z.strictObject({ lab: name, revision: z.optional(integer(2, 1000)) }),
     z.strictObject({ demo: name }),
   ]);

@@ -15,3 +15,14 @@ export function wordsIn(text: string): readonly string[] {
 export function prefetchPrograms(text: string): void {
   registry.load(wordsIn(text)).catch(() => undefined);
 }
+
+/**
+ * The program names of each family that is worth prefetching, beginning with the families that `words` mention. Ceph's
+ * programs bring its rules, so they are included only if they are mentioned.
+ */
+export function familiesToPrefetch(words: readonly string[]): readonly (readonly string[])[] {
+  const families = Object.values(catalog);
+  const mentioned = words.flatMap((word) => families.filter(({ names }) => wordsIn(names).includes(word)));
+  const others = families.filter((family) => family !== catalog.ceph);
+  return [...new Set([...mentioned, ...others])].map(({ names }) => wordsIn(names));
+}

@@ -1,14 +1,9 @@
 /** Regular expressions for code that rarely needs them: the engine is downloaded on first use. */
-import { throwNotLoaded } from '../missing-code.ts';
-import type { CompileRegex } from './types.ts';
+import { LazyFunctions } from '../../simulator/kernel/missing-code.ts';
 
-let engine: CompileRegex | undefined;
+export const regexEngine = new LazyFunctions('regular expressions', async () => {
+  const { compileRegex } = await import('./compile.ts');
+  return { compileRegex };
+});
 
-export function provideRegexEngine(compile: CompileRegex): void {
-  engine = compile;
-}
-
-const load = async () => provideRegexEngine((await import('./compile.ts')).compileRegex);
-
-export const compileRegex: CompileRegex = (...args) =>
-  engine ? engine(...args) : throwNotLoaded('regular expressions', load);
+export const compileRegex = regexEngine.forward('compileRegex');

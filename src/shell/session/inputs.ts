@@ -32,27 +32,32 @@ declare module '../../simulator/kernel/types.ts' {
 }
 
 const LINE_MAX = 100_000;
-const size = z.int().check(z.gte(1), z.lte(1000));
 
-export const openSchema = z.object({
-  session: name,
-  host: name,
-  columns: z.optional(size),
-  rows: z.optional(size),
-  lang: z.optional(z.enum(LANGUAGES)),
-});
-export const lineSchema = z.object({ session: name, text: z.string().check(z.maxLength(LINE_MAX)) });
-export const typeSchema = z.object({ session: name, data: z.string().check(z.maxLength(LINE_MAX)) });
-export const keySchema = z.object({ session: name, key: z.enum(['ctrl-c', 'ctrl-d', 'ctrl-z', 'ctrl-l']) });
-export const resizeSchema = z.object({ session: name, columns: size, rows: size });
-export const requestSchema = z.object({
-  host: name,
-  line: z.string().check(z.maxLength(LINE_MAX)),
-  answers: z.optional(z.array(z.string().check(z.maxLength(LINE_MAX))).check(z.maxLength(8))),
-  task: z.optional(
-    z.object({
-      type: z.string().check(z.regex(/^[a-z]{1,32}$/)),
-      id: z.string().check(z.regex(/^[\w.-]{0,255}$/)),
-    }),
-  ),
-});
+// These schemas are functions, so that a page builds them only when it reads a saved run.
+const size = () => z.int().check(z.gte(1), z.lte(1000));
+
+export const openSchema = () =>
+  z.object({
+    session: name,
+    host: name,
+    columns: z.optional(size()),
+    rows: z.optional(size()),
+    lang: z.optional(z.enum(LANGUAGES)),
+  });
+export const lineSchema = () => z.object({ session: name, text: z.string().check(z.maxLength(LINE_MAX)) });
+export const typeSchema = () => z.object({ session: name, data: z.string().check(z.maxLength(LINE_MAX)) });
+export const keySchema = () =>
+  z.object({ session: name, key: z.enum(['ctrl-c', 'ctrl-d', 'ctrl-z', 'ctrl-l']) });
+export const resizeSchema = () => z.object({ session: name, columns: size(), rows: size() });
+export const requestSchema = () =>
+  z.object({
+    host: name,
+    line: z.string().check(z.maxLength(LINE_MAX)),
+    answers: z.optional(z.array(z.string().check(z.maxLength(LINE_MAX))).check(z.maxLength(8))),
+    task: z.optional(
+      z.object({
+        type: z.string().check(z.regex(/^[a-z]{1,32}$/)),
+        id: z.string().check(z.regex(/^[\w.-]{0,255}$/)),
+      }),
+    ),
+  });

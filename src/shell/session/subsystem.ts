@@ -1,9 +1,10 @@
 /** The shell subsystem: receives terminal input, runs commands in virtual time and writes their output to the World. */
 
+import * as z from 'zod/mini';
+import { failOnMissingCode } from '../../simulator/kernel/missing-code.ts';
 import type { Subsystem } from '../../simulator/kernel/types.ts';
 import { containerKey } from '../container.ts';
 import { withWorkBudget } from '../limits.ts';
-import { failOnMissingCode } from '../missing-code.ts';
 import { ProgramTable } from '../programs/program-table.ts';
 import type { Program, ShellContext, ShellState, ShellWorld } from '../types.ts';
 import { resumeBackground } from './background.ts';
@@ -116,31 +117,31 @@ export function shellSubsystem(programs: ProgramTable | readonly Program[]): Sub
     onEvent: (ctx) => cachedRuntime?.scheduler.noticeEvent(ctx),
     inputs: {
       'shell.open': {
-        schema: openSchema,
+        schema: z.lazy(openSchema),
         apply: (ctx, input) => withRuntime(ctx, (runtime) => openSession(runtime, input)),
       },
       'shell.line': {
-        schema: lineSchema,
+        schema: z.lazy(lineSchema),
         apply: (ctx, { session, text }) => {
           completeLogin(ctx.world, ctx.world.shell.sessions[session]);
           withRuntime(ctx, (runtime) => typeLine(runtime, session, text));
         },
       },
       'shell.key': {
-        schema: keySchema,
+        schema: z.lazy(keySchema),
         apply: (ctx, { session, key }) => withRuntime(ctx, (runtime) => pressKey(runtime, session, key)),
       },
       'shell.type': {
-        schema: typeSchema,
+        schema: z.lazy(typeSchema),
         apply: (ctx, { session, data }) => withRuntime(ctx, (runtime) => typeKeys(runtime, session, data)),
       },
       'shell.request': {
-        schema: requestSchema,
+        schema: z.lazy(requestSchema),
         apply: (ctx, { host, line, answers, task }) =>
           withRuntime(ctx, (runtime) => startRequest(runtime, { host, line, answers, task })),
       },
       'shell.resize': {
-        schema: resizeSchema,
+        schema: z.lazy(resizeSchema),
         apply: (ctx, { session, columns, rows }) => {
           const state = ctx.world.shell.sessions[session];
           if (state) Object.assign(state, { columns, rows });

@@ -2,13 +2,15 @@
  * The course's two-node cluster with a QDevice and one replicated HA guest, built without the shell so that the
  * landing page stays small.
  */
-import { clusterSubsystems, type World } from '../cluster.ts';
+
+import { createWorld } from '../boot.ts';
 import { createEngine } from '../kernel/engine.ts';
 import { cloneWorld, Simulation } from '../kernel/simulation.ts';
 import type { Context, Subsystem } from '../kernel/types.ts';
-import { createWorld } from '../scenario.ts';
 import { customClusterSpec } from '../scenarios/custom-cluster.ts';
 import { allocateVolume } from '../storage/allocate.ts';
+import { clusterSubsystems, type World } from '../subsystems.ts';
+import '../transfer-rules.ts';
 import { newFeatures } from '../zfs/features.ts';
 import { createPool } from '../zfs/pool/create.ts';
 

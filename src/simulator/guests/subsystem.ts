@@ -55,7 +55,7 @@ export function guestsSubsystem<W extends GuestsWorld>(): Subsystem<W> {
     },
     inputs: {
       'guests.kill': {
-        schema: z.object({ host: inputName, vmid: inputName }),
+        schema: z.lazy(() => z.object({ host: inputName, vmid: inputName })),
         apply: (ctx, { host, vmid }) => endGuest(ctx, host, vmid, 'stop'),
       },
     },

@@ -8,48 +8,50 @@ import './events.ts';
 import { hasMainsPower, powerOff, powerOn, resetHost, setFeed, setSwitch } from './power.ts';
 import type { Fault, HardwareWorld, PathCut } from './types.ts';
 
-const percent = z.number().check(z.gte(0), z.lte(100));
+const percent = () => z.number().check(z.gte(0), z.lte(100));
 const path = { from: name, to: name, network: name };
 
-export const faultSchema = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('power-off'), host: name }),
-  z.object({ kind: z.literal('power-on'), host: name }),
-  z.object({ kind: z.literal('reset'), host: name }),
-  z.object({ kind: z.literal('unplug'), host: name, nic: name }),
-  z.object({ kind: z.literal('plug'), host: name, nic: name }),
-  z.object({ kind: z.literal('switch-off'), switch: name }),
-  z.object({ kind: z.literal('switch-on'), switch: name }),
-  z.object({ kind: z.literal('feed-off'), feed: name }),
-  z.object({ kind: z.literal('feed-on'), feed: name }),
-  z.object({ kind: z.literal('cut-path'), ...path }),
-  z.object({ kind: z.literal('restore-path'), ...path }),
-  z.object({ kind: z.literal('partition'), groups: z.array(z.array(name)) }),
-  z.object({ kind: z.literal('heal') }),
-  z.object({ kind: z.literal('latency'), network: name, ms: z.int().check(z.gte(0), z.lte(60_000)) }),
-  z.object({ kind: z.literal('kill-unit'), host: name, unit: name }),
-  z.object({ kind: z.literal('pull-disk'), host: name, disk: name }),
-  z.object({ kind: z.literal('plug-disk'), host: name, disk: name }),
-  z.object({
-    kind: z.literal('disk-errors'),
-    host: name,
-    disk: name,
-    readPercent: percent,
-    writePercent: percent,
-  }),
-  z.object({
-    kind: z.literal('disk-slow'),
-    host: name,
-    disk: name,
-    ms: z.int().check(z.gte(0), z.lte(60_000)),
-  }),
-  z.object({
-    kind: z.literal('corrupt-disk'),
-    host: name,
-    disk: name,
-    fromMib: z.int().check(z.gte(0)),
-    mib: z.int().check(z.gte(1)),
-  }),
-]);
+export const faultSchema = z.lazy(() =>
+  z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('power-off'), host: name }),
+    z.object({ kind: z.literal('power-on'), host: name }),
+    z.object({ kind: z.literal('reset'), host: name }),
+    z.object({ kind: z.literal('unplug'), host: name, nic: name }),
+    z.object({ kind: z.literal('plug'), host: name, nic: name }),
+    z.object({ kind: z.literal('switch-off'), switch: name }),
+    z.object({ kind: z.literal('switch-on'), switch: name }),
+    z.object({ kind: z.literal('feed-off'), feed: name }),
+    z.object({ kind: z.literal('feed-on'), feed: name }),
+    z.object({ kind: z.literal('cut-path'), ...path }),
+    z.object({ kind: z.literal('restore-path'), ...path }),
+    z.object({ kind: z.literal('partition'), groups: z.array(z.array(name)) }),
+    z.object({ kind: z.literal('heal') }),
+    z.object({ kind: z.literal('latency'), network: name, ms: z.int().check(z.gte(0), z.lte(60_000)) }),
+    z.object({ kind: z.literal('kill-unit'), host: name, unit: name }),
+    z.object({ kind: z.literal('pull-disk'), host: name, disk: name }),
+    z.object({ kind: z.literal('plug-disk'), host: name, disk: name }),
+    z.object({
+      kind: z.literal('disk-errors'),
+      host: name,
+      disk: name,
+      readPercent: percent(),
+      writePercent: percent(),
+    }),
+    z.object({
+      kind: z.literal('disk-slow'),
+      host: name,
+      disk: name,
+      ms: z.int().check(z.gte(0), z.lte(60_000)),
+    }),
+    z.object({
+      kind: z.literal('corrupt-disk'),
+      host: name,
+      disk: name,
+      fromMib: z.int().check(z.gte(0)),
+      mib: z.int().check(z.gte(1)),
+    }),
+  ]),
+);
 
 /**
  * Error thrown when a fault cannot be applied, for example because its target does not exist. The World is unchanged.

@@ -5,7 +5,6 @@
 import { guestConfigFile, guestPath } from '../guests/config.ts';
 import { formatGuestConfigFile, type GuestConfigFile, withLock } from '../guests/config-text.ts';
 import { runOomKiller, startGuest } from '../guests/lifecycle.ts';
-import type { Vmid } from '../guests/types.ts';
 import { withRenamedVolumes } from '../guests/volumes.ts';
 import type { Context } from '../kernel/types.ts';
 import { isWritable } from '../pmxcfs/cluster-status.ts';
@@ -15,7 +14,7 @@ import { jobsOf, switchJobTargets } from '../replication/jobs.ts';
 import { guestStates, saveGuestStates, targetId } from '../replication/state.ts';
 import { freeVolume } from '../storage/allocate.ts';
 import { dropSnapshot } from './snapshot.ts';
-import { logMigration, logPlain, migrationOf, updateMigration } from './state.ts';
+import { logMigration, logPlain, updateMigration } from './state.ts';
 import { abortedText, clockDuration } from './texts.ts';
 import type { Migration, MigrationWorld } from './types.ts';
 
@@ -133,11 +132,4 @@ export function abort<W extends MigrationWorld>(ctx: Context<W>, before: Migrati
   const now = logMigration(ctx, tidied, ...lines[phase]);
   updateMigration(ctx, now, { result: { error: phase === 2 ? 'migration problems' : 'migration aborted' } });
   emitEnded(ctx, now, error);
-}
-
-/** Cancels a running migration, unless the guest has already moved. */
-export function cancelMigration<W extends MigrationWorld>(ctx: Context<W>, host: string, vmid: Vmid): void {
-  const migration = migrationOf(ctx.world, host, vmid);
-  if (migration === undefined || migration.result !== undefined || migration.hasMoved) return;
-  abort(ctx, migration, 'received interrupt');
 }

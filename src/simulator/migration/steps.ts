@@ -5,6 +5,7 @@ import { attachedDisks } from '../guests/disks.ts';
 import { guestKindOf } from '../guests/kinds.ts';
 import { runningGuest, shutDownGuest, startGuest } from '../guests/lifecycle.ts';
 import { failedStartOutput } from '../guests/texts.ts';
+import type { Vmid } from '../guests/types.ts';
 import type { Context } from '../kernel/types.ts';
 import { connectionState } from '../pmxcfs/connection.ts';
 import { canReachNode } from '../pmxcfs/host-address.ts';
@@ -215,4 +216,11 @@ export function continueAfterReplication<W extends MigrationWorld>(
   if (migration === undefined || migration.result !== undefined || migration.hasMoved) return;
   if (error === undefined) scheduleStep(ctx, migration, 'copy', 0);
   else abort(ctx, migration, error);
+}
+
+/** Cancels a running migration, unless the guest has already moved. */
+export function cancelMigration<W extends MigrationWorld>(ctx: Context<W>, host: string, vmid: Vmid): void {
+  const migration = migrationOf(ctx.world, host, vmid);
+  if (migration === undefined || migration.result !== undefined || migration.hasMoved) return;
+  abort(ctx, migration, 'received interrupt');
 }

@@ -2,8 +2,8 @@
 import type { Subsystem } from '../kernel/types.ts';
 import { runOf } from '../replication/run-state.ts';
 import '../hardware/events.ts';
+import { continueAfterReplication, runMigrationStep } from './on-demand.ts';
 import { logMigration, migrationOf } from './state.ts';
-import { continueAfterReplication, runMigrationStep } from './steps.ts';
 import type { MigrationWorld } from './types.ts';
 
 /** Creates the subsystem. All of its state is in the World. */

@@ -17,10 +17,10 @@ import { mirrorVolume } from '../storage/mirror-volume.ts';
 import { abort, handOverReplication, moveConfig } from './finish.ts';
 import { type MemoryLimits, memoryLimits } from './limits.ts';
 import { type Precopy, precopy, usedMemoryBytes } from './memory.ts';
+import { mirrorError } from './mirror-texts.ts';
 import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
 import { onlineDisks } from './snapshot.ts';
 import { logMigration, logPlain, scheduleStep, updateMigration } from './state.ts';
-import { mirrorError } from './target.ts';
 import type { LocalVolume, Migration, MigrationWorld } from './types.ts';
 
 const SECOND_MS = 1000;

@@ -5,7 +5,6 @@ import { attachedDisks } from '../guests/disks.ts';
 import { hostRefusal } from '../guests/lifecycle.ts';
 import { failedStartOutput } from '../guests/texts.ts';
 import type { Context } from '../kernel/types.ts';
-import { bytesText, durationText } from '../os/format.ts';
 import { allocatePid } from '../os/units.ts';
 import { trafficOf } from '../replication/traffic.ts';
 import { activateStorage } from '../storage/activate.ts';
@@ -18,6 +17,7 @@ import { storageOf } from '../storage/volume-id.ts';
 import { endTask, logTask, startTask } from '../tasks/tasks.ts';
 import { abort } from './finish.ts';
 import { diskLimit } from './limits.ts';
+import { mirrorError, mirrorLine } from './mirror-texts.ts';
 import { type ReleaseVariants, releaseVariantsOf } from './release-texts.ts';
 import { onlineDisks } from './snapshot.ts';
 import { logMigration, logPlain, scheduleStep, updateMigration } from './state.ts';
@@ -129,14 +129,6 @@ export function openTunnel<W extends MigrationWorld>(ctx: Context<W>, before: Mi
   scheduleStep(ctx, migration, 'mirror', TUNNEL_MS);
 }
 
-/** The progress line of a disk mirror after `ms` milliseconds. */
-export function mirrorLine(job: string, sent: number, total: number, ms: number): string {
-  const isReady = sent === total && ms > 0;
-  const percent = total === 0 ? 100 : (sent / total) * 100;
-  const amount = `${bytesText(sent, 1)} of ${bytesText(total, 1)} (${percent.toFixed(2)}%)`;
-  return `${job}: transferred ${amount} in ${durationText(Math.floor(ms / SECOND_MS))}${isReady ? ', ready' : ''}`;
-}
-
 /** Begins to mirror the next disk, or goes on to the memory. */
 export function mirror<W extends MigrationWorld>(ctx: Context<W>, before: Migration): void {
   const { vmid, host, target } = before;
@@ -167,11 +159,6 @@ export function mirror<W extends MigrationWorld>(ctx: Context<W>, before: Migrat
     stepBytes: bytes,
   });
   scheduleStep(ctx, migration, 'mirroring', SECOND_MS);
-}
-
-/** The error of a mirror job whose target is full or gone. */
-export function mirrorError(job: string): string {
-  return `block job (mirror) error: ${job}: 'mirror' has been cancelled`;
 }
 
 /** Logs the mirror's progress every second. Once it is ready, the VM's writes go to both disks. */

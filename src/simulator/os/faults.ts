@@ -13,7 +13,7 @@ import { killUnit, unitState } from './units.ts';
 const MIB = 2 ** 20;
 
 /** The payload of the input `hardware.fault`. */
-export const faultInputSchema = z.object({ fault: faultSchema });
+export const faultInputSchema = z.lazy(() => z.object({ fault: faultSchema }));
 
 /** Returns an error message if the fault cannot be injected now. Buttons use it before sending the input. */
 export function faultRefusal(world: OsWorld, fault: Fault): string | undefined {

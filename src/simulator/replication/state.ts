@@ -8,20 +8,22 @@ import type { JobState, ReplicationJob } from './types.ts';
 
 const STATE_FILE = '/var/lib/pve-manager/pve-replication-state.json';
 
-const time = z.catch(z.number(), 0);
-const jobState = z.object({
-  last_iteration: time,
-  last_try: time,
-  last_sync: time,
-  fail_count: time,
-  last_node: z.optional(z.string()),
-  duration: z.optional(z.number()),
-  error: z.optional(z.string()),
-  storeid_list: z.optional(z.array(z.string())),
-  pid: z.optional(z.number()),
-  ptime: z.optional(z.string()),
+const states = z.lazy(() => {
+  const time = z.catch(z.number(), 0);
+  const jobState = z.object({
+    last_iteration: time,
+    last_try: time,
+    last_sync: time,
+    fail_count: time,
+    last_node: z.optional(z.string()),
+    duration: z.optional(z.number()),
+    error: z.optional(z.string()),
+    storeid_list: z.optional(z.array(z.string())),
+    pid: z.optional(z.number()),
+    ptime: z.optional(z.string()),
+  });
+  return z.record(z.string(), z.record(z.string(), jobState));
 });
-const states = z.record(z.string(), z.record(z.string(), jobState));
 
 export type GuestStates = Readonly<Record<string, JobState>>;
 type States = Readonly<Record<string, GuestStates>>;

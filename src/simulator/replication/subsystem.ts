@@ -3,8 +3,8 @@ import type { Subsystem } from '../kernel/types.ts';
 import '../hardware/events.ts';
 import { guestOfPath } from '../pmxcfs/guests.ts';
 import { REPLICATION_CFG } from './jobs.ts';
+import { runReplicationStep } from './on-demand.ts';
 import { beginRound, continueRound, planRound } from './scheduler.ts';
-import { runReplicationStep } from './steps.ts';
 import type { ReplicationWorld } from './types.ts';
 
 /** Creates the subsystem. All of its state is in the World. */

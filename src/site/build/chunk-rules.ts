@@ -18,6 +18,8 @@ export interface ChunkRule {
   readonly from: readonly string[];
   /** At least two of them do. */
   readonly isShared?: true;
+  /** One of these entry points imports it too. */
+  readonly alsoFrom?: readonly string[];
   /** The module's path matches. */
   readonly path?: RegExp;
   /** No island or page script imports the module. */
@@ -68,11 +70,12 @@ export function chunkFinder(
 
   function takes(
     id: string,
-    { from, isShared, path, isLazy, onlyWith, isTiny }: ChunkRule,
+    { from, alsoFrom, isShared, path, isLazy, onlyWith, isTiny }: ChunkRule,
     index: number,
   ): boolean {
     if (path && !matches(path, id)) return false;
     if (from.filter((root) => closureOf(root).has(id)).length < (isShared ? 2 : 1)) return false;
+    if (alsoFrom && !alsoFrom.some((root) => closureOf(root).has(id))) return false;
     if (isTiny && lengthOf(id) > TINY_LENGTH) return false;
     if (isLazy) return islandsOf(id).length === 0;
     if (onlyWith)

@@ -23,6 +23,9 @@ export const DEMO_RUNTIME = [
   'src/widgets/workbench/exercises.ts',
 ];
 
+/** What a World with Ceph needs before it can run. */
+export const CEPH_RULES = 'src/simulator/ceph/rules.ts';
+
 const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';
 /** Further modules that a lab needs in Click mode. */
 export const CLICK_RUNTIME = [BROWSER_VIEW, 'src/widgets/activities/lab/click/ClickMode.tsx'];
@@ -38,8 +41,9 @@ const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
 const NUMBER_FIELD = ['src/widgets/ui/controls/NotationField.tsx'];
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
-const HOST_PROGRAMS = families('core', 'system', 'zfs', 'disks', 'vms');
-const GUEST_PROGRAMS = families('vms', 'containers', 'storage', 'ha');
+const QM = families('vms');
+const HOST_PROGRAMS = families('core', 'system', 'zfs', 'disks');
+const GUEST_PROGRAMS = families('containers', 'storage', 'ha');
 
 /** A module goes to the first rule that takes it. The bundler places the rest. */
 const RULES: readonly ChunkRule[] = [
@@ -47,13 +51,26 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'page-base', from: ['src/site/client/next-step.ts'], path: /record\/standing/ },
   // A lesson's questions need these two, and would otherwise load the whole frame of the widgets.
   { chunk: 'page-base', from: ['src/site/client/check-question.ts'], path: /format-number|text\/backticks/ },
-  { chunk: 'simulator', from: SIMULATOR, isLazy: true },
+  {
+    chunk: 'simulator',
+    from: SIMULATOR,
+    alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM],
+    isLazy: true,
+  },
+  // The landing page needs these at once, and a lab only when a guest is replicated or migrated.
+  {
+    chunk: 'transfer-steps',
+    from: SIMULATOR,
+    isLazy: true,
+    path: /\/(experiments|migration|replication)\/|transfer-rules/,
+  },
+  { chunk: 'transfer-base', from: SIMULATOR, isLazy: true },
   { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
   { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
   { chunk: 'workbench-base', from: TERMINAL, onlyWith: /page-scenes/ },
 
   // The rest of a terminal is shared with smaller widgets. It is split by topic, so that each loads only its part.
-  { chunk: 'ceph-rules', from: SIMULATOR, onlyWith: /explorables\/cluster\/ceph\// },
+  { chunk: 'host-base', from: SIMULATOR, onlyWith: /explorables\/cluster\/ceph\// },
   { chunk: 'pool-rules', from: SIMULATOR, onlyWith: /\/remove-check\/|presenter\/builder\// },
   {
     chunk: 'page-base',
@@ -80,11 +97,13 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/(grade|answer-state)/ },
   { chunk: 'answers', from: ['src/site/client/check-question.ts'], path: /quiz\/(key|missed)\.ts/ },
   { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },
+  { chunk: 'ceph-rules', from: [CEPH_RULES], isLazy: true },
   { chunk: 'api', from: [BROWSER_VIEW], isLazy: true, path: /src\/(shell|simulator)\// },
   { chunk: 'click-actions', from: CLICK_RUNTIME, isLazy: true, isShared: true },
   { chunk: 'click-paths', from: CLICK_RUNTIME, isLazy: true, path: /src\/course\/|click-path/ },
+  { chunk: 'qm-base', from: QM, alsoFrom: HOST_PROGRAMS, isLazy: true },
   { chunk: 'program-base', from: HOST_PROGRAMS, isLazy: true, isShared: true },
-  { chunk: 'guest-base', from: GUEST_PROGRAMS, isLazy: true, isShared: true },
+  { chunk: 'guest-base', from: QM, alsoFrom: GUEST_PROGRAMS, isLazy: true },
 
   // The text fields of the tools. The pool editor needs only the first part.
   {
@@ -105,7 +124,11 @@ export function moduleId(path: string): string {
 const ICONS = { name: 'icons', test: /lucide-preact/, minShareCount: 3 };
 
 function chunkGroups() {
-  const rules = RULES.map((rule) => ({ ...rule, from: rule.from.map(moduleId) }));
+  const rules = RULES.map((rule) => ({
+    ...rule,
+    from: rule.from.map(moduleId),
+    alsoFrom: rule.alsoFrom?.map(moduleId),
+  }));
   // It sets up the page when it runs, which importing a shared chunk must not do.
   const pageScript = moduleId(PAGE_SCRIPT);
   let chunkOf: ReturnType<typeof chunkFinder> | undefined;

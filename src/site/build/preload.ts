@@ -4,7 +4,14 @@ import type { OutputBundle } from 'rolldown';
 import { splitLanguage } from '../../i18n/language.ts';
 import { builtInCatalog, labSlug } from '../exercises/catalog.ts';
 import { reachable } from './chunk-rules.ts';
-import { CLICK_RUNTIME, DEMO_RUNTIME, LAB_RUNTIME, moduleId, WORKBENCH_RUNTIME } from './chunks.ts';
+import {
+  CEPH_RULES,
+  CLICK_RUNTIME,
+  DEMO_RUNTIME,
+  LAB_RUNTIME,
+  moduleId,
+  WORKBENCH_RUNTIME,
+} from './chunks.ts';
 import { exerciseModuleId } from './exercises.ts';
 import type { SiteFiles } from './site-files.ts';
 
@@ -12,6 +19,8 @@ const WORKBENCH_PAGE = / data-workbench[^<>]* data-layout="page"/;
 const EAGER_ISLAND = /<astro-island [^>]*client="load"[^>]*>/g;
 /** Matches the live demo's island, except on a slide. */
 const DEMO_ISLAND = /<astro-island (?![^>]*&quot;slide&quot;)[^>]*demo-steps\/[^>]*>/;
+/** Matches a prepared World that has a Ceph cluster. */
+const CEPH_WORLD = /"ceph":\{"[\w-]+":\{"fsid"/;
 const ISLAND_SCRIPT = /(?<=(?:component|renderer)-url="[^"]*\/)_astro\/[^"]+/g;
 const PAGE_SCRIPT = /(?<=<script type="module" src="[^"]*\/)_astro\/[^"]+/g;
 const STYLE_SHEET = /<link rel="stylesheet" href="[^"]*\/(_astro\/[^"]+\.([\w-]{8})\.css)">/g;
@@ -62,9 +71,10 @@ function lazyModules(path: string, html: string): LazyModules {
   const ofDemo = DEMO_ISLAND.test(html)
     ? [...DEMO_RUNTIME.map(moduleId), exerciseModuleId('live-demo', lang)]
     : [];
+  const ofCeph = CEPH_WORLD.test(html) ? [moduleId(CEPH_RULES)] : [];
   const file = lab?.source?.file;
   return {
-    always: [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab, ...ofDemo],
+    always: [...WORKBENCH_RUNTIME.map(moduleId), ...ofLab, ...ofDemo, ...ofCeph],
     forClicks: lab ? CLICK_RUNTIME.map(moduleId) : [],
     isClickDefault: file?.kind === 'lab' && file.guided === true,
   };

@@ -2,8 +2,7 @@
 
 import type { Step } from '../../course/exercise/exercise.ts';
 import { commandsOf } from '../../course/script/script.ts';
-import { catalog } from '../../shell/programs/catalog.ts';
-import { registry, wordsIn } from '../../shell/programs/registry.ts';
+import { familiesToPrefetch, registry, wordsIn } from '../../shell/programs/registry.ts';
 import { isDataSaverOn } from '../ui/browser/data-saver.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { FULL_TERMINAL_MEDIA } from './terminal/useScreenChoice.ts';
@@ -32,23 +31,17 @@ const solutionWordsOf = (steps: readonly Step[]): readonly string[] =>
  */
 export async function loadWhenIdle(steps: readonly Step[], scene: ClusterScene): Promise<void> {
   if (isDataSaverOn()) return;
-  const programGroups = Object.values(catalog).map(({ names }) => wordsIn(names));
-  const labProgramGroups = solutionWordsOf(steps).flatMap((word) =>
-    programGroups.filter((names) => names.includes(word)),
-  );
-  const loadSteps = [
-    () => registry.load(solutionWordsOf(steps.slice(0, 1))),
-    () => waitForFirstInput(scene),
-    ...[...new Set([...labProgramGroups, ...programGroups])].map((names) => () => registry.load(names)),
-    () => matchMedia(FULL_TERMINAL_MEDIA).matches && import('./terminal/xterm-screen.ts'),
-    () => import('./terminal/PlainEditor.tsx'),
-    () => import('./browser-view/index.ts'),
-  ];
+  const run = async (load: () => unknown) => {
+    await waitUntilIdle(scene);
+    await load();
+  };
   try {
-    for (const load of loadSteps) {
-      await waitUntilIdle(scene);
-      await load();
-    }
+    await run(() => registry.load(solutionWordsOf(steps.slice(0, 1))));
+    await run(() => waitForFirstInput(scene));
+    for (const names of familiesToPrefetch(solutionWordsOf(steps))) await run(() => registry.load(names));
+    await run(() => matchMedia(FULL_TERMINAL_MEDIA).matches && import('./terminal/xterm-screen.ts'));
+    await run(() => import('./terminal/PlainEditor.tsx'));
+    await run(() => import('./browser-view/index.ts'));
   } catch {
     // Anything still missing is downloaded on first use, and a failure is reported then.
   }

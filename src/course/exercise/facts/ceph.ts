@@ -1,8 +1,7 @@
 /** Queries on the state of Ceph, for use in labs. */
 import type { ShellWorld } from '../../../shell/types.ts';
 import { cephClusterOf } from '../../../simulator/ceph/config.ts';
-import { groupStates, ioState } from '../../../simulator/ceph/groups.ts';
-import { healthChecks } from '../../../simulator/ceph/health.ts';
+import { groupStates, healthChecks, ioState } from '../../../simulator/ceph/on-demand.ts';
 
 type World = Readonly<ShellWorld>;
 

@@ -1,7 +1,6 @@
 /** Summarises the current state of a cluster as a list of facts. Loaded together with the simulator. */
 import type { Forecast } from '../../../shell/forecast.ts';
-import { copiesText } from '../../../simulator/ceph/group-health.ts';
-import { ioState } from '../../../simulator/ceph/groups.ts';
+import { copiesText, ioState } from '../../../simulator/ceph/on-demand.ts';
 import type { World } from '../../../simulator/cluster.ts';
 import { CONFIG_PATH } from '../../../simulator/quorum/config-check.ts';
 import { linkViews } from '../../../simulator/quorum/views.ts';

@@ -1,6 +1,6 @@
 /** Copies a disk to a new volume and prints the progress output of QEMU's tools. */
 
-import { mirrorError, mirrorLine } from '../../../simulator/migration/target.ts';
+import { mirrorError, mirrorLine } from '../../../simulator/migration/mirror-texts.ts';
 import { bytesPerSecond } from '../../../simulator/os/disks/block-devices.ts';
 import { bytesText } from '../../../simulator/os/format.ts';
 import { allocateVolume, freeVolume } from '../../../simulator/storage/allocate.ts';

@@ -9,8 +9,8 @@ import { runningGuest, shutDownGuest, stopGuest } from '../../guests/lifecycle.t
 import { configLock, migrationLock, startUnlockedGuest } from '../../guests/locks.ts';
 import { guestRefusalText, startWarnings } from '../../guests/texts.ts';
 import type { Context } from '../../kernel/types.ts';
+import { startMigration } from '../../migration/on-demand.ts';
 import { migrationOf } from '../../migration/state.ts';
-import { startMigration } from '../../migration/steps.ts';
 import { abortedText, migrationRefusalText } from '../../migration/texts.ts';
 import type { Migration, MigrationMode } from '../../migration/types.ts';
 import { holdsLock, type LockAnswer, lockTimeoutText, releaseLocks } from '../../os/locks.ts';

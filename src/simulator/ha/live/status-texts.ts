@@ -5,60 +5,68 @@
 import * as z from 'zod/mini';
 import type { LrmResult, LrmStatus, ManagerStatus, Sid } from '../types.ts';
 
-const nodeState = z.enum(['online', 'maintenance', 'unknown', 'fence', 'gone']);
-const serviceState = z.enum([
-  'request_start',
-  'request_start_balance',
-  'started',
-  'request_stop',
-  'stopped',
-  'migrate',
-  'relocate',
-  'fence',
-  'recovery',
-  'freeze',
-  'error',
-]);
-const moveKind = z.enum(['migrate', 'relocate']);
+const nodeState = () => z.enum(['online', 'maintenance', 'unknown', 'fence', 'gone']);
+const serviceState = () =>
+  z.enum([
+    'request_start',
+    'request_start_balance',
+    'started',
+    'request_stop',
+    'stopped',
+    'migrate',
+    'relocate',
+    'fence',
+    'recovery',
+    'freeze',
+    'error',
+  ]);
+const moveKind = () => z.enum(['migrate', 'relocate']);
 
 /** The shape of `manager_status`. */
-export const managerStatus = z.object({
-  master_node: z.optional(z.string()),
-  node_status: z.record(z.string(), nodeState),
-  service_status: z.record(
-    z.string(),
-    z.object({
-      state: serviceState,
-      node: z.string(),
-      uid: z.string(),
-      target: z.optional(z.string()),
-      timeout: z.optional(z.number()),
-      cmd: z.optional(
-        z.union([
-          z.object({ kind: moveKind, target: z.string() }),
-          z.object({ kind: z.literal('stop'), timeout: z.number() }),
-        ]),
-      ),
-      running: z.optional(z.literal(1)),
-      failed_nodes: z.optional(z.array(z.string())),
-      maintenance_node: z.optional(z.string()),
-    }),
-  ),
-  node_request: z.optional(z.record(z.string(), z.object({ maintenance: z.optional(z.literal(1)) }))),
-  disarm: z.optional(
-    z.object({ mode: z.enum(['freeze', 'ignore']), state: z.enum(['disarming', 'disarmed']) }),
-  ),
-  imbalance: z.optional(z.number()),
-  timestamp: z.optional(z.number()),
-});
+export const managerStatus = z.lazy(() =>
+  z.object({
+    master_node: z.optional(z.string()),
+    node_status: z.record(z.string(), nodeState()),
+    service_status: z.record(
+      z.string(),
+      z.object({
+        state: serviceState(),
+        node: z.string(),
+        uid: z.string(),
+        target: z.optional(z.string()),
+        timeout: z.optional(z.number()),
+        cmd: z.optional(
+          z.union([
+            z.object({ kind: moveKind(), target: z.string() }),
+            z.object({ kind: z.literal('stop'), timeout: z.number() }),
+          ]),
+        ),
+        running: z.optional(z.literal(1)),
+        failed_nodes: z.optional(z.array(z.string())),
+        maintenance_node: z.optional(z.string()),
+      }),
+    ),
+    node_request: z.optional(z.record(z.string(), z.object({ maintenance: z.optional(z.literal(1)) }))),
+    disarm: z.optional(
+      z.object({ mode: z.enum(['freeze', 'ignore']), state: z.enum(['disarming', 'disarmed']) }),
+    ),
+    imbalance: z.optional(z.number()),
+    timestamp: z.optional(z.number()),
+  }),
+);
 
 /** The shape of `lrm_status`. Results are keyed by the uid of their command. */
-const lrmStatus = z.object({
-  state: z.enum(['wait_for_agent_lock', 'active', 'maintenance', 'lost_agent_lock']),
-  mode: z.enum(['active', 'restart', 'shutdown', 'maintenance', 'disarm']),
-  results: z.record(z.string(), z.object({ sid: z.string(), state: serviceState, exit_code: z.number() })),
-  timestamp: z.number(),
-});
+const lrmStatus = z.lazy(() =>
+  z.object({
+    state: z.enum(['wait_for_agent_lock', 'active', 'maintenance', 'lost_agent_lock']),
+    mode: z.enum(['active', 'restart', 'shutdown', 'maintenance', 'disarm']),
+    results: z.record(
+      z.string(),
+      z.object({ sid: z.string(), state: serviceState(), exit_code: z.number() }),
+    ),
+    timestamp: z.number(),
+  }),
+);
 
 export type LrmStatusFile = z.infer<typeof lrmStatus>;
 

@@ -1,9 +1,13 @@
 /** The storage plugin for CephFS, a shared file system that Proxmox VE mounts on each node. */
-import { isStalled } from '../../ceph/clients.ts';
+
 import { cephClusterOf } from '../../ceph/config.ts';
-import { dataPool, offlineFileSystems } from '../../ceph/file-system.ts';
-import { monitorsAnswer } from '../../ceph/reach.ts';
-import { availableBytes } from '../../ceph/space.ts';
+import {
+  availableBytes,
+  dataPool,
+  isStalled,
+  monitorsAnswer,
+  offlineFileSystems,
+} from '../../ceph/on-demand.ts';
 import type { CephCluster, Pool } from '../../ceph/types.ts';
 import type { StoragePlugin } from '../plugin.ts';
 import type { Storage } from '../types.ts';

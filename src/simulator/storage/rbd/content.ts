@@ -1,14 +1,14 @@
 /** The RBD plugin's operations on snapshots and image content. */
 
 import {
+  isClusterFull,
   lastImageHeartbeatMs,
+  putImage,
   startImageWrites,
   stopImageWrites,
   withWritesApplied,
   writeImage,
-} from '../../ceph/image-writes.ts';
-import { putImage } from '../../ceph/images.ts';
-import { isClusterFull } from '../../ceph/space.ts';
+} from '../../ceph/on-demand.ts';
 import { overwriteContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { imageLocationOf, rbdError, withImage } from './location.ts';

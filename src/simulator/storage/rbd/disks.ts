@@ -1,7 +1,6 @@
 /** Allocates, resizes and frees RBD images, and creates base images and linked clones (`RBDPlugin`). */
 import { cephClusterOf } from '../../ceph/config.ts';
-import { imageKey, imagesOf, newImage, putImage, removeImage } from '../../ceph/images.ts';
-import { monitorsAnswer } from '../../ceph/reach.ts';
+import { imageKey, imagesOf, monitorsAnswer, newImage, putImage, removeImage } from '../../ceph/on-demand.ts';
 import { resizeContent } from '../../os/files/content.ts';
 import type { DiskPlugin } from '../plugin.ts';
 import { rbdError, withImage } from './location.ts';

@@ -1,10 +1,14 @@
 /** Lists the volumes of an `rbd` storage and reports their paths and the storage's space (`RBDPlugin`). */
-import { isStalled } from '../../ceph/clients.ts';
+
 import { cephClusterOf } from '../../ceph/config.ts';
-import { imageKey, imagesOf } from '../../ceph/images.ts';
-import { devicePath } from '../../ceph/mapped-images.ts';
-import { monitorsAnswer } from '../../ceph/reach.ts';
-import { availableBytes } from '../../ceph/space.ts';
+import {
+  availableBytes,
+  devicePath,
+  imageKey,
+  imagesOf,
+  isStalled,
+  monitorsAnswer,
+} from '../../ceph/on-demand.ts';
 import type { CephCluster, RbdImage } from '../../ceph/types.ts';
 import { byteLength } from '../../os/files/content.ts';
 import { runningPmxcfs } from '../../pmxcfs/cluster-status.ts';

@@ -16,9 +16,9 @@ declare module '../../kernel/types.ts' {
   }
 }
 
-const name = z.string().check(z.minLength(1), z.maxLength(256));
+const name = () => z.string().check(z.minLength(1), z.maxLength(256));
 /** Schema of the `zfs.fill` input. */
-export const fillSchema = z.object({ host: name, pool: name, isFull: z.boolean() });
+export const fillSchema = z.lazy(() => z.object({ host: name(), pool: name(), isFull: z.boolean() }));
 
 /** The file that fills the pool. It is created in the pool's root directory, where it is easy to find. */
 const FILE = 'runaway.log';

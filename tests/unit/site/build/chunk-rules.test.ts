@@ -45,6 +45,10 @@ test('isShared takes what two entry points import', () => {
   expect(takenBy({ from: ['Terminal', 'Explorer'], isShared: true })).toEqual([['os/paths']]);
 });
 
+test('alsoFrom takes what one of its entry points imports too', () => {
+  expect(takenBy({ from, alsoFrom: ['Explorer'] })).toEqual([['zfs/space', 'os/paths']]);
+});
+
 test('a folder rule leaves out a module that imports a later chunk', () => {
   expect(takenBy({ from, path: /^os/ }, { from, path: /^zfs/ })).toEqual([
     ['os/paths', 'os/large', 'os/schema'],

@@ -4,6 +4,7 @@ import type { Start } from '../../../../../src/course/start/start.ts';
 import { catalog } from '../../../../../src/shell/programs/catalog.ts';
 import { programs } from '../../../../../src/shell/programs/index.ts';
 import { ProgramTable } from '../../../../../src/shell/programs/program-table.ts';
+import { familiesToPrefetch } from '../../../../../src/shell/programs/registry.ts';
 import { type ClusterScene, openScene } from '../../../../../src/widgets/workbench/scene/page-scenes.ts';
 
 /**
@@ -96,5 +97,68 @@ describe('programs on demand', LONG_TIMEOUT, () => {
     await registry.load(['ls']);
     await vi.waitUntil(() => !scene.pending.value, LONG_TIMEOUT);
     expect(scene.world?.shell.sessions.PMX1?.history).toEqual(['cat /etc/hostname']);
+  });
+});
+
+describe('rules on demand', LONG_TIMEOUT, () => {
+  const settle = (scene: ClusterScene) => vi.waitUntil(() => !scene.pending.value, LONG_TIMEOUT);
+
+  async function play(scene: ClusterScene, lines: readonly string[]): Promise<ClusterScene> {
+    await scene.wake();
+    for (const text of lines) {
+      scene.apply({ kind: 'shell.line', session: 'PMX1', text });
+      scene.advance(120_000);
+      await settle(scene);
+    }
+    return scene;
+  }
+
+  /** The rules that the latest `lazyPage` has loaded. */
+  async function loadedRules(): Promise<readonly string[]> {
+    const rules = {
+      ceph: (await import('../../../../../src/simulator/ceph/on-demand.ts')).cephRules,
+      migration: (await import('../../../../../src/simulator/migration/on-demand.ts')).migrationSteps,
+      replication: (await import('../../../../../src/simulator/replication/on-demand.ts')).replicationSteps,
+    };
+    return Object.entries(rules).flatMap(([name, functions]) => {
+      try {
+        functions.get();
+        return [name];
+      } catch {
+        return [];
+      }
+    });
+  }
+
+  const POOL = 'zpool create tank mirror nvme0n1 nvme1n1';
+  const REPLICATED_VM = [
+    `${POOL}; ssh PMX2 ${POOL}; pvesm add zfspool tank --pool tank`,
+    'qm create 100 --scsi0 tank:1',
+    `printf 'local: 100-0\\n\\ttarget PMX2\\n\\tschedule */1\\n' > /etc/pve/replication.cfg`,
+  ];
+  const RBD_STORAGE = `printf 'r''bd: far\\n\\tcontent images\\n' >> /etc/pve/storage.cfg`;
+
+  it.each([
+    ['an RBD storage without Ceph', 'pair', [RBD_STORAGE, 'pvesm status; qm create 1000 --scsi0 far:1'], []],
+    ['a replication job', 'pair', REPLICATED_VM, ['replication']],
+    ['a migration', 'pair', [...REPLICATED_VM, 'qm migrate 100 PMX2'], ['migration', 'replication']],
+    ['a World with Ceph', 'trio-ceph', ['pvecm status'], ['ceph']],
+    [
+      'a new Ceph cluster',
+      'trio',
+      ['echo y | pveceph install', 'pveceph init --network 10.10.10.0/24'],
+      ['ceph'],
+    ],
+  ])('load only as far as %s needs them, and give the same run', async (name, scenario, lines, rules) => {
+    const eager = await play(openScene(name, { scenario, lang: 'en' }), lines);
+    const scene = await play((await lazyPage(scenario)).scene, lines);
+    expect(await loadedRules()).toEqual(rules);
+    expect(scene.world).toEqual(eager.world);
+    expect(scene.save()).toBe(eager.save());
+  });
+
+  it('of Ceph are prefetched only for a lab that names its programs', () => {
+    expect(familiesToPrefetch(['qm']).flat()).not.toContain('pveceph');
+    expect(familiesToPrefetch(['rbd', 'qm'])[0]).toContain('pveceph');
   });
 });
