@@ -10,11 +10,11 @@ const PATIENT = { timeout: 60_000 };
 const control = (within: Locator, name: string) => within.locator(`[data-control="${name}"]`);
 
 /** The lab with its web interface in front, and time running fast. */
-async function openWeb(page: Page, id: string, isPhone = false): Promise<Locator> {
+async function openWeb(page: Page, id: string): Promise<Locator> {
   await page.goto(`/en/labs/${id}/`);
   const lab = page.locator(`#${id}`);
   await expect(lab.locator('.guide-steps > button')).toBeVisible(PATIENT);
-  await lab.getByRole('button', { name: isPhone ? 'Web interface' : 'https://pmx1:8006' }).click();
+  await lab.getByRole('button', { name: 'pmx1:8006' }).click();
   await expect(lab.getByRole('treeitem').first()).toBeVisible(PATIENT);
   await speedUp(lab);
   return lab;
@@ -72,7 +72,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 320, height: 640 }, hasTouch: true, isMobile: true });
 
   test('guests are moved without a terminal', async ({ page }) => {
-    const lab = await openWeb(page, 'l1-2', true);
+    const lab = await openWeb(page, 'l1-2');
     const moveTo = async (guest: RegExp, node: string) => {
       await lab.getByRole('button', { name: 'Resource tree' }).tap();
       await lab.getByRole('treeitem', { name: guest }).tap();

@@ -175,7 +175,7 @@ test('a hidden picture is not redrawn, and catches up when it is shown', async (
     timeout: 60_000,
   });
   await expect(node).toHaveAttribute('data-tone', 'healthy');
-  await panes.getByRole('button', { name: 'Overview' }).click();
+  await panes.getByRole('button', { name: 'Cluster' }).click();
   await expect(node).toHaveAttribute('data-power', 'off');
 });
 

@@ -9,21 +9,20 @@ import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support
 import { type Network, test } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
-import { chooseInMenu, expectPictureReady } from './support/workbench.ts';
+import { chooseInMenu, expectPictureReady, paneTab } from './support/workbench.ts';
 
 /** A size threshold: the simulator and the full terminal are above it, and the scripts needed for hydration below. */
 const HEAVY_BYTES = 150_000;
 
 const TEXT = {
   de: {
-    cut: 'Ausschalten',
+    cut: 'Strom trennen',
     restore: 'Einschalten',
     off: 'PMX2 ist stromlos.',
     noticed: 'PMX1 hat Quorum: 2 von 3',
     build: 'Diesen Cluster aufbauen',
     built: 'Der neue Cluster läuft.',
     machines: 'Hosts',
-    picture: 'Terminal und Übersicht',
     returns: /Ohne Eingriff ist VM 100 in .* auf PMX2 wieder erreichbar/,
     blocked: 'PMX1 hat kein Quorum: 1 von 3 Stimmen',
     resets: /setzt der Watchdog PMX1 in .* zurück/,
@@ -46,7 +45,7 @@ const powerButton = (panel: Locator, action: string, host: string) =>
 /** Opens the text description and switches to real time, so that no state passes before it is checked. */
 async function describeCluster(page: Page): Promise<Locator> {
   const workbench = await waitForWidget(page, 'sandbox');
-  await workbench.getByRole('checkbox', { name: /^(Als Text|As text)$/ }).check();
+  await chooseInMenu(workbench, /^(Cluster als Text beschreiben|Describe the cluster in words)$/);
   await expect(workbench.locator('.pic-description li').first()).toBeVisible();
   await workbench.locator('.wb-controls select').selectOption('1');
   return workbench;
@@ -112,7 +111,7 @@ test('web interface and timeline show the same cluster as the picture', async ({
   await expect(terminal.getByRole('treeitem', { name: /^PMX3/ })).toBeVisible();
   await expect(nodeIn(panel, 'PMX3')).toHaveAttribute('data-power', 'off');
   await expectNoViolations(page, { state: 'the web interface' });
-  await terminal.getByRole('button', { name: text.picture }).click();
+  await paneTab(terminal, 'Cluster').click();
   const timeline = page.locator('[data-pane="timeline"]');
   await expect(timeline).toContainText('PMX3');
   await expectNoViolations(page);
@@ -129,7 +128,8 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expectPictureReady(panel);
     // Start at the panel's first button, because the terminal before it captures Tab.
     await panel.getByRole('button').first().focus();
-    await tabTo(page, powerButton(panel, text.cut, 'PMX2'));
+    await tabTo(page, panel.locator('[data-node="PMX1"] .pic-node-name'));
+    await tabTo(page, powerButton(panel, text.cut, 'PMX2'), 'ArrowRight');
     await page.keyboard.press('Enter');
     await expect(description).toContainText(text.off);
     await expect(panel.locator('.pic-readout [aria-live]')).toContainText(text.off);

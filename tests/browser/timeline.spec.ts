@@ -72,7 +72,6 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expect(other).toContainText(text.away, PATIENT);
     await expectNoViolations(page);
     await page.setViewportSize({ width: 320, height: 640 });
-    await page.locator('.wb-pane-tabs [aria-pressed]').last().click();
     await expectNoSidewaysScroll(page);
 
     await other.getByRole('button', { name: text.swap }).press('Enter');

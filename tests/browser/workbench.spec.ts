@@ -3,7 +3,7 @@ import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.t
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { tabTo } from './support/widgets.ts';
-import { chooseInMenu, expectPanesInViewport, expectPictureReady } from './support/workbench.ts';
+import { chooseInMenu, expectPanesInViewport, expectPictureReady, paneTab } from './support/workbench.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 test.beforeEach(({ context }) =>
@@ -127,7 +127,7 @@ test('the sandbox opens in the chosen input mode, and a node’s Shell is its te
   expect(size?.height).toBeGreaterThanOrEqual(620);
   await expectNoViolations(page);
 
-  await page.getByRole('button', { name: 'Terminal and overview' }).click();
+  await paneTab(page, 'Terminal').click();
   await expect(log).toContainText('PMX2-42');
   await control('tab:PMX2').click();
   await page.getByRole('button', { name: 'Cut power: PMX1' }).click();
@@ -153,7 +153,7 @@ test('the web interface beside a lesson can fill the window', async ({ page }) =
   const run = page.getByRole('button', { name: 'Run: pvecm status | tail -n 16', exact: true });
   const dock = page.locator(DOCK);
   await run.click();
-  await dock.getByRole('button', { name: 'https://pmx1:8006' }).click();
+  await dock.getByRole('button', { name: 'pmx1:8006' }).click();
   await dock.getByRole('button', { name: 'Full size' }).click();
   await expect.poll(() => dock.boundingBox()).toEqual({ x: 0, y: 0, width: 1366, height: 768 });
   await dock.getByRole('button', { name: 'Exit full size' }).click();

@@ -17,6 +17,8 @@ interface Props extends WorkbenchProps {
   readonly terminals: TerminalController;
   readonly host: string;
   readonly screen: ScreenChoice;
+  readonly showsDescription: boolean;
+  readonly onDescription: (isShown: boolean) => void;
 }
 
 /** Repeats the language links of the site's header, for pages where the toolbar replaces that header (`isGuided`). */
@@ -50,6 +52,10 @@ export function ActionsMenu(props: Props) {
     else reset();
     close();
   };
+  const toggleDescription = (close: () => void): void => {
+    props.onDescription(!props.showsDescription);
+    close();
+  };
   const onAnswer = (isConfirmed: boolean): void => {
     setConfirming(false);
     if (isConfirmed) reset();
@@ -64,6 +70,11 @@ export function ActionsMenu(props: Props) {
               <Button onClick={() => chooseReset(close)}>{confirmReset?.action ?? text('reset')}</Button>
             )}
             {link ? <CopyLink lang={lang} link={link} /> : null}
+            {props.picture || props.conceal ? null : (
+              <Button onClick={() => toggleDescription(close)}>
+                {text(props.showsDescription ? 'hideDescription' : 'description')}
+              </Button>
+            )}
             <TerminalActions
               {...{ lang, scene, host, screen }}
               link={isFinal ? undefined : (link ?? (() => location.href))}

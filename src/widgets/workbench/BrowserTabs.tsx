@@ -1,4 +1,4 @@
-/** The tab bar of the simulated browser, with one tab for each node's web interface. */
+/** The work area's row of tabs, with one tab for each node's web interface. */
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -18,8 +18,8 @@ interface Props {
   readonly nodes: readonly string[];
   /** The node whose tab is active; undefined while the terminal is shown. */
   readonly front: string | undefined;
-  /** Adds a tab that leads back to the terminal and the cluster picture. */
-  readonly hasTerminal?: boolean;
+  /** The tabs before those of the nodes. */
+  readonly firstTabs?: ComponentChildren;
   /** Hides the icon that marks a node as down. */
   readonly hideStates?: boolean;
   /** Called when a node's tab is clicked, instead of the default `showTab`. */
@@ -44,22 +44,15 @@ function DownMark({ lang, scene, node }: Pick<Props, 'lang' | 'scene'> & { reado
   return <span class="sign" data-tone="failed" role="img" aria-label={label} title={label} />;
 }
 
-export function BrowserTabs({ lang, scene, nodes, front, hasTerminal, hideStates, onTab, children }: Props) {
+export function BrowserTabs({ lang, scene, nodes, front, firstTabs, hideStates, onTab, children }: Props) {
   const text = workbenchTexts(lang);
   const isMarked = browserOf(scene).marker.value !== undefined;
   const MarkerView = useModule(() => import('./web-interface/MarkerView.tsx'), isMarked)?.MarkerView;
   return (
     <div class="browser-bar">
       <fieldset class="browser-tabs" aria-label={text('tabs')}>
-        {hasTerminal ? (
-          <button type="button" aria-pressed={front === undefined} onClick={() => showTab(scene, undefined)}>
-            <span>
-              {text('pane.terminal')}
-              <span class="browser-long"> {text('tab.andOverview')}</span>
-            </span>
-          </button>
-        ) : null}
-        <span class="browser-label browser-long">{text('view.web')}:</span>
+        {firstTabs}
+        <span class="browser-label">{text('view.web')}:</span>
         {nodes.map((node) => (
           <button
             key={node}
@@ -71,7 +64,8 @@ export function BrowserTabs({ lang, scene, nodes, front, hasTerminal, hideStates
           >
             <span>
               <span class="browser-long">https://</span>
-              {node.toLowerCase()}:8006
+              {node.toLowerCase()}
+              <span class={nodes.length > 2 ? 'browser-optional' : undefined}>:8006</span>
             </span>
             {hideStates ? null : <DownMark lang={lang} scene={scene} node={node} />}
           </button>

@@ -8,9 +8,7 @@ import { withErrorBoundary } from '../ui/frame/ErrorBoundary.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { ClusterPicture } from './picture/ClusterPicture.tsx';
 import { MIN_INTERVAL_MS } from './picture/usePicture.ts';
-import { PICTURES, type PictureView, type WorkbenchProps } from './props.ts';
-import { Switcher } from './Switcher.tsx';
-import { workbenchTexts } from './texts.ts';
+import type { PictureView, WorkbenchProps } from './props.ts';
 
 type RequiredPropName = 'lang' | 'scene' | 'conceal' | 'canFault';
 
@@ -20,9 +18,7 @@ interface Props
   /** The host whose terminal tab is active. */
   readonly host: string;
   readonly view: PictureView;
-  /** Expands a collapsed pane whenever this value changes. */
-  readonly revealKey: number | undefined;
-  readonly onView: (view: PictureView) => void;
+  readonly showsDescription: boolean;
 }
 
 /**
@@ -31,23 +27,15 @@ interface Props
 const View = withErrorBoundary(({ children }: RenderableProps<Pick<Props, 'lang'>>) => <>{children}</>);
 
 export function ClusterPane(props: Props) {
-  const { lang, scene, host, conceal, canFault, picture, adaptPicture, onView } = props;
-  const views = PICTURES.filter((one) => !picture || one !== 'pool');
-  const view = views.includes(props.view) ? props.view : 'cluster';
-  const text = workbenchTexts(lang);
-  const [isCollapsed, setCollapsed] = useState(false);
-  useEffect(() => void (props.revealKey !== undefined && setCollapsed(false)), [props.revealKey]);
-  const [showsDescription, setShowsDescription] = useState(false);
+  const { lang, scene, host, conceal, canFault, picture, adaptPicture, view, showsDescription } = props;
   // The prerendered picture is inert until its first update, because the run being opened may be a saved one in a
   // different state.
   const [isPreview, setPreview] = useState(props.firstPicture !== undefined && scene.runs.peek() === 0);
-  const [firstPicture] = useState(isPreview ? props.firstPicture : undefined);
   const hasRun = scene.runs.value > 0;
   useEffect(() => {
     const timer = hasRun ? setTimeout(() => setPreview(false), MIN_INTERVAL_MS) : undefined;
     return () => clearTimeout(timer);
   }, [hasRun]);
-  const canDescribe = view === 'cluster' && !picture && !conceal;
   const Description = useModule(() => import('./picture/Description.tsx'), showsDescription)?.Description;
   const Pool = useModule(() => import('./picture/PoolPicture.tsx'), view === 'pool')?.PoolPicture;
   // Memoized, so that a change in the guide does not render the view again.
@@ -56,7 +44,7 @@ export function ClusterPane(props: Props) {
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;
     const description = showsDescription && Description && <Description lang={lang} scene={scene} />;
     return (
-      <ClusterPicture {...shared} initial={firstPicture} adapt={adaptPicture} description={description} />
+      <ClusterPicture {...shared} initial={props.firstPicture} adapt={adaptPicture} description={description} />
     );
   }, [
     lang,
@@ -70,32 +58,7 @@ export function ClusterPane(props: Props) {
     Pool,
   ]);
   return (
-    <div data-pane="cluster" class={isCollapsed ? 'is-collapsed' : undefined}>
-      <Switcher
-        class="wb-view-tabs"
-        label={text('views')}
-        options={views}
-        value={view}
-        labelOf={(one) => text(`view.${one}`)}
-        onChange={(next) => {
-          setCollapsed(false);
-          onView(next);
-        }}
-      >
-        {canDescribe ? (
-          <label class="wb-describe">
-            <input
-              type="checkbox"
-              checked={showsDescription}
-              onChange={() => setShowsDescription(!showsDescription)}
-            />
-            {text('description')}
-          </label>
-        ) : null}
-      </Switcher>
-      <button type="button" class="button-link wb-collapse" onClick={() => setCollapsed(!isCollapsed)}>
-        {text(isCollapsed ? 'expand' : 'collapse')}
-      </button>
+    <div data-pane="cluster">
       <div key={view} inert={isPreview} class="wb-view">
         <View lang={lang}>{(view === 'cluster' && picture) || content}</View>
       </div>

@@ -2,10 +2,9 @@
  * The toolbar's switch between clicking and typing, for a workbench whose guide has no such switch. Saves the choice
  * and shows the web interface or the terminal.
  */
-import { useEffect, useState } from 'preact/hooks';
 import { showTab } from './browser.ts';
 import { InputModeSwitch } from './InputModeSwitch.tsx';
-import { chooseInputMode, type InputMode, inputMode } from './input-mode.ts';
+import { chooseInputMode, type InputMode, useInputMode } from './input-mode.ts';
 import type { WorkbenchProps } from './props.ts';
 
 interface Props extends Pick<WorkbenchProps, 'lang' | 'scene'> {
@@ -14,9 +13,7 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'scene'> {
 }
 
 export function InputModeChoice({ lang, scene, node }: Props) {
-  // Start with `type` to match the prerendered HTML.
-  const [mode, setMode] = useState<InputMode>('type');
-  useEffect(() => inputMode.subscribe(setMode), []);
+  const mode = useInputMode(scene);
   const choose = (next: InputMode) => {
     chooseInputMode(next);
     showTab(scene, next === 'click' ? node : undefined);

@@ -1,21 +1,24 @@
 /** The workbench, where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
-import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { BrowserTabs } from './BrowserTabs.tsx';
-import { showTab } from './browser.ts';
 import { ClockControls } from './ClockControls.tsx';
 import { ClusterPane } from './ClusterPane.tsx';
 import { runClockForCommands } from './command-time.ts';
 import { closeDock } from './dock.ts';
+import { FOCUS_SHORTCUT, FocusShortcut } from './FocusShortcut.tsx';
+import { useInsertCommand } from './guide/useInsertCommand.ts';
 import { InputModeChoice } from './InputModeChoice.tsx';
 import { pauseWhenIdle } from './idle-pause.ts';
-import { PANES, type PictureView, type WorkbenchProps } from './props.ts';
+import { PaneTabs } from './PaneTabs.tsx';
+import type { WorkbenchProps } from './props.ts';
+import { FullSizeButton, GuideSizeButton } from './SizeButtons.tsx';
 import { Splitter } from './Splitter.tsx';
-import { Switcher } from './Switcher.tsx';
 import { ownerships } from './scene/owner.ts';
+import { showsFirstPicture } from './scene/prerendered.ts';
 import { Remount } from './scene/Remount.tsx';
 import { SceneNotice } from './scene/SceneNotice.tsx';
 import { Toolbar } from './Toolbar.tsx';
@@ -25,21 +28,29 @@ import { useHosts } from './terminal/useHosts.ts';
 import { useScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
 import { TimelinePane } from './timeline/TimelinePane.tsx';
-import { useChoice } from './useChoice.ts';
 import { useFrontTab } from './useFrontTab.ts';
 import { useFullSize } from './useFullSize.ts';
+import { usePanes } from './usePanes.ts';
 import { useNodes } from './web-interface/useNodes.ts';
 import './workbench.css';
 
 /** Matches the storage keys of saved work that the grader replays. */
 const GRADED_WORK_KEY = /^(assignment|exercise):/;
 
+export const loadBrowserView = () => import('./browser-view/index.ts');
+
 function GuidePane({ lang, guide }: Pick<WorkbenchProps, 'lang' | 'guide'>) {
   const text = workbenchTexts(lang);
   const { ref, tabIndex } = useScrollStop<HTMLElement>();
   return (
     <>
-      <section data-pane="guide" aria-label={text('guide')} ref={ref} tabIndex={tabIndex}>
+      <section
+        data-pane="guide"
+        aria-label={text('guide')}
+        aria-keyshortcuts={FOCUS_SHORTCUT}
+        ref={ref}
+        tabIndex={tabIndex}
+      >
         {guide}
       </section>
       <Splitter label={text('resizeGuide')} orientation="vertical" property="--guide-size" />
@@ -57,12 +68,13 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const nodes = useNodes(scene, props.hosts);
   const front = useFrontTab(props, nodes);
   const node = front ?? (nodes.includes(host) ? host : nodes[0]);
-  const browserView = useModule(() => import('./browser-view/index.ts'), front !== undefined);
+  const browserView = useModule(loadBrowserView, front !== undefined);
   const [isFullSize = props.isFullSize ?? false, setFullSize] = useFullSize(name);
-  const [view, setView] = useChoice<PictureView>(props.view === 'pool' ? 'pool' : 'cluster');
-  const [pane, setPane] = useChoice(props.pane ?? 'terminal', props.paneKey);
-  const [isExpanded, setExpanded] = useChoice(false, props.paneKey);
-  const hasDetails = (isExpanded || pane === 'timeline') && !conceal;
+  const [isGuideLarge, setGuideLarge] = useState(false);
+  const [showsDescription, setShowsDescription] = useState(false);
+  const panes = usePanes(props, terminals);
+  const { view, hasDetails } = panes;
+  useInsertCommand(props, panes.revealTerminal);
   const ownsClock = props.ownsClock ?? props.isScripted;
   // A layout effect, so that its cleanup runs before a script that takes over the clock enters its first command.
   useLayoutEffect(() => (ownsClock ? undefined : runClockForCommands(scene)), [scene, ownsClock]);
@@ -70,6 +82,8 @@ function ActiveWorkbench(props: WorkbenchProps) {
   // Slides never pause when idle, because a speaker may talk at length beside a running cluster.
   const isSlide = layout === 'slide';
   useEffect(() => (isSlide ? undefined : pauseWhenIdle(scene, isGraded)), [scene, isSlide, isGraded]);
+  const hasGuide = layout === 'dock' || (Boolean(guide) && !isSlide);
+  const firstPicture = showsFirstPicture(scene) ? props.firstPicture : undefined;
   const root = useRef<HTMLElement>(null);
   useEffect(() => {
     const element = root.current;
@@ -91,30 +105,17 @@ function ActiveWorkbench(props: WorkbenchProps) {
         marksHighlight={props.marksHighlight}
         outputFrom={props.outputFrom}
         hideStates={Boolean(props.picture)}
+        onChooseHost={panes.revealTerminal}
       />
     </div>
   );
-  const panes = (
+  const overview = (
     <>
-      <Switcher
-        class="wb-pane-tabs"
-        label={text('panes')}
-        options={props.isFinal ? PANES.filter((one) => one !== 'timeline') : PANES}
-        value={pane}
-        labelOf={(one) => text(`pane.${one}`)}
-        onChange={setPane}
-      >
-        <button type="button" onClick={() => showTab(scene, node)}>
-          {text('view.web')}
-        </button>
-      </Switcher>
       <ClusterPane
-        {...{ lang, scene, host, view, conceal, canFault }}
+        {...{ lang, scene, host, view, conceal, canFault, showsDescription }}
         picture={props.picture}
-        firstPicture={props.firstPicture}
+        firstPicture={firstPicture}
         adaptPicture={props.adaptPicture}
-        onView={setView}
-        revealKey={props.pane === 'cluster' ? props.paneKey : undefined}
       />
       <Splitter label={text('resizeCluster')} orientation="horizontal" property="--cluster-size" />
       {terminal(hosts, host)}
@@ -123,10 +124,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
           {...{ lang, scene, hasDetails }}
           conceal={Boolean(conceal)}
           selectPhases={props.selectPhases}
-          onToggle={() => {
-            setExpanded(!hasDetails);
-            if (pane === 'timeline') setPane('cluster');
-          }}
+          onToggle={() => panes.setDetails(!hasDetails)}
         />
       )}
     </>
@@ -142,6 +140,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
       data-layout={layout}
       data-guided={isGuided ? '' : undefined}
       data-full-size={isFullSize ? '' : undefined}
+      data-large-guide={isGuideLarge ? '' : undefined}
       data-player={props.player ? '' : undefined}
       data-opening={props.isOpening ? '' : undefined}
       data-pagefind-ignore
@@ -158,21 +157,42 @@ function ActiveWorkbench(props: WorkbenchProps) {
             isFolded={isGuided || Boolean(props.player)}
           />
         </Remount>
-        <ActionsMenu {...props} {...{ terminals, host, screen }} />
+        <ActionsMenu
+          {...props}
+          {...{ terminals, host, screen, showsDescription }}
+          onDescription={(isShown) => {
+            setShowsDescription(isShown);
+            if (isShown) panes.choose('cluster');
+          }}
+        />
       </Toolbar>
       <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
       {props.player}
       <div class="wb-body" data-browser={front === undefined ? undefined : ''}>
         {guide ? <GuidePane lang={lang} guide={guide} /> : null}
-        <div class="wb-panes" data-front={pane} data-details={hasDetails}>
-          <BrowserTabs {...{ lang, scene, nodes, front }} hasTerminal hideStates={Boolean(conceal)}>
-            {browserView && !props.player && (front !== undefined || isFullSize) ? (
-              <browserView.SizeButtons {...{ lang, layout, root, isFullSize }} onFullSize={setFullSize} />
+        <div
+          class="wb-panes"
+          aria-keyshortcuts={hasGuide ? FOCUS_SHORTCUT : undefined}
+          data-front={panes.pane}
+          data-terminal-size={panes.terminalSize}
+          data-details={hasDetails}
+        >
+          <BrowserTabs
+            {...{ lang, scene, nodes, front }}
+            hideStates={Boolean(conceal)}
+            firstTabs={
+              <PaneTabs {...{ lang, panes }} picture={props.picture} isActive={front === undefined} />
+            }
+          >
+            <FocusShortcut {...{ lang, layout, root, hasGuide }} onTerminal={panes.revealTerminal} />
+            {guide ? <GuideSizeButton lang={lang} isLarge={isGuideLarge} onChange={setGuideLarge} /> : null}
+            {layout !== 'page' && !props.player && (front !== undefined || isFullSize) ? (
+              <FullSizeButton lang={lang} isLarge={isFullSize} onChange={setFullSize} />
             ) : null}
           </BrowserTabs>
           {front === undefined ? (
-            panes
+            overview
           ) : browserView ? (
             <browserView.BrowserPane
               {...{ lang, scene, front, terminals, terminal }}
@@ -186,7 +206,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
           )}
         </div>
         {browserView && front !== undefined && !props.picture ? (
-          <browserView.SmallPicture {...{ lang, scene, conceal, canFault }} adapt={props.adaptPicture} />
+          <browserView.SmallPicture {...{ lang, scene, conceal, canFault }} initial={firstPicture} adapt={props.adaptPicture} />
         ) : null}
       </div>
     </section>

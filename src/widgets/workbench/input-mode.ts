@@ -1,14 +1,24 @@
 /** Whether the learner works by clicking or by typing. The browser remembers it for all exercises. */
 import { type Signal, signal } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
 import { readStorage, writeStorage } from '../ui/browser/web-storage.ts';
+import type { ClusterScene } from './scene/page-scenes.ts';
+import { prerenderedScenes } from './scene/prerendered.ts';
 
 export const INPUT_MODES = ['click', 'type'] as const;
 export type InputMode = (typeof INPUT_MODES)[number];
 
 const KEY = 'quorate-input-mode';
 
-/** The learner's current input mode. Read it only after hydration, because the prerendered HTML always uses `type`. */
+/** The learner's current input mode. A component that is in the HTML must use `useInputMode` instead. */
 export const inputMode: Signal<InputMode> = signal(readStorage(KEY) === 'click' ? 'click' : 'type');
+
+/** Returns the input mode, but during hydration the one that the HTML was rendered in. */
+export function useInputMode(scene: ClusterScene): InputMode {
+  const [mode, setMode] = useState(prerenderedScenes.has(scene) ? inputMode.peek() : 'type');
+  useEffect(() => inputMode.subscribe(setMode), []);
+  return mode;
+}
 
 /** Sets and saves the input mode, unless the learner already has a saved preference. */
 export function suggestInputMode(mode: InputMode): void {

@@ -6,13 +6,11 @@ import type { ClusterView, Conceal } from './picture/view.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import type { Phase } from './timeline/phases.ts';
 
-export const PICTURES = ['cluster', 'pool'] as const;
-export type PictureView = (typeof PICTURES)[number];
+export type PictureView = 'cluster' | 'pool';
 /** The view that a workbench shows: the cluster picture, the ZFS pool, or (`web`) the first node's web interface. */
 export type WorkbenchView = PictureView | 'web';
 
-export const PANES = ['cluster', 'terminal', 'timeline'] as const;
-export type WorkbenchPane = (typeof PANES)[number];
+export type WorkbenchPane = 'cluster' | 'terminal';
 
 export interface WorkbenchProps {
   readonly lang: Lang;
@@ -30,7 +28,7 @@ export interface WorkbenchProps {
   readonly guide?: ComponentChildren;
   /** The view to show. The workbench switches to it whenever the value changes. */
   readonly view?: WorkbenchView;
-  /** The pane shown on a narrow screen. The workbench switches to it whenever the value changes. */
+  /** The pane that the task needs. A phone switches to it, and in Click mode only `terminal` opens the terminal. */
   readonly pane?: WorkbenchPane;
   /** Change this value to show `pane` again after the learner has switched away. */
   readonly paneKey?: number;

@@ -49,7 +49,7 @@ export class Admin {
   }
 
   async openTab(name: Name): Promise<void> {
-    const tabs = this.page.getByRole('group', { name: 'Browser tabs' });
+    const tabs = this.page.getByRole('group', { name: 'Work area' });
     await this.input.press(tabs.getByRole('button', { name }));
   }
 

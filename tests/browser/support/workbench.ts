@@ -10,6 +10,11 @@ export async function chooseInMenu(within: Page | Locator, name: string | RegExp
   await within.locator('.wb-menu .menu-items').getByRole('button', { name }).click();
 }
 
+/** One of the work area's tabs that precede those of the web interfaces. */
+export function paneTab(within: Page | Locator, name: 'Cluster' | 'Pool' | 'Terminal'): Locator {
+  return within.locator('.browser-tabs').getByRole('button', { name, exact: true });
+}
+
 /** Opens the clock's menu of a guided page. */
 export async function clockMenu(within: Page | Locator): Promise<Locator> {
   const button = within.locator('.wb-time > button');

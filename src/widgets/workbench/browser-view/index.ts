@@ -5,5 +5,4 @@
 import './layout.css';
 
 export { BrowserPane } from './BrowserPane.tsx';
-export { SizeButtons } from './SizeButtons.tsx';
 export { SmallPicture } from './SmallPicture.tsx';

@@ -34,6 +34,7 @@ interface Props extends OutputOptions {
   /** Hides the status icons in the hosts' tabs. */
   readonly hideStates?: boolean;
   readonly marksHighlight?: boolean;
+  readonly onChooseHost: () => void;
 }
 
 export function SessionWindow({
@@ -48,6 +49,7 @@ export function SessionWindow({
   marksHighlight = true,
   outputFrom,
   hideStates,
+  onChooseHost,
 }: Props) {
   const text = terminalTexts(lang);
   const view = useSessionView(scene, host, outputFrom);
@@ -88,9 +90,11 @@ export function SessionWindow({
           hosts={hosts}
           active={host}
           panelId={panelId}
-          onChoose={(next) => terminals.choose(next)}
+          onChoose={(next) => {
+            terminals.choose(next);
+            onChooseHost();
+          }}
         />
-        <p class="term-help">{text(terminals.isLeaving.value ? 'leaving' : 'tabHint')}</p>
         {toggle ? (
           <button type="button" class="term-jump" onClick={toggle}>
             {linesBack === undefined ? <ArrowUpToLine /> : <ArrowDownToLine />}

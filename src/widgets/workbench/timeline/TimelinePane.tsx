@@ -1,4 +1,4 @@
-/** The workbench's timeline: the latest event, the phases of the run, and on request the event list. */
+/** The workbench's timeline: the phases of the run, and on request the event list. The picture has the caption. */
 
 import { useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
@@ -29,13 +29,12 @@ export function TimelinePane({ lang, scene, conceal, selectPhases, hasDetails, o
   const story = conceal ? undefined : latest;
   const Details = useModule(() => import('./StoryDetails.tsx'), hasDetails)?.StoryDetails;
   const isInPast = scene.isInPast.value;
-  const lastEvent = story?.headline ?? text(latest ? 'concealed' : 'nothing');
-  const sentence = isInPast ? text('inPast') : lastEvent;
+  const note = isInPast ? text('inPast') : !story && text(latest ? 'concealed' : 'nothing');
   return (
     <div data-pane="timeline" ref={root}>
       <div class="tl-head">
         <strong>{text('title')}</strong>
-        <p>{sentence}</p>
+        <p>{note}</p>
         {isInPast ? (
           <button type="button" class="button-link tl-present" onClick={() => scene.returnToPresent()}>
             {text('toPresent')}

@@ -44,8 +44,6 @@ export interface StoryView {
   readonly phases: readonly Phase[];
   /** Faults and operations, from the last fault on. */
   readonly events: readonly ShownStep[];
-  /** The text of the latest event that is not routine. */
-  readonly headline: string;
   /** The virtual time of the fault. */
   readonly startMs: number;
   readonly nowMs: number;
@@ -141,15 +139,13 @@ export function storyView(world: Readonly<ShellWorld>, lang: Lang, originMs = 0)
     .filter(({ seq, what }) => HEALTHY_STEPS.has(what.kind) && !faultSteps.some(({ key }) => key === seq))
     .map((step) => describeHealthyStep(step, formatOptions));
   const all = runEvents(world, [...healthy, ...faultSteps], originMs, formatOptions);
-  const latest = all.findLast(({ isMinor }) => !isMinor) ?? all.at(-1);
-  if (!latest) return undefined;
+  if (all.length === 0) return undefined;
   const story = lastIncident(world, stories);
   const first = story?.faults[0];
   return {
     originMs,
     phases: phasesOf(all, originMs),
     events: all.filter(({ key }) => key >= (first?.seq ?? 0)),
-    headline: latest.text,
     startMs: first?.atMs ?? originMs,
     nowMs: world.kernel.nowMs,
     steps: story ? shown(story) : [],

@@ -37,9 +37,7 @@ describe.each(['de', 'en'] as const)('in %s', (lang) => {
     for (const steps of [...clues, solution])
       expect(steps.some(({ crumbs }) => crumbs.length > 1)).toBe(true);
     for (const { crumbs, note } of [...clues.flat(), ...solution].filter(({ command }) => command)) {
-      expect(crumbs.map(({ label }) => label).join()).toMatch(
-        /^(\S+,Shell|Terminal (und Übersicht|and overview),\S+)$/,
-      );
+      expect(crumbs.map(({ label }) => label).join()).toMatch(/^(\S+,Shell|Terminal,\S+)$/);
       expect(note).toMatch(/Weboberfläche|web interface/);
     }
 
@@ -89,7 +87,7 @@ it('leads to the console while a node has no web interface, and back once it is 
   const places = clickDirections(incident, 'en').solution.map(({ crumbs }) =>
     crumbs.map(({ label }) => label),
   );
-  expect(places[0]).toEqual(['Terminal and overview', c]);
+  expect(places[0]).toEqual(['Terminal', c]);
   expect(places.at(-1)).toEqual([`${vm2} (${vm2Name})`, 'Start']);
 });
 

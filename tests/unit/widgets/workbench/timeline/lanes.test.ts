@@ -25,7 +25,6 @@ const story = fc
       originMs: 0,
       phases: [],
       events: [],
-      headline: '',
       startMs,
       nowMs,
       steps: steps.map((ms, key) => ({

@@ -42,7 +42,7 @@ describe('setting up a cluster', () => {
       on.advance(500);
     }
     expect(kinds()).toEqual(['cluster-created', 'cluster-joined']);
-    expect(view('de')?.headline).toBe('PMX2 ist dem Cluster beigetreten.');
+    expect(view('de')?.events.at(-1)?.text).toBe('PMX2 ist dem Cluster beigetreten.');
   });
 
   it('still shows a service that the same line leaves stopped', () => {
@@ -58,7 +58,7 @@ describe('replication and migration', () => {
     const { type, view, kinds } = open('pair', REPLICATED_VM);
     type('pvesr schedule-now 100-0');
     type('sleep 90');
-    expect(view()?.headline).toBe('Replication of VM 100 to PMX2 has succeeded.');
+    expect(view()?.events.at(-1)?.text).toBe('Replication of VM 100 to PMX2 has succeeded.');
     type('zfs set quota=$(zfs get -Hpo value used tank) tank', 'PMX2');
     type('pvesr schedule-now 100-0');
     type('sleep 90');

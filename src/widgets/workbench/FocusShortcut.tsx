@@ -1,0 +1,92 @@
+/**
+ * Ctrl+comma moves the focus between the guide and the work area. Browsers use F6 for their own bars, and laptops need
+ * Fn for it. The comma needs no Shift on German or English keyboards, and no terminal program receives it with Ctrl.
+ */
+import type { RefObject } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { WorkbenchProps } from './props.ts';
+import { workbenchTexts } from './texts.ts';
+
+export const FOCUS_SHORTCUT = 'Control+,';
+
+/** The controls that take the focus on each side, in order of preference. */
+const GUIDE_TARGETS = [
+  '.lab-next',
+  'input:checked',
+  'input, select',
+  '.button-primary',
+  'h2[tabindex]',
+  'button, a',
+];
+const PROMPT = '.term :is(input, textarea)';
+const WEB_TARGETS = ['.pve-window :is(input, select)', '.pve-window', PROMPT, '.pve-tree', 'button'];
+
+/** Focuses the first candidate that accepts the focus. Hidden and inert elements do not. */
+function focusFirst(
+  scope: Element | null | undefined,
+  targets: readonly (string | Element | undefined)[],
+): boolean {
+  return targets
+    .flatMap((target) =>
+      typeof target === 'string' ? [...(scope?.querySelectorAll(target) ?? [])] : [target],
+    )
+    .some((element) => {
+      if (element instanceof HTMLElement && element.ariaDisabled !== 'true') element.focus();
+      return element === document.activeElement;
+    });
+}
+
+interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
+  readonly root: RefObject<HTMLElement>;
+  /** Without a guide there is no shortcut, and the hint only says how to leave the terminal. */
+  readonly hasGuide: boolean;
+  readonly onTerminal: () => void;
+}
+
+export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Props) {
+  const text = workbenchTexts(lang);
+  const [place, setPlace] = useState<'outside' | 'panes' | 'terminal'>('outside');
+  useEffect(() => {
+    const find = (selector: string) => root.current?.querySelector(selector);
+    let lastInWeb: Element | undefined;
+    const onFocus = ({ target }: Event) => {
+      const inPanes = target instanceof Element && find('.wb-panes')?.contains(target) ? target : undefined;
+      if (inPanes?.closest('[data-pane="web"]')) lastInWeb = inPanes;
+      setPlace(inPanes?.closest('.term-panel') ? 'terminal' : inPanes ? 'panes' : 'outside');
+    };
+    const onKey = (event: KeyboardEvent) => {
+      const { activeElement } = document;
+      const isOurs = layout !== 'embedded' || root.current?.contains(activeElement);
+      if (!hasGuide || !isOurs || event.key !== ',' || !event.ctrlKey || event.altKey) return;
+      event.preventDefault();
+      event.stopPropagation();
+      const web = find('[data-pane="web"]');
+      if (find('.wb-panes')?.contains(activeElement)) {
+        // Beside a lesson, the line that was run takes the place of the guide.
+        if (layout === 'dock' && focusFirst(document.body, ['[aria-current="step"][data-line] button']))
+          return;
+        focusFirst(find('[data-pane="guide"]') ?? document.querySelector('main'), GUIDE_TARGETS);
+      } else if (web) focusFirst(web, ['[data-marked]', lastInWeb, ...WEB_TARGETS]);
+      else {
+        onTerminal();
+        requestAnimationFrame(() => focusFirst(root.current, [PROMPT]));
+      }
+    };
+    const listeners = new AbortController();
+    document.addEventListener('focusin', onFocus, listeners);
+    // Capture the key before the terminal or a dialog can stop it.
+    document.addEventListener('keydown', onKey, { capture: true, signal: listeners.signal });
+    return () => listeners.abort();
+  }, [layout, hasGuide]);
+  const target = place === 'outside' ? 'toPanes' : layout === 'dock' ? 'toText' : 'toGuide';
+  return (
+    <p class="wb-keys">
+      {hasGuide ? (
+        <span>
+          {text(`keys.${target}`)} <kbd>{text('keys.control')}</kbd> + <kbd>,</kbd>
+        </span>
+      ) : null}
+      {place === 'terminal' ? <span>{text('keys.leave')}</span> : null}
+    </p>
+  );
+}

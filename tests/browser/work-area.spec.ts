@@ -1,0 +1,119 @@
+/** The work area's tabs, the terminal's sizes, and the shortcut between guide and work area. */
+import { expect, type Page, test } from '@playwright/test';
+import { expectNoViolations } from './support/accessibility.ts';
+import { expectPictureReady, paneTab } from './support/workbench.ts';
+
+const PATIENT = { timeout: 60_000 };
+const SHORTCUT = 'Control+,';
+
+test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
+
+const prefer = (page: Page, key: string, value: string) =>
+  page.addInitScript((entry) => localStorage.setItem(entry.key, entry.value), { key, value });
+const heightOf = (page: Page, pane: string) =>
+  page.locator(`[data-pane="${pane}"]`).evaluate((element) => element.clientHeight);
+
+test('in Click mode the terminal takes room only while it is used', async ({ page }) => {
+  await prefer(page, 'quorate-input-mode', 'click');
+  await prefer(page, 'quorate-terminal', 'plain');
+  await page.goto('/en/sandbox/');
+  const prompt = page.locator('.term-entry input');
+  await expect(page.getByRole('tree')).toBeVisible(PATIENT);
+  await paneTab(page, 'Cluster').click();
+  await expect(prompt).toBeHidden();
+  expect(await heightOf(page, 'cluster')).toBeGreaterThan(480);
+  await expectPictureReady(page);
+  await expectNoViolations(page);
+
+  await page.getByRole('tab', { name: 'PMX2' }).click();
+  await prompt.fill('hostname');
+  await paneTab(page, 'Pool').click();
+  await prompt.press('Enter');
+  await expect(page.locator('.term-status')).toContainText('exit code 0', PATIENT);
+  await expect(prompt).toBeVisible();
+
+  await paneTab(page, 'Terminal').click();
+  await expect(page.locator('[data-pane="cluster"]')).toBeHidden();
+  await paneTab(page, 'Cluster').click();
+  await expect(prompt).toBeHidden();
+  await page.getByRole('button', { name: 'Run: ha-manager status' }).click();
+  await expect(page.getByText('service vm:100')).toBeVisible(PATIENT);
+});
+
+test('a lab step with a fault gives the picture the room, and its sentence is the only caption', async ({
+  page,
+}) => {
+  await prefer(page, 'quorate-input-mode', 'click');
+  await page.goto('/en/labs/lab-02/');
+  await page.getByRole('button', { name: 'Skip', exact: true }).click(PATIENT);
+  await page.getByRole('button', { name: 'Power off PMX2' }).click();
+  await expect(page.locator('.tl-strip')).toContainText('PMX2', PATIENT);
+  await expect(page.locator('.tl-head p')).toBeEmpty();
+  expect(await heightOf(page, 'terminal')).toBeLessThan(48);
+});
+
+for (const kind of ['plain', 'rich']) {
+  test(`the shortcut leads to the ${kind} terminal's prompt and back`, async ({ page }) => {
+    await prefer(page, 'quorate-terminal', kind);
+    await page.goto('/en/labs/lab-02/');
+    const prompt = page.locator(kind === 'rich' ? '.xterm-helper-textarea' : '.term-entry input');
+    const answer = page.locator('.lab-predict input').first();
+    await expect(prompt).toBeAttached(PATIENT);
+    await answer.focus(PATIENT);
+    await expect(page.locator('.wb-keys')).toHaveText('To the work area: Ctrl + ,');
+    await page.keyboard.press(SHORTCUT);
+    await expect(prompt).toBeFocused();
+    await expect(page.locator('.wb-keys')).toContainText('Esc, then Tab');
+    await page.keyboard.press(SHORTCUT);
+    await expect(answer).toBeFocused();
+  });
+}
+
+test('the shortcut leaves a dialog of the web interface and returns to its field', async ({ page }) => {
+  await page.goto('/en/first-hour/');
+  await page.getByRole('tab', { name: 'Cluster', exact: true }).click(PATIENT);
+  await page.getByRole('button', { name: 'Create Cluster', exact: true }).click();
+  const field = page.getByRole('dialog').getByRole('combobox').first();
+  await field.focus();
+  await page.keyboard.press(SHORTCUT);
+  await expect(page.locator('[data-pane="guide"] :focus')).toBeVisible();
+  await page.keyboard.press(SHORTCUT);
+  await expect(field).toBeFocused();
+});
+
+test('beside a lesson, nothing leaves the dock, and the shortcut returns to the line', async ({ page }) => {
+  await page.goto('/clustering/what-a-cluster-is/');
+  const run = page.getByRole('button', { name: /^Ausführen: echo hello/ });
+  await run.click();
+  await expect(page.locator('.term :is(input, textarea)')).toBeFocused(PATIENT);
+  const cut = await page
+    .locator(
+      '.wb :is(.wb-toolbar, .browser-bar, .browser-tabs, .wb-keys, .pic-readout, .term-head, .tl-head)',
+    )
+    .evaluateAll((rows) =>
+      rows
+        .filter((row) => row.scrollWidth > row.clientWidth || row.getBoundingClientRect().right > innerWidth)
+        .map((row) => row.className),
+    );
+  expect(cut).toEqual([]);
+  await page.keyboard.press(SHORTCUT);
+  await expect(run).toBeFocused();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('every tab shows the same row of tabs', async ({ page }) => {
+    await page.goto('/first-hour/');
+    await expect(page.locator('.pve')).toBeVisible(PATIENT);
+    const tabs = page.locator('.browser-tabs').getByRole('button');
+    const names = ['Cluster', 'Pool', 'Terminal', 'pmx1:8006', 'pmx2:8006'];
+    for (const name of names) {
+      await tabs.filter({ hasText: name }).tap();
+      await expect(tabs).toHaveText(names, { useInnerText: true });
+      await expect(tabs.and(page.locator('[aria-pressed="true"]'))).toContainText(name);
+      await expect(tabs.last()).toBeInViewport({ ratio: 1 });
+    }
+    await expect(page.locator('.wb-keys')).toBeHidden();
+  });
+});
