@@ -4,6 +4,7 @@ import { fillShellText } from '../../i18n/placeholders.ts';
 import { memoize } from '../../simulator/kernel/memoize.ts';
 import type { Input } from '../../simulator/kernel/types.ts';
 import { isObject } from '../base/json.ts';
+import { withLazyFields } from '../base/lazy-fields.ts';
 import { formatFault, parseFault, parseSpan } from '../script/directives.ts';
 import {
   type FindCondition,
@@ -98,9 +99,26 @@ function setupInput(line: ScriptLine): Input {
   throw new ScriptError("A step's setup takes only commands, '@ fault' and '@ advance' up to 1h.", line.row);
 }
 
-function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Path): Step {
-  const { id, wait, timeout = DEFAULT_TIMEOUT, predict, advice = [] } = file;
-  const { code, lang } = scope;
+const SCRIPTED_FIELDS = [
+  'goals',
+  'solution',
+  'setup',
+  'verify',
+  'guards',
+  'advice',
+  'buttons',
+  'show',
+  'showClicked',
+] as const;
+
+/** Binds the fields of a step that take time: its scripts, checks and patterns. */
+function bindScriptedFields(
+  file: StepFile,
+  texts: StepTexts,
+  scope: Scope,
+  path: Path,
+): Pick<Step, (typeof SCRIPTED_FIELDS)[number]> {
+  const { advice = [] } = file;
   const goals = withErrorPath([...path, 'goals'], () => bindGoals(file.goals ?? [], texts.goals, scope));
   const solution = withErrorPath([...path, 'solution'], () =>
     parseSolution(file.solution ?? '', conditionFinder([...goals, ...scope.conditions])),
@@ -108,17 +126,14 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
   const faults =
     file.buttons ?? solution.flatMap((line) => (line.kind === 'fault' ? [formatFault(line.fault)] : []));
   return {
-    ...{ id, goals, solution, clock: file.clock, hidesPath: file.hidesPath, inShell: file.inShell },
-    ...{ title: texts.title ?? id, task: texts.task ?? '', done: texts.done ?? '', notes: texts.notes ?? '' },
-    ...{ view: file.view, isMilestone: file.milestone, showsOutage: file.outage },
-    ...{ chapter: texts.chapter, idea: texts.idea, alreadyDone: texts.alreadyDone, lesson: file.lesson },
+    goals,
+    solution,
     setup: withErrorPath([...path, 'setup'], () =>
       parseSolution(file.setup ?? '', conditionFinder([])).map(setupInput),
     ),
     verify: withErrorPath([...path, 'verify'], () =>
       parseSolution(file.verify ?? '', conditionFinder(scope.conditions)),
     ),
-    hints: texts.hints ?? [],
     guards: withErrorPath([...path, 'guards'], () => bindGoals(file.guards ?? [], texts.warnings, scope)),
     advice: withErrorPath([...path, 'advice'], () => bindGoals(advice, texts.warnings, scope)).map(
       (one, index) => ({
@@ -130,15 +145,28 @@ function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Pat
       const fault = withErrorPath([...path, 'buttons', index], () => parseFault(words));
       return { fault, label: texts.buttons?.[words] ?? faultLabel(fault, scope) };
     }),
+    show: (file.show ?? []).map(patternOf),
+    showClicked: file.showClicked?.map(patternOf),
+  };
+}
+
+function bindStep(file: StepFile, texts: StepTexts = {}, scope: Scope, path: Path): Step {
+  const { id, wait, timeout = DEFAULT_TIMEOUT, predict } = file;
+  const { code, lang } = scope;
+  const step = {
+    ...{ id, clock: file.clock, hidesPath: file.hidesPath, inShell: file.inShell },
+    ...{ title: texts.title ?? id, task: texts.task ?? '', done: texts.done ?? '', notes: texts.notes ?? '' },
+    ...{ view: file.view, isMilestone: file.milestone, showsOutage: file.outage },
+    ...{ chapter: texts.chapter, idea: texts.idea, alreadyDone: texts.alreadyDone, lesson: file.lesson },
+    hints: texts.hints ?? [],
     prediction: predict && bindPrediction(predict, texts.predict ?? {}, code, lang),
     questions: (file.questions ?? []).map((one) =>
       bindQuestion(one, texts.questions?.[one.id] ?? {}, code, lang),
     ),
-    show: (file.show ?? []).map(patternOf),
-    showClicked: file.showClicked?.map(patternOf),
     timeoutMs: withErrorPath([...path, 'timeout'], () => limitedSpan(timeout)),
     waitMs: wait === undefined ? undefined : withErrorPath([...path, 'wait'], () => limitedSpan(wait)),
   };
+  return withLazyFields(step, SCRIPTED_FIELDS, () => bindScriptedFields(file, texts, scope, path));
 }
 
 /**
@@ -168,19 +196,17 @@ function bindSetups(
 }
 
 /**
- * Builds the playable exercise. `values` fills placeholders that are known only at run time, such as the names of a
- * drill's case.
- * @throws ExerciseError for a script that cannot be parsed or a name that does not exist.
+ * Like `bindExercise`, for an exercise that the build has checked. It binds the setups and each step's scripts and
+ * checks when they are first read, because a page needs only one step to start.
  */
-export function bindExercise(
+export function bindCheckedExercise(
   compiled: CompiledExercise,
   code: ExerciseCode = {},
   values: Values = {},
 ): Exercise {
-  const data = {
-    ...fillStrings(compiled, { ...code.values?.(compiled.lang), ...values }),
-    sentences: compiled.sentences,
-  };
+  const { sentences, ...rest } = compiled;
+  const allValues = { ...code.values?.(compiled.lang), ...values };
+  const data = Object.keys(allValues).length > 0 ? { ...fillStrings(rest, allValues), sentences } : compiled;
   const { id, kind, lesson, minutes, view, needsNewest, guided, tool, lang, texts, mistake } = data;
   const bare = scopeOf(data, code);
   const conditions = Object.entries(data.conditions ?? {}).map(([name, check]) => ({ ...check, id: name }));
@@ -188,13 +214,12 @@ export function bindExercise(
   const steps = data.steps.map((step, index) =>
     bindStep(step, texts.steps?.[step.id], scope, ['steps', index]),
   );
-  return {
+  const exercise = {
     ...{ id, kind, lesson, minutes, view, needsNewest, guided, tool, lang, steps },
     ...{ title: texts.title ?? id, intro: texts.intro ?? '', onHardware: texts.onHardware },
     firstHour: data.firstHourSteps && { steps: data.firstHourSteps, text: texts.afterFirstHour ?? '' },
     revision: data.revision ?? 1,
     start: startOf(data),
-    setups: bindSetups(data, scope),
     releasedSteps: data.releasedSteps ?? steps.map((step) => step.id),
     mistake: mistake && {
       at: mistake.at,
@@ -202,4 +227,20 @@ export function bindExercise(
       wayBack: bindStep({ ...mistake.wayBack, id: 'way-back' }, texts.wayBack, scope, ['mistake', 'wayBack']),
     },
   };
+  return withLazyFields(exercise, ['setups'], () => ({ setups: bindSetups(data, scope) }));
+}
+
+/**
+ * Builds the playable exercise. `values` fills placeholders that are known only at run time, such as the names of a
+ * drill's case.
+ * @throws ExerciseError for a script that cannot be parsed or a name that does not exist.
+ */
+export function bindExercise(compiled: CompiledExercise, code?: ExerciseCode, values?: Values): Exercise {
+  const exercise = bindCheckedExercise(compiled, code, values);
+  // Copying reads every lazy field, so that errors surface here.
+  const steps = exercise.steps.map((step) => ({ ...step }));
+  const whole = { ...exercise, steps };
+  const { mistake } = whole;
+  if (!mistake) return whole;
+  return { ...whole, mistake: { ...mistake, step: { ...mistake.step }, wayBack: { ...mistake.wayBack } } };
 }

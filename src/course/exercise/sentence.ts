@@ -1,5 +1,6 @@
 /** Puts checks and faults into words, from the templates in `content/i18n/checks.<lang>.json`. */
-import { type Lang, LOCALES } from '../../i18n/language.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { formatList } from '../../i18n/list.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Check, NamedCheck } from './check.ts';
@@ -15,9 +16,6 @@ export interface Wording {
  * Joins items into a localised list. A single item bypasses `Intl`, whose first use on a page is slow; `argumentText`
  * does the same for whole numbers.
  */
-const formatList = (parts: readonly string[], lang: Lang, type: Intl.ListFormatType = 'conjunction') =>
-  parts.length < 2 ? parts.join('') : new Intl.ListFormat(LOCALES[lang], { type }).format(parts);
-
 /** Returns a guest's display name, such as `VM 100` for `vm:100`. */
 export function guestName(guest: string, { sentences }: Pick<Wording, 'sentences'>): string {
   return fillPlaceholders(sentences[`guest.${/^(vm|ct):/.exec(guest)?.[1] ?? 'any'}`] ?? '', {

@@ -1,6 +1,6 @@
 /** Loads a built-in exercise on a page, in one language. Import this file lazily, because it pulls in the checks. */
 import loaders from 'virtual:exercises';
-import { bindExercise } from '../../course/exercise/bind.ts';
+import { bindCheckedExercise } from '../../course/exercise/bind.ts';
 import type { CompiledExercise } from '../../course/exercise/compile.ts';
 import type { Exercise, ExerciseCode, Values } from '../../course/exercise/exercise.ts';
 import { referencedId, referencedRevision, referencedSetup } from '../../course/exercise/play.ts';
@@ -43,8 +43,8 @@ export async function loadExercise(
   values: Values = {},
   revision?: number,
 ): Promise<Exercise> {
-  const module = await loadExerciseModule(id, lang, revision);
-  return 'adapted' in module ? module.adapted : bindExercise(module.compiled, module.code, values);
+  const found = await loadExerciseModule(id, lang, revision);
+  return 'adapted' in found ? found.adapted : bindCheckedExercise(found.compiled, found.code, values);
 }
 
 /** Loads the referenced exercise and returns the script that sets a cluster up as `reference` specifies. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import de from '../../../../content/i18n/checks.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/checks.en.json' with { type: 'json' };
 import { Attempt } from '../../../../src/course/exercise/attempt.ts';
-import { bindExercise } from '../../../../src/course/exercise/bind.ts';
+import { bindCheckedExercise, bindExercise } from '../../../../src/course/exercise/bind.ts';
 import { leavesOf, predicateOf, readCheck } from '../../../../src/course/exercise/check.ts';
 import { CHECKS } from '../../../../src/course/exercise/checks/index.ts';
 import { compileExercise } from '../../../../src/course/exercise/compile.ts';
@@ -130,6 +130,16 @@ describe('an attempt', () => {
     texts: { en: { title: 'English', intro: 'Only here' }, de: { title: 'Deutsch' } },
   };
   const exercise = bindExercise(compileExercise(file, 'de', { sentences: de }));
+
+  it('binds a step on first use if the build has checked it, and otherwise at once', () => {
+    const steps = [...file.steps, { id: 'broken', solution: '@ fault earthquake' }];
+    const compiled = compileExercise({ ...file, steps }, 'de', { sentences: de });
+    expect(() => bindExercise(compiled)).toThrow('earthquake');
+    const [first, broken] = bindCheckedExercise(compiled).steps;
+    expect(JSON.parse(JSON.stringify(first))).toEqual(JSON.parse(JSON.stringify(exercise.steps[0])));
+    expect(first.goals).toBe(first.goals);
+    expect(() => broken.solution).toThrow('earthquake');
+  });
 
   function stateAfter(before, script) {
     const simulation = simulationOf(exercise.start);

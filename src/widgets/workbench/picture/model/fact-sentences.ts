@@ -2,10 +2,10 @@
 
 import type { Fact } from '../../../../course/models/faults/facts.ts';
 import { spanText } from '../../../../i18n/duration.ts';
-import { type Lang, LOCALES } from '../../../../i18n/language.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { formatList } from '../../../../i18n/list.ts';
 import type { TextValues } from '../../../../i18n/placeholders.ts';
 import type { World } from '../../../../simulator/cluster.ts';
-import { memoize } from '../../../../simulator/kernel/memoize.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { factTexts } from './fact-texts.ts';
@@ -51,12 +51,6 @@ const TONES = {
   cephDegraded: 'degraded',
 } as const satisfies Record<Fact['code'], Tone>;
 
-/**
- * Returns a locale's list formatter. It is created lazily, because a page's first `Intl` object loads the locale
- * data, which would delay the first command.
- */
-const listFormat = memoize((locale: string) => new Intl.ListFormat(locale));
-
 /** Formats a remaining time, rounded up to whole seconds. */
 function countdown(ms: number, lang: Lang): string {
   return spanText(Math.ceil(ms / 1000) * 1000, lang);
@@ -81,7 +75,7 @@ function valuesOf(fact: Fact, nowMs: number, lang: Lang): TextValues {
     ...('host' in fact ? { host: fact.host } : {}),
     ...('guest' in fact ? { guest: fact.guest } : {}),
     ...('count' in fact ? fact.count : {}),
-    ...('names' in fact ? { names: listFormat(LOCALES[lang]).format(fact.names) } : {}),
+    ...('names' in fact ? { names: formatList(fact.names, lang) } : {}),
     ...('inMs' in fact ? { span: countdown(fact.inMs, lang) } : {}),
     ...('network' in fact ? { network: fact.network } : {}),
     ...('byMs' in fact ? { span: spanText(fact.byMs, lang) } : {}),
@@ -145,7 +139,7 @@ export function describeFacts(
     const sentence = () => {
       if (fact.code === 'obstacle') return describeObstacle(fact.obstacle);
       if (!isMultiHostCode(fact.code)) return text(`fact.${fact.code}`, values);
-      const host = hosts.length > 1 ? listFormat(LOCALES[lang]).format(hosts) : hosts.join('');
+      const host = formatList(hosts, lang);
       return text.plural(`fact.${fact.code}`, hosts.length, { ...values, host });
     };
     return { key: group.map(keyOfFact).join(), tone: TONES[fact.code], text: sentence() };
