@@ -29,11 +29,15 @@ function isTyping(target: EventTarget | null): boolean {
   );
 }
 
-/** Whether the key activates the focused button or link. */
-const isPressing = (event: KeyboardEvent) =>
-  event.target instanceof Element &&
-  [' ', 'Enter'].includes(event.key) &&
-  event.target.closest('button, a, summary') !== null;
+/**
+ * Whether the key activates the focused button or link, or moves within a cluster picture that was reached by
+ * keyboard. After a click in the picture, the arrow keys still change the slide.
+ */
+function isPressing({ target, key }: KeyboardEvent): boolean {
+  if (!(target instanceof Element)) return false;
+  if (/^(Arrow|Home|End)/.test(key)) return target.closest('.pic[data-keyboard]') !== null;
+  return [' ', 'Enter'].includes(key) && target.closest('button, a, summary') !== null;
+}
 
 /** Returns the mouse position on the current slide, from 0 to 1. */
 function spotOf(event: MouseEvent): SlidePoint | undefined {

@@ -44,7 +44,7 @@ test('the picture works by keyboard at 320 px, and its menu leaves the drawing v
   await expect(cable).toBeFocused();
   await expect(cable).toHaveAttribute('data-tone', 'degraded');
 
-  await page.getByRole('button', { name: 'Ausschalten: PMX2' }).press('Enter');
+  await page.getByRole('button', { name: 'Strom trennen: PMX2' }).press('Enter');
   await expect(page.getByRole('button', { name: 'Einschalten: PMX2' })).toBeFocused();
   await expectNoSidewaysScroll(page);
 });

@@ -163,11 +163,14 @@ test('the presenter reaches the hidden power buttons by pointer and keyboard', a
   const power = (node: string) => sheet(page).getByRole('button', { name: `Cut power: ${node}` });
   await expect(power('PMX1')).toHaveCSS('opacity', '0');
   await sheet(page).locator('[data-node="PMX1"] .pic-node-name').focus();
-  await page.keyboard.press('Tab');
+  await page.keyboard.press('ArrowRight');
   await expect(power('PMX1')).toBeFocused();
   await expect(power('PMX1')).toHaveCSS('opacity', '1');
   await sheet(page).locator('[data-node="PMX2"]').hover();
   await expect(power('PMX2')).toHaveCSS('opacity', '1');
   await power('PMX2').click();
   await expect(sheet(page).locator('[data-node="PMX2"]')).toHaveAttribute('data-power', 'off');
+  // After a click, a clicker's arrow keys belong to the deck again.
+  await page.keyboard.press('Shift+ArrowRight');
+  await expect(page.locator('.slide[data-place="current"]')).not.toHaveId('slide-12');
 });

@@ -22,7 +22,7 @@ export async function waitForWidget(page: Page, id: string): Promise<Locator> {
 }
 
 /** Presses Tab or Shift+Tab until the element has the focus. Fails if the keyboard does not reach it. */
-export async function tabTo(page: Page, element: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
+export async function tabTo(page: Page, element: Locator, key = 'Tab'): Promise<void> {
   const isFocused = () => element.evaluate((node) => node === document.activeElement);
   for (let presses = 0; presses < 300; presses++) {
     if (await isFocused()) return;

@@ -4,9 +4,9 @@ import type { ClusterView, GuestItem } from '../../workbench/picture/view.ts';
 
 const GUEST_IN_TEXT = /\b(?:VM|CT)\s(\d+)\b/g;
 
-/** Shortens a long name in the middle, because the end often distinguishes similar guests. */
+/** The picture wraps names. A very long one is shortened in the middle, because the end often distinguishes similar guests. */
 function shorten(name: string): string {
-  return name.length > 11 ? `${name.slice(0, 7)}…${name.slice(-3)}` : name;
+  return name.length > 32 ? `${name.slice(0, 20)}…${name.slice(-8)}` : name;
 }
 
 /** Labels the guests in the cluster picture as the "My cluster" report does: "erp (100)" instead of "VM 100". */

@@ -12,29 +12,20 @@ import type { Controls } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import { useGuestMoves } from './useGuestMoves.ts';
 import { loadModel, usePicture } from './usePicture.ts';
-import type { ClusterView, Summary } from './view.ts';
+import type { ClusterView, Counter, Summary } from './view.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
-function Figures({ summary }: { readonly summary: Summary }) {
+function Figure({ id, label, ms, tone, around }: Counter) {
+  const isSeconds = around && ms < MINUTE_MS;
   return (
-    <>
-      {summary.counters.map(({ id, label, ms, tone, around }) => {
-        const isSeconds = around && ms < MINUTE_MS;
-        return (
-          <p key={id} class="pic-counter" data-counter={id} data-tone={tone}>
-            <span>{label}</span> {around?.[0]}
-            <b>{isSeconds ? ms / 1000 : clockText(ms).replace(/^0/, '')}</b>{' '}
-            {isSeconds ? 's' : ms < HOUR_MS ? 'min' : 'h'}
-            {around?.[1]}
-          </p>
-        );
-      })}
-      <p class="pic-sentence" aria-hidden="true">
-        {summary.text}
-      </p>
-    </>
+    <p class="pic-counter" data-counter={id} data-tone={tone}>
+      <span>{label}</span> {around?.[0]}
+      <b>{isSeconds ? ms / 1000 : clockText(ms).replace(/^0/, '')}</b>{' '}
+      {isSeconds ? 's' : ms < HOUR_MS ? 'min' : 'h'}
+      {around?.[1]}
+    </p>
   );
 }
 
@@ -43,7 +34,12 @@ function Readout({ summary, description }: Pick<Props, 'description'> & { readon
   const announcement = useMemo(() => summary.text, [summary.key]);
   return (
     <div class="pic-readout">
-      {description || <Figures summary={summary} />}
+      {description || summary.counters.map((counter) => <Figure key={counter.id} {...counter} />)}
+      {description ? null : (
+        <p class="pic-sentence" aria-hidden="true">
+          {summary.text}
+        </p>
+      )}
       <p class="sr-only" aria-live="polite">
         {announcement}
       </p>
@@ -56,7 +52,7 @@ function Diagram({ view, controls }: { readonly view: ClusterView; readonly cont
   const diagram = useGuestMoves(nodes);
   return (
     <div class="pic-scroll" tabIndex={controls.canFault ? undefined : 0}>
-      <div ref={diagram} class="pic-diagram" data-nodes={nodes.length} style={{ '--nodes': nodes.length }}>
+      <div ref={diagram} class="pic-diagram" data-nodes={nodes.length}>
         {nodes.map((node) => (
           <NodeBox key={node.key} controls={controls} node={node} />
         ))}
@@ -65,6 +61,13 @@ function Diagram({ view, controls }: { readonly view: ClusterView; readonly cont
     </div>
   );
 }
+
+/** The numbers from which the style sheet works out how large the drawing can be. */
+const countsOf = ({ nodes, networks, witnesses }: ClusterView) => ({
+  '--nodes': nodes.length,
+  '--guests': Math.max(1, ...nodes.map(({ guests }) => guests.length)),
+  '--links': networks.length + witnesses.length,
+});
 
 interface Props extends PictureProps {
   /** The view to show until the simulator has loaded, for example one rendered on the server. */
@@ -88,17 +91,12 @@ export function ClusterPicture(props: Props) {
       return adapt?.(view) ?? view;
     },
     [conceal, adapt],
-    initial !== undefined,
+    initial,
   );
   return (
-    <PictureFrame
-      lang={lang}
-      kind="cluster"
-      canFault={canFault}
-      picture={{ ...picture, view: picture.view ?? initial }}
-    >
+    <PictureFrame lang={lang} kind="cluster" canFault={canFault} picture={picture}>
       {(view, controls) => (
-        <div class="pic-cluster">
+        <div class="pic-cluster" style={countsOf(view)}>
           <Diagram view={view} controls={controls} />
           {view.summary && !conceal ? (
             <Readout summary={view.summary} description={description} />

@@ -26,15 +26,13 @@ function Witness({ controls, witness }: { readonly controls: Controls; readonly 
   );
 }
 
-function Network({
-  controls,
-  network,
-  lane,
-}: {
+interface NetworkProps {
   readonly controls: Controls;
   readonly network: NetworkItem;
   readonly lane: number;
-}) {
+}
+
+function Network({ controls, network, lane }: NetworkProps) {
   return (
     <div class="pic-network" data-tone={network.tone} style={{ '--lane': lane }}>
       <Part controls={controls} item={network} class="pic-switch">

@@ -59,7 +59,9 @@ export function NodeBox({ controls, node }: { readonly controls: Controls; reado
           <span>{node.label}</span>
           {controls.canFault && CHEVRON}
         </Part>
-        <PowerButton controls={controls} host={node} />
+        <div class="pic-power-room">
+          <PowerButton controls={controls} host={node} />
+        </div>
       </div>
       <div class="pic-node-status">
         <b class="draw-status">

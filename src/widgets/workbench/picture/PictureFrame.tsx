@@ -9,6 +9,7 @@ import { FaultMenu, type OpenMenu } from './FaultMenu.tsx';
 import type { Controls } from './Part.tsx';
 import './picture.css';
 import { pictureTexts } from './texts.ts';
+import { usePartFocus } from './usePartFocus.ts';
 import type { Picture, PictureScene } from './usePicture.ts';
 import type { Conceal } from './view.ts';
 
@@ -47,8 +48,13 @@ export function PictureFrame<View>({ lang, kind, canFault, picture, children }: 
       if (action && action.isRepair !== isOn) picture.apply(action);
     },
   };
+  const toolbar = {
+    ...usePartFocus(picture.ref),
+    'aria-label': text(`parts.${kind}`),
+    'aria-description': text('parts.keys'),
+  };
   return (
-    <div class="drawing pic not-content" data-picture={kind} ref={picture.ref}>
+    <div class="drawing pic not-content" data-picture={kind} ref={picture.ref} {...(canFault && toolbar)}>
       {view !== undefined && children(view, controls)}
       {view === undefined && error === undefined && <p class="pic-empty">{text('loading')}</p>}
       {error !== undefined && (

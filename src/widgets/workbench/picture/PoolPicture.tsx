@@ -10,12 +10,7 @@ import './pool.css';
 import { usePicture } from './usePicture.ts';
 import type { PoolItem, VdevItem } from './view.ts';
 
-let poolModel: typeof import('./model/pools.ts') | undefined;
-
-async function loadPoolModel() {
-  poolModel ??= await importWithRetry(() => import('./model/pools.ts'));
-  return poolModel;
-}
+const loadPoolModel = () => importWithRetry(() => import('./model/pools.ts'));
 
 function VdevList({ controls, vdevs }: { readonly controls: Controls; readonly vdevs: readonly VdevItem[] }) {
   return (
@@ -70,13 +65,8 @@ function Pool({ controls, pool }: { readonly controls: Controls; readonly pool: 
   );
 }
 
-export function PoolPicture({
-  lang,
-  scene,
-  host,
-  canFault = true,
-  conceal = false,
-}: PictureProps & { readonly host: string }) {
+export function PoolPicture(props: PictureProps & { readonly host: string }) {
+  const { lang, scene, host, canFault = true, conceal = false } = props;
   const picture = usePicture(
     scene,
     lang,

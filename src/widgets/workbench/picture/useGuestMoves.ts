@@ -34,12 +34,8 @@ export function useGuestMoves(nodes: readonly NodeItem[]): RefObject<HTMLDivElem
     for (const [to, { guests }] of nodes.entries()) {
       for (const { key, vmid, isReplica } of guests) {
         if (isReplica || before[to]?.includes(vmid) || !diagram.current) continue;
-        slide(
-          diagram.current,
-          key,
-          before.findIndex((vmids) => vmids.includes(vmid)),
-          to,
-        );
+        const from = before.findIndex((vmids) => vmids.includes(vmid));
+        slide(diagram.current, key, from, to);
       }
     }
   }, [nodes]);

@@ -55,13 +55,11 @@ export function usePicture<Module, View>(
   load: () => Promise<Module>,
   build: (module: Module, world: World) => View,
   dependencies: readonly unknown[],
-  /**
-   * Set if a prerendered view is already shown. The first update is then delayed, so that a waiting command runs
-   * first.
-   */
-  hasInitialView = false,
+  /** A prerendered view to begin with. The first update is then delayed, so that a waiting command runs first. */
+  initial?: View,
 ): Picture<View> {
-  const [view, setView] = useState<View>();
+  const [view, setView] = useState(initial);
+  const isInitial = useRef(initial !== undefined);
   const [error, setError] = useState<string>();
   const ref = useRef<HTMLDivElement>(null);
   const isShown = useIsShown(ref);
@@ -96,7 +94,8 @@ export function usePicture<Module, View>(
     };
     const schedule = () => {
       if (timer !== undefined || !scene.world) return;
-      const isFirst = hasInitialView && view === undefined && renderedJson === '';
+      const isFirst = isInitial.current;
+      isInitial.current = false;
       // Nest two timers, so that the first delay starts only after the long task that opens the run has ended.
       if (isFirst) timer = setTimeout(() => updateAfter(MIN_INTERVAL_MS));
       else updateAfter(nextAtMs - performance.now());

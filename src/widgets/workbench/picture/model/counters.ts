@@ -86,40 +86,22 @@ function dataCounter(
   const copies = nodes.flatMap((node) => node.copies).filter((copy) => copy.guest === guest.label);
   const replicas = copies.filter((copy) => copy.ageMs !== undefined);
   const { lost, untilAtMs = world.kernel.nowMs } = outage ?? {};
+  const counter = (id: Counter['id'], ms: number, extra: Partial<Counter>): readonly Counter[] => [
+    { id, label: text(`counter.${id}`, { guest: guest.label }), ms, ...extra },
+  ];
   if (lost && (replicas.length === 0 || world.kernel.nowMs - untilAtMs < LOSS_SHOWN_MS))
-    return [
-      {
-        id: 'lost',
-        label: text('counter.lost', { guest: guest.label }),
-        ms: lost.untilMs - lost.fromMs,
-        tone: 'failed',
-      },
-    ];
+    return counter('lost', lost.untilMs - lost.fromMs, { tone: 'failed' });
   const ages = replicas.flatMap(({ state, ageMs = 0 }) =>
     isBroken(state) || state === 'disabled' ? [] : ageMs,
   );
-  if (ages.length > 0)
-    return [
-      {
-        id: 'replicated',
-        label: text('counter.replicated'),
-        ms: Math.min(...ages),
-        around: text('counter.ago', { guest: guest.label, time: '|' }).split('|'),
-      },
-    ];
+  const around = text('counter.ago', { guest: guest.label, time: '|' }).split('|');
+  if (ages.length > 0) return counter('replicated', Math.min(...ages), { around });
   // A first run on schedule is no risk to warn of, and the replica's own label says that it is under way.
   const isFirstRun =
     copies.length > 0 && copies.every(({ state }) => !isBroken(state) && state !== 'disabled');
   const ms = isFirstRun ? undefined : unreplicatedMs(world, guest, copies);
   if (ms === undefined) return [];
-  return [
-    {
-      id: 'unreplicated',
-      label: text('counter.unreplicated', { guest: guest.label }),
-      ms,
-      ...(copies.some(({ state }) => isBroken(state)) ? { tone: 'degraded' } : {}),
-    },
-  ];
+  return counter('unreplicated', ms, copies.some(({ state }) => isBroken(state)) ? { tone: 'degraded' } : {});
 }
 
 /**

@@ -156,12 +156,15 @@ it('labels guests, replicas and counters in the picture with their names', () =>
   expect(view.summary?.counters[0]?.label).toMatch(/^erp/);
 });
 
-it('shortens a long guest name in the label, but not in the accessible name', () => {
-  const guest = { ...cluster.inventory.guests[0], name: 'erp-production-01' };
+it.each([
+  ['erp-production-01', 'erp-production-01'],
+  ['erp-production-database-frankfurt-replica-01', 'erp-production-datab…plica-01'],
+])('shortens only a very long guest name, and never the accessible name: %s', (full, shown) => {
+  const guest = { ...cluster.inventory.guests[0], name: full };
   const view = withGuestNames(clusterView(simulationOf(DUAL_NODE).world, 'en'), [guest]);
   const { label, name } = view.nodes[0].guests[0];
-  expect(label).toBe('erp-pro…-01\u00A0(100)');
-  expect(name).toContain('erp-production-01');
+  expect(label).toBe(`${shown}\u00A0(100)`);
+  expect(name).toContain(full);
 });
 
 it('says what it assumes', () => {

@@ -1,0 +1,54 @@
+/** The cluster and pool pictures by keyboard. */
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expectNoViolations } from './support/accessibility.ts';
+import { expectPictureReady } from './support/workbench.ts';
+
+const PATIENT = { timeout: 60_000 };
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+async function expectOneTabStop(page: Page, picture: Locator): Promise<void> {
+  const parts = picture.getByRole('button');
+  await parts.first().focus();
+  for (const [key, part] of [
+    ['End', parts.last()],
+    ['Home', parts.first()],
+    ['ArrowRight', parts.nth(1)],
+    ['ArrowDown', parts.nth(2)],
+    ['ArrowLeft', parts.nth(1)],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(part, key).toBeFocused();
+  }
+  await expect(parts.nth(1)).toHaveJSProperty('tabIndex', 0);
+  await expect(picture.locator('button:not([tabindex="-1"])')).toHaveCount(1);
+  await expect(picture).toHaveAccessibleDescription(/arrow keys/);
+  await page.keyboard.press('Shift+Tab');
+  await expect(picture.locator(':focus')).toHaveCount(0);
+  await page.keyboard.press('Tab');
+  await expect(parts.nth(1)).toBeFocused();
+  const visibleHint = () => picture.evaluate((root) => getComputedStyle(root, '::after').content);
+  await expect.poll(visibleHint).toContain('arrow keys');
+  await expectNoViolations(page, { within: '.pic' });
+}
+
+test('the cluster and the pool picture are one Tab stop each', async ({ page }) => {
+  await page.goto('/en/sandbox/');
+  await expectPictureReady(page, PATIENT);
+  await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the cluster' }));
+  await page.locator('.wb').getByText('Pool', { exact: true }).click();
+  await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the pools' }));
+});
+
+test('the focus returns from a fault menu and follows a guest to another node', async ({ page }) => {
+  await page.goto('/en/', { waitUntil: 'networkidle' });
+  const guestOn = (node: string) => page.locator(`button[data-part="guest ${node} 100"]`);
+  await page.getByRole('button', { name: 'Cut power: PMX1' }).press('Enter');
+  await expect(page.getByRole('button', { name: 'Turn on: PMX1' })).toBeFocused(PATIENT);
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('menuitem').first()).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(guestOn('PMX1')).toBeFocused();
+  await expect(guestOn('PMX2')).toBeFocused(PATIENT);
+});
