@@ -1,9 +1,8 @@
 /** The note below apt's message about a package that it does not find. */
 import { didYouMeanNote, nearNames } from '../../near-names.ts';
-import { expandNames, unlistedNote } from '../../not-simulated.ts';
+import { unlistedNote } from '../../not-simulated.ts';
 import type { Process } from '../../types.ts';
 import { packageCatalogue } from './package-catalogue.ts';
-import { UNSIMULATED_PACKAGES } from './unsimulated-packages.ts';
 
 /**
  * Suggests a simulated package with almost the same name. Any other name may belong to a real package, so the note
@@ -12,11 +11,6 @@ import { UNSIMULATED_PACKAGES } from './unsimulated-packages.ts';
 export function unknownPackageNote({ ctx, host, session }: Process, unknown: readonly string[]): string {
   const lang = session.readerLang;
   const simulated = Object.keys({ ...packageCatalogue, ...ctx.world.os[host]?.packages });
-  const listed = expandNames(UNSIMULATED_PACKAGES).filter((name) => !name.endsWith('*'));
-  const notes = unknown.map(
-    (name) =>
-      didYouMeanNote(lang, nearNames(name, simulated)) ||
-      didYouMeanNote(lang, nearNames(name, listed)) + unlistedNote(lang),
-  );
+  const notes = unknown.map((name) => didYouMeanNote(lang, nearNames(name, simulated)) || unlistedNote(lang));
   return [...new Set(notes)].join('');
 }

@@ -101,7 +101,7 @@ describe('the clicked live demo', () => {
       pools: 'PMX2 node/PMX2 zfs',
       'pool-status': 'PMX1 node/PMX1 zfs window',
       storage: 'PMX1 datacenter storage',
-      'storage-everywhere': 'PMX2 node/PMX2 search',
+      'storage-everywhere': 'PMX2 storage/PMX2/vmdata summary',
       vm: 'PMX1 qemu/100 summary',
       container: 'PMX1 node/PMX1 search',
       heartbeat: 'terminal',

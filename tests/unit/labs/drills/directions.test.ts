@@ -58,7 +58,7 @@ const ON_PAGE: readonly (readonly [RegExp, string])[] = [
   [/^(status|state|ide2): /, ''],
   [/^vm:\d+ \(\S+, error\)$/, '"error"'],
   [/^(\d+) (\w+)$/, '$1 ($2)'],
-  [/^inactive$/, '"mark":"unknown"'],
+  [/^inactive$/, '"Active",{"text":"No"'],
   [/^FAILING_NOW$/, '"NOW"'],
 ];
 
