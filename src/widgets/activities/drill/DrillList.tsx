@@ -9,6 +9,7 @@ import type { TicketSummary } from '../../../course/drill/tickets.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { casePath, drawCase, unfinishedCase } from './cases.ts';
@@ -77,9 +78,7 @@ function CaseForm({ lang, tickets }: Props) {
           aria-describedby="drill-case-error"
         />
       </label>
-      <button type="submit" class="button">
-        {text('open')}
-      </button>
+      <Button type="submit">{text('open')}</Button>
       <p id="drill-case-error" role="alert">
         {isUnknown ? text('unknownCase') : null}
       </p>
@@ -99,12 +98,12 @@ function DrillList({ lang, tickets }: Props) {
   return (
     <div class="drill-queue wide not-content">
       <div class="drill-queue-tools">
-        <button type="button" class="button button-primary" onClick={openRandom}>
+        <Button isPrimary onClick={openRandom}>
           <Shuffle /> {text('random')}
-        </button>
+        </Button>
         <CaseForm {...{ lang, tickets }} />
       </div>
-      <ul aria-label={text('queue')}>
+      <ul class="plain-list" aria-label={text('queue')}>
         {tickets.map((ticket) => (
           <TicketCard key={ticket.id} {...{ lang, ticket, record, isLoaded }} />
         ))}

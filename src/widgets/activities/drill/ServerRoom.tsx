@@ -4,6 +4,7 @@
  */
 import { Cable, HardDrive } from 'lucide-preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Button } from '../../ui/controls/Button.tsx';
 import '../../ui/drawings/disk.css';
 import type { Incident } from '../../../course/drill/incident.ts';
 import { doJob, type HardwarePart, JOB_MS, JOBS, type Job } from '../../../course/drill/remote-hands.ts';
@@ -113,7 +114,7 @@ export function ServerRoom({ lang, incident, scene }: Props) {
   };
   return (
     <div class="drawing room">
-      <ul aria-label={text('room')}>
+      <ul class="plain-list" aria-label={text('room')}>
         {hosts.map((host) => (
           <li key={host.name}>
             <HostCard {...{ lang, host, networks, chosen }} onChoose={choose} />
@@ -124,9 +125,9 @@ export function ServerRoom({ lang, incident, scene }: Props) {
         <p role="status">{chosen?.label ?? (report || text('roomHelp', { seconds: JOB_MS / 1000 }))}</p>
         {chosen
           ? JOBS[chosen.kind].map((job) => (
-              <button type="button" class="button" key={job} onClick={() => order(chosen, job)}>
+              <Button key={job} onClick={() => order(chosen, job)}>
                 {text(`job.${job}`)}
-              </button>
+              </Button>
             ))
           : null}
       </div>

@@ -11,6 +11,7 @@ import {
   passedIncidents,
 } from '../../../course/exam/incidents.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { beginIncident } from './actions.ts';
 import { type ExamCourseData, ticketTitle } from './course.ts';
 import { RULES } from './Intro.tsx';
@@ -62,15 +63,11 @@ export function IncidentResults({ lang, course, attempt, isNext }: Props) {
       <p class="exam-note">{text('incidentsRule')}</p>
       {hasPassedEnough ? null : attempt.practical?.result ? (
         <p class="exam-start">
-          <button
-            type="button"
-            class={isNext ? 'button button-primary' : 'button'}
-            onClick={() => beginIncident(attempt, course.tickets)}
-          >
+          <Button isPrimary={isNext} onClick={() => beginIncident(attempt, course.tickets)}>
             {text(isLastIncidentFailed(attempt) ? 'incident.repeat' : 'incident.start', {
               number: passed + 1,
             })}
-          </button>
+          </Button>
         </p>
       ) : (
         <p>{text('incidentsLater')}</p>

@@ -10,6 +10,7 @@ import {
 } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { fillPlaceholders } from '../../../i18n/placeholders.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { changeAttempt, newSeed } from './actions.ts';
 import type { ExamCourseData } from './course.ts';
 import { RULES } from './Intro.tsx';
@@ -30,22 +31,19 @@ function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
   const { run, result } = attempt.practical ?? {};
   const start = () => changeAttempt(attempt, (now) => startPractical(now, newSeed(), Date.now()));
   const resume = () => changeAttempt(attempt, (now) => continuePractical(now, Date.now()));
-  const mainButton = isWrittenPassed ? 'button button-primary' : 'button';
   if (isPracticalPassed(result)) {
     return run === undefined ? null : (
       <p>
-        <button type="button" class="button" onClick={resume}>
-          {text('completeTasks')}
-        </button>
+        <Button onClick={resume}>{text('completeTasks')}</Button>
       </p>
     );
   }
   if (!result || run === undefined) {
     return (
       <p class="exam-start">
-        <button type="button" class={mainButton} onClick={start}>
+        <Button isPrimary={isWrittenPassed} onClick={start}>
           {text(result ? 'repeatPractical' : isWrittenPassed ? 'startPractical' : 'tryPractical')}
-        </button>
+        </Button>
       </p>
     );
   }
@@ -56,12 +54,10 @@ function NextSteps({ lang, attempt, isWrittenPassed }: Props) {
         {hasIncidents(attempt) ? text('staysPassed') : ''}
       </p>
       <p class="button-row">
-        <button type="button" class={mainButton} onClick={resume}>
+        <Button isPrimary={isWrittenPassed} onClick={resume}>
           {text('continuePractical')}
-        </button>
-        <button type="button" class="button" onClick={start}>
-          {text('restartPractical')}
-        </button>
+        </Button>
+        <Button onClick={start}>{text('restartPractical')}</Button>
       </p>
     </>
   );

@@ -11,6 +11,7 @@ import { nextStep } from '../../../course/record/learning-path.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { NextStepButton } from '../../study/progress/NextStepButton.tsx';
 import { AnswerReview } from '../../study/quiz/AnswerReview.tsx';
+import { SelectInput } from '../../ui/controls/Select.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { Certificate } from './Certificate.tsx';
 import type { ExamCourseData } from './course.ts';
@@ -62,22 +63,19 @@ export function Results({ lang, course, attempts, justEnded }: Props) {
           {text(status === 'halfway' && result ? 'headline.incidents' : `headline.${status}`)}
         </h2>
         {attempts.length > 1 ? (
-          <select
-            class="input"
+          <SelectInput
             aria-label={text('attempts')}
             value={attempt.startedAt}
-            onChange={(event) => setChosen(Number(event.currentTarget.value))}
-          >
-            {attempts.map((one, at) => (
-              <option key={one.startedAt} value={one.startedAt}>
-                {text('attempt', {
-                  number: at + 1,
-                  date: dateText(one.startedAt, lang),
-                  status: text(statusOf(one)),
-                })}
-              </option>
-            ))}
-          </select>
+            options={attempts.map((one, at) => ({
+              value: one.startedAt,
+              label: text('attempt', {
+                number: at + 1,
+                date: dateText(one.startedAt, lang),
+                status: text(statusOf(one)),
+              }),
+            }))}
+            onChange={setChosen}
+          />
         ) : null}
       </div>
       {status === 'passed' && result ? (

@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { Dialog } from '../../ui/frame/Dialog.tsx';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
@@ -22,21 +22,16 @@ export function Submit({ lang, summary, isReady, onSubmit }: Props) {
         {text('submit')}
       </Button>
       {isConfirming ? (
-        <Dialog title={text('submitTitle')} close={text('close')} onClose={() => setConfirming(false)}>
-          <div>
-            <p>{summary}</p>
-          </div>
-          <div>
-            <p class="button-row">
-              <Button isPrimary onClick={onSubmit}>
-                {text('submitNow')}
-              </Button>
-              <Button onClick={(event) => event.currentTarget.closest('dialog')?.close()}>
-                {text('keepWorking')}
-              </Button>
-            </p>
-          </div>
-        </Dialog>
+        <Confirm
+          text={(key) => text(key === 'cancel' ? 'keepWorking' : key)}
+          title={text('submitTitle')}
+          warning={summary}
+          action={text('submitNow')}
+          onAnswer={(isSure) => {
+            setConfirming(false);
+            if (isSure) onSubmit();
+          }}
+        />
       ) : null}
     </>
   );

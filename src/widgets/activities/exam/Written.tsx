@@ -7,6 +7,7 @@ import type { Questions } from '../../../course/quiz/round.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { ungradableMessage } from '../../study/quiz/model.ts';
 import { QuestionFields } from '../../study/quiz/QuestionFields.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { Navigator } from './Navigator.tsx';
 import { Submit } from './Submit.tsx';
@@ -99,12 +100,12 @@ export function Written(props: Props) {
       >
         <Question key={key} {...props} questionKey={key} />
         <div class="button-row">
-          <button type="submit" class="button button-primary" disabled={at === total - 1}>
+          <Button type="submit" isPrimary disabled={at === total - 1}>
             {text('next')}
-          </button>
-          <button type="button" class="button" disabled={at === 0} onClick={() => go(at - 1)}>
+          </Button>
+          <Button disabled={at === 0} onClick={() => go(at - 1)}>
             {text('previous')}
-          </button>
+          </Button>
           <Checkbox label={text('flag')} value={attempt.flagged.includes(key)} onChange={toggleFlag} />
         </div>
         {at === total - 1 ? <p class="question-hint">{text('lastQuestion')}</p> : null}

@@ -60,9 +60,9 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
       <ExerciseTextsForm lang={lang} words={words} onChange={setEdits} onSubmit={submit}>
         <p class="field-hint">{text('list.editNote')}</p>
         <div class="button-row">
-          <button type="submit" class="button button-primary">
+          <Button type="submit" isPrimary>
             {text('list.save')}
-          </button>
+          </Button>
         </div>
         {files ? <Check {...{ lang, files, onResult }} /> : null}
         <div role="alert" class="maker-notice">
@@ -138,7 +138,7 @@ function OwnExercises({ lang }: { readonly lang: Lang }) {
       </h2>
       <p>{text(ids?.length ? 'list.kept' : 'list.empty')}</p>
       {tools && ids?.length ? (
-        <ul>
+        <ul class="plain-list">
           {ids.toReversed().map((id) => (
             <Row
               key={id}

@@ -3,7 +3,7 @@ import { Download } from 'lucide-preact';
 import { useMemo } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { saveFile } from '../../ui/browser/save-file.ts';
-import { Button } from '../../ui/controls/Button.tsx';
+import { Button, LinkButton } from '../../ui/controls/Button.tsx';
 import { ShareLink } from '../../ui/files/ShareLink.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -27,12 +27,9 @@ export function Share({ lang, id, file }: Props) {
         <Button onClick={() => saveFile(exerciseFileName(id), file, 'application/yaml')}>
           <Download /> {text('share.file')}
         </Button>
-        <a
-          class="button"
-          href={pagePath(lang, 'trainer/assignment') + fragmentTo('composer', { exercise: id })}
-        >
+        <LinkButton href={pagePath(lang, 'trainer/assignment') + fragmentTo('composer', { exercise: id })}>
           {text('share.assign')}
-        </a>
+        </LinkButton>
       </div>
       <p class="field-hint">{text('share.solution')}</p>
     </div>

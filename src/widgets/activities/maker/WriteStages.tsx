@@ -80,9 +80,9 @@ export function TextStage({ lang, draft, update }: Omit<Props, 'recorded'>) {
         <p class="field-hint">{text(`kindHint.${draft.kind}`)}</p>
       </div>
       <div class="button-row">
-        <button type="submit" class="button button-primary">
+        <Button type="submit" isPrimary>
           {text('words.check')}
-        </button>
+        </Button>
         <Button onClick={() => update({ stage: 'goals' })}>{text('back')}</Button>
       </div>
     </ExerciseTextsForm>

@@ -5,6 +5,7 @@ import type { Cluster } from '../../../my-cluster/assumptions.ts';
 import type { Row } from '../../../my-cluster/report/types.ts';
 import { type Finding, type TableRow, tableOf } from '../../../my-cluster/sentences/report-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { riskElementId } from './Risks.tsx';
@@ -57,14 +58,9 @@ function FailureRow({ text, row, onOpen }: RowProps) {
       <td data-label={text('column.loss')}>{loss}</td>
       <td class="mc-screen">
         {canOpen ? (
-          <button
-            type="button"
-            class="button"
-            aria-label={`${text('open')}: ${title} ${detail}`.trim()}
-            onClick={onOpen}
-          >
+          <Button aria-label={`${text('open')}: ${title} ${detail}`.trim()} onClick={onOpen}>
             {text('open')}
-          </button>
+          </Button>
         ) : null}
       </td>
     </tr>

@@ -76,7 +76,7 @@ function Guests({
   const text = myClusterTexts(lang);
   if (guests.length === 0) return null;
   return (
-    <ul class="mc-guests">
+    <ul class="plain-list mc-guests">
       {guests.slice(0, max).map((guest) => (
         <li key={guest.id}>
           <GuestPill>
@@ -100,7 +100,7 @@ export function NodeCards({
   const guestsShown = Math.min(GUESTS_PER_NODE, Math.floor(GUESTS_IN_ALL / inventory.nodes.length));
   return (
     <>
-      <ul class="mc-nodes">
+      <ul class="plain-list mc-nodes">
         {inventory.nodes.map(({ name, addresses, isAssumed, isOffline }) => (
           <li key={name}>
             <NodeBox

@@ -7,6 +7,7 @@ import { LIMITS } from '../../../my-cluster/limits.ts';
 import { screenText } from '../../../my-cluster/parse/terminal-log.ts';
 import { refusalText } from '../../../my-cluster/sentences/input-text.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { EXAMPLE } from './example.ts';
 
@@ -72,20 +73,12 @@ export function PasteForm(props: Props) {
           onDrop={drop}
         />
         <div class="mc-actions">
-          <button type="button" class="button button-primary" onClick={onAnalyse}>
+          <Button isPrimary onClick={onAnalyse}>
             {submitLabel ?? text('input.analyse')}
-          </button>
-          <button type="button" class="button" onClick={() => picker.current?.click()}>
-            {text('input.files')}
-          </button>
-          {hasExample ? (
-            <button type="button" class="button" onClick={() => fill(EXAMPLE)}>
-              {text('input.example')}
-            </button>
-          ) : null}
-          <button type="button" class="button" onClick={onClear}>
-            {text('input.clear')}
-          </button>
+          </Button>
+          <Button onClick={() => picker.current?.click()}>{text('input.files')}</Button>
+          {hasExample ? <Button onClick={() => fill(EXAMPLE)}>{text('input.example')}</Button> : null}
+          <Button onClick={onClear}>{text('input.clear')}</Button>
           <input
             ref={picker}
             type="file"

@@ -17,10 +17,10 @@ function LineList({
   entries,
 }: Props & { readonly entries: readonly (LineRange & { readonly text: string })[] }) {
   return (
-    <ul class="mc-lines">
+    <ul class="plain-list mc-lines">
       {entries.slice(0, ENTRIES_SHOWN).map((entry) => (
         <li key={`${entry.from} ${entry.text}`}>
-          <button type="button" onClick={() => onShowLines(entry)}>
+          <button type="button" class="button-link" onClick={() => onShowLines(entry)}>
             {rangeText(text, entry)}
           </button>
           <span>{entry.text}</span>

@@ -10,6 +10,7 @@ import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts'
 import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
 import { CopyButton } from '../../ui/frame/CopyButton.tsx';
@@ -39,9 +40,7 @@ function Actions({ lang, cluster }: Pick<Props, 'lang' | 'cluster'>) {
   const [keepsNames, setKeepsNames] = useState(false);
   return (
     <div class="mc-actions mc-share">
-      <button type="button" class="button" onClick={() => print()}>
-        {text('print')}
-      </button>
+      <Button onClick={() => print()}>{text('print')}</Button>
       <CopyButton
         key={keepsNames}
         label={text('share.copy')}

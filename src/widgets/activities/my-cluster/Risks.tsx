@@ -117,7 +117,7 @@ export function Risks(props: Props) {
   // Simulating a fix needs its own worker, so only one fix is tried at a time.
   const [tried, setTried] = useState<Finding>();
   return (
-    <ul class="mc-risks">
+    <ul class="plain-list mc-risks">
       {props.assessment.findings.map((finding) => (
         <RiskItem
           key={finding.risk.id}

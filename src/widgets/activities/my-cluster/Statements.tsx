@@ -3,7 +3,7 @@ import type { Statement } from '../../../my-cluster/sentences/outcome-text.ts';
 
 export function Statements({ statements }: { readonly statements: readonly Statement[] }) {
   return (
-    <ul class="mc-statements">
+    <ul class="plain-list mc-statements">
       {statements.map(({ tone, text, guests }) => (
         <li key={text} data-tone={tone}>
           {guests ? <b>{guests}</b> : null} {text}

@@ -42,7 +42,7 @@ export function FileMessages({ lang, inbox, shownId }: Props) {
   if (messages.length === 0) return null;
   return (
     <section class="results-messages" aria-label={text('files.messages')} ref={ref} tabIndex={tabIndex}>
-      <ul>
+      <ul class="plain-list">
         {messages.map(({ fileName, tone, cause }, index) => (
           <li key={index}>
             <StatusIcon tone={tone} /> <bdi>{plainText(fileName)}</bdi>: {cause}

@@ -64,7 +64,7 @@ export function Findings({ lang, text, task, result }: Props & { readonly lang: 
             </p>
           ))}
           {isQuestionTask(task) ? null : <p>{text('help.reported', { help: helpText(text, help) })}</p>}
-          <ul>
+          <ul class="plain-list">
             {items.map((item) => (
               <li key={item.id}>
                 <ItemState {...{ text, task, item }} />{' '}

@@ -7,6 +7,7 @@ import { parseCase } from '../../../course/drill/case-number.ts';
 import type { TicketEntry } from '../../../course/drill/tickets.ts';
 import { pickRevision } from '../../../course/exercise/revision.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { LinkButton } from '../../ui/controls/Button.tsx';
 import { fragmentTo } from '../../ui/frame/fragment.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -36,9 +37,9 @@ function Refusal({ message, back }: { readonly message: string; readonly back: L
       <p class="played-problem" role="alert">
         {message}
       </p>
-      <a class="button button-primary" href={back.href}>
+      <LinkButton isPrimary href={back.href}>
         {back.label}
-      </a>
+      </LinkButton>
     </div>
   );
 }

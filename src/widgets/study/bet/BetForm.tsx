@@ -2,6 +2,7 @@
 
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { ArchitecturePicture } from '../../ui/drawings/ArchitecturePicture.tsx';
 import { GuessField } from './GuessField.tsx';
 import { type BetDraft, guessKinds, withGuess } from './model.ts';
@@ -29,7 +30,7 @@ export function BetForm({ lang, id, architectures, draft, marksMissing, change, 
         submit();
       }}
     >
-      <p class="wager-hint">{text('hint')}</p>
+      <p class="widget-note wager-hint">{text('hint')}</p>
       <div class="wager-places">
         {architectures.map((architecture) => (
           <fieldset key={architecture} class="wager-place">
@@ -50,9 +51,9 @@ export function BetForm({ lang, id, architectures, draft, marksMissing, change, 
           </fieldset>
         ))}
       </div>
-      <button type="submit" class="button button-primary">
+      <Button type="submit" isPrimary>
         {text('submit')}
-      </button>
+      </Button>
     </form>
   );
 }

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { cardTexts } from './texts.ts';
 
 interface Props {
@@ -77,13 +78,7 @@ export function Card({ lang, front, details, back, nextDueTexts, onGrade }: Prop
       <fieldset class="card-grades" hidden={!isTurned}>
         <legend>{text('grades')}</legend>
         {GRADES.map((grade) => (
-          <button
-            key={grade}
-            type="button"
-            class="button"
-            ref={grade === 3 ? goodButton : undefined}
-            onClick={() => onGrade(grade)}
-          >
+          <Button key={grade} buttonRef={grade === 3 ? goodButton : undefined} onClick={() => onGrade(grade)}>
             <span>
               <span class="quiz-digit" aria-hidden="true">
                 {grade}
@@ -91,7 +86,7 @@ export function Card({ lang, front, details, back, nextDueTexts, onGrade }: Prop
               {text(`grade.${grade}`)}
             </span>{' '}
             <span class="question-hint">{nextDueTexts[grade]}</span>
-          </button>
+          </Button>
         ))}
       </fieldset>
     </form>

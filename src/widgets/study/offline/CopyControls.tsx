@@ -1,6 +1,7 @@
 /** Status, progress and buttons of one language's offline copy. */
 import { useId } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import './offline.css';
 import { megabytes, offlineTexts } from './texts.ts';
 import type { CopyState } from './useOffline.ts';
@@ -22,16 +23,15 @@ export function CopyControls({ lang, of, copy }: Props) {
   // Save and Remove share one button with a changing label, so that it keeps the focus.
   const action = status === 'saved' ? 'remove' : 'save';
   const button = (kind: 'save' | 'remove') => (
-    <button
-      type="button"
-      class={kind === 'save' ? 'button button-primary' : 'button'}
+    <Button
+      isPrimary={kind === 'save'}
       data-action={kind}
       aria-disabled={copy.isBusy}
       aria-describedby={id}
       onClick={() => copy.isBusy || copy[kind]()}
     >
       {kind === 'remove' ? text('remove') : text(status === 'outdated' ? 'update' : 'save') + size}
-    </button>
+    </Button>
   );
   return (
     <span class="offline-copy" data-copy={of} data-status={status}>

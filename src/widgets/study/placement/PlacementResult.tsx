@@ -24,7 +24,7 @@ interface Props {
 function Modules({ lang, course, result }: Props): JSX.Element {
   const text = placementTexts(lang);
   return (
-    <ul class="placement-modules">
+    <ul class="plain-list placement-modules">
       {course.modules.map(({ slug, title, lessons }, number) => {
         const ids = lessons.map(({ id }) => id);
         const score = placementScore(ids, result, (key) => course.lessonOf.question[idOfKey(key)]);

@@ -3,7 +3,8 @@ import { Download, Trash2 } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../course/record/file.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { Dialog } from '../../ui/frame/Dialog.tsx';
+import { Button } from '../../ui/controls/Button.tsx';
+import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import './backup.css';
@@ -56,20 +57,16 @@ function Backup({ lang }: { readonly lang: Lang }) {
     setOutcome('code' in read ? read : undefined);
     setPending('code' in read ? undefined : read);
   };
-  const answer = (isSure: boolean) => (event: { readonly currentTarget: HTMLElement }) => {
-    if (isSure) setOutcome(deleteAll());
-    event.currentTarget.closest('dialog')?.close();
-  };
   return (
     <div class="backup not-content" data-pagefind-ignore>
       <p class="backup-advice">{text('eviction')}</p>
       <fieldset class="button-row" disabled={!isLoaded} aria-label={text('backup')}>
-        <button type="button" class="button" onClick={() => setOutcome(exportRecord())}>
+        <Button onClick={() => setOutcome(exportRecord())}>
           <Download /> {text('export')}
-        </button>
-        <button type="button" class="button" onClick={() => setConfirmingDelete(true)}>
+        </Button>
+        <Button onClick={() => setConfirmingDelete(true)}>
           <Trash2 /> {text('delete')}
-        </button>
+        </Button>
       </fieldset>
       <FileDrop
         lang={lang}
@@ -90,21 +87,16 @@ function Backup({ lang }: { readonly lang: Lang }) {
         />
       ) : null}
       {isConfirmingDelete ? (
-        <Dialog title={text('deleteTitle')} close={text('close')} onClose={() => setConfirmingDelete(false)}>
-          <div>
-            <p>{text('deleteWarning')}</p>
-          </div>
-          <div>
-            <p class="button-row">
-              <button type="button" class="button button-primary" onClick={answer(true)}>
-                {text('deleteConfirm')}
-              </button>
-              <button type="button" class="button" onClick={answer(false)}>
-                {text('cancel')}
-              </button>
-            </p>
-          </div>
-        </Dialog>
+        <Confirm
+          text={text}
+          title={text('deleteTitle')}
+          warning={text('deleteWarning')}
+          action={text('deleteConfirm')}
+          onAnswer={(isSure) => {
+            if (isSure) setOutcome(deleteAll());
+            setConfirmingDelete(false);
+          }}
+        />
       ) : null}
     </div>
   );

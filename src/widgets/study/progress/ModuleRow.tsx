@@ -91,7 +91,7 @@ export function ModuleRow({ lang, course, module, number, record, evidence }: Pr
           </span>
           <span class="progress-percent">{percent > 0 ? text('percent', { percent }) : ''}</span>
         </summary>
-        <ul class="progress-steps">
+        <ul class="plain-list progress-steps">
           {stepLinks(lang, module).map((link) => {
             const status = statusOf(record, link);
             const Icon = ICONS[status];

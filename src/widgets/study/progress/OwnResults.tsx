@@ -9,6 +9,7 @@ import { type LearnerRecord, readEntry } from '../../../course/record/record.ts'
 import type { Measurement } from '../../../course/record/sections.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
@@ -66,15 +67,14 @@ function Comparison({ lang, reference, record }: Props & { readonly record: Lear
       <fieldset class="button-row">
         <legend>{text('own.title')}</legend>
         {FIGURES.map((one) => (
-          <button
+          <Button
             key={one}
-            type="button"
-            class={one === figure ? 'button button-primary' : 'button'}
+            isPrimary={one === figure}
             aria-pressed={one === figure}
             onClick={() => setFigure(one)}
           >
             {text(`own.${one}`)}
-          </button>
+          </Button>
         ))}
       </fieldset>
       <dl class="own-bars" aria-live="polite">
@@ -114,7 +114,7 @@ function OwnResults(props: Props) {
   return (
     <div class="own-results not-content" data-pagefind-ignore>
       <Comparison {...props} record={record} />
-      <ul class="own-tools">
+      <ul class="plain-list own-tools">
         {props.tools.map(({ name, lesson, lessonPath, lab, labPath }) => (
           <li key={name} data-done={readEntry(record, 'labs', lab) !== undefined}>
             <strong>{text(`tool.${name}`)}</strong> <span>{text(`risk.${name}`)}</span>{' '}

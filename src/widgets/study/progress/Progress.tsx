@@ -33,7 +33,7 @@ function Progress({ lang, course }: Props) {
       <Totals {...{ lang, course, record }} />
       <section aria-labelledby="progress-modules">
         <h2 id="progress-modules">{progressTexts(lang)('modules')}</h2>
-        <ol class="progress-modules">
+        <ol class="plain-list progress-modules">
           {course.modules.map((module, number) => (
             <ModuleRow key={module.slug} {...{ lang, course, module, number, record, evidence }} />
           ))}

@@ -119,7 +119,7 @@ export function Totals(props: Props) {
     ...hardwareTiles(props),
   ] as const;
   return (
-    <ul class="progress-totals">
+    <ul class="plain-list progress-totals">
       {tiles
         .filter(({ name }) => isBegun[name])
         .map(({ slug, name, value, notes }) => (

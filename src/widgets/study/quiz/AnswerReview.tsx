@@ -80,7 +80,7 @@ export function AnswerReview(props: Props): JSX.Element {
       <Checkbox label={text('review.showAll')} value={showsAll} onChange={setShowsAll} />
       <WithQuestions {...{ lang, keys, modules }}>
         {(questions) => (
-          <ul>
+          <ul class="plain-list">
             {keys
               .filter((key) => showsAll || missed.includes(key))
               .flatMap((key) => questions.get(key) ?? [])

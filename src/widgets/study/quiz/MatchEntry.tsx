@@ -22,7 +22,7 @@ export function MatchEntry(props: EntryProps<'match', 'match'>) {
   return (
     <>
       <p class="question-hint">{text('match')}</p>
-      <ul class="quiz-match">
+      <ul class="plain-list quiz-match">
         {question.pairs.map(({ left }, at) => (
           <li
             key={left}
@@ -53,7 +53,7 @@ export function MatchEntry(props: EntryProps<'match', 'match'>) {
         ))}
       </ul>
       {unassigned.length > 0 ? (
-        <ul class="quiz-pool" aria-hidden="true">
+        <ul class="plain-list quiz-pool" aria-hidden="true">
           <li class="question-hint">{text('matchPool')}</li>
           {unassigned.map((place) => (
             <li

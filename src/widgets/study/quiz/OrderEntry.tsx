@@ -34,7 +34,7 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
   return (
     <>
       <p class="question-hint">{text('order')}</p>
-      <ol class="quiz-order" ref={list}>
+      <ol class="plain-list quiz-order" ref={list}>
         {order.map((itemIndex, at) => {
           const itemText = question.items[itemIndex]?.text ?? '';
           return (

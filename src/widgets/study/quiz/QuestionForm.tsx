@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Answer, type Grade, grade } from '../../../course/quiz/grade.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import { Verdict } from './AnswerCard.tsx';
 import type { QuestionProps } from './entry.ts';
 import { blankAnswer, ungradableMessage } from './model.ts';
@@ -86,9 +87,9 @@ export function QuestionForm({ lang, id, question, seed, label, settled, onSettl
         {settled ? (
           children
         ) : (
-          <button type="submit" class="button button-primary">
+          <Button type="submit" isPrimary>
             {text('submit')}
-          </button>
+          </Button>
         )}
       </div>
     </form>

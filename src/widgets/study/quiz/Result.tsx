@@ -43,7 +43,7 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
       {missed.length > 0 ? (
         <>
           <h3>{text('missed')}</h3>
-          <ul class="quiz-missed">
+          <ul class="plain-list quiz-missed">
             {missed.map((question) => (
               <li key={question.id}>
                 <p>

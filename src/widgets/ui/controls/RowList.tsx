@@ -45,7 +45,7 @@ export function RowList<Row>(props: Props<Row>) {
   return (
     <fieldset class="choice">
       <legend class="field-label">{legend}</legend>
-      <ol class="field-rows">
+      <ol class="plain-list field-rows">
         {rows.map((row, at) => (
           <li key={keys[at]}>
             {children(row, (changes) => edit(at, changes), at + 1)}
@@ -59,16 +59,14 @@ export function RowList<Row>(props: Props<Row>) {
       </ol>
       <div class="button-row">
         {/* Uses `aria-disabled`, so that the Add button can take the focus when a row is removed from a full list. */}
-        <button
-          ref={addButton}
-          type="button"
-          class="button"
+        <Button
+          buttonRef={addButton}
           aria-label={words.addLabel}
           aria-disabled={isFull}
           onClick={() => isFull || onAdd()}
         >
           {words.add}
-        </button>
+        </Button>
         {otherButtons}
       </div>
       {isFull && words.full && <p class="field-hint">{words.full}</p>}

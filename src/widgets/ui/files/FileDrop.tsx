@@ -2,6 +2,7 @@
 import { Upload } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../controls/Button.tsx';
 import './file-drop.css';
 import { fileTexts } from './texts.ts';
 
@@ -35,14 +36,9 @@ export function FileDrop({ lang, label, accept, isMultiple = false, onFiles }: P
   }, []);
   return (
     <div class="file-drop" data-state={state}>
-      <button
-        type="button"
-        class="button"
-        disabled={state === 'loading'}
-        onClick={() => picker.current?.click()}
-      >
+      <Button disabled={state === 'loading'} onClick={() => picker.current?.click()}>
         <Upload /> {label}
-      </button>
+      </Button>
       <span>{fileTexts(lang)(isMultiple ? 'drop.other' : 'drop.one')}</span>
       <input
         ref={picker}

@@ -7,6 +7,7 @@ import en from '../../../../content/i18n/share-link.en.json' with { type: 'json'
 import { SAFE_LINK_LENGTH } from '../../../course/files/packed.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
+import { LinkButton } from '../controls/Button.tsx';
 import { CopyButton } from '../frame/CopyButton.tsx';
 import { pagePath } from '../frame/page-path.ts';
 import { publicAddress, reachOf } from '../frame/public-address.ts';
@@ -35,9 +36,7 @@ export function ShareLink({ lang, path }: Props) {
           refused={text('copyRefused')}
           content={async () => link}
         />
-        <a class="button" href={path}>
-          {text('try')}
-        </a>
+        <LinkButton href={path}>{text('try')}</LinkButton>
       </div>
       {reach !== 'anyone' && (
         <p>

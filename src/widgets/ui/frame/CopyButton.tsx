@@ -1,6 +1,6 @@
 /** A button that copies text to the clipboard. If the browser refuses, it shows the text for manual selection. */
-import { useState } from 'preact/hooks';
-import { copyText } from './copy-text.ts';
+import { Button } from '../controls/Button.tsx';
+import { useCopy } from './useCopy.tsx';
 
 interface Props {
   readonly label: string;
@@ -10,31 +10,12 @@ interface Props {
 }
 
 export function CopyButton({ label, copied, refused, content }: Props) {
-  const [result, setResult] = useState<{ readonly message: string; readonly fallback?: string }>();
-  const copy = async () => {
-    const text = await content();
-    try {
-      await copyText(text);
-      setResult({ message: copied });
-    } catch {
-      setResult({ message: refused, fallback: text });
-    }
-  };
+  const { copy, message, field } = useCopy(label);
   return (
     <>
-      <button type="button" class="button" onClick={copy}>
-        {label}
-      </button>
-      <span role="status">{result?.message}</span>
-      {result?.fallback === undefined ? null : (
-        <textarea
-          readOnly
-          rows={4}
-          aria-label={label}
-          value={result.fallback}
-          onFocus={({ currentTarget }) => currentTarget.select()}
-        />
-      )}
+      <Button onClick={async () => copy(await content(), copied, refused)}>{label}</Button>
+      <span role="status">{message}</span>
+      {field}
     </>
   );
 }

@@ -1,6 +1,7 @@
 /** Copies the link that reproduces a widget's settings; shows it for selection where copying is not allowed. */
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../controls/Button.tsx';
 import { copyText } from './copy-text.ts';
 import { frameTexts } from './frame-texts.ts';
 
@@ -20,9 +21,7 @@ export function CopyLink({ lang, link }: { readonly lang: Lang; readonly link: (
   };
   return (
     <>
-      <button type="button" class="button" onClick={copy}>
-        {text('copyLink')}
-      </button>
+      <Button onClick={copy}>{text('copyLink')}</Button>
       <span class="widget-copied" role="status">
         {outcome.kind === 'copied' ? text('linkCopied') : null}
         {outcome.kind === 'shown' ? (

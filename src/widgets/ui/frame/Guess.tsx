@@ -4,6 +4,7 @@
  */
 import { useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../controls/Button.tsx';
 import { frameTexts } from './frame-texts.ts';
 
 export interface GuessProps {
@@ -49,17 +50,15 @@ export function Guess({
     <fieldset class="widget-guess">
       <legend class="sr-only">{text('guess.label')}</legend>
       {Object.entries(options).map(([id, label]) => (
-        <button
+        <Button
           key={id}
-          type="button"
-          class="button"
           aria-pressed={id === guess}
           aria-disabled={answer !== undefined}
           data-answer={id === first.current}
           onClick={() => answer === undefined && choose(id)}
         >
           {label}
-        </button>
+        </Button>
       ))}
       <p role="status" data-answered={answer !== undefined}>
         {verdict()}

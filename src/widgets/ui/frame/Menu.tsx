@@ -1,6 +1,7 @@
 /** A button that opens a list of buttons, links and fields. */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
+import { Button } from '../controls/Button.tsx';
 import { Popup } from './Popup.tsx';
 
 interface Props {
@@ -22,17 +23,16 @@ export function Menu({ label, name, class: className, children }: Props) {
   };
   return (
     <div class={className}>
-      <button
-        type="button"
-        class="button button-quiet"
-        ref={button}
+      <Button
+        isQuiet
+        buttonRef={button}
         aria-label={name}
         title={name}
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
         {label}
-      </button>
+      </Button>
       {isOpen && button.current ? (
         <Popup anchor={button.current} onClose={() => setOpen(false)}>
           {children(close)}

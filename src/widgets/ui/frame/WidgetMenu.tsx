@@ -1,14 +1,14 @@
 /** A widget's menu with Reset, Copy link and Copy embed code. What was copied is confirmed beside its button. */
 import { Ellipsis } from 'lucide-preact';
-import { useState } from 'preact/hooks';
 import de from '../../../../content/i18n/embed.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/embed.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
-import { copyText } from './copy-text.ts';
+import { Button } from '../controls/Button.tsx';
 import { embedCode } from './embed-code.ts';
 import { frameTexts } from './frame-texts.ts';
 import { Menu } from './Menu.tsx';
+import { useCopy } from './useCopy.tsx';
 
 /** Height of the credit line below an embedded widget, in pixels. */
 const CREDIT_HEIGHT = 80;
@@ -21,21 +21,10 @@ interface Props {
   readonly link?: (() => string) | undefined;
 }
 
-interface Outcome {
-  readonly message: string;
-  /** The text to select by hand, if the browser refused to copy it. */
-  readonly fallback?: string;
-}
-
 export function WidgetMenu({ lang, id, title, onReset, link }: Props) {
   const text = frameTexts(lang);
   const embedText = textsFor(lang, { de, en });
-  const [outcome, setOutcome] = useState<Outcome>();
-  const copy = (content: string, copied: string, refused: string) =>
-    copyText(content).then(
-      () => setOutcome({ message: copied }),
-      () => setOutcome({ message: refused, fallback: content }),
-    );
+  const { copy, clear, message, field } = useCopy();
   const copyEmbedCode = (address: string) => {
     const height = (document.getElementById(id)?.offsetHeight ?? 0) + CREDIT_HEIGHT;
     return copy(
@@ -47,28 +36,20 @@ export function WidgetMenu({ lang, id, title, onReset, link }: Props) {
   const items = (close: () => void) => {
     const choose = (action: () => unknown) => () => {
       close();
-      setOutcome(undefined);
+      clear();
       action();
     };
     return (
       <>
-        {onReset ? (
-          <button type="button" class="button" onClick={choose(onReset)}>
-            {text('reset')}
-          </button>
-        ) : null}
+        {onReset ? <Button onClick={choose(onReset)}>{text('reset')}</Button> : null}
         {link ? (
           <>
-            <button
-              type="button"
-              class="button"
-              onClick={choose(() => copy(link(), text('linkCopied'), text('linkShown')))}
-            >
+            <Button onClick={choose(() => copy(link(), text('linkCopied'), text('linkShown')))}>
               {text('copyLink')}
-            </button>
-            <button type="button" class="button" data-web-only onClick={choose(() => copyEmbedCode(link()))}>
+            </Button>
+            <Button data-web-only onClick={choose(() => copyEmbedCode(link()))}>
               {embedText('copy')}
-            </button>
+            </Button>
           </>
         ) : null}
       </>
@@ -78,21 +59,13 @@ export function WidgetMenu({ lang, id, title, onReset, link }: Props) {
     <>
       <div class="widget-actions">
         <span class="widget-copied" role="status">
-          {outcome?.message}
+          {message}
         </span>
         <Menu class="widget-menu" name={text('menu')} label={<Ellipsis />}>
           {items}
         </Menu>
       </div>
-      {outcome?.fallback === undefined ? null : (
-        <textarea
-          readOnly
-          rows={4}
-          aria-label={outcome.message}
-          value={outcome.fallback}
-          onFocus={({ currentTarget }) => currentTarget.select()}
-        />
-      )}
+      {field}
     </>
   );
 }

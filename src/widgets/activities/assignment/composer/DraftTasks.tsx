@@ -51,7 +51,7 @@ export function DraftTasks({ lang, draft, onChange }: Props) {
       {tasks.length === 0 ? (
         <p class="assignment-facts">{text('noTasks')}</p>
       ) : (
-        <ol class="assignment-rows is-numbered" aria-label={text('tasks')}>
+        <ol class="plain-list assignment-rows is-numbered" aria-label={text('tasks')}>
           {tasks.map((task, at) => (
             <li key={task.id}>
               <div>

@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks';
 import { type Assignment, assignmentId, writeAssignment } from '../../../../course/assignment/assignment.ts';
 import { packFile } from '../../../../course/files/packed.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
+import { Button, LinkButton } from '../../../ui/controls/Button.tsx';
 import { ShareLink } from '../../../ui/files/ShareLink.tsx';
 import { Dialog } from '../../../ui/frame/Dialog.tsx';
 import { fragmentTo } from '../../../ui/frame/fragment.ts';
@@ -39,9 +39,7 @@ export function ShareDialog({ lang, assignment, onClose }: Props) {
           <Button isPrimary onClick={() => saveAssignmentFile(assignment)}>
             <Download /> {text('saveFile')}
           </Button>
-          <a class="button" href={resultsPath(lang, assignmentId(assignment))}>
-            {text('results')}
-          </a>
+          <LinkButton href={resultsPath(lang, assignmentId(assignment))}>{text('results')}</LinkButton>
         </div>
       </div>
     </Dialog>

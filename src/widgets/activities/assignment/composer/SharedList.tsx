@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { Assignment } from '../../../../course/assignment/assignment.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { Button } from '../../../ui/controls/Button.tsx';
+import { Button, LinkButton } from '../../../ui/controls/Button.tsx';
 import { Confirm } from '../../../ui/controls/Confirm.tsx';
 import { fileProblemText } from '../../../ui/files/texts.ts';
 import { resultsPath } from '../links.ts';
@@ -36,9 +36,7 @@ function Row({ lang, id, read, onShow, onReuse, onDelete }: Omit<Props, 'shared'
         {'problem' in read ? null : (
           <>
             <Button onClick={() => onShow(read)}>{text('linkAndFile')}</Button>
-            <a class="button" href={resultsPath(lang, id)}>
-              {text('results')}
-            </a>
+            <LinkButton href={resultsPath(lang, id)}>{text('results')}</LinkButton>
             <Button onClick={() => onReuse(read)}>{text('reuse')}</Button>
           </>
         )}
@@ -62,7 +60,7 @@ export function SharedList({ shared, ...props }: Props) {
   return (
     <section class="assignment-stack composer-shared" aria-labelledby="composer-shared">
       <h2 id="composer-shared">{composerTexts(props.lang)('shared')}</h2>
-      <ul class="assignment-rows">
+      <ul class="plain-list assignment-rows">
         {shared.map((one) => (
           <Row key={one.id} {...props} {...one} />
         ))}

@@ -7,6 +7,7 @@ import type { TrainerSyllabus } from '../../../../course/assignment/syllabus.ts'
 import { EXAM_SIZE } from '../../../../course/exam/blueprint.ts';
 import { PASS_PERCENT } from '../../../../course/record/progress.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import { Select } from '../../../ui/controls/Select.tsx';
 import { assignmentTexts } from '../texts.ts';
 import { composerTexts } from './texts.ts';
@@ -34,9 +35,9 @@ export function AddForm({ lang, onAdd, children }: FormProps) {
     >
       {children}
       <div>
-        <button type="submit" class="button">
+        <Button type="submit">
           <Plus /> {composerTexts(lang)('add')}
-        </button>
+        </Button>
       </div>
     </form>
   );

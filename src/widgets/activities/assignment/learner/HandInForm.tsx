@@ -8,6 +8,7 @@ import { NAME_MAX } from '../../../../course/assignment/hand-in.ts';
 import { workKey } from '../../../../course/assignment/saved.ts';
 import { readEntry } from '../../../../course/record/record.ts';
 import { LOCALES } from '../../../../i18n/language.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
 import '../../../ui/controls/fields.css';
 import { importWithRetry } from '../../../ui/frame/import-with-retry.ts';
 import { recordStore } from '../../../ui/record/store.ts';
@@ -64,9 +65,9 @@ export function HandInForm({ context, rows }: Props) {
         />
       </label>
       <div>
-        <button type="submit" class={rows.some(isTaskPending) ? 'button' : 'button button-primary'}>
+        <Button type="submit" isPrimary={!rows.some(isTaskPending)}>
           <Download /> {text('save')}
-        </button>
+        </Button>
       </div>
       <Notices notices={notices} />
       <p class="assignment-facts">{text('contents')}</p>

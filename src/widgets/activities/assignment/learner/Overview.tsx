@@ -5,6 +5,7 @@
 import { Circle, CircleCheck, CircleDot, CircleSlash, CircleX } from 'lucide-preact';
 import { withLessonRead } from '../../../../course/record/added-lessons.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { LinkButton } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { recordStore } from '../../../ui/record/store.ts';
 import { assignmentTexts, taskSummaryText, totalText } from '../texts.ts';
@@ -91,12 +92,12 @@ export function Overview({ context, onList, onRemove }: Props) {
           {note && <p class="learner-note">{note}</p>}
           {next && (
             <p>
-              <a class="button button-primary" href={next.href}>
+              <LinkButton isPrimary href={next.href}>
                 {text(next.status === 'new' ? 'start' : 'continue', { title: next.title })}
-              </a>
+              </LinkButton>
             </p>
           )}
-          <ol class="assignment-rows is-numbered" aria-label={text('tasks')}>
+          <ol class="plain-list assignment-rows is-numbered" aria-label={text('tasks')}>
             {rows.map((row) => (
               <Row key={row.task.id} {...{ lang, row }} />
             ))}

@@ -45,7 +45,7 @@ export function SavedAssignmentList(props: Props) {
     <>
       <h2 tabIndex={-1}>{text('kept')}</h2>
       {ids.length > 0 && (
-        <ul class="assignment-rows">
+        <ul class="plain-list assignment-rows">
           {ids.map((id) => (
             <Row key={id} {...props} id={id} />
           ))}

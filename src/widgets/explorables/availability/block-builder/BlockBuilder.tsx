@@ -111,7 +111,7 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
       <div class="bb-diagram">
         <DiagramView
           lang={lang}
-          root={root}
+          group={root}
           view={view}
           selectedId={selectedId}
           failedIds={failedIds}

@@ -19,13 +19,9 @@ export interface DiagramViewProps {
   readonly select: (id: string) => void;
 }
 
-export function DiagramView({ root, ...shared }: DiagramViewProps & { readonly root: Group }) {
-  return <Members {...shared} group={root} />;
-}
-
-function Members({ group, ...shared }: DiagramViewProps & { readonly group: Group }) {
+export function DiagramView({ group, ...shared }: DiagramViewProps & { readonly group: Group }) {
   return (
-    <ol class={`bb-members bb-${group.kind}`}>
+    <ol class={`plain-list bb-members bb-${group.kind}`}>
       {group.members.map((member) => (
         <Node key={member.id} {...shared} node={member} axis={group.kind === 'series' ? 'row' : 'column'} />
       ))}
@@ -58,7 +54,7 @@ function Node({
           aria-pressed={shared.selectedId === node.id}
           onClick={() => shared.select(node.id)}
         >
-          <span class="bb-name">{node.name}</span> <span class="bb-a">{availability}</span>
+          <span class="bb-name">{node.name}</span> <span class="num bb-a">{availability}</span>
           {view.best?.blockId === node.id ? <BestImprovementBadge lang={lang} /> : null}
         </button>
       </li>
@@ -76,9 +72,9 @@ function Node({
             ? builderTexts(lang)('seriesOf', { name: nameOf(node) })
             : groupRule(node, lang)}
         </span>{' '}
-        <span class="bb-a">{availability}</span>
+        <span class="num bb-a">{availability}</span>
       </button>
-      <Members {...shared} group={node} />
+      <DiagramView {...shared} group={node} />
     </li>
   );
 }

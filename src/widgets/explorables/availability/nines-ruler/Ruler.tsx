@@ -72,7 +72,11 @@ export function Ruler(props: Props): JSX.Element {
         />
         <span class="ruler-marker ruler-now" data-beyond={now.beyond} />
       </div>
-      <ul class="ruler-classes" aria-label={text('flags')} data-steps={comparison ? undefined : 'presets'}>
+      <ul
+        class="plain-list ruler-classes"
+        aria-label={text('flags')}
+        data-steps={comparison ? undefined : 'presets'}
+      >
         {slideClasses.map((row) => (
           <li key={row.id} style={{ '--at': percent(positionOf(1 - row.availability, scale).share) }}>
             <ClassLabel {...props} row={row} />

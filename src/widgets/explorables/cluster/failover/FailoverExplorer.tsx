@@ -1,6 +1,6 @@
 /** Shows an HA failover second by second: why it takes minutes, and what shorter timeouts would do. */
 
-import { Button } from '../../../ui/controls/Button.tsx';
+import { Button, LinkButton } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
 import { Player } from '../../../ui/controls/Player.tsx';
@@ -122,9 +122,9 @@ function FailoverExplorer({ lang, ...setup }: Setup & { readonly lang: Lang }) {
         {slider(topic === 'fencing' ? 'lock' : 'boot')}
         {topic === 'mttr' && masterCheckbox}
         {topic === 'mttr' && (
-          <a class="button fx-calculate" href={calculatorUrl} data-healthy={isHealthy}>
+          <LinkButton class="fx-calculate" href={calculatorUrl} data-healthy={isHealthy}>
             {text('calculate', { seconds: timeline.answeredS })}
-          </a>
+          </LinkButton>
         )}
       </div>
       <ClickerSteps values={steps} current={steps.find(linked.holds)} onChange={linked.change} />

@@ -163,7 +163,7 @@ function Drawing({ view }: { readonly view: View }) {
           <b>Uberblock</b> <Pointers view={view} blocks={POINTER_BLOCKS} />
         </p>
       </div>
-      <ul>
+      <ul class="plain-list">
         {POINTER_BLOCKS.map((parent) => (
           <li key={parent} data-read={wasRead(tree, parent)}>
             <div class="draw-panel merkle-block merkle-parent">
@@ -173,7 +173,7 @@ function Drawing({ view }: { readonly view: View }) {
               </p>
               <Copies view={view} block={parent} />
             </div>
-            <ul>
+            <ul class="plain-list">
               {CHILDREN[parent].map((block) => (
                 <DataNode key={block} view={view} block={block} />
               ))}

@@ -14,7 +14,7 @@ interface Props {
 export function GoalList({ lang, requirements }: Props): JSX.Element {
   const text = gameTexts(lang);
   return (
-    <ul class="game-goal" aria-label={text('goal')}>
+    <ul class="plain-list game-goal" aria-label={text('goal')}>
       {requirements.map((requirement) => (
         <li key={requirement.kind}>
           <StatusIcon tone={requirement.isMet ? 'healthy' : 'unknown'} /> {requirementText(lang, requirement)}

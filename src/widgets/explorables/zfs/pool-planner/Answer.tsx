@@ -26,7 +26,7 @@ export function Answer({ lang, view, onAddMissing }: Props): JSX.Element {
   if (!answer.ok) {
     const isTooSmall = capacityChange(view).afterBytes < task.usedBytes;
     return (
-      <div class="ab-answer">
+      <div class="widget-stack ab-answer">
         <Sentences sentences={answer.obstacles.map((obstacle) => obstacleText(lang, obstacle))} />
         {onAddMissing && (
           <p class="ab-copy">
@@ -43,7 +43,7 @@ export function Answer({ lang, view, onAddMissing }: Props): JSX.Element {
   }
   const { steps } = answer;
   return (
-    <div class="ab-answer">
+    <div class="widget-stack ab-answer">
       {steps.length > 0 && (
         <ol class="ab-steps">
           {steps.map((step, at) => (

@@ -64,7 +64,7 @@ function FromAToB({ lang, puzzle = 'expand', id = 'from-a-to-b' }: FromAToBProps
       notice={notice}
       controls={<PlanRequestEditor key={linked.round} lang={lang} linked={linked} />}
       headline={<Headline lang={lang} view={view} />}
-      stageClass="ab"
+      stageClass="widget-stack ab"
       summary={view ? summaryText(lang, request, view) : text('searching')}
       terminal={answered && { ...terminalLink(lang, plannerSandboxStart(request)), lines: [] }}
     >

@@ -58,7 +58,7 @@ export function Pools({ lang, view }: { readonly lang: Lang; readonly view: Answ
     </>
   );
   return (
-    <div class="ab-pools">
+    <div class="widget-stack ab-pools">
       {side(plannerTexts(lang)('today'), current)}
       {side(
         plannerTexts(lang)(answer.ok ? 'result' : 'wanted'),

@@ -17,9 +17,9 @@ export function CapacityBreakdown({
   readonly steps: readonly CapacityStep[];
 }) {
   return (
-    <ol class="vb-way">
+    <ol class="plain-list vb-way">
       {steps.map(({ key, label, how, bytes, isResult }) => (
-        <li key={key} class={isResult ? 'vb-result' : undefined}>
+        <li key={key} class={isResult ? 'widget-subtitle' : undefined}>
           <span class="vb-way-what">
             {label}
             {how === '' ? null : (
@@ -29,7 +29,7 @@ export function CapacityBreakdown({
               </>
             )}
           </span>{' '}
-          <span class="vb-way-size">
+          <span class="num">
             {signed(bytes, (size) => decimalText(size, lang))}{' '}
             <span class="widget-note">{signed(bytes, (size) => binaryText(size, lang))}</span>
           </span>

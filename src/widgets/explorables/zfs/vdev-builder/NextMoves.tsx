@@ -22,7 +22,7 @@ export function NextMoves({ lang, design, moves }: Props) {
   return (
     <>
       <BootWarning lang={lang} />
-      <ul class="vb-moves">
+      <ul class="plain-list vb-moves">
         {moves.map((move) => (
           <li key={`${move.kind}${move.vdev}`}>
             <span class="vb-answer">

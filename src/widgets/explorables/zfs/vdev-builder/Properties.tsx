@@ -52,7 +52,7 @@ export function Properties({ lang, linked }: EditorProps) {
   const text = builderTexts(lang);
   const ashifts = [...new Set([...usualAshifts, design.ashift])];
   return (
-    <div class="vb-properties">
+    <div class="widget-stack">
       <div class="field-grid">
         <NumberField
           {...field('ratio')}

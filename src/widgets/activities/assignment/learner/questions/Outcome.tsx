@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { scoreWritten } from '../../../../../course/exam/blueprint.ts';
 import { isRightAnswer } from '../../../../../course/quiz/grade.ts';
 import { PASS_PERCENT } from '../../../../../course/record/progress.ts';
+import { LinkButton } from '../../../../ui/controls/Button.tsx';
 import '../../../exam/exam.css';
 import { AnswerReview } from '../../../../study/quiz/AnswerReview.tsx';
 import { WrittenResult } from '../../../exam/WrittenResult.tsx';
@@ -30,9 +31,9 @@ export function Outcome(sheet: QuestionSheet & { readonly isExam: boolean }) {
       {isExam ? null : <p>{text('passMark', { pass: PASS_PERCENT })}</p>}
       <p>{text('answersKept')}</p>
       <p>
-        <a class="button button-primary" href={backHref}>
+        <LinkButton isPrimary href={backHref}>
           {text('goOn')}
-        </a>
+        </LinkButton>
       </p>
       <AnswerReview {...{ lang, keys, missed }} answers={work.answers} seed={sheet.seed} />
     </div>
