@@ -113,13 +113,13 @@ export function stepButtons(
     return isPaused && shouldSuggestWaiting ? 'wait' : undefined;
   };
   const recommended = recommend();
-  const isBusy = isDoing || mustReset || recommended === 'open' || slip?.hasFailed;
+  const skipsWait = isDoing || mustReset || recommended === 'open' || slip?.hasFailed;
   const offered = [
     (warnings.length > 0 || clicks?.ending.value === 'stuck') && 'reset',
     guide.question !== undefined && 'answer',
     hasShortcut && 'open',
     ...faults,
-    (marked === WAIT_CONTROL || (mayNeedTime && !isReached && !isBusy)) && 'wait',
+    (marked === WAIT_CONTROL || (mayNeedTime && !isReached && !skipsWait)) && 'wait',
   ] as const;
   const moves = offered.flatMap((move) => move || []);
   const primary = moves.find((move) => move === recommended);

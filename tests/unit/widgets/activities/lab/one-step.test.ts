@@ -89,10 +89,50 @@ describe('the view', () => {
   });
 });
 
-it('makes Reset the next move after a mistake in the first hour', async () => {
-  const { guide, clicks, type } = await open('first-hour');
-  type('PMX1', 'pvecm create demo');
-  expect(stepButtons(guide, guide.step, clicks, { isPaused: true }).primary).toBe('reset');
+describe('the moves on offer', () => {
+  const buttons = ({ guide, clicks }, situation = {}) =>
+    stepButtons(guide, guide.step, clicks, { isPaused: true, ...situation });
+
+  async function openAfter(lab, id, mode = 'click') {
+    const learner = await open(lab, mode);
+    finish(learner, id);
+    learner.guide.next();
+    return learner;
+  }
+
+  it('are only Reset after a mistake in the first hour, and then the fault again', async () => {
+    const learner = await openAfter('first-hour', 'join');
+    const { guide } = learner;
+    const [fault] = guide.step.buttons;
+    guide.predict('');
+    guide.inject({ ...fault.fault, host: 'PMX1' });
+    learner.untilPaused();
+    expect(buttons(learner)).toEqual({ primary: 'reset', moves: ['reset'] });
+    guide.resetStep();
+    expect(buttons(learner)).toEqual({ primary: fault, moves: [fault] });
+  });
+
+  it('keep Wait beside Reset where a repair is possible', async () => {
+    const learner = await open('LAB-01', 'type');
+    learner.type('PMX1', 'pvecm create demo');
+    expect(buttons(learner)).toEqual({ primary: undefined, moves: ['reset', 'wait'] });
+  });
+
+  it('begin with the fault that is due', async () => {
+    const learner = await openAfter('L9.1', 'patience');
+    const [first, second] = learner.guide.step.buttons;
+    learner.guide.predict('');
+    expect(buttons(learner).moves).toEqual([first, second]);
+    learner.guide.inject(first.fault);
+    expect(buttons(learner).moves).toEqual([second, 'wait']);
+  });
+
+  it.each(['click', 'type'])('leave out Wait after a typo in the first hour, in mode %s', async (mode) => {
+    const learner = await openAfter('first-hour', 'start', mode);
+    learner.type('zeuge', 'apt install -y corosync-qnet');
+    expect(buttons(learner).moves).toEqual([]);
+    expect(buttons(learner, { marked: 'lab-wait' }).moves).toEqual(['wait']);
+  });
 });
 
 describe('Help', () => {
