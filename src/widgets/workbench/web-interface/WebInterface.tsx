@@ -2,7 +2,7 @@
 import { batch } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
-import { type Gesture, type TreeView, tabOf, withTab } from '../../../course/web-interface/browser.ts';
+import { type TreeView, tabOf, withTab } from '../../../course/web-interface/browser.ts';
 import { makeGesture } from '../../../course/web-interface/make-gesture.ts';
 import { isWebInterfaceUp } from '../../../course/web-interface/press.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -13,13 +13,14 @@ import { browserOf } from '../browser.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { terminalControllerOf } from '../terminal/terminal-controller.ts';
 import { clickTargetOf } from './click-target.ts';
-import { ControlsContext } from './controls.ts';
+import { type Controls, ControlsContext, OpenMenuContext } from './controls.ts';
 import { CommandBar } from './frame/CommandBar.tsx';
 import { NotResponding } from './frame/NotResponding.tsx';
 import { Tooltip } from './frame/Tooltip.tsx';
 import { useFocusFallback } from './frame/useFocusFallback.ts';
 import { Windows } from './frame/Windows.tsx';
 import { Workspace } from './frame/Workspace.tsx';
+import { deferClick, flushClicks } from './pending-clicks.ts';
 import { clusterViewTexts } from './texts.ts';
 import { useWorldChanges } from './useWorldChanges.ts';
 import { interfaceModelOf, withoutStaleReferences } from './view-model.ts';
@@ -64,8 +65,11 @@ function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props
     if (target instanceof Element && target.matches('.pve-mask')) notifyUserInput();
   };
   const controls = useMemo(() => {
-    const onGesture = (gesture: Gesture) => {
+    const onGesture: Controls['onGesture'] = (gesture, click, prepare) => {
       notifyUserInput();
+      if (click) return deferClick(click, () => onGesture(gesture, undefined, prepare));
+      flushClicks();
+      prepare?.();
       if (onTab && gesture.kind === 'tab') return onTab(gesture.host);
       const before = state.peek();
       // Apply the gesture to the tab as displayed, without resources that no longer exist.
@@ -79,8 +83,8 @@ function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props
     const onView = (view: TreeView) => {
       state.value = withTab(state.peek(), host, { view });
     };
-    return { text, onGesture, onView, menu: tab.menu, marked, takesFocus };
-  }, [scene, host, text, tab.menu, marked, takesFocus]);
+    return { text, onGesture, onView, marked, takesFocus };
+  }, [scene, host, text, marked, takesFocus]);
   useEffect(() => watchRequests(scene, text), [scene]);
   useFocusFallback(root, takesFocus);
   const hasWindow = (tab.dialog ?? tab.task ?? tab.error) !== undefined;
@@ -91,10 +95,10 @@ function WebInterface({ lang, scene, host, shell, onTab, outputFrom = 0 }: Props
       <ControlsContext.Provider value={controls}>
         <div class="pve-stage" key={host} onPointerUp={onPointerUp}>
           {model ? (
-            <>
+            <OpenMenuContext.Provider value={tab.menu}>
               <Workspace picture={model} tab={tab} shell={shell} isInert={hasWindow} />
               <Windows picture={model} tab={tab} />
-            </>
+            </OpenMenuContext.Provider>
           ) : (
             world && <NotResponding world={world} host={host} />
           )}

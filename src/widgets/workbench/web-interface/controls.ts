@@ -6,11 +6,10 @@ import type { LabelText } from '../../../course/web-interface/labels.ts';
 /** The context shared by all controls of the web interface. */
 export interface Controls {
   readonly text: LabelText;
-  readonly onGesture: (gesture: Gesture) => void;
+  /** Calls `prepare` and makes the gesture: at once, or after the control of `click` has been painted as pressed. */
+  readonly onGesture: (gesture: Gesture, click?: UIEvent, prepare?: () => void) => void;
   /** Switches the resource tree's view to reveal the `marked` control. This does not count as user input. */
   readonly onView: (view: TreeView) => void;
-  /** The drop-down button whose menu is open, if any. */
-  readonly menu: string | undefined;
   /**
    * The `data-control` value of the control that a guide or demo is pointing at. Lists expand and scroll to show it.
    */
@@ -19,6 +18,9 @@ export interface Controls {
 }
 
 export const ControlsContext = createContext<Controls | undefined>(undefined);
+
+/** The drop-down button whose menu is open. It has its own context, so that opening one rerenders no other control. */
+export const OpenMenuContext = createContext<string | undefined>(undefined);
 
 export function useControls(): Controls {
   const controls = useContext(ControlsContext);

@@ -103,6 +103,7 @@ export interface Area {
   readonly pages: ByKind<Partial<Readonly<Record<PageId, (context: Context) => readonly Part[]>>>>;
   /** The content of read-only windows, by action id. */
   readonly windows?: Readonly<Record<string, (context: Context) => WindowContent>>;
+  /** They are drawn once, so they must always be enabled. */
   readonly headerTools?: readonly Tool[];
   readonly titleTools?: ByKind<(context: Context) => readonly Tool[]>;
   /** The tree's context menu, in groups. */

@@ -17,7 +17,8 @@ const BACKOFF = { factor: 20, mostMs: 2000 } as const;
  * dependency.
  */
 export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
-  const [count, setCount] = useState(0);
+  const changesSoFar = () => scene.version.peek() + scene.redraws.peek();
+  const [count, setCount] = useState(changesSoFar);
   useEffect(() => {
     if (!isShown) return undefined;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -32,7 +33,7 @@ export function useWorldChanges(scene: ClusterScene, isShown: boolean): number {
       timer = setTimeout(() => {
         dueMs = Number.POSITIVE_INFINITY;
         const beganMs = performance.now();
-        setCount((before) => before + 1);
+        setCount(changesSoFar());
         // Measure the duration in a microtask, which runs after Preact has rendered.
         queueMicrotask(() => {
           backoffMs = Math.min(BACKOFF.mostMs, BACKOFF.factor * (performance.now() - beganMs));

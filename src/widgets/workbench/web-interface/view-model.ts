@@ -138,7 +138,8 @@ export function panelOf(model: InterfaceModel, { resource, pages }: NodeTab, has
   };
 }
 
-export function headerButtons(context: Context): Button[] {
+export function headerButtons(model: InterfaceModel): Button[] {
+  const context = contextOf(model, { resource: DATACENTER }, model.resources);
   const tools = AREAS.flatMap(({ headerTools = [] }) => headerTools);
   return [{ label: context.text('header.documentation') }, ...tools, { label: 'root@pam' }].map((tool) =>
     buttonOf(tool, context),

@@ -1,24 +1,24 @@
 /** A dialog's buttons, and the shell command that is equivalent to submitting it. */
 import { useState } from 'preact/hooks';
-import type { Gesture, OpenDialog } from '../../../../course/web-interface/browser.ts';
+import type { OpenDialog } from '../../../../course/web-interface/browser.ts';
 import type { Form } from '../../../../course/web-interface/form.ts';
-import type { LabelText } from '../../../../course/web-interface/labels.ts';
 import { requestText } from '../../../../shell/requests.ts';
 import type { Request } from '../../../../shell/types.ts';
 import { copyText } from '../../../ui/frame/copy-text.ts';
+import { useControls } from '../controls.ts';
+import { deferClick } from '../pending-clicks.ts';
 
 interface Props {
-  readonly text: LabelText;
   readonly formId: string;
   readonly form: Form;
   readonly dialog: OpenDialog;
   /** The request that submitting would send; undefined while the input is invalid. */
   readonly request: Request | undefined;
   readonly isSending: boolean;
-  readonly onGesture: (gesture: Gesture) => void;
 }
 
-export function DialogFooter({ text, formId, form, dialog, request, isSending, onGesture }: Props) {
+export function DialogFooter({ formId, form, dialog, request, isSending }: Props) {
+  const { text, onGesture } = useControls();
   const { fields, isWizard, tabs = [], copies, notes = [] } = form;
   const [copyResult, setCopyResult] = useState('');
   const hasNextStep = isWizard && dialog.tab < tabs.length - 1;
@@ -62,7 +62,12 @@ export function DialogFooter({ text, formId, form, dialog, request, isSending, o
         class="pve-button is-primary"
         data-control="submit"
         aria-disabled={isSending || (!hasNextStep && notes.some(({ mark }) => mark === 'error'))}
-        onClick={copies === undefined ? undefined : () => void copy(copies)}
+        onClick={(click) => {
+          if (copies !== undefined) return void copy(copies);
+          const owner = click.currentTarget.form;
+          click.preventDefault();
+          deferClick(click, () => owner?.requestSubmit());
+        }}
       >
         {hasNextStep ? text('next') : form.submit}
       </button>

@@ -2,22 +2,20 @@
 import { CircleAlert, Info, TriangleAlert } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { FilledForm } from '../../../../course/web-interface/action.ts';
-import { controlOf, type Gesture, type OpenDialog } from '../../../../course/web-interface/browser.ts';
+import { controlOf, type OpenDialog } from '../../../../course/web-interface/browser.ts';
 import { type Field, type Form, isEditable, type Note } from '../../../../course/web-interface/form.ts';
-import type { LabelText } from '../../../../course/web-interface/labels.ts';
 import type { ShownDialog } from '../../../../course/web-interface/press.ts';
+import { useControls } from '../controls.ts';
+import { Icon } from '../Icon.tsx';
 import { DialogFooter } from './DialogFooter.tsx';
 import './dialog.css';
 import { FieldView } from './FieldView.tsx';
 import { focusWindow, Window } from './Window.tsx';
 
 interface Props {
-  readonly text: LabelText;
   readonly dialog: OpenDialog;
   readonly shown: ShownDialog & { readonly filled: FilledForm };
   readonly isSending: boolean;
-  readonly takesFocus: boolean;
-  readonly onGesture: (gesture: Gesture) => void;
 }
 
 const NOTE_ICONS = { info: Info, warning: TriangleAlert, error: CircleAlert } as const;
@@ -43,7 +41,8 @@ function sizeOf({ fields, tabs, hasLongLabels }: Form): 'narrow' | 'medium' | 'w
   return hasLongLabels || fields.some(({ column }) => column !== undefined) ? 'medium' : 'narrow';
 }
 
-function Fields({ text, dialog, shown, onGesture, fields }: Props & { readonly fields: readonly Field[] }) {
+function Fields({ dialog, shown, fields }: Props & { readonly fields: readonly Field[] }) {
+  const { text, onGesture } = useControls();
   const { form, values, problems } = shown.filled;
   const hasTwoColumns = form.fields.some(({ column }) => column === 'right');
   const renderField = (field: Field) => {
@@ -77,7 +76,8 @@ function Fields({ text, dialog, shown, onGesture, fields }: Props & { readonly f
   );
 }
 
-function Tabs({ dialog, shown, onGesture }: Props) {
+function Tabs({ dialog, shown }: Props) {
+  const { onGesture } = useControls();
   const { tabs = [], isWizard, fields } = shown.filled.form;
   const invalidTabs = fields.filter(({ name }) => name in shown.filled.problems).map(({ tab = 0 }) => tab);
   const lastEnabledTab = isWizard
@@ -92,7 +92,7 @@ function Tabs({ dialog, shown, onGesture }: Props) {
           data-control={controlOf({ kind: 'dialog-tab', tab })}
           aria-current={tab === dialog.tab ? 'step' : undefined}
           disabled={tab > lastEnabledTab}
-          onClick={() => onGesture({ kind: 'dialog-tab', tab })}
+          onClick={(click) => onGesture({ kind: 'dialog-tab', tab }, click)}
         >
           {label}
         </button>
@@ -101,7 +101,8 @@ function Tabs({ dialog, shown, onGesture }: Props) {
   );
 }
 
-function Summary({ text, rows }: { readonly text: LabelText; readonly rows: NonNullable<Form['summary']> }) {
+function Summary({ rows }: { readonly rows: NonNullable<Form['summary']> }) {
+  const { text } = useControls();
   return (
     <div class="pve-pick">
       <table>
@@ -127,21 +128,19 @@ function Summary({ text, rows }: { readonly text: LabelText; readonly rows: NonN
 function Notes({ notes }: { readonly notes: readonly Note[] }) {
   return (
     <div role="status" class="pve-notes">
-      {notes.map(({ mark, text }) => {
-        const Icon = NOTE_ICONS[mark];
-        return (
-          <p key={text} data-mark={mark}>
-            <Icon />
-            <span>{text}</span>
-          </p>
-        );
-      })}
+      {notes.map(({ mark, text }) => (
+        <p key={text} data-mark={mark}>
+          <Icon shape={NOTE_ICONS[mark]} />
+          <span>{text}</span>
+        </p>
+      ))}
     </div>
   );
 }
 
 export function DialogView(props: Props) {
-  const { text, dialog, shown, isSending, takesFocus, onGesture } = props;
+  const { dialog, shown, isSending } = props;
+  const { takesFocus, onGesture } = useControls();
   const { action, context, filled } = shown;
   const { form } = filled;
   const id = useId();
@@ -176,12 +175,9 @@ export function DialogView(props: Props) {
   return (
     <Window
       title={form.title}
-      closeLabel={text('close')}
-      onClose={() => onGesture({ kind: 'close' })}
-      takesFocus={takesFocus}
       size={sizeOf(form)}
       header={form.tabs && <Tabs {...props} />}
-      footer={<DialogFooter {...{ text, form, dialog, request, isSending, onGesture }} formId={id} />}
+      footer={<DialogFooter {...{ form, dialog, request, isSending }} formId={id} />}
     >
       <form
         id={id}
@@ -193,7 +189,7 @@ export function DialogView(props: Props) {
         onSubmit={onSubmit}
       >
         {form.question ? <p>{form.question}</p> : null}
-        {form.summary && isLastTab ? <Summary text={text} rows={form.summary} /> : null}
+        {form.summary && isLastTab ? <Summary rows={form.summary} /> : null}
         <Fields {...props} fields={currentTabFields.filter(({ isAdvanced }) => !isAdvanced)} />
         {advanced.length > 0 ? <hr /> : null}
         <Fields {...props} fields={advanced} />

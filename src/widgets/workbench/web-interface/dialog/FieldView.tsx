@@ -4,6 +4,7 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { Field } from '../../../../course/web-interface/form.ts';
 import type { LabelText } from '../../../../course/web-interface/labels.ts';
+import { Icon } from '../Icon.tsx';
 import { Grid, MultiSelect, Radios, Select } from './Choices.tsx';
 import type { ControlProps } from './control-props.ts';
 
@@ -145,11 +146,11 @@ export function FieldView({ text, field, value, problem, onChange }: Props) {
             aria-label={`${text('remove')}: ${label}`}
             onClick={() => swap('')}
           >
-            <Trash2 />
+            <Icon shape={Trash2} />
           </button>
         )}
         <span id={`${id}-note`} class="pve-field-note" data-problem={problem !== undefined}>
-          {problem === undefined ? null : <CircleAlert />}
+          {problem === undefined ? null : <Icon shape={CircleAlert} />}
           {[problem, isNotSimulated ? notSimulated : hint].filter(Boolean).join(' · ')}
         </span>
       </div>

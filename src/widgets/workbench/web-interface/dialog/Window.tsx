@@ -6,13 +6,12 @@ import { X } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
+import { useControls } from '../controls.ts';
+import { Icon } from '../Icon.tsx';
 import './window.css';
 
 interface Props {
   readonly title: string;
-  readonly closeLabel: string;
-  readonly onClose: () => void;
-  readonly takesFocus: boolean;
   readonly size?: 'narrow' | 'medium' | 'wide';
   readonly children: ComponentChildren;
   /** A fixed header above the scrolling content. */
@@ -27,7 +26,8 @@ export function focusWindow(window: HTMLElement | null): void {
   (window?.querySelector<HTMLElement>(FIRST_CONTROL) ?? window)?.focus({ preventScroll: true });
 }
 
-export function Window({ title, closeLabel, onClose, takesFocus, size = 'medium', ...slots }: Props) {
+export function Window({ title, size = 'medium', ...slots }: Props) {
+  const { text, onGesture, takesFocus } = useControls();
   const root = useRef<HTMLDivElement>(null);
   const body = useScrollStop<HTMLDivElement>();
   const id = useId();
@@ -46,7 +46,7 @@ export function Window({ title, closeLabel, onClose, takesFocus, size = 'medium'
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Escape') return;
     event.stopPropagation();
-    onClose();
+    onGesture({ kind: 'close' });
   };
   return (
     <div class="pve-mask">
@@ -64,11 +64,11 @@ export function Window({ title, closeLabel, onClose, takesFocus, size = 'medium'
           <button
             type="button"
             data-control="close"
-            aria-label={closeLabel}
-            title={closeLabel}
-            onClick={onClose}
+            aria-label={text('close')}
+            title={text('close')}
+            onClick={(click) => onGesture({ kind: 'close' }, click)}
           >
-            <X />
+            <Icon shape={X} />
           </button>
         </div>
         {slots.header}

@@ -63,13 +63,12 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
         if (item?.isSimulated) onGesture({ kind: 'page', page: item.id });
       }}
     >
-      {items.map(({ id, parent, isSimulated }, at) => {
+      {items.map(({ id, parent, isSimulated }) => {
         if (parent !== undefined && !isOpen(parent)) return null;
         const isGroup = childrenOf(id).length > 0;
         return (
           <button
-            // Key by index, so that the buttons are reused when another kind of resource is selected.
-            key={at}
+            key={id}
             type="button"
             role="tab"
             class={parent === undefined ? 'pve-entry' : 'pve-entry is-child'}
@@ -80,11 +79,12 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
             data-page={id}
             data-control={controlOf({ kind: 'page', page: id })}
             {...(isSimulated ? {} : notSimulatedAttributes(text))}
-            onClick={({ target }) => {
+            onClick={(click) => {
+              const { target } = click;
               const isOnArrow = target instanceof Element && target.closest('.pve-fold') !== null;
               const opensPage = isSimulated && !isOnArrow;
               if (isGroup) setOpen(id, opensPage || !isOpen(id));
-              if (opensPage) onGesture({ kind: 'page', page: id });
+              if (opensPage) onGesture({ kind: 'page', page: id }, click);
             }}
             onKeyDown={({ key }) => {
               if (isGroup && (key === 'ArrowRight' || key === 'ArrowLeft')) setOpen(id, key === 'ArrowRight');

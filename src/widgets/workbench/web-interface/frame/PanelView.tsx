@@ -21,7 +21,7 @@ export function PanelView({ panel, resource, row, shell }: Props) {
     <div class="pve-panel" data-part="panel">
       <div class="pve-title">
         <p>{title}</p>
-        <Toolbar label={title} buttons={buttons} hasIcons />
+        <Toolbar key={resource} label={title} buttons={buttons} hasIcons />
       </div>
       <PageMenu kind={kindOf(resource)} label={title} items={menu} page={page} pageId={id} />
       <div class="pve-page" id={id} role="tabpanel" aria-label={page && context.text(`page.${page}`)}>

@@ -16,44 +16,33 @@ interface Props {
   readonly tab: NodeTab;
 }
 
-function useWindowProps() {
-  const { text, onGesture, takesFocus } = useControls();
-  return { closeLabel: text('close'), takesFocus, onClose: () => onGesture({ kind: 'close' }) };
-}
-
 function ActionWindow({ picture, tab, dialog }: Props & { readonly dialog: OpenDialog }) {
-  const { text, onGesture, takesFocus } = useControls();
-  const shared = useWindowProps();
   const action = findAction(dialog.action);
   if (!action) return null;
   const context = contextOf(picture, dialog, picture.resources);
   const filled = fillForm(action, context, dialog.entered);
   if (filled)
     return (
-      <DialogView
-        text={text}
-        dialog={dialog}
-        shown={{ action, context, filled }}
-        isSending={tab.sent !== undefined}
-        takesFocus={takesFocus}
-        onGesture={onGesture}
-      />
+      <DialogView dialog={dialog} shown={{ action, context, filled }} isSending={tab.sent !== undefined} />
     );
-  const { title = text(action.label), parts = [] } = windowOf(action.id, context) ?? {};
+  const { title = picture.text(action.label), parts = [] } = windowOf(action.id, context) ?? {};
   return (
-    <Window {...shared} title={title} size="wide">
+    <Window title={title} size="wide">
       <Parts parts={parts} context={context} isInWindow />
     </Window>
   );
 }
 
 export function Windows({ picture, tab }: Props) {
-  const { text } = picture;
+  const { text, onGesture } = useControls();
   const { dialog, error } = tab;
-  const shared = useWindowProps();
   const task = tab.task === undefined ? undefined : taskView(picture, tab.task);
   const ok = (
-    <button type="button" class="pve-button is-primary" onClick={shared.onClose}>
+    <button
+      type="button"
+      class="pve-button is-primary"
+      onClick={(click) => onGesture({ kind: 'close' }, click)}
+    >
       {text('ok')}
     </button>
   );
@@ -66,13 +55,13 @@ export function Windows({ picture, tab }: Props) {
       ) : null}
       {task ? (
         <div inert={error !== undefined}>
-          <Window {...shared} title={task.title} size="wide">
+          <Window title={task.title} size="wide">
             <TaskViewer task={task} context={contextOf(picture, tab, picture.resources)} />
           </Window>
         </div>
       ) : null}
       {error === undefined ? null : (
-        <Window {...shared} title={text('mark.error')} size="narrow" footer={ok}>
+        <Window title={text('mark.error')} size="narrow" footer={ok}>
           <p class="pve-error" role="alert">
             <MarkIcon mark="error" />
             {error}

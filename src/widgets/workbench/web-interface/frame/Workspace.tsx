@@ -4,7 +4,6 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { contextOf } from '../../../../course/web-interface/action.ts';
 import type { NodeTab } from '../../../../course/web-interface/browser.ts';
 import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import { useIsShown } from '../../../ui/frame/useIsShown.ts';
@@ -53,10 +52,7 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
   // focus.
   useEffect(() => void root.current?.toggleAttribute('inert', isInert), [isInert]);
   // Memoise each part, so that it is not rerendered while a dialog is filled in or another part changes.
-  const top = useMemo(
-    () => <TopBar version={picture.version} context={contextOf(picture, { resource }, picture.resources)} />,
-    [picture, resource],
-  );
+  const top = useMemo(() => <TopBar model={picture} />, [picture.version, text]);
   const tree = useMemo(
     () => (
       <TreePane picture={picture} selected={resource} hasShell={hasShell} onOpen={() => setPane('panel')} />

@@ -52,8 +52,8 @@ export function Grid({ table, selected, onSelect }: Props) {
     rows[scrollTarget]?.id,
   );
   const select = (row: Row) => (onSelect ? onSelect(row.id) : onGesture({ kind: 'row', row: row.id }));
-  const activate = ({ upid }: Row) => {
-    if (upid !== undefined) onGesture({ kind: 'task', upid });
+  const activate = ({ upid }: Row, click?: MouseEvent) => {
+    if (upid !== undefined) onGesture({ kind: 'task', upid }, click);
     else if (open) onGesture({ kind: 'button', action: open.id });
   };
   const onKeyDown = (event: KeyboardEvent) => {
@@ -65,15 +65,21 @@ export function Grid({ table, selected, onSelect }: Props) {
     else select(row);
   };
   const classOf = (column: number) => (minor.includes(column) ? 'pve-minor' : undefined);
+  const hasRow = at >= from && at < to;
   const headRows = head ? 1 : 0;
   return (
-    <div class={isWindowed ? 'pve-grid is-long' : 'pve-grid'} ref={ref} onScroll={onScroll}>
+    <div
+      class={isWindowed ? 'pve-grid is-long' : 'pve-grid'}
+      data-has-row={hasRow}
+      ref={ref}
+      onScroll={onScroll}
+    >
       <table
         // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: ARIA's grid pattern builds on a table
         role="grid"
         aria-label={title}
         aria-rowcount={rows.length + headRows}
-        aria-activedescendant={at >= from && at < to ? `${id}-${at}` : undefined}
+        aria-activedescendant={hasRow ? `${id}-${at}` : undefined}
         tabIndex={0}
         onKeyDown={onKeyDown}
       >
@@ -106,9 +112,10 @@ export function Grid({ table, selected, onSelect }: Props) {
               data-result={resultOf(row)}
               data-control={onSelect ? taskControl(row) : rowControl(row)}
               style={row.level ? { '--level': row.level } : undefined}
-              onClick={({ target }) => {
+              onClick={(click) => {
                 select(row);
-                if (target instanceof Element && target.closest('.pve-open')) activate(row);
+                if (click.target instanceof Element && click.target.closest('.pve-open'))
+                  activate(row, click);
               }}
               onDblClick={() => activate(row)}
             >

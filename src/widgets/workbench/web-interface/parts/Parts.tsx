@@ -1,5 +1,5 @@
 /** Renders the tables, tiles, logs and messages of a page or window. */
-import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Context } from '../../../../course/web-interface/action.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
@@ -136,12 +136,14 @@ export function Parts({ parts, ...shared }: Props & { readonly parts: readonly P
   const [first] = parts;
   const fillsPage =
     parts.length === 1 && (first?.kind === 'table' ? first.hidesTitle : first?.kind !== 'tiles');
+  // Key by index, because a title may contain the uptime. Memoise, so that a new `tabIndex` rerenders no part.
+  const views = useMemo(
+    () => parts.map((part, at) => <PartView key={`${part.kind}:${at}`} part={part} {...shared} />),
+    [parts, shared.context],
+  );
   return (
     <div class={fillsPage ? 'pve-parts is-filled' : 'pve-parts'} ref={ref} tabIndex={tabIndex}>
-      {parts.map((part, at) => (
-        // Key by index, because a title may contain the uptime and so change constantly.
-        <PartView key={`${part.kind}:${at}`} part={part} {...shared} />
-      ))}
+      {views}
     </div>
   );
 }

@@ -14,7 +14,7 @@ interface Props {
   readonly opener: RefObject<HTMLElement>;
   /** The position to open at, if not at the opener. */
   readonly anchor?: Anchor | undefined;
-  readonly onClose: () => void;
+  readonly onClose: (click?: UIEvent) => void;
 }
 
 export function PopupMenu({ label, groups, opener, anchor, onClose }: Props) {
@@ -29,11 +29,12 @@ export function PopupMenu({ label, groups, opener, anchor, onClose }: Props) {
     if (takesFocus) first?.focus({ preventScroll: true });
   }, [anchor]);
   useEffect(() => {
-    const closeFromOutside = ({ target }: PointerEvent) => {
+    const closeFromOutside = (event: PointerEvent) => {
+      const { target } = event;
       if (!(target instanceof Element) || ref.current?.contains(target)) return;
       const isToggle = target.closest('[aria-haspopup][aria-expanded="true"]') !== null;
       // Stay open for clicks outside the web interface, which may be on "Do it for me" or on the demo's controls.
-      if (!isToggle && target.closest('.pve')) onClose();
+      if (!isToggle && target.closest('.pve')) onClose(event);
     };
     document.addEventListener('pointerdown', closeFromOutside);
     return () => document.removeEventListener('pointerdown', closeFromOutside);

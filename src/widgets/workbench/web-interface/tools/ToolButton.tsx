@@ -28,10 +28,9 @@ export function ToolButton({ button: { label, gesture, isEnabled }, hasIcon, onP
       data-control={gesture?.kind === 'button' ? controlOf(gesture) : undefined}
       {...rest}
       {...(gesture ? { 'aria-disabled': !isEnabled } : notSimulatedAttributes(text))}
-      onClick={() => {
+      onClick={(click) => {
         if (!gesture || !isEnabled) return;
-        onPress?.();
-        onGesture(gesture);
+        onGesture(gesture, click, onPress);
       }}
     >
       {hasIcon ? <Icon shape={buttonIcon(label, text)} /> : null}

@@ -1,11 +1,11 @@
 /** A row of buttons with one tab stop. Disabled buttons stay focusable, so that the focus survives a change. */
 import { ChevronDown } from 'lucide-preact';
-import { useRef, useState } from 'preact/hooks';
+import { useContext, useRef, useState } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { Label } from '../../../../course/web-interface/labels.ts';
 import { useTabStops } from '../../../ui/frame/useTabStops.ts';
 import type { Button } from '../buttons.ts';
-import { useControls } from '../controls.ts';
+import { OpenMenuContext, useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { buttonIcon } from '../icons.ts';
 import { moveFocus } from '../list-keys.ts';
@@ -27,11 +27,11 @@ interface DropDownProps extends Omit<Props, 'label'> {
 }
 
 function DropDown({ menu, buttons, hasIcons, isArrow }: DropDownProps) {
-  const { text, onGesture, menu: open } = useControls();
+  const { text, onGesture } = useControls();
   const ref = useRef<HTMLButtonElement>(null);
   const label = text(menu);
-  const isOpen = open === menu;
-  const close = () => onGesture({ kind: 'menu', menu: undefined });
+  const isOpen = useContext(OpenMenuContext) === menu;
+  const close = (click?: UIEvent) => onGesture({ kind: 'menu', menu: undefined }, click);
   return (
     <>
       <button
@@ -43,7 +43,7 @@ function DropDown({ menu, buttons, hasIcons, isArrow }: DropDownProps) {
         aria-haspopup="menu"
         aria-expanded={isOpen}
         data-control={controlOf({ kind: 'menu', menu })}
-        onClick={() => (isOpen ? close() : onGesture({ kind: 'menu', menu }))}
+        onClick={(click) => onGesture({ kind: 'menu', menu: isOpen ? undefined : menu }, click)}
         onKeyDown={(event) => {
           if (event.key !== 'ArrowDown') return;
           event.preventDefault();

@@ -82,10 +82,11 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
     scrollTarget?.id,
   );
   const toggle = (entry: string) => setFolded((before) => before.symmetricDifference(new Set([entry])));
-  const select = (entry: string) => {
-    setChosen(entry);
-    onGesture({ kind: 'tree', resource: resourceOf(entry) });
-  };
+  const select = (entry: string, click?: MouseEvent) =>
+    onGesture({ kind: 'tree', resource: resourceOf(entry) }, click, () => {
+      setChosen(entry);
+      if (click) onOpen();
+    });
   const openMenu = (event: Event, anchor: Anchor | undefined) => {
     event.preventDefault();
     if (ref.current) onMenu(ref.current, anchor ?? ref.current.getBoundingClientRect());
@@ -134,11 +135,11 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
           data-row
           data-tip={item.row && tipOf(item.row, text)}
           data-control={controlFor(item)}
-          onClick={({ target }) => {
+          onClick={(click) => {
+            const { target } = click;
             if (item.hasChildren && target instanceof Element && target.closest('.pve-fold'))
               return toggle(item.id);
-            select(item.id);
-            onOpen();
+            select(item.id, click);
           }}
           onDblClick={() => item.hasChildren && toggle(item.id)}
           onContextMenu={(event) => {
