@@ -21,7 +21,7 @@ const entry = [
   'src/site/presenter/pictures/*.astro',
   'src/site/route-data.ts',
   'src/site/routes/*.{ts,astro}',
-  'src/site/client/reached-directive.ts',
+  'src/site/client/{reached-directive,island-renderer}.ts',
   'src/site/embed/{frame,host}.ts',
   'src/site/forwarding/script.ts',
   'src/site/lms/{launch,page}.ts',

@@ -1,11 +1,29 @@
-/** Preact's server renderer recognises a component by rendering it once more. An island's file name tells the same. */
+/** Astro's server renderer for Preact, with a faster check, and support for islands that were rendered beforehand. */
 import renderer from '@astrojs/preact/server.js';
 import type { NamedSSRLoadedRendererValue } from 'astro';
+import { options, type VNode } from 'preact';
+
+// Preact needs `translate={false}` in the browser, but leaves it out of the HTML, and hydration adds no attributes.
+const { vnode: nextHook } = options;
+options.vnode = (vnode: VNode<{ translate?: boolean | 'no' }>) => {
+  if (typeof vnode.type === 'string' && vnode.props.translate === false) vnode.props.translate = 'no';
+  nextHook?.(vnode);
+};
 
 export default {
   ...renderer,
+  // Preact's renderer recognises a component by rendering it once more. An island's file name tells the same.
   async check(component, props, slots, metadata) {
     if (metadata?.componentUrl?.endsWith('.tsx')) return true;
     return renderer.check.call(this, component, props, slots, metadata);
+  },
+  async renderToStaticMarkup(component, props, slots, metadata) {
+    const { prerendered: html } = props;
+    if (typeof html !== 'string')
+      return renderer.renderToStaticMarkup.call(this, component, props, slots, metadata);
+    // Astro would otherwise repeat the HTML in the island's serialised props.
+    delete props.prerendered;
+    // A tree that Preact renders on its own numbers its generated ids as island 0 does.
+    return { html, attrs: { 'data-preact-island-id': '0' } };
   },
 } satisfies NamedSSRLoadedRendererValue;

@@ -1,8 +1,12 @@
-/** Astro's Preact integration, without two costs that a build does not need. */
+/** Astro's Preact integration, with the site's own renderers and without the plugins that a build does not need. */
+import { fileURLToPath } from 'node:url';
 import preact from '@astrojs/preact';
 import type { AstroIntegration } from 'astro';
 
-const SERVER = new URL('./preact-server.ts', import.meta.url);
+const ENTRY_POINTS = {
+  serverEntrypoint: new URL('./preact-server.ts', import.meta.url),
+  clientEntrypoint: fileURLToPath(new URL('../client/island-renderer.ts', import.meta.url)),
+};
 
 /** The integration's plugins that compile JSX with Babel and support hot reloading. Vite compiles JSX by itself. */
 const DEV_PLUGIN = /^(vite:preact-jsx|preact:|prefresh)/;
@@ -18,18 +22,15 @@ export function preactIslands(): AstroIntegration {
     hooks: {
       ...hooks,
       'astro:config:setup': (options) =>
-        hooks['astro:config:setup']?.(
-          options.command === 'build'
-            ? {
-                ...options,
-                addRenderer: (renderer) => options.addRenderer({ ...renderer, serverEntrypoint: SERVER }),
-                updateConfig: ({ vite }) => {
-                  const plugins = vite?.plugins?.flat(2).filter((plugin) => !isDevPlugin(plugin));
-                  return options.updateConfig({ vite: { ...vite, plugins } });
-                },
-              }
-            : options,
-        ),
+        hooks['astro:config:setup']?.({
+          ...options,
+          addRenderer: (renderer) => options.addRenderer({ ...renderer, ...ENTRY_POINTS }),
+          updateConfig: (config) => {
+            if (options.command !== 'build') return options.updateConfig(config);
+            const plugins = config.vite?.plugins?.flat(2).filter((plugin) => !isDevPlugin(plugin));
+            return options.updateConfig({ vite: { ...config.vite, plugins } });
+          },
+        }),
     },
   };
 }

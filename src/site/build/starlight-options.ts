@@ -2,7 +2,7 @@
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
 import { minifySync } from 'rolldown/utils';
-import { bufferEarlyLines } from '../client/early-lines.ts';
+import { bufferEarlyInput } from '../client/early-input.ts';
 import { guardStorage } from '../client/storage-guard.ts';
 import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
 
@@ -31,7 +31,7 @@ export function starlightOptions(): StarlightUserConfig {
       PageFrame: './src/site/page/PageFrame.astro',
     },
     head: [
-      { tag: 'script', content: minifySync('head.js', `(${guardStorage})();(${bufferEarlyLines})()`).code },
+      { tag: 'script', content: minifySync('head.js', `(${guardStorage})();(${bufferEarlyInput})()`).code },
       {
         tag: 'meta',
         attrs: { name: 'theme-color', content: '#fbfaf6', media: '(prefers-color-scheme: light)' },

@@ -1,7 +1,6 @@
 /** The script that every page runs: input recovery, URL fragment handling, reading progress, sidebar and search. */
 
 import { followAddress } from '../../widgets/ui/frame/address.ts';
-import { bufferEarlyInput } from './early-input.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { followInDepthLinks } from './in-depth.ts';
 import { followMergedLessons } from './merged-lessons.ts';
@@ -11,7 +10,6 @@ import { keepFieldsAcrossReload } from './saved-fields.ts';
 import { loadSearchOnInput } from './search-start.ts';
 import { revealCurrentPage } from './sidebar.ts';
 
-bufferEarlyInput();
 keepFieldsAcrossReload();
 recoverFailedScripts();
 followInDepthLinks();

@@ -6,7 +6,12 @@ import { keepAcrossReload } from '../../widgets/ui/frame/across-reload.ts';
 type Field = HTMLInputElement | HTMLSelectElement;
 
 const isToggle = (field: Field) => field.type === 'checkbox' || field.type === 'radio';
-const stateOf = (field: Field) => (isToggle(field) ? String(field.matches(':checked')) : field.value);
+
+function stateOf(field: Field): string {
+  if (isToggle(field)) return String(field.matches(':checked'));
+  // A terminal's waiting line returns to the field, as it does once the terminal has started.
+  return field.parentElement?.dataset.earlyLines?.split('\n')[0] ?? field.value;
+}
 
 /** The fields of the matching islands, keyed by island and field index, which a reload does not change. */
 function fieldsIn(selector: string): [string, Field][] {

@@ -1,5 +1,4 @@
 /** Runs in the head of an embedded widget's page. It sends the embedding page its height, and nothing else. */
-import { bufferEarlyInput } from '../client/early-input.ts';
 
 const theme = new URLSearchParams(location.search).get('theme');
 if (theme === 'light' || theme === 'dark') document.documentElement.dataset.theme = theme;
@@ -10,7 +9,6 @@ function sendHeight(): void {
 }
 
 addEventListener('DOMContentLoaded', () => {
-  bufferEarlyInput();
   new ResizeObserver(sendHeight).observe(document.body);
   // The embedding page's script may load later than this one.
   addEventListener('message', ({ data }) => data === 'quorate:measure' && sendHeight());

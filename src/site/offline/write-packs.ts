@@ -16,10 +16,11 @@ const PAGE_CUT =
   /(?=<(?:script|style|template|link|header|nav|details|li|svg|main|footer|section|figure|p|h\d)[ >])|(?<=<\/(?:script|style|svg)>)/;
 
 /**
- * Matches a page's precomputed simulator state, which packs omit. It would add a tenth to the download, and a page
- * without it runs its setup instead.
+ * Matches what packs omit, because it only speeds up a lab's start and would add more than a tenth to the download:
+ * the prepared World, without which a page runs its setup, and the first step in the other input mode.
  */
-const PREPARED_WORLD = /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>/;
+const START_AIDS =
+  /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>|<template data-view="(?:click|type)">.*?<\/template>/gs;
 
 /** Returns one language's pack before compression. */
 function pack(site: SiteFiles, lang: Lang): Buffer {
@@ -31,7 +32,7 @@ function pack(site: SiteFiles, lang: Lang): Buffer {
     const text = content.toString('latin1');
     return [
       path,
-      (path.endsWith('.html') ? text.replace(PREPARED_WORLD, '').split(PAGE_CUT) : [text]).map(indexOf),
+      (path.endsWith('.html') ? text.replace(START_AIDS, '').split(PAGE_CUT) : [text]).map(indexOf),
     ] as const;
   });
   const header: PackHeader = {

@@ -1,21 +1,24 @@
 /** The workbench, where a cluster is operated: toolbar, guide, picture, terminal and timeline, or the web interface. */
+import { Maximize2, Minimize2, PanelTopOpen } from 'lucide-preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { ContinueHere } from '../ui/frame/ContinueHere.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { useScrollStop } from '../ui/frame/useScrollStop.ts';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { BrowserTabs } from './BrowserTabs.tsx';
+import { showTab } from './browser.ts';
 import { ClockControls } from './ClockControls.tsx';
 import { ClusterPane } from './ClusterPane.tsx';
 import { runClockForCommands } from './command-time.ts';
 import { closeDock } from './dock.ts';
 import { FOCUS_SHORTCUT, FocusShortcut } from './FocusShortcut.tsx';
 import { useInsertCommand } from './guide/useInsertCommand.ts';
-import { InputModeChoice } from './InputModeChoice.tsx';
+import { InputModeSwitch } from './InputModeSwitch.tsx';
 import { pauseWhenIdle } from './idle-pause.ts';
+import { chooseInputMode, type InputMode, useInputMode } from './input-mode.ts';
 import { PaneTabs } from './PaneTabs.tsx';
 import type { WorkbenchProps } from './props.ts';
-import { FullSizeButton, GuideSizeButton } from './SizeButtons.tsx';
+import { SizeButton } from './SizeButton.tsx';
 import { Splitter } from './Splitter.tsx';
 import { ownerships } from './scene/owner.ts';
 import { showsFirstPicture } from './scene/prerendered.ts';
@@ -71,9 +74,13 @@ function ActiveWorkbench(props: WorkbenchProps) {
   const browserView = useModule(loadBrowserView, front !== undefined);
   const [isFullSize = props.isFullSize ?? false, setFullSize] = useFullSize(name);
   const [isGuideLarge, setGuideLarge] = useState(false);
-  const [showsDescription, setShowsDescription] = useState(false);
-  const panes = usePanes(props, terminals);
-  const { view, hasDetails } = panes;
+  const mode = useInputMode(scene);
+  const chooseMode = (next: InputMode) => {
+    chooseInputMode(next);
+    showTab(scene, next === 'click' ? node : undefined);
+  };
+  const panes = usePanes(props, terminals, mode);
+  const { view, hasDetails, showsDescription } = panes;
   useInsertCommand(props, panes.revealTerminal);
   const ownsClock = props.ownsClock ?? props.isScripted;
   // A layout effect, so that its cleanup runs before a script that takes over the clock enters its first command.
@@ -146,7 +153,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
       data-pagefind-ignore
     >
       <Toolbar {...props}>
-        {props.offersInputMode ? <InputModeChoice {...{ lang, scene, node }} /> : null}
+        {props.offersInputMode ? <InputModeSwitch lang={lang} value={mode} onChange={chooseMode} /> : null}
         {props.choices}
         <Remount scene={scene}>
           <ClockControls
@@ -157,14 +164,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
             isFolded={isGuided || Boolean(props.player)}
           />
         </Remount>
-        <ActionsMenu
-          {...props}
-          {...{ terminals, host, screen, showsDescription }}
-          onDescription={(isShown) => {
-            setShowsDescription(isShown);
-            if (isShown) panes.choose('cluster');
-          }}
-        />
+        <ActionsMenu {...props} {...{ terminals, host, screen, panes }} />
       </Toolbar>
       <SceneNotice lang={lang} scene={scene} canCancel={!props.isFinal} />
       <p class="paper-only">{text('onPaper')}</p>
@@ -186,9 +186,22 @@ function ActiveWorkbench(props: WorkbenchProps) {
             }
           >
             <FocusShortcut {...{ lang, layout, root, hasGuide }} onTerminal={panes.revealTerminal} />
-            {guide ? <GuideSizeButton lang={lang} isLarge={isGuideLarge} onChange={setGuideLarge} /> : null}
+            {guide ? (
+              <SizeButton
+                label={text('showGuide')}
+                aria-pressed={isGuideLarge}
+                onClick={() => setGuideLarge(!isGuideLarge)}
+              >
+                <PanelTopOpen />
+              </SizeButton>
+            ) : null}
             {layout !== 'page' && !props.player && (front !== undefined || isFullSize) ? (
-              <FullSizeButton lang={lang} isLarge={isFullSize} onChange={setFullSize} />
+              <SizeButton
+                label={text(isFullSize ? 'exitFullSize' : 'fullSize')}
+                onClick={() => setFullSize(!isFullSize)}
+              >
+                {isFullSize ? <Minimize2 /> : <Maximize2 />}
+              </SizeButton>
             ) : null}
           </BrowserTabs>
           {front === undefined ? (
@@ -206,7 +219,11 @@ function ActiveWorkbench(props: WorkbenchProps) {
           )}
         </div>
         {browserView && front !== undefined && !props.picture ? (
-          <browserView.SmallPicture {...{ lang, scene, conceal, canFault }} initial={firstPicture} adapt={props.adaptPicture} />
+          <browserView.SmallPicture
+            {...{ lang, scene, conceal, canFault }}
+            initial={firstPicture}
+            adapt={props.adaptPicture}
+          />
         ) : null}
       </div>
     </section>

@@ -5,6 +5,7 @@ import { readSessionStorage, writeSessionStorage } from '../ui/browser/web-stora
 import { browserOf, showTab } from './browser.ts';
 import { inputMode } from './input-mode.ts';
 import type { WorkbenchProps } from './props.ts';
+import { prerenderedScenes } from './scene/prerendered.ts';
 
 /** The stored value that means the terminal is in front. */
 const NO_NODE = '';
@@ -25,7 +26,7 @@ export function useFrontTab(
     // Restore the active tab after a reload, unless the learner has switched between clicking and typing since.
     const key = () => `quorate-tab ${inputMode.peek()} ${location.pathname} ${name}`;
     const saved = readSessionStorage(key()) ?? (inputMode.peek() === 'click' ? nodes[0] : undefined);
-    if (saved !== undefined && saved !== NO_NODE) showTab(scene, chosen.peek() ?? saved);
+    if (saved && !prerenderedScenes.has(scene)) showTab(scene, chosen.peek() ?? saved);
     return chosen.subscribe((front) => writeSessionStorage(key(), front ?? NO_NODE));
   }, [scene]);
   const front = chosen.value;

@@ -1,67 +1,79 @@
 /** A lab on its own page: the workbench with the lab's guide. */
 
-import { useMemo, useRef } from 'preact/hooks';
-import type { Start } from '../../../course/start/start.ts';
-import type { Lang } from '../../../i18n/language.ts';
+import { useEffect, useMemo } from 'preact/hooks';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { initialPart } from '../../ui/frame/saved-part.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
-import { suggestInputMode } from '../../workbench/input-mode.ts';
-import type { WorkbenchProps, WorkbenchView } from '../../workbench/props.ts';
-import { openScene } from '../../workbench/scene/page-scenes.ts';
-import type { AttemptStore } from '../../workbench/useExercise.ts';
+import { INPUT_MODES, inputMode, suggestInputMode } from '../../workbench/input-mode.ts';
+import type { WorkbenchProps } from '../../workbench/props.ts';
+import { applyChosenRelease } from '../../workbench/scene/release.ts';
+import { useExercise } from '../../workbench/useExercise.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import type { Guide } from './guide.ts';
 import type { LessonLink, StepLessons } from './guide-props.ts';
+import { moveLessonWork } from './saved-work.ts';
+import { type LabOptions, LabSession } from './session.ts';
 import { labTexts } from './texts.ts';
-import { type LoadedLab, loadLab, useGuide } from './useGuide.ts';
 
 /** Lets another page run its own exercise in this component. */
-export interface LabHost {
-  readonly load: () => Promise<LoadedLab>;
-  readonly store: AttemptStore;
+export type LabHost = NonNullable<LabOptions['host']> & {
   /** Returns overrides for the workbench's props. */
   readonly workbench: (guide: Guide | undefined) => Partial<WorkbenchProps>;
-}
+};
 
-interface Props {
-  readonly lang: Lang;
-  readonly id: string;
-  /** The key under which the lab's state is stored in a link. */
-  readonly name: string;
-  readonly title: string;
+export interface LabProps extends LabOptions, Pick<WorkbenchProps, 'title' | 'view' | 'firstPicture'> {
   readonly goal: string;
-  readonly start: Start;
-  readonly hosts: readonly string[];
-  readonly view: WorkbenchView;
-  readonly firstPicture: WorkbenchProps['firstPicture'];
+  /** Whether the nodes may run an older Proxmox VE release. */
   readonly canBeOlder: boolean;
   readonly lesson: LessonLink;
   readonly lessons: StepLessons;
   readonly isGuided: boolean;
   readonly host?: LabHost;
+  /** A session that has started at the first step. Without it, the lab opens the learner's work after it renders. */
+  readonly started?: LabSession;
 }
 
-function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }: Props) {
-  // Must run before the workbench reads the input mode preference.
-  useMemo(() => isGuided && typeof document !== 'undefined' && suggestInputMode('click'), []);
-  const { lang, name, hosts, canBeOlder } = workbench;
-  const loading = useRef<ReturnType<typeof loadLab>>();
-  const loadMore = () => {
-    loading.current ??= host?.load() ?? loadLab(id, lang);
-    return loading.current;
-  };
-  const scene = openScene(name, { scenario: start, lang, pace: 'paused', programs: 'on-demand', loadMore });
-  const guideOptions = { scene, name, hosts, canBeOlder, session: hosts[0] ?? '', lessonPath: lesson.path };
-  const { guide, LabGuide, link } = useGuide(loadMore, { ...guideOptions, store: host?.store });
+/** Returns the lab's session, which is saved automatically, and a link to the learner's attempt. */
+function useSession(props: LabProps) {
+  const { name, hosts, host, lesson, started, isGuided, canBeOlder } = props;
+  const session = useMemo(() => {
+    if (isGuided && typeof document !== 'undefined') suggestInputMode('click');
+    return started ?? new LabSession(props);
+  }, []);
+  const { scene, current } = session;
+  useEffect(() => void moveLessonWork(name, lesson.path, location.pathname), []);
+  const exercise = useExercise({
+    ...{ scene, name, session: hosts[0] ?? '' },
+    store: host?.store ?? 'own',
+    fields: () => current.peek()?.guide.fields,
+    onHelp: (kind) => current.peek()?.guide.countHelp(kind),
+  });
+  session.onProgress = exercise.save;
+  useEffect(() => {
+    // A line that was entered before hydration has run before anything was saved automatically.
+    if (started && scene.canUndo.peek()) exercise.save();
+    const starting =
+      started ?? session.start(exercise.open().then(() => canBeOlder && applyChosenRelease(scene)));
+    void Promise.all([session.loading, starting]).then(([parts]) =>
+      parts.loadWhenIdle(parts.lab.steps, scene),
+    );
+    return () => session.stop();
+  }, []);
+  return { scene, link: exercise.link, ...current.value };
+}
+
+function Lab(props: LabProps) {
+  const { lang, name, title, hosts, view, canBeOlder, goal, lesson, lessons, host, started } = props;
+  const { scene, link, guide, parts } = useSession(props);
   const text = labTexts(lang);
   const step = guide?.lab.steps[guide.view.value.openIndex];
   const front = guide?.paneSwitcher.front.value;
   return (
     <Workbench
-      {...workbench}
+      {...{ lang, name, title, hosts, view, canBeOlder, scene }}
       layout="page"
-      scene={scene}
+      firstPicture={started && guide?.view.value.stepIndex === 0 ? props.firstPicture : undefined}
       back={lesson}
       link={link}
       conceal={guide?.hidesGuests ? 'guests' : guide?.isConcealed}
@@ -90,8 +102,8 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
       ownsClock
       {...host?.workbench(guide)}
       guide={
-        LabGuide && guide?.view.value.isReady ? (
-          <LabGuide lang={lang} guide={guide} scene={scene} lesson={lesson} lessons={lessons} />
+        parts && guide?.view.value.isReady ? (
+          <parts.LabGuide lang={lang} guide={guide} scene={scene} lesson={lesson} lessons={lessons} />
         ) : (
           <>
             <p>
@@ -105,4 +117,23 @@ function Lab({ id, goal, start, lesson, lessons, isGuided, host, ...workbench }:
   );
 }
 
-export default withErrorBoundary(Lab);
+/** Starts the lab before it hydrates, if its HTML shows the first step; see `site/labs/choose-first-view.ts`. */
+async function prepare(props: LabProps, island: HTMLElement): Promise<Pick<LabProps, 'started'>> {
+  const mode = INPUT_MODES.find((one) => one === island.dataset.view);
+  if (!mode) return {};
+  moveLessonWork(props.name, props.lesson.path, location.pathname);
+  if (initialPart(props.name).kind === 'absent') {
+    inputMode.value = mode;
+    const started = new LabSession(props);
+    const failure = new Promise((resolve) =>
+      started.scene.status.subscribe((is) => is === 'failed' && resolve(true)),
+    );
+    if (!(await Promise.race([started.startFresh(mode), failure]))) return { started };
+    started.stop();
+  }
+  // Render from scratch, and drop the input that was meant for step 1.
+  island.replaceChildren();
+  return {};
+}
+
+export default withErrorBoundary(Lab, prepare);

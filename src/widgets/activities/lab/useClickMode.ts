@@ -5,9 +5,10 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
-import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
+import { type ClusterScene, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { terminalControllerOf } from '../../workbench/terminal/terminal-controller.ts';
 import type * as ClickMode from './click/ClickMode.tsx';
+import type { Guide } from './guide.ts';
 import type { GuideProps } from './guide-props.ts';
 
 export interface ClickHelp {
@@ -17,16 +18,32 @@ export interface ClickHelp {
   readonly doIt: () => void;
 }
 
+export const loadClickMode = () => import('./click/ClickMode.tsx');
+
+/** The click guides that have begun before their first render, until `useClickMode` takes them over. */
+const begun = new WeakMap<Guide, { readonly clicks: ClickMode.ClickGuide; readonly stop: () => void }>();
+
+export function startClickGuide(parts: typeof ClickMode, guide: Guide, scene: ClusterScene): void {
+  const clicks = new parts.ClickGuide(guide, scene, terminalControllerOf(scene, []));
+  begun.set(guide, { clicks, stop: clicks.begin() });
+}
+
 export function useClickMode({ guide, scene }: GuideProps): ClickHelp {
   const mode = inputMode.value;
   const [request, setRequest] = useState<{ readonly step: string | undefined }>();
   const isNeeded = guide.lab.kind === 'lab' && (mode === 'click' || request !== undefined);
-  const parts = useModule(() => import('./click/ClickMode.tsx'), isNeeded);
+  const parts = useModule(loadClickMode, isNeeded);
   const clicks = useMemo(
-    () => parts && new parts.ClickGuide(guide, scene, terminalControllerOf(scene, []), mode),
+    () =>
+      begun.get(guide)?.clicks ??
+      (parts && new parts.ClickGuide(guide, scene, terminalControllerOf(scene, []), mode)),
     [parts, guide, mode],
   );
-  useEffect(() => clicks?.begin(), [clicks]);
+  useEffect(() => {
+    const stop = begun.get(guide)?.stop ?? clicks?.begin();
+    begun.delete(guide);
+    return stop;
+  }, [clicks]);
   useEffect(() => {
     if (!clicks || !request) return undefined;
     let isWanted = true;

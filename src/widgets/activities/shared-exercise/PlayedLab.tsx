@@ -13,7 +13,7 @@ import { ServerRoom } from '../drill/ServerRoom.tsx';
 import type { Guide } from '../lab/guide.ts';
 import * as parts from '../lab/guide-parts.ts';
 import Lab, { type LabHost } from '../lab/Lab.tsx';
-import type { LoadedLab } from '../lab/useGuide.ts';
+import type { LoadedLab } from '../lab/session.ts';
 import { DrillAccess } from './DrillAccess.tsx';
 import { NextLink, Note } from './GuideExtras.tsx';
 import type { ExercisePageContext } from './page-context.ts';
@@ -95,7 +95,6 @@ export function PlayedLab(props: Props) {
       goal={lab.intro}
       start={start}
       view={lab.view ?? 'cluster'}
-      firstPicture={undefined}
       canBeOlder={false}
       lesson={{ ...setting.back, path: setting.back.href }}
       lessons={setting.lessons}

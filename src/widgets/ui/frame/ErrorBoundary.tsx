@@ -37,16 +37,18 @@ class ErrorBoundary extends Component<Props, State> {
 
 /**
  * Protects a component, including its own hooks and render function. Every island needs it, and a test checks that:
- * `export default withErrorBoundary(Calculator)`.
+ * `export default withErrorBoundary(Calculator)`. For `prepare`, see `site/client/island-renderer.ts`.
  */
 export function withErrorBoundary<Props extends { lang: Lang }>(
   Widget: FunctionComponent<Props>,
+  prepare?: (props: Props, island: HTMLElement) => Promise<Partial<Props>>,
 ): FunctionComponent<Props> {
-  return (props: Props) => (
+  const Protected = (props: Props) => (
     <ErrorBoundary lang={props.lang}>
       <Widget {...props} />
     </ErrorBoundary>
   );
+  return Object.assign(Protected, { prepare });
 }
 
 /**

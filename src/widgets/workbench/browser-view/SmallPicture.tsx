@@ -14,6 +14,7 @@ import './small-picture.css';
 const HOUR_MS = 3_600_000;
 
 interface Props extends PictureProps {
+  readonly initial: ClusterView | undefined;
   readonly adapt: ((view: ClusterView) => ClusterView) | undefined;
 }
 
@@ -95,7 +96,7 @@ function Counters({ summary }: { readonly summary: Summary }) {
   );
 }
 
-export function SmallPicture({ lang, scene, canFault = true, conceal = false, adapt }: Props) {
+export function SmallPicture({ lang, scene, canFault = true, conceal = false, initial, adapt }: Props) {
   const text = workbenchTexts(lang);
   const picture = usePicture(
     scene,
@@ -106,6 +107,7 @@ export function SmallPicture({ lang, scene, canFault = true, conceal = false, ad
       return adapt?.(view) ?? view;
     },
     [conceal, adapt],
+    initial,
   );
   return (
     <section class="small-picture" aria-label={text('smallPicture')}>

@@ -2,6 +2,7 @@
 import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { ClusterScene } from './page-scenes.ts';
+import { prerenderedScenes } from './prerendered.ts';
 
 interface Props {
   readonly scene: ClusterScene;
@@ -13,7 +14,9 @@ interface Props {
  * hydration does not update attributes.
  */
 export function Remount({ scene, children }: Props) {
-  const [isServerMarkup, setIsServerMarkup] = useState(scene.status.peek() !== 'asleep');
+  const [isServerMarkup, setIsServerMarkup] = useState(
+    scene.status.peek() !== 'asleep' && !prerenderedScenes.has(scene),
+  );
   useEffect(() => setIsServerMarkup(false), []);
   return <Fragment key={isServerMarkup ? 'served' : 'own'}>{children}</Fragment>;
 }

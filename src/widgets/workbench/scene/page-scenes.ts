@@ -28,7 +28,7 @@ export interface SceneOptions {
    */
   readonly programs?: 'all' | 'on-demand';
   /** Downloads the precomputed, packed initial World of `scenario`, for a page whose HTML does not embed it. */
-  readonly loadWorld?: () => Promise<string | undefined>;
+  readonly loadWorld?: (() => Promise<string | undefined>) | undefined;
   /** Loads any other dependencies before the first run begins. */
   readonly loadMore?: () => Promise<unknown>;
 }

@@ -114,9 +114,10 @@ function InputLine({ text, terminals, view }: Props) {
 
   useLayoutEffect(() => {
     const textBeforeHydration = field.current?.value ?? '';
-    // Lines that the user entered before this script had loaded; see `site/client/early-lines.ts`.
-    const lines = field.current?.dataset.earlyLines;
-    delete field.current?.dataset.earlyLines;
+    // Lines that the user entered before this script had loaded; see `site/client/early-input.ts`.
+    const row = field.current?.parentElement;
+    const lines = row?.dataset.earlyLines;
+    delete row?.dataset.earlyLines;
     if (lines) terminals.paste(host, lines);
     if (textBeforeHydration !== '' && terminals.line(host).text === '')
       terminals.setLine(host, textBeforeHydration, textBeforeHydration.length);

@@ -40,6 +40,14 @@ it('leaves out prepared Worlds', async () => {
   expect(await file.text()).toBe('<p>a</p><p>b</p>');
 });
 
+it('keeps only the loading view among a lab’s spare first views', async () => {
+  const loading = '<template data-view="loading"><p>b</p></template>';
+  const page = `<template data-view="click"><p>a\n</p></template>${loading}`;
+  const { content } = packOf(new Map([['index.html', Buffer.from(page)]]), 'de');
+  const [[, file]] = await Array.fromAsync(unpack(new Response(content)));
+  expect(await file.text()).toBe(loading);
+});
+
 it('changes the version of a language only when one of its files changes', () => {
   const changed = new Map([...site, ['en/index.html', Buffer.from('new')]]);
   expect(packOf(changed, 'de').version).toBe(packOf(site, 'de').version);
