@@ -2,8 +2,8 @@
 export { isStalled } from './clients.ts';
 export { dataPool, offlineFileSystems } from './file-system.ts';
 export { copiesText } from './group-health.ts';
-export { groupStates, ioState } from './groups.ts';
-export { healthChecks } from './health.ts';
+export { copyCounts, groupStates, ioState } from './groups.ts';
+export { healthChecks, healthStatus } from './health.ts';
 export {
   lastImageHeartbeatMs,
   startImageWrites,
@@ -22,7 +22,7 @@ export {
   osdUnit,
   restartOsdsOnDisk,
 } from './osd-units.ts';
-export { monitorsAnswer } from './reach.ts';
+export { monitorsAnswer, reachableHosts } from './reach.ts';
 export { reconcile } from './reconcile.ts';
-export { availableBytes, isClusterFull } from './space.ts';
+export { availableBytes, isClusterFull, usedBytes, usedBytesByOsd } from './space.ts';
 export { buildCephCluster, cephConfigOf } from './spec.ts';

@@ -1,6 +1,6 @@
 /** The state of Ceph as seen from a node, which determines what its Ceph pages can show. */
 import { cephClusterOf } from '../../../../simulator/ceph/config.ts';
-import { monitorsAnswer } from '../../../../simulator/ceph/reach.ts';
+import { monitorsAnswer } from '../../../../simulator/ceph/on-demand.ts';
 import type { CephCluster } from '../../../../simulator/ceph/types.ts';
 import type { Context } from '../../action.ts';
 

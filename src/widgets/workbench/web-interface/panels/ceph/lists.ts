@@ -11,8 +11,7 @@ import {
 } from '../../../../../course/web-interface/actions/ceph/osds.ts';
 import { createCephPool, editCephPool } from '../../../../../course/web-interface/actions/ceph/pools.ts';
 import { createManager, createMonitor } from '../../../../../course/web-interface/actions/ceph/setup.ts';
-import { reachableHosts } from '../../../../../simulator/ceph/reach.ts';
-import { usedBytes, usedBytesByOsd } from '../../../../../simulator/ceph/space.ts';
+import { reachableHosts, usedBytes, usedBytesByOsd } from '../../../../../simulator/ceph/on-demand.ts';
 import type { CephCluster, Osd } from '../../../../../simulator/ceph/types.ts';
 import { bytesText } from '../../../../../simulator/os/format.ts';
 import type { Part, Row, Value } from '../../panel.ts';
