@@ -100,8 +100,8 @@ export function Steps(props: Props) {
     </Button>
   );
   const title = step?.title ?? screen?.title ?? text('complete');
-  const items = steps.map((one, at) => ({
-    ...one,
+  const items = steps.map(({ title, chapter }, at) => ({
+    ...{ title, chapter },
     isDone: at < stepIndex && at <= openIndex,
     isLocked: at > openIndex,
   }));
