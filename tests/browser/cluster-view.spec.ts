@@ -108,6 +108,22 @@ test("a powered-off node's tab stops responding, and the other tab shows the err
   await expect(page.locator('.pve-page')).toHaveText('No route to host (595)');
 });
 
+test("a quick second click does not reach the previous resource's panel", async ({ page }) => {
+  await openSandbox(page);
+  await control(page, 'tree:qemu/100').click();
+  const title = page.locator('.pve-title');
+  await expect(title).toContainText('100 (web)');
+  // Without this task, a click waits for the next input, as on a computer that is slower than its user.
+  await page.evaluate(() => Object.assign(scheduler, { postTask: () => undefined }));
+  await control(page, 'tree:node/PMX1').click();
+  await expect(control(page, 'tree:node/PMX1')).toHaveAttribute('data-pressed');
+  await expect(title).toContainText('100 (web)');
+  await title.getByRole('button', { name: 'Shutdown', exact: true }).click();
+  await page.keyboard.press('Shift');
+  await expect(title).toContainText("Node 'PMX1'");
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});
+
 test('a lesson shows the interface on its own', async ({ page }) => {
   await page.goto('/ceph/ceph-in-ten-minutes/');
   const view = page.locator('.cluster-view');

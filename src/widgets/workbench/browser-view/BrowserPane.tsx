@@ -41,8 +41,8 @@ function NodeShell({ scene, front, terminals, terminal }: Props) {
 function focusShell({ target, currentTarget }: MouseEvent & { readonly currentTarget: HTMLElement }): void {
   if (!(target instanceof Element && target.closest('[data-control="page:shell"]'))) return;
   const focus = () => currentTarget.querySelector<HTMLElement>('.term :is(input, textarea)')?.focus();
-  // Wait two frames, because the narrow layout shows the Shell page one frame later.
-  requestAnimationFrame(() => requestAnimationFrame(focus));
+  // The first frame shows the pressed entry, and the narrow layout shows the Shell page in the third.
+  requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(focus)));
 }
 
 export function BrowserPane(props: Props) {

@@ -42,7 +42,6 @@ function sizeOf({ fields, tabs, hasLongLabels }: Form): 'narrow' | 'medium' | 'w
 }
 
 function Fields({ dialog, shown, fields }: Props & { readonly fields: readonly Field[] }) {
-  const { text, onGesture } = useControls();
   const { form, values, problems } = shown.filled;
   const hasTwoColumns = form.fields.some(({ column }) => column === 'right');
   const renderField = (field: Field) => {
@@ -52,11 +51,9 @@ function Fields({ dialog, shown, fields }: Props & { readonly fields: readonly F
     return (
       <FieldView
         key={name}
-        text={text}
         field={field}
         value={(isTextInput ? dialog.entered[name] : undefined) ?? values[name] ?? ''}
         problem={(showsProblem ? problems[name] : undefined) ?? dialog.refusals?.[name]}
-        onChange={(value) => onGesture({ kind: 'field', name, value })}
       />
     );
   };

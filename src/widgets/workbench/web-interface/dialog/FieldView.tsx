@@ -3,17 +3,15 @@ import { CircleAlert, Trash2 } from 'lucide-preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { controlOf } from '../../../../course/web-interface/browser.ts';
 import type { Field } from '../../../../course/web-interface/form.ts';
-import type { LabelText } from '../../../../course/web-interface/labels.ts';
+import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { Grid, MultiSelect, Radios, Select } from './Choices.tsx';
 import type { ControlProps } from './control-props.ts';
 
 interface Props {
-  readonly text: LabelText;
   readonly field: Field;
   readonly value: string;
   readonly problem: string | undefined;
-  readonly onChange: (value: string) => void;
 }
 
 /** Read-only values (`fact` fields) longer than this are shown in a scrolling text area. */
@@ -92,10 +90,12 @@ function Control({ field, ...props }: ControlProps) {
   }
 }
 
-export function FieldView({ text, field, value, problem, onChange }: Props) {
+export function FieldView({ field, value, problem }: Props) {
+  const { text, onGesture } = useControls();
   const id = useId();
   const { name, label, kind, hint, isNotSimulated = false, isDisabled = false, whenAdded } = field;
   const control = controlOf({ kind: 'field', name, value });
+  const onChange = (next: string) => onGesture({ kind: 'field', name, value: next });
   const isHidden = whenAdded !== undefined && value === '';
   const isSwapping = useRef(false);
   const swap = (next: string) => {

@@ -37,12 +37,9 @@ export function Windows({ picture, tab }: Props) {
   const { text, onGesture } = useControls();
   const { dialog, error } = tab;
   const task = tab.task === undefined ? undefined : taskView(picture, tab.task);
+  const close = (click: MouseEvent) => onGesture({ kind: 'close' }, click);
   const ok = (
-    <button
-      type="button"
-      class="pve-button is-primary"
-      onClick={(click) => onGesture({ kind: 'close' }, click)}
-    >
+    <button type="button" class="pve-button is-primary" onClick={close}>
       {text('ok')}
     </button>
   );

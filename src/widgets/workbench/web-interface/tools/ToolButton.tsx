@@ -28,10 +28,7 @@ export function ToolButton({ button: { label, gesture, isEnabled }, hasIcon, onP
       data-control={gesture?.kind === 'button' ? controlOf(gesture) : undefined}
       {...rest}
       {...(gesture ? { 'aria-disabled': !isEnabled } : notSimulatedAttributes(text))}
-      onClick={(click) => {
-        if (!gesture || !isEnabled) return;
-        onGesture(gesture, click, onPress);
-      }}
+      onClick={(click) => gesture && isEnabled && onGesture(gesture, click, onPress)}
     >
       {hasIcon ? <Icon shape={buttonIcon(label, text)} /> : null}
       {label}

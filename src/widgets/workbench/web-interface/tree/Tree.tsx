@@ -39,7 +39,7 @@ function useTypeAhead(): (event: KeyboardEvent) => string | undefined {
   };
 }
 
-const controlFor = ({ id }: TreeItem) => controlOf({ kind: 'tree', resource: resourceOf(id) });
+export const controlFor = (id: string) => controlOf({ kind: 'tree', resource: resourceOf(id) });
 
 function Entry({ item }: { readonly item: TreeItem }) {
   const { text } = useControls();
@@ -69,7 +69,7 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
   const prefixAfter = useTypeAhead();
   const selectedEntries = items.filter((item) => resourceOf(item.id) === selected);
   const current = selectedEntries.find((item) => item.id === chosen) ?? selectedEntries[0];
-  const scrollTarget = (marked && items.find((item) => controlFor(item) === marked)) || current;
+  const scrollTarget = (marked && items.find((item) => controlFor(item.id) === marked)) || current;
   useEffect(() => {
     const ancestors = new Set(scrollTarget?.parent === undefined ? [] : [DATACENTER, scrollTarget.parent]);
     setFolded((before) => (before.isDisjointFrom(ancestors) ? before : before.difference(ancestors)));
@@ -134,7 +134,7 @@ export function Tree({ label, items, selected, onOpen, onMenu }: Props) {
           style={{ '--level': item.level }}
           data-row
           data-tip={item.row && tipOf(item.row, text)}
-          data-control={controlFor(item)}
+          data-control={controlFor(item.id)}
           onClick={(click) => {
             const { target } = click;
             if (item.hasChildren && target instanceof Element && target.closest('.pve-fold'))

@@ -8,7 +8,7 @@ import { PopupMenu } from '../tools/PopupMenu.tsx';
 import type { Anchor } from '../tools/position.ts';
 import { contextMenuOf, type InterfaceModel } from '../view-model.ts';
 import { resourceOf } from './item.ts';
-import { Tree } from './Tree.tsx';
+import { controlFor, Tree } from './Tree.tsx';
 
 interface Props {
   readonly picture: InterfaceModel;
@@ -25,8 +25,7 @@ export function TreePane({ picture, selected, hasShell, onOpen }: Props) {
   const [anchor, setAnchor] = useState<Anchor>();
   const groups = contextMenuOf(picture, selected, hasShell);
   const label = items.find(({ id }) => resourceOf(id) === selected)?.label ?? selected;
-  const isMarked = ({ id }: { readonly id: string }) =>
-    controlOf({ kind: 'tree', resource: resourceOf(id) }) === marked;
+  const isMarked = ({ id }: { readonly id: string }) => controlFor(id) === marked;
   useEffect(() => {
     if (resources.some(isMarked) && !items.some(isMarked)) onView('folder');
   }, [marked]);
