@@ -59,9 +59,9 @@ function PaperLab({ name, ...props }: Props) {
   };
   const solution = revealed === question ? undefined : { label: text('offer.answer'), give: revealAnswer };
   const restartButton = progress.step + progress.answered.length > 0 && (
-    <p class="guide-moves">
-      <Button onClick={startOver}>{text('restart')}</Button>
-    </p>
+    <Button isQuiet class="lab-restart" onClick={startOver}>
+      {text('restart')}
+    </Button>
   );
   const screen: GuideScreen = step
     ? {
