@@ -60,7 +60,7 @@ for (const kind of ['plain', 'rich']) {
     const answer = page.locator('.lab-predict input').first();
     await expect(prompt).toBeAttached(PATIENT);
     await answer.focus(PATIENT);
-    await expect(page.locator('.wb-keys')).toHaveText('To the work area: Ctrl + ,');
+    await expect(page.locator('.wb-keys')).toHaveText('To the work area: Ctrl+comma');
     await page.keyboard.press(SHORTCUT);
     await expect(prompt).toBeFocused();
     await expect(page.locator('.wb-keys')).toContainText('Esc, then Tab');
@@ -83,7 +83,8 @@ test('the shortcut leaves a dialog of the web interface and returns to its field
 
 test('beside a lesson, nothing leaves the dock, and the shortcut returns to the line', async ({ page }) => {
   await page.goto('/clustering/what-a-cluster-is/');
-  const run = page.getByRole('button', { name: /^Ausführen: echo hello/ });
+  await page.getByText('Datei ändern, Cluster aufbauen').click();
+  const run = page.getByRole('button', { name: /^Ausführen: pvecm create/ });
   await run.click();
   await expect(page.locator('.term :is(input, textarea)')).toBeFocused(PATIENT);
   const cut = await page

@@ -12,13 +12,13 @@ import { TerminalActions } from './terminal/TerminalActions.tsx';
 import type { TerminalController } from './terminal/terminal-controller.ts';
 import type { ScreenChoice } from './terminal/useScreenChoice.ts';
 import { workbenchTexts } from './texts.ts';
+import type { Panes } from './usePanes.ts';
 
 interface Props extends WorkbenchProps {
   readonly terminals: TerminalController;
   readonly host: string;
   readonly screen: ScreenChoice;
-  readonly showsDescription: boolean;
-  readonly onDescription: (isShown: boolean) => void;
+  readonly panes: Panes;
 }
 
 /** Repeats the language links of the site's header, for pages where the toolbar replaces that header (`isGuided`). */
@@ -53,7 +53,7 @@ export function ActionsMenu(props: Props) {
     close();
   };
   const toggleDescription = (close: () => void): void => {
-    props.onDescription(!props.showsDescription);
+    props.panes.toggleDescription();
     close();
   };
   const onAnswer = (isConfirmed: boolean): void => {
@@ -72,7 +72,7 @@ export function ActionsMenu(props: Props) {
             {link ? <CopyLink lang={lang} link={link} /> : null}
             {props.picture || props.conceal ? null : (
               <Button onClick={() => toggleDescription(close)}>
-                {text(props.showsDescription ? 'hideDescription' : 'description')}
+                {text(props.panes.showsDescription ? 'hideDescription' : 'description')}
               </Button>
             )}
             <TerminalActions

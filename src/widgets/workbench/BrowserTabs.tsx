@@ -52,7 +52,7 @@ export function BrowserTabs({ lang, scene, nodes, front, firstTabs, hideStates, 
     <div class="browser-bar">
       <fieldset class="browser-tabs" aria-label={text('tabs')}>
         {firstTabs}
-        <span class="browser-label">{text('view.web')}:</span>
+        <span class="browser-label browser-long">{text('view.web')}:</span>
         {nodes.map((node) => (
           <button
             key={node}

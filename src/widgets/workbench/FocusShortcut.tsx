@@ -83,7 +83,7 @@ export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Prop
     <p class="wb-keys">
       {hasGuide ? (
         <span>
-          {text(`keys.${target}`)} <kbd>{text('keys.control')}</kbd> + <kbd>,</kbd>
+          {text(`keys.${target}`)} <kbd>{text('keys.shortcut')}</kbd>
         </span>
       ) : null}
       {place === 'terminal' ? <span>{text('keys.leave')}</span> : null}

@@ -2,6 +2,7 @@
 
 import type { Texts } from '../../../i18n/texts.ts';
 import type { Key } from '../../../shell/lineeditor/key.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { TerminalText } from './texts.ts';
 
 const unmodifiedKey = (name: string): Key => ({ name, ctrl: false, alt: false });
@@ -23,32 +24,21 @@ interface Props {
 }
 
 export function KeyRow({ text, press, insert }: Props) {
+  const button = (caption: TerminalText, label: TerminalText, onClick: () => void) => (
+    <Button
+      key={caption}
+      aria-label={text(label)}
+      onPointerDown={keepFocus}
+      onMouseDown={keepFocus}
+      onClick={onClick}
+    >
+      {text(caption)}
+    </Button>
+  );
   return (
-    <fieldset class="term-keys">
-      <legend class="sr-only">{text('keys')}</legend>
-      {KEYS.map(([caption, label, key]) => (
-        <button
-          key={caption}
-          type="button"
-          class="button"
-          aria-label={text(label)}
-          onPointerDown={keepFocus}
-          onMouseDown={keepFocus}
-          onClick={() => press(key)}
-        >
-          {text(caption)}
-        </button>
-      ))}
-      <button
-        type="button"
-        class="button"
-        aria-label={text('keyPipeLabel')}
-        onPointerDown={keepFocus}
-        onMouseDown={keepFocus}
-        onClick={() => insert('|')}
-      >
-        {text('keyPipe')}
-      </button>
+    <fieldset class="term-keys" aria-label={text('keys')}>
+      {KEYS.map(([caption, label, key]) => button(caption, label, () => press(key)))}
+      {button('keyPipe', 'keyPipeLabel', () => insert('|'))}
     </fieldset>
   );
 }

@@ -3,6 +3,7 @@
 import { ArrowDownToLine, ArrowUpToLine } from 'lucide-preact';
 import { useCallback, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
+import { Button } from '../../ui/controls/Button.tsx';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { KeyRow } from './KeyRow.tsx';
 import type { OutputOptions } from './line-style.ts';
@@ -37,20 +38,8 @@ interface Props extends OutputOptions {
   readonly onChooseHost: () => void;
 }
 
-export function SessionWindow({
-  lang,
-  scene,
-  terminals,
-  hosts,
-  host,
-  screen,
-  panelId,
-  highlight,
-  marksHighlight = true,
-  outputFrom,
-  hideStates,
-  onChooseHost,
-}: Props) {
+export function SessionWindow(props: Props) {
+  const { lang, scene, terminals, hosts, host, screen, panelId, highlight, outputFrom, hideStates } = props;
   const text = terminalTexts(lang);
   const view = useSessionView(scene, host, outputFrom);
   const [size, setSize] = useState<ScreenSize>();
@@ -72,11 +61,12 @@ export function SessionWindow({
     pending: pendingLine(scene, host),
     isPaused: scene.pace.value === 'paused',
   });
+  const jumpLabel = text(linesBack === undefined ? 'toOutputStart' : 'toPrompt');
   const shared = {
     text,
     terminals,
     view,
-    highlight: marksHighlight ? highlight : undefined,
+    highlight: props.marksHighlight === false ? undefined : highlight,
     linesBack,
     onResize,
   };
@@ -84,22 +74,18 @@ export function SessionWindow({
     <>
       <div class="term-head">
         <Tabs
-          hideStates={hideStates}
-          text={text}
-          scene={scene}
-          hosts={hosts}
+          {...{ text, scene, hosts, panelId, hideStates }}
           active={host}
-          panelId={panelId}
           onChoose={(next) => {
             terminals.choose(next);
-            onChooseHost();
+            props.onChooseHost();
           }}
         />
         {toggle ? (
-          <button type="button" class="term-jump" onClick={toggle}>
+          <Button isQuiet class="term-jump" aria-label={jumpLabel} onClick={toggle}>
             {linesBack === undefined ? <ArrowUpToLine /> : <ArrowDownToLine />}
-            <span>{text(linesBack === undefined ? 'toOutputStart' : 'toPrompt')}</span>
-          </button>
+            <span>{jumpLabel}</span>
+          </Button>
         ) : null}
       </div>
       <div class="term-panel" role="tabpanel" id={panelId} aria-labelledby={tabId(panelId, host)}>

@@ -23,20 +23,10 @@ export function tabId(panelId: string, host: string): string {
   return `${panelId}-tab-${host}`;
 }
 
-function nextIndex(key: string, index: number, count: number): number | undefined {
-  if (key === 'ArrowRight') return (index + 1) % count;
-  if (key === 'ArrowLeft') return (index + count - 1) % count;
-  if (key === 'Home') return 0;
-  return key === 'End' ? count - 1 : undefined;
-}
+type StateProps = Pick<Props, 'text' | 'scene'> & Readonly<Record<'host' | 'id', string>>;
 
 /** The host's state as a symbol, and in words for screen readers. */
-function StateMark({
-  text,
-  scene,
-  host,
-  id,
-}: Pick<Props, 'text' | 'scene'> & { readonly host: string; readonly id: string }) {
+function StateMark({ text, scene, host, id }: StateProps) {
   const state = useComputed(() => {
     void [scene.version.value, scene.generation.value];
     return scene.world && hostState(scene.world, host);
@@ -58,12 +48,13 @@ export function Tabs({ text, scene, hosts, active, panelId, hideStates, onChoose
   const list = useRef<HTMLDivElement>(null);
   useTabStops(list, '[role="tab"]', isSelected);
   const onKeyDown = (event: KeyboardEvent) => {
-    const index = nextIndex(event.key, hosts.indexOf(active), hosts.length);
-    const host = index === undefined ? undefined : hosts[index];
-    if (host === undefined || index === undefined) return;
+    const at = hosts.indexOf(active);
+    const step = { ArrowRight: (at + 1) % hosts.length, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key];
+    const host = step === undefined ? undefined : hosts.at(step);
+    if (host === undefined) return;
     event.preventDefault();
     // Focus first, because focusing after the change would force a layout.
-    list.current?.querySelectorAll('button')[index]?.focus();
+    list.current?.querySelectorAll('button')[hosts.indexOf(host)]?.focus();
     onChoose(host);
   };
   return (
