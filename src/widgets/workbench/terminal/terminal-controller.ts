@@ -33,6 +33,8 @@ export class TerminalController {
   readonly active: Signal<string>;
   /** True after Escape: the next Tab moves the focus out of the terminal. */
   readonly isLeaving = signal(false);
+  /** True while a guide's next move is a command that must be typed. */
+  readonly isExpected = signal(false);
   readonly hint: Signal<Hint | undefined> = signal(undefined);
 
   /** Called when the user types or runs something, before it takes effect. */
@@ -243,11 +245,11 @@ export class TerminalController {
     return { session, text: this.#mode(session) === 'secret' ? '' : text };
   }
 
-  /** Whether the active session has a half-typed line or a running program. Subscribes to both. */
+  /** Whether a command is expected, half typed or running in the active session. Subscribes to all three. */
   get isInUse(): boolean {
     void this.#scene.version.value;
     const { session, text } = this.shown;
-    return text !== '' || !['prompt', 'closed'].includes(this.#mode(session));
+    return this.isExpected.value || text !== '' || !['prompt', 'closed'].includes(this.#mode(session));
   }
 
   /** Discards the lines being edited in all sessions. */

@@ -322,6 +322,7 @@ export class ClickGuide {
       ? tab === undefined && terminalController.active.peek() === front.host
       : tab === front?.host;
     setIfChanged(this.elsewhere, isThere ? undefined : front);
+    terminalController.isExpected.value = open[0]?.kind === 'shell';
     const previous = this.next;
     this.next = open[0] && this.#adaptMove(open[0]);
     this.nextKind.value = this.next && this.#kindOf(this.next);

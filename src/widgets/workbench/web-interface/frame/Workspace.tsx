@@ -7,7 +7,6 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { NodeTab } from '../../../../course/web-interface/browser.ts';
 import { DATACENTER } from '../../../../course/web-interface/menus.ts';
 import { useIsShown } from '../../../ui/frame/useIsShown.ts';
-import { Switcher } from '../../Switcher.tsx';
 import { useControls } from '../controls.ts';
 import { REVEAL_EVENT } from '../reveal.ts';
 import { TreePane } from '../tree/TreePane.tsx';
@@ -68,14 +67,13 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
   return (
     <div class="pve-workspace" data-shown={pane} ref={root}>
       {top}
-      <Switcher
-        class="pve-panes"
-        label={text('panes')}
-        options={PANES}
-        value={pane}
-        labelOf={(one) => text(one === 'log' ? 'tasks' : `pane.${one}`)}
-        onChange={setPane}
-      />
+      <fieldset class="pve-panes" aria-label={text('panes')}>
+        {PANES.map((one) => (
+          <button key={one} type="button" aria-pressed={one === pane} onClick={() => setPane(one)}>
+            {text(one === 'log' ? 'tasks' : `pane.${one}`)}
+          </button>
+        ))}
+      </fieldset>
       {tree}
       {content}
       {log}

@@ -124,6 +124,19 @@ describe('the terminal controller', () => {
     expect(controller.isLeaving.value).toBe(false);
   });
 
+  it('is in use while a command is expected, half typed or running', () => {
+    expect(controller.isInUse).toBe(false);
+    controller.isExpected.value = true;
+    expect(controller.isInUse).toBe(true);
+    controller.isExpected.value = false;
+    controller.insert('PMX1', 'ping 10.10.10.12');
+    expect(controller.isInUse).toBe(true);
+    controller.submit('PMX1');
+    expect(controller.isInUse).toBe(true);
+    controller.press('PMX1', key('c', true));
+    expect(controller.isInUse).toBe(false);
+  });
+
   it('interrupts a running program', () => {
     type('PMX1', 'ping 10.10.10.12');
     scene.advance(3_000);
