@@ -36,7 +36,7 @@ test('the cluster and the pool picture are one Tab stop each', async ({ page }) 
   await page.goto('/en/sandbox/');
   await expectPictureReady(page, PATIENT);
   await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the cluster' }));
-  await page.locator('.wb').getByText('Pool', { exact: true }).click();
+  await page.getByRole('button', { name: 'Pool', exact: true }).click();
   await expectOneTabStop(page, page.getByRole('toolbar', { name: 'Picture of the pools' }));
 });
 
