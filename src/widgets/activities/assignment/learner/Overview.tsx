@@ -90,7 +90,7 @@ export function Overview({ context, onList, onRemove }: Props) {
             <p class="assignment-facts">{`${totalText(lang, tasks)} · ${doneText(lang, rows)}`}</p>
           </div>
           {note && <p class="learner-note">{note}</p>}
-          {next && (
+          {next?.href && (
             <p>
               <LinkButton isPrimary href={next.href}>
                 {text(next.status === 'new' ? 'start' : 'continue', { title: next.title })}
