@@ -2,7 +2,7 @@
  * Adds the fields `keys` to `object`, and computes all of them when one is first read. They are enumerable, so
  * spreading or comparing the object reads them too.
  */
-export function withLazyFields<T extends object, Key extends string, Fields extends Record<Key, unknown>>(
+export function withLazyFields<T extends object, Fields extends object, Key extends keyof Fields>(
   object: T,
   keys: readonly Key[],
   compute: () => Fields,
