@@ -25,10 +25,7 @@ export function chooseFirstView(): void {
   } catch {
     // Storage is denied, so the lab decides what to open.
   }
-  const templateOf = (id: string) =>
-    [...views.querySelectorAll('template')].find(({ dataset }) => dataset.view === id);
-  // The offline copy has only the view that is shown and the loading view.
-  const template = view === shown ? undefined : (templateOf(view) ?? templateOf('loading'));
+  const template = [...views.querySelectorAll('template')].find(({ dataset }) => dataset.view === view);
   if (template) island.replaceChildren(template.content);
   island.setAttribute('data-view', template?.dataset.view ?? shown);
   views.remove();

@@ -15,12 +15,19 @@ import { withoutUnusedFonts } from './formula-fonts.ts';
 const PAGE_CUT =
   /(?=<(?:script|style|template|link|header|nav|details|li|svg|main|footer|section|figure|p|h\d)[ >])|(?<=<\/(?:script|style|svg)>)/;
 
+const PREPARED_WORLD = /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>/;
+/** Matches a lab's island and its other first views, and captures the island's tags and the loading view. */
+const FIRST_VIEWS =
+  /(<astro-island [^>]*>).*?((?:<!--astro:end-->)?<\/astro-island>)\s*<div hidden data-first-views.*?<template data-view="loading">(.*?)<\/template>\s*<\/div>/s;
+
 /**
- * Matches what packs omit, because it only speeds up a lab's start and would add more than a tenth to the download:
- * the prepared World, without which a page runs its setup, and the first step in the other input mode.
+ * Removes what only speeds up a workbench's start, because it would add a fifth to the download. The page then shows
+ * its loading view and runs its setup.
  */
-const START_AIDS =
-  /<script[^>]* data-prepared-start="[^"]*">[^<]*<\/script>|<template data-view="(?:click|type)">.*?<\/template>/gs;
+function withoutPreparedStart(html: string): string {
+  const page = html.replace(PREPARED_WORLD, '');
+  return page.includes('<div hidden data-first-views') ? page.replace(FIRST_VIEWS, '$1$3$2') : page;
+}
 
 /** Returns one language's pack before compression. */
 function pack(site: SiteFiles, lang: Lang): Buffer {
@@ -32,7 +39,7 @@ function pack(site: SiteFiles, lang: Lang): Buffer {
     const text = content.toString('latin1');
     return [
       path,
-      (path.endsWith('.html') ? text.replace(START_AIDS, '').split(PAGE_CUT) : [text]).map(indexOf),
+      (path.endsWith('.html') ? withoutPreparedStart(text).split(PAGE_CUT) : [text]).map(indexOf),
     ] as const;
   });
   const header: PackHeader = {

@@ -40,12 +40,14 @@ it('leaves out prepared Worlds', async () => {
   expect(await file.text()).toBe('<p>a</p><p>b</p>');
 });
 
-it('keeps only the loading view among a lab’s spare first views', async () => {
-  const loading = '<template data-view="loading"><p>b</p></template>';
-  const page = `<template data-view="click"><p>a\n</p></template>${loading}`;
+it('replaces a lab’s first step by its loading view', async () => {
+  const island = (view) => `<astro-island ssr><p>${view}</p><!--astro:end--></astro-island>`;
+  const views =
+    '<template data-view="click"><p>b\n</p></template><template data-view="loading"><p>c</p></template>';
+  const page = `${island('a')}<div hidden data-first-views="type">${views}</div><p>d</p>`;
   const { content } = packOf(new Map([['index.html', Buffer.from(page)]]), 'de');
   const [[, file]] = await Array.fromAsync(unpack(new Response(content)));
-  expect(await file.text()).toBe(loading);
+  expect(await file.text()).toBe(`${island('c')}<p>d</p>`);
 });
 
 it('changes the version of a language only when one of its files changes', () => {

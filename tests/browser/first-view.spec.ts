@@ -1,0 +1,129 @@
+/** A lab's first step is in its HTML: what a learner sees and does before any script has arrived. */
+import { expect, type Page } from '@playwright/test';
+import { goToNextStep } from './support/guide.ts';
+import { type Network, test } from './support/network.ts';
+import { collectPageErrors } from './support/page-errors.ts';
+
+const LONG_TIMEOUT = { timeout: 60_000 };
+
+test.use({ viewport: { width: 1366, height: 768 } });
+
+const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
+const title = (page: Page) => page.locator('.guide h2');
+
+/** Opens a page without its scripts. The returned function lets them load, and waits for the lab to start. */
+async function openHeld(page: Page, network: Network, path: string): Promise<() => Promise<void>> {
+  const release = await network.hold('**/*.js');
+  await page.goto(path, { waitUntil: 'commit' });
+  await expect(page.locator('.wb')).toBeVisible();
+  return async () => {
+    release();
+    await expect(page.locator('astro-island:not([ssr]) .guide h2')).toBeVisible(LONG_TIMEOUT);
+  };
+}
+
+const chooseMode = (page: Page, mode: string) =>
+  page.addInitScript((chosen) => {
+    localStorage.setItem('quorate-input-mode', chosen);
+    localStorage.setItem('quorate-terminal', 'plain');
+  }, mode);
+
+async function enter(page: Page, line: string): Promise<void> {
+  await page.locator('.term-entry input').fill(line);
+  await page.keyboard.press('Enter');
+}
+
+for (const [path, mode, workArea] of [
+  ['/first-hour/', 'click', '.pve-tree'],
+  ['/en/first-hour/', 'type', '.term-entry'],
+  ['/en/labs/lab-10/', 'click', '.pve-tree'],
+  ['/labs/lab-02/', 'type', '.term-entry'],
+]) {
+  test(`${path} shows its first step in ${mode} mode at once, and starts in the same elements`, async ({
+    page,
+    network,
+  }) => {
+    const errors = collectPageErrors(page);
+    await chooseMode(page, mode);
+    const start = await openHeld(page, network, path);
+    await expect(page.locator(workArea)).toBeVisible();
+    const text = await page.locator('.guide').innerText();
+    const elements = await page.evaluateHandle(() => [...document.querySelectorAll('.wb *')]);
+    await start();
+    await expect(page.locator('.guide')).toHaveText(text, { useInnerText: true });
+    expect(await elements.evaluate((all) => all.filter(({ isConnected }) => !isConnected).length)).toBe(0);
+    expect(errors).toEqual([]);
+  });
+}
+
+test('an early click opens its page', async ({ page, network }) => {
+  const start = await openHeld(page, network, '/en/first-hour/');
+  await control(page, 'page:cluster').click();
+  await expect(control(page, 'page:cluster')).toHaveAttribute('data-waiting');
+  await start();
+  await expect(control(page, 'button:cluster.create')).toBeVisible();
+  await expect(page.locator('[data-waiting]')).toHaveCount(0);
+});
+
+test('an early click that is repeated changes the cluster once', async ({ page, network }) => {
+  const start = await openHeld(page, network, '/en/first-hour/');
+  const node = page.locator('[data-node=PMX2]');
+  await node.locator('.pic-power').click();
+  await node.locator('.pic-power').click();
+  await start();
+  await expect(node).toHaveAttribute('data-power', 'off');
+  const undo = page.getByRole('button', { name: 'Undo' });
+  await undo.click();
+  await expect(node).toHaveAttribute('data-power', 'on');
+  await expect(undo).toBeDisabled();
+});
+
+test('early lines run once and in order, and are saved', async ({ page, network }) => {
+  await chooseMode(page, 'type');
+  const start = await openHeld(page, network, '/en/labs/lab-02/');
+  await enter(page, 'n=$((n + 1))');
+  await enter(page, 'echo "[$n]"');
+  await page.keyboard.type('ech');
+  await start();
+  await expect(page.getByRole('log').getByText('[1]', { exact: true })).toHaveCount(1);
+  await expect(page.locator('.term-entry input')).toHaveValue('ech');
+  await page.reload();
+  await expect(page.getByRole('log').getByText('[1]', { exact: true })).toHaveCount(1, LONG_TIMEOUT);
+});
+
+test('a returning learner never sees the first step', async ({ page, network }) => {
+  await chooseMode(page, 'type');
+  await page.goto('/en/first-hour/');
+  await enter(page, 'pvecm create demo --link0 10.10.10.11');
+  await goToNextStep(page);
+  await page.goto('/en/about/');
+  // As in a new tab, where only the learner record tells.
+  await page.evaluate(() => sessionStorage.clear());
+  const start = await openHeld(page, network, '/en/first-hour/');
+  await expect(page.getByText('you will continue where you left off')).toBeVisible();
+  await expect(page.locator('.guide, .pve, [data-node]')).toHaveCount(0);
+  await enter(page, 'pvecm status');
+  await start();
+  await expect(title(page)).toHaveText('Add the second node');
+  await page.getByRole('tab', { name: /PMX1/ }).click();
+  await expect(page.getByRole('log').getByText(/^Name:\s+demo/)).toHaveCount(1);
+});
+
+test('a click on the first step is dropped if work was saved while the page loaded', async ({
+  page,
+  context,
+  network,
+}) => {
+  const start = await openHeld(page, network, '/en/first-hour/');
+  await page.locator('[data-node=PMX2] .pic-power').click();
+  const other = await context.newPage();
+  await chooseMode(other, 'type');
+  await other.goto('/en/first-hour/');
+  await enter(other, 'pvecm create demo --link0 10.10.10.11');
+  await goToNextStep(other);
+  await other.goto('/en/about/');
+  await other.close();
+  await start();
+  await expect(title(page)).toHaveText('Add the second node');
+  await expect(page.locator('[data-node=PMX2]')).toHaveAttribute('data-power', 'on');
+});
