@@ -12,7 +12,7 @@ export type Slip = { readonly host: string; readonly line: string; readonly hasF
 );
 
 /** Separates the names in a command, as in `vm:100`, `tank/data@today` and `--nodes=PMX1,PMX2`. */
-const SEPARATORS = /([\s=,:/@'"]+)/;
+const SEPARATORS = /([\s=,:/@'";&|]+)/;
 /** Matches a command that, if it succeeds, does the same on every node of a cluster. */
 const CLUSTER_WIDE =
   /^(?:pves[hmr]|pvecm (?:status|nodes|qdevice)|pveceph (?:pool|status)|ha-manager|ceph|qm|pct|man|explain)\b/;
@@ -89,6 +89,29 @@ function correctionsFor(
   );
 }
 
+/** Returns the solution's command that a typed one is closest to, with the corrections to names that it `accepts`. */
+function closestTo(
+  given: Part,
+  solution: readonly Part[],
+  hasFailed: boolean,
+  accepts: (name: string) => boolean,
+) {
+  const matches = solution.flatMap((wanted) => {
+    const corrections = new Map(
+      [...correctionsFor(given.names, wanted, solution)].filter(([, name]) => accepts(name)),
+    );
+    const names = given.names.map((name) => corrections.get(name) ?? name);
+    const needed = wanted.names.filter((name) => !name.startsWith('-'));
+    const isSameAction = names[0] === wanted.names[0] && includesAll(names, needed.slice(0, 2));
+    const isSameCommand = includesAll(names, needed) || (hasFailed && includesAll(wanted.names, names));
+    if (!isSameAction || (corrections.size === 0 && !isSameCommand)) return [];
+    const rank =
+      4 * sharedCount(wanted.names, names) - 2 * corrections.size + Number(wanted.host === given.host);
+    return [{ host: wanted.host, corrections, rank }];
+  });
+  return matches.toSorted((one, other) => other.rank - one.rank)[0];
+}
+
 /**
  * Finds a mistyped name or a wrong host in the latest of the step's `inputs`. A command that succeeded may be another
  * valid way, so its names are questioned only if an open goal mentions the right one.
@@ -101,31 +124,21 @@ export function findSlip(
   const latest = latestCommand(inputs, world);
   if (!latest) return undefined;
   const { text, hasFailed } = latest;
-  const given = namesIn(text);
   const solution = commandsOf(step.solution).flatMap(partsOf);
-  const isInOpenGoal = (name: string) =>
+  const accepts = (name: string) =>
+    hasFailed ||
     step.goals.some((goal) => !goal.isMet(world) && goal.text.split(/[^\w.-]+|\.$/).includes(name));
-  const matches = solution.flatMap((wanted) => {
-    const corrections = [...correctionsFor(given, wanted, solution)].filter(
-      ([, name]) => hasFailed || isInOpenGoal(name),
-    );
-    const correct = (name: string) => corrections.find(([typed]) => typed === name)?.[1] ?? name;
-    const names = given.map(correct);
-    const needed = wanted.names.filter((name) => !name.startsWith('-'));
-    const isSameAction = names[0] === wanted.names[0] && includesAll(names, needed.slice(0, 2));
-    const isSameCommand = includesAll(names, needed) || (hasFailed && includesAll(wanted.names, names));
-    if (!isSameAction || (corrections.length === 0 && !isSameCommand)) return [];
-    const line = text.split(SEPARATORS).map(correct).join('');
-    const rank =
-      4 * sharedCount(wanted.names, names) - 2 * corrections.length + Number(wanted.host === latest.host);
-    return [{ host: wanted.host, line, correction: corrections[0], rank }];
-  });
-  const [best] = matches.toSorted((one, other) => other.rank - one.rank);
-  if (!best) return undefined;
-  const { host, line, correction } = best;
-  if (correction) return { kind: 'name', typed: correction[0], name: correction[1], host, line, hasFailed };
-  const isAnywhere = !hasFailed && (CLUSTER_WIDE.test(text) || text.startsWith('ssh '));
-  return host === latest.host || isAnywhere
-    ? undefined
-    : { kind: 'host', typed: latest.host, host, line, hasFailed };
+  for (const given of partsOf(latest)) {
+    const closest = closestTo(given, solution, hasFailed, accepts);
+    if (!closest) continue;
+    const isRemote = given.host !== latest.host || given.names[0] === 'ssh';
+    const host = isRemote ? latest.host : closest.host;
+    const corrected = given.text.split(SEPARATORS).map((name) => closest.corrections.get(name) ?? name);
+    const line = text.replace(given.text, () => corrected.join(''));
+    const [typed, name] = [...closest.corrections][0] ?? [];
+    if (typed && name) return { kind: 'name', typed, name, host, line, hasFailed };
+    if (host !== latest.host && (hasFailed || !CLUSTER_WIDE.test(given.text)))
+      return { kind: 'host', typed: latest.host, host, line, hasFailed };
+  }
+  return undefined;
 }

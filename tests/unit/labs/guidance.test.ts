@@ -1,6 +1,7 @@
 /** What the guide shows beside a task helps with that task, in every lab. */
 import { describe, expect, it } from 'vitest';
-import { hostFor } from '../../../src/course/exercise/step-commands.ts';
+import type { Step } from '../../../src/course/exercise/exercise.ts';
+import { findSlip, hostFor } from '../../../src/course/exercise/step-commands.ts';
 import { commandsOf } from '../../../src/course/script/script.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { isChange } from '../../../src/course/web-interface/open-moves.ts';
@@ -25,6 +26,21 @@ async function openAt(id: string) {
 
 describe.each(clusterLabs)('$id', (lab) => {
   const { world } = simulationOf({ cluster: lab.start.cluster });
+
+  it('sees no slip in a command of the solution, and corrects swapped letters in its first words', () => {
+    const slipIn = (step: Step, host: string, text: string) => {
+      const sessions = { [host]: { mode: 'prompt', host, history: [text], lastExit: 1 } };
+      const inputs = [{ kind: 'shell.line', session: host, text }] as const;
+      return findSlip(step, inputs, { ...world, shell: { ...world.shell, sessions } });
+    };
+    for (const step of lab.steps)
+      for (const { host, text } of commandsOf(step.solution)) {
+        expect.soft(slipIn(step, host, text), text).toBeUndefined();
+        const mistyped = text.replace(/^((?:\S+ )?[a-z])([a-z])(?!\2)([a-z])(?=[a-z])/, '$1$3$2');
+        if (mistyped !== text)
+          expect.soft(slipIn(step, host, mistyped), mistyped).toMatchObject({ host, line: text });
+      }
+  });
 
   it('shows only click paths that perform their step', () => {
     for (const step of lab.steps) {
