@@ -4,7 +4,7 @@ import { filesBelow } from './files.ts';
 import type { CheckResult } from './sizes.ts';
 
 /** Lower a limit when you have converted a file. Never raise one. */
-const LIMITS = { 'font sizes': 999, gaps: 999, breakpoints: 999, buttons: 999 };
+const LIMITS = { 'font sizes': 240, gaps: 239, breakpoints: 46, buttons: 50 };
 
 type Kind = keyof typeof LIMITS;
 
