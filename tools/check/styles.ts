@@ -4,14 +4,14 @@ import { filesBelow } from './files.ts';
 import type { CheckResult } from './sizes.ts';
 
 /** Lower a limit when you have converted a file. Never raise one. */
-const LIMITS = { 'font sizes': 240, gaps: 239, breakpoints: 46, buttons: 50 };
+const LIMITS = { 'font sizes': 240, gaps: 239, breakpoints: 44, buttons: 50 };
 
 type Kind = keyof typeof LIMITS;
 
 /** docs/code/widgets.md says what each is for. Queries cannot read variables, so tokens.css cannot hold them. */
 export const BREAKPOINTS = {
   width: ['30rem', '34rem', '44rem', '50rem', '56rem', '64rem', '72rem'],
-  height: ['36rem'],
+  height: ['32rem', '36rem'],
 };
 
 const REMEDIES: Record<Kind, string> = {
