@@ -2,7 +2,8 @@
  * Asks the learner what caused the incident in a troubleshooting drill. Shown after they close the ticket and before
  * the debrief.
  */
-import { useId, useState } from 'preact/hooks';
+import type { TargetedSubmitEvent } from 'preact';
+import { useId } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
@@ -19,11 +20,10 @@ interface Props {
 
 export function CauseQuestion({ lang, incident, onAnswer }: Props) {
   const text = drillTexts(lang);
-  const [chosen, setChosen] = useState<string>();
   const form = useId();
-  const submit = (event: Event) => {
+  const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (chosen !== undefined) onAnswer(chosen);
+    onAnswer(String(new FormData(event.currentTarget).get('cause')));
   };
   return (
     <GuideFrame
@@ -42,13 +42,7 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
         <div class="answer-cards" role="radiogroup" aria-label={text('question')}>
           {[...incident.choices, { id: '', text: text('unsure') }].map((choice) => (
             <AnswerCard key={choice.id} lang={lang} text={choice.text}>
-              <input
-                type="radio"
-                name="cause"
-                required
-                checked={chosen === choice.id}
-                onChange={() => setChosen(choice.id)}
-              />
+              <input type="radio" name="cause" value={choice.id} required />
             </AnswerCard>
           ))}
         </div>

@@ -7,7 +7,7 @@ import { useState } from 'preact/hooks';
 import { AnswerCard, Verdict } from '../../study/quiz/AnswerCard.tsx';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { Fields } from '../../ui/frame/fragment.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ClickPath } from '../../workbench/click-path/ClickPath.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
@@ -29,12 +29,7 @@ interface Props extends CaseProps {
 
 function Cause({ lang, incident: { cause, choices }, closing: { answer } }: Props) {
   const actual = choices.find(({ id }) => id === cause.id);
-  if (answer === undefined || !actual)
-    return (
-      <p>
-        <InlineMarkdown text={cause.text} />
-      </p>
-    );
+  if (answer === undefined || !actual) return <Paragraph text={cause.text} />;
   const named = choices.find(({ id }) => id === answer);
   const verdict = named && (named === actual ? 'right' : 'wrong');
   return (
@@ -103,16 +98,12 @@ function Fix({ lang, incident, lessons }: Props) {
   const directions = useDirections(incident, lang);
   return (
     <>
-      <p>
-        <InlineMarkdown text={incident.fix} />
-      </p>
+      <Paragraph text={incident.fix} />
       <div class="guide-task">
         {directions && <ClickPath lang={lang} steps={directions.solution} detail="all" />}
       </div>
       <h3>{drillTexts(lang)('trap')}</h3>
-      <p>
-        <InlineMarkdown text={incident.trap.text} />
-      </p>
+      <Paragraph text={incident.trap.text} />
       <FurtherReading {...{ lang, incident, lessons }} />
     </>
   );

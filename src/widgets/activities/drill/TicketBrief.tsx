@@ -3,7 +3,7 @@ import { useComputed } from '@preact/signals';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { drillTexts } from './texts.ts';
@@ -30,9 +30,7 @@ export function TicketBrief({ lang, incident: { step }, met }: Props) {
   const text = drillTexts(lang);
   return (
     <>
-      <p class="guide-task">
-        <InlineMarkdown text={step.task} />
-      </p>
+      <Paragraph class="guide-task" text={step.task} />
       <div aria-live="polite">
         <Goals
           lang={lang}
@@ -41,9 +39,7 @@ export function TicketBrief({ lang, incident: { step }, met }: Props) {
       </div>
       <details class="drill-notes">
         <summary>{text('notes')}</summary>
-        <p>
-          <InlineMarkdown text={text('notesText', { password: ROOT_PASSWORD })} />
-        </p>
+        <Paragraph text={text('notesText', { password: ROOT_PASSWORD })} />
       </details>
     </>
   );

@@ -2,7 +2,6 @@
  * The result of a closed troubleshooting ticket: the help used, the cost (time, downtime and lost data), any harm
  * done, and the remaining problems.
  */
-import { TriangleAlert } from 'lucide-preact';
 import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -42,10 +41,7 @@ export function Warnings({ title, items }: { readonly title: string; readonly it
       <ul class="drill-harms">
         {items.map((item) => (
           <li key={item} class="guide-warning">
-            <TriangleAlert />{' '}
-            <span>
-              <InlineMarkdown text={item} />
-            </span>
+            <InlineMarkdown text={item} />
           </li>
         ))}
       </ul>

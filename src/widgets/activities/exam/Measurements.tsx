@@ -3,7 +3,7 @@ import { type Reports, TOLERANCE_S } from '../../../course/exam/tasks.ts';
 import { gradeNumber } from '../../../course/quiz/grade-number.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { CLIENT_LOG } from '../../../shell/client-log-location.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { examTexts } from './texts.ts';
 
 interface Props {
@@ -30,9 +30,7 @@ export function Measurements({ lang, status, hasFailover, asked, reports, onChan
         <InlineMarkdown text={status} />
       </p>
       {hasFailover ? null : <p>{text('measure.cut')}</p>}
-      <p>
-        <InlineMarkdown text={text('measure.log', CLIENT_LOG)} />
-      </p>
+      <Paragraph text={text('measure.log', CLIENT_LOG)} />
       {asked.map((report) => (
         <div key={report}>
           <label>
@@ -48,9 +46,7 @@ export function Measurements({ lang, status, hasFailover, asked, reports, onChan
             />
           </label>
           <p role="status">{isInvalidDuration(reports[report], lang) ? text('notDuration') : ''}</p>
-          <p class="guide-note">
-            <InlineMarkdown text={text(`measure.${report}`)} />
-          </p>
+          <Paragraph class="guide-note" text={text(`measure.${report}`)} />
         </div>
       ))}
     </div>

@@ -4,7 +4,7 @@ import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../study/quiz/texts.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 
 function answerParts(question: LocalQuestion, lang: Lang): readonly { text: string; why: string }[] {
   switch (question.type) {
@@ -36,9 +36,7 @@ export function Answered({ lang, question, isRevealed }: Props) {
   const mark = quizTexts(lang)(isRevealed ? 'mark.missed' : 'right');
   return (
     <div class="lab-answered answer-cards">
-      <p>
-        <InlineMarkdown text={question.question} />
-      </p>
+      <Paragraph text={question.question} />
       {answerParts(question, lang).map(({ text, why }, at) => (
         <AnswerCard key={text} {...{ lang, state, text, why }} mark={at === 0 ? mark : ''} />
       ))}

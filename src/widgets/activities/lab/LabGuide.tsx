@@ -1,7 +1,7 @@
 /** The guide pane of an exercise with steps and a cluster. */
 import type { ComponentChildren } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import { Help, Moves } from './Actions.tsx';
 import { Answered } from './Answered.tsx';
@@ -62,11 +62,7 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
         <>
           {isEarly ? <p>{text('alreadyDone')}</p> : null}
           <Goals {...{ lang, goals }} />
-          {isEarly && alreadyDone ? (
-            <p>
-              <InlineMarkdown text={alreadyDone} />
-            </p>
-          ) : null}
+          {isEarly && alreadyDone ? <Paragraph text={alreadyDone} /> : null}
         </>
       ),
       after: (

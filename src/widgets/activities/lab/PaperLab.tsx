@@ -5,7 +5,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { ContinueHere } from '../../ui/frame/ContinueHere.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
 import { Answered } from './Answered.tsx';
 import { ContinueButton, Credit } from './Credit.tsx';
@@ -67,9 +67,7 @@ function PaperLab({ name, ...props }: Props) {
     ? {
         content: (
           <>
-            <p class="guide-task">
-              <InlineMarkdown text={step.task} />
-            </p>
+            <Paragraph class="guide-task" text={step.task} />
             <Questions
               {...{ lang, questions }}
               id={`${name}-${step.id}`}

@@ -2,14 +2,13 @@
  * Asks the learner to predict a step's outcome, and later compares the prediction with the result. It never counts
  * towards a grade.
  */
-import { useState } from 'preact/hooks';
 import type { Prediction } from '../../../course/exercise/exercise.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../study/quiz/texts.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { labTexts } from './texts.ts';
 
 interface Props {
@@ -38,14 +37,13 @@ export function Predict({
   onPredict,
 }: Props & { readonly onPredict: (option: string) => void }) {
   const text = labTexts(lang);
-  const [chosen, setChosen] = useState('');
   return (
     <form
-      class="question lab-predict"
+      class="question guide-box lab-predict"
       id={FORM_ID}
       onSubmit={(event) => {
         event.preventDefault();
-        onPredict(chosen);
+        onPredict(String(new FormData(event.currentTarget).get('prediction')));
       }}
     >
       <fieldset>
@@ -55,13 +53,7 @@ export function Predict({
         <div class="answer-cards">
           {prediction.options.map((option) => (
             <AnswerCard key={option.id} lang={lang} text={option.text}>
-              <input
-                type="radio"
-                name="prediction"
-                required
-                checked={option.id === chosen}
-                onChange={() => setChosen(option.id)}
-              />
+              <input type="radio" name="prediction" value={option.id} required />
             </AnswerCard>
           ))}
         </div>
@@ -95,9 +87,7 @@ export function PredictionResult({ lang, prediction, predicted, outcome }: Resul
   if (!predictedOption && !actualOption) return null;
   return (
     <div class="lab-answered answer-cards">
-      <p>
-        <InlineMarkdown text={prediction.text} />
-      </p>
+      <Paragraph text={prediction.text} />
       {predictedOption ? (
         <AnswerCard
           lang={lang}

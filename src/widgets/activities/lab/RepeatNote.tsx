@@ -3,7 +3,7 @@ import { isRepeat } from '../../../course/exercise/credit.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ContinueButton } from './Credit.tsx';
 import { labTexts } from './texts.ts';
 
@@ -16,10 +16,8 @@ export function RepeatNote({ lang, lab: { id, firstHour } }: Props) {
   const { record } = useRecord();
   if (!firstHour || !isRepeat(record, id, firstHour.steps)) return null;
   return (
-    <div class="lab-repeat">
-      <p>
-        <InlineMarkdown text={firstHour.text} />
-      </p>
+    <div class="guide-box lab-repeat">
+      <Paragraph text={firstHour.text} />
       <p>
         {labTexts(lang)('skippable')} <ContinueButton lang={lang} isSkip />
       </p>

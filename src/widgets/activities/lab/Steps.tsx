@@ -5,7 +5,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
 import type { GuideScreen, StepLessons } from './guide-props.ts';
@@ -55,11 +55,7 @@ function Result({
           <Check />
           {text('done')}
         </p>
-        {step.done ? (
-          <p>
-            <InlineMarkdown text={step.done} />
-          </p>
-        ) : null}
+        {step.done ? <Paragraph text={step.done} /> : null}
       </div>
       {after}
       {link ? (
@@ -123,21 +119,9 @@ export function Steps(props: Props) {
       actions={isDone ? next : screen?.actions}
     >
       {stepIndex === 0 ? props.preface : null}
-      {hasTask && intro && index === 0 ? (
-        <p class="lab-intro">
-          <InlineMarkdown text={intro} />
-        </p>
-      ) : null}
-      {hasTask && step.idea ? (
-        <p class="lab-idea">
-          <InlineMarkdown text={step.idea} />
-        </p>
-      ) : null}
-      {step && isEarlier ? (
-        <p class="guide-task">
-          <InlineMarkdown text={step.task} />
-        </p>
-      ) : null}
+      {hasTask && intro && index === 0 ? <Paragraph class="lab-intro" text={intro} /> : null}
+      {hasTask && step.idea ? <Paragraph class="lab-idea" text={step.idea} /> : null}
+      {step && isEarlier ? <Paragraph class="guide-task" text={step.task} /> : null}
       <div class="lab-stack" aria-live="polite">
         {step && isDone ? <Result key={index} {...props} {...{ step, index }} /> : null}
       </div>
@@ -148,9 +132,7 @@ export function Steps(props: Props) {
       {hasTask && intro && index > 0 && laterIntro ? (
         <details class="guide-note" open={laterIntro === 'open'}>
           <summary>{text('scenario')}</summary>
-          <p>
-            <InlineMarkdown text={intro} />
-          </p>
+          <Paragraph text={intro} />
         </details>
       ) : null}
     </GuideFrame>

@@ -17,14 +17,14 @@ export function TourEnd({ lang, scene, guide }: GuideProps) {
     <>
       <dl class="tour-end">
         {FIGURES.map((figure) => (
-          <div key={figure}>
+          <div key={figure} class="guide-box">
             <dt>{text(figure)}</dt>
             <dd class="tour-figure">{spanText(cut[figure], lang)}</dd>
             <dd>{text(`${figure}.why`)}</dd>
           </div>
         ))}
       </dl>
-      {guide.lab.id === 'first-hour' ? <p class="tour-next">{text('next')}</p> : null}
+      {guide.lab.id === 'first-hour' ? <p>{text('next')}</p> : null}
     </>
   );
 }

@@ -6,7 +6,7 @@ import type { Mistake } from '../../../course/exercise/exercise.ts';
 import { clockText } from '../../../i18n/duration.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
 import { ContinueButton, Credit } from './Credit.tsx';
 import type { GuideProps, GuideScreen, LessonLink } from './guide-props.ts';
@@ -21,12 +21,11 @@ function mistakeScreen({ lang, guide }: GuideProps, { step, wayBack }: Mistake):
     title: aside === 'mistake' ? text('mistake', { title }) : title,
     content: (
       <>
-        <p>
-          <InlineMarkdown text={task} />
-        </p>
-        <p class={aside === 'mistake' || hasFailed ? 'guide-warning' : 'guide-result'}>
-          <InlineMarkdown text={hasFailed ? text('failed') : done} />
-        </p>
+        <Paragraph text={task} />
+        <Paragraph
+          class={aside === 'mistake' || hasFailed ? 'guide-warning' : 'guide-result'}
+          text={hasFailed ? text('failed') : done}
+        />
         <p class="guide-note">{text('aside')}</p>
       </>
     ),

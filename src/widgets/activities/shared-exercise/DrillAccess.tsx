@@ -11,7 +11,7 @@ import type { ClusterSpec } from '../../../simulator/scenario.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { checkSentences } from '../../ui/text/check-sentences.ts';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import type { GuideProps } from '../lab/guide-props.ts';
 import { sharedTexts } from './texts.ts';
 
@@ -61,9 +61,7 @@ export function DrillAccess(props: Props) {
   const text = sharedTexts(props.lang);
   return (
     <>
-      <p class="guide-note">
-        <InlineMarkdown text={text('access.text', { password: ROOT_PASSWORD })} />
-      </p>
+      <Paragraph class="guide-note" text={text('access.text', { password: ROOT_PASSWORD })} />
       <HardwareJobMenu {...props} />
     </>
   );

@@ -72,3 +72,11 @@ export function InlineMarkdown(props: Props) {
     </>
   );
 }
+
+export function Paragraph({ class: name, ...props }: Props & { readonly class?: string }) {
+  return (
+    <p class={name}>
+      <InlineMarkdown {...props} />
+    </p>
+  );
+}
