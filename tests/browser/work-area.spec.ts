@@ -59,8 +59,8 @@ for (const kind of ['plain', 'rich']) {
     const prompt = page.locator(kind === 'rich' ? '.xterm-helper-textarea' : '.term-entry input');
     const answer = page.locator('.lab-predict input').first();
     await expect(prompt).toBeAttached(PATIENT);
+    await expect(page.locator('.wb-keys')).toHaveText('To the work area: Ctrl+comma', PATIENT);
     await answer.focus(PATIENT);
-    await expect(page.locator('.wb-keys')).toHaveText('To the work area: Ctrl+comma');
     await page.keyboard.press(SHORTCUT);
     await expect(prompt).toBeFocused();
     await expect(page.locator('.wb-keys')).toContainText('Esc, then Tab');
@@ -71,7 +71,8 @@ for (const kind of ['plain', 'rich']) {
 
 test('the shortcut leaves a dialog of the web interface and returns to its field', async ({ page }) => {
   await page.goto('/en/first-hour/');
-  await page.getByRole('tab', { name: 'Cluster', exact: true }).click(PATIENT);
+  await expect(page.locator('.wb-keys')).toContainText('Ctrl+comma', PATIENT);
+  await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.getByRole('button', { name: 'Create Cluster', exact: true }).click();
   const field = page.getByRole('dialog').getByRole('combobox').first();
   await field.focus();

@@ -45,13 +45,14 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
 
 export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Props) {
   const text = workbenchTexts(lang);
-  const [place, setPlace] = useState<'outside' | 'panes' | 'terminal'>('outside');
+  // Undefined until hydration, so that the hint appears only once the key works.
+  const [place, setPlace] = useState<'outside' | 'panes' | 'terminal'>();
   useEffect(() => {
     const find = (selector: string) => root.current?.querySelector(selector);
     let lastInWeb: Element | undefined;
-    const onFocus = ({ target }: Event) => {
-      const inPanes = target instanceof Element && find('.wb-panes')?.contains(target) ? target : undefined;
-      if (inPanes?.closest('[data-pane="web"]')) lastInWeb = inPanes;
+    const onFocus = () => {
+      const inPanes = find('.wb-panes :focus');
+      lastInWeb = find('[data-pane="web"] :focus') ?? lastInWeb;
       setPlace(inPanes?.closest('.term-panel') ? 'terminal' : inPanes ? 'panes' : 'outside');
     };
     const onKey = (event: KeyboardEvent) => {
@@ -72,6 +73,7 @@ export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Prop
         requestAnimationFrame(() => focusFirst(root.current, [PROMPT]));
       }
     };
+    onFocus();
     const listeners = new AbortController();
     document.addEventListener('focusin', onFocus, listeners);
     // Capture the key before the terminal or a dialog can stop it.
@@ -81,7 +83,7 @@ export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Prop
   const target = place === 'outside' ? 'toPanes' : layout === 'dock' ? 'toText' : 'toGuide';
   return (
     <p class="wb-keys">
-      {hasGuide ? (
+      {hasGuide && place ? (
         <span>
           {text(`keys.${target}`)} <kbd>{text('keys.shortcut')}</kbd>
         </span>

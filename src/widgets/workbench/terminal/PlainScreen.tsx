@@ -156,7 +156,7 @@ function InputLine({ text, terminals, view }: Props) {
         value={typed}
         autocomplete="off"
         autocapitalize="off"
-        autocorrect="off"
+        autoCorrect="off"
         spellcheck={false}
         enterkeyhint="go"
         onKeyDown={onKeyDown}
