@@ -43,24 +43,46 @@ const includesAll = (all: readonly string[], some: readonly string[]) =>
 const sharedCount = (one: readonly string[], other: readonly string[]) =>
   one.filter((name) => other.includes(name)).length;
 
+/** Returns the host that directly follows the code span at `at` in a text, or else the last one before it in its sentence. */
+function hostBeside(text: string, at: number, hosts: readonly string[]): string | undefined {
+  const following = /^`[^`]*` (?:on|auf) ([\w-]+)/.exec(text.slice(at))?.[1] ?? '';
+  const sentence =
+    text
+      .slice(0, at)
+      .replace(/`[^`]*`/g, '')
+      .split(/[.!?] /)
+      .at(-1) ?? '';
+  return [...sentence.split(/[^\w-]+/), following].findLast((word) => hosts.includes(word));
+}
+
 /**
- * Returns the host on which to type `code`, a code span of a task or hint, or undefined if it is none of the
- * `commands`. If several hosts need it, this is the first on which it is not among the `inputs` yet.
+ * Returns the host on which to type the code span that begins at `at` in a task or hint, or undefined if it is no
+ * command. If several hosts need it, this is the one that the text names, or else the first on which it is not among
+ * the `inputs` yet. A command that is unlike all `commands` counts only if the text names its host.
  */
 export function hostFor(
-  code: string,
+  text: string,
+  at: number,
   commands: readonly Command[],
   inputs: readonly Input[] = [],
 ): string | undefined {
+  const code = text.slice(at + 1, text.indexOf('`', at + 1));
   const names = namesIn(code);
-  const hasArguments = /^\S+ \S/.test(code);
+  const hasArguments = /^[a-z][a-z\d.-]* \S/.test(code);
+  const named = hostBeside(
+    text,
+    at,
+    commands.map(({ host }) => host),
+  );
   const isTyped = (host: string) =>
     inputs.some((input) => input.kind === 'shell.line' && input.session === host && input.text === code);
-  const rank = ({ host, names: wanted }: Part) => 2 * sharedCount(names, wanted) - Number(isTyped(host));
-  return commands
+  const rank = ({ host, names: wanted }: Part) =>
+    4 * sharedCount(names, wanted) + 2 * Number(host === named) - Number(isTyped(host));
+  const [closest] = commands
     .flatMap(partsOf)
-    .filter(({ text, names: [program] }) => text === code || (hasArguments && program === names[0]))
-    .toSorted((one, other) => rank(other) - rank(one))[0]?.host;
+    .filter((part) => part.text === code || (part.names[0] === names[0] && code.includes(' ')))
+    .toSorted((one, other) => rank(other) - rank(one));
+  return closest?.host ?? (hasArguments ? named : undefined);
 }
 
 /** Returns the learner's latest command, if it has ended and nothing else has been done since. */

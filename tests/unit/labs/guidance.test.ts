@@ -103,13 +103,25 @@ describe('a slip in a command', async () => {
 });
 
 describe('a command of the guide', () => {
+  const commands = commandsOf(stepOf('packages').solution);
+  const [{ text: install }] = commands;
+
+  it.each([
+    [`Run \`${install}\`.`, 'PMX1'],
+    [`Then on PMX2: \`${install}\``, 'PMX2'],
+    [`After PMX1, run \`${install}\` on PMX2.`, 'PMX2'],
+    ['List the directory on PMX2 with `ls /etc/pve`.', 'PMX2'],
+    ['PMX2 is up. The file needs `options zfs`.', undefined],
+    ['On PMX1, install `corosync-qdevice`.', undefined],
+    ['On PMX1, use `apt`.', undefined],
+  ])('in “%s” belongs on %s', (text, host) => {
+    expect(hostFor(text, text.indexOf('`'), commands)).toBe(host);
+  });
+
   it('belongs on the first host that still needs it', () => {
-    const commands = commandsOf(stepOf('packages').solution);
-    const [{ text }] = commands;
-    expect(hostFor(text, commands)).toBe('PMX1');
-    expect(hostFor(text, commands, [{ kind: 'shell.line', session: 'PMX1', text }])).toBe('PMX2');
-    expect(hostFor('corosync-qdevice', commands)).toBeUndefined();
-    expect(hostFor('apt', commands)).toBeUndefined();
+    expect(
+      hostFor(`\`${install}\``, 0, commands, [{ kind: 'shell.line', session: 'PMX1', text: install }]),
+    ).toBe('PMX2');
   });
 
   it('is inserted without being run, and keeps a half-typed line for Ctrl-Y', async () => {

@@ -24,7 +24,7 @@ function Code({ text }: { readonly text: string }) {
 
 interface Props {
   readonly text: string;
-  readonly wrapCode?: ((text: string, code: ComponentChildren) => ComponentChildren) | undefined;
+  readonly wrapCode?: ((span: RegExpExecArray, code: ComponentChildren) => ComponentChildren) | undefined;
 }
 
 function renderMatch(
@@ -44,7 +44,7 @@ function renderMatch(
         <InlineMarkdown text={label} />
       </a>
     );
-  if (wrapCode && whole.startsWith('`')) return wrapCode(whole.slice(1, -1), <InlineMarkdown text={whole} />);
+  if (wrapCode && whole.startsWith('`')) return wrapCode(match, <InlineMarkdown text={whole} />);
   return lineBreak ? <br /> : mapCode(whole, (piece) => <Code key={piece} text={piece} />);
 }
 

@@ -36,14 +36,15 @@ export function CommandLine({ lang, host, line, children }: Props) {
 interface TextProps {
   readonly lang: Lang;
   readonly text: string;
-  readonly commands: Parameters<typeof hostFor>[1];
-  readonly inputs?: Parameters<typeof hostFor>[2];
+  readonly commands: Parameters<typeof hostFor>[2];
+  readonly inputs?: Parameters<typeof hostFor>[3];
 }
 
 /** Renders Markdown in which each code span that quotes one of the `commands` can be inserted. */
 export function TextWithCommands({ lang, text, commands, inputs }: TextProps) {
-  const wrapCode = (line: string, code: ComponentChildren) => {
-    const host = hostFor(line, commands, inputs);
+  const wrapCode = (span: RegExpExecArray, code: ComponentChildren) => {
+    const host = hostFor(text, span.index, commands, inputs);
+    const line = span[0].slice(1, -1);
     return host === undefined ? code : <CommandLine {...{ lang, host, line }}>{code}</CommandLine>;
   };
   return <InlineMarkdown {...{ text, wrapCode }} />;
