@@ -27,10 +27,8 @@ interface Props {
   readonly wrapCode?: ((span: RegExpExecArray, code: ComponentChildren) => ComponentChildren) | undefined;
 }
 
-function renderMatch(
-  [whole, strong, emphasis, label, href, lineBreak]: RegExpExecArray,
-  { wrapCode }: Props,
-) {
+function renderMatch(match: RegExpExecArray, { wrapCode }: Props) {
+  const [whole, strong, emphasis, label, href, lineBreak] = match;
   if (strong)
     return (
       <strong>
