@@ -1,0 +1,18 @@
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
+import { expect, it } from 'vitest';
+import { CommandLine, TextWithCommands } from '../../../../src/widgets/workbench/guide/CommandLine.tsx';
+
+it('makes a button of each quoted command, and of no other code', () => {
+  const commands = ['PMX1', 'PMX2'].map((host) => ({ kind: 'command' as const, host, text: 'poweroff' }));
+  const text = 'On PMX2: `poweroff`. Then on PMX1: `poweroff`. Leave `tank` alone.';
+  const html = render(h(TextWithCommands, { lang: 'en', text, commands }));
+  expect(html.match(/data-insert=.*? data-host="\w+"/g)).toEqual([
+    'data-insert="poweroff" data-host="PMX2"',
+    'data-insert="poweroff" data-host="PMX1"',
+  ]);
+});
+
+it('shows a command as text where there is no terminal', () => {
+  expect(render(h(CommandLine, { host: 'PMX1', line: 'uptime' }))).not.toContain('<button');
+});
