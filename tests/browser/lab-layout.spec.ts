@@ -116,13 +116,13 @@ for (const [lang, mode] of [
 
 for (const { lang, root } of LANGUAGES) {
   test(`the first step of each lab fits the screen: ${lang}`, async ({ page }) => {
-    test.setTimeout(400_000);
+    test.setTimeout(LABS.length * 15_000);
     const expectLayout = layoutCheck(page);
     // One mode for each language covers both at no extra cost.
     await chooseMode(page, lang === 'de' ? 'click' : 'type');
     for (const { id } of LABS) {
       await page.goto(`${root}${labSlug(id)}/`);
-      await expect(page.locator('.guide h2')).toBeVisible(PATIENT);
+      await expect(page.locator('astro-island:not([ssr]) .guide h2'), id).toBeVisible(PATIENT);
       await expectLayout(id);
     }
   });

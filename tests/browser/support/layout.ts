@@ -2,11 +2,10 @@
 import { expect, type Page } from '@playwright/test';
 
 const SELECTORS = {
-  /** Their text must be whole. */
-  texts: [
-    '.pic-node-name, .small-name, .pic-witness-text b, .pic-guest b, .pic-switch, .pic-pool-name b',
-    '.pic-sentence, .term-tabs [role="tab"], [data-control^="tab:"]',
-  ].join(),
+  /** Their whole text must be in view. */
+  texts: '.pic-node-name, .small-name, .pic-sentence, .term-tabs [role="tab"], [data-control^="tab:"]',
+  /** These may need scrolling in a low pane, but their own box must hold their text. */
+  parts: '.pic-witness-text b, .pic-guest b, .pic-switch span, .pic-pool-name b',
   /** Their whole box must be in view. */
   answers: '.guide .question :is(label:has(input), input[type="text"], select)',
   controls: 'button, a[href], input, select, summary, [role="tab"]',
@@ -67,6 +66,7 @@ function layoutFlaws(workbench: Element, selectors: typeof SELECTORS): string[] 
 
   const clipped = [
     ...shown(selectors.texts).filter(hasClippedText),
+    ...shown(selectors.parts).filter((part) => part.scrollWidth > part.clientWidth + TOLERANCE_PX),
     ...shown(selectors.answers).filter(
       (answer) => isClipped(answer.getBoundingClientRect(), answer.parentElement) || hasClippedText(answer),
     ),
@@ -86,12 +86,16 @@ function layoutFlaws(workbench: Element, selectors: typeof SELECTORS): string[] 
   return [...clipped.map((element) => `${nameOf(element)} is clipped`), ...overlaps];
 }
 
-/** A soft check, so that one run reports all states. It polls, because panes adapt a frame after a resize. */
+/** A soft check, so that one run reports all states. It tries again, because panes adapt after a resize. */
 export async function expectNothingClipped(
   page: Page,
   state: string,
   workbench = page.locator('.wb, .lab-paper'),
 ): Promise<void> {
-  const flaws = () => workbench.evaluate(layoutFlaws, SELECTORS);
-  await expect.configure({ soft: true }).poll(flaws, { message: state, timeout: 3_000 }).toEqual([]);
+  let flaws = await workbench.evaluate(layoutFlaws, SELECTORS);
+  for (let tries = 0; tries < 5 && flaws.length > 0; tries++) {
+    await page.waitForTimeout(200);
+    flaws = await workbench.evaluate(layoutFlaws, SELECTORS);
+  }
+  expect.soft(flaws, state).toEqual([]);
 }
