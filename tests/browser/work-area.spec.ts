@@ -4,6 +4,7 @@ import { expectNoViolations } from './support/accessibility.ts';
 import { expectPictureReady, paneTab } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
+const HINT = 'astro-island:not([ssr]) .wb-keys';
 const SHORTCUT = 'Control+,';
 
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -59,11 +60,11 @@ for (const kind of ['plain', 'rich']) {
     const prompt = page.locator(kind === 'rich' ? '.xterm-helper-textarea' : '.term-entry input');
     const answer = page.locator('.lab-predict input').first();
     await expect(prompt).toBeAttached(PATIENT);
-    await expect(page.locator('.wb-keys')).toHaveText('To the work area: Ctrl+comma', PATIENT);
+    await expect(page.locator(HINT)).toHaveText('To the work area: Ctrl+comma', PATIENT);
     await answer.focus(PATIENT);
     await page.keyboard.press(SHORTCUT);
     await expect(prompt).toBeFocused();
-    await expect(page.locator('.wb-keys')).toContainText('Esc, then Tab');
+    await expect(page.locator(HINT)).toContainText('Esc, then Tab');
     await page.keyboard.press(SHORTCUT);
     await expect(answer).toBeFocused();
   });
@@ -71,7 +72,7 @@ for (const kind of ['plain', 'rich']) {
 
 test('the shortcut leaves a dialog of the web interface and returns to its field', async ({ page }) => {
   await page.goto('/en/first-hour/');
-  await expect(page.locator('.wb-keys')).toContainText('Ctrl+comma', PATIENT);
+  await expect(page.locator(HINT)).toContainText('Ctrl+comma', PATIENT);
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await page.getByRole('button', { name: 'Create Cluster', exact: true }).click();
   const field = page.getByRole('dialog').getByRole('combobox').first();
@@ -116,6 +117,6 @@ test.describe('on a phone', () => {
       await expect(tabs.and(page.locator('[aria-pressed="true"]'))).toContainText(name);
       await expect(tabs.last()).toBeInViewport({ ratio: 1 });
     }
-    await expect(page.locator('.wb-keys')).toBeHidden();
+    await expect(page.locator(HINT)).toBeHidden();
   });
 });
