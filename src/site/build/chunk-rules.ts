@@ -16,8 +16,6 @@ export interface ChunkRule {
   readonly chunk: string;
   /** One of these entry points imports the module. */
   readonly from: readonly string[];
-  /** At least two of them do. */
-  readonly isShared?: true;
   /** One of these entry points imports it too. */
   readonly alsoFrom?: readonly string[];
   /** The module's path matches. */
@@ -70,11 +68,11 @@ export function chunkFinder(
 
   function takes(
     id: string,
-    { from, alsoFrom, isShared, path, isLazy, onlyWith, isTiny }: ChunkRule,
+    { from, alsoFrom, path, isLazy, onlyWith, isTiny }: ChunkRule,
     index: number,
   ): boolean {
     if (path && !matches(path, id)) return false;
-    if (from.filter((root) => closureOf(root).has(id)).length < (isShared ? 2 : 1)) return false;
+    if (!from.some((root) => closureOf(root).has(id))) return false;
     if (alsoFrom && !alsoFrom.some((root) => closureOf(root).has(id))) return false;
     if (isTiny && lengthOf(id) > TINY_LENGTH) return false;
     if (isLazy) return islandsOf(id).length === 0;

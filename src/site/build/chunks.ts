@@ -38,39 +38,26 @@ const SIMULATOR = ['src/simulator/experiments/dual-node.ts', 'src/widgets/workbe
 const PICTURE = ['src/widgets/workbench/picture/ClusterPicture.tsx', ...SIMULATOR];
 const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
 const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
-const NUMBER_FIELD = ['src/widgets/ui/controls/NotationField.tsx'];
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
 const QM = families('vms');
 const HOST_PROGRAMS = families('core', 'system', 'zfs', 'disks');
 const GUEST_PROGRAMS = families('containers', 'storage', 'ha');
 
-/** A module goes to the first rule that takes it. The bundler places the rest. */
+/**
+ * A module goes to the first rule that takes it. The bundler places the rest. Keep a rule only if, without it, a case
+ * of the `cold-load` benchmark needs at least four more requests or 5 kB more, or a page grows past its budget.
+ */
 const RULES: readonly ChunkRule[] = [
   { chunk: 'page-base', from: EVERY_PAGE },
-  { chunk: 'page-base', from: ['src/site/client/next-step.ts'], path: /record\/standing/ },
-  // A lesson's questions need these two, and would otherwise load the whole frame of the widgets.
-  { chunk: 'page-base', from: ['src/site/client/check-question.ts'], path: /format-number|text\/backticks/ },
-  {
-    chunk: 'simulator',
-    from: SIMULATOR,
-    alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM],
-    isLazy: true,
-  },
-  // The landing page needs these at once, and a lab only when a guest is replicated or migrated.
-  {
-    chunk: 'transfer-steps',
-    from: SIMULATOR,
-    isLazy: true,
-    path: /\/(experiments|migration|replication)\/|transfer-rules/,
-  },
-  { chunk: 'transfer-base', from: SIMULATOR, isLazy: true },
+  { chunk: 'simulator', from: SIMULATOR, alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM], isLazy: true },
+  // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.
+  { chunk: 'transfers', from: SIMULATOR, isLazy: true },
   { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
   { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
   { chunk: 'workbench-base', from: TERMINAL, onlyWith: /page-scenes/ },
 
   // The rest of a terminal is shared with smaller widgets. It is split by topic, so that each loads only its part.
-  { chunk: 'host-base', from: SIMULATOR, onlyWith: /explorables\/cluster\/ceph\// },
   { chunk: 'pool-rules', from: SIMULATOR, onlyWith: /\/remove-check\/|presenter\/builder\// },
   {
     chunk: 'page-base',
@@ -79,39 +66,26 @@ const RULES: readonly ChunkRule[] = [
     isTiny: true,
   },
   { chunk: 'zfs-basics', from: LAB, path: /simulator\/zfs\// },
-  { chunk: 'small-models', from: TERMINAL, path: /simulator\/(kernel|os)\/|pure-rand/ },
-  { chunk: 'small-rules', from: TERMINAL, path: /simulator\/(?!scenarios)/ },
+  { chunk: 'small-rules', from: TERMINAL, path: /simulator\/(?!scenarios)|pure-rand/ },
   { chunk: 'starts', from: TERMINAL, path: /\/(scenarios|course\/base|scene|lineeditor)\/|start\.ts/ },
   { chunk: 'saved-runs', from: TERMINAL, path: /course\/(run|files)\/|start\/.*schema|shell\/session\// },
-  { chunk: 'shell-words', from: TERMINAL, path: /shell\/(language\/|limits)/ },
-  {
-    chunk: 'widget-frame',
-    from: LAB,
-    path: /widgets\/ui\/(?!drawings)|copy-text|i18n\/ownership/,
-  },
-  { chunk: 'guide-frame', from: LAB, path: /workbench(\/guide\/|\/texts|\.\w+\.json)/ },
+  { chunk: 'shell-words', from: TERMINAL, path: /shell\/(language\/|limits|near-names)/ },
+  { chunk: 'widget-frame', from: LAB, path: /widgets\/ui\/(?!drawings)|copy-text|i18n\/ownership/ },
+  { chunk: 'guide-frame', from: LAB, path: /workbench\/guide\/|texts\.ts|i18n\/(workbench|terminal|lab)\./ },
 
-  // What labs, the web interface and the programs add to a terminal.
+  // What labs, the web interface and `qm` add to a terminal.
   { chunk: 'exercises', from: LAB, isLazy: true, path: /src\/course\/|widgets\/workbench\/|virtual:/ },
-  { chunk: 'help', from: LAB, path: /course\/(record|exercise)\/(?!progress)/ },
   { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/(grade|answer-state)/ },
-  { chunk: 'answers', from: ['src/site/client/check-question.ts'], path: /quiz\/(key|missed)\.ts/ },
   { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },
-  { chunk: 'ceph-rules', from: [CEPH_RULES], isLazy: true },
   { chunk: 'api', from: [BROWSER_VIEW], isLazy: true, path: /src\/(shell|simulator)\// },
-  { chunk: 'click-actions', from: CLICK_RUNTIME, isLazy: true, isShared: true },
-  { chunk: 'click-paths', from: CLICK_RUNTIME, isLazy: true, path: /src\/course\/|click-path/ },
-  { chunk: 'qm-base', from: QM, alsoFrom: HOST_PROGRAMS, isLazy: true },
-  { chunk: 'program-base', from: HOST_PROGRAMS, isLazy: true, isShared: true },
-  { chunk: 'guest-base', from: QM, alsoFrom: GUEST_PROGRAMS, isLazy: true },
-
-  // The text fields of the tools. The pool editor needs only the first part.
   {
-    chunk: 'field-draft',
-    from: NUMBER_FIELD,
-    path: /controls\/(useDraft|typing|issue-text|texts)\.|i18n\/availability\./,
+    chunk: 'click-actions',
+    from: CLICK_RUNTIME,
+    isLazy: true,
+    path: /src\/course\/|click-path|click-target/,
   },
-  { chunk: 'text-field', from: NUMBER_FIELD, path: /controls\/(Text|Notation)Field\./ },
+  { chunk: 'qm-base', from: QM, alsoFrom: HOST_PROGRAMS, isLazy: true },
+  { chunk: 'guest-base', from: QM, alsoFrom: GUEST_PROGRAMS, isLazy: true },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */

@@ -53,8 +53,8 @@ function useSession(props: LabProps) {
   useEffect(() => {
     // A line that was entered before hydration has run before anything was saved automatically.
     if (started && scene.canUndo.peek()) exercise.save();
-    const starting =
-      started ?? session.start(exercise.open().then(() => canBeOlder && applyChosenRelease(scene)));
+    const open = () => exercise.open().then(() => (canBeOlder ? applyChosenRelease(scene) : undefined));
+    const starting = started ?? session.start(open());
     void Promise.all([session.loading, starting]).then(([parts]) =>
       parts.loadWhenIdle(parts.lab.steps, scene),
     );

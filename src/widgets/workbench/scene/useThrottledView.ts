@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from './page-scenes.ts';
+import { showsFirstPicture } from './prerendered.ts';
 
 /**
  * The bounds of the pause between updates. An update can take longer than a frame, and slower ones get longer pauses.
@@ -56,7 +57,8 @@ export function useThrottledView<Module, View>(
       const costMs = computeMs + performance.now() - drawnFromMs;
       pauseMs = Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, PAUSE_FACTOR * costMs));
     };
-    if (scene.status.peek() === 'ready') void update();
+    // At a lab's start, the first update waits like later ones, so that the first input is answered before it.
+    if (scene.status.peek() === 'ready' && !showsFirstPicture(scene)) void update();
     let version: number | undefined;
     const stop = scene.redraws.subscribe(() => {
       if (scene.status.peek() !== 'ready' || (!followsTime && version === scene.version.peek())) return;

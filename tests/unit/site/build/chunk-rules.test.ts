@@ -41,8 +41,8 @@ test('isLazy and onlyWith leave out what other islands import', () => {
   ]);
 });
 
-test('isShared takes what two entry points import', () => {
-  expect(takenBy({ from: ['Terminal', 'Explorer'], isShared: true })).toEqual([['os/paths']]);
+test('alsoFrom takes what two entry points import', () => {
+  expect(takenBy({ from: ['Terminal'], alsoFrom: ['Explorer'] })).toEqual([['os/paths']]);
 });
 
 test('alsoFrom takes what one of its entry points imports too', () => {
