@@ -47,6 +47,7 @@ for (const [path, mode, workArea] of [
     await chooseMode(page, mode);
     const start = await openHeld(page, network, path);
     await expect(page.locator(workArea)).toBeVisible();
+    await expect(page.locator('astro-island')).not.toHaveAttribute('props', /<section/);
     const text = await page.locator('.guide').innerText();
     const elements = await page.evaluateHandle(() => [...document.querySelectorAll('.wb *')]);
     await start();

@@ -18,11 +18,11 @@ export default {
     return renderer.check.call(this, component, props, slots, metadata);
   },
   async renderToStaticMarkup(component, props, slots, metadata) {
-    const { prerendered: html } = props;
+    const html: unknown = props.prerendered?.html;
     if (typeof html !== 'string')
       return renderer.renderToStaticMarkup.call(this, component, props, slots, metadata);
     // Astro would otherwise repeat the HTML in the island's serialised props.
-    delete props.prerendered;
+    delete props.prerendered.html;
     // A tree that Preact renders on its own numbers its generated ids as island 0 does.
     return { html, attrs: { 'data-preact-island-id': '0' } };
   },
