@@ -90,4 +90,23 @@ test.describe('on a phone', () => {
     await expect(lab.locator('.guide-goals')).toContainText('Reached: CT 101', PATIENT);
     await expectNoViolations(page, { within: '#l1-2', state: 'the lab on a phone' });
   });
+
+  test('a long question gives way to the work area, and no tap is lost', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.addInitScript(() => localStorage.setItem('quorate-input-mode', 'click'));
+    await page.goto('/labs/l1-4/');
+    const lab = page.locator('#l1-4');
+    const answer = lab.locator('#lab-question .answer-card').last();
+    const workHeight = () => lab.locator('.wb-panes').evaluate(({ clientHeight }) => clientHeight);
+    await expect(page.locator('astro-island:not([ssr]) .lab-predict')).toBeVisible(PATIENT);
+    await lab.getByRole('button', { name: 'Überspringen' }).tap();
+    await expect(answer).toBeInViewport({ ratio: 0.99 });
+    const before = await workHeight();
+    const details = lab.getByRole('button', { name: 'Details', exact: true });
+    await details.tap();
+    await expect(details).toHaveAttribute('aria-pressed', 'true');
+    await expect.poll(workHeight).toBeGreaterThan(before);
+    await answer.tap();
+    await expect(answer.getByRole('radio')).toBeChecked();
+  });
 });
