@@ -126,8 +126,8 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     const description = panel.locator('.pic-description');
 
     await expectPictureReady(panel);
-    // Start at the panel's first button, because the terminal before it captures Tab.
-    await panel.getByRole('button').first().focus();
+    // Start at the tabs, because the terminal captures Tab.
+    await paneTab(page, 'Cluster').focus();
     await tabTo(page, panel.locator('[data-node="PMX1"] .pic-node-name'));
     await tabTo(page, powerButton(panel, text.cut, 'PMX2'), 'ArrowRight');
     await page.keyboard.press('Enter');

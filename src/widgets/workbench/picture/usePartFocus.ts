@@ -15,7 +15,7 @@ export function usePartFocus(root: RefObject<HTMLElement>): HTMLAttributes<HTMLD
   const currentPart = () => {
     if (last?.part.isConnected) return last.part;
     const parts = [...(root.current?.querySelectorAll<HTMLElement>(PARTS) ?? [])];
-    return parts.find((part) => identityOf(part) === identityOf(last?.part)) ?? parts[0];
+    return parts.find((part) => last && identityOf(part) === identityOf(last.part)) ?? parts[0];
   };
   useTabStops(root, PARTS, (part) => part === currentPart());
   // Read before the redraw, which may remove the focused part.
