@@ -50,12 +50,17 @@ interface ClientFiles {
 }
 
 /**
- * Returns an inline script that activates the preceding template of preload links if the user is in Click mode. It
+ * Activates the preceding template of preload links. It stands at the end of the page, so that the scripts download
+ * during the first layout, instead of delaying the HTML and the style sheets.
+ */
+const ACTIVATE_PRELOADS = 'document.head.append(document.currentScript.previousElementSibling.content)';
+
+/**
+ * Returns an inline script that does the same if the user is in Click mode. It
  * reads the preference saved by `workbench/input-mode.ts`. The guided first hour defaults to that mode.
  */
 const clickModeScript = (isDefault: boolean): string =>
-  `if((localStorage?.getItem('quorate-input-mode')??'${isDefault ? 'click' : 'type'}')==='click')` +
-  'document.head.append(document.currentScript.previousElementSibling.content)';
+  `if((localStorage?.getItem('quorate-input-mode')??'${isDefault ? 'click' : 'type'}')==='click')${ACTIVATE_PRELOADS}`;
 
 interface LazyModules {
   readonly always: readonly string[];
@@ -110,15 +115,17 @@ function withPreloads(
       () => `<template id="live-demo-scripts">${links.join('')}</template></head>`,
     );
   const more = withImports(forClicks.map(fileOf)).filter((file) => !preloaded.has(file));
-  if (more.length > 0)
-    links.push(
-      `<template>${more.map(linkTo).join('')}</template><script>${clickModeScript(isClickDefault)}</script>`,
-    );
+  const end = [
+    `<template id="page-scripts">${links.join('')}</template><script>${ACTIVATE_PRELOADS}</script>`,
+    more.length > 0
+      ? `<template>${more.map(linkTo).join('')}</template><script>${clickModeScript(isClickDefault)}</script>`
+      : '',
+    '<template id="page-end"></template>',
+  ];
   // Block rendering until the page is parsed, or the browser lays out and paints it several times.
-  links.push('<link rel="expect" href="#page-end" blocking="render">');
   return html
-    .replace('</head>', () => `${links.join('')}</head>`)
-    .replace('</body>', '<template id="page-end"></template></body>');
+    .replace('</head>', '<link rel="expect" href="#page-end" blocking="render"></head>')
+    .replace('</body>', () => `${end.join('')}</body>`);
 }
 
 /**

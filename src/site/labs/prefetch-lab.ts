@@ -1,16 +1,15 @@
 /** Prefetches a lab's page, scripts and styles when the link to it scrolls into view. */
 import { isDataSaverOn } from '../../widgets/ui/browser/data-saver.ts';
 
-const FILES = 'link[rel=modulepreload], link[rel=stylesheet]';
-
 /** Downloads a file into the cache. It uses `fetch`, because Safari ignores `<link rel="prefetch">`. */
 const fetchText = async (url: URL) => (await fetch(url, { priority: 'low' })).text();
 
 async function prefetch(href: string): Promise<void> {
   const url = new URL(href);
   const page = new DOMParser().parseFromString(await fetchText(url), 'text/html');
+  const scripts = page.querySelector<HTMLTemplateElement>('#page-scripts')?.content.children ?? [];
   // Fetch sequentially, to leave connections free for the reader's own requests.
-  for (const link of page.querySelectorAll(FILES))
+  for (const link of [...page.querySelectorAll('link[rel=stylesheet]'), ...scripts])
     await fetchText(new URL(link.getAttribute('href') ?? '', url));
 }
 

@@ -39,9 +39,11 @@ export function GuideFrame({
   const root = useRef<HTMLDivElement>(null);
   const scrollArea = useScrollStop<HTMLDivElement>();
   const previousStepKey = useRef(takesFocus ? undefined : stepKey);
+  const isUpdate = root.current !== null;
   const focused = root.current?.querySelector(':focus');
   useLayoutEffect(() => {
-    if (scrollArea.ref.current?.scrollTop) scrollArea.ref.current.scrollTop = 0;
+    // Scrolling forces a layout, which the first render does not need.
+    if (isUpdate) scrollArea.ref.current?.scrollTo(0, 0);
   }, [stepKey, isDone]);
   useLayoutEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);

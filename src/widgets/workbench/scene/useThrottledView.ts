@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ShellWorld } from '../../../shell/types.ts';
 import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import type { ClusterScene } from './page-scenes.ts';
-import { showsFirstPicture } from './prerendered.ts';
+import { prerenderedScenes } from './prerendered.ts';
 
 /**
  * The bounds of the pause between updates. An update can take longer than a frame, and slower ones get longer pauses.
@@ -12,6 +12,7 @@ import { showsFirstPicture } from './prerendered.ts';
 const PAUSE_MS = { least: 400, most: 1000 } as const;
 /** The pause as a multiple of the last update's duration, which leaves the remaining time for input. */
 const PAUSE_FACTOR = 20;
+const FIRST_PAUSE_MS = 200;
 
 interface ViewOptions {
   /** Other dependencies of the view. */
@@ -57,8 +58,9 @@ export function useThrottledView<Module, View>(
       const costMs = computeMs + performance.now() - drawnFromMs;
       pauseMs = Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, PAUSE_FACTOR * costMs));
     };
-    // At a lab's start, the first update waits like later ones, so that the first input is answered before it.
-    if (scene.status.peek() === 'ready' && !showsFirstPicture(scene)) void update();
+    // In a lab, the first update waits a little, so that a line that was entered early is answered before it.
+    if (prerenderedScenes.has(scene)) timer = setTimeout(() => void update(), FIRST_PAUSE_MS);
+    else if (scene.status.peek() === 'ready') void update();
     let version: number | undefined;
     const stop = scene.redraws.subscribe(() => {
       if (scene.status.peek() !== 'ready' || (!followsTime && version === scene.version.peek())) return;
