@@ -3,8 +3,8 @@
 import { asyncBuildResult } from '../../course/base/build-results.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { playStep } from '../../course/exercise/play.ts';
+import { stepPath } from '../../course/exercise/step-path.ts';
 import { loadSimulation } from '../../course/start/simulation.ts';
-import { stepPath } from '../../course/web-interface/step-path.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { describePath } from '../../widgets/workbench/click-path/describe.ts';
 import type { PathStep } from '../../widgets/workbench/click-path/step.ts';

@@ -44,7 +44,12 @@ export function ClusterPane(props: Props) {
     if (view === 'pool') return Pool && <Pool {...shared} host={host} />;
     const description = showsDescription && Description && <Description lang={lang} scene={scene} />;
     return (
-      <ClusterPicture {...shared} initial={props.firstPicture} adapt={adaptPicture} description={description} />
+      <ClusterPicture
+        {...shared}
+        initial={props.firstPicture}
+        adapt={adaptPicture}
+        description={description}
+      />
     );
   }, [
     lang,

@@ -2,6 +2,7 @@
 import { expect } from 'vitest';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { playSetup } from '../../../src/course/exercise/play.ts';
+import { stepPath } from '../../../src/course/exercise/step-path.ts';
 import { describeFailure, timeToPass } from '../../../src/course/script/run.ts';
 import { contextOf, isAtLeast } from '../../../src/course/web-interface/action.ts';
 import { findAction } from '../../../src/course/web-interface/actions/index.ts';
@@ -12,7 +13,6 @@ import { kindOf, MENUS } from '../../../src/course/web-interface/menus.ts';
 import type { ClickPathMove } from '../../../src/course/web-interface/path.ts';
 import { readDialog } from '../../../src/course/web-interface/press.ts';
 import { runClicks } from '../../../src/course/web-interface/run.ts';
-import { stepPath } from '../../../src/course/web-interface/step-path.ts';
 import { latestRequest, requestError } from '../../../src/shell/requests.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import type { Simulation } from '../../../src/simulator/kernel/simulation.ts';

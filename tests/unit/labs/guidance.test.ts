@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../src/course/exercise/exercise.ts';
 import { findSlip, hostFor } from '../../../src/course/exercise/step-commands.ts';
+import { stepPath } from '../../../src/course/exercise/step-path.ts';
 import { commandsOf } from '../../../src/course/script/script.ts';
 import { simulationOf } from '../../../src/course/start/simulation.ts';
 import { isChange } from '../../../src/course/web-interface/open-moves.ts';
-import { stepPath } from '../../../src/course/web-interface/step-path.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { stepButtons } from '../../../src/widgets/activities/lab/next-move.ts';
 import { describePath } from '../../../src/widgets/workbench/click-path/describe.ts';

@@ -1,6 +1,7 @@
 /** Generates slips: variants of a step's solution with exactly one mistake, both typed and clicked. */
 
 import type { Step, World } from '../../../../src/course/exercise/exercise.ts';
+import { stepPath } from '../../../../src/course/exercise/step-path.ts';
 import { formatFault, parseFault } from '../../../../src/course/script/directives.ts';
 import { type Command, commandsOf, type ScriptLine } from '../../../../src/course/script/script.ts';
 import { COPIED, contextOf, fillForm } from '../../../../src/course/web-interface/action.ts';
@@ -9,7 +10,6 @@ import { type Field, isEditable } from '../../../../src/course/web-interface/for
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
 import type { ClickPathMove } from '../../../../src/course/web-interface/path.ts';
 import { isReady } from '../../../../src/course/web-interface/run.ts';
-import { stepPath } from '../../../../src/course/web-interface/step-path.ts';
 import { splitList } from '../../../../src/simulator/settings/values.ts';
 import { play, stageWithWorldCopy, typedMoves } from './play.ts';
 

@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Exercise, Step, World } from '../../../../src/course/exercise/exercise.ts';
 import { playSetup } from '../../../../src/course/exercise/play.ts';
+import { stepPath } from '../../../../src/course/exercise/step-path.ts';
 import { loadSimulation } from '../../../../src/course/start/simulation.ts';
 import type { ClickTarget } from '../../../../src/course/web-interface/make-gesture.ts';
-import { stepPath } from '../../../../src/course/web-interface/step-path.ts';
 import { loadExercise, loadSetup } from '../../../../src/site/exercises/index.ts';
 import { clusterLabs } from '../learner.ts';
 import { type Slip, slipsOf } from './generate.ts';
