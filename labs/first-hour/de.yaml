@@ -36,7 +36,7 @@ steps:
         loses: PMX1 verliert das Quorum
       why: Eine von zwei Stimmen ist genau die Hälfte und damit keine Mehrheit.
     warnings:
-      spared: &Maschine Das war die falsche Maschine. Setzen Sie den Schritt zurück und nehmen Sie danach die Schaltfläche unten.
+      spared: &Maschine Das war die falsche Maschine. Setzen Sie den Schritt zurück und versuchen Sie es erneut.
     done: PMX1 ist intakt, aber allein.
   refused:
     title: Versuchen, die VM zu starten
@@ -65,8 +65,8 @@ steps:
   witness:
     chapter: Die dritte Stimme
     title: Den Zeugen vorbereiten
-    idea: Ein **QDevice** ist eine dritte Stimme von einem kleinen Rechner, auf dem keine VMs laufen. Bei Ihnen ist das ein Debian-Host namens zeuge, im Bild die Raute. Er spricht mit Corosync, dem Dienst, mit dem die Nodes ihre Stimmen zählen.
-    task: Installieren Sie `corosync-qnetd` auf zeuge. Für ein QDevice hat Proxmox VE keinen Dialog, deshalb braucht dieses Kapitel vier Befehle.
+    idea: Ein **QDevice** ist eine dritte Stimme von einem kleinen Rechner, auf dem keine VMs laufen. Bei Ihnen ist das ein Debian-Host namens zeuge, unter „Cluster“ die Raute. Er spricht mit Corosync, dem Dienst, mit dem die Nodes ihre Stimmen zählen.
+    task: Installieren Sie `corosync-qnetd` auf zeuge. Das ist der erste von vier Befehlen in diesem Kapitel.
     warnings:
       whole: *Ausfall
       other-package: Dieses Paket gehört auf die Nodes. Installieren Sie auf zeuge `corosync-qnetd`.
@@ -106,7 +106,7 @@ steps:
     chapter: Replikation
     title: Einen Pool auf PMX2 erstellen
     idea: Das Dateisystem **ZFS** fasst Disks zu einem **Pool** zusammen; in einem **Mirror** enthält jede Disk alle Daten. Die Disk von VM 100 liegt im Pool tank auf PMX1. Für eine Kopie braucht PMX2 einen gleichnamigen Pool.
-    task: Erstellen Sie auf PMX2 den Pool tank als Mirror aus den beiden NVMe-Disks. „ZFS“ steht weit unten im Menü des Nodes. Im Terminal legt `ashift=12` fest, dass ZFS Blöcke von mindestens 4 KiB schreibt.
+    task: Erstellen Sie auf PMX2 den Pool tank als Mirror aus den beiden NVMe-Disks. Scrollen Sie im Menü des Nodes bis „ZFS“. Im Terminal legt `ashift=12` fest, dass ZFS Blöcke von mindestens 4 KiB schreibt.
     warnings:
       whole: *Ausfall
       other-name: Der Pool auf PMX2 muss tank heißen. Setzen Sie den Schritt zurück und erstellen Sie ihn neu.
@@ -157,7 +157,7 @@ steps:
       why: HA muss warten, bis das Fencing PMX1 sicher gestoppt hätte. Erst dann bootet die VM auf PMX2.
     warnings:
       other-plug: *Maschine
-      measured: VM 100 wurde verschoben, also gibt es keinen Ausfall zu messen. Setzen Sie den Schritt zurück und nehmen Sie danach die Schaltfläche unten.
+      measured: VM 100 wurde verschoben, also gibt es keinen Ausfall zu messen. Setzen Sie den Schritt zurück und trennen Sie dann PMX1 vom Strom.
     done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Das Bild zeigt Ausfallzeit und Datenverlust.
   power-on:
     title: PMX1 zurückholen
@@ -170,7 +170,7 @@ steps:
     chapter: Ein Störfall
     title: Den Fehler finden
     idea: Ein Kollege hat gerade auf PMX1 „aufgeräumt“. Die VM läuft noch, aber ihre Replikation ist fehlgeschlagen. Das Replikat veraltet, und bei einem Failover ginge alles seit dem letzten erfolgreichen Lauf verloren.
-    task: Lesen Sie auf PMX2 das Log des Replikationsjobs und finden Sie die Ursache. „Replizierung“ steht weit unten im Menü des Nodes.
+    task: Lesen Sie auf PMX2 das Log des Replikationsjobs und finden Sie die Ursache. Scrollen Sie im Menü des Nodes bis „Replizierung“.
     questions:
       cause:
         question: Warum schlägt die Replikation fehl?

@@ -34,7 +34,7 @@ steps:
       options: { keeps: PMX1 keeps quorum, loses: PMX1 loses quorum }
       why: One of two votes is exactly half, and half is no majority.
     warnings:
-      spared: &spared That was the wrong machine. Reset the step, then use the button below.
+      spared: &spared That was the wrong machine. Reset the step and try again.
     done: PMX1 is healthy, but alone.
   refused:
     title: Try to start the VM
@@ -63,8 +63,8 @@ steps:
   witness:
     chapter: The third vote
     title: Prepare the witness
-    idea: A **QDevice** is a third vote from a small machine that runs no VMs. Yours is a Debian host named zeuge, German for “witness”, and the diamond in the picture. It talks to Corosync, the service with which the nodes count their votes.
-    task: Install `corosync-qnetd` on zeuge. Proxmox VE has no dialog for a QDevice, so this chapter needs four commands.
+    idea: A **QDevice** is a third vote from a small machine that runs no VMs. Yours is a Debian host named zeuge, German for “witness”, and the diamond under “Cluster”. It talks to Corosync, the service with which the nodes count their votes.
+    task: Install `corosync-qnetd` on zeuge. It is the first of four commands in this chapter.
     warnings:
       whole: *whole
       other-package: That package is for the nodes. On zeuge, install `corosync-qnetd`.
@@ -102,7 +102,7 @@ steps:
     chapter: Replication
     title: Create a pool on PMX2
     idea: The file system **ZFS** combines disks into a **pool**; in a **mirror**, each disk holds all the data. The disk of VM 100 is in the pool tank on PMX1. To hold a copy, PMX2 needs a pool with the same name.
-    task: On PMX2, create the pool tank as a mirror of the two NVMe disks. “ZFS” is far down in the node’s menu. In the terminal, `ashift=12` tells ZFS to write in blocks of at least 4 KiB.
+    task: On PMX2, create the pool tank as a mirror of the two NVMe disks. Scroll the node’s menu to find “ZFS”. In the terminal, `ashift=12` tells ZFS to write in blocks of at least 4 KiB.
     warnings:
       whole: *whole
       other-name: The pool on PMX2 must be called tank. Reset the step and create it again.
@@ -153,7 +153,7 @@ steps:
       why: HA must wait until PMX1 would have fenced itself. Only then does the VM boot on PMX2.
     warnings:
       other-plug: *spared
-      measured: VM 100 was moved, so there is no outage to measure. Reset the step, then use the button below.
+      measured: VM 100 was moved, so there is no outage to measure. Reset the step, then cut the power to PMX1.
     done: HA has restarted the VM on PMX2 without your help. The picture shows the downtime and the data loss.
   power-on:
     title: Bring PMX1 back
@@ -166,7 +166,7 @@ steps:
     chapter: An incident
     title: Find out what is wrong
     idea: A colleague has just “tidied up” PMX1. The VM still runs, but its replication has failed. The replica is getting older, and a failover would lose everything since its last update.
-    task: Read the log of the replication job on PMX2, and find the cause. “Replication” is far down in the node’s menu.
+    task: Read the log of the replication job on PMX2, and find the cause. Scroll the node’s menu to find “Replication”.
     questions:
       cause:
         question: Why does replication fail?

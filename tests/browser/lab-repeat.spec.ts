@@ -33,6 +33,14 @@ test('after the first hour, a lab that repeats it says what it adds and offers t
   await note.getByRole('link', { name: /^Continue: / }).click();
   await expect(page).toHaveURL(/\/en\/clustering\/live-migration\/$/);
 
+  // The learner came from the lesson's end, even if it is not marked as read.
+  await page.evaluate(
+    (text) => localStorage.setItem('quorate.record /', text),
+    RECORD.replace('L1.1', 'L0.1'),
+  );
+  await page.goto('/en/labs/lab-01/');
+  await expect(note.getByRole('link', { name: /^Continue: / })).toHaveAttribute('href', /live-migration/);
+
   await page.goto(lesson);
   await expect(offer.getByText(ADDS)).toBeVisible();
   await expect(offer.locator('.lab-status')).toBeHidden();

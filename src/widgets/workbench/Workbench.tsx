@@ -210,7 +210,7 @@ function ActiveWorkbench(props: WorkbenchProps) {
             <browserView.BrowserPane
               {...{ lang, scene, front, terminals, terminal }}
               highlight={props.webHighlight}
-              outputFrom={props.outputFrom}
+              outputFrom={props.requestsFrom ?? props.outputFrom}
             />
           ) : (
             <p class="wb-loading" role="status">

@@ -66,6 +66,8 @@ export interface WorkbenchProps {
   readonly webHighlight?: readonly RegExp[];
   /** The index of the first entry of `world.output` that the terminal shows. */
   readonly outputFrom?: number;
+  /** The same for the web interface's command bar, if it differs. */
+  readonly requestsFrom?: number | undefined;
   /** Returns a URL that restores the current run. */
   readonly link?: (() => string) | undefined;
   /** Handles the menu's Reset entry. By default, the scene is reset. */

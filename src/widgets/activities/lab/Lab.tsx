@@ -68,6 +68,11 @@ function Lab(props: LabProps) {
   const { scene, link, guide, parts } = useSession(props);
   const text = labTexts(lang);
   const step = guide?.lab.steps[guide.view.value.openIndex];
+  // A step with a task of its own does not begin with the last step's command, or its error.
+  const requestsFrom = useMemo(
+    () => (step?.solution.length && guide?.inputs.length === 0 ? scene.world?.output.length : undefined),
+    [step, scene.generation.value],
+  );
   const front = guide?.paneSwitcher.front.value;
   return (
     <Workbench
@@ -78,6 +83,7 @@ function Lab(props: LabProps) {
       link={link}
       conceal={guide?.hidesGuests ? 'guests' : guide?.isConcealed}
       highlight={step?.show}
+      requestsFrom={requestsFrom}
       marksHighlight={step?.questions.length === 0}
       pane={front?.pane ?? 'terminal'}
       paneKey={front?.key ?? 0}

@@ -82,7 +82,9 @@ export function LabGuide({ lesson, lessons, ending, extra, ...props }: Props) {
     <Steps
       {...{ lang, lessons, steps, intro, stepIndex, openIndex, resultOf }}
       preface={
-        ending || Object.keys(predicted).length > 0 ? null : <RepeatNote lang={lang} lab={guide.lab} />
+        ending || Object.keys(predicted).length > 0 ? null : (
+          <RepeatNote {...{ lang, lesson }} lab={guide.lab} />
+        )
       }
       laterIntro={guided ? undefined : 'folded'}
       onNext={() => guide.next()}

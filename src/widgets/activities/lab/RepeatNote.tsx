@@ -5,21 +5,23 @@ import type { Lang } from '../../../i18n/language.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { ContinueButton } from './Credit.tsx';
+import type { LessonLink } from './guide-props.ts';
 import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly lab: Exercise;
+  readonly lesson: LessonLink;
 }
 
-export function RepeatNote({ lang, lab: { id, firstHour } }: Props) {
+export function RepeatNote({ lang, lesson, lab: { id, firstHour } }: Props) {
   const { record } = useRecord();
   if (!firstHour || !isRepeat(record, id, firstHour.steps)) return null;
   return (
     <div class="guide-box lab-repeat">
       <Paragraph text={firstHour.text} />
       <p>
-        {labTexts(lang)('skippable')} <ContinueButton lang={lang} isSkip />
+        {labTexts(lang)('skippable')} <ContinueButton {...{ lang, lesson }} isSkip />
       </p>
     </div>
   );

@@ -202,7 +202,8 @@ export class Guide {
       this.#change({ openIndex: this.view.peek().openIndex + 1 });
       const { step } = this;
       if (step && hasSetup) this.#run.setUpStep();
-      if (step && this.lab.kind === 'lab') this.paneSwitcher.open(step);
+      if (!step) this.paneSwitcher.closeWindows();
+      else if (this.lab.kind === 'lab') this.paneSwitcher.open(step);
       this.#chooseTerminal(step);
       this.#update();
       const { openIndex, early = [] } = this.view.peek();

@@ -113,7 +113,8 @@ export function stepButtons(
     return isPaused && shouldSuggestWaiting ? 'wait' : undefined;
   };
   const recommended = recommend();
-  const skipsWait = isDoing || mustReset || recommended === 'open' || slip?.hasFailed;
+  const isCommandDue = guide.lab.guided && tracked !== undefined && kind === 'command';
+  const skipsWait = isDoing || mustReset || isCommandDue || recommended === 'open' || slip?.hasFailed;
   const offered = [
     (warnings.length > 0 || clicks?.ending.value === 'stuck') && 'reset',
     guide.question !== undefined && 'answer',

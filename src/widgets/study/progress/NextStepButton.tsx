@@ -37,7 +37,7 @@ export function NextStepButton({ lang, from, path: known, isSkip }: Props): JSX.
     if (!known) loadPath(lang).then(setPath, () => setPath(undefined));
   }, [lang]);
   const { href, label } = path
-    ? linkAfterActivity(lang, record, pathInPackage(path), isLoaded ? location.pathname : '', from)
+    ? linkAfterActivity(lang, record, pathInPackage(path), isLoaded ? location.pathname : '', from, isSkip)
     : { href: pagePath(lang, 'progress'), label: pathTexts(lang)('unknown') };
   if (isSkip) return <a href={href}>{label}</a>;
   return (

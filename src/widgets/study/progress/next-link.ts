@@ -63,7 +63,7 @@ export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, 
 
 /**
  * Returns the link shown at the end of the activity (such as a lab or quiz) at `pathname`. A lab links back to its
- * how-to guide, or to its lesson if that is still unread.
+ * how-to guide, or to its lesson if that is still unread. A learner who skips the lab goes past that lesson.
  */
 export function linkAfterActivity(
   lang: Lang,
@@ -71,12 +71,15 @@ export function linkAfterActivity(
   path: LearningPath,
   pathname: string,
   from?: LabOrigin,
+  isSkip = false,
 ): NextLink {
   const text = pathTexts(lang);
   if (from?.isHowTo) return { href: from.href, label: text('backToGuide') };
   const lesson = path.steps.find(({ slug }) => from?.path.includes(`/${slug}/`));
   if (from && lesson && !readEntry(record, 'lessons', lesson.id))
-    return { href: from.href, label: text('back') };
+    return isSkip
+      ? linkTo(lang, stepAfter(record, path, lesson.slug))
+      : { href: from.href, label: text('back') };
   const link = nextLink(lang, record, path);
   // A run from a shared link earns no credit, so the activity that has just ended may still count as unfinished.
   return pathname.startsWith(link.href) ? linkTo(lang, routeStep(record, path)) : link;

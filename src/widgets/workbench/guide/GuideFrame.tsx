@@ -3,9 +3,10 @@
  * buttons.
  */
 import type { ComponentChildren } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import './guide.css';
+import { keepTaskInView } from './reveal.ts';
 
 interface Props {
   /** Identifies the current step. When it changes, the text scrolls to the top and the heading takes the focus. */
@@ -45,6 +46,7 @@ export function GuideFrame({
     // Scrolling forces a layout, which the first render does not need.
     if (isUpdate) scrollArea.ref.current?.scrollTo(0, 0);
   }, [stepKey, isDone]);
+  useEffect(() => keepTaskInView(scrollArea.ref.current), []);
   useLayoutEffect(() => {
     const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
     if (previousStepKey.current !== stepKey) {

@@ -15,3 +15,17 @@ export function reveal(element: Element | null): void {
     );
   });
 }
+
+/** Reveals the open question, or else the task, when the guide gives room to the work area. Returns a cleanup. */
+export function keepTaskInView(scrollArea: HTMLElement | null): () => void {
+  let heightBefore = 0;
+  const observer = new ResizeObserver(([entry]) => {
+    const height = entry?.contentRect.height ?? 0;
+    const find = (selector: string) => scrollArea?.querySelector(`.lab-stack:not([hidden]) > ${selector}`);
+    const isWorking = scrollArea?.closest('.wb-body')?.querySelector('.wb-panes:focus-within');
+    if (height < heightBefore && isWorking) reveal(find('.question') ?? find('.guide-task') ?? null);
+    heightBefore = height;
+  });
+  if (scrollArea) observer.observe(scrollArea);
+  return () => observer.disconnect();
+}
