@@ -3,7 +3,7 @@ import type { Lang } from '../i18n/language.ts';
 
 const SUGGESTIONS_MAX = 3;
 /** The length from which a name may have one slip, and two. Shorter names are too close to too many others. */
-const LENGTHS_MIN = [3, 6];
+const LENGTHS_MIN = [3, 7];
 
 /** Counts the slips between two names: added, missing or wrong characters, and swapped neighbours. Ignores case. */
 export function editDistance(typed: string, name: string): number {

@@ -54,7 +54,13 @@ describe.each(allLabs)('$id', async ({ id, start, steps }) => {
 
   function expectValidQuestions(index: number, world?: ShellWorld): void {
     for (const { lang, steps } of translations)
-      for (const { ask } of steps[index].questions) expectValidQuestion(ask(world), lang);
+      for (const question of steps[index].questions.map(({ ask }) => ask(world))) {
+        expectValidQuestion(question, lang);
+        // The right answer is explained; telling the learner where to look comes too late for it.
+        for (const { right, why } of 'options' in question ? question.options : [])
+          if (right)
+            expect(why, question.id).not.toMatch(/^(Check|Look|Read|See|(Prüfen|Achten|Lesen|Sehen) Sie)\b/);
+      }
   }
 
   if (!start) {

@@ -39,9 +39,6 @@ export function expectValidQuestion(question: LocalQuestion, lang: 'de' | 'en'):
   // Feedback on a wrong yes or no must be an instruction to check, because a statement could be read as agreement.
   if ('options' in question && /^(Ja,Nein|Yes,No)$/.test(question.options.map(({ text }) => text).join()))
     expect(anticipatedMistakes(question, lang)[0]?.why, where).toMatch(/^(Prüfen Sie, ob|Check whether) /);
-  // The right answer is explained; telling the learner where to look comes too late for it.
-  for (const { right, why } of 'options' in question ? question.options : [])
-    if (right) expect(why, where).not.toMatch(/^(Check|Look|Read|See|(Prüfen|Achten|Lesen|Sehen) Sie)\b/);
   expect(grade(question, answer, lang), where).toMatchObject({ verdict: 'right' });
   for (const { answer: mistake, why } of anticipatedMistakes(question, lang))
     expect(grade(question, mistake, lang), `${where} ${why}`).toMatchObject({ verdict: 'wrong', why });

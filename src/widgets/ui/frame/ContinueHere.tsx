@@ -7,7 +7,6 @@ import de from '../../../../content/i18n/ownership.de.json' with { type: 'json' 
 import en from '../../../../content/i18n/ownership.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
-import { Button } from '../controls/Button.tsx';
 import './continue-here.css';
 import type { Ownership } from '../record/ownership.ts';
 
@@ -44,9 +43,15 @@ export function ContinueHere({ lang, id, ownership }: Props) {
       <p id={messageId} role="status">
         {text(ownership.state.value === 'outdated' ? 'outdated' : 'elsewhere')}
       </p>
-      <Button buttonRef={button} isPrimary aria-describedby={messageId} onClick={takeOver}>
+      <button
+        type="button"
+        class="button button-primary"
+        ref={button}
+        aria-describedby={messageId}
+        onClick={takeOver}
+      >
         {text('takeOver')}
-      </Button>
+      </button>
     </div>
   );
 }

@@ -1,5 +1,4 @@
 /** A button that copies text to the clipboard. If the browser refuses, it shows the text for manual selection. */
-import { Button } from '../controls/Button.tsx';
 import { useCopy } from './useCopy.tsx';
 
 interface Props {
@@ -13,7 +12,9 @@ export function CopyButton({ label, copied, refused, content }: Props) {
   const { copy, message, field } = useCopy(label);
   return (
     <>
-      <Button onClick={async () => copy(await content(), copied, refused)}>{label}</Button>
+      <button type="button" class="button" onClick={async () => copy(await content(), copied, refused)}>
+        {label}
+      </button>
       <span role="status">{message}</span>
       {field}
     </>

@@ -1,7 +1,6 @@
 /** Copies the link that reproduces a widget's settings; shows it for selection where copying is not allowed. */
 import { useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import { Button } from '../controls/Button.tsx';
 import { copyText } from './copy-text.ts';
 import { frameTexts } from './frame-texts.ts';
 
@@ -21,7 +20,9 @@ export function CopyLink({ lang, link }: { readonly lang: Lang; readonly link: (
   };
   return (
     <>
-      <Button onClick={copy}>{text('copyLink')}</Button>
+      <button type="button" class="button" onClick={copy}>
+        {text('copyLink')}
+      </button>
       <span class="widget-copied" role="status">
         {outcome.kind === 'copied' ? text('linkCopied') : null}
         {outcome.kind === 'shown' ? (

@@ -4,7 +4,6 @@
  */
 import { useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
-import { Button } from '../controls/Button.tsx';
 import { frameTexts } from './frame-texts.ts';
 
 export interface GuessProps {
@@ -50,7 +49,9 @@ export function Guess({
     <fieldset class="widget-guess">
       <legend class="sr-only">{text('guess.label')}</legend>
       {Object.entries(options).map(([id, label]) => (
-        <Button
+        <button
+          type="button"
+          class="button"
           key={id}
           aria-pressed={id === guess}
           aria-disabled={answer !== undefined}
@@ -58,7 +59,7 @@ export function Guess({
           onClick={() => answer === undefined && choose(id)}
         >
           {label}
-        </Button>
+        </button>
       ))}
       <p role="status" data-answered={answer !== undefined}>
         {verdict()}

@@ -1,7 +1,6 @@
 /** A button that opens a list of buttons, links and fields. */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { Button } from '../controls/Button.tsx';
 import { Popup } from './Popup.tsx';
 
 interface Props {
@@ -23,16 +22,17 @@ export function Menu({ label, name, class: className, children }: Props) {
   };
   return (
     <div class={className}>
-      <Button
-        isQuiet
-        buttonRef={button}
+      <button
+        type="button"
+        class="button button-quiet"
+        ref={button}
         aria-label={name}
         title={name}
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
         {label}
-      </Button>
+      </button>
       {isOpen && button.current ? (
         <Popup anchor={button.current} onClose={() => setOpen(false)}>
           {children(close)}

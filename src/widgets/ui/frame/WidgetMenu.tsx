@@ -4,7 +4,6 @@ import de from '../../../../content/i18n/embed.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/embed.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
 import { textsFor } from '../../../i18n/texts.ts';
-import { Button } from '../controls/Button.tsx';
 import { embedCode } from './embed-code.ts';
 import { frameTexts } from './frame-texts.ts';
 import { Menu } from './Menu.tsx';
@@ -41,15 +40,23 @@ export function WidgetMenu({ lang, id, title, onReset, link }: Props) {
     };
     return (
       <>
-        {onReset ? <Button onClick={choose(onReset)}>{text('reset')}</Button> : null}
+        {onReset ? (
+          <button type="button" class="button" onClick={choose(onReset)}>
+            {text('reset')}
+          </button>
+        ) : null}
         {link ? (
           <>
-            <Button onClick={choose(() => copy(link(), text('linkCopied'), text('linkShown')))}>
+            <button
+              type="button"
+              class="button"
+              onClick={choose(() => copy(link(), text('linkCopied'), text('linkShown')))}
+            >
               {text('copyLink')}
-            </Button>
-            <Button data-web-only onClick={choose(() => copyEmbedCode(link()))}>
+            </button>
+            <button type="button" class="button" data-web-only onClick={choose(() => copyEmbedCode(link()))}>
               {embedText('copy')}
-            </Button>
+            </button>
           </>
         ) : null}
       </>
