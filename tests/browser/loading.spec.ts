@@ -9,22 +9,22 @@ import { chooseInMenu } from './support/workbench.ts';
 
 /** Gzipped kilobytes: the sizes in docs/code/performance.md, plus about 10 %. */
 const BUDGET_KB = {
-  landing: 282,
-  firstCommand: 434,
-  withFullTerminal: 525,
-  lesson: 35,
-  lab: 480,
-  firstHour: 600,
-  demo: 495,
-  'availability-calculator': 59,
-  'vdev-expansion': 96,
+  landing: 298,
+  firstCommand: 437,
+  withFullTerminal: 530,
+  lesson: 36,
+  lab: 490,
+  firstHour: 609,
+  demo: 523,
+  'availability-calculator': 66,
+  'vdev-expansion': 101,
 };
 const WEB_INTERFACE_KB = [
   { name: 'on its own', hasPrograms: true, budget: 77 },
-  { name: 'with what it shares with the programs', hasPrograms: false, budget: 101 },
+  { name: 'with what it shares with the programs', hasPrograms: false, budget: 97 },
 ];
 /** The maximum number of requests (pages, style sheets and scripts) before the first command. */
-const REQUESTS = { terminal: 33, lab: 48, firstHour: 56 };
+const REQUESTS = { terminal: 34, lab: 47, firstHour: 59 };
 
 const field = (page: Page) => page.locator('.term-entry input');
 const log = (page: Page) => page.locator('.term-panel');

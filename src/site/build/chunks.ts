@@ -27,8 +27,9 @@ export const DEMO_RUNTIME = [
 export const CEPH_RULES = 'src/simulator/ceph/rules.ts';
 
 const BROWSER_VIEW = 'src/widgets/workbench/browser-view/index.ts';
+const CLICK_MODE = 'src/widgets/activities/lab/click/ClickMode.tsx';
 /** Further modules that a lab needs in Click mode. */
-export const CLICK_RUNTIME = [BROWSER_VIEW, 'src/widgets/activities/lab/click/ClickMode.tsx'];
+export const CLICK_RUNTIME = [BROWSER_VIEW, CLICK_MODE];
 
 const PAGE_SCRIPT = 'src/site/client/page.ts';
 /** What every page or nearly every widget needs. */
@@ -50,6 +51,8 @@ const GUEST_PROGRAMS = families('containers', 'storage', 'ha');
  */
 const RULES: readonly ChunkRule[] = [
   { chunk: 'page-base', from: EVERY_PAGE },
+  // A lesson's questions need these two, and would otherwise load the whole frame of the widgets.
+  { chunk: 'page-base', from: ['src/site/client/check-question.ts'], path: /format-number|text\/backticks/ },
   { chunk: 'simulator', from: SIMULATOR, alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM], isLazy: true },
   // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.
   { chunk: 'transfers', from: SIMULATOR, isLazy: true },
@@ -78,12 +81,7 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/(grade|answer-state)/ },
   { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },
   { chunk: 'api', from: [BROWSER_VIEW], isLazy: true, path: /src\/(shell|simulator)\// },
-  {
-    chunk: 'click-actions',
-    from: CLICK_RUNTIME,
-    isLazy: true,
-    path: /src\/course\/|click-path|click-target/,
-  },
+  { chunk: 'click-actions', from: [BROWSER_VIEW], alsoFrom: [CLICK_MODE], isLazy: true },
   { chunk: 'qm-base', from: QM, alsoFrom: HOST_PROGRAMS, isLazy: true },
   { chunk: 'guest-base', from: QM, alsoFrom: GUEST_PROGRAMS, isLazy: true },
 ];
