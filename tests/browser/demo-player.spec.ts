@@ -1,7 +1,7 @@
 /** The demo as a film: its opening card, playing time, speed, full screen, and what a reload keeps. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { expectStep, finishStep, seekToStep } from './support/demo.ts';
+import { expectStep, finishStep, isFullScreen, seekToStep } from './support/demo.ts';
 import { test } from './support/network.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -13,7 +13,6 @@ const PATIENT = { timeout: 60_000 };
 const card = (page: Page) => page.locator('.demo-opening-title');
 const button = (page: Page, name: string) =>
   page.locator('#live-demo').getByRole('button', { name, exact: true });
-const isFullScreen = (page: Page) => page.evaluate(() => document.fullscreenElement !== null);
 
 /** The elapsed and the total time, in seconds. */
 async function readTimes(page: Page): Promise<number[]> {
@@ -217,4 +216,28 @@ test('Space plays and pauses after a click on a control, and a reload keeps the 
   await expect.poll(() => isFullScreen(page)).toBe(false);
   await page.reload();
   await expect(speed).toHaveValue('2');
+});
+
+test('Escape also ends a full screen that the browser grants only afterwards', async ({ page }) => {
+  await page.goto('/en/live-demo/failure/#live-demo');
+  await expectStep(page, 'arm', 'ready');
+  const request = await page.evaluateHandle(() => {
+    const root = document.documentElement;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const granted = promise.then(root.requestFullscreen.bind(root, undefined));
+    root.requestFullscreen = () => granted;
+    return { grant: resolve, granted };
+  });
+  const workbench = page.locator('#live-demo');
+  await button(page, 'Full screen').click();
+  await expect(workbench).toHaveAttribute('data-full-size');
+  await expect(async () => {
+    await page.keyboard.press('Escape');
+    await expect(workbench).not.toHaveAttribute('data-full-size', { timeout: 1000 });
+  }).toPass();
+  await request.evaluate(({ grant, granted }) => {
+    grant();
+    return granted;
+  });
+  await expect.poll(() => isFullScreen(page)).toBe(false);
 });

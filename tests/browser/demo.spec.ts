@@ -1,7 +1,14 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { expectResultOnScreen, expectStep, finishStep, jumpToStep, seekToStep } from './support/demo.ts';
+import {
+  expectResultOnScreen,
+  expectStep,
+  finishStep,
+  isFullScreen,
+  jumpToStep,
+  seekToStep,
+} from './support/demo.ts';
 import { test } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 
@@ -165,10 +172,12 @@ test('the demo plays by clicking, can be taken over in a dialog, and follows the
   await expect(demo(page).locator('[data-control="tab:PMX2"]')).toHaveAttribute('aria-pressed', 'true');
   await expect(demo(page).locator('[data-control="row:vm:100"]')).toContainText(/started.*PMX2/);
   await button(page, 'Full screen').click();
+  await expect(button(page, 'Exit full screen')).toBeVisible();
   await expect(demo(page).locator('[data-highlight]').last()).toBeInViewport({ ratio: 0.99 });
   await expect(demo(page).locator('.pve-command')).not.toContainText('ha-manager');
   await page.keyboard.press('Escape');
   await expect(button(page, 'Full screen')).toBeFocused();
+  await expect.poll(() => isFullScreen(page)).toBe(false);
   await page.setViewportSize({ width: 320, height: 640 });
   await expectNoSidewaysScroll(page);
   expect(complaints).toEqual([]);

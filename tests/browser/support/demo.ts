@@ -11,6 +11,9 @@ export async function expectStep(page: Page, id: string, phase: Phase): Promise<
   });
 }
 
+/** The browser enters and leaves full screen some time after the page asks for it, so poll this. */
+export const isFullScreen = (page: Page) => page.evaluate(() => document.fullscreenElement !== null);
+
 /** Jumps to a step of the demo. `name` is the step's number and title. */
 export async function jumpToStep(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Jump to step' }).click();

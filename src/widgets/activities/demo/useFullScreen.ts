@@ -1,5 +1,5 @@
 /** The demo's size: in its place, filling the window, or in the browser's full-screen mode. */
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { useFullSize } from '../../workbench/useFullSize.ts';
 
 export interface PlayerSize {
@@ -35,10 +35,14 @@ export function useFullScreen(id: string): PlayerSize {
     };
   }, [isFullSize]);
   const isFullScreen = isAllowed ? isEntered : isFullSize === true;
+  const isWanted = useRef(isFullSize);
+  isWanted.current = isFullSize;
+  // The browser may grant the request after full size has ended.
+  const onGranted = (): unknown => isWanted.current || document.exitFullscreen();
   const toggle = (): void => {
     setFullSize(!isFullScreen);
     if (isAllowed && !isFullScreen)
-      document.documentElement.requestFullscreen().catch(() => setAllowed(false));
+      document.documentElement.requestFullscreen().then(onGranted, () => setAllowed(false));
   };
   return { isFullSize, setFullSize, isAllowed, isFullScreen, toggle };
 }
