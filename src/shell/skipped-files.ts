@@ -1,8 +1,5 @@
 /** Finds the files that a command would reach on a real host without naming them, but that are not simulated. */
-import de from '../../content/i18n/skipped-files.de.json' with { type: 'json' };
-import en from '../../content/i18n/skipped-files.en.json' with { type: 'json' };
 import type { Lang } from '../i18n/language.ts';
-import { textsFor } from '../i18n/texts.ts';
 import { normalise } from '../simulator/os/files/paths.ts';
 import { type PathContext, realPath, statFile } from './files.ts';
 import { matchesGlob } from './language/patterns.ts';
@@ -48,5 +45,9 @@ export function skippedByPattern(context: PathContext, pattern: string): string[
 export function noteSkipped(write: (text: string) => void, lang: Lang, paths: readonly string[]): void {
   if (paths.length === 0) return;
   const names = paths.slice(0, NAMES_MAX).join(', ') + (paths.length > NAMES_MAX ? ', …' : '');
-  write(`${textsFor(lang, { de, en })('note', { names })}\n`);
+  const note = {
+    de: 'auf einem echten Host ebenfalls betroffen, hier nicht simuliert (not simulated)',
+    en: 'included on a real host, but not simulated here',
+  }[lang];
+  write(`Quorate: ${names}: ${note}\n`);
 }

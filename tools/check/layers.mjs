@@ -108,7 +108,7 @@ const LAYERS = [
     to: [],
   },
   { name: 'shell', from: shell, to: [simulator] },
-  ...ordered(course, COURSE_FOLDERS, belowCourse),
+  ...ordered(course, COURSE_FOLDERS, [...belowCourse, texts]),
   { name: 'my-cluster', from: myCluster, to: [course, ...belowCourse, texts] },
   { name: 'authoring', from: authoring, to: [myCluster, course, ...belowCourse] },
   { name: 'widget-authoring', from: widgetAuthoring, to: [`${widgets}ui/`, availability] },
@@ -191,7 +191,7 @@ export default {
   ],
   options: {
     doNotFollow: { path: 'node_modules' },
-    exclude: { path: '\\.(css|json)$' },
+    exclude: { path: ['\\.css$', '^(?!content/i18n/).*\\.json$'] },
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
     enhancedResolveOptions: {

@@ -81,6 +81,12 @@ function testOrder(
 
 testImports('an import from a lower layer is allowed', ['src/shell/a.ts', 'src/simulator/cluster.ts', []]);
 
+testImports(
+  'the shell may not import interface texts, of which a page has only its own language',
+  ['src/shell/a.ts', 'content/i18n/notes.de.json', ['upward-import-from-shell']],
+  ['src/widgets/ui/a.ts', 'content/i18n/notes.de.json', []],
+);
+
 testImports('a subsystem that imports a higher one is reported', [
   'src/simulator/quorum/a.ts',
   'src/simulator/pmxcfs/b.ts',
