@@ -54,7 +54,7 @@ function outageSentence(context: Context, outage: Outage | undefined): Sentence 
   const leftMs = 'untilAtMs' in obstacle ? obstacle.untilAtMs - world.kernel.nowMs : 0;
   const left = leftMs > 0 ? text('wait.left', { span: countdown(context, leftMs) }) : '';
   // A new HA master also has to wait for a node that is down.
-  const next = world.os[values.node]?.boot === 'up' ? '' : text('wait.next');
+  const next = world.os[values.node]?.boot === 'up' ? '' : text('wait.next', values);
   return { key: `${obstacle.kind} ${vmid}`, text: text(`wait.${obstacle.kind}`, { ...values, left, next }) };
 }
 
