@@ -4,7 +4,7 @@ import { builtInCatalog, FIRST_HOUR_ID, labSlug } from '../../src/site/exercises
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { expectFewButtons, goToNextStep } from './support/guide.ts';
-import { expectNothingClipped } from './support/layout.ts';
+import { expectNothingClipped, findLayoutFlaws } from './support/layout.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 
 const PATIENT = { timeout: 60_000 };
@@ -54,6 +54,18 @@ async function helpUntil(page: Page, offer: RegExp): Promise<void> {
 
 const chooseMode = (page: Page, mode: 'click' | 'type') =>
   page.addInitScript((value) => localStorage.setItem('quorate-input-mode', value), mode);
+
+test('the layout check reports a clipped name and overlapping controls', async ({ page }) => {
+  await page.setContent(`<main>
+    <p class="pic-node-name" style="width: 1em; overflow: hidden; text-overflow: ellipsis">PMX1</p>
+    <p class="pic-node-name">PMX2</p>
+    <button>Back</button><button>Hint</button><button style="margin-left: -1em">Next</button>
+  </main>`);
+  expect(await findLayoutFlaws(page.locator('main'))).toEqual([
+    '"PMX1" is clipped',
+    '"Hint" overlaps "Next"',
+  ]);
+});
 
 for (const [lang, mode] of [
   ['de', 'click'],

@@ -1,5 +1,5 @@
 /** Measures a workbench or a paper lab: which names and answers are clipped, and which controls overlap. */
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 
 const SELECTORS = {
   /** Their whole text must be in view. */
@@ -86,16 +86,19 @@ function layoutFlaws(workbench: Element, selectors: typeof SELECTORS): string[] 
   return [...clipped.map((element) => `${nameOf(element)} is clipped`), ...overlaps];
 }
 
+export const findLayoutFlaws = (workbench: Locator): Promise<string[]> =>
+  workbench.evaluate(layoutFlaws, SELECTORS);
+
 /** A soft check, so that one run reports all states. It tries again, because panes adapt after a resize. */
 export async function expectNothingClipped(
   page: Page,
   state: string,
   workbench = page.locator('.wb, .lab-paper'),
 ): Promise<void> {
-  let flaws = await workbench.evaluate(layoutFlaws, SELECTORS);
+  let flaws = await findLayoutFlaws(workbench);
   for (let tries = 0; tries < 5 && flaws.length > 0; tries++) {
     await page.waitForTimeout(200);
-    flaws = await workbench.evaluate(layoutFlaws, SELECTORS);
+    flaws = await findLayoutFlaws(workbench);
   }
   expect.soft(flaws, state).toEqual([]);
 }
