@@ -75,11 +75,11 @@
   kind: command
   lesson: L5.5
   front:
-    de: Wie legen Sie den Pool `tank` aus zwei Mirrors mit den Disks `sda` bis `sdd` an?
-    en: How do you create the pool `tank` from two mirrors, with the disks `sda` to `sdd`?
+    de: Wie legen Sie den Pool `tank` aus zwei Mirrors an?
+    en: How do you create the pool `tank` from two mirrors?
   back:
-    de: '`zpool create tank mirror sda sdb mirror sdc sdd`'
-    en: '`zpool create tank mirror sda sdb mirror sdc sdd`'
+    de: '`zpool create -o ashift=12 tank mirror DISK1 DISK2 mirror DISK3 DISK4`, mit den Namen aus `/dev/disk/by-id`'
+    en: '`zpool create -o ashift=12 tank mirror DISK1 DISK2 mirror DISK3 DISK4`, with the names from `/dev/disk/by-id`'
 
 - id: send
   kind: command

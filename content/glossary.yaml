@@ -218,17 +218,17 @@
     forms: ['bridge', 'bridges']
     definition: 'The virtual switch that guests connect to. It belongs to one node, so each node needs one of the same name.'
 - id: bond
-  lesson: live-demo/setting-up
+  lesson: dual-node/architecture
   de:
     term: 'Bond'
     full: 'NIC-Teaming'
     forms: ['Bond', 'Bonds']
-    definition: 'Mehrere Netzwerkkarten, die Linux zu einer Verbindung bündelt. Einen zweiten Corosync-Link ersetzt das nicht.'
+    definition: 'Mehrere Netzwerkkarten, die Linux zu einer Verbindung bündelt. So übersteht das LAN den Ausfall eines Kabels. Einen zweiten Corosync-Link ersetzt das nicht.'
   en:
     term: 'bond'
     full: 'NIC teaming'
     forms: ['bond', 'bonds']
-    definition: 'Several network cards that Linux combines into one connection. This is no substitute for a second Corosync link.'
+    definition: 'Several network cards that Linux combines into one connection, so that the LAN survives the loss of a cable. This is no substitute for a second Corosync link.'
 - id: ha
   lesson: clustering/what-a-cluster-is
   notIn: ['availability']
@@ -801,7 +801,7 @@
     forms: ['dRAID']
     definition: 'A variant of RAIDZ for very many disks. It spreads its spare space over all of them, and so restores redundancy sooner.'
 - id: ashift
-  lesson: zfs-limits/usable-capacity
+  lesson: zfs/basics
   de:
     term: 'ashift'
     forms: ['ashift']
@@ -921,7 +921,7 @@
     forms: ['quota', 'quotas']
     definition: 'An upper limit on the space of a dataset, so that it cannot fill the whole pool. You can change it at any time.'
 - id: thin-provisioning
-  lesson: zfs-limits/utilisation
+  lesson: zfs/basics
   de:
     term: 'Thin Provisioning'
     forms: ['Thin Provisioning', 'Thin-Disk', 'Thin-Disks']

@@ -42,7 +42,9 @@ function sequencesOf({ elements }: (typeof PAGES)[number]): readonly CommandSequ
     .map(({ attributes: { on = '', line = '' } }) => `${on}# ${line}`);
   const isDemo = elements.some(({ name }) => name === 'LiveDemo');
   const terminal = elements.find(({ name }) => name === 'Terminal')?.attributes;
-  const start = isDemo ? 'empty-pair' : (terminal?.scenario ?? 'pair-qdevice');
+  // The demo's step `witness` begins on two joined nodes that have no QDevice yet.
+  const addsQdevice = elements.some(({ attributes }) => attributes.demo === 'witness');
+  const start = isDemo ? 'empty-pair' : (terminal?.scenario ?? (addsQdevice ? 'pair' : 'pair-qdevice'));
   // Skip the demo's `poweroff`, which the reader reverts with Undo.
   const lines = commands.filter((line) => !isDemo || !line.endsWith('# poweroff'));
   return lines.length > 0 ? [...sessions, { start, lines, answers: ANSWERS }] : sessions;
