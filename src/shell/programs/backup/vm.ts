@@ -9,6 +9,7 @@ import { setPaused } from '../../../simulator/guests/pausing.ts';
 import { randomGuid } from '../../../simulator/hardware/disks.ts';
 import { bytesText, durationText } from '../../../simulator/os/format.ts';
 import { addLocks, releaseLocks } from '../../../simulator/os/locks.ts';
+import { isPveAtLeast } from '../../../simulator/os/version-order.ts';
 import { isEventOfType } from '../../../simulator/story/event-steps.ts';
 import { fail } from '../../pve-cli/errors.ts';
 import type { Resume, Wait } from '../../types.ts';
@@ -101,7 +102,10 @@ function* quiesce({ worker, vmid, mode, logLine, text }: BackupJob): Generator<W
     logLine('suspending guest');
     setPaused(ctx, host, vmid, true);
   } else if (hasAgent(text.config) && isHalted(worker, vmid)) {
-    logLine("skipping guest-agent 'fs-freeze', agent configured but not running?");
+    const skipped = isPveAtLeast(ctx.world.os[host], '9.2')
+      ? 'guest filesystem freeze -'
+      : "guest-agent 'fs-freeze',";
+    logLine(`skipping ${skipped} agent configured but not running?`);
   } else if (hasAgent(text.config) && runningGuest(ctx.world, host, vmid)?.phase === 'up') {
     logLine("issuing guest-agent 'fs-freeze' command");
     logLine("issuing guest-agent 'fs-thaw' command");

@@ -177,7 +177,7 @@ const VM_OPTIONS: readonly OptionDeclaration[] = [
       /^\d+(?:\.\d+){3}\/\d+$/.test(text)
         ? undefined
         : 'invalid format - value does not look like a valid IPv4 or IPv6 network',
-    description: 'Network to use for the migration traffic, such as 10.10.10.0/24.',
+    description: 'Network to use for the migration traffic, such as 10.10.30.0/24.',
   },
   {
     name: 'migration_type',

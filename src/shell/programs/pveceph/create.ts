@@ -109,7 +109,7 @@ export const initCommand: CommandDeclaration = {
     {
       name: 'network',
       type: 'string',
-      description: "Public network for Ceph's traffic, such as 10.10.10.0/24.",
+      description: "Public network for Ceph's traffic, such as 10.10.30.0/24.",
     },
   ],
   description: 'Create the initial Ceph configuration, /etc/pve/ceph.conf, for the whole cluster.',

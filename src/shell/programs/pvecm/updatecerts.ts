@@ -62,7 +62,11 @@ export const updatecertsCommand: CommandDeclaration = {
       type: 'boolean',
       description: 'Generate a new certificate even if the node already has one.',
     },
-    { name: 'silent', type: 'boolean', description: 'Do not print progress messages.' },
+    {
+      name: 'silent',
+      type: 'boolean',
+      description: 'Hide progress messages and ignore errors. Without quorum, nothing is updated.',
+    },
     {
       since: '8',
       name: 'unmerge-known-hosts',

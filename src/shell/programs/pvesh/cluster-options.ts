@@ -57,7 +57,7 @@ export const setClusterOptions: CommandDeclaration = {
     ),
     option(
       'migration',
-      'Encryption and network for migration traffic, such as secure,network=10.10.10.0/24.',
+      'Encryption and network for migration traffic, such as secure,network=10.10.30.0/24.',
     ),
     option(
       'migration_unsecure',
@@ -67,7 +67,7 @@ export const setClusterOptions: CommandDeclaration = {
     {
       ...option(
         'replication',
-        'Encryption and network for replication traffic, such as secure,network=10.10.10.0/24.',
+        'Encryption and network for replication traffic, such as secure,network=10.10.30.0/24.',
       ),
       since: '9',
     },

@@ -83,7 +83,7 @@ const HELP: Additions = {
   vcpus:
     'Number of virtual CPUs that are active when the VM starts. The maximum is the number of sockets multiplied by the number of cores.',
   vga: 'Display adapter, such as std, qxl or serial0.',
-  'virtio[n]': DISK,
+  'virtio[n]': 'Disk: vmdata:32 creates a 32 GiB disk on vmdata.',
   vmgenid: 'Generation ID, which lets the guest detect that it was cloned or rolled back.',
   vmstatestorage: [
     "Storage for the VM's RAM contents when you take a snapshot or hibernate the VM.",

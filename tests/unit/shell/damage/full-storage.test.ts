@@ -1,6 +1,7 @@
 /** Guests notice that their storage has no space left. */
 import { describe, expect, test } from 'vitest';
 import { answersOn } from '../../../../src/course/start/readiness.ts';
+import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { downtimes, isAnswering } from '../../../../src/simulator/guests/heartbeat.ts';
 import { obstacleOf } from '../../../../src/simulator/story/outages.ts';
 import { play } from './play.ts';
@@ -12,6 +13,7 @@ const POOLS = `PMX1# zpool create data sda; zfs create data/guests
   PMX1# pvesm set local --content images,rootdir,vztmpl,backup`;
 const FILL = '@ fill-pool PMX1 data\n@ advance 1m';
 const WRITE_INSIDE = `PMX1# pct exec 300 -- sh -c 'head -c 830G /dev/urandom > /root/big'\n@ advance 1m`;
+const BACKUP = 'PMX1# vzdump 200 --storage local';
 const FREE = 'PMX1# rm /data/runaway.log\n@ advance 1m';
 
 const vm = (disk = 'thin:4'): string => `PMX1# qm create 200 --agent 1 --scsi0 ${disk}; qm start 200
@@ -101,7 +103,14 @@ describe('a VM', () => {
   });
 
   test('is resumed by a backup, without a freeze', () => {
-    start(vm(), FILL, FREE, 'PMX1# vzdump 200 --storage local\n=> skipping guest-agent', status('running'));
+    const skipped = '=> skipping guest filesystem freeze - agent configured but not running?';
+    start(vm(), FILL, FREE, BACKUP, skipped, status('running'));
+  });
+
+  test('is skipped by the freeze in the older wording before Proxmox VE 9.2', () => {
+    const older = simulationOf({ cluster: 'pair-qdevice', release: '8.4' });
+    const skipped = "=> skipping guest-agent 'fs-freeze', agent configured but not running?";
+    play(older, POOLS, vm(), FILL, FREE, BACKUP, skipped);
   });
 
   test('can be neither snapshotted nor replicated', () => {

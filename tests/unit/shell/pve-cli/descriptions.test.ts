@@ -7,6 +7,7 @@ import { nodePower } from '../../../../src/shell/programs/pvesh/node-power.ts';
 import { serviceControlCommands } from '../../../../src/shell/programs/pvesh/service-control.ts';
 import { type CommandDeclaration, optionsOf } from '../../../../src/shell/pve-cli/declaration.ts';
 import type { ToolProgram } from '../../../../src/shell/pve-cli/tool.ts';
+import { labNode } from '../../../../src/simulator/scenarios/lab-world.ts';
 
 /** Starts with a capital letter, has at least two words and ends with a full stop. */
 const SENTENCE = /^[A-Z]\S* .*\.$/;
@@ -20,16 +21,29 @@ function textsOf(tool: string, command: CommandDeclaration): string[][] {
   ];
 }
 
-it('describes every command, argument and option in a sentence', () => {
-  const tools = programs.filter((program): program is ToolProgram => 'tool' in program);
+const tools = programs.filter((program): program is ToolProgram => 'tool' in program);
+
+function allTexts(): string[][] {
   const apiOnly = [createBackupJob, nodePower, setClusterOptions, ...serviceControlCommands];
-  const texts = [
+  return [
     ...tools.flatMap(({ name, tool }) => tool.commands.flatMap((command) => textsOf(name, command))),
     ...apiOnly.flatMap((command) => textsOf('pvesh', command)),
     ...Object.entries(endpoints).flatMap(([path, { options = [] }]) =>
       options.map(({ name, description }) => [`${path} ${name}`, description]),
     ),
   ];
+}
+
+it('describes every command, argument and option in a sentence', () => {
   expect(tools.map(({ name }) => name)).toContain('qm');
-  expect(texts.filter(([, description = '']) => !SENTENCE.test(description))).toEqual([]);
+  expect(allTexts().filter(([, description = '']) => !SENTENCE.test(description))).toEqual([]);
+});
+
+it('suggests no Corosync network for migration, replication or Ceph', () => {
+  const { corosync0, corosync1 } = labNode(1).addresses;
+  const reserved = [corosync0, corosync1].map((address) => address?.replace(/\d+$/, '0/24'));
+  const examples = allTexts().flatMap(([, text = '']) => text.match(/[\d.]+\.0\/24/g) ?? []);
+  expect(reserved).toContain('10.10.10.0/24');
+  expect(examples.length).toBeGreaterThanOrEqual(4);
+  expect(examples.filter((network) => reserved.includes(network))).toEqual([]);
 });
