@@ -1,6 +1,6 @@
 title: Failover messen und Daten retten
 intro: Ein Failover kostet Zeit und die jüngsten Daten. Sie trennen PMX1 vom Strom und messen beides. Dann retten Sie diese Daten, bevor die Replikation sie überschreibt.
-onHardware: Die Befehle sind dieselben. Stellen Sie im BIOS ein, dass der Server nach einem Stromausfall aus bleibt. Sonst startet die Replikation, bevor Sie eingreifen können.
+onHardware: Die Befehle sind dieselben. Lassen Sie den Stecker gezogen, bis die Jobs deaktiviert sind, denn je nach BIOS startet der Server, sobald er wieder Strom hat.
 steps:
   plug:
     title: Den Stecker ziehen
@@ -32,15 +32,15 @@ steps:
           sum: Darin steckt auch die Ausfallzeit. Geschrieben hat die VM aber nur bis zum Stromausfall.
     done: Die Gäste sind vom letzten Replikat gestartet. Was sie danach noch geschrieben hatten, liegt nur auf PMX1.
   hold:
-    title: Replikation und Failback abschalten
-    task: Lassen Sie PMX1 aus. Deaktivieren Sie auf PMX2 die Replikationsjobs 100-0 und 101-0 (in der Weboberfläche unter „Replizierung“). Schalten Sie für `vm:100` und `ct:101` die HA-Option `failback` ab, damit sie nicht zurückmigrieren.
+    title: Replikation und HA zurückhalten
+    task: Lassen Sie PMX1 aus. Deaktivieren Sie auf PMX2 die Replikationsjobs 100-0 und 101-0 (in der Weboberfläche unter „Replizierung“). Setzen Sie die HA-Ressourcen `vm:100` und `ct:101` auf `ignored`, damit sie weiterlaufen, aber nicht zurückmigrieren.
     warnings:
       off: Sie haben PMX1 zu früh eingeschaltet; die Replikation kann seine Disks überschreiben. Setzen Sie den Schritt zurück.
-      started: HA soll beide Gäste am Laufen halten. Bearbeiten Sie die Ressource und wählen Sie wieder den Zustand „started“, oder führen Sie `ha-manager set RESSOURCE --state started` aus.
+      started: Beide Gäste sollen weiterlaufen. Setzen Sie den Schritt zurück und wählen Sie den Zustand „ignored“, der nichts anhält.
     hints:
       - Bearbeiten Sie jeden Replikationsjob und jede HA-Ressource. Im Terminal verwalten Sie Jobs mit `pvesr` und HA-Optionen mit `ha-manager set`.
-      - "Für jeden der beiden Gäste: `pvesr disable JOB` und `ha-manager set RESSOURCE --failback 0`"
-    done: Die fehlenden Daten liegen noch auf den Disks von PMX1. Ohne die Jobs bleiben sie auch dann erhalten, wenn PMX1 zurückkehrt.
+      - "Für jeden der beiden Gäste: `pvesr disable JOB` und `ha-manager set RESSOURCE --state ignored`"
+    done: Die fehlenden Daten liegen noch auf den Disks von PMX1. Jetzt kann sie weder ein Job noch ein Failback überschreiben.
   power-on:
     title: PMX1 wieder einschalten
     task: Schalten Sie PMX1 ein und warten Sie, bis er wieder im Cluster ist.
@@ -58,26 +58,26 @@ steps:
     done: PMX1 startet die Gäste nicht, denn sie gehören jetzt PMX2. Die alten Disks sind noch vorhanden.
   rescue:
     title: Nicht replizierte Daten retten
-    task: Öffnen Sie das Terminal von PMX1. Erstellen Sie dort einen Snapshot von tank/vm-100-disk-0 und kopieren Sie ihn mit `zfs send` und `zfs recv` nach tank/rescue-100.
+    task: Öffnen Sie das Terminal von PMX1. Benennen Sie dort tank/vm-100-disk-0 in tank/old-vm-100-disk-0 um, damit die Replikation die Disk nicht anrührt.
     warnings:
       held: Die Replikation ist wieder aktiv und wird die alten Disks auf PMX1 überschreiben. Setzen Sie den Schritt zurück.
-      old-snapshot: Sie haben den Replikations-Snapshot kopiert, den auch PMX2 hat. Entfernen Sie die Kopie mit `zfs destroy -r tank/rescue-100` und senden Sie einen neuen Snapshot.
+      live: Sie haben auf PMX2 die Disk umbenannt, von der die VM läuft. Setzen Sie den Schritt zurück und arbeiten Sie auf PMX1.
     hints:
-      - Erstellen Sie einen neuen Snapshot. Dem Replikations-Snapshot fehlen die letzten Änderungen.
-      - "`zfs snapshot DATASET@rescue`, dann `zfs send DATASET@rescue | zfs recv tank/rescue-100`"
-    done: In dieser Kopie können Sie die fehlenden Bestellungen jetzt nachschlagen und nachtragen. Das Dataset des Containers ließe sich genauso retten.
+      - Ein Snapshot genügt nicht, denn die Replikation würde ihn entfernen. Die Disk braucht einen anderen Namen.
+      - "Auf PMX1: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`"
+    done: Auf der umbenannten Disk können Sie die fehlenden Bestellungen jetzt nachschlagen und nachtragen. Das Dataset des Containers ließe sich genauso retten.
   replicate:
     title: Die Replikation fortsetzen
     task: Aktivieren Sie auf PMX2 die Jobs 100-0 und 101-0 und warten Sie ihren nächsten Lauf ab.
     hints:
       - "Für beide Jobs: `pvesr enable JOB`, dann `pvesr schedule-now JOB`"
-    done: Die alten Disks auf PMX1 sind jetzt überschrieben. Ihre Kopie in tank/rescue-100 bleibt erhalten.
+    done: PMX1 hat die Disk der VM vollständig neu erhalten. Die umbenannte Disk ist unverändert.
   home:
     title: Die Gäste zurückmigrieren
-    task: Migrieren Sie VM 100 und Container 101 zurück nach PMX1. Beide sind HA-Ressourcen; im Terminal verwenden Sie deshalb `ha-manager` mit `vm:100` und `ct:101`.
+    task: Migrieren Sie VM 100 und Container 101 zurück nach PMX1. Übergeben Sie dann beide wieder an HA, indem Sie ihre Ressourcen auf `started` setzen.
     hints:
-      - "`ha-manager migrate RESSOURCE NODE`"
-    done: Die VM wurde live migriert, der Container musste dafür neu starten. Failback ist noch abgeschaltet. Schalten Sie es bei Bedarf wieder ein.
+      - "`qm migrate 100 PMX1 --online --with-local-disks`, `pct migrate 101 PMX1 --restart` und für jeden Gast `ha-manager set RESSOURCE --state started`"
+    done: Die VM wurde live migriert, der Container musste dafür neu starten. HA schützt beide wieder.
 mistake:
   title: PMX1 zu früh einschalten
   task: Jemand schaltet PMX1 ein, ohne vorher die Replikation zu deaktivieren.
@@ -85,4 +85,4 @@ mistake:
 wayBack:
   title: Festhalten, was noch da ist
   task: Was fehlt, tragen die Anwender nach. Legen Sie vorher eine Kopie des jetzigen Stands beiseite, damit sich beides vergleichen lässt.
-  done: Deaktivieren Sie künftig die Replikationsjobs (`pvesr disable`), bevor Sie den Node einschalten. Nehmen Sie das in Ihren Notfallplan auf.
+  done: Deaktivieren Sie künftig die Replikationsjobs (`pvesr disable`) und lassen Sie HA die Gäste ignorieren, bevor Sie den Node einschalten. Nehmen Sie das in Ihren Notfallplan auf.

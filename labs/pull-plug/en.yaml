@@ -1,6 +1,6 @@
 title: Measure a failover and rescue data
 intro: A failover costs time and the latest data. Cut the power to PMX1 and measure both. Then rescue that data before replication overwrites it.
-onHardware: The commands are the same. Set the BIOS to keep the server off after a power cut. Otherwise replication resumes before you can intervene.
+onHardware: The commands are the same. Leave the server unplugged until you have disabled the jobs, because its BIOS may start it as soon as power returns.
 steps:
   plug:
     title: Pull the plug
@@ -32,15 +32,15 @@ steps:
           sum: That includes the downtime. The VM stopped writing when the power failed.
     done: The guests restarted from the last replica. Anything they had written after it exists only on PMX1.
   hold:
-    title: Disable replication and failback
-    task: Leave PMX1 off. On PMX2, disable the replication jobs 100-0 and 101-0. Turn off the HA option `failback` for `vm:100` and `ct:101` so that they do not migrate back.
+    title: Hold back replication and HA
+    task: Leave PMX1 off. On PMX2, disable the replication jobs 100-0 and 101-0. Set the HA resources `vm:100` and `ct:101` to `ignored`, so that they keep running but do not migrate back.
     warnings:
       off: You have powered on PMX1 too early, so replication may overwrite its disks. Reset the step.
-      started: HA must keep both guests running. Edit the resource and request the state “started” again, or run `ha-manager set RESOURCE --state started`.
+      started: Both guests must keep running. Reset the step, and request the state “ignored”, which stops nothing.
     hints:
       - Edit each replication job and each HA resource. In the terminal, use `pvesr` for the jobs and `ha-manager set` for HA options.
-      - "For each of the two guests: `pvesr disable JOB` and `ha-manager set RESOURCE --failback 0`"
-    done: The missing data is still on the disks of PMX1. With the jobs disabled, it is safe even when PMX1 returns.
+      - "For each of the two guests: `pvesr disable JOB` and `ha-manager set RESOURCE --state ignored`"
+    done: The missing data is still on the disks of PMX1. Neither a job nor a failback can overwrite it now.
   power-on:
     title: Bring PMX1 back
     task: Power on PMX1 and wait until it has rejoined the cluster.
@@ -58,26 +58,26 @@ steps:
     done: PMX1 does not start the guests, because PMX2 owns them now. Their old disks are still there.
   rescue:
     title: Rescue the unreplicated data
-    task: Open the terminal of PMX1. Take a snapshot of tank/vm-100-disk-0 there and copy it to tank/rescue-100 with `zfs send` and `zfs recv`.
+    task: Open the terminal of PMX1. Rename tank/vm-100-disk-0 there to tank/old-vm-100-disk-0, so that replication leaves it alone.
     warnings:
       held: Replication is enabled again and will overwrite the old disks on PMX1. Reset the step.
-      old-snapshot: You have copied the replication snapshot, which PMX2 has too. Remove the copy with `zfs destroy -r tank/rescue-100`, then send a new snapshot.
+      live: You have renamed the disk that the VM is running from, on PMX2. Reset the step, and work on PMX1.
     hints:
-      - Take a new snapshot. The replication snapshot does not contain the latest changes.
-      - "`zfs snapshot DATASET@rescue`, then `zfs send DATASET@rescue | zfs recv tank/rescue-100`"
-    done: You can now look up the missing orders in this copy and enter them again. The container’s dataset could be rescued the same way.
+      - A snapshot is not enough, because replication would remove it. The disk needs another name.
+      - "On PMX1: `zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0`"
+    done: You can now look up the missing orders on the renamed disk and enter them again. The container’s dataset could be rescued the same way.
   replicate:
     title: Resume replication
     task: On PMX2, enable the jobs 100-0 and 101-0 and wait for their next run.
     hints:
       - "For both jobs: `pvesr enable JOB`, then `pvesr schedule-now JOB`"
-    done: The old disks on PMX1 have now been overwritten. Your copy in tank/rescue-100 is safe.
+    done: PMX1 has received the VM’s disk anew, in full. The renamed disk is untouched.
   home:
     title: Migrate the guests back
-    task: Migrate VM 100 and container 101 back to PMX1. Both are HA resources, so in the terminal you use `ha-manager` with `vm:100` and `ct:101`.
+    task: Migrate VM 100 and container 101 back to PMX1. Then hand both back to HA by setting their resources to `started`.
     hints:
-      - "`ha-manager migrate RESOURCE NODE`"
-    done: The VM migrated live, whereas the container had to restart. Failback is still off, so turn it on again if you want it.
+      - "`qm migrate 100 PMX1 --online --with-local-disks`, `pct migrate 101 PMX1 --restart`, and for each guest `ha-manager set RESOURCE --state started`"
+    done: The VM migrated live, whereas the container had to restart. HA protects both again.
 mistake:
   title: Powering on PMX1 too early
   task: Someone powers on PMX1 without disabling replication first.
@@ -85,4 +85,4 @@ mistake:
 wayBack:
   title: Keep what is still there
   task: Users have to re-enter the lost data. Save a copy of the current state first, for comparison.
-  done: Next time, disable the replication jobs (`pvesr disable`) before you power on the node. Add this to your emergency procedure.
+  done: Next time, disable the replication jobs (`pvesr disable`) and have HA ignore the guests before you power on the node. Add this to your emergency procedure.

@@ -2,7 +2,7 @@
 format: quorate-exercise
 version: 1
 id: LAB-11
-revision: 2
+revision: 3
 kind: lab
 lesson: L8.3
 needsNewest: true
@@ -77,13 +77,16 @@ steps:
     solution: |
       PMX2# pvesr disable 100-0
       PMX2# pvesr disable 101-0
-      PMX2# ha-manager set vm:100 --failback 0
-      PMX2# ha-manager set ct:101 --failback 0
+      PMX2# ha-manager set vm:100 --state ignored
+      PMX2# ha-manager set ct:101 --state ignored
+      @ advance 30s
     goals:
       - id: jobs
         replication-disabled: [vm:100, ct:101]
-      - id: failback
-        failback-off: [vm:100, ct:101]
+      - id: vm-ignored
+        ha-resource: { guest: vm:100, state: ignored }
+      - id: container-ignored
+        ha-resource: { guest: ct:101, state: ignored }
     guards:
       - id: off
         powered-off: PMX1
@@ -91,8 +94,8 @@ steps:
         any:
           - not: { quorate: PMX2 }
           - all:
-              - ha-resource: { guest: vm:100, state: started }
-              - ha-resource: { guest: ct:101, state: started }
+              - guest-runs: vm:100
+              - guest-runs: ct:101
   - id: power-on
     predict:
       options:
@@ -113,18 +116,15 @@ steps:
         replication-disabled: [vm:100, ct:101]
   - id: rescue
     solution: |
-      PMX1# zfs snapshot tank/vm-100-disk-0@rescue
-      PMX1# zfs send tank/vm-100-disk-0@rescue | zfs recv tank/rescue-100
+      PMX1# zfs rename tank/vm-100-disk-0 tank/old-vm-100-disk-0
     goals:
       - id: saved
-        snapshot-rescued: { node: PMX1, dataset: tank/vm-100-disk-0, to: tank/rescue-100 }
+        writes-rescued: { guest: vm:100, pool: tank, storage: vmdata }
     guards:
       - id: held
         replication-disabled: [vm:100, ct:101]
-    advice:
-      - id: old-snapshot
-        goal: saved
-        snapshot-shared: { node: PMX1, dataset: tank/vm-100-disk-0, copy: tank/rescue-100 }
+      - id: live
+        dataset-exists: { node: PMX2, dataset: tank/vm-100-disk-0 }
   - id: replicate
     solution: |
       PMX2# pvesr enable 100-0
@@ -140,8 +140,10 @@ steps:
     timeout: 10m
   - id: home
     solution: |
-      PMX2# ha-manager migrate vm:100 PMX1
-      PMX2# ha-manager migrate ct:101 PMX1
+      PMX2# qm migrate 100 PMX1 --online --with-local-disks
+      PMX2# pct migrate 101 PMX1 --restart
+      PMX2# ha-manager set vm:100 --state started
+      PMX2# ha-manager set ct:101 --state started
     goals:
       - id: vm
         guest-runs: { guest: vm:100, node: PMX1 }

@@ -59,13 +59,10 @@ describe('a wrong action', () => {
     ['LAB-10', 'isolate', 'PMX1# qm stop 100\n@ advance 30s', [], ['wanted']],
     ['LAB-10', 'recover', '@ fault heal\n@ advance 5m', [], ['too-early']],
     ['LAB-11', 'plug', cut('PMX2', '5m'), [], ['PMX2']],
-    [
-      'LAB-11',
-      'rescue',
-      `PMX2# zfs snapshot ${DISK}@r; zfs send ${DISK}@r | zfs recv tank/rescue-100`,
-      [],
-      ['PMX2'],
-    ],
+    ['LAB-11', 'hold', 'PMX2# ha-manager set vm:100 --state stopped\n@ advance 2m', [], ['started']],
+    ['LAB-11', 'rescue', `PMX2# zfs rename ${DISK} tank/old`, [], ['live']],
+    ['LAB-11', 'rescue', `PMX1# zfs snapshot ${DISK}@rescue`, [], []],
+    ['LAB-11', 'rescue', 'PMX1# zfs create -V 1G tank/old-vm-100-disk-0', [], []],
     [
       'L8.4',
       'pool',
@@ -109,13 +106,6 @@ describe('the command in a warning repairs the mistake', () => {
       'PMX1# COMMAND',
     ],
     [
-      'LAB-11',
-      'rescue',
-      `PMX1# zfs snapshot ${DISK}@new; zfs send $(zfs list -Ho name -t snapshot ${DISK} | head -n 1) | zfs recv tank/rescue-100`,
-      'zfs destroy -r tank/rescue-100',
-      `PMX1# COMMAND; zfs send ${DISK}@new | zfs recv tank/rescue-100`,
-    ],
-    [
       'L10.1',
       'pool',
       'PMX1# pveceph pool create vm_nvme --size 2 --min_size 1',
@@ -145,7 +135,7 @@ describe('the commands that the web interface sends reach the goals', () => {
     [
       'LAB-11',
       'hold',
-      'PMX2# pvesr update 100-0 --disable 1; pvesr update 101-0 --disable 1; ha-manager set vm:100 --failback 0; ha-manager set ct:101 --failback 0',
+      'PMX2# pvesr update 100-0 --disable 1; pvesr update 101-0 --disable 1; ha-manager set vm:100 --state ignored; ha-manager set ct:101 --state ignored',
     ],
   ])('%s, %s', async (lab, step, script) => {
     const { play } = await openAt(lab, step);

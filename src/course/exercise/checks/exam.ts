@@ -35,8 +35,10 @@ function runsFrom(world: World, node: string, vmid: string, storage: string): bo
 function hasRescued(world: World, vmid: string, pool: string, storage: string): boolean {
   const cuts = failoversOf(world, vmid).filter(({ lostS }) => lostS > 0);
   return hostsOf(world).some((node) => {
-    const datasets = Object.keys(poolByName(world, node, pool)?.content.datasets ?? {});
-    return datasets.some((dataset) => {
+    const datasets = Object.entries(poolByName(world, node, pool)?.content.datasets ?? {});
+    return datasets.some(([dataset, { type }]) => {
+      // A container on the same node stopped writing at the same moment, but holds none of the VM's data.
+      if (type !== 'volume') return false;
       if (dataset === `${rootDataset(world, node, storage) ?? pool}/vm-${vmid}-disk-0`) return false;
       const heartbeatMs = lastHeartbeatMs(world, node, dataset) ?? Number.NEGATIVE_INFINITY;
       return cuts.some(({ cutMs }) => Math.abs(cutMs - heartbeatMs) <= HEARTBEAT_GAP_MS);
