@@ -148,8 +148,8 @@
     de: Welcher Befehl zeigt den letzten erfolgreichen Lauf jedes Replikationsjobs?
     en: Which command shows the last successful run of each replication job?
   back:
-    de: '`pvesr status`'
-    en: '`pvesr status`'
+    de: '`pvesr status`, auf jedem Node, denn er zeigt nur dessen Gäste'
+    en: '`pvesr status`, on every node, because it lists only that node’s guests'
 
 - id: schedule-now
   kind: command

@@ -868,12 +868,12 @@
     term: 'ARC'
     full: 'Adaptive Replacement Cache'
     forms: ['ARC']
-    definition: 'Der Lesecache von ZFS im RAM. Installationen seit Proxmox VE 8.1 begrenzen ihn auf 10 % des RAM, höchstens aber 16 GiB.'
+    definition: 'Der Lesecache von ZFS im RAM. Aktuelle Installationen begrenzen ihn auf 10 % des RAM, höchstens aber 16 GiB.'
   en:
     term: 'ARC'
     full: 'adaptive replacement cache'
     forms: ['ARC']
-    definition: 'The read cache that ZFS keeps in RAM. Installations since Proxmox VE 8.1 limit it to 10 % of the RAM, but no more than 16 GiB.'
+    definition: 'The read cache that ZFS keeps in RAM. Current installations limit it to 10 % of the RAM, but no more than 16 GiB.'
 - id: l2arc
   lesson: zfs/pools
   de:

@@ -273,8 +273,8 @@
     - de: Proxmox VE sichert sie in einem Snapshot.
       en: Proxmox VE saves it in a snapshot.
       why:
-        de: Eine solche Rettungskopie müssen Sie vorher selbst anlegen.
-        en: You have to make such a rescue copy yourself beforehand.
+        de: Nichts sichert sie von selbst. Sie müssen die alte Disk vorher umbenennen.
+        en: Nothing saves it automatically. You have to rename the old disk beforehand.
     - de: Der Job stoppt, bis Sie entscheiden.
       en: The job stops until you decide what to do.
       why:
@@ -809,8 +809,8 @@
       en: '`LastSync` is more than 10 minutes in the past.'
       right: true
       why:
-        de: Das Alter des letzten erfolgreichen Laufs ist genau der drohende Datenverlust.
-        en: The age of the last successful run is exactly the data you stand to lose.
+        de: Das Alter des letzten erfolgreichen Laufs ist genau der drohende Datenverlust. Prüfen Sie es auf beiden Nodes und melden Sie auch einen fehlenden Job.
+        en: The age of the last successful run is exactly the data you stand to lose. Check it on both nodes, and alert on a missing job too.
     - de: '`Enabled` steht nicht mehr auf `Yes`.'
       en: '`Enabled` no longer says `Yes`.'
       why:

@@ -99,7 +99,7 @@
     en: Each safeguard covers one risk, and none can replace another.
 
 - id: M11-Q3
-  revision: 3
+  revision: 4
   type: order
   level: apply
   lesson: L11.1
@@ -113,34 +113,34 @@
     de: Nach einem Failover liegen auf dem ausgeschalteten PMX1 noch nicht replizierte Daten, die Sie brauchen. In welcher Reihenfolge gehen Sie vor?
     en: After a failover, PMX1 is powered off and still holds unreplicated data that you need. In what order do you proceed?
   items:
-    - de: Replikationsjob und Failback abschalten
-      en: Disable the replication job and failback
+    - de: Den Replikationsjob deaktivieren und HA die VM ignorieren lassen
+      en: Disable the replication job, and have HA ignore the VM
       why:
-        de: Beide würden die alte Disk überschreiben, sobald PMX1 online ist.
-        en: Either one would overwrite the old disk as soon as PMX1 is online.
+        de: Ein Lauf oder ein Failback würde die alte Disk überschreiben, sobald PMX1 online ist.
+        en: A run or a failback would overwrite the old disk as soon as PMX1 is online.
     - de: PMX1 einschalten
       en: Power on PMX1
       why:
         de: Erst jetzt kann der Node gefahrlos in den Cluster zurückkehren.
         en: Only now can the node safely rejoin the cluster.
-    - de: Die alte Disk kopieren
-      en: Copy the old disk
+    - de: Die alte Disk umbenennen
+      en: Rename the old disk
       why:
         de: Nur auf ihr liegen noch die nicht replizierten Daten.
         en: It is the only place that still has the unreplicated data.
     - de: Den Job wieder aktivieren und laufen lassen
       en: Enable the job again and let it run
       why:
-        de: Die Daten sind gerettet, also darf die alte Disk überschrieben werden.
-        en: The data is safe, so the old disk may now be overwritten.
-    - de: Die VM zurück auf PMX1 migrieren
-      en: Migrate the VM back to PMX1
+        de: Die Replikation rührt die umbenannte Disk nicht an und sendet ein neues Replikat.
+        en: Replication leaves the renamed disk alone and sends a new replica.
+    - de: Die VM zurückmigrieren und wieder an HA übergeben
+      en: Migrate the VM back, and hand it back to HA
       why:
         de: Mit einem frischen Replikat müssen nur die letzten Änderungen umziehen.
         en: With a fresh replica, only the latest changes have to move.
   why:
-    de: Schützen Sie die alte Disk zuerst, kopieren Sie sie dann, und kehren Sie erst danach zum Normalbetrieb zurück.
-    en: Protect the old disk first, then copy it, and only then return to normal operation.
+    de: Schützen Sie die alte Disk zuerst, benennen Sie sie dann um, und kehren Sie erst danach zum Normalbetrieb zurück.
+    en: Protect the old disk first, then rename it, and only then return to normal operation.
 
 - id: M11-Q4
   revision: 2
@@ -314,8 +314,8 @@
         de: '`pvesr status`'
         en: '`pvesr status`'
       why:
-        de: '`LastSync` nennt für jeden Job den letzten erfolgreichen Lauf.'
-        en: '`LastSync` shows the last successful run of each job.'
+        de: '`LastSync` nennt für jeden Job dieses Nodes den letzten erfolgreichen Lauf.'
+        en: '`LastSync` shows the last successful run of each job on that node.'
     - left:
         de: Welche Gäste starten nach einem Ausfall neu?
         en: Which guests restart after a failure?

@@ -509,6 +509,7 @@
         en: Corosync carries no guest data and has no effect on the replica.
 
 - id: M8-Q17
+  revision: 2
   type: multiple
   level: apply
   lesson: L8.3
@@ -528,8 +529,8 @@
       why:
         de: Sonst überschreibt der erste Lauf von PMX2 die alte Disk auf PMX1.
         en: Otherwise the first run from PMX2 overwrites the old disk on PMX1.
-    - de: Sie schalten den Failback der VM ab.
-      en: Turn off failback for the VM.
+    - de: Sie setzen die HA-Ressource auf `ignored`.
+      en: Set the HA resource to `ignored`.
       right: true
       why:
         de: Sonst migriert HA die VM zurück und überschreibt dabei die alte Disk.

@@ -69,8 +69,8 @@
     - de: Ein Snapshot belegt anfangs kaum Platz.
       en: A new snapshot uses almost no space.
       why:
-        de: Das gilt weiterhin, weil er alle Blöcke mit dem Dataset teilt.
-        en: This is still true, because it shares all its blocks with the dataset.
+        de: Das gilt weiterhin, weil er alle Blöcke mit dem Dataset teilt. Nur ein Zvol ohne Thin Provisioning reserviert zusätzlich Platz.
+        en: This is still true, because it shares all its blocks with the dataset. Only a zvol without thin provisioning reserves more space.
 
 - id: M9-Q3
   revision: 3

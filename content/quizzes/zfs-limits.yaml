@@ -110,8 +110,8 @@
     - de: ZFS legt keine neuen Snapshots mehr an.
       en: ZFS refuses to take new snapshots.
       why:
-        de: Snapshots scheitern erst, wenn kein Platz mehr verfügbar ist.
-        en: Snapshots fail only when there is no space available at all.
+        de: Mit Thin Provisioning scheitern Snapshots erst, wenn kein Platz mehr verfügbar ist.
+        en: With thin provisioning, snapshots fail only when there is no space available at all.
     - de: ZFS greift jetzt auf seine Notreserve zurück.
       en: ZFS has started to use its emergency reserve.
       why:

@@ -1,6 +1,6 @@
 title: Einen Ceph-Cluster aufbauen
 intro: Ceph braucht Monitore, die den Überblick behalten, und OSDs, die die Daten speichern. Sie legen beides auf drei Nodes an und danach einen Pool für VM-Disks. `ceph -s` zeigt Ihren Fortschritt.
-onHardware: Führen Sie zuerst auf jedem Node `pveceph install` aus. Beim Anlegen eines OSD wird die Disk gelöscht. Planen Sie ein eigenes Netz mit mindestens 10 Gbit/s und Enterprise-SSDs ein, denn Consumer-SSDs bremsen synchrone Schreibzugriffe.
+onHardware: Führen Sie zuerst auf jedem Node `pveceph install` aus. Beim Anlegen eines OSD wird die Disk gelöscht. Planen Sie ein eigenes Netz mit mindestens 10 Gbit/s und Enterprise-SSDs ein, denn Consumer-SSDs bremsen synchrone Schreibzugriffe. Legen Sie Ceph nicht in ein Corosync-Netz, wie es dieses Lab mangels eines weiteren tut.
 steps:
   monitors:
     title: Monitore anlegen

@@ -1,6 +1,6 @@
 title: Build a Ceph cluster
 intro: Ceph needs monitors to keep track, and OSDs to store the data. Create both on three nodes, and then a pool for VM disks. `ceph -s` shows your progress.
-onHardware: Run `pveceph install` on each node first. Creating an OSD erases the disk. Plan for a dedicated network of at least 10 Gbit/s and enterprise SSDs; consumer SSDs make synchronous writes slow.
+onHardware: Run `pveceph install` on each node first. Creating an OSD erases the disk. Plan for a dedicated network of at least 10 Gbit/s and enterprise SSDs; consumer SSDs make synchronous writes slow. Do not share a Corosync network with Ceph, as this lab does for lack of another.
 steps:
   monitors:
     title: Create the monitors

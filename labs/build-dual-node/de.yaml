@@ -34,7 +34,7 @@ steps:
     done: Jeder Node übersteht den Verlust einer dieser Disks.
   storage:
     title: Den Storage eintragen
-    task: Tragen Sie den Pool als ZFS-Storage `{storage}` für VM-Disks auf beiden Nodes ein.
+    task: Tragen Sie den Pool als ZFS-Storage `{storage}` für VM-Disks auf beiden Nodes ein. Schalten Sie Thin Provisioning ein, damit Snapshots keine Reserve brauchen.
     warnings:
       inactive-first: Der Storage braucht den Pool `{pool}` auf {first} und muss für diesen Node aktiviert sein. Führen Sie `pvesm set {storage} --disable 0 --nodes {first},{second}` aus.
       inactive-second: Der Storage braucht den Pool `{pool}` auf {second} und muss für diesen Node aktiviert sein. Führen Sie `pvesm set {storage} --disable 0 --nodes {first},{second}` aus.

@@ -34,7 +34,7 @@ steps:
     done: Each node survives the loss of one of these disks.
   storage:
     title: Add the storage
-    task: Add the pool as the ZFS storage `{storage}` for VM disks on both nodes.
+    task: Add the pool as the ZFS storage `{storage}` for VM disks on both nodes. Turn on thin provisioning, so that snapshots need no reserve.
     warnings:
       inactive-first: The storage needs the pool `{pool}` on {first}, and must be enabled for that node. Run `pvesm set {storage} --disable 0 --nodes {first},{second}`.
       inactive-second: The storage needs the pool `{pool}` on {second}, and must be enabled for that node. Run `pvesm set {storage} --disable 0 --nodes {first},{second}`.

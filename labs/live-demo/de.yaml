@@ -137,7 +137,7 @@ steps:
     title: Replikation und Failback anhalten
     task: Die fehlenden Daten liegen noch auf PMX1. Wir schützen sie, bevor wir den Node einschalten.
     done: Jobs und automatische Rückkehr (Failback) sind aus. Nichts überschreibt die Disks auf PMX1.
-    notes: Die Replikation läuft jetzt von PMX2 nach PMX1. Schon ihr erster Lauf würde die nicht replizierten Daten löschen, ebenso eine automatische Rückmigration.
+    notes: Die Replikation läuft jetzt von PMX2 nach PMX1. Schon ihr erster Lauf würde die nicht replizierten Daten löschen, ebenso eine automatische Rückmigration. Folgen Sie im eigenen Cluster der Anleitung „Nach einem Failover“. Sie setzt die Ressourcen auf „ignored“, was auch mit den HA-Gruppen älterer Versionen funktioniert.
   power-on:
     title: PMX1 einschalten
     task: Wir schalten PMX1 wieder ein. Startet er seine bisherigen Gäste?
@@ -146,7 +146,7 @@ steps:
   rescue:
     title: Nicht replizierte Daten retten
     task: Auf PMX1 erstellen wir einen Snapshot der alten VM-Disk und kopieren ihn.
-    done: tank/rescue-100 enthält die Disk mit dem Stand zum Zeitpunkt des Stromausfalls.
+    done: tank/rescue-100 enthält die Disk mit dem Stand beim Stromausfall. Im eigenen Cluster benennen Sie die Disk stattdessen um, wie in der Anleitung „Nach einem Failover“.
     notes: Der Snapshot allein genügt nicht, denn die Replikation würde ihn entfernen. Anhand der Kopie kann die Fachabteilung entscheiden, was nachgetragen wird. Auf die Daten des Test-Containers verzichten wir; tank/subvol-101-disk-0 ließe sich genauso retten.
   replicate-back:
     title: Replikation fortsetzen

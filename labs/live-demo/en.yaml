@@ -137,7 +137,7 @@ steps:
     title: Pause replication and failback
     task: The missing data is still on PMX1. We protect it before we power the node on.
     done: The jobs and the automatic return (failback) are off. Nothing overwrites the disks on PMX1.
-    notes: Replication now goes from PMX2 to PMX1. Its first run would erase the unreplicated data, and so would an automatic migration back.
+    notes: Replication now goes from PMX2 to PMX1. Its first run would erase the unreplicated data, and so would an automatic migration back. On your own cluster, follow the guide “After a failover”. It sets the resources to “ignored”, which also works with the HA groups of older versions.
   power-on:
     title: Power PMX1 on
     task: We power PMX1 on again. Will it start its former guests?
@@ -146,7 +146,7 @@ steps:
   rescue:
     title: Rescue the unreplicated data
     task: On PMX1, we take a snapshot of the old VM disk and copy it.
-    done: tank/rescue-100 holds the disk as it was at the moment of the power cut.
+    done: tank/rescue-100 holds the disk as it was at the power cut. On your own cluster, rename the disk instead, as the guide “After a failover” does.
     notes: The snapshot alone is not enough, because replication would remove it. With the copy, the owners of the data can decide what to restore. We do not need the test container’s data, but tank/subvol-101-disk-0 could be rescued the same way.
   replicate-back:
     title: Resume replication

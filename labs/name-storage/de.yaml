@@ -16,7 +16,7 @@ steps:
     done: Die Pools sind voneinander unabhängig. Über den gemeinsamen Namen kann ein Storage-Eintrag beide ansprechen.
   storage:
     title: Den Storage eintragen
-    task: Tragen Sie den Pool tank als ZFS-Storage (`zfspool`) mit der ID vmdata für beide Nodes ein. Im Terminal heißt der Befehl `pvesm add`.
+    task: Tragen Sie den Pool tank als ZFS-Storage (`zfspool`) mit der ID vmdata für beide Nodes ein. Im Terminal heißt der Befehl `pvesm add`. Schalten Sie Thin Provisioning ein (`--sparse 1`), damit Snapshots keine Reserve brauchen.
     hints:
       - Die Storage-Konfiguration gilt clusterweit. Es genügt, den Storage einmal auf einem der Nodes einzutragen. Im Befehl erlaubt `--content` VM-Disks und Container, und mit `--sparse 1` belegen Disks nur, was sie enthalten.
       - "`pvesm add zfspool NAME --pool POOL --content images,rootdir --sparse 1 --nodes PMX1,PMX2`"

@@ -16,7 +16,7 @@ steps:
     done: The pools are independent. Because they share a name, one storage entry can refer to both.
   storage:
     title: Add the storage
-    task: Add the pool tank as a ZFS storage (`zfspool`) with the ID vmdata, for both nodes. In the terminal, the command is `pvesm add`.
+    task: Add the pool tank as a ZFS storage (`zfspool`) with the ID vmdata, for both nodes. In the terminal, the command is `pvesm add`. Turn on thin provisioning (`--sparse 1`), so that snapshots need no reserve.
     hints:
       - The storage configuration is cluster-wide. Adding the storage once, on either node, is enough. In the command, `--content` allows VM disks and containers, and `--sparse 1` lets disks take space only as they fill.
       - "`pvesm add zfspool NAME --pool POOL --content images,rootdir --sparse 1 --nodes PMX1,PMX2`"

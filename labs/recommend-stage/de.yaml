@@ -6,7 +6,7 @@ steps:
     title: Die Stufen zuordnen
     task: Wählen Sie für jeden Kunden die einfachste Stufe, die seine maximale Ausfallzeit (RTO) und seinen maximalen Datenverlust (RPO) einhält.
     hints:
-      - Sollen keine Daten verloren gehen, muss der Storage vor der Bestätigung auf mehrere Nodes schreiben. Ein Wiederanlauf in Minuten braucht mindestens zwei Nodes.
+      - Sollen keine Daten verloren gehen, brauchen alle Nodes einen gemeinsamen Storage, der jede bestätigte Änderung hat. Ein Wiederanlauf in Minuten braucht mindestens zwei Nodes.
     questions:
       stage:
         question: Welche Stufe passt zu welchem Kunden?
@@ -23,7 +23,7 @@ steps:
           tickets:
             left: "Kartenvorverkauf: nach 10 Minuten gehen die Kunden, kein verkaufter Platz darf fehlen"
             right: Ceph mit drei Nodes
-            why: Nur Ceph schreibt jeden Verkauf auf mehrere Nodes, bevor er bestätigt wird.
+            why: Ceph schreibt jeden Verkauf auf mehrere Nodes, bevor er bestätigt wird. Auch ein redundantes SAN verlöre keinen.
     done: Spedition und Kartenvorverkauf unterscheiden sich nur im RPO. Dafür steht ein ganzer Server mehr im Schrank.
   interval:
     title: Das Replikationsintervall berechnen

@@ -6,7 +6,7 @@ steps:
     title: Match the architectures
     task: For each customer, choose the simplest architecture that meets their limits for downtime (RTO) and data loss (RPO).
     hints:
-      - To lose no data, the storage must write to several nodes before it confirms. To be back within minutes, you need at least two nodes.
+      - To lose no data, all nodes must share storage that has every confirmed write. To be back within minutes, you need at least two nodes.
     questions:
       stage:
         question: Which architecture fits each customer?
@@ -23,7 +23,7 @@ steps:
           tickets:
             left: "Ticket sales: after 10 minutes the customers leave, and no sale may be lost"
             right: Ceph with three nodes
-            why: Only Ceph writes each sale to several nodes before it is confirmed.
+            why: Ceph writes each sale to several nodes before it is confirmed. A redundant SAN would lose none either.
     done: The haulier and the ticket shop differ only in their RPO. That difference costs an extra server.
   interval:
     title: Calculate the replication interval

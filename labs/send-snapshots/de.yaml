@@ -10,7 +10,7 @@ steps:
       - "`zfs create DATASET`, `dd if=/dev/urandom of=/tank/demo/a bs=1M count=32`, `zfs snapshot DATASET@one`"
     warnings:
       too-small: Der Snapshot ist zu klein. Löschen Sie ihn mit `zfs destroy tank/demo@one` und schreiben Sie zuerst die Daten. Nullen zählen nicht, weil ZFS sie komprimiert.
-    done: Der Snapshot war sofort da und belegt nichts. Platz kostet er erst, wenn Sie ändern oder löschen, was er festhält.
+    done: Der Snapshot eines Dateisystems oder einer Thin-Disk ist sofort da und belegt nichts. Platz kostet er erst, wenn Sie ändern oder löschen, was er festhält.
   copy:
     title: Den Snapshot übertragen
     task: "`zfs send` gibt einen Snapshot als Datenstrom aus, und `zfs recv` (receive) speichert diesen Strom in einem Dataset. Übertragen Sie damit `tank/demo@one` nach ztest/demo."

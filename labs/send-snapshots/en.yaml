@@ -10,7 +10,7 @@ steps:
       - "`zfs create DATASET`, `dd if=/dev/urandom of=/tank/demo/a bs=1M count=32`, `zfs snapshot DATASET@one`"
     warnings:
       too-small: The snapshot is too small. Remove it with `zfs destroy tank/demo@one` and write the data first. Zeros do not count, because ZFS compresses them.
-    done: A snapshot is instant and initially takes no space. It grows only when you change or delete the data it refers to.
+    done: A snapshot of a file system or thin disk is instant and initially takes no space. It grows only when you change or delete the data it refers to.
   copy:
     title: Send the snapshot
     task: "`zfs send` outputs a snapshot as a stream of data, and `zfs recv` (receive) stores that stream in a dataset. Use both to copy `tank/demo@one` to ztest/demo."

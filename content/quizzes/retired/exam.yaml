@@ -526,3 +526,47 @@
   why:
     de: Keine Anzeige deckt alles ab. Prüfen Sie Stimmen, Replikate, HA, Disks und Links einzeln.
     en: No single display covers everything, so check votes, replicas, HA, disks and links separately.
+
+- id: M11-Q3
+  revision: 3
+  type: order
+  level: apply
+  lesson: L11.1
+  source:
+    title: 'Proxmox VE: Storage Replication'
+    url: https://pve.proxmox.com/wiki/Storage_Replication
+  read:
+    de: '#ausfallzeit-und-datenverlust-im-failover-test-messen'
+    en: '#measure-downtime-and-data-loss-in-a-failover-test'
+  question:
+    de: Nach einem Failover liegen auf dem ausgeschalteten PMX1 noch nicht replizierte Daten, die Sie brauchen. In welcher Reihenfolge gehen Sie vor?
+    en: After a failover, PMX1 is powered off and still holds unreplicated data that you need. In what order do you proceed?
+  items:
+    - de: Replikationsjob und Failback abschalten
+      en: Disable the replication job and failback
+      why:
+        de: Beide würden die alte Disk überschreiben, sobald PMX1 online ist.
+        en: Either one would overwrite the old disk as soon as PMX1 is online.
+    - de: PMX1 einschalten
+      en: Power on PMX1
+      why:
+        de: Erst jetzt kann der Node gefahrlos in den Cluster zurückkehren.
+        en: Only now can the node safely rejoin the cluster.
+    - de: Die alte Disk kopieren
+      en: Copy the old disk
+      why:
+        de: Nur auf ihr liegen noch die nicht replizierten Daten.
+        en: It is the only place that still has the unreplicated data.
+    - de: Den Job wieder aktivieren und laufen lassen
+      en: Enable the job again and let it run
+      why:
+        de: Die Daten sind gerettet, also darf die alte Disk überschrieben werden.
+        en: The data is safe, so the old disk may now be overwritten.
+    - de: Die VM zurück auf PMX1 migrieren
+      en: Migrate the VM back to PMX1
+      why:
+        de: Mit einem frischen Replikat müssen nur die letzten Änderungen umziehen.
+        en: With a fresh replica, only the latest changes have to move.
+  why:
+    de: Schützen Sie die alte Disk zuerst, kopieren Sie sie dann, und kehren Sie erst danach zum Normalbetrieb zurück.
+    en: Protect the old disk first, then copy it, and only then return to normal operation.

@@ -487,3 +487,40 @@
       why:
         de: Das QDevice speichert keine Daten von Gästen.
         en: The QDevice does not store any guest data.
+
+- id: M8-Q17
+  type: multiple
+  level: apply
+  lesson: L8.3
+  source:
+    title: 'Proxmox VE Administration Guide: High Availability'
+    url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
+  read:
+    de: '#bevor-der-ausgefallene-node-zurückkehrt'
+    en: '#before-the-failed-node-returns'
+  question:
+    de: Nach einem Failover wollen Sie die nicht replizierten Daten von PMX1 retten. Eine HA-Regel bevorzugt PMX1. Was tun Sie, bevor Sie PMX1 einschalten?
+    en: After a failover, you want to rescue the unreplicated data from PMX1. An HA rule prefers PMX1. What do you do before you power PMX1 on?
+  options:
+    - de: Sie deaktivieren den Replikationsjob.
+      en: Disable the replication job.
+      right: true
+      why:
+        de: Sonst überschreibt der erste Lauf von PMX2 die alte Disk auf PMX1.
+        en: Otherwise the first run from PMX2 overwrites the old disk on PMX1.
+    - de: Sie schalten den Failback der VM ab.
+      en: Turn off failback for the VM.
+      right: true
+      why:
+        de: Sonst migriert HA die VM zurück und überschreibt dabei die alte Disk.
+        en: Otherwise HA migrates the VM back and overwrites the old disk in the process.
+    - de: Sie legen auf PMX2 einen Snapshot an.
+      en: Take a snapshot on PMX2.
+      why:
+        de: Die gesuchten Daten liegen nur auf PMX1 und wären darin nicht enthalten.
+        en: The data you want exists only on PMX1, so the snapshot would not contain it.
+    - de: Sie senken die nötigen Stimmen auf eine.
+      en: Lower the required votes to one.
+      why:
+        de: PMX2 hat mit dem QDevice Quorum, und Stimmen schützen keine Disk.
+        en: PMX2 has quorum with the QDevice, and votes do not protect a disk.

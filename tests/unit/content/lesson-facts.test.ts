@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { capacityOf, effectiveBytes } from '../../../src/course/models/pool-design/capacity.ts';
 import { workedValue } from '../../../src/site/figures/worked/worked-values.ts';
 import { QUESTION_DESIGN } from '../../../src/widgets/explorables/zfs/vdev-builder/guess.ts';
+import { play } from '../shell/damage/play.ts';
 
 const TEXTS = globSync(['content/docs/**/*.mdx', 'labs/*/{de,en}.yaml']).map((path) => ({
   path,
@@ -44,3 +45,40 @@ it('a lesson that sets up a QDevice says that root must be able to log in', () =
 
 it('a change that came with OpenZFS 2.2 is labelled Proxmox VE 8.1', () =>
   expectQualified(/<Stand since="[^"]*">\s+.*OpenZFS 2\.2\b/g, /since="PVE 8\.1"/));
+
+const DUAL_NODE = `PMX1# zpool create tank mirror sda sdb
+  PMX2# zpool create tank mirror sda sdb
+  PMX1# pvesm add zfspool vmdata --pool tank --sparse 1
+  PMX1# qm create 100 --scsi0 vmdata:4 --net0 virtio,bridge=vmbr0; qm start 100
+  PMX1# pvesr create-local-job 100-0 PMX2; pvesr run --id 100-0`;
+
+it('pvesr status lists only its own node, so advice on monitoring names both', () => {
+  play('pair-qdevice', DUAL_NODE, 'PMX1# pvesr status\n=> 100-0\nPMX2# pvesr status\n!> 100-0');
+  const claim = /^.*(?:monitor|überwach).*`pvesr status`.*/gim;
+  expectQualified(claim, /both nodes|beiden? Nodes/);
+});
+
+it('HA ignores a failed LAN cable, so the architecture has a bond and five ports', () => {
+  const managed = 'PMX1# ha-manager add vm:100\n@ advance 1m';
+  const unplugged = '@ fault unplug PMX1 eno1\n@ advance 10m';
+  play('pair-qdevice', DUAL_NODE, managed, unplugged, 'PMX2# ha-manager status\n=> vm:100 (PMX1, started)');
+  expectQualified(/^.*(?:network ports per node|Netzwerkanschlüsse).*/gm, /bond.*(?:five|fünf)/i);
+});
+
+it('a snapshot is free, and a storage is added, only with thin provisioning', () => {
+  expectQualified(/^.*snapshot.*(?:takes no space|belegt (?:er keinen Platz|nichts)).*/gim, /thin/i);
+  expectQualified(/pvesm add zfspool \S+ --pool.*/g, /--sparse 1/);
+});
+
+it('a page that says which storage is needed to lose no data also names a SAN', () =>
+  expectQualified(/^.*(?:RPO is zero|RPO bei null|cannot lose anything|gar nichts fehlen).*/gm, /SAN/));
+
+it('lessons and the lab rescue data as the guide does', () => {
+  const teaching = /(?:live-demo\/failure|summary-and-exam|after-failover)\.mdx$|pull-plug/;
+  const pages = TEXTS.filter(({ path }) => teaching.test(path));
+  expect(pages).toHaveLength(8);
+  for (const { path, text } of pages) {
+    expect(text, path).toMatch(/ignor.*(?:rename|benenn)/is);
+    expect(text, path).not.toMatch(/--failback 0|zfs send/);
+  }
+});
