@@ -24,7 +24,7 @@ export default defineConfig({
     ? undefined
     : {
         // The host name is for the tests on plain http.
-        command: `npx astro preview --port ${port} --allowed-hosts intranet.test`,
+        command: `npm run preview -- --port ${port} --allowed-hosts intranet.test`,
         url: `http://localhost:${port}/`,
         reuseExistingServer: !process.env.CI,
         stdout: 'ignore',

@@ -6,10 +6,7 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beginBuild } from './build-stamp.ts';
 
-const ASTRO = 'node_modules/astro/bin/astro.mjs';
-
-/** Keeps Astro from sending usage data, and from saying so. */
-const ASTRO_ENV = { ASTRO_TELEMETRY_DISABLED: '1' };
+const ASTRO = 'tools/astro/run.ts';
 
 /** Left alone, V8 lets its heap grow to four times the live data before it collects. */
 const HEAP_FLAG = '--heap-growing-percent=60';
@@ -41,7 +38,7 @@ export async function buildSite({
   const folder = mkdtempSync(join(tmpdir(), 'quorate-build-'));
   const run = (script: readonly string[], streams: StdioOptions): ChildProcess =>
     spawn(process.execPath, [...NODE_FLAGS, ...script], {
-      env: { ...process.env, ...ASTRO_ENV, ...BUNDLER_ENV, ...env, QUORATE_BUILD_RESULTS: folder },
+      env: { ...process.env, ...BUNDLER_ENV, ...env, QUORATE_BUILD_RESULTS: folder },
       stdio: streams,
     });
   const astro = run([ASTRO, 'build', ...args], stdio);

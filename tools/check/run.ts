@@ -14,11 +14,11 @@ if (option === '--styles') {
   process.exit();
 }
 
-/** Makes a check from an `npx` command. Reports its full output on failure, and its last line on success. */
-function npxCheck(command: string, ...args: string[]): () => Promise<CheckResult> {
+/** Makes a check from a command. Reports its full output on failure, and its last line on success. */
+function commandCheck(command: string, args: readonly string[]): () => Promise<CheckResult> {
   return () =>
     new Promise((resolve) => {
-      const child = spawn('npx', [command, ...args], { shell: process.platform === 'win32' });
+      const child = spawn(command, args, { shell: process.platform === 'win32' });
       const output: string[] = [];
       child.stdout.on('data', (chunk) => output.push(String(chunk)));
       child.stderr.on('data', (chunk) => output.push(String(chunk)));
@@ -29,16 +29,19 @@ function npxCheck(command: string, ...args: string[]): () => Promise<CheckResult
     });
 }
 
+const npxCheck = (...args: string[]) => commandCheck('npx', args);
+const astroCheck = (...args: string[]) => commandCheck('node', ['tools/astro/run.ts', ...args]);
+
 /**
  * Type-checks with `tsc`, and only the Astro components with `astro check`, which is slow because it queries a
  * language server for each file.
  */
 async function checkTypes(): Promise<CheckResult> {
-  const generated = await npxCheck('astro', 'sync')();
+  const generated = await astroCheck('sync')();
   if (!generated.ok) return generated;
   const results = await Promise.all([
     npxCheck('tsc')(),
-    npxCheck('astro', 'check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')(),
+    astroCheck('check', '--noSync', '--tsconfig', 'tools/check/tsconfig.astro.json')(),
   ]);
   const failed = results.filter(({ ok }) => !ok);
   return { ok: failed.length === 0, lines: failed.flatMap(({ lines }) => lines) };
