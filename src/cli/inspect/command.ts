@@ -2,7 +2,6 @@
 
 import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeFile } from '../../course/files/decode-file.ts';
 import { FALLBACK_LANGUAGE, isLang, LANGUAGES } from '../../i18n/language.ts';
 import type { Assumptions } from '../../my-cluster/assumptions.ts';
 import { assumptionsSchema, defaultAssumptions } from '../../my-cluster/assumptions.ts';
@@ -12,27 +11,21 @@ import { parsePaste } from '../../my-cluster/parse/parse.ts';
 import { importCluster } from '../../my-cluster/resolve/resolve.ts';
 import { refusalText } from '../../my-cluster/sentences/input-text.ts';
 import { type ClusterTexts, myClusterTexts } from '../../my-cluster/sentences/texts.ts';
+import { readText } from '../read-text.ts';
 import { jsonLines } from './json.ts';
 import { reportLines } from './report.ts';
 import { INSPECT_USAGE } from './usage.ts';
 
 async function readFile(text: ClusterTexts, file: string): Promise<string> {
-  const chunks: Uint8Array[] = [];
-  let size = 0;
-  try {
-    for await (const chunk of file === '-' ? process.stdin : createReadStream(file)) {
-      chunks.push(chunk);
-      size += chunk.length;
-      if (size > LIMITS.bytes) break;
-    }
-  } catch (cause) {
+  const stream = file === '-' ? process.stdin : createReadStream(file);
+  const content = await readText(stream, LIMITS.bytes).catch((cause: unknown) => {
     throw new Error(
       `${text('input.unreadable', { name: file })} ${cause instanceof Error ? cause.message : ''}`,
       { cause },
     );
-  }
-  if (size > LIMITS.bytes) throw new Error(refusalText(text, 'bytes'));
-  return decodeFile(Buffer.concat(chunks));
+  });
+  if (content === undefined) throw new Error(refusalText(text, 'bytes'));
+  return content;
 }
 
 function parseValue(word: string): unknown {

@@ -3,13 +3,11 @@
  * transcript.
  */
 
-import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { decodeFile } from '../../course/files/decode-file.ts';
 import type { Start } from '../../course/start/start.ts';
 import { startSimulation } from '../../shell/simulation.ts';
 import { runInteractiveShell } from './interactive.ts';
-import { playScript } from './script.ts';
+import { playScript, readScript } from './script.ts';
 
 async function clusterOf(lab: string): Promise<Start['cluster']> {
   const { LAB_CLUSTERS } = await import('./lab-clusters.ts');
@@ -30,8 +28,9 @@ export async function runShell(args: readonly string[]): Promise<void> {
     },
   });
   const cluster = values.lab === undefined ? (values.scenario ?? 'pair') : await clusterOf(values.lab);
+  const script = values.script === undefined ? undefined : await readScript(values.script);
   const simulation = startSimulation(cluster, Number(values.seed));
   const [firstHost = 'PMX1'] = Object.keys(simulation.world.hardware.hosts);
-  if (values.script === undefined) await runInteractiveShell(simulation, firstHost);
-  else process.stdout.write(playScript(simulation, decodeFile(readFileSync(values.script)), firstHost));
+  if (script === undefined) await runInteractiveShell(simulation, firstHost);
+  else process.stdout.write(playScript(simulation, script, firstHost));
 }

@@ -1,9 +1,22 @@
 /** Plays a script and prints a transcript: for authors and tests. */
 
+import { createReadStream } from 'node:fs';
 import { playLine } from '../../course/script/play.ts';
 import { parseTranscript } from '../../course/script/script.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Simulation } from '../../simulator/kernel/simulation.ts';
+import { readText } from '../read-text.ts';
+
+const MAX_SCRIPT_MB = 5;
+
+/** @throws Error that names the file, if it cannot be read or is too large. */
+export async function readScript(file: string): Promise<string> {
+  const script = await readText(createReadStream(file), MAX_SCRIPT_MB * 2 ** 20).catch((cause: unknown) => {
+    throw new Error(`${file}: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+  });
+  if (script === undefined) throw new Error(`${file}: The script is larger than ${MAX_SCRIPT_MB} MB.`);
+  return script;
+}
 
 /** Runs a script and returns its transcript: each line, followed by its output. */
 export function playScript(simulation: Simulation<ShellWorld>, script: string, firstHost: string): string {

@@ -40,6 +40,19 @@ it.each([
   expect(await run(...args)).toEqual({ code: 1, out: '', err: expect.stringContaining(message) });
 });
 
+it('refuses a script that is too large or cannot be read, and names it', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'large.txt');
+  writeFileSync(file, Buffer.alloc(5 * 2 ** 20 + 1));
+  expect(await run('shell', '--script', file)).toEqual({
+    code: 1,
+    out: '',
+    err: expect.stringContaining(`${file}: The script is larger than 5 MB.`),
+  });
+  expect((await run('shell', '--script', folder)).err).toContain(`${folder}: EISDIR`);
+});
+
 it('does not export over anything', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
