@@ -37,6 +37,34 @@ test.each(['pair', 'pair-8.4', 'pair-7.3'])(
   },
 );
 
+test('HA uses a node again that is removed and joins within the hour', () => {
+  play(
+    'trio',
+    `
+    PMX1# qm create 100 --memory 512
+    PMX1# ha-manager add vm:100 --state started
+    @ advance 1m
+    PMX2# systemctl stop pve-cluster corosync; pmxcfs -l
+    PMX2# rm /etc/pve/corosync.conf && rm -r /etc/corosync/* && killall pmxcfs
+    PMX2# systemctl start pve-cluster
+    PMX2# rm /var/lib/corosync/* && rm -r /etc/pve/nodes/PMX1 /etc/pve/nodes/PMX3 /etc/pve/ha/*
+    PMX1# pvecm delnode PMX2
+    @ advance 5m
+    PMX1# grep -o '"PMX2":"[a-z]*"' /etc/pve/ha/manager_status
+    => "gone"
+    ${JOIN}
+    PMX2# yes
+    => successfully added node
+    @ advance 2m
+    PMX1# grep -o '"PMX2":"[a-z]*"' /etc/pve/ha/manager_status
+    => "online"
+    PMX1# ha-manager migrate vm:100 PMX2
+    @ advance 2m
+    PMX1# ha-manager status
+    => vm:100 (PMX2, started)`,
+  );
+});
+
 test('only one pmxcfs runs at a time', () => {
   play(
     'pair',
