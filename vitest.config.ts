@@ -72,6 +72,7 @@ const SLOW = [
   'unit/my-cluster/risk-fixes',
   'unit/my-cluster/risks/pairs',
   'unit/my-cluster/round-trip',
+  'unit/released/component-arguments',
   'unit/released/setups',
   'unit/released/unfinished-labs',
   'unit/shell/damage/any-damage',
@@ -115,15 +116,21 @@ const ALIASES = ALIAS_FILES.map((file) => new RegExp(`/${file}$`));
 /** Tests that call `vi.resetModules`, which has no effect on what Node has loaded. */
 const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.test.ts'];
 
+/** This test needs a made-up release of Proxmox VE, which only the project `newer release` has. */
+const NEWER_RELEASE = 'tests/unit/released/newer-release.test.ts';
+
 function projectsOf(mode: string) {
   const native = { name: mode, server: { deps: { external: [NATIVE], inline: ALIASES } } };
+  const newerRelease = {
+    ...native,
+    name: 'newer release',
+    include: [NEWER_RELEASE, 'tests/unit/released/{hand-ins,revised-work,runs}.test.ts'],
+    execArgv: ['--import', new URL('./tests/unit/support/add-newer-release.ts', import.meta.url).href],
+  };
   if (mode === 'slow')
-    return [
-      { ...native, include: SLOW },
-      { name: 'reloading', include: RELOADING },
-    ];
-  if (mode === 'main') return [{ ...native, include: ALL, exclude: [...SLOW, ...RELOADING] }];
-  return [{ name: 'all', include: ALL }];
+    return [{ ...native, include: SLOW }, { name: 'reloading', include: RELOADING }, newerRelease];
+  if (mode === 'main') return [{ ...native, include: ALL, exclude: [...SLOW, ...RELOADING, NEWER_RELEASE] }];
+  return [{ name: 'all', include: ALL, exclude: [NEWER_RELEASE] }, newerRelease];
 }
 
 export default defineConfig(({ mode }) => ({

@@ -15,7 +15,7 @@ import type { SubsystemFactory } from '../simulator/kernel/types.ts';
 import { customClusterSpec } from '../simulator/scenarios/custom-cluster.ts';
 import { parseCustomClusterName } from '../simulator/scenarios/custom-cluster-name.ts';
 import { presets } from '../simulator/scenarios/presets.ts';
-import { NEWEST_RELEASE } from '../simulator/scenarios/release-name.ts';
+import { DEFAULT_RELEASE } from '../simulator/scenarios/release-name.ts';
 import { atRelease, splitRelease } from '../simulator/scenarios/releases.ts';
 import { zfsSandboxSpec } from '../simulator/scenarios/zfs-sandbox.ts';
 import { readZfsSandbox, splitSandboxName } from '../simulator/scenarios/zfs-sandbox-name.ts';
@@ -47,7 +47,7 @@ function specNamed(name: string): ClusterSpec | undefined {
   if (known) return known;
   const { lab, release } = splitRelease(name);
   const spec = labNamed(lab);
-  return spec && release !== NEWEST_RELEASE ? atRelease(spec, release) : spec;
+  return spec && release !== DEFAULT_RELEASE ? atRelease(spec, release) : spec;
 }
 
 /** Resolves a scenario name to its cluster specification. Throws a RangeError for an unknown name. */

@@ -43,7 +43,7 @@ export interface NetworkSpec {
 export interface HostSpec {
   readonly name: string;
   readonly role: HostRole;
-  /** The Proxmox VE release of a `pve` host. Default: the newest. */
+  /** The Proxmox VE release of a `pve` host. Default: 9.2. */
   readonly release?: ReleaseName;
   /** Network → address of this host; the first one is what the host's name resolves to. */
   readonly addresses: Readonly<Record<string, string>>;

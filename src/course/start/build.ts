@@ -3,7 +3,7 @@ import { installClientLog } from '../../shell/client-log.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import { type RunOptions, Simulation, type SimulationDefinition } from '../../simulator/kernel/simulation.ts';
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { migrateRelease, NEWEST_RELEASE } from '../../simulator/scenarios/release-name.ts';
+import { DEFAULT_RELEASE, migrateRelease } from '../../simulator/scenarios/release-name.ts';
 import { atRelease } from '../../simulator/scenarios/releases.ts';
 import { readResult, writeResult } from '../base/build-results.ts';
 import type { Task } from '../base/task.ts';
@@ -27,7 +27,7 @@ function clusterOf(start: Start): string | ClusterSpec {
   const { cluster } = start;
   if (typeof cluster === 'string') return scenarioName(start);
   const release = migrateRelease(start.release);
-  return release === NEWEST_RELEASE ? cluster : atRelease(cluster, release);
+  return release === DEFAULT_RELEASE ? cluster : atRelease(cluster, release);
 }
 
 function* buildWorld(

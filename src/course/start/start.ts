@@ -3,7 +3,7 @@
  * schema.
  */
 import type { ClusterSpec } from '../../simulator/scenario.ts';
-import { migrateRelease, NEWEST_RELEASE, type ReleaseName } from '../../simulator/scenarios/release-name.ts';
+import { DEFAULT_RELEASE, migrateRelease, type ReleaseName } from '../../simulator/scenarios/release-name.ts';
 import { splitRelease, withRelease } from '../../simulator/scenarios/releases.ts';
 import { splitSandboxName } from '../../simulator/scenarios/zfs-sandbox-name.ts';
 import { fingerprintOf } from '../base/fingerprint.ts';
@@ -71,7 +71,7 @@ export function toStart(source: string | Start, fallbackSeed = DEFAULT_SEED): St
   return {
     ...rest,
     cluster: named?.lab ?? start.cluster,
-    ...(release === NEWEST_RELEASE ? {} : { release }),
+    ...(release === DEFAULT_RELEASE ? {} : { release }),
     ...(seed === DEFAULT_SEED ? {} : { seed }),
     ...(setup.length === 0 ? {} : { setup }),
   };

@@ -154,7 +154,7 @@ export const pveReleases: Readonly<Record<PveRelease, ReleaseFacts>> = {
   },
 };
 
-/** The release that a version such as `8.4.1/2a5fa54a8503f96d` belongs to; the newest for one that is not in the table. */
+/** The release that a version such as `8.4.1/2a5fa54a8503f96d` belongs to; 9.2 for one that is not in the table. */
 export function releaseOf(pveVersion: string): ReleaseFacts {
   const name = /^\d+\.\d+/.exec(pveVersion)?.[0];
   const known = Object.entries(pveReleases).find(([release]) => release === name);

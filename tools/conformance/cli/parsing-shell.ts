@@ -14,7 +14,7 @@ import { createEngine } from '../../../src/simulator/kernel/engine.ts';
 import type { PveRelease } from '../../../src/simulator/os/pve-releases.ts';
 import { createWorld } from '../../../src/simulator/scenario.ts';
 import { presets } from '../../../src/simulator/scenarios/presets.ts';
-import { NEWEST_RELEASE } from '../../../src/simulator/scenarios/release-name.ts';
+import { DEFAULT_RELEASE } from '../../../src/simulator/scenarios/release-name.ts';
 import { atRelease } from '../../../src/simulator/scenarios/releases.ts';
 
 const HOST = 'PMX1';
@@ -41,7 +41,7 @@ function parsingOnly(program: ToolProgram): ToolProgram {
 }
 
 export function parsingShell(release: PveRelease): ParsingShell {
-  const spec = release === NEWEST_RELEASE ? presets.pair : atRelease(presets.pair, release);
+  const spec = release === DEFAULT_RELEASE ? presets.pair : atRelease(presets.pair, release);
   const world: ShellWorld = Object.assign(createWorld(spec, 1), emptyShellState());
   const tools = programs.filter(isTool).map(parsingOnly);
   const engine = createEngine<ShellWorld>(world, [

@@ -5,6 +5,7 @@
 import { useEffect, useId, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { canHaveCeph, NODES_MAX, topologiesOf } from '../../../simulator/scenarios/custom-cluster-name.ts';
+import { DEFAULT_RELEASE } from '../../../simulator/scenarios/release-name.ts';
 import { RELEASES } from '../../../simulator/scenarios/releases.ts';
 import '../../ui/controls/fields.css';
 import { Select } from '../../ui/controls/Select.tsx';
@@ -38,7 +39,7 @@ function ClusterFields({ text, start, change }: FieldProps) {
   const id = useId();
   const { nodes, topology, release, ceph } = start;
   const topologies = topologiesOf(nodes);
-  const releases = ceph === 'none' ? RELEASES : RELEASES.slice(0, 1);
+  const releases = ceph === 'none' ? RELEASES : RELEASES.filter((release) => release === DEFAULT_RELEASE);
   return (
     <>
       <Select

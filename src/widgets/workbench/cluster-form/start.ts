@@ -12,7 +12,7 @@ import {
   parseCustomClusterName,
   topologiesOf,
 } from '../../../simulator/scenarios/custom-cluster-name.ts';
-import { migrateRelease, NEWEST_RELEASE } from '../../../simulator/scenarios/release-name.ts';
+import { DEFAULT_RELEASE, migrateRelease } from '../../../simulator/scenarios/release-name.ts';
 
 /** Vdevs of the pool `tank` that every node gets, on its SATA disks. */
 const LAYOUTS = [
@@ -44,13 +44,13 @@ export function canHaveGuests({ ceph }: Pick<CustomCluster, 'ceph'>, pool: Choic
   return ceph === 'running' || pool !== 'none';
 }
 
-/** Resets choices that conflict with the others. Ceph is available only with the newest release. */
+/** Resets choices that conflict with the others. Ceph is available only with the default release. */
 export function normaliseChoices(formChoices: Choices): Choices {
   const topology = topologiesOf(formChoices.nodes).includes(formChoices.topology)
     ? formChoices.topology
     : 'cluster';
   const ceph = canHaveCeph({ ...formChoices, topology }) ? formChoices.ceph : 'none';
-  const release = ceph === 'none' ? formChoices.release : NEWEST_RELEASE;
+  const release = ceph === 'none' ? formChoices.release : DEFAULT_RELEASE;
   return {
     ...formChoices,
     topology,

@@ -9,9 +9,10 @@ import type { ClusterScene } from './page-scenes.ts';
 
 const STORAGE_KEY = 'quorate-release';
 
-function chosenRelease(): PveRelease {
+function chosenRelease(): PveRelease | undefined {
   const stored = readStorage(STORAGE_KEY);
-  return migrateRelease(RELEASE_NAMES.find((name) => name === stored));
+  const name = RELEASE_NAMES.find((one) => one === stored);
+  return name && migrateRelease(name);
 }
 
 /** Restarts the scene with this release, and saves it as the choice for all clusters that support it. */
@@ -22,7 +23,9 @@ export function chooseRelease(scene: ClusterScene, release: PveRelease): Promise
 
 /** Restarts an untouched run with the release chosen for the course. */
 export async function applyChosenRelease(scene: ClusterScene): Promise<void> {
-  const start = { ...scene.pageStart, release: chosenRelease() };
+  const release = chosenRelease();
+  if (!release) return;
+  const start = { ...scene.pageStart, release };
   const isUntouched =
     !scene.canUndo.peek() && scene.source === undefined && isSameStart(scene.start, scene.pageStart);
   if (isUntouched && !isSameStart(scene.start, start)) await scene.begin(start);

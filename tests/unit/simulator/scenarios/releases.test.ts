@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
+import { pveReleases } from '../../../../src/simulator/os/pve-releases.ts';
 import { RELEASES, splitRelease, withRelease } from '../../../../src/simulator/scenarios/releases.ts';
+
+it('offers every simulated release, newest first', () => {
+  const newestFirst = (one, other) => other.localeCompare(one, 'en', { numeric: true });
+  expect(RELEASES).toEqual(Object.keys(pveReleases).sort(newestFirst));
+});
 
 describe('a lab with an older Proxmox VE', () => {
   it('has a name made of the lab and the release', () => {
