@@ -17,6 +17,7 @@ const QEMU_VERSIONS: Readonly<Record<string, string>> = {
   '9.0': '10.0',
   '9.1': '10.1',
   '9.2': '11.0',
+  '9.3': '11.1',
 };
 
 /** Such as `9.2`; undefined if it was not read. */

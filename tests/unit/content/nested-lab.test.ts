@@ -48,10 +48,12 @@ for name in qm pct pvesh pvesm pveam ip tc apt proxmox-auto-install-assistant; d
 function paste(
   block: string,
   env: { REFUSED?: string; TAKEN?: string; RELEASE?: string } = {},
+  images = ['proxmox-ve_9.2-1.iso'],
 ): { calls: string[]; output: string } {
   const cwd = mkdtempSync(join(tmpdir(), 'nested-lab-'));
   writeFileSync(join(cwd, 'answer-pmx1.toml'), read('answer-pmx1.toml'));
   writeFileSync(join(cwd, 'interfaces'), 'iface vmbr710 inet manual\n');
+  for (const image of images) writeFileSync(join(cwd, image), '');
   const input = `${STUBS}${block.replace('/etc/network/', '')}\nfalse\necho alive`;
   const { stdout, output } = spawnSync('bash', {
     cwd,
@@ -106,6 +108,16 @@ describe('a block pasted on the host', () => {
     }
     for (const RELEASE of ['9.1.1', '10.0.2'])
       expect(paste(read('prepare-iso.sh'), { RELEASE }).calls.at(-1)).toContain('pmx2.iso');
+  });
+
+  it('uses whichever ISO of Proxmox VE 9 was downloaded, and does not guess between two', () => {
+    const withImages = (...images: string[]) => paste(read('prepare-iso.sh'), {}, images);
+    expect(withImages('proxmox-ve_9.3-1.iso').calls.at(-1)).toContain('prepare-iso proxmox-ve_9.3-1.iso ');
+    for (const { calls, output } of [
+      withImages(),
+      withImages('proxmox-ve_9.2-1.iso', 'proxmox-ve_9.3-1.iso'),
+    ])
+      expect([calls.join(), output]).toEqual(['', expect.stringContaining('exactly one ISO')]);
   });
 
   it('derives the answers for PMX2', () => {

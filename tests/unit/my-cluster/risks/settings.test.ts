@@ -47,6 +47,9 @@ describe('a VM whose failover node is older', () => {
     ['9.2', '9.0', 'type=pc-i440fx-11.0,viommu=virtio', 'down'],
     ['9.2', '9.1', 'pc-q35-11.0', 'unknown'],
     ['8.4', '9.2', 'pc-q35-9.2', 'back'],
+    ['9.3', '9.2', 'pc-q35-11.0', 'back'],
+    ['9.3', '9.2', 'pc-q35-11.1', 'unknown'],
+    ['9.3', '9.1', 'pc-q35-11.1', 'down'],
   ])('from %s to %s with %s: %s', (home, target, machine, kind) => {
     const edits = [release('pve1', home), release('pve2', target)].filter(([, , to]) => !to.endsWith('8.4'));
     const { codes, outcome, words } = edited('pair', ...edits, setting(100, `machine: ${machine}`));
