@@ -29,7 +29,7 @@ export const WEBINAR_SLIDES = [
   ['part-outlook', '13', '14', 'takeaways'],
 ].flatMap((section) => section.map((name) => `slide-${name}`));
 
-/** Slides that the webinar once had, and the slides that make their point now. Links and own decks still name them. */
+/** Slides that the webinar once had, and the slides that make their point now. Links, own decks and timetables name them. */
 export const SUCCESSORS: ReadonlyMap<string, string> = new Map([
   ['slide-agenda', 'slide-4'],
   ['slide-nines', 'slide-6'],
@@ -100,14 +100,15 @@ export interface DeckPart {
 
 /**
  * Returns the slides of all parts. Each part's duration is divided among its slides in proportion to their planned
- * times, so that the speaker's clock follows the timetable.
+ * times, so that the speaker's clock follows the timetable. A former id shows its successor.
  */
 export function slidesOfParts(
   slides: readonly SlideInfo[],
   parts: readonly DeckPart[],
 ): readonly SlideInfo[] {
   return parts.flatMap((part) => {
-    const chosen = slidesWithWebinarTimes(slides, part.slides);
+    const ids = new Set(part.slides.flatMap((id) => linkedSlide(slides, id)?.id ?? []));
+    const chosen = slidesWithWebinarTimes(slides, [...ids]);
     const startOf = (at: number): number =>
       Math.round((totalSeconds(chosen.slice(0, at)) * part.seconds) / totalSeconds(chosen));
     return chosen.map((slide, at) => ({ ...slide, seconds: startOf(at + 1) - startOf(at) }));

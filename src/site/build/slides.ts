@@ -17,6 +17,7 @@ import { type CourseModule, lessonSlug, readCourse } from '../course/course-map.
 import { COURSE_FILE } from '../course/course-schema.ts';
 import { closingSlides, openingSlides } from '../presenter/module-slides.ts';
 import { plannedSlide } from '../presenter/planned-slide.ts';
+import { checkTimetableSlides, readTimetable, TIMETABLE_FILE } from '../workshop/timetable.ts';
 import { withImports } from './lesson-imports.ts';
 
 const DOCS = new URL('../../../content/docs/', import.meta.url);
@@ -187,6 +188,10 @@ export function slidesPlugin() {
         if (webinarLang || id.startsWith(`\0${LIST}`)) {
           this.addWatchFile(resolve(COURSE_FILE));
           for (const { lesson } of readSlideFiles().values()) this.addWatchFile(lesson);
+          if (id === `\0${LIST}`) {
+            this.addWatchFile(resolve(TIMETABLE_FILE));
+            checkTimetableSlides(readTimetable().slots, slideSources(ROOT_LANGUAGE).map(plannedSlide));
+          }
           const code = webinarLang
             ? withImports(webinarSources(webinarLang).join('\n\n'), SLIDE_COMPONENTS)
             : listModule(id.slice(1));

@@ -27,6 +27,22 @@ export const BANK = readBank('quizzes');
 
 const ENTRIES = [...BANK.values()].flat();
 
+let retired: readonly BankEntry[] | undefined;
+
+function retiredEntries(): readonly BankEntry[] {
+  retired ??= [...readBank('quizzes/retired').values()].flat();
+  return retired;
+}
+
+/** The last revision of a question that has left the bank. Lessons and course files of earlier releases still name it. */
+function retiredEntryOf(id: string): BankEntry | undefined {
+  if (ENTRIES.some((entry) => entry.id === id)) return undefined;
+  const revisions = retiredEntries().filter((entry) => entry.id === id);
+  return revisions.toSorted((one, other) => one.revision - other.revision).at(-1);
+}
+
+export const isRetired = (id: string): boolean => retiredEntryOf(id) !== undefined;
+
 const computed = new Map<BankEntry, readonly [Question, ...Question[]]>();
 
 /** Every variant of a question. A template is computed on first use. */
@@ -45,11 +61,11 @@ function variantsOf(entry: BankEntry): readonly [Question, ...Question[]] {
 }
 
 /**
- * The first variant of the question with that id.
+ * The first variant of the question with that id, or of its last revision if it is retired.
  * @throws Error with a sentence for the author when there is none.
  */
 export function questionOf(id: string): Question {
-  const entry = ENTRIES.find((one) => one.id === id);
+  const entry = ENTRIES.find((one) => one.id === id) ?? retiredEntryOf(id);
   if (!entry) throw new Error(`<Check id="${id}" />: no such question in content/quizzes/.`);
   return variantsOf(entry)[0];
 }
@@ -83,7 +99,7 @@ export function localBank(lang: Lang, module?: string): readonly BankQuestion[] 
   );
 }
 
-/** Returns the retired revisions of questions. They are never asked again, but are needed to display stored answers. */
+/** Returns the retired revisions of questions. Quizzes never ask them, but they are needed to display stored answers. */
 export function retiredBank(lang: Lang): readonly BankQuestion[] {
-  return [...readBank('quizzes/retired').values()].flat().map((entry) => toLocal(entry, lang));
+  return retiredEntries().map((entry) => toLocal(entry, lang));
 }

@@ -1,42 +1,14 @@
 /** The timetable of the one-day workshop, from `content/workshop.yaml`. */
 import { isDeepStrictEqual } from 'node:util';
-import { parse } from 'yaml';
-import * as z from 'zod/mini';
 import type { TaskChoice } from '../../course/assignment/choice.ts';
 import { caseNumberOf, parseCase } from '../../course/drill/case-number.ts';
 import { type Incident, incidentOf } from '../../course/drill/incident.ts';
 import type { Exercise } from '../../course/exercise/exercise.ts';
 import { inLanguage, type Lang } from '../../i18n/language.ts';
-import { contentFile } from '../build/content-file.ts';
 import { COURSE, type CourseModule } from '../course/course-map.ts';
 import { loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
-
-// zod/mini has no default messages of its own.
-z.config(z.locales.en());
-
-const common = {
-  minutes: z.int().check(z.minimum(1)),
-  note: z.optional(z.enum(['welcome', 'bet', 'pairs'])),
-};
-
-const slotSchema = z.union([
-  z.strictObject({
-    ...common,
-    title: z.record(z.string(), z.string()),
-    slides: z.array(z.union([z.string(), z.int()])).check(z.minLength(1)),
-  }),
-  z.strictObject({ ...common, deck: z.string() }),
-  z.strictObject({ ...common, lab: z.string() }),
-  z.strictObject({ ...common, drill: z.string() }),
-  z.strictObject({ ...common, other: z.enum(['break', 'lunch', 'quiz', 'results']) }),
-]);
-
-const planSchema = z.strictObject({ start: z.iso.time({ precision: -1 }), slots: z.array(slotSchema) });
-
-const readPlan = contentFile('content/workshop.yaml', (text) => planSchema.parse(parse(text)));
-
-type WrittenSlot = z.infer<typeof slotSchema>;
+import { readTimetable, type WrittenSlot } from './timetable.ts';
 
 type Subject =
   | { readonly kind: 'slides'; readonly title: string; readonly slides: readonly string[] }
@@ -77,8 +49,7 @@ async function subjectOf(slot: WrittenSlot, lang: Lang): Promise<Subject> {
   return { kind: 'deck', module };
 }
 
-export function workshopSlots(lang: Lang): Promise<readonly Slot[]> {
-  const { start, slots } = readPlan();
+export function workshopSlots(lang: Lang, { start, slots } = readTimetable()): Promise<readonly Slot[]> {
   const timeAfter = (count: number) => {
     const minutes = slots.slice(0, count).reduce((sum, slot) => sum + slot.minutes, 0);
     return new Date(Date.parse(`1970-01-01T${start}Z`) + minutes * 60_000).toISOString().slice(11, 16);

@@ -9,6 +9,7 @@ import { workshopParts } from '../../../src/site/workshop/deck.ts';
 import { hasSheet, taskNumber, workshopSlots, workshopTasks } from '../../../src/site/workshop/plan.ts';
 import { playedSteps } from '../../../src/site/workshop/played-steps.ts';
 import { scriptSteps } from '../../../src/site/workshop/script-steps.ts';
+import { checkTimetableSlides } from '../../../src/site/workshop/timetable.ts';
 import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';
 
 const planned = slideSources('en').map(plannedSlide);
@@ -66,6 +67,17 @@ describe('the workshop’s deck', () => {
     const slides = slidesOfParts([...planned, ...generated], parts);
     expect(slides.map(({ id }) => id)).toEqual([...new Set(ids)]);
     expect(totalSeconds(slides)).toBe(8 * 3600);
+  });
+
+  it('shows a slide once if a slot names both it and the slide that it replaced', () => {
+    const slides = slidesOfParts(planned, [{ slides: ['slide-nines', 'slide-6', 'slide-7'], seconds: 600 }]);
+    expect([slides.map(({ id }) => id), totalSeconds(slides)]).toEqual([['slide-6', 'slide-7'], 600]);
+  });
+
+  it('refuses a slide that never existed', () => {
+    expect(() => checkTimetableSlides([{ slides: [6, 'nine'] }], planned)).toThrow(
+      "content/workshop.yaml: There is no slide 'nine'.",
+    );
   });
 
   it('settles the bet with the webinar’s demo, before a lab measures a failover', () => {
