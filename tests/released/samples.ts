@@ -85,9 +85,10 @@ export const RELEASES = [
   readRelease('0.2.0', 'ec527f1e'),
   readRelease('0.3.0', '17908dc5'),
   readRelease('0.4.0', 'a874982b'),
+  readRelease('0.5.0', 'c0900f1a'),
 ];
 
-export const [FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE] = RELEASES.map(
+export const [FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE, FIFTH_RELEASE] = RELEASES.map(
   ({ samples }) => samples,
 );
 
@@ -109,6 +110,13 @@ const readAll = (kind: string) => releasedFiles(kind).map((path) => readFile(`..
 export const releasedLines = (kind: string): readonly string[] => [
   ...new Set(readAll(kind).flatMap((text) => text.trim().split(/\r?\n/))),
 ];
+
+/** The names of one kind, such as `view`, that released lessons and course files use. Each is a list of words. */
+export function releasedNames(kind: string): readonly (readonly string[])[] {
+  const lines = releasedLines('lesson-names').filter((line) => line.startsWith(`${kind} `));
+  if (lines.length === 0) throw new Error(`No release has a name of the kind '${kind}'.`);
+  return lines.map((line) => line.split(' ').slice(1));
+}
 
 /** The entries of each release's JSON file of one kind. */
 export const releasedEntries = <Value>(kind: string): [string, Value][] =>
@@ -138,6 +146,7 @@ export function linkKind(sample: Sample): string {
   if (link.includes('=bench:')) return 'bench';
   if (link.includes('=step:')) return 'demo step';
   if (link.includes(',before:')) return 'comparison';
+  if (link.includes('?pool=')) return 'pool alone';
   if (link.includes('&pool=')) return link.includes(`&${sample.id}=`) ? 'changed pool' : 'passed pool';
   if (widget.startsWith('lab-')) return link.includes('/labs/') ? 'lab' : 'lab in a lesson';
   return /=(run|case|v):/.test(link) ? widget : 'explorable';

@@ -1,12 +1,9 @@
 /** The core lessons, read in order and without opening a fold. */
-import { readFileSync } from 'node:fs';
 import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { localQuestion } from '../../../src/course/quiz/local-question.ts';
 import { LANGUAGES } from '../../../src/i18n/language.ts';
-import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { findLesson } from '../../../src/site/course/course-map.ts';
-import { viewOf } from '../../../src/site/figures/small/view.ts';
 import { GLOSSARY } from '../../../src/site/glossary/catalogue.ts';
 import { questionOf } from '../../../src/site/quizzes/bank.ts';
 import {
@@ -19,19 +16,15 @@ import {
   textOf,
 } from '../../../tools/content/lesson-page.ts';
 import { termOrderProblems, unfoldedBlocks } from '../../../tools/content/term-order.ts';
+import { figureView } from '../support/figure-views.ts';
 
-const FIGURES = '../../../src/site/figures/';
-const VIEW_MODULES = import.meta.glob('../../../src/site/figures/small/**/*views.tsx', { eager: true });
 const SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
 
 const isFigure = ({ name }) => name.endsWith('Figure');
 const unfoldedElements = (page) => unfoldedBlocks(page).flatMap(elementsOf);
 
 function figureText(name, view, lang) {
-  const [, path] = /import \{ VIEWS \} from '\.\/(.+)'/.exec(
-    readFileSync(lessonComponents().get(name), 'utf8'),
-  );
-  const View = viewOf(name, VIEW_MODULES[FIGURES + path].VIEWS, view);
+  const View = figureView(name, view);
   // Commands are literals, like code in the text, so `crm-command` is no use of the term CRM.
   return render(<View lang={lang} />).replace(/<samp\b.*?<\/samp>|<[^>]*>/g, ' ');
 }

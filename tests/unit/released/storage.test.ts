@@ -6,7 +6,7 @@ import { EMPTY_RECORD, readEntry, readSection } from '../../../src/course/record
 import { summarize, withSummary } from '../../../src/course/record/summary.ts';
 import { findLesson } from '../../../src/site/course/course-map.ts';
 import { readBet, writeBet } from '../../../src/widgets/study/bet/model.ts';
-import { FOURTH_RELEASE, samplesOf } from '../../released/samples.ts';
+import { FIFTH_RELEASE, FOURTH_RELEASE, samplesOf } from '../../released/samples.ts';
 
 const lessonAt = (path: string) => findLesson(path.slice(1, -1))?.lesson.id;
 
@@ -22,8 +22,11 @@ test.each(samplesOf('durations'))('$name keeps its values', ({ local }) => {
   expect(stored.kind === 'placed' && writeBet(stored.wager)).toBe(text);
 });
 
-test('the placement result of 0.4.0 keeps its answers', () => {
-  const text = FOURTH_RELEASE.find(({ page }) => page === '/en/placement/').local['quorate.record /'];
+test.each([
+  ['0.4.0', FOURTH_RELEASE],
+  ['0.5.0', FIFTH_RELEASE],
+])('the placement result of %s keeps its answers', (_, samples) => {
+  const text = samples.find(({ page }) => page === '/en/placement/').local['quorate.record /'];
   expect(readEntry(parseRecord(text).record, 'placement', 'result')).toEqual(
     JSON.parse(text).sections.placement.result.value,
   );
@@ -34,4 +37,9 @@ test('the packed SCORM summary of 0.4.0 is read and sent back whole', () => {
   const record = withSummary(EMPTY_RECORD, suspendData);
   const unpack = (summary: string) => JSON.parse(unpackFile(JSON.parse(summary).packed, 1_000_000).text);
   expect(unpack(summarize(record))).toEqual(unpack(suspendData));
+});
+
+test('the SCORM summary of 0.5.0 keeps its required lesson and the score of the closing quiz', () => {
+  const { suspendData } = FIFTH_RELEASE.find((sample) => sample.suspendData);
+  expect(JSON.parse(summarize(withSummary(EMPTY_RECORD, suspendData)))).toEqual(JSON.parse(suspendData));
 });

@@ -63,6 +63,12 @@ test.each(EXPLORABLES)('$name keeps every field', (sample) => {
   expect(codec?.encode(codec.decode(fields))).toMatchObject(fields);
 });
 
+test.each(LINKS.filter((sample) => linkKind(sample) === 'pool alone'))('$name keeps the pool', (sample) => {
+  const fields = fieldsOf({ ...sample, id: 'pool' });
+  const pool = decodePool(fields);
+  expect(pool && encodePool(pool)).toEqual(fields);
+});
+
 test.each(LINKS.filter((sample) => linkKind(sample).endsWith(' pool')))(
   '$name keeps the pool and the settings of the tool that passed it',
   (sample) => {
