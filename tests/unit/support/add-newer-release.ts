@@ -9,10 +9,14 @@ const EDITS = {
     ['const RELEASES = [', "$&'9.9', "],
     [/const QDEVICE_VERSIONS.* = \{/, "$& '9.9': '3.9.9-1',"],
   ],
-  // The oldest OpenZFS, so that work which is moved to this release is likely to end differently.
-  'src/simulator/boot.ts': [[/const ZFS_VERSIONS.* = \{/, "$& '9.9': '2.1',"]],
+  'src/simulator/boot.ts': [[/const ZFS_VERSIONS.* = \{/, "$& '9.9': '2.4',"]],
+  // It has no ZFS tools, so that work which is moved to it ends differently.
   'src/simulator/os/pve-releases.ts': [
-    [/$/, "pveReleases['9.9'] = { ...pveReleases['9.2'], pveVersion: '9.9.1/0123456789abcdef' };"],
+    [
+      /$/,
+      `const { 'zfsutils-linux': _, ...packages } = pveReleases['9.2'].packages;
+      pveReleases['9.9'] = { ...pveReleases['9.2'], packages, pveVersion: '9.9.1/0123456789abcdef' };`,
+    ],
   ],
 };
 
