@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
+import { revisionIn } from '../../../src/course/exercise/revision.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import runs from '../../released/unfinished-labs.json' with { type: 'json' };
 import { openLab } from '../labs/learner.ts';
 
 test.each(runs)('an unfinished run of $lab resumes at its step', async ({ lab: id, current, fields }) => {
-  const lab = await loadExercise(id);
+  // The page, too, continues a saved run in the revision that it began in.
+  const lab = await loadExercise(id, 'en', {}, revisionIn({ ...fields }));
   const { view, scene } = await openLab(lab, fields);
   expect(scene.notice.value).toBeUndefined();
   expect(lab.steps[view().stepIndex]?.id).toBe(current);

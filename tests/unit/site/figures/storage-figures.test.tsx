@@ -73,7 +73,7 @@ const CAPTIONS: Readonly<Record<string, readonly (readonly [RegExp, RegExp])[]>>
     [/A, B′ and C/, /A, B′ und C/],
   ],
   snapshot: [
-    [/no extra space/, /keinen zusätzlichen Platz/],
+    [/copies no blocks/, /kopiert keinen Block/],
     [/holds 4 blocks/, /4 Blöcke belegt/],
   ],
   send: [
