@@ -2,7 +2,8 @@
 
 import { guestConfig } from '../../../simulator/guests/config.ts';
 import { attachedDisks } from '../../../simulator/guests/disks.ts';
-import { datasetOf } from '../../../simulator/storage/volumes.ts';
+import { storagesOf } from '../../../simulator/storage/config.ts';
+import { storageOf } from '../../../simulator/storage/volume-id.ts';
 import { isBelow } from '../../../simulator/zfs/dataset/mounts.ts';
 import type { PathContext } from '../../files.ts';
 import { type Frame, framesOf } from '../../frames.ts';
@@ -46,9 +47,13 @@ export function busyMountCheck({ ctx, host }: Invocation): (mountpoint: string) 
   return (mountpoint) => directories.some((directory) => isBelow(directory, mountpoint));
 }
 
-/** The datasets that running guests of this host hold open. */
+/** The datasets that running guests of this host hold open, even if their storage has been disabled since. */
 export function datasetsUsedByGuests({ ctx: { world }, host }: Invocation): readonly string[] {
+  const storages = storagesOf(world, host).filter(({ type }) => type === 'zfspool');
   return Object.values(world.guests.running[host] ?? {})
     .flatMap(({ type, vmid }) => attachedDisks(guestConfig(world, host, type, vmid) ?? {}))
-    .map(({ volume }) => datasetOf(world, host, volume));
+    .flatMap(({ volume }) => {
+      const pool = storages.find(({ id }) => id === storageOf(volume))?.properties.pool;
+      return pool === undefined ? [] : `${pool}/${volume.split(/[:/]/).at(-1)}`;
+    });
 }
