@@ -37,6 +37,7 @@ const SLOW = [
   'unit/course/models/expansion/every-position',
   'unit/course/models/expansion/random-drawings',
   'unit/course/models/expansion/shell',
+  'unit/course/models/pasted/sweep',
   'unit/course/quiz/templates',
   'unit/course/run/link-length',
   'unit/course/run/packing/packed-text',

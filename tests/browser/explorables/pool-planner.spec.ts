@@ -20,7 +20,7 @@ test('a RAIDZ2 is widened with larger disks, and gets a special vdev', async ({ 
   const headline = planner.locator('.widget-headline');
   await expect(headline).toContainText(/38\.6.TB.*103.TB.*35\.1T → 70\.4T.*4 commands/);
   await expect(headline).toContainText(/Budget with 103.TB: zfs list shows less/);
-  await expect(planner.getByText('zpool attach tank raidz2-0 sdh')).toBeInViewport({ ratio: 1 });
+  await expect(planner.getByText('zpool attach -w tank raidz2-0 sdh')).toBeInViewport({ ratio: 1 });
   await expect(planner.getByText(/a total of 4.TB unused on sdg and sdh/)).toBeInViewport({ ratio: 1 });
   await expect(list('Free disks')).toBeInViewport({ ratio: 1 });
 
@@ -31,6 +31,21 @@ test('a RAIDZ2 is widened with larger disks, and gets a special vdev', async ({ 
   await expect(list('Free disks 2').getByLabel('Disks', { exact: true })).toBeFocused();
   await page.reload();
   await expect(planner).toContainText('zpool add tank special mirror sdi sdj sdk cannot be undone');
+});
+
+test('a disk beside a RAIDZ gets a stopgap, and the copied move is the script shown', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const planner = await openWidget(page, '/en/tools/pool-planner/', 'from-a-to-b');
+  await planner.getByRole('button', { name: 'Disk next to RAIDZ1' }).click();
+  await expect(planner.getByText('zpool attach tank sdd MIRROR-FOR-sdd')).toBeInViewport();
+  await planner.getByText('Move to a new pool instead').click();
+  await planner.getByRole('button', { name: 'Copy the commands' }).click();
+  const parts = await planner.locator('.ab-script pre').allTextContents();
+  expect(parts).toHaveLength(6);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(parts.join('\n'));
 });
 
 test('at 320 px, the capacity stays in view while the target changes', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** Breaks a simulated cluster, and repairs it with the commands that its own report gives. */
+/** Breaks a simulated cluster, and repairs it by pasting the commands that its own report gives. */
 import { expect, it } from 'vitest';
 import { runSync } from '../../../src/course/base/task.ts';
 import { playSetup } from '../../../src/course/start/setup.ts';
@@ -10,8 +10,10 @@ import type { RiskCode } from '../../../src/my-cluster/risks/codes.ts';
 import { withFix } from '../../../src/my-cluster/risks/fixed.ts';
 import { PLACEHOLDER } from '../../../src/my-cluster/risks/remedies/plan.ts';
 import { risksOf } from '../../../src/my-cluster/risks/risks.ts';
+import { commandBlocks } from '../../../src/my-cluster/sentences/report-text.ts';
 import { riskText } from '../../../src/my-cluster/sentences/risk-text.ts';
 import { myClusterTexts } from '../../../src/my-cluster/sentences/texts.ts';
+import { paste, watchHarms } from '../course/models/pasted/cluster.ts';
 import { collect, type Design, startOf } from './broken-clusters.ts';
 import { clusterOf, rowsOf } from './support.ts';
 
@@ -23,6 +25,8 @@ interface Case {
   readonly broken?: readonly string[];
   /** Manual steps that the fix requires before its commands. */
   readonly prepared?: readonly string[];
+  /** The harms that the judge reports although the fix is right. */
+  readonly costs?: readonly string[];
   /** Only the failure table shows the risk. */
   readonly isFromTable?: boolean;
 }
@@ -57,7 +61,9 @@ const SCRATCH_POOL = [
 ];
 
 function strayDisk(shape: Design['shape'], broken: readonly string[]): Case {
-  return { code: 'strayDisk', shape, broken, ...table };
+  // Where a ZFS pool exists, the judge does not look for a guest's disks on a NAS.
+  const costs = shape === 'nas' && broken.includes(SCRATCH_POOL[0]) ? ['original-lost'] : [];
+  return { code: 'strayDisk', shape, broken, costs, ...table };
 }
 
 function whileStopped(line: string): string[] {
@@ -71,6 +77,8 @@ const CASES: readonly Case[] = [
   { code: 'twoNode', shape: 'pair', broken: corosyncEdit('/provider:/a\\  two_node: 1') },
   {
     code: 'oddQdevice',
+    // The fix says that it removes the QDevice.
+    costs: ['fewer-votes'],
     shape: 'fourWithQdevice',
     broken: corosyncEdit('/name: PMX4/,/}/s/votes: 1/votes: 2/'),
   },
@@ -200,31 +208,39 @@ const CASES: readonly Case[] = [
 
 function soundCluster(shape: Design['shape'], release?: Start['release'], extras: Design['extras'] = []) {
   const start = { ...startOf({ shape, vdevs: 'mirror sda sdb', extras, faults: [], seed: 1 }), release };
-  const simulation = simulationOf(start);
+  let simulation = simulationOf(start);
   return {
+    paste: (host: string, lines: readonly string[]) => paste(simulation, host, lines),
+    watch() {
+      const { run, harms } = watchHarms(simulation.world);
+      simulation = run;
+      return harms;
+    },
     play: (setup: readonly SetupEntry[]) =>
       runSync(playSetup(simulation, { cluster: start.cluster, setup }, undefined)),
     read: () => clusterOf(collect(simulation.world)),
   };
 }
 
+const FAILED = 'A command failed:';
+
 /** Every command has to succeed, except that `diff` finds a difference and `pvecm status` may come too early. */
-function scriptOf({ node, line }: { node: string; line: string }): SetupEntry[] {
+function pastedLines(line: string): string[] {
   const filled = line.replace(PLACEHOLDER, (placeholder) => VALUES[placeholder] ?? placeholder);
-  const typed = `${node === 'QDevice' ? 'zeuge' : node}# ${filled.replace('apt install', 'apt install -y')}`;
-  if (line === 'pvecm status') return [{ line: typed, exit: 'any' }];
-  if (line.startsWith('diff')) return [{ line: typed, exit: 1 }];
-  return line.includes('qdevice setup')
-    ? [typed, '@ answer "yes/no" yes', '@ answer "password" proxmox']
-    : [typed];
+  if (line === 'pvecm status') return [filled];
+  const status = line.startsWith('diff') ? 1 : 0;
+  return [
+    `${filled.replace('apt install', 'apt install -y')}; [ $? = ${status} ] || echo '${FAILED}' $?`,
+    ...(line.includes('qdevice setup') ? ['yes', 'proxmox'] : []),
+  ];
 }
 
 it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.2' as const, ...each })))(
   'the commands for $code remove it on $shape with $release',
-  ({ code, shape, release, extras, broken = [], prepared = [], isFromTable }) => {
+  ({ code, shape, release, extras, broken = [], prepared = [], costs = [], isFromTable }) => {
     const find = (cluster: Cluster) =>
       risksOf(cluster, isFromTable ? rowsOf(cluster) : []).find((risk) => risk.code === code);
-    const { play, read } = soundCluster(shape, release, extras);
+    const { play, paste, watch, read } = soundCluster(shape, release, extras);
     play([...broken, '@ advance 40s']);
     const before = read();
     const risk = find(before);
@@ -236,13 +252,17 @@ it.each(CASES.map((each) => ({ shape: 'dualNode' as const, release: '9.2' as con
     expect(find(predicted)).toBeUndefined();
 
     const { commands } = riskText(myClusterTexts('en'), before, risk);
-    const script = commands.flatMap((command) => [
-      ...(command.condition?.startsWith('Wait') ? [SETTLE] : []),
-      ...scriptOf(command),
+    play(prepared);
+    const harms = watch();
+    for (const { node, lines, condition } of commandBlocks({ commands })) {
+      if (condition?.startsWith('Wait')) play([SETTLE]);
+      expect(paste(node === 'QDevice' ? 'zeuge' : node, lines.flatMap(pastedLines))).not.toContain(FAILED);
       // Ceph needs this long for the third copy.
-      ...(command.line.endsWith(' size 3') ? ['@ advance 20m'] : []),
-    ]);
-    play([...prepared, ...script, SETTLE]);
+      if (lines.some((line) => line.endsWith(' size 3'))) play(['@ advance 20m']);
+    }
+    play([SETTLE]);
+    const isStopAnnounced = commands.some(({ condition }) => condition?.includes('This stops each'));
+    expect(harms().filter((id) => id !== 'outage' || !isStopAnnounced)).toEqual(costs);
     const after = read();
     expect(after.inventory.flaws ?? []).toEqual([]);
     expect(find(after)).toBeUndefined();

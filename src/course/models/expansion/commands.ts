@@ -1,5 +1,6 @@
 /** The command lines that carry out the game's moves on a pool with default settings, so with `autoexpand=off`. */
 import { vdevBytes } from '../../../simulator/zfs/planner/space.ts';
+import { chained } from '../pool-design/chain.ts';
 import type { Attempt } from './game.ts';
 import { POOL } from './levels.ts';
 import { formatMove } from './move.ts';
@@ -22,8 +23,8 @@ function followUpsOf({ before, move, result }: Attempt): string[] {
   ];
 }
 
-/** The lines of one move. What follows a `replace` must wait for its resilver. */
-export function commandsOf(attempt: Attempt): string[] {
+/** The commands of one move. What follows a `replace` must wait for its resilver. */
+function stepsOf(attempt: Attempt): string[] {
   const { move } = attempt;
   const followUps = followUpsOf(attempt).map((command, at) =>
     at === 0 && move.verb === 'replace' ? `${WAIT} && ${command}` : command,
@@ -31,11 +32,17 @@ export function commandsOf(attempt: Attempt): string[] {
   return [formatMove(move), ...followUps];
 }
 
-/** The lines of several moves. Each move waits until the one before it has finished copying data. */
+/** The lines of one move, which stop at the first error. */
+export function commandsOf(attempt: Attempt): string[] {
+  return chained(stepsOf(attempt));
+}
+
+/** The lines of several moves. Each move waits until the one before it has succeeded and finished copying data. */
 export function scriptOf(attempts: readonly Attempt[]): string[] {
-  return attempts.flatMap((attempt, at) => {
-    const lines = commandsOf(attempt);
+  const commands = attempts.flatMap((attempt, at) => {
+    const lines = stepsOf(attempt);
     const isCopying = lines.length === 1 && ['attach', 'replace', 'remove'].includes(attempt.move.verb);
     return isCopying && at < attempts.length - 1 ? [...lines, WAIT] : lines;
   });
+  return chained(commands);
 }

@@ -40,6 +40,8 @@ export type Verdict =
       readonly refusal: PoolRefusal;
       /** Whether the device is a mirror member, which needs `zpool detach` instead. */
       readonly isMirrorMember: boolean;
+      /** Whether the device is a single disk that the pool depends on. */
+      readonly isUnprotected: boolean;
       /** Whether the pool has only one data vdev. */
       readonly isLast: boolean;
       /** The layout rule that forbids the removal, if any. ZFS checks it last, so it may report another error first. */
@@ -80,7 +82,8 @@ function verdictOn(pool: Pool, name: string): Verdict {
   const found = findVdev(pool, name);
   const holdsData = found?.kind === 'vdev' && !found.parent && found.top.allocationClass !== 'log';
   const layoutRule = holdsData ? removalLayoutRefusal(pool, found.top)?.rule : undefined;
-  return { isAllowed: false, refusal: result.refusal, isMirrorMember, isLast, layoutRule };
+  const isUnprotected = holdsData && found.top.vdev.type === 'leaf';
+  return { isAllowed: false, refusal: result.refusal, isMirrorMember, isUnprotected, isLast, layoutRule };
 }
 
 /** Returns the reason why the row is not a valid vdev, if any. Cache devices and spares are always single disks. */

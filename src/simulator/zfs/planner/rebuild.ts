@@ -1,4 +1,4 @@
-/** The fallback plan: send a recursive snapshot to a new pool, which then takes the old pool's name. */
+/** The fallback plan: a new pool beside the old one, to which the data can move. */
 import { addCommand, addObjections, canFollow, vdevArguments } from './add-command.ts';
 import { chooseDisks } from './disk-choice.ts';
 import { vdevName } from './format.ts';
@@ -20,8 +20,7 @@ function createCommands(pool: string, vdevs: readonly PlanVdev[]): string[] {
   });
 }
 
-export function rebuildOf({ pool, start, free, wanted }: PlanTask): Rebuild {
-  const fresh = `${pool}-new`;
+export function rebuildOf({ start, free, wanted }: PlanTask): Rebuild {
   const ordered = wanted.toSorted(
     (a, b) => Number(purposeOf(b) === 'data') - Number(purposeOf(a) === 'data'),
   );
@@ -40,13 +39,8 @@ export function rebuildOf({ pool, start, free, wanted }: PlanTask): Rebuild {
     missingDisks,
     vdevs,
     commands: [
-      ...givenUp.map((vdev) => `zpool remove ${pool} ${vdevName(vdev)}`),
-      ...createCommands(fresh, vdevs),
-      `zfs snapshot -r ${pool}@move`,
-      `zfs send -R ${pool}@move | zfs recv -F ${fresh}`,
-      `zpool export ${pool}`,
-      `zpool export ${fresh}`,
-      `zpool import ${fresh} ${pool}`,
+      ...givenUp.map((vdev) => `zpool remove $POOL ${vdevName(vdev)}`),
+      ...createCommands('$POOL-new', vdevs),
     ],
   };
 }

@@ -99,6 +99,7 @@ export type Obstacle =
 
 /** The fallback: create a second pool and copy the data with send and receive. */
 export interface Rebuild {
+  /** The commands that create the new pool. The shell variable `POOL` holds the old pool's name. */
   readonly commands: readonly string[];
   /** Additional disks needed; 0 if enough are free. */
   readonly missingDisks: number;

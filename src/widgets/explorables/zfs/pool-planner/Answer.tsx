@@ -2,14 +2,18 @@
 
 import type { JSX } from 'preact';
 import type { AnswerView } from '../../../../course/models/pool-planner/model.ts';
+import { moveScript } from '../../../../course/models/pool-planner/move-script.ts';
 import { capacityChange, disksToBuy } from '../../../../course/models/pool-planner/outcome.ts';
+import { planScript, stepCommand, stopgapsOf } from '../../../../course/models/pool-planner/plan-script.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import type { PlanStep, Rebuild } from '../../../../simulator/zfs/planner/task.ts';
+import type { PlanStep, PlanTask, Rebuild } from '../../../../simulator/zfs/planner/task.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
+import { ProgramOutput } from '../../../ui/drawings/Verdict.tsx';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
+import { sizeText } from '../pool-setup/size-notation.ts';
 import { replicationSentence } from '../vdev-builder/refusal-text.ts';
 import { noteTexts, obstacleText, stepText } from './answer-text.ts';
 import { plannerTexts } from './texts.ts';
@@ -27,6 +31,7 @@ export function Answer({ lang, view, onAddMissing }: Props): JSX.Element {
     const isTooSmall = capacityChange(view).afterBytes < task.usedBytes;
     return (
       <div class="widget-stack ab-answer">
+        <Stopgaps lang={lang} task={task} />
         <Sentences sentences={answer.obstacles.map((obstacle) => obstacleText(lang, obstacle))} />
         {onAddMissing && (
           <p class="ab-copy">
@@ -36,7 +41,7 @@ export function Answer({ lang, view, onAddMissing }: Props): JSX.Element {
         {isTooSmall ? (
           <p>{plannerTexts(lang)('rebuildTooSmall')}</p>
         ) : (
-          disksToBuy(answer).length === 0 && <NewPool lang={lang} rebuild={answer.rebuild} />
+          disksToBuy(answer).length === 0 && <NewPool lang={lang} pool={task.pool} rebuild={answer.rebuild} />
         )}
       </div>
     );
@@ -47,12 +52,12 @@ export function Answer({ lang, view, onAddMissing }: Props): JSX.Element {
       {steps.length > 0 && (
         <ol class="ab-steps">
           {steps.map((step, at) => (
-            <Step key={at} lang={lang} step={step} next={steps[at + 1]} />
+            <Step key={at} lang={lang} command={stepCommand(task, step)} step={step} next={steps[at + 1]} />
           ))}
         </ol>
       )}
       <Sentences sentences={noteTexts(lang, view)} />
-      {steps.length > 0 && <Copy lang={lang} commands={steps.map(({ command }) => command)} />}
+      {steps.length > 0 && <Copy lang={lang} lines={planScript(task, steps)} hasNote={steps.length > 1} />}
     </div>
   );
 }
@@ -70,12 +75,13 @@ function Sentences({ sentences }: { readonly sentences: readonly string[] }): JS
 
 interface StepProps {
   readonly lang: Lang;
+  readonly command: string;
   readonly step: PlanStep;
   readonly next: PlanStep | undefined;
 }
 
 /** A run of like steps is explained once, below the last. */
-function Step({ lang, step, next }: StepProps): JSX.Element {
+function Step({ lang, command, step, next }: StepProps): JSX.Element {
   const text = plannerTexts(lang);
   const explanation = stepText(lang, step);
   const warnings = step.forced.map((refusal) => `${text('forced')} ${replicationSentence(lang, refusal)}`);
@@ -83,7 +89,7 @@ function Step({ lang, step, next }: StepProps): JSX.Element {
     warnings.push(text('unprotected'));
   return (
     <li>
-      <code>{step.command}</code> {!step.isReversible && <Status tone="degraded">{text('oneWay')}</Status>}
+      <code>{command}</code> {!step.isReversible && <Status tone="degraded">{text('oneWay')}</Status>}
       {(!next || stepText(lang, next) !== explanation) && <p class="widget-note">{explanation}</p>}
       {warnings.map((warning) => (
         <p key={warning} class="ab-warning">
@@ -94,31 +100,60 @@ function Step({ lang, step, next }: StepProps): JSX.Element {
   );
 }
 
-function NewPool({ lang, rebuild }: { readonly lang: Lang; readonly rebuild: Rebuild }): JSX.Element {
+function Stopgaps({ lang, task }: { readonly lang: Lang; readonly task: PlanTask }): JSX.Element {
   const text = plannerTexts(lang);
-  const { commands, missingDisks } = rebuild;
+  return (
+    <>
+      {stopgapsOf(task).map(({ disk, placeholder, command }) => (
+        <div key={command}>
+          <p>
+            <Status tone="degraded">
+              {text('stopgap', { disk: disk.name, size: sizeText(lang, disk.sizeBytes), placeholder })}
+            </Status>
+          </p>
+          <ProgramOutput lines={[command]} />
+        </div>
+      ))}
+    </>
+  );
+}
+
+interface NewPoolProps {
+  readonly lang: Lang;
+  readonly pool: string;
+  readonly rebuild: Rebuild;
+}
+
+function NewPool({ lang, pool, rebuild }: NewPoolProps): JSX.Element {
+  const text = plannerTexts(lang);
+  const { missingDisks } = rebuild;
+  const parts = moveScript(pool, rebuild);
   return (
     <Disclosure title={text('rebuild')}>
-      <p>{missingDisks === 0 ? text('rebuildFits') : text.plural('rebuildMissing', missingDisks)}</p>
-      <ol class="ab-steps">
-        {commands.map((command) => (
-          <li key={command}>
-            <code>{command}</code>
+      <p>
+        {missingDisks === 0 ? text('rebuildFits') : text.plural('rebuildMissing', missingDisks)}{' '}
+        {text('move.intro')}
+      </p>
+      <ol class="ab-steps ab-script">
+        {parts.map(({ id, lines }) => (
+          <li key={id}>
+            <p>{text(`move.${id}`)}</p>
+            <ProgramOutput lines={lines} />
           </li>
         ))}
       </ol>
-      <Copy lang={lang} commands={commands} />
+      <Copy lang={lang} lines={parts.flatMap(({ lines }) => lines)} />
     </Disclosure>
   );
 }
 
-function Copy({
-  lang,
-  commands,
-}: {
+interface CopyProps {
   readonly lang: Lang;
-  readonly commands: readonly string[];
-}): JSX.Element {
+  readonly lines: readonly string[];
+  readonly hasNote?: boolean;
+}
+
+function Copy({ lang, lines, hasNote = false }: CopyProps): JSX.Element {
   const text = plannerTexts(lang);
   return (
     <>
@@ -127,9 +162,9 @@ function Copy({
           label={text('copy')}
           copied={text('copied')}
           refused={text('copyRefused')}
-          content={async () => commands.join('\n')}
+          content={async () => lines.join('\n')}
         />
-        {commands.length > 1 && <span class="widget-note">{text('wait')}</span>}
+        {hasNote && <span class="widget-note">{text('wait')}</span>}
       </p>
       <BootWarning lang={lang} />
     </>

@@ -30,7 +30,9 @@ export function VerdictBox({ lang, name, verdict }: Props) {
         <ProgramOutput lines={[`cannot remove ${name}: ${reasonText(verdict.refusal)}`]} />
       )}
       <p>{verdictSentence(lang, verdict)}</p>
-      {verdict.isAllowed || verdict.isMirrorMember ? <BootWarning lang={lang} /> : null}
+      {verdict.isAllowed || verdict.isMirrorMember || verdict.isUnprotected ? (
+        <BootWarning lang={lang} />
+      ) : null}
     </Box>
   );
 }

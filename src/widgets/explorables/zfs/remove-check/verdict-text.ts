@@ -39,7 +39,10 @@ function formatSizes(
 }
 
 export function verdictSentence(lang: Lang, verdict: Verdict): string {
-  if (!verdict.isAllowed) return reasonSentence(lang, verdict);
+  if (!verdict.isAllowed) {
+    const stopgap = verdict.isUnprotected ? `${removeTexts(lang)('no.stopgap')} ` : '';
+    return stopgap + reasonSentence(lang, verdict);
+  }
   const moved = decimalText(verdict.movedBytes, lang);
   return removeTexts(lang)(`yes.${verdict.plan.kind}`, { moved });
 }

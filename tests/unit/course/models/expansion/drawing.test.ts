@@ -195,7 +195,7 @@ describe('the figures', () => {
   it('come with the command that makes a default pool grow', () => {
     const { attempt } = plan('replace tank sdb sdf', { ...MIRROR, moves: 'replace.tank.sda.sde' }).scene;
     expect(commandsOf(attempt)).toEqual([
-      'zpool replace tank sdb sdf',
+      'zpool replace tank sdb sdf &&',
       'zpool wait tank && zpool online -e tank sdf',
     ]);
   });

@@ -79,7 +79,7 @@ function expectTarget({ task }: AnswerView, vdevs: readonly ReachedVdev[]): void
   }
 }
 
-/** Types the plan or the move to a new pool, and returns what was tried. */
+/** Types the plan, or creates the new pool in place of the old one, and returns what was tried. */
 function replay(request: PlanRequest): string[] {
   const view = runSync(plannerView(request));
   if (view.kind !== 'answer') return [];
@@ -90,7 +90,9 @@ function replay(request: PlanRequest): string[] {
     expectTarget(view, answer.vdevs);
     expect(shell.run(HOST, `zfs create -o reservation=${task.usedBytes} tank/data`).text).toBe('');
   }
-  const commands = answer.ok ? answer.steps.map(({ command }) => command) : answer.rebuild.commands;
+  const commands = answer.ok
+    ? answer.steps.map(({ command }) => command)
+    : ['POOL=tank', ...answer.rebuild.commands, 'zpool export tank tank-new', 'zpool import tank-new tank'];
   for (const command of commands) type(shell, command);
   expect(actualLayout(shell)).toEqual(promisedLayout(answer.ok ? answer.vdevs : answer.rebuild.vdevs));
   expect(listedBytes(shell)).toBe(capacityChange(view).listedBytes);

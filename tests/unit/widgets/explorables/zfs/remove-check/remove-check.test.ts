@@ -62,7 +62,10 @@ describe('the vdev removal check', () => {
     expect(summaryIn('de', 'mirrors')).toMatch(
       /^mirror-1 lässt sich entfernen\. ZFS kopiert 286 GB im laufenden Betrieb/,
     );
-    expect(summaryIn('en', 'beside-raidz')).toMatch(/^sdd cannot be removed\. The pool contains a RAIDZ/);
+    expect(summaryIn('en', 'beside-raidz')).toMatch(
+      /^sdd cannot be removed\. If this disk fails.*zpool attach\. The pool contains a RAIDZ/,
+    );
+    expect(summaryIn('en', 'special')).not.toContain('zpool attach');
     expect(summaryIn('de', 'last')).toMatch(/Es ist der einzige vdev für Daten/);
   });
 

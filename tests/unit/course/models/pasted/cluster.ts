@@ -1,0 +1,105 @@
+/** Pastes commands into a working cluster, and judges the result with the harms of the how-to guides. */
+import { expect } from 'vitest';
+import { runSync } from '../../../../../src/course/base/task.ts';
+import { openCluster } from '../../../../../src/course/how-to/clusters.ts';
+import { harmsSince } from '../../../../../src/course/how-to/run-variant.ts';
+import { copyOf, runFrom } from '../../../../../src/course/judge/baseline.ts';
+import { playLine } from '../../../../../src/course/script/play.ts';
+import { hideSetup } from '../../../../../src/course/start/hide-setup.ts';
+import { playSetup } from '../../../../../src/course/start/setup.ts';
+import type { GuestSpec } from '../../../../../src/course/start/start.ts';
+import type { ShellWorld } from '../../../../../src/shell/types.ts';
+import type { Simulation } from '../../../../../src/simulator/kernel/simulation.ts';
+import { localJobs } from '../../../../../src/simulator/replication/due.ts';
+import { zfsSandboxName } from '../../../../../src/simulator/scenarios/zfs-sandbox-name.ts';
+import { runContext } from '../../../../../src/site/how-to/files.ts';
+import type { ZfsSandboxStart } from '../../../../../src/widgets/workbench/scene/zfs-sandbox-link.ts';
+
+type Run = Simulation<ShellWorld>;
+
+const { wording } = runContext();
+const STEP_MS = 1000;
+const LIMIT_MS = 3_600_000;
+
+/** Sends all lines to the terminal at once, and returns its output when the last command has ended. */
+export function paste(run: Run, host: string, lines: readonly string[]): string {
+  playLine(run, { kind: 'command', host, text: ':' }, { session: host });
+  const from = run.world.output.length;
+  for (const text of lines) run.apply({ kind: 'shell.line', session: host, text });
+  for (let ms = 0; run.world.shell.sessions[host]?.mode === 'busy'; ms += STEP_MS) {
+    if (ms > LIMIT_MS) throw new Error(`These commands do not end: ${lines.join('\n')}`);
+    run.apply({ kind: 'advance', ms: STEP_MS });
+  }
+  return run.world.output
+    .slice(from)
+    .filter(({ session, stream }) => session === host && (stream === 'stdout' || stream === 'stderr'))
+    .map(({ text }) => text)
+    .join('');
+}
+
+/** Continues from this World, and lists on request the ids of the harms done since. */
+export function watchHarms(world: ShellWorld): { readonly run: Run; readonly harms: () => string[] } {
+  const start = copyOf(world);
+  hideSetup(start, { cluster: 'pair-qdevice' });
+  const run = runFrom(start);
+  const harms = () =>
+    [...new Set(harmsSince(start, { simulation: run, wording }).map(({ id }) => id))].sort();
+  return { run, harms };
+}
+
+export const LESS_REDUNDANCY = ['fewer-disks', 'single-disk'];
+
+const GUESTS = [
+  { id: 100, type: 'vm', host: 'PMX1' },
+  { id: 101, type: 'ct', host: 'PMX1' },
+  { id: 102, type: 'vm', host: 'PMX2' },
+] as const;
+
+/** Two nodes and a QDevice. PMX1 has the tool's pool, and guests are replicated every minute in both directions. */
+export class WorkingCluster {
+  readonly run: Run;
+  readonly harms: () => string[];
+
+  constructor({ bench, lines }: ZfsSandboxStart, ha: boolean, setup: readonly string[] = []) {
+    const guests = GUESTS.map(
+      (guest): GuestSpec => ({
+        ...guest,
+        name: `guest${guest.id}`,
+        memoryMib: 512,
+        storage: 'vmdata',
+        diskGib: 4,
+        replication: { schedule: '*/1' },
+        ha,
+      }),
+    );
+    const cluster = zfsSandboxName('pair-qdevice', bench);
+    const pools = [
+      ...lines.map((line) => `PMX1# ${line}`),
+      'PMX2# zpool create tank mirror sda sdb',
+      'PMX1# pvesm add zfspool vmdata --pool tank',
+    ];
+    const building = openCluster({ cluster, setup: pools.join('\n') });
+    const rest = { cluster, workload: { guests }, setup: [...setup, '@ advance 70s'] };
+    runSync(playSetup(building, rest, undefined));
+    ({ run: this.run, harms: this.harms } = watchHarms(building.world));
+  }
+
+  paste(lines: readonly string[]): string {
+    return paste(this.run, 'PMX1', lines);
+  }
+
+  /** Expects exactly these harms, every guest on its node, and a successful new run of every replication job. */
+  expectWorking(harms: readonly string[] = [], tolerated: readonly string[] = []): void {
+    const { run } = this;
+    const jobs = () => ['PMX1', 'PMX2'].flatMap((node) => localJobs(run.world, node));
+    const before = jobs().map(({ state }) => state.last_sync);
+    run.apply({ kind: 'advance', ms: 180_000 });
+    expect(this.harms().filter((id) => !tolerated.includes(id))).toEqual(harms);
+    expect(GUESTS.map(({ id, host }) => run.world.guests.running[host]?.[id]?.phase)).toEqual(
+      GUESTS.map(() => 'up'),
+    );
+    expect(
+      jobs().map(({ state }, at) => ({ isNew: state.last_sync > (before[at] ?? 0), error: state.error })),
+    ).toEqual(GUESTS.map(() => ({ isNew: true, error: undefined })));
+  }
+}

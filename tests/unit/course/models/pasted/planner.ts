@@ -1,0 +1,65 @@
+/** The pool planner's answers, as a user copies them. */
+import { expect } from 'vitest';
+import { runSync } from '../../../../../src/course/base/task.ts';
+import { type AnswerView, plannerView } from '../../../../../src/course/models/pool-planner/model.ts';
+import { moveScript } from '../../../../../src/course/models/pool-planner/move-script.ts';
+import { type PlanRequest, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import { planScript } from '../../../../../src/course/models/pool-planner/plan-script.ts';
+import { isEssential } from '../../../../../src/simulator/zfs/planner/state.ts';
+import type { PlanVdev } from '../../../../../src/simulator/zfs/planner/task.ts';
+import { toleratedFailures } from '../../../../../src/simulator/zfs/vdev/survival.ts';
+import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
+
+export function viewOf(request: PlanRequest): AnswerView {
+  const view = runSync(plannerView(request));
+  if (view.kind !== 'answer') throw new Error(`The planner refuses the request: ${view.problem.rule}`);
+  return view;
+}
+
+export function copiedLines({ task, answer }: AnswerView): string[] {
+  if (answer.ok) return planScript(task, answer.steps);
+  return moveScript(task.pool, answer.rebuild).flatMap(({ lines }) => lines);
+}
+
+export function withNames(lines: readonly string[], { vms = '100', containers = '101' } = {}): string[] {
+  return lines.map((line) =>
+    line.replace('<STORAGE-ID>', 'vmdata').replace('<VM-IDS>', vms).replace('<CONTAINER-IDS>', containers),
+  );
+}
+
+/** The request after buying the disks that a new pool needs. */
+export function withDisksForMove(request: PlanRequest): PlanRequest {
+  const { answer } = viewOf(request);
+  if (answer.ok || answer.rebuild.missingDisks === 0) return request;
+  return { ...request, free: request.wanted.map(({ count, sizes }) => ({ count, sizes })) };
+}
+
+/** From a RAIDZ1 of sda to sdd, to a RAIDZ2 of sde to sdj. */
+export const MORE_PARITY = withDisksForMove(puzzles.parity);
+
+const fewestTolerated = (vdevs: readonly PlanVdev[]): number =>
+  Math.min(...vdevs.filter(isEssential).map(({ layout, disks }) => toleratedFailures(layout, disks.length)));
+
+/**
+ * Pastes the planner's answer into a working cluster, and returns its kinds of steps. Redundancy may drop only to that
+ * of the target, or where a step carries the warning.
+ */
+export function expectSafePlan(request: PlanRequest, ha: boolean): string[] {
+  const view = viewOf(request);
+  const { task, answer } = view;
+  const cluster = new WorkingCluster(plannerSandboxStart(request), ha);
+  const vdevs = answer.ok ? answer.vdevs : answer.rebuild.vdevs;
+  const lines = withNames(copiedLines(view));
+  const output = cluster.paste(lines);
+  if (answer.ok) expect(output, lines.join('\n')).toBe('');
+  const status = cluster.paste(['zpool status tank']);
+  expect(status.match(/(?<=^\t +)sd[a-z]+/gm)?.sort(), output).toEqual(
+    vdevs.flatMap(({ disks }) => disks.map(({ name }) => name)).sort(),
+  );
+  const isWeaker = fewestTolerated(vdevs) < fewestTolerated(task.start);
+  const isWarned = answer.ok && answer.steps.some(({ isUnprotected }) => isUnprotected);
+  const announced = isWeaker || isWarned || fewestTolerated(vdevs) === 0 ? LESS_REDUNDANCY : [];
+  cluster.expectWorking(answer.ok ? [] : ['outage'], announced);
+  return answer.ok ? answer.steps.map(({ kind }) => kind) : ['move'];
+}

@@ -1,0 +1,132 @@
+/** Pastes what each pool tool offers into a working cluster: for every example, and for random pools. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { runSync } from '../../../../../src/course/base/task.ts';
+import { scriptOf } from '../../../../../src/course/models/expansion/commands.ts';
+import { type Game, replayGame } from '../../../../../src/course/models/expansion/game.ts';
+import { initialPool, LEVEL_IDS, LEVELS } from '../../../../../src/course/models/expansion/levels.ts';
+import { parseMove } from '../../../../../src/course/models/expansion/move.ts';
+import { EXAMPLES } from '../../../../../src/course/models/expansion/own-pool.ts';
+import { allDisks, byName } from '../../../../../src/course/models/expansion/pool.ts';
+import { solve } from '../../../../../src/course/models/expansion/solver.ts';
+import { gameOfWay, WAY_IDS } from '../../../../../src/course/models/expansion/ways.ts';
+import { writeCommand } from '../../../../../src/course/models/pool-design/command-line.ts';
+import { builderViewOf } from '../../../../../src/course/models/pool-design/model.ts';
+import { moveCommand } from '../../../../../src/course/models/pool-design/move-command.ts';
+import { presetDesigns } from '../../../../../src/course/models/pool-design/presets.ts';
+import { purposeOf } from '../../../../../src/course/models/pool-design/purpose.ts';
+import { plannerView } from '../../../../../src/course/models/pool-planner/model.ts';
+import { puzzleNames, puzzles } from '../../../../../src/course/models/pool-planner/plan-request.ts';
+import { presets } from '../../../../../src/course/models/remove-check/case.ts';
+import { removeView } from '../../../../../src/course/models/remove-check/model.ts';
+import { plannerSandboxStart } from '../../../../../src/widgets/explorables/zfs/pool-planner/terminal-start.ts';
+import { removalSandboxStart } from '../../../../../src/widgets/explorables/zfs/remove-check/terminal-start.ts';
+import { poolSetupCommands } from '../../../../../src/widgets/workbench/terminal/pool-commands.ts';
+import { requests } from '../../../simulator/zfs/planner/random-requests.ts';
+import { LESS_REDUNDANCY, WorkingCluster } from './cluster.ts';
+import { copiedLines, expectSafePlan, MORE_PARITY, viewOf, withDisksForMove, withNames } from './planner.ts';
+
+function clusterFor(game: Game, ha: boolean, setup: readonly string[] = []): WorkingCluster {
+  const { pool } = replayGame({ ...game, moves: [] });
+  const disks = allDisks(pool)
+    .sort(byName)
+    .map(({ sizeBytes }) => sizeBytes);
+  const vdevs = pool.vdevs.map((vdev) => ({ ...vdev, purpose: purposeOf(vdev) }));
+  const start = { bench: { version: game.version, disks }, lines: poolSetupCommands('tank', vdevs) };
+  return new WorkingCluster(start, ha, setup);
+}
+
+const GAMES: readonly (readonly [string, Game])[] = [
+  ...WAY_IDS.map((way) => [way, gameOfWay(way)] as const),
+  ...LEVEL_IDS.map((level) => {
+    const moves = solve(LEVELS[level], '2.4', initialPool(LEVELS[level])) ?? [];
+    return [level, { level, version: '2.4', setup: EXAMPLES.raidz, moves }] as const;
+  }),
+];
+
+describe.each([true, false])('HA: %s', (ha) => {
+  it.each(puzzleNames)('the planner’s example %s', (name) => {
+    expect(expectSafePlan(withDisksForMove(puzzles[name]), ha)).not.toEqual([]);
+  });
+
+  it.each(GAMES)('the expansion tool’s solution of %s', (name, game) => {
+    const cluster = clusterFor(game, ha);
+    expect(cluster.paste(scriptOf(replayGame(game).history))).toBe('');
+    // This level's task says that two copies of three are enough.
+    cluster.expectWorking(name === 'regroup' ? ['fewer-disks'] : []);
+  });
+
+  it.each(Object.entries(presets))('the removal tool’s example %s', (_, preset) => {
+    const view = removeView(preset);
+    if (view.kind !== 'pool') throw new Error('The example has no pool.');
+    const cluster = new WorkingCluster(removalSandboxStart(preset), ha);
+    expect(cluster.paste([`zpool remove tank ${view.chosen}`]) === '').toBe(view.verdict.isAllowed);
+    cluster.expectWorking();
+  });
+
+  it.each(Object.entries(presetDesigns).filter(([name]) => name !== 'empty'))(
+    'the capacity tool’s commands for %s',
+    (_, preset) => {
+      const design = { ...preset, isForced: true };
+      const view = builderViewOf(design);
+      if (view.kind !== 'result') throw new Error('The example has no pool.');
+      const create = writeCommand(design);
+      const start = { bench: { version: design.version, disks: design.rack }, lines: [create] };
+      const existing = new WorkingCluster(start, ha);
+      expect(existing.paste([create])).toMatch(/is in use/);
+      existing.expectWorking();
+      for (const move of view.moves.filter(({ refusal }) => !refusal)) {
+        const cluster = new WorkingCluster(start, ha);
+        cluster.paste([moveCommand(design, move, 'NEW')]);
+        cluster.expectWorking([], move.kind === 'detach' ? LESS_REDUNDANCY : []);
+      }
+    },
+  );
+});
+
+it('the expansion tool detaches no disk if its successor could not be attached', () => {
+  const moves = ['zpool attach tank sda sdc', 'zpool detach tank sda'].flatMap(
+    (line) => parseMove(line) ?? [],
+  );
+  const setup = { rack: [4e12, 4e12, 4e12], vdevs: [{ layout: { type: 'mirror' }, disks: [0, 1] }] } as const;
+  const own: Game = { level: 'free', version: '2.4', setup: { ...EXAMPLES.raidz, ...setup }, moves };
+  const { history } = replayGame(own);
+  expect(history).toHaveLength(2);
+  const cluster = clusterFor(own, true, ['@ fault pull-disk PMX1 sdc']);
+  expect(cluster.paste(scriptOf(history))).toContain('sdc');
+  cluster.expectWorking();
+});
+
+it('plans for random pools', () => {
+  const seen = new Set<string>();
+  for (const [at, request] of fc.sample(requests, { numRuns: 70, seed: 4 }).entries()) {
+    const view = runSync(plannerView(request));
+    if (view.kind !== 'answer' || (!view.answer.ok && view.answer.rebuild.missingDisks > 0)) continue;
+    for (const kind of expectSafePlan(request, at % 2 === 0)) seen.add(kind);
+  }
+  expect([...seen].sort()).toEqual([
+    'add',
+    'attach',
+    'detach',
+    'expand',
+    'grow',
+    'move',
+    'remove',
+    'replace',
+  ]);
+}, 300_000);
+
+const SCRIPT = withNames(copiedLines(viewOf(MORE_PARITY)));
+const FALLIBLE = SCRIPT.slice(SCRIPT.indexOf('set -eo pipefail') + 1, SCRIPT.indexOf(')')).filter(
+  (line) => !/^(for .* do|done|sleep.*)$/.test(line),
+);
+
+describe.each([true, false])('a move with HA: %s keeps the old pool and all writes', (ha) => {
+  it.each(FALLIBLE)('if this fails: %s', (failing) => {
+    const cluster = new WorkingCluster(plannerSandboxStart(MORE_PARITY), ha);
+    const failure = /wait|until/.test(failing) ? 'sleep 120; false' : 'false | cat';
+    const output = cluster.paste(SCRIPT.map((line) => (line === failing ? failure : line)));
+    expect(output).toMatch(/pool: tank\n.*raidz1-0/s);
+    cluster.expectWorking([], ['outage']);
+  });
+});
