@@ -1,15 +1,29 @@
 /** One line of terminal output as HTML. */
+import { useRef } from 'preact/hooks';
 import { isHighlighted, splitPrompt } from './line-style.ts';
 
-export function LogLine({
-  line,
-  highlight,
-}: {
+interface Props {
   readonly line: string;
   readonly highlight?: readonly RegExp[];
-}) {
+  /** Whether a program is waiting for an answer to this line. Sighted users see it beside the input field instead. */
+  readonly isOpenQuestion?: boolean;
+}
+
+export function LogLine({ line, highlight, isOpenQuestion = false }: Props) {
+  const question = useRef('');
+  if (isOpenQuestion) question.current = line;
+  const isMarked = !isOpenQuestion && isHighlighted(line, highlight);
+  if (question.current !== '' && line.startsWith(question.current) && !isMarked) {
+    // The answer is a text node of its own, so that screen readers do not announce the question again.
+    return (
+      <div class={isOpenQuestion ? 'term-question sr-only' : undefined}>
+        {question.current}
+        {line.slice(question.current.length) || null}
+      </div>
+    );
+  }
   const parts = splitPrompt(line);
-  if (!parts) return <div>{isHighlighted(line, highlight) ? <mark>{line}</mark> : line || '\u00a0'}</div>;
+  if (!parts) return <div>{isMarked ? <mark>{line}</mark> : line || '\u00a0'}</div>;
   return (
     <div class="term-command">
       <span>{parts.prompt}</span>

@@ -3,9 +3,10 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
-import { isShellKey, keyOf } from './keys.ts';
+import { InputField } from './InputField.tsx';
 import { LogLine } from './LogLine.tsx';
 import type { ScreenSize } from './output-scroll.ts';
+import { fieldName, questionOf } from './question.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalController } from './terminal-controller.ts';
 import type { TerminalText } from './texts.ts';
@@ -46,8 +47,8 @@ function sizeOf(element: HTMLElement): { readonly columns: number; readonly rows
  * undefined.
  */
 function scrollLog(log: HTMLElement, linesBack: number | undefined): void {
-  const top =
-    linesBack === undefined ? null : log.children.item(Math.max(0, log.children.length - linesBack));
+  const finished = log.children.length - (log.querySelector('.term-question') ? 1 : 0);
+  const top = linesBack === undefined ? null : log.children.item(Math.max(0, finished - linesBack));
   const first = log.firstElementChild;
   // Offsets, unlike client rectangles, do not change when a slide is scaled.
   const isScrolledBack = top instanceof HTMLElement && first instanceof HTMLElement;
@@ -56,7 +57,9 @@ function scrollLog(log: HTMLElement, linesBack: number | undefined): void {
 
 function Log({ text, view, highlight, linesBack, onResize }: Props) {
   const { ref: log, tabIndex } = useScrollStop<HTMLDivElement>();
-  const lines = view.lines.slice(-LINES_MAX);
+  const firstLine = Math.max(0, view.lines.length - LINES_MAX);
+  const question = questionOf(view);
+  const lines = [...view.lines.slice(firstLine), ...(question ? [question] : [])];
   const position = useRef(linesBack);
   position.current = linesBack;
   useLayoutEffect(() => {
@@ -95,91 +98,29 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
     >
       {lines.map((line, at) => (
         // The line number is a stable key, because printed lines never move.
-        <LogLine key={view.lines.length - lines.length + at} line={line} highlight={highlight} />
+        <LogLine
+          key={firstLine + at}
+          line={line}
+          highlight={highlight}
+          isOpenQuestion={firstLine + at === view.lines.length}
+        />
       ))}
     </div>
   );
 }
 
-function labelKey(mode: SessionView['mode']) {
-  if (mode === 'secret') return 'secret';
-  return mode === 'question' ? 'answer' : 'input';
-}
-
 function InputLine({ text, terminals, view }: Props) {
-  const field = useRef<HTMLInputElement>(null);
   const id = useId();
-  const { host, mode, prompt } = view;
-  const { text: typed, cursor } = terminals.line(host);
-
-  useLayoutEffect(() => {
-    const textBeforeHydration = field.current?.value ?? '';
-    // Lines that the user entered before this script had loaded; see `site/client/early-input.ts`.
-    const row = field.current?.parentElement;
-    const lines = row?.dataset.earlyLines;
-    delete row?.dataset.earlyLines;
-    if (lines) terminals.paste(host, lines);
-    if (textBeforeHydration !== '' && terminals.line(host).text === '')
-      terminals.setLine(host, textBeforeHydration, textBeforeHydration.length);
-  }, [terminals, host]);
-
-  useLayoutEffect(() => {
-    if (document.activeElement === field.current) field.current?.setSelectionRange(cursor, cursor);
-  }, [typed, cursor]);
-
-  const onKeyDown = (event: KeyboardEvent) => {
-    const target = field.current;
-    if (!target) return;
-    const state = {
-      hasSelection: target.selectionStart !== target.selectionEnd || String(getSelection()) !== '',
-      isLeaving: terminals.isLeaving.peek(),
-      isSearching: terminals.isSearching(host),
-    };
-    if (!isShellKey(event, state)) return;
-    event.preventDefault();
-    terminals.syncLine(host, target.value, target.selectionStart ?? target.value.length);
-    terminals.press(host, keyOf(event));
-  };
-
+  const { host, prompt } = view;
   return (
     <div class="term-entry">
       <label class="term-prompt" for={id}>
-        <span class="sr-only">{text(labelKey(mode), { host })}</span>
+        <span class="sr-only">{fieldName(text, view)}</span>
         <span aria-hidden="true" translate={false}>
           {prompt}
         </span>
       </label>
-      <input
-        id={id}
-        ref={field}
-        type={mode === 'secret' ? 'password' : 'text'}
-        value={typed}
-        autocomplete="off"
-        autocapitalize="off"
-        autoCorrect="off"
-        spellcheck={false}
-        enterkeyhint="go"
-        onKeyDown={onKeyDown}
-        onBeforeInput={({ currentTarget }) => {
-          // Notify a running demo, which removes its half-typed command when the user starts to type.
-          const before = terminals.line(host).text;
-          terminals.onUserInput?.();
-          if (terminals.line(host).text !== before) currentTarget.value = terminals.line(host).text;
-        }}
-        onBlur={() => terminals.cancelLeaving()}
-        onInput={(event) => {
-          const { value, selectionStart } = event.currentTarget;
-          terminals.setLine(host, value, selectionStart ?? value.length);
-        }}
-        onPaste={(event) => {
-          const pasted = event.clipboardData?.getData('text') ?? '';
-          const { value, selectionStart, selectionEnd } = event.currentTarget;
-          const before = value.slice(0, selectionStart ?? value.length);
-          event.preventDefault();
-          terminals.syncLine(host, before + value.slice(selectionEnd ?? value.length), before.length);
-          terminals.paste(host, pasted);
-        }}
-      />
+      <InputField id={id} terminals={terminals} view={view} />
       <button type="button" class="button" onClick={() => terminals.submit(host)}>
         {text('run')}
       </button>

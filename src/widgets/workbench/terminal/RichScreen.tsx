@@ -4,8 +4,9 @@ import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { lineToAnnounce } from './announce-line.ts';
 import type { OutputOptions } from './line-style.ts';
-import { newLines } from './new-lines.ts';
 import type { ScreenSize } from './output-scroll.ts';
+import { isPasswordFocused, PasswordField } from './PasswordField.tsx';
+import { fieldName, newOutput } from './question.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalController } from './terminal-controller.ts';
 import type { TerminalText } from './texts.ts';
@@ -28,21 +29,23 @@ export function isPlainFocused(): boolean {
   return document.activeElement?.matches('.term-entry input') ?? false;
 }
 
-/** Announces new output to screen readers, in portions of limited length. */
+/** Announces new output to screen readers, in portions of limited length, and then a program's question. */
 function OutputAnnouncer({ text, view }: Pick<Props, 'text' | 'view'>) {
-  const before = useRef(view.lines);
+  const before = useRef(view);
   // Each announcement gets new paragraphs, which stay unchanged until the next one, so nothing is read twice.
   const [{ turn, spoken }, speak] = useState<{ readonly turn: number; readonly spoken: readonly string[] }>({
     turn: 0,
     spoken: [],
   });
   useEffect(() => {
-    const { lines, left } = newLines(before.current, view.lines);
-    before.current = view.lines;
-    if (lines.length === 0) return;
+    const { lines, left, question } = newOutput(before.current, view);
+    before.current = view;
+    // A password field that has just taken the focus is announced by its name, which is the question.
+    const asked = question && !(view.mode === 'secret' && isPasswordFocused()) ? [question] : [];
+    if (lines.length + asked.length === 0) return;
     const more = left > 0 ? [text('moreLines', { count: left })] : [];
-    speak((last) => ({ turn: last.turn + 1, spoken: [...lines, ...more] }));
-  }, [view.lines]);
+    speak((last) => ({ turn: last.turn + 1, spoken: [...lines, ...more, ...asked] }));
+  }, [view]);
   return (
     <div class="sr-only" role="log" aria-live="polite" aria-label={text('log', { host: view.host })}>
       {spoken.map((line, at) => (
@@ -89,6 +92,8 @@ export function RichScreen({
 }: Props) {
   const container = useRef<HTMLDivElement>(null);
   const { host } = view;
+  const name = fieldName(text, view);
+  const isSecret = view.mode === 'secret';
   const [takesFocus] = useState(props.takesFocus);
   const screen = useRef<ReturnType<NonNullable<typeof mount>>>();
   useLayoutEffect(() => {
@@ -100,12 +105,20 @@ export function RichScreen({
   }, [mount, scene, terminals]);
   // Reuse the terminal across hosts, because creating one is too slow for a tab click.
   useLayoutEffect(
-    () => screen.current?.show(host, text('input', { host }), { highlight, outputFrom }),
+    () => screen.current?.show(host, { highlight, outputFrom }),
     [mount, scene, terminals, host, String(highlight), outputFrom],
+  );
+  useLayoutEffect(
+    () => screen.current?.setInput({ name, isTabStop: !isSecret }),
+    [mount, scene, terminals, name, isSecret],
   );
   useLayoutEffect(() => screen.current?.scrollBack(linesBack), [mount, scene, terminals, host, linesBack]);
   return (
     <>
+      {isSecret ? (
+        // Each prompt gets a new field, so that a repeated one is announced again.
+        <PasswordField key={`${host}-${view.lines.length}`} {...{ name, terminals, view, container }} />
+      ) : null}
       <div class="term-rich" ref={container} />
       <LineAnnouncer key={`line-${host}`} terminals={terminals} host={host} />
       <OutputAnnouncer key={host} text={text} view={view} />

@@ -263,7 +263,15 @@ export class TerminalController {
     const known = this.#lines.get(session);
     if (known) return known;
     const fresh = signal(EMPTY_LINE);
-    fresh.subscribe(({ text }) => prefetchWhileTyping(text));
+    let isPassword = false;
+    fresh.subscribe(({ text }) => {
+      isPassword = text !== '' && this.#mode(session) === 'secret';
+      if (!isPassword) prefetchWhileTyping(text);
+    });
+    // Discard a half-typed password when its prompt ends, because the next prompt would show it.
+    this.#scene.version.subscribe(() => {
+      if (isPassword && this.#mode(session) !== 'secret') fresh.value = EMPTY_LINE;
+    });
     this.#lines.set(session, fresh);
     return fresh;
   }

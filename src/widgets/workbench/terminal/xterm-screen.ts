@@ -20,8 +20,10 @@ export interface XtermOptions {
 }
 
 export interface XtermScreen {
-  /** Shows a host's session. `label` is the accessible name of the input. */
-  show(session: string, label: string, output: OutputOptions): void;
+  /** Shows a host's session. */
+  show(session: string, output: OutputOptions): void;
+  /** Sets the accessible name of the input, and whether the Tab key reaches it. */
+  setInput(input: { readonly name: string; readonly isTabStop: boolean }): void;
   /**
    * Scrolls so that the top of the screen is this many lines above the prompt. Pass undefined to scroll to the
    * prompt.
@@ -158,9 +160,12 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
   const watcher = new ResizeObserver(onResize);
   watcher.observe(element);
   return {
-    show(session, label, output) {
-      terminal.textarea?.setAttribute('aria-label', label);
+    show(session, output) {
       shown.value = { session, ...output };
+    },
+    setInput({ name, isTabStop }) {
+      terminal.textarea?.setAttribute('aria-label', name);
+      terminal.textarea?.setAttribute('tabindex', isTabStop ? '0' : '-1');
     },
     scrollBack(lines) {
       linesBack = lines;

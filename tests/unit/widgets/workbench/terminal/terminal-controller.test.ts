@@ -201,4 +201,17 @@ describe('a password prompt', () => {
     scene.advance(5_000);
     expect(transcript(screenOf(scene.world?.output ?? [], 'PMX2'))).not.toContain(': proxmox');
   });
+
+  it('discards a half-typed password when the program ends, but keeps a command pasted after a password', async () => {
+    const scene = clusterScene('pair-qdevice');
+    const controller = new TerminalController(scene, HOSTS);
+    await scene.wake();
+    controller.type('PMX1', 'read -s word\rhalf');
+    expect(controller.line('PMX1').text).toBe('half');
+    scene.apply({ kind: 'shell.key', session: 'PMX1', key: 'ctrl-c' });
+    expect(controller.shownLine('PMX1').text).toBe('');
+    controller.paste('PMX1', 'read -s word\nwhole\necho next');
+    scene.advance(1_000);
+    expect(controller.shownLine('PMX1').text).toBe('echo next');
+  });
 });
