@@ -4,9 +4,7 @@ import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
 import { LESSONS } from '../../src/site/course/course-map.ts';
 import { nearlyPassedExam } from '../browser/support/exam.ts';
-import { collectPageErrors } from '../browser/support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom } from '../browser/support/storage.ts';
-import { moodleRuntime } from '../unit/site/lms/moodle-runtime.ts';
 import {
   answerQuestion,
   doLabStep,
@@ -17,55 +15,12 @@ import {
   useLessonTerminal,
 } from './support/journeys.ts';
 import { linksOf } from './support/links.ts';
+import { folderOf, newLearner, startLms } from './support/lms.ts';
 import { manifestProblems } from './support/scorm-manifest.ts';
 import { readArchive, test } from './support/servers.ts';
 
 const LESSON_ID = LESSONS.find(({ slug }) => slug === 'quorum')?.id ?? '';
 const STATUS = 'cmi.core.lesson_status';
-
-/** The activity's address in Moodle, which changes with each upload. */
-const folderOf = (upload: number) => `/my lms/pluginfile.php/7/mod_scorm/content/${upload}/`;
-
-async function startLms(serve, lang: string, kind = `scorm-${lang}`) {
-  const files = readArchive(kind);
-  const server = await serve((path: string) =>
-    path === '/lms.html'
-      ? '<!doctype html><link rel="icon" href="data:,">'
-      : files.get(/^\/my lms\/.*?\/content\/\d+\/(.*)/.exec(path)?.[1] ?? ''),
-  );
-  const entry = /scormtype="sco" href="([^"]+)"/.exec(String(files.get('imsmanifest.xml')))?.[1];
-
-  async function launch(context: BrowserContext, stored: Record<string, string>, upload = 1) {
-    const root = server.origin + encodeURI(folderOf(upload));
-    const page = await context.newPage();
-    const complaints = collectPageErrors(page);
-    await page.goto(`${server.origin}/lms.html`);
-    await page.addScriptTag({
-      content: `window.server = { values: ${JSON.stringify(stored)}, isDown: false };
-        window.API = (${moodleRuntime})(server.values, (changes) => !server.isDown && !!Object.assign(server.values, changes));
-        document.body.innerHTML = '<iframe src="${root + entry}" style="position:fixed;inset:0;width:100%;height:100%;border:0"></iframe>';`,
-    });
-    await expect(page.frameLocator('iframe').frameLocator('iframe').locator('h1')).toBeAttached();
-    const [, launchPage, course] = page.frames();
-    await course.waitForLoadState();
-    const open = (slug: string) => course.goto(`${root}${lang === 'en' ? 'en/' : ''}${slug}index.html`);
-    const saved = () => page.evaluate(() => window.server.values);
-    const setDown = (isDown: boolean) =>
-      page.evaluate((isDown) => Object.assign(window.server, { isDown }), isDown);
-    const close = async () => {
-      await page.evaluate(() => document.querySelector('iframe')?.remove());
-      expect(await page.evaluate(() => window.API.isOpen)).toBe(false);
-      expect(complaints).toEqual([]);
-      const values = await saved();
-      await page.close();
-      return values;
-    };
-    return { root, page, course, notice: launchPage.getByRole('alert'), open, saved, setDown, close };
-  }
-  return { launch, missing: server.missing };
-}
-
-const newLearner = (id: string) => ({ 'cmi.core.student_id': id });
 
 async function isRead(course: Frame): Promise<boolean> {
   const button = course.locator('[data-mark-read] button');
@@ -100,6 +55,13 @@ async function passExam(course: Frame): Promise<void> {
   await expect(course.locator('.certificate')).toBeAttached();
 }
 
+/** Stores a quiz result of 8 out of 10, which passes module 11. */
+const passQuiz = (course: Frame) =>
+  course.evaluate(
+    (record) => localStorage.setItem(`quorate.record ${window.quorateRoot}/`, record),
+    formatRecord(withEntry(EMPTY_RECORD, 'scores', 'exam', { right: 8, total: 10 }, Date.now())),
+  );
+
 test('partial progress, resume in a fresh profile, and a pass that the server refuses at first', async ({
   browser,
   context,
@@ -107,7 +69,7 @@ test('partial progress, resume in a fresh profile, and a pass that the server re
 }) => {
   const lms = await startLms(serve, 'de');
   const first = await lms.launch(context, newLearner('learner-1'));
-  expect(await first.saved()).toMatchObject({ [STATUS]: 'incomplete', 'cmi.core.exit': 'suspend' });
+  await expect.poll(first.saved).toMatchObject({ [STATUS]: 'incomplete', 'cmi.core.exit': 'suspend' });
   await first.open(LESSON);
   await first.course.locator('[data-mark-read] button').click();
   await expect(first.notice).toHaveCount(0);
@@ -125,12 +87,12 @@ test('partial progress, resume in a fresh profile, and a pass that the server re
   expect(second.course.url()).toBe(`${second.root}${LESSON}index.html`);
   expect(await isRead(second.course)).toBe(true);
   await second.open('progress/');
-  await second.setDown(true);
+  lms.server.isRefusing = true;
   await passExam(second.course);
   await second.open('progress/');
   await expect(second.notice).toContainText('nicht bestätigt');
   expect((await second.saved())[STATUS]).toBe('incomplete');
-  await second.setDown(false);
+  lms.server.isRefusing = false;
   await second.open(LESSON);
   await expect(second.notice).toHaveCount(0);
   // 35 of the attempt's 40 written answers are right.
@@ -189,7 +151,7 @@ test('with blocked storage, results reach the LMS and an unfinished exam can be 
   await open(LESSON);
   await course.locator('[data-mark-read] button').click();
   expect((await saved())['cmi.suspend_data']).toContain(LESSON_ID);
-  expect(await asksBeforeLeaving(page)).toBe(false);
+  await expect.poll(() => asksBeforeLeaving(page)).toBe(false);
   await open('exam/final/');
   await expect(course.locator('.exam-storage')).toBeVisible();
   await course.locator('.exam-start button').click();
@@ -252,11 +214,79 @@ test("a module's package opens at the module and is passed by its quiz", async (
   const first = await lms.launch(context, newLearner('learner-1'));
   await expect(first.course.locator('h1')).toHaveText('Wrap-up');
   await expect(first.page.frameLocator('iframe').locator('.rule')).toContainText('To pass module 11');
-  expect(await first.saved()).toMatchObject({ [STATUS]: 'incomplete' });
-  await first.course.evaluate(
-    (record) => localStorage.setItem(`quorate.record ${window.quorateRoot}/`, record),
-    formatRecord(withEntry(EMPTY_RECORD, 'scores', 'exam', { right: 8, total: 10 }, Date.now())),
-  );
+  await expect.poll(first.saved).toMatchObject({ [STATUS]: 'incomplete' });
+  await passQuiz(first.course);
   expect(await first.close()).toMatchObject({ [STATUS]: 'passed', 'cmi.core.score.raw': '80' });
   expect(lms.missing).toEqual([]);
+});
+
+test.describe('in an outage that Moodle does not report', () => {
+  const PASSED = { [STATUS]: 'passed', 'cmi.core.score.raw': '80' };
+  const WARNING = 'has not confirmed';
+
+  async function launchModule(context: BrowserContext, serve) {
+    const lms = await startLms(serve, 'en', 'scorm-en-M11');
+    const session = await lms.launch(context, newLearner('learner-1'));
+    await expect.poll(session.saved).toMatchObject({ [STATUS]: 'incomplete' });
+    await expect.poll(() => lms.server.isLastSaveChecked).toBe(true);
+    return { lms, ...session };
+  }
+
+  test('a lesson and a pass arrive when the browser is back online', async ({ context, serve }) => {
+    const { course, notice, open, saved } = await launchModule(context, serve);
+    await open(LESSON);
+    expect(await isRead(course)).toBe(false);
+    await context.setOffline(true);
+    await course.locator('[data-mark-read] button').click();
+    await expect(notice).toContainText(WARNING);
+    await context.setOffline(false);
+    await expect(notice).toHaveCount(0);
+    expect((await saved())['cmi.suspend_data']).toContain(LESSON_ID);
+
+    await context.setOffline(true);
+    await passQuiz(course);
+    await expect(notice).toContainText(WARNING);
+    expect((await saved())[STATUS]).toBe('incomplete');
+    await context.setOffline(false);
+    await expect(notice).toHaveCount(0);
+    expect(await saved()).toMatchObject(PASSED);
+  });
+
+  test('a pass is sent again if the server stops just as it is committed', async ({ context, serve }) => {
+    const { lms, course, notice, open, saved } = await launchModule(context, serve);
+    lms.server.stopsAt = (values) => values[STATUS] === 'passed';
+    await passQuiz(course);
+    await expect(notice).toContainText(WARNING);
+    expect((await saved())[STATUS]).toBe('incomplete');
+    Object.assign(lms.server, { isStopped: false, stopsAt: undefined });
+    await open(LESSON);
+    await expect(notice).toHaveCount(0);
+    expect(await saved()).toMatchObject(PASSED);
+  });
+
+  test('a pass that is held when the window closes arrives at the next launch', async ({
+    context,
+    serve,
+  }) => {
+    const { lms, course, notice, close } = await launchModule(context, serve);
+    lms.server.isStopped = true;
+    await passQuiz(course);
+    await expect(notice).toContainText(WARNING);
+    const stored = await close();
+    expect(stored[STATUS]).toBe('incomplete');
+    lms.server.isStopped = false;
+    const next = await lms.launch(context, stored);
+    await expect.poll(next.saved).toMatchObject(PASSED);
+    await expect(next.notice).toHaveCount(0);
+  });
+
+  test('a pass arrives if the learner leaves while the check is pending', async ({ context, serve }) => {
+    const { lms, page, course, saved } = await launchModule(context, serve);
+    lms.server.holdsChecks = true;
+    await passQuiz(course);
+    await expect.poll(async () => (await saved())['cmi.suspend_data']).toContain('exam');
+    expect((await saved())[STATUS]).toBe('incomplete');
+    await page.goto('about:blank');
+    await expect.poll(saved).toMatchObject(PASSED);
+  });
 });

@@ -11,6 +11,7 @@ import { migrateOldKeys } from './old-keys.ts';
 import { sharePresenterKeys } from './presenter-keys.ts';
 import type { Course } from './result.ts';
 import { findApi, ScormSession } from './scorm.ts';
+import { createServerCheck } from './server-check.ts';
 
 const RETRY_MS = 30_000;
 
@@ -22,7 +23,10 @@ const isPage = (path: string) => pages.split(' ').includes(path);
 const scored = JSON.parse(course) as Course;
 window.quorateIsModulePackage = scored.module !== undefined;
 const api = findApi(window);
-const session = api && ScormSession.start(api, scored, Date.now);
+const checkServer = createServerCheck(location.href);
+const session = api && ScormSession.start(api, { course: scored, now: Date.now, checkServer });
+// Check once while the server is known to be up, so that a later failure counts as an outage.
+if (session) void checkServer();
 const suspendData = session?.get('cmi.suspend_data') ?? '';
 let page = session && isPage(session.lastPage) ? session.lastPage : home;
 
@@ -45,13 +49,14 @@ store.update((stored) => withSummary(stored, suspendData));
 let { record } = store;
 /** The last record that was saved to browser storage or to an exported file. */
 let savedRecord = record;
-let isInLms = false;
+let hasSaveFailed = false;
+let pendingReports = 0;
 const dismissed = new Set<string>();
 
 function drawNotices(): void {
   const isDue: Readonly<Record<string, boolean>> = {
     unsaved: !session,
-    unconfirmed: session !== undefined && !isInLms,
+    unconfirmed: hasSaveFailed,
     noCredit: session?.hasCredit === false,
     notKept: session !== undefined && storage.hasUnsaved(''),
   };
@@ -59,8 +64,12 @@ function drawNotices(): void {
     notice.hidden = !isDue[notice.id] || dismissed.has(notice.id);
 }
 
-function report(): void {
-  isInLms = session?.report(record, page) ?? false;
+async function report(): Promise<void> {
+  drawNotices();
+  if (!session) return;
+  pendingReports++;
+  hasSaveFailed = !(await session.report(record, page));
+  pendingReports--;
   drawNotices();
 }
 
@@ -72,9 +81,9 @@ storage.onWrite = () => {
   // Report only if the summary changed: an LMS commit blocks the page, so a refused one is not retried on every
   // write.
   if (summarize(record) === before) drawNotices();
-  else report();
+  else void report();
 };
-report();
+void report();
 
 const frame = Object.assign(document.createElement('iframe'), { title: document.title, src: page });
 frame.allow = 'fullscreen; clipboard-write';
@@ -82,7 +91,7 @@ frame.addEventListener('load', () => {
   const path = frame.contentDocument?.location.pathname.slice(root.length) ?? '';
   if (isPage(path)) page = path;
   sharePresenterKeys(local, scope);
-  report();
+  void report();
 });
 document.body.append(frame);
 
@@ -103,6 +112,7 @@ for (const notice of document.querySelectorAll('.notice')) {
 
 addEventListener('beforeunload', (event) => {
   saveNow();
+  const isInLms = !hasSaveFailed && pendingReports === 0;
   const isSafe = (section: string) => isInLms && session?.hasCredit && isInSummary(section);
   if (sectionsWithNewWork(record, savedRecord).every(isSafe)) return;
   event.preventDefault();

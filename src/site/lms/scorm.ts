@@ -1,14 +1,15 @@
 /**
  * One session with the SCORM 1.2 run-time API.
  *
- * Moodle marks a value as sent before the request, and afterwards sends only values that have changed. Repeating a
- * refused commit therefore succeeds without sending anything. A refused value counts as saved only once a commit with
- * a different text for it has succeeded.
+ * When its request fails, Moodle queues a beacon and answers "true". A value therefore counts as saved only if the API
+ * confirms the commit and the server can be reached right afterwards. Until then it is unconfirmed, and is sent again.
  */
 import { isObject, parseJson } from '../../course/base/json.ts';
-import type { LearnerRecord } from '../../course/record/record.ts';
+import { EMPTY_RECORD, type LearnerRecord } from '../../course/record/record.ts';
 import { summarize } from '../../course/record/summary.ts';
+import { interimValue, respell } from './resend.ts';
 import { type CmiValues, type Course, improvedResultValues } from './result.ts';
+import type { ServerCheck, ServerState } from './server-check.ts';
 
 export interface ScormApi {
   LMSInitialize(empty: ''): string;
@@ -57,52 +58,48 @@ function succeeds(call: () => string): boolean {
 }
 
 /**
- * Functions that rewrite a value to an equivalent text, so that Moodle sends it again. A status or score has no such
- * equivalent, so a refused one waits for the next launch.
+ * The property of the API object that stores the unconfirmed values. They are kept there because the API's own cache
+ * also survives a reload of the launch page.
  */
-const RESPELL: Readonly<Record<string, (value: string) => string>> = {
-  'cmi.suspend_data': (json) => json.replace('{', '{ '),
-  'cmi.core.lesson_location': (path) => `./${path}`,
-};
-
-/**
- * The property of the API object that stores the refused values. They are kept there because the API's own cache also
- * survives a reload of the launch page.
- */
-const REFUSED = Symbol.for('quorate.refused');
+const UNCONFIRMED = Symbol.for('quorate.unconfirmed');
 
 /** The elements that we use and that an LMS need not support. Refusing them is not a failed save. */
 const OPTIONAL: readonly string[] = ['cmi.core.score.min', 'cmi.core.score.max', 'cmi.core.lesson_mode'];
 
+export interface SessionOptions {
+  readonly course: Course;
+  readonly now: () => number;
+  readonly checkServer: ServerCheck;
+}
+
 export class ScormSession {
   readonly #api: ScormApi;
-  readonly #course: Course;
-  readonly #now: () => number;
+  readonly #options: SessionOptions;
   readonly #startedMs: number;
   /** Values that the API has accepted in this session, whether or not they reached the server. */
   readonly #accepted = new Map<string, string>();
-  /** Values that were part of a refused commit and have not been sent since. */
-  readonly #refused: Map<string, unknown>;
-  #isSaved = true;
+  /** Values that were committed, but may not have reached the server. */
+  readonly #unconfirmed = new Map<string, string>();
+  #latest = { record: EMPTY_RECORD, page: '' };
+  /** The result of the last report. The next one waits for it. */
+  #lastReport = Promise.resolve(true);
   /** Whether the exit and session time were accepted. Their refusal must not hold back the result. */
   #isSessionAccepted = true;
   #isFinished = false;
 
   /** Returns undefined if the LMS refuses the session. */
-  static start(api: ScormApi, course: Course, now: () => number): ScormSession | undefined {
-    return succeeds(() => api.LMSInitialize('')) ? new ScormSession(api, course, now) : undefined;
+  static start(api: ScormApi, options: SessionOptions): ScormSession | undefined {
+    return succeeds(() => api.LMSInitialize('')) ? new ScormSession(api, options) : undefined;
   }
 
-  private constructor(api: ScormApi, course: Course, now: () => number) {
+  private constructor(api: ScormApi, options: SessionOptions) {
     this.#api = api;
-    this.#course = course;
-    this.#now = now;
-    this.#startedMs = now();
-    const refused = parseJson(String(Reflect.get(api, REFUSED)));
-    this.#refused = new Map(Object.entries(isObject(refused) ? refused : {}));
+    this.#options = options;
+    this.#startedMs = options.now();
+    const stored = parseJson(String(Reflect.get(api, UNCONFIRMED)));
     // If the API has reverted to the server's value, it will send ours again without special handling.
-    for (const [element, value] of this.#refused)
-      if (this.get(element) !== value) this.#refused.delete(element);
+    for (const [element, value] of Object.entries(isObject(stored) ? stored : {}))
+      if (this.get(element) === value) this.#unconfirmed.set(element, value);
   }
 
   get(element: string): string {
@@ -123,74 +120,119 @@ export class ScormSession {
     return this.get('cmi.core.credit') !== 'no-credit' && mode !== 'review' && mode !== 'browse';
   }
 
-  /**
-   * Sends progress and result to the LMS, and returns whether all of it is saved. It commits at once, because
-   * browsers block requests while a page closes.
-   */
-  report(record: LearnerRecord, page: string): boolean {
-    if (this.#isFinished) return this.#isSaved;
-    const { progress, result } = this.#valuesOf(record, page);
-    const all = { ...progress, ...result };
-    if (this.#isSaved && this.#refused.size === 0 && this.#changes(all).length === 0) return true;
-    const commit = () => this.#api.LMSCommit('');
-    // Send the progress first, so that the result is sent only when the server is known to be reachable.
-    this.#isSaved =
-      this.#send(this.#respelled(progress), commit) &&
-      (this.#changes(all).length === 0 || this.#send(all, commit)) &&
-      this.#refused.size === 0 &&
-      this.#isSessionAccepted;
-    return this.#isSaved;
+  /** Sends progress and result to the LMS, and returns whether all of it is saved. */
+  report(record: LearnerRecord, page: string): Promise<boolean> {
+    this.#latest = { record, page };
+    this.#lastReport = this.#lastReport.then((wasSaved) => this.#save(wasSaved)).catch(() => false);
+    return this.#lastReport;
   }
 
-  /** Ends the session, with a final attempt to send any refused values. */
+  /** Ends the session. A closing page cannot wait for a check, so this also sends what was held back. */
   finish(record: LearnerRecord, page: string): void {
     if (this.#isFinished) return;
     this.#isFinished = true;
-    const { progress, result } = this.#valuesOf(record, page);
-    this.#send({ ...this.#respelled(progress), ...result }, () => this.#api.LMSFinish(''));
+    this.#latest = { record, page };
+    this.#set({ ...this.#respelled(this.#progress()), ...this.#result() });
+    this.#flush('LMSFinish');
   }
 
-  #valuesOf(record: LearnerRecord, page: string) {
-    // If the `passed` status was refused, withhold the score too, so that it never arrives without that status.
-    const isPassRefused = this.#refused.get('cmi.core.lesson_status') === 'passed';
+  async #save(wasSaved: boolean): Promise<boolean> {
+    const all = () => ({ ...this.#progress(), ...this.#result() });
+    if (wasSaved && this.#unconfirmed.size === 0 && this.#changes(all()).length === 0) return true;
+    // A commit blocks the page until its request fails, so do not repeat it during an outage.
+    if (!wasSaved && (await this.#options.checkServer()) === 'unreachable') return false;
+    // Commit the progress at once, because browsers block requests while a page closes. The result waits for its check.
+    const server = await this.#commit(this.#respelled(this.#progress()));
+    if (server === 'unreachable') return false;
+    if (server === 'reachable' && !(await this.#commitInterimResult())) return false;
+    if (this.#changes(all()).length > 0 && (await this.#commit(all())) === 'unreachable') return false;
+    return this.#unconfirmed.size === 0 && this.#isSessionAccepted;
+  }
+
+  #progress(): CmiValues {
+    const { record, page } = this.#latest;
+    return { 'cmi.suspend_data': summarize(record), 'cmi.core.lesson_location': page };
+  }
+
+  /** The status and score that the server may lack. */
+  #result(): CmiValues {
+    const unconfirmed = [...this.#unconfirmed].filter((entry) => respell(...entry) === undefined);
+    const read = (element: string) => this.#unconfirmed.get(element) ?? this.get(element);
     return {
-      progress: { 'cmi.suspend_data': summarize(record), 'cmi.core.lesson_location': page },
-      result: isPassRefused ? {} : improvedResultValues(record, this.#course, (element) => this.get(element)),
+      ...Object.fromEntries(unconfirmed),
+      ...improvedResultValues(this.#latest.record, this.#options.course, read),
     };
   }
 
   #respelled(values: CmiValues): CmiValues {
     const entries = Object.entries(values).map(([element, value]) => [
       element,
-      this.#refused.get(element) === value ? (RESPELL[element]?.(value) ?? value) : value,
+      this.#unconfirmed.get(element) === value ? (respell(element, value) ?? value) : value,
     ]);
     return Object.fromEntries(entries);
   }
 
-  /** The mandatory elements whose values the LMS does not have yet. */
+  /** The mandatory elements whose values the API does not have yet. */
   #changes(values: CmiValues): [string, string][] {
     return Object.entries(values).filter(
       ([element, value]) => !OPTIONAL.includes(element) && this.get(element) !== value,
     );
   }
 
-  #send(values: CmiValues, commit: () => string): boolean {
-    const set = (element: string, value: string) => succeeds(() => this.#api.LMSSetValue(element, value));
-    const changes = this.#changes(values);
-    for (const [element, value] of Object.entries(values))
-      if (OPTIONAL.includes(element)) set(element, value);
-    const accepted = changes.filter(([element, value]) => set(element, value));
-    this.#isSessionAccepted = [
-      set('cmi.core.exit', 'suspend'),
-      set('cmi.core.session_time', timespan(Math.max(0, this.#now() - this.#startedMs))),
-    ].every(Boolean);
-    const isCommitted = succeeds(commit);
-    for (const [element, value] of accepted) {
-      this.#accepted.set(element, value);
-      if (isCommitted) this.#refused.delete(element);
-      else this.#refused.set(element, value);
+  /** Commits values and checks the server. If the LMS refuses any of them, the state is `unreachable`. */
+  async #commit(values: CmiValues): Promise<ServerState> {
+    if (this.#isFinished) return 'unreachable';
+    const accepted = this.#set(values);
+    if (!this.#flush('LMSCommit')) return 'unreachable';
+    const server = await this.#options.checkServer();
+    if (this.#isFinished) return 'unreachable';
+    if (server === 'reachable') for (const element of accepted) this.#unconfirmed.delete(element);
+    this.#storeUnconfirmed();
+    return this.#changes(values).length === 0 ? server : 'unreachable';
+  }
+
+  /** Replaces an unconfirmed result in the API, so that the next commit sends it again. Returns whether to go on. */
+  async #commitInterimResult(): Promise<boolean> {
+    if (this.#isFinished) return false;
+    const stuck = Object.entries(this.#result()).filter(
+      ([element, value]) => this.#unconfirmed.has(element) && this.get(element) === value,
+    );
+    if (stuck.length === 0) return true;
+    for (const [element, value] of stuck) {
+      const interim = interimValue(element, value);
+      // Moodle accepts it. If another LMS does not, setting the real value again is all that can be done.
+      this.#setValue(element, interim);
+      this.#accepted.set(element, interim);
     }
-    Reflect.set(this.#api, REFUSED, JSON.stringify(Object.fromEntries(this.#refused)));
-    return isCommitted && accepted.length === changes.length;
+    // Moodle may send a commit as a beacon. The check also keeps the next one from overtaking it.
+    return this.#flush('LMSCommit') && (await this.#options.checkServer()) === 'reachable';
+  }
+
+  /** Passes new values to the API, and returns the elements that it accepted. */
+  #set(values: CmiValues): string[] {
+    const optional = Object.entries(values).filter(([element]) => OPTIONAL.includes(element));
+    const accepted = [...optional, ...this.#changes(values)].filter((entry) => this.#setValue(...entry));
+    for (const entry of accepted) {
+      this.#accepted.set(...entry);
+      this.#unconfirmed.set(...entry);
+    }
+    this.#storeUnconfirmed();
+    return accepted.map(([element]) => element);
+  }
+
+  #setValue(element: string, value: string): boolean {
+    return succeeds(() => this.#api.LMSSetValue(element, value));
+  }
+
+  #flush(method: 'LMSCommit' | 'LMSFinish'): boolean {
+    this.#isSessionAccepted = [
+      this.#setValue('cmi.core.exit', 'suspend'),
+      this.#setValue('cmi.core.session_time', timespan(Math.max(0, this.#options.now() - this.#startedMs))),
+    ].every(Boolean);
+    return succeeds(() => this.#api[method](''));
+  }
+
+  #storeUnconfirmed(): void {
+    Reflect.set(this.#api, UNCONFIRMED, JSON.stringify(Object.fromEntries(this.#unconfirmed)));
   }
 }

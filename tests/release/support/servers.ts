@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
@@ -33,10 +33,18 @@ const TYPES = {
   '.svg': 'image/svg+xml',
 };
 
+/** Returns true if it has taken over a request. */
+type Intercept = (request: IncomingMessage, response: ServerResponse) => boolean;
+
 /** Serves whatever `find` returns for a path, and lets the browser cache nothing. */
-async function startServer(port: number, find: (path: string) => Buffer | string | undefined) {
+async function startServer(
+  port: number,
+  find: (path: string) => Buffer | string | undefined,
+  intercept?: Intercept,
+) {
   const missing: string[] = [];
   const server = createServer((request, response) => {
+    if (intercept?.(request, response)) return;
     const path = decodeURIComponent(new URL(request.url ?? '/', 'http://localhost').pathname);
     const content = find(path);
     if (content === undefined) missing.push(path);
@@ -53,13 +61,16 @@ async function startServer(port: number, find: (path: string) => Buffer | string
 }
 
 export const test = base.extend<
-  { serve: (find: Parameters<typeof startServer>[1]) => ReturnType<typeof startServer>; folder: string },
+  {
+    serve: (find: Parameters<typeof startServer>[1], intercept?: Intercept) => ReturnType<typeof startServer>;
+    folder: string;
+  },
   { nginx: string }
 >({
   serve: async ({ browserName: _ }, use) => {
     const servers = [];
-    await use(async (find) => {
-      servers.push(await startServer(portOf(1 + servers.length), find));
+    await use(async (find, intercept) => {
+      servers.push(await startServer(portOf(1 + servers.length), find, intercept));
       return servers.at(-1);
     });
     for (const server of servers) await server.stop();

@@ -1,10 +1,14 @@
 /**
  * A SCORM 1.2 API that saves as Moodle's does: it marks a value as sent before the request, and sends only values that
- * have changed since. The release tests run it in a page, so it must not refer to anything outside itself.
+ * have changed since. `post` returns whether the server confirmed the values, and throws if the request fails. Moodle
+ * then tries once more with a beacon, and answers "true" without knowing whether that arrives.
+ *
+ * The release tests run this function in a page, so it must not refer to anything outside itself.
  */
 export function moodleRuntime(
   stored: Record<string, string>,
   post: (changes: Record<string, string>) => boolean,
+  sendBeacon: (changes: Record<string, string>) => void,
 ) {
   const values = { 'cmi.core.lesson_status': 'not attempted', ...stored };
   const sent = { ...values };
@@ -18,7 +22,12 @@ export function moodleRuntime(
   const commit = () => {
     const changes = Object.entries(values).filter(([element, value]) => sent[element] !== value);
     Object.assign(sent, values);
-    return String(post(Object.fromEntries(changes)));
+    try {
+      return String(post(Object.fromEntries(changes)));
+    } catch {
+      sendBeacon(Object.fromEntries(changes));
+      return 'true';
+    }
   };
   const api = {
     isOpen: false,

@@ -1,0 +1,47 @@
+/** A Moodle server behind a connection that can fail, and learner records to report to it. */
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+import { ScormSession } from '../../../../src/site/lms/scorm.ts';
+import type { ServerState } from '../../../../src/site/lms/server-check.ts';
+import { moodleRuntime } from './moodle-runtime.ts';
+
+export const STATUS = 'cmi.core.lesson_status';
+export const SCORE = 'cmi.core.score.raw';
+export const LESSONS = ['L1.1', 'L1.2'];
+export const read = (...ids) =>
+  ids.reduce((record, id) => withEntry(record, 'lessons', id, true, 1), EMPTY_RECORD);
+export const graded = (percent, isPassed, record = EMPTY_RECORD) =>
+  withEntry(record, 'grades', `${percent} ${isPassed}`, { finishedAt: 1, percent, isPassed }, 1);
+
+/**
+ * What happens to a commit. `refused`: the server answers with an error. `lost`: the connection drops before the
+ * request arrives. `unanswered`: it drops afterwards. It then stays down until a test sets `isDown` again.
+ */
+export type Outcome = 'ok' | 'refused' | 'lost' | 'unanswered';
+
+export function lms(completion = 'exam', stored = {}) {
+  const server = {
+    values: { ...stored } as Record<string, string>,
+    history: [{ ...stored }] as Record<string, string>[],
+    outcomes: [] as Outcome[],
+    isDown: false,
+    check: async (): Promise<ServerState> => (server.isDown ? 'unreachable' : 'reachable'),
+  };
+  const post = (changes: Record<string, string>) => {
+    const outcome = server.isDown ? 'lost' : (server.outcomes.shift() ?? 'ok');
+    if (outcome === 'ok' || outcome === 'unanswered')
+      server.history.push({ ...Object.assign(server.values, changes) });
+    server.isDown = outcome === 'lost' || outcome === 'unanswered';
+    if (server.isDown) throw new Error('NetworkError');
+    return outcome === 'ok';
+  };
+  // The beacon follows a failed request at once, so it fails too.
+  const runtime = () => moodleRuntime(server.values, post, () => {});
+  const course = { completion, lessons: [LESSONS.map((id) => ({ id }))] };
+  const launch = (api = runtime()) =>
+    ScormSession.start(api, { course, now: () => 0, checkServer: () => server.check() });
+  const resultOf = async (record) => {
+    if (!(await launch().report(record, 'index.html'))) throw new Error('The result was not saved.');
+    return [server.values[STATUS], server.values[SCORE]];
+  };
+  return { server, runtime, launch, resultOf };
+}
