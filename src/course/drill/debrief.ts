@@ -7,6 +7,7 @@ import type { Goal, World } from '../exercise/exercise.ts';
 import { isDiskLost, lossesOf, outagesOf, takeoverMs } from '../exercise/facts/since-start.ts';
 import { Baseline, type RunState } from '../judge/baseline.ts';
 import { type Judgement, judge } from '../judge/judge.ts';
+import { TICKET_REMOVALS } from '../judge/removals.ts';
 import { DATA_LOSS } from '../judge/standard-harms.ts';
 import { buildStart } from '../start/build.ts';
 import { type ClueResult, clueResults } from './clues.ts';
@@ -66,7 +67,7 @@ export function ticketBaseline(incident: Incident): Baseline {
   const { world } = runSync(buildStart(incident.start, { define: shellDefinition }));
   const harms = incident.harms.filter(({ isUnavoidable }) => !isUnavoidable);
   const wording = { lang: incident.exercise.lang, sentences: incident.sentences };
-  const baseline = new Baseline(world, [incident.step], harms, wording);
+  const baseline = new Baseline(world, [incident.step], harms, wording, TICKET_REMOVALS);
   baselines.set(incident, baseline);
   return baseline;
 }

@@ -55,7 +55,7 @@ export function harmsOfUnfinished(baseline: Baseline, world: World): Task<Possib
 
 /**
  * Returns the avoidable harms of finished work once the cluster has settled, including lost disks, files and
- * redundancy.
+ * redundancy, and removed parts.
  */
 export function* harmsOfFinished(baseline: Baseline, finished: RunState): Task<PossibleHarm[]> {
   const { start, wording } = baseline;
@@ -64,6 +64,7 @@ export function* harmsOfFinished(baseline: Baseline, finished: RunState): Task<P
     ...standardHarms(baseline, world),
     ...guestLosses(start, wording),
     ...lostRedundancy(start, world, wording),
+    ...baseline.removals.flatMap((find) => find(start, world, wording)),
   ];
   const harms = yield* filterAvoidable(possible, baseline, world, true);
   if (!harms.some(({ losesData }) => losesData)) {

@@ -10,6 +10,7 @@ import type { Wording } from '../exercise/sentence.ts';
 import { replayRun } from '../run/replay.ts';
 import { runInSlices } from '../script/run.ts';
 import type { PossibleHarm } from './harm.ts';
+import type { RemovalFinder } from './removals.ts';
 import { SETTLE_MS } from './standard-harms.ts';
 
 const SLICE_MS = 10_000;
@@ -40,13 +41,22 @@ export class Baseline {
   /** The harms that are checked whether or not the goals are met. */
   readonly harms: readonly PossibleHarm[];
   readonly wording: Wording;
+  /** What finished work must not remove, unless the sample solution does. */
+  readonly removals: readonly RemovalFinder[];
   readonly #steps: readonly Step[];
   #sample: readonly World[] | undefined;
 
-  constructor(start: World, steps: readonly Step[], harms: readonly PossibleHarm[], wording: Wording) {
+  constructor(
+    start: World,
+    steps: readonly Step[],
+    harms: readonly PossibleHarm[],
+    wording: Wording,
+    removals: readonly RemovalFinder[] = [],
+  ) {
     this.start = start;
     this.harms = harms;
     this.wording = wording;
+    this.removals = removals;
     this.#steps = steps;
   }
 

@@ -13,6 +13,7 @@ import type { Wording } from '../exercise/sentence.ts';
 import { Baseline } from './baseline.ts';
 import type { PossibleHarm } from './harm.ts';
 import { guestsOf } from './losses.ts';
+import { STEP_REMOVALS } from './removals.ts';
 import { standardHarmChecks } from './standard-harms.ts';
 
 /**
@@ -60,5 +61,6 @@ export function stepBaseline(
       return { ...harm, losesData: true, isExcusedBy };
     },
   );
-  return new Baseline(start, steps, harms, { lang, sentences });
+  // Without a sample solution, nothing tells which removals the task asks for.
+  return new Baseline(start, steps, harms, { lang, sentences }, steps.length > 0 ? STEP_REMOVALS : []);
 }

@@ -1,6 +1,6 @@
 /** Checks of the size and content of files. */
 import { byteLength } from '../../../simulator/os/files/content.ts';
-import { countLines } from '../../../simulator/os/files/content-text.ts';
+import { countLines, printableText } from '../../../simulator/os/files/content-text.ts';
 import { normalise } from '../../../simulator/os/files/paths.ts';
 import type { World } from '../exercise.ts';
 import { defineCheck } from './define.ts';
@@ -13,6 +13,15 @@ const linesOf = (world: World, host: string, path: string): number =>
   countLines(contentOf(world, host, path) ?? '');
 
 export const FILE_CHECKS = {
+  'file-lacks': defineCheck({
+    parameters: { host: 'host', path: 'text', text: 'text' },
+    holds: (world, { host, path, text }) => {
+      const content = contentOf(world, host, path);
+      return content !== undefined && !printableText(content).includes(text);
+    },
+    evidence: ['cat'],
+    isLocal: true,
+  }),
   'file-size': defineCheck({
     parameters: { host: 'host', path: 'text', size: 'size' },
     holds: (world, { host, path, size }) => byteLength(contentOf(world, host, path) ?? '') >= size,

@@ -1,8 +1,9 @@
 /** Checks of HA resources, rules and fencing. */
 import { locateGuest } from '../../../simulator/guests/config.ts';
-import { managerStatusOrEmpty } from '../../../simulator/ha/live/files.ts';
+import { managerStatusOrEmpty, RULES, readText } from '../../../simulator/ha/live/files.ts';
 import { resourcesOf } from '../../../simulator/ha/live/resources.ts';
 import { dueReset } from '../../../simulator/ha/live/watchdog.ts';
+import { readRules } from '../../../simulator/ha/rules/parse.ts';
 import type { World } from '../exercise.ts';
 import {
   answersOn,
@@ -89,6 +90,20 @@ export const HA_CHECKS = {
     parameters: { guest: 'guest', node: 'host' },
     holds: (world, { guest, node }) =>
       quorateNodes(world).some((seenBy) => prefersNode(world, seenBy, serviceId(world, guest), node)),
+    evidence: ['ha-manager rules config'],
+    part: 'guest',
+  }),
+  'ha-rule': defineCheck({
+    parameters: { guest: 'guest', type: 'text?' },
+    holds: (world, { guest, type }) =>
+      quorateNodes(world)
+        .flatMap((seenBy) => readRules(readText(world, seenBy, RULES) ?? ''))
+        .some(
+          (rule) =>
+            !rule.isDisabled &&
+            rule.type === (type ?? rule.type) &&
+            rule.resources.includes(serviceId(world, guest)),
+        ),
     evidence: ['ha-manager rules config'],
     part: 'guest',
   }),

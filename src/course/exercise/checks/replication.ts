@@ -12,7 +12,7 @@ import { defineCheck, hostsOf } from './define.ts';
  * Returns a guest's replication jobs, each with the node that runs it. Quorate nodes are preferred, because one that
  * is booting or cut off may still list jobs that have moved away.
  */
-function jobsOf(world: World, guest: string, to?: string) {
+export function jobsOf(world: World, guest: string, to?: string) {
   const quorate = hostsOf(world).filter((host) => isUp(world, host) && isQuorate(world, host));
   return (quorate.length > 0 ? quorate : hostsOf(world))
     .flatMap((host) => localJobs(world, host).map((local) => ({ ...local, host })))
@@ -62,6 +62,13 @@ export const REPLICATION_CHECKS = {
       guests
         .map((guest) => jobsOf(world, guest))
         .every((jobs) => jobs.length > 0 && jobs.every(({ job }) => job.isDisabled)),
+    evidence: ['pvesr list'],
+    part: 'guest',
+  }),
+  'replication-enabled': defineCheck({
+    parameters: { guest: 'guest', to: 'host?' },
+    holds: (world, { guest, to }) =>
+      jobsOf(world, guest, to).some(({ job }) => !job.isDisabled && job.removal === undefined),
     evidence: ['pvesr list'],
     part: 'guest',
   }),

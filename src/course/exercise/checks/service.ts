@@ -52,7 +52,7 @@ export const SERVICE_CHECKS = {
     parameters: { guest: 'guest' },
     holds: (world, { guest }) =>
       nodesOf(world).some((node) => {
-        const config = guestConfig(world, node, 'qemu', guest);
+        const config = guestConfig(world, node, 'qemu', guest) ?? guestConfig(world, node, 'lxc', guest);
         return config !== undefined && config.lock === undefined && isQuorate(world, node);
       }),
     evidence: ['qm config', 'pvecm status'],
@@ -83,14 +83,16 @@ export const SERVICE_CHECKS = {
     part: 'link',
   }),
   'replicated-again': defineCheck({
-    parameters: { guest: 'guest' },
-    holds: (world, { guest }) =>
+    parameters: { guest: 'guest', to: 'host?' },
+    holds: (world, { guest, to }) =>
       nodesOf(world)
         .flatMap((node) => localJobs(world, node))
         .some(
           ({ job, state }) =>
             job.guest === guest &&
+            job.target === (to ?? job.target) &&
             !job.isDisabled &&
+            job.removal === undefined &&
             state.fail_count === 0 &&
             state.last_sync >= epochSecondsOf(world, takeoverMs(world)),
         ),
