@@ -27,6 +27,8 @@ steps:
   back:
     title: PMX2 wieder einschalten
     task: Schalten Sie PMX2 ein. Warten Sie, bis er wieder im Cluster ist und ein neues Replikat von VM 100 erhalten hat.
+    warnings:
+      job: VM 100 hat keinen aktiven Replikationsjob, beim nächsten Failover würden also ihre aktuellen Daten fehlen. Aktivieren oder erstellen Sie den Job, oder setzen Sie den Schritt zurück.
     hints:
       - Ein fehlgeschlagener Replikationsjob wird nach fünf Minuten wiederholt. „Demnächst ausführen“ (`pvesr schedule-now 100-0`) startet ihn früher.
       - Wählen Sie „PMX2 einschalten“. Auf PMX1 zeigt `pvecm status` die Stimmen und `pvesr status` die Replikation.

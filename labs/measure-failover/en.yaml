@@ -27,6 +27,8 @@ steps:
   back:
     title: Bring PMX2 back
     task: Power on PMX2. Wait until it has rejoined the cluster and has received a new replica of VM 100.
+    warnings:
+      job: VM 100 has no enabled replication job, so the next failover would not find its current data. Enable or create the job, or reset the step.
     hints:
       - A failed replication job is retried after five minutes. “Schedule now” (`pvesr schedule-now 100-0`) starts it sooner.
       - Select “Power on PMX2”. On PMX1, `pvecm status` shows the votes and `pvesr status` the replication.

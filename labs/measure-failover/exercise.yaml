@@ -5,7 +5,7 @@ id: L2.4
 kind: lab
 lesson: L7.4
 firstHourSteps: [plug, power-on]
-revision: 2
+revision: 3
 start:
   cluster: pair-qdevice
   workload:
@@ -71,6 +71,12 @@ steps:
         total-votes: { node: PMX1, count: 3 }
       - id: replica
         not: { replication-fails: vm:100 }
+    guards:
+      # The VM of the first revision has no disk to replicate.
+      - id: job
+        any:
+          - replication-enabled: vm:100
+          - not: { guest-on-storage: vm:100 }
     show: ["Total votes:"]
     wait: 2m
     timeout: 15m

@@ -3,7 +3,7 @@ format: quorate-exercise
 version: 1
 id: remove-dead-node
 kind: lab
-revision: 3
+revision: 4
 lesson: L7.1
 needsNewest: true
 start:
@@ -73,8 +73,9 @@ steps:
         not:
           file-exists: { host: PMX1, path: /etc/pve/nodes/PMX2/pve-ssl.pem }
       - id: key
-        not:
-          file-contains: { host: PMX1, path: /etc/pve/priv/authorized_keys, text: root@PMX2 }
+        file-lacks: { host: PMX1, path: /etc/pve/priv/authorized_keys, text: root@PMX2 }
+      - id: own-key
+        file-contains: { host: PMX1, path: /etc/pve/priv/authorized_keys, text: root@PMX1 }
     guards:
       - id: running
         guest-in-service: vm:100

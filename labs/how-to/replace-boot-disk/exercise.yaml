@@ -3,6 +3,7 @@ format: quorate-exercise
 version: 1
 id: replace-boot-disk
 kind: lab
+revision: 2
 lesson: L5.4
 view: pool
 start:
@@ -49,6 +50,8 @@ steps:
     goals:
       - id: bootable
         not: { boot-loader-missing: PMX1 }
+      - id: mirrored
+        pool-redundant: { node: PMX1, pool: rpool }
     show: [is configured with, WARN, part3]
 guide:
   names:

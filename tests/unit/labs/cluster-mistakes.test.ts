@@ -158,6 +158,12 @@ describe.each([
   });
 });
 
+it('L2.4 does not accept a deleted replication job in place of a new replica', async () => {
+  const { play } = await openAt('L2.4', 'back');
+  const result = play('PMX1# pvesr delete 100-0 --force', '@ fault power-on PMX2', '@ advance 3m');
+  expect(result).toMatchObject({ isReached: false, warned: ['job'] });
+});
+
 it('L2.4 waits for a new replica before the second failover', async () => {
   const { play } = await openAt('L2.4', 'back');
   expect(play('@ fault power-on PMX2', '@ advance 1m').ticked).toEqual(['up', 'votes']);
