@@ -34,6 +34,7 @@ const SLOW = [
   'unit/course/how-to/runner',
   'unit/course/judge/agreement',
   'unit/course/maker/record',
+  'unit/course/maker/repairs',
   'unit/course/models/expansion/every-position',
   'unit/course/models/expansion/random-drawings',
   'unit/course/models/expansion/shell',

@@ -122,7 +122,7 @@ function* missingTexts(file: ExerciseFile): Generator<Problem> {
   }
 }
 
-function* strayTexts(file: ExerciseFile, lang: string, texts: Texts): Generator<Problem> {
+function* strayTexts(file: ExerciseFile, lang: string, texts: Texts, isBuiltIn: boolean): Generator<Problem> {
   const stray = (
     found: object | undefined,
     known: readonly string[],
@@ -160,7 +160,7 @@ function* strayTexts(file: ExerciseFile, lang: string, texts: Texts): Generator<
         [...asked.textPath, 'options'],
         'option',
       );
-    if (own?.goals && file.kind === 'lab' && !step.questions && !step.predict) {
+    if (isBuiltIn && own?.goals && file.kind === 'lab' && !step.questions && !step.predict) {
       const message =
         "A lab's goal keeps the sentence of its check, unless that would give away the answer to a question or prediction.";
       yield { path: ['texts', lang, ...textPath, 'goals'], message };
@@ -206,7 +206,7 @@ function* inconsistencies(file: ExerciseFile, isBuiltIn: boolean): Generator<Pro
 
 export function lintExercise(file: ExerciseFile, isBuiltIn: boolean): readonly Problem[] {
   const strays = Object.entries(file.texts ?? {}).flatMap(([lang, texts]) => [
-    ...strayTexts(file, lang, texts),
+    ...strayTexts(file, lang, texts, isBuiltIn),
   ]);
   return [
     ...inconsistencies(file, isBuiltIn),

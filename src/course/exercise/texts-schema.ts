@@ -36,7 +36,7 @@ const step = z
       alreadyDone: text,
       notes: text,
       hints: z.array(text).check(z.maxLength(20)),
-      /** Goal texts by id. They replace generated sentences that would give an answer away. */
+      /** Goal texts by id. They replace the generated sentences. */
       goals: byId(text),
       /** The messages of the step's guards and advice, by id. */
       warnings: byId(text),

@@ -3,6 +3,7 @@
  * arguments.
  */
 import { clusterGuests } from '../../simulator/guests/config.ts';
+import type { WrittenCheck } from '../exercise/check.ts';
 import type { World } from '../exercise/exercise.ts';
 import { isUp } from '../exercise/facts/cluster.ts';
 
@@ -13,6 +14,8 @@ export interface Candidate {
   readonly as: 'true' | 'false' | 'both';
   /** The check's subject, followed by the subjects whose change already implies it. Each subject gets one goal. */
   readonly subjects: readonly string[];
+  /** For a symptom, which also ends when its subject is deleted: the check that the subject exists. */
+  readonly subjectExists?: WrittenCheck;
 }
 
 export function candidate(
@@ -22,6 +25,11 @@ export function candidate(
   ...subjects: readonly string[]
 ): Candidate {
   return { name, args, as, subjects };
+}
+
+/** Makes the candidate a symptom, whose absence is a goal only together with `subjectExists`. */
+export function symptom(subjectExists: WrittenCheck, ...rest: Parameters<typeof candidate>): Candidate {
+  return { ...candidate(...rest), subjectExists };
 }
 
 export interface Survey {

@@ -3,10 +3,12 @@ import { locateGuest } from '../../simulator/guests/config.ts';
 import { unitDefinition, unitName } from '../../simulator/os/unit-table.ts';
 import { storageStatuses } from '../../simulator/storage/status.ts';
 import { vmidOf } from '../exercise/checks/define.ts';
+import { jobsOf } from '../exercise/checks/replication.ts';
 import { connectedLinks, linkAddresses, memberCount, votes } from '../exercise/facts/cluster.ts';
-import { type Candidate, candidate, distinct, type Survey } from './candidate.ts';
+import { type Candidate, candidate, distinct, type Survey, symptom } from './candidate.ts';
 
 const HA_STATES = ['started', 'stopped', 'disabled', 'ignored'];
+const RULE_TYPES = ['node-affinity', 'resource-affinity'];
 const INTERVALS = ['1m', '2m', '3m', '5m', '10m', '15m', '20m', '30m', '1h', '2h'];
 const FAST_ROUND_TRIP = '5ms';
 
@@ -71,7 +73,7 @@ export function* linkCandidates({ after, nodes, steadyHosts, steadyNodes }: Surv
     yield candidate('links-connected', { node, count: connected }, 'true', 'links', 'members');
   }
   for (const host of steadyHosts) {
-    yield candidate('isolated', { host }, 'both', `isolated ${host}`, 'members');
+    yield symptom({ 'host-up': { host } }, 'isolated', { host }, 'both', `isolated ${host}`, 'members');
     for (const { name: nic } of after.hardware.hosts[host]?.nics ?? [])
       yield candidate('cable-seated', { host, nic }, 'both', `cable ${host} ${nic}`, `isolated ${host}`);
   }
@@ -83,23 +85,43 @@ export function* linkCandidates({ after, nodes, steadyHosts, steadyNodes }: Surv
 }
 
 /**
+ * Yields candidates for the guest's replication jobs that were disabled or failing. A job is named by its target only
+ * if there are several, because the target changes when the guest moves.
+ */
+function* repairedJobCandidates({ before }: Survey, guest: string): Generator<Candidate> {
+  const jobs = jobsOf(before, vmidOf(guest));
+  for (const { job, state } of jobs) {
+    if (!job.isDisabled && state.fail_count === 0) continue;
+    const args = jobs.length > 1 ? { guest, to: job.target } : { guest };
+    const subject = jobs.length > 1 ? `sync ${guest} ${job.target}` : `sync ${guest}`;
+    yield candidate('replicated-again', args, 'true', subject);
+    yield candidate('replication-enabled', args, 'true', subject, 'quorum');
+  }
+}
+
+/**
  * Yields candidates for HA, replication and node settings. Most are suppressed by a change of quorum, because a node
  * without quorum does not report its configuration.
  */
-export function* managementCandidates({ before, guests, nodes, steadyNodes }: Survey): Generator<Candidate> {
+export function* managementCandidates(survey: Survey): Generator<Candidate> {
+  const { before, guests, nodes, steadyNodes } = survey;
   for (const guest of guests) {
     const [ha, job, sync] = [`ha ${guest}`, `job ${guest}`, `sync ${guest}`];
     const moved = [`runs ${guest}`, `place ${guest}`];
-    yield candidate('ha-error', { guest }, 'both', `error ${guest}`, 'quorum');
+    const [isManaged, hasJob] = [{ 'ha-resource': { guest } }, { 'replication-job': { guest } }];
+    yield symptom(isManaged, 'ha-error', { guest }, 'both', `error ${guest}`, 'quorum');
     yield candidate('ha-resource', { guest }, 'both', ha, 'quorum');
     for (const state of HA_STATES) yield candidate('ha-resource', { guest, state }, 'true', ha, 'quorum');
     yield candidate('ha-started', { guest }, 'true', ha, 'quorum', ...moved);
     for (const node of nodes)
       yield candidate('ha-prefers', { guest, node }, 'true', `rule ${guest}`, 'quorum');
-    yield candidate('failback-off', { guests: [guest] }, 'both', `failback ${guest}`, ha, 'quorum');
+    for (const type of RULE_TYPES)
+      yield candidate('ha-rule', { guest, type }, 'true', `rule ${guest}`, 'quorum');
+    yield symptom(isManaged, 'failback-off', { guests: [guest] }, 'both', `failback ${guest}`, ha, 'quorum');
+    yield* repairedJobCandidates(survey, guest);
     yield candidate('replicated', { guest }, 'true', sync);
-    yield candidate('replication-fails', { guest }, 'both', sync);
-    yield candidate('replication-disabled', { guests: [guest] }, 'both', `paused ${guest}`);
+    yield symptom(hasJob, 'replication-fails', { guest }, 'both', sync);
+    yield candidate('replication-disabled', { guests: [guest] }, 'true', `paused ${guest}`);
     for (const every of INTERVALS)
       yield candidate('replication-job', { guest, every }, 'true', job, 'quorum');
     yield candidate('replication-job', { guest }, 'both', job, 'quorum');
@@ -109,12 +131,15 @@ export function* managementCandidates({ before, guests, nodes, steadyNodes }: Su
       yield candidate('vm-changeable', { guest }, 'true', `lock ${guest}`, 'quorum');
   }
   for (const node of steadyNodes) {
-    yield candidate('in-maintenance', { node }, 'both', `maintenance ${node}`, 'quorum');
-    for (const harm of ['mount-point-blocked', 'key-checks-off', 'boot-loader-missing'])
+    yield symptom({ quorate: { node } }, 'in-maintenance', { node }, 'both', `maintenance ${node}`, 'quorum');
+    for (const harm of ['mount-point-blocked', 'key-checks-off'])
       yield candidate(harm, { node }, 'false', `${harm} ${node}`);
+    const isMirrored = { 'pool-redundant': { node, pool: 'rpool' } };
+    yield symptom(isMirrored, 'boot-loader-missing', { node }, 'false', `boot-loader ${node}`);
   }
   if (steadyNodes.length < 2) return;
-  yield candidate('corosync-differs', { nodes: steadyNodes }, 'false', 'corosync.conf', 'members');
+  const areQuorate = { all: steadyNodes.map((node) => ({ quorate: { node } })) };
+  yield symptom(areQuorate, 'corosync-differs', { nodes: steadyNodes }, 'false', 'corosync.conf', 'members');
   yield candidate('same-version', { nodes: steadyNodes }, 'true', 'version');
 }
 

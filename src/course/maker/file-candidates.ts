@@ -44,7 +44,7 @@ function* changesOf({ before, after, words }: Survey, host: string, path: string
   for (const text of added.slice(0, LINES_MAX))
     yield candidate('file-contains', { host, path, text }, 'true', `${subject} ${text}`);
   for (const text of removed.slice(0, added.length > 0 ? 0 : LINES_MAX))
-    yield candidate('file-contains', { host, path, text }, 'false', `${subject} ${text}`);
+    yield candidate('file-lacks', { host, path, text }, 'true', `${subject} ${text}`);
 }
 
 /**

@@ -61,14 +61,33 @@ function* candidatesOf(survey: Survey): Generator<Candidate> {
   yield* serviceCandidates(survey, false);
 }
 
+const predicateFor = (check: WrittenCheck) => predicateOf(readCheck(check), {});
+
+/**
+ * Returns the goal that a candidate is false. The end of a symptom requires its subject as well, and is no goal if the
+ * solution has deleted that.
+ */
+function negationOf(
+  { name, args, subjectExists }: Candidate,
+  { before, after }: Survey,
+): WrittenCheck | undefined {
+  const negation = { not: { [name]: args } };
+  if (!subjectExists) return negation;
+  const exists = predicateFor(subjectExists);
+  if (exists(after)) return { all: [subjectExists, negation] };
+  return exists(before) ? undefined : negation;
+}
+
 /** Returns the checks that changed, the most relevant first. `script` holds the exercise's scripts. */
 export function changesBetween(before: World, after: World, script: string): readonly ChangedCheck[] {
-  return [...candidatesOf(surveyOf(before, after, script))].flatMap(({ name, args, as, subjects }) => {
-    const holds = predicateOf(readCheck({ [name]: args }), {});
+  const survey = surveyOf(before, after, script);
+  return [...candidatesOf(survey)].flatMap((candidate) => {
+    const { name, args, as, subjects } = candidate;
+    const holds = predicateFor({ [name]: args });
     const result = holds(after);
     if (holds(before) === result || (as !== 'both' && as !== String(result))) return [];
-    const check = result ? { [name]: args } : { not: { [name]: args } };
-    return [{ check, subjects, isMet: (world: World) => holds(world) === result }];
+    const check = result ? { [name]: args } : negationOf(candidate, survey);
+    return check ? [{ check, subjects, isMet: predicateFor(check) }] : [];
   });
 }
 

@@ -6,7 +6,7 @@ import { importedPools, poolByName, poolNameOf } from '../../simulator/zfs/pool-
 import type { World } from '../exercise/exercise.ts';
 import { arcLimitBytes, availableBytes, dataVdevs, poolStateOf } from '../exercise/facts/pools.ts';
 import { snapshotsOf } from '../exercise/facts/snapshots.ts';
-import { type Candidate, candidate, distinct, type Survey } from './candidate.ts';
+import { type Candidate, candidate, distinct, type Survey, symptom } from './candidate.ts';
 
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
@@ -22,6 +22,7 @@ function* onePool({ before, after, words }: Survey, node: string, pool: string):
   const subject = (name: string) => `${name} ${node} ${pool}`;
   const [exists, health, shape] = [subject('exists'), subject('health'), subject('shape')];
   const vdevs = dataVdevs(after, node, pool);
+  const hasPool = { 'pool-exists': args };
   yield candidate('pool-exists', args, 'both', exists);
   yield candidate('pool-healthy', args, 'true', health, exists);
   yield candidate(
@@ -39,12 +40,12 @@ function* onePool({ before, after, words }: Survey, node: string, pool: string):
   const members = (after.hardware.hosts[node]?.disks ?? []).map(({ device }) => device);
   for (const disk of members.filter((device) => words.has(device) || words.has(`/dev/${device}`))) {
     yield candidate('disk-online', { ...args, disk }, 'both', subject(disk), exists);
-    yield candidate('disk-corrupt', { ...args, disk }, 'both', subject(disk), exists);
+    yield symptom(hasPool, 'disk-corrupt', { ...args, disk }, 'both', subject(disk), exists);
   }
   yield candidate('scrub-clean', args, 'true', subject('scrub'));
   yield candidate('scrub-finished', args, 'true', subject('scrub'));
-  yield candidate('file-damaged', args, 'both', subject('damage'), exists);
-  yield candidate('error-counted', args, 'both', subject('errors'), exists);
+  yield symptom(hasPool, 'file-damaged', args, 'both', subject('damage'), exists);
+  yield symptom(hasPool, 'error-counted', args, 'both', subject('errors'), exists);
   const free = availableBytes(after, node, pool);
   if (free > SPACE_FACTOR * Math.max(GIB, availableBytes(before, node, pool))) {
     const size = `${Math.floor(free / SPACE_FACTOR / GIB)} GiB`;
@@ -120,8 +121,8 @@ export function* cephCandidates({ before, after, nodes, steadyNodes }: Survey): 
     steadyNodes.map((node) => cephClusterOf(world, node)).find(Boolean),
   );
   for (const node of steadyNodes) {
-    yield candidate('ceph-healthy', { node }, 'both', 'ceph');
-    yield candidate('ceph-io', { node }, 'both', 'ceph-io');
+    yield candidate('ceph-healthy', { node }, 'true', 'ceph');
+    yield candidate('ceph-io', { node }, 'true', 'ceph-io');
   }
   for (const { host: node, device: disk } of [...(was?.osds ?? []), ...(is?.osds ?? [])])
     if (steadyNodes.includes(node))
@@ -132,4 +133,9 @@ export function* cephCandidates({ before, after, nodes, steadyNodes }: Survey): 
     yield candidate('ceph-pool', { pool, size, min_size: minSize }, 'true', `ceph-pool ${pool}`);
   for (const { name: pool } of was?.pools ?? [])
     yield candidate('ceph-pool', { pool }, 'false', `ceph-pool ${pool}`);
+  // These come last, because Ceph also warns while it recovers after a repair.
+  for (const node of steadyNodes) {
+    yield candidate('ceph-healthy', { node }, 'false', 'ceph');
+    yield candidate('ceph-io', { node }, 'false', 'ceph-io');
+  }
 }

@@ -7,6 +7,7 @@ import { textsIn } from '../exercise/compile.ts';
 import { readYaml } from '../exercise/read.ts';
 import type { ExerciseFile } from '../exercise/schema.ts';
 import { editYaml } from './edit-yaml.ts';
+import { goalKey } from './goal-key.ts';
 import type { RecordedExercise } from './record.ts';
 
 const ID_LENGTH_MAX = 50;
@@ -17,6 +18,8 @@ export interface StepFormTexts {
   readonly task: string;
   /** One hint per line. */
   readonly hints: string;
+  /** The trainer's wording of goals, by `goalKey`. */
+  readonly goals?: Readonly<Record<string, string>> | undefined;
 }
 
 /** The texts that the trainer enters in the form. */
@@ -78,12 +81,23 @@ function stepTexts({ title, task, hints }: StepFormTexts, exerciseTitle: string)
   };
 }
 
+interface WrittenStep {
+  readonly id: string;
+  readonly goals?: readonly (WrittenCheck & { readonly id: string })[] | undefined;
+}
+
+/** Returns the reworded goals by id. An id without a text maps to undefined, which removes it from an existing file. */
+function goalTexts(goals: WrittenStep['goals'] = [], { goals: wordings = {} }: StepFormTexts) {
+  const texts = goals.map((goal) => [goal.id, wordings[goalKey(goal)]?.trim() || undefined] as const);
+  return texts.some(([, text]) => text) ? Object.fromEntries(texts) : undefined;
+}
+
 const fieldsOf = (value: unknown) => (isObject(value) ? value : {});
 
 /** Merges the form's texts into the data, keeping other languages and texts that the form does not show. */
 function withFormTexts(
   data: Readonly<Record<string, unknown>>,
-  ids: readonly string[],
+  written: readonly WrittenStep[],
   lang: string,
   words: FormTexts,
 ) {
@@ -91,13 +105,14 @@ function withFormTexts(
   const own = fieldsOf(fieldsOf(texts)[lang]);
   const title = words.title.trim();
   const steps = words.steps.map((step, index) => {
-    const id = ids[index] ?? '';
+    const { id = '', goals: checks } = written[index] ?? {};
     const before = fieldsOf(fieldsOf(own.steps)[id]);
     const { hints } = before;
     // The form cannot tell a hint of two lines from two hints.
     const keepsHints =
       Array.isArray(hints) && hints.map((hint) => String(hint).trim()).join('\n') === step.hints;
-    return [id, { ...before, ...stepTexts(step, title), ...(keepsHints && { hints }) }];
+    const goals = goalTexts(checks, step);
+    return [id, { ...before, ...stepTexts(step, title), ...(keepsHints && { hints }), goals }];
   });
   const hasBraces = !logic.variants && /\{\w+\}/.test(JSON.stringify(words));
   return {
@@ -118,19 +133,27 @@ export function writeExercise(
     goals: goals[index]?.map((check, at) => ({ id: `goal-${at + 1}`, ...check })),
   }));
   const data = { format: 'quorate-exercise', version: 1, id, kind, start, steps: written };
-  const ids = written.map((step) => step.id);
-  return stringify(withFormTexts(data, ids, lang, { ...words, steps: words.steps.slice(0, steps.length) }));
+  return stringify(
+    withFormTexts(data, written, lang, { ...words, steps: words.steps.slice(0, steps.length) }),
+  );
 }
 
 export function formTextsOf(file: ExerciseFile, lang: Lang): FormTexts {
   const { title = '', steps = {} } = textsIn(file, lang);
   return {
     title,
-    steps: file.steps.map(({ id }) => {
+    steps: file.steps.map(({ id, goals = [] }) => {
       const own = steps[id] ?? {};
       // A single step has no heading of its own and follows the exercise's title.
       const heading = file.steps.length === 1 && own.title === title ? '' : own.title;
-      return { title: heading ?? '', task: own.task ?? '', hints: (own.hints ?? []).join('\n') };
+      const wordings = goals.flatMap((goal) => {
+        const text = own.goals?.[goal.id];
+        return text === undefined ? [] : [[goalKey(goal), text] as const];
+      });
+      return {
+        ...{ title: heading ?? '', task: own.task ?? '', hints: (own.hints ?? []).join('\n') },
+        goals: wordings.length > 0 ? Object.fromEntries(wordings) : undefined,
+      };
     }),
   };
 }
@@ -148,8 +171,7 @@ function rewrite(text: string, change: (data: Readonly<Record<string, unknown>>)
  */
 export function rewriteTexts(text: string, file: ExerciseFile, lang: Lang, words: FormTexts): string {
   const [only, other] = Object.keys(file.texts ?? {});
-  const ids = file.steps.map(({ id }) => id);
-  return rewrite(text, (data) => withFormTexts(data, ids, only && !other ? only : lang, words));
+  return rewrite(text, (data) => withFormTexts(data, file.steps, only && !other ? only : lang, words));
 }
 
 export function rewriteId(text: string, id: string): string {

@@ -96,14 +96,20 @@ test('a run from the sandbox becomes a draft that survives a reload and a langua
   await expectNoViolations(page, { within: '.maker-guide', state: 'goals' });
   await press('Write the task');
   await guide.getByLabel('Title', { exact: true }).fill('<b>{x}</b>: "a"');
+  await guide.getByLabel('Goal 1 in your own words').fill('<i>Web</i> answers');
   await expectNoViolations(page, { within: '.maker-guide', state: 'texts' });
 
   await page.reload();
   await expect(guide.getByLabel('Title', { exact: true })).toHaveValue('<b>{x}</b>: "a"');
+  await expect(guide.getByLabel('Goal 1 in your own words')).toHaveValue('<i>Web</i> answers', LONG_TIMEOUT);
   await page.getByRole('link', { name: 'Deutsch' }).first().click();
   await guide.getByLabel('Aufgabe', { exact: true }).fill('Reparieren Sie es.');
   await press('Übung prüfen');
   await expect(page.locator('.maker-name')).toHaveText('<b>{x}</b>: "a"', LONG_TIMEOUT);
   await page.setViewportSize({ width: 320, height: 700 });
   await expectNoSidewaysScroll(page);
+
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(await guide.getByLabel('Link für Teilnehmer').inputValue(LONG_TIMEOUT));
+  await expect(page.locator('.guide-goals')).toContainText('<i>Web</i> answers', LONG_TIMEOUT);
 });

@@ -1,14 +1,23 @@
-/** The form for an exercise's title, and for the task and hints of each step. */
+/** The form for an exercise's title, and for the task, goals and hints of each step. */
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
+import type { WrittenCheck } from '../../../course/exercise/check.ts';
+import { goalKey } from '../../../course/maker/goal-key.ts';
 import type { FormTexts, StepFormTexts } from '../../../course/maker/write-file.ts';
 import '../../ui/controls/fields.css';
 import type { Lang } from '../../../i18n/language.ts';
+import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { makerTexts } from './texts.ts';
 
 const TITLE_MAX = 120;
 const TEXT_MAX = 10_000;
 const HINTS_MAX = 20;
+
+/** A goal that the trainer can reword, with its generated sentence. */
+export interface FormGoal {
+  readonly check: WrittenCheck;
+  readonly sentence: string;
+}
 
 interface FieldProps {
   readonly label: string;
@@ -16,7 +25,7 @@ interface FieldProps {
   readonly onChange: (value: string) => void;
   /** The number of rows of a text area. Without it, the field is a single-line input. */
   readonly rows?: number;
-  readonly hint?: string | undefined;
+  readonly hint?: ComponentChildren;
   /** The validation error that blocks submission. */
   readonly refusal?: string | false;
 }
@@ -52,14 +61,15 @@ function Field({ label, value, onChange, rows, hint, refusal }: FieldProps) {
 interface StepProps {
   readonly lang: Lang;
   readonly step: StepFormTexts;
+  readonly goals: readonly FormGoal[];
   readonly hasTitle: boolean;
   readonly isFirst: boolean;
   readonly onChange: (step: StepFormTexts) => void;
 }
 
-function StepFields({ lang, step, hasTitle, isFirst, onChange }: StepProps) {
+function StepFields({ lang, step, goals, hasTitle, isFirst, onChange }: StepProps) {
   const text = makerTexts(lang);
-  const field = (name: keyof StepFormTexts) => ({
+  const field = (name: 'title' | 'task' | 'hints') => ({
     value: step[name],
     onChange: (value: string) => onChange({ ...step, [name]: value }),
   });
@@ -80,6 +90,16 @@ function StepFields({ lang, step, hasTitle, isFirst, onChange }: StepProps) {
         hint={isFirst ? text('words.taskHint') : undefined}
         refusal={step.task.trim() === '' && text('words.noTask')}
       />
+      {goals.map(({ check, sentence }, index) => (
+        <Field
+          key={index}
+          label={text('words.goal', { number: index + 1 })}
+          hint={<InlineMarkdown text={text('words.goalHint', { sentence })} />}
+          rows={2}
+          value={step.goals?.[goalKey(check)] ?? ''}
+          onChange={(value) => onChange({ ...step, goals: { ...step.goals, [goalKey(check)]: value } })}
+        />
+      ))}
       <Field
         {...field('hints')}
         label={text('words.hints')}
@@ -93,13 +113,15 @@ function StepFields({ lang, step, hasTitle, isFirst, onChange }: StepProps) {
 interface Props {
   readonly lang: Lang;
   readonly words: FormTexts;
+  /** The goals of each step. */
+  readonly goals: readonly (readonly FormGoal[])[];
   readonly onChange: (words: FormTexts) => void;
   readonly onSubmit: () => void;
   /** Further fields, and the buttons. */
   readonly children: ComponentChildren;
 }
 
-export function ExerciseTextsForm({ lang, words, onChange, onSubmit, children }: Props) {
+export function ExerciseTextsForm({ lang, words, goals, onChange, onSubmit, children }: Props) {
   const text = makerTexts(lang);
   const hasSeveralSteps = words.steps.length > 1;
   return (
@@ -123,6 +145,7 @@ export function ExerciseTextsForm({ lang, words, onChange, onSubmit, children }:
           </legend>
           <StepFields
             {...{ lang, step }}
+            goals={goals[index] ?? []}
             hasTitle={hasSeveralSteps}
             isFirst={index === 0}
             onChange={(changed) => onChange({ ...words, steps: words.steps.with(index, changed) })}

@@ -13,7 +13,7 @@ const isMetByWaiting = ({ caveat }: GoalOffer) => caveat === 'waiting';
 
 /**
  * Returns each step's chosen goals from its offers (candidate goals). The default is the top-ranked offer, unless it
- * has a caveat, such as being met by waiting alone.
+ * has a caveat, such as being met by waiting alone. It also replaces a goal of an older draft that is no longer offered.
  */
 export function chosenOffers(
   { steps }: RecordedExercise,
@@ -21,7 +21,10 @@ export function chosenOffers(
 ): readonly (readonly GoalOffer[])[] {
   return steps.map(({ offers }, index) => {
     const keys = goals[index];
-    return offers.filter((offer, at) => (keys ? keys.includes(keyOf(offer)) : at === 0 && !offer.caveat));
+    const needsDefault = !keys || keys.some((key) => !offers.some((offer) => keyOf(offer) === key));
+    return offers.filter(
+      (offer, at) => keys?.includes(keyOf(offer)) || (needsDefault && at === 0 && !offer.caveat),
+    );
   });
 }
 

@@ -51,7 +51,14 @@ function Stage({ lang, scene, ...session }: Props & DraftSession) {
 
   if (stage === 'build') return <BuildStage {...shared} recorder={recorder} />;
   if (stage === 'solve') return <SolveStage {...shared} recorder={recorder} />;
-  if (stage === 'texts') return <TextStage {...shared} />;
+  if (stage === 'texts')
+    return (
+      <TextStage
+        {...shared}
+        recorder={recorder}
+        recorded={recorded && 'problem' in recorded ? undefined : recorded}
+      />
+    );
   if (stage === 'share') return <ShareStage {...shared} onNew={startNewExercise} />;
   if (!recorded || !recorder || 'problem' in recorded) {
     return (

@@ -42,6 +42,9 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
   const text = makerTexts(lang);
   const root = useRef<HTMLDivElement>(null);
   const words = edits ?? tools.formTextsOf(file, lang);
+  const goals = file.steps.map((step) =>
+    (step.goals ?? []).map((check) => ({ check, sentence: tools.goalText(check, lang) })),
+  );
   const [files, setFiles] = useState<readonly [string]>();
   const [failed, setFailed] = useState<CheckResult>();
   const onResult = (result: CheckResult) => {
@@ -57,7 +60,7 @@ function EditTexts({ lang, tools, id, source, file, edits, setEdits }: EditProps
   };
   return (
     <div ref={root}>
-      <ExerciseTextsForm lang={lang} words={words} onChange={setEdits} onSubmit={submit}>
+      <ExerciseTextsForm {...{ lang, words, goals }} onChange={setEdits} onSubmit={submit}>
         <p class="field-hint">{text('list.editNote')}</p>
         <div class="button-row">
           <Button type="submit" isPrimary>

@@ -60,12 +60,25 @@ export function GoalStage({
   );
 }
 
-export function TextStage({ lang, draft, update }: Omit<Props, 'recorded'>) {
+interface TextProps extends Omit<Props, 'recorded'> {
+  /** Undefined while the run is being replayed. The goals' fields appear after that. */
+  readonly recorded: RecordedExercise | undefined;
+  readonly recorder: Recorder | undefined;
+}
+
+export function TextStage({ lang, recorded, recorder, draft, update }: TextProps) {
   const text = makerTexts(lang);
+  const goals =
+    recorded && recorder
+      ? chosenOffers(recorded, draft.goals).map((offers) =>
+          offers.map(({ check }) => ({ check, sentence: recorder.goalText(check, lang) })),
+        )
+      : [];
   return (
     <ExerciseTextsForm
       lang={lang}
       words={draftTexts(draft)}
+      goals={goals}
       onChange={(words) => update({ words })}
       onSubmit={() => update({ stage: 'check' })}
     >

@@ -22,7 +22,17 @@ const draftSchema = z.object({
   kind: z.enum(['lab', 'drill']),
   words: z.object({
     title: z.string(),
-    steps: z.readonly(z.array(z.object({ title: z.string(), task: z.string(), hints: z.string() }))),
+    steps: z.readonly(
+      z.array(
+        z.object({
+          title: z.string(),
+          task: z.string(),
+          hints: z.string(),
+          /** The trainer's wording of goals, by `goalKey`. */
+          goals: z.optional(z.record(z.string(), z.string())),
+        }),
+      ),
+    ),
   }),
   /** The id of the saved exercise, once there is one, so that a later check replaces the saved version. */
   id: z.optional(z.string()),

@@ -13,3 +13,4 @@ export {
   writeExercise,
 } from '../../../course/maker/write-file.ts';
 export { checkSentences } from '../../ui/text/check-sentences.ts';
+export { goalText } from './goal-text.ts';

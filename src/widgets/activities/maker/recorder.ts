@@ -2,12 +2,9 @@
 
 import type { Task } from '../../../course/base/task.ts';
 import type { RecordedRun } from '../../../course/demo/clicks-as-commands.ts';
-import { readCheck, type WrittenCheck } from '../../../course/exercise/check.ts';
-import { sentenceOf } from '../../../course/exercise/sentence.ts';
 import type { Mark } from '../../../course/maker/marks.ts';
 import { type RecordedExercise, type RecordProblem, recordExercise } from '../../../course/maker/record.ts';
 import type { Start } from '../../../course/start/start.ts';
-import { checkSentences } from '../../ui/text/check-sentences.ts';
 import '../../../shell/programs/index.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { loadSetup } from '../../workbench/exercises.ts';
@@ -33,8 +30,5 @@ export function* record(start: Start, run: RecordedRun, marks: readonly Mark[], 
   }
 }
 
-export function goalText(check: WrittenCheck, lang: Lang): string {
-  return sentenceOf(readCheck(check), { lang, sentences: checkSentences(lang) });
-}
-
 export { actionText } from '../../workbench/action-text.ts';
+export { goalText } from './goal-text.ts';
