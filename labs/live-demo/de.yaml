@@ -137,7 +137,7 @@ steps:
     title: Replikation und Failback anhalten
     task: Die fehlenden Daten liegen noch auf PMX1. Wir schützen sie, bevor wir den Node einschalten.
     done: Jobs und automatische Rückkehr (Failback) sind aus. Nichts überschreibt die Disks auf PMX1.
-    notes: Die Replikation läuft jetzt von PMX2 nach PMX1. Schon ihr erster Lauf würde die nicht replizierten Daten löschen, ebenso eine automatische Rückmigration. Folgen Sie im eigenen Cluster der Anleitung „Nach einem Failover“. Sie setzt die Ressourcen auf „ignored“, was auch mit den HA-Gruppen älterer Versionen funktioniert.
+    notes: Die Replikation läuft jetzt von PMX2 nach PMX1. Schon ihr erster Lauf würde die nicht replizierten Daten löschen, ebenso eine automatische Rückmigration. Folgen Sie im eigenen Cluster der Anleitung „Nach einem Failover“. Sie lässt HA die Gäste ignorieren, was auch mit den HA-Gruppen älterer Versionen funktioniert.
   power-on:
     title: PMX1 einschalten
     task: Wir schalten PMX1 wieder ein. Startet er seine bisherigen Gäste?

@@ -137,7 +137,7 @@ steps:
     title: Pause replication and failback
     task: The missing data is still on PMX1. We protect it before we power the node on.
     done: The jobs and the automatic return (failback) are off. Nothing overwrites the disks on PMX1.
-    notes: Replication now goes from PMX2 to PMX1. Its first run would erase the unreplicated data, and so would an automatic migration back. On your own cluster, follow the guide “After a failover”. It sets the resources to “ignored”, which also works with the HA groups of older versions.
+    notes: Replication now goes from PMX2 to PMX1. Its first run would erase the unreplicated data, and so would an automatic migration back. On your own cluster, follow the guide “After a failover”. It has HA ignore the guests, which also works with the HA groups of older versions.
   power-on:
     title: Power PMX1 on
     task: We power PMX1 on again. Will it start its former guests?

@@ -36,7 +36,7 @@ steps:
     task: Lassen Sie PMX1 aus. Deaktivieren Sie auf PMX2 die Replikationsjobs 100-0 und 101-0 (in der Weboberfläche unter „Replizierung“). Setzen Sie die HA-Ressourcen `vm:100` und `ct:101` auf `ignored`, damit sie weiterlaufen, aber nicht zurückmigrieren.
     warnings:
       off: Sie haben PMX1 zu früh eingeschaltet; die Replikation kann seine Disks überschreiben. Setzen Sie den Schritt zurück.
-      started: Beide Gäste sollen weiterlaufen. Setzen Sie den Schritt zurück und wählen Sie den Zustand „ignored“, der nichts anhält.
+      started: Beide Gäste sollen weiterlaufen. Setzen Sie den Schritt zurück und wählen Sie den Zustand `ignored`, der nichts anhält.
     hints:
       - Bearbeiten Sie jeden Replikationsjob und jede HA-Ressource. Im Terminal verwalten Sie Jobs mit `pvesr` und HA-Optionen mit `ha-manager set`.
       - "Für jeden der beiden Gäste: `pvesr disable JOB` und `ha-manager set RESSOURCE --state ignored`"
@@ -58,7 +58,7 @@ steps:
     done: PMX1 startet die Gäste nicht, denn sie gehören jetzt PMX2. Die alten Disks sind noch vorhanden.
   rescue:
     title: Nicht replizierte Daten retten
-    task: Öffnen Sie das Terminal von PMX1. Benennen Sie dort tank/vm-100-disk-0 in tank/old-vm-100-disk-0 um, damit die Replikation die Disk nicht anrührt.
+    task: Öffnen Sie das Terminal von PMX1. Benennen Sie dort `tank/vm-100-disk-0` in `tank/old-vm-100-disk-0` um, damit die Replikation die Disk nicht anrührt.
     warnings:
       held: Die Replikation ist wieder aktiv und wird die alten Disks auf PMX1 überschreiben. Setzen Sie den Schritt zurück.
       live: Sie haben auf PMX2 die Disk umbenannt, von der die VM läuft. Setzen Sie den Schritt zurück und arbeiten Sie auf PMX1.

@@ -36,7 +36,7 @@ steps:
     task: Leave PMX1 off. On PMX2, disable the replication jobs 100-0 and 101-0. Set the HA resources `vm:100` and `ct:101` to `ignored`, so that they keep running but do not migrate back.
     warnings:
       off: You have powered on PMX1 too early, so replication may overwrite its disks. Reset the step.
-      started: Both guests must keep running. Reset the step, and request the state “ignored”, which stops nothing.
+      started: Both guests must keep running. Reset the step, and request the state `ignored`, which stops nothing.
     hints:
       - Edit each replication job and each HA resource. In the terminal, use `pvesr` for the jobs and `ha-manager set` for HA options.
       - "For each of the two guests: `pvesr disable JOB` and `ha-manager set RESOURCE --state ignored`"
@@ -58,7 +58,7 @@ steps:
     done: PMX1 does not start the guests, because PMX2 owns them now. Their old disks are still there.
   rescue:
     title: Rescue the unreplicated data
-    task: Open the terminal of PMX1. Rename tank/vm-100-disk-0 there to tank/old-vm-100-disk-0, so that replication leaves it alone.
+    task: Open the terminal of PMX1. Rename `tank/vm-100-disk-0` there to `tank/old-vm-100-disk-0`, so that replication leaves it alone.
     warnings:
       held: Replication is enabled again and will overwrite the old disks on PMX1. Reset the step.
       live: You have renamed the disk that the VM is running from, on PMX2. Reset the step, and work on PMX1.
