@@ -303,7 +303,7 @@ test('fill level: the pool is filled and data is deleted by keyboard', async ({ 
 test('from A to B: a task is set and its plan read by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/growing/', 'from-a-to-b');
   await expect(widget).toContainText('Dafür ist mindestens OpenZFS 2.3 nötig.');
-  await expect(widget).toContainText('zfs send -R tank@move | zfs recv -F tank-new');
+  await expect(widget).toContainText('zfs send -R $POOL@pool-move-1 | zfs recv -Fu $POOL-new');
   await widget.getByRole('combobox', { name: 'OpenZFS' }).selectOption('2.3');
   await expect(widget).toContainText(/Es geht mit 2 Befehlen\. Davon nicht umkehrbar: 2\./);
   await tabTo(page, widget.getByRole('button', { name: 'Disk neben RAIDZ1' }), 'Shift+Tab');
