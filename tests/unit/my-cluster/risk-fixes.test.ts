@@ -61,9 +61,7 @@ const SCRATCH_POOL = [
 ];
 
 function strayDisk(shape: Design['shape'], broken: readonly string[]): Case {
-  // Where a ZFS pool exists, the judge does not look for a guest's disks on a NAS.
-  const costs = shape === 'nas' && broken.includes(SCRATCH_POOL[0]) ? ['original-lost'] : [];
-  return { code: 'strayDisk', shape, broken, costs, ...table };
+  return { code: 'strayDisk', shape, broken, ...table };
 }
 
 function whileStopped(line: string): string[] {

@@ -36,7 +36,7 @@ export function lossesOf(world: World, vmid: string) {
   return (world.guests.lostData[vmid] ?? []).filter(({ foundAtMs }) => foundAtMs >= takeoverMs(world));
 }
 
-/** Whether the guest's disk is on Ceph, or the cluster has no ZFS pool at all. */
+/** Whether the guest's disk is on Ceph, or on a NAS and not on ZFS, or the cluster has no ZFS pool at all. */
 function isIndependentOfZfs(world: World, vmid: string): boolean {
   if (Object.values(world.zfs).every(({ pools }) => Object.keys(pools).length === 0)) return true;
   const guest = locateGuest(world, vmid);
@@ -44,9 +44,10 @@ function isIndependentOfZfs(world: World, vmid: string): boolean {
   const values = Object.values(guestConfig(world, guest.host, guest.type, vmid, guest.node) ?? {}).map(
     String,
   );
-  return storagesOf(world, guest.host).some(
-    ({ id, type }) => type === 'rbd' && values.some((value) => value.startsWith(`${id}:`)),
-  );
+  const types = storagesOf(world, guest.host)
+    .filter(({ id }) => values.some((value) => value.startsWith(`${id}:`) && !value.includes('media=cdrom')))
+    .map(({ type }) => type);
+  return types.includes('rbd') || (types.includes('nfs') && !types.includes('zfspool'));
 }
 
 /**
