@@ -140,6 +140,8 @@ export default defineConfig(({ mode }) => ({
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   test: {
     projects: projectsOf(mode).map((test) => ({ extends: true, test })),
+    // A shared server would hand modules that one project has transformed to another that needs Node to load them.
+    sharedViteServer: mode === 'main',
     setupFiles: ['tests/seed.ts'],
     testTimeout: 60_000,
     // One core is left out otherwise, and on a machine with two of them that is half of the time.
