@@ -58,6 +58,7 @@ export function Answer({ lang, view, onAddMissing }: Props): JSX.Element {
       )}
       <Sentences sentences={noteTexts(lang, view)} />
       {steps.length > 0 && <Copy lang={lang} lines={planScript(task, steps)} hasNote={steps.length > 1} />}
+      {steps.length > 0 && <BootWarning lang={lang} />}
     </div>
   );
 }
@@ -134,6 +135,7 @@ function NewPool({ lang, pool, rebuild }: NewPoolProps): JSX.Element {
         {missingDisks === 0 ? text('rebuildFits') : text.plural('rebuildMissing', missingDisks)}{' '}
         {text('move.intro')}
       </p>
+      <BootWarning lang={lang} />
       <ol class="ab-steps ab-script">
         {parts.map(({ id, lines }) => (
           <li key={id}>
@@ -156,17 +158,14 @@ interface CopyProps {
 function Copy({ lang, lines, hasNote = false }: CopyProps): JSX.Element {
   const text = plannerTexts(lang);
   return (
-    <>
-      <p class="ab-copy copy-row">
-        <CopyButton
-          label={text('copy')}
-          copied={text('copied')}
-          refused={text('copyRefused')}
-          content={async () => lines.join('\n')}
-        />
-        {hasNote && <span class="widget-note">{text('wait')}</span>}
-      </p>
-      <BootWarning lang={lang} />
-    </>
+    <p class="ab-copy copy-row">
+      <CopyButton
+        label={text('copy')}
+        copied={text('copied')}
+        refused={text('copyRefused')}
+        content={async () => lines.join('\n')}
+      />
+      {hasNote && <span class="widget-note">{text('wait')}</span>}
+    </p>
   );
 }
