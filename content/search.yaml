@@ -203,6 +203,6 @@ pages:
   exam/summary-and-exam/:
     en: [failover test, summary and exam]
     de: [Failover testen, Zusammenfassung und Prüfung]
-  simulation/:
+  about/:
     en: [Proxmox VE 9.3, simulated Proxmox VE version]
     de: [Proxmox VE 9.3, simulierte Version von Proxmox VE]
