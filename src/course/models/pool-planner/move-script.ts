@@ -72,7 +72,7 @@ const RESUME = [
 
 export function moveScript(pool: string, { commands }: Rebuild): ScriptPart[] {
   const isReusing = commands.some((command) => command.startsWith('zpool remove'));
-  return [
+  const parts: ScriptPart[] = [
     { id: 'names', lines: ['(', `POOL=${pool}`, ...NAMES] },
     { id: isReusing ? 'createReusing' : 'create', lines: ['(', 'set -eo pipefail', ...commands] },
     { id: 'copy', lines: COPY },
@@ -80,4 +80,6 @@ export function moveScript(pool: string, { commands }: Rebuild): ScriptPart[] {
     { id: 'swap', lines: SWAP },
     { id: 'resume', lines: RESUME },
   ];
+  // The numbers lead from the copied script back to the page's steps.
+  return parts.map(({ id, lines }, at) => ({ id, lines: [`# ${at + 1}`, ...lines] }));
 }

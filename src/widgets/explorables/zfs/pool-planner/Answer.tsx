@@ -144,6 +144,7 @@ function NewPool({ lang, pool, rebuild }: NewPoolProps): JSX.Element {
           </li>
         ))}
       </ol>
+      <p>{text('move.interrupted')}</p>
       <Copy lang={lang} lines={parts.flatMap(({ lines }) => lines)} />
     </Disclosure>
   );
