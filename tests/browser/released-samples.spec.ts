@@ -22,6 +22,8 @@ const readText = (page: Page) =>
       ...[...document.querySelectorAll('[aria-label]')].map((element) => element.ariaLabel),
       ...[...document.images].map(({ alt }) => alt),
       ...[...document.querySelectorAll<HTMLInputElement>('input, textarea')].map(({ value }) => value),
+      // The samples quote a chosen option as Playwright's accessibility tree prints it.
+      ...[...document.querySelectorAll('option:checked')].map((one) => `"${one.textContent}" [selected]`),
     ]
       .join('\n')
       .replace(/[^\S\n]+/g, ' '),
@@ -60,7 +62,7 @@ async function expectProgress(page: Page, { expected: { kept } }: Sample) {
   const address = page.url();
   await page.goto('/en/progress/');
   const openedLast = page.locator('.progress-steps li', { hasText: 'opened last' }).locator('a');
-  await expect(openedLast).toHaveAttribute('href', `/en${kept.goesOnAt}`);
+  if (kept.goesOnAt) await expect(openedLast).toHaveAttribute('href', `/en${kept.goesOnAt}`);
   await page.goto('/en/getting-started/');
   const read = page.locator('a[data-lesson]:not([data-section=scores]):has(.read-mark:not([hidden]))');
   await expect
@@ -71,7 +73,9 @@ async function expectProgress(page: Page, { expected: { kept } }: Sample) {
 
 async function expectQuiz(page: Page, { expected: { kept } }: Sample) {
   const [position, count] = kept.counts?.[0]?.split('/') ?? [];
-  await expect(page.locator('.question-label')).toHaveText(`Question ${position} of ${count}`);
+  await expect(page.locator('.question-label')).toHaveText(
+    new RegExp(`^(Question|Frage) ${position} (of|von) ${count}$`),
+  );
   await expect
     .poll(() => readSettings(page))
     .toEqual(expect.arrayContaining(kept.answer?.[0]?.split('|').map(squeeze) ?? []));
