@@ -63,7 +63,7 @@ export const COURSE_FOLDERS = [
 ];
 
 /** Each group of widgets may import those before it. */
-const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'activities'];
+const WIDGET_GROUPS = ['ui', 'workbench', 'study', 'explorables', 'figures', 'activities'];
 
 /**
  * The aliases in a layer, which may import from anywhere. Listing all of them in each rule makes the check slow.

@@ -13,9 +13,16 @@ function isOptional(node: MdastNode): boolean {
   return isComponent(node, 'InDepth') || isComponent(node, 'Slide');
 }
 
+/** What a figure contains opens only under "More controls". */
+function withoutMoreControls(node: MdastNode): MdastNode {
+  return node.type === 'mdxJsxFlowElement' && node.name?.endsWith('Figure')
+    ? { ...node, children: [] }
+    : node;
+}
+
 /** The page's top-level blocks that every reader sees. */
 export function unfoldedBlocks({ tree }: Page): readonly MdastNode[] {
-  return 'children' in tree ? tree.children.filter((node) => !isOptional(node)) : [];
+  return 'children' in tree ? tree.children.filter((node) => !isOptional(node)).map(withoutMoreControls) : [];
 }
 
 /** Returns a function that lists the terms in a text. It also finds a term in a compound such as "ZFS-Mirror". */

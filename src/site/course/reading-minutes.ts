@@ -1,4 +1,4 @@
-/** Estimates the time for a lesson from its MDX source. Slides, "In depth" sections and the lab are not included. */
+/** Estimates the time for a lesson from its MDX source. Slides, folds and the lab are not included. */
 
 const WORDS_PER_MINUTE = 150;
 export const MINUTES_PER_CHECK = 0.75;
@@ -7,6 +7,8 @@ const MINUTES_PER_SMALL_FIGURE = 0.5;
 const MINUTES_PER_COMMAND = 0.25;
 
 const OPTIONAL = /^<(Slide|InDepth)\b[\s\S]*?^<\/\1>/gm;
+/** The content of a figure opens only under "More controls". */
+const MORE_CONTROLS = /^(<(\w+Figure)\b[^>]*[^/])>$[\s\S]*?^<\/\2>/gm;
 const TRANSCRIPT = /^<Session\b[\s\S]*?\/>$/gm;
 const EMPTY_ELEMENT = /^<([A-Z]\w*)\b[^>]*\/>$/gm;
 /** Self-closing MDX components that do not count as widgets in the estimate. */
@@ -15,7 +17,10 @@ const NOT_WIDGETS = /^(?:Check|Command|Lab|Objectives|OldAnchor|PaperLab|Summary
 const SMALL_FIGURE = /Figure$/;
 
 export function readingMinutes(source: string): number {
-  const main = source.replace(OPTIONAL, '').replace(/^import .*/gm, '');
+  const main = source
+    .replace(OPTIONAL, '')
+    .replace(MORE_CONTROLS, '$1 />')
+    .replace(/^import .*/gm, '');
   const commands = (main.match(TRANSCRIPT) ?? []).join('').match(/\w# /g)?.length ?? 0;
   const text = main.replace(TRANSCRIPT, '');
   const names = [...text.matchAll(EMPTY_ELEMENT)].map(([, name = '']) => name);
