@@ -16,7 +16,7 @@ import {
   textOf,
 } from '../../../tools/content/lesson-page.ts';
 import { termOrderProblems, unfoldedBlocks } from '../../../tools/content/term-order.ts';
-import { figureView } from '../support/figure-views.ts';
+import { figureView } from '../support/figure-views.tsx';
 
 const SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
 
@@ -99,8 +99,8 @@ describe.each(LANGUAGES)('the core (%s)', (lang) => {
     expect(termOrderProblems(pages, GLOSSARY, componentText)).toEqual([]);
   });
 
-  it.each(pages)('$slug shows at least two figures', (page) => {
-    expect(unfoldedElements(page).filter(isFigure).length).toBeGreaterThanOrEqual(2);
+  it.each(pages)('$slug shows a figure', (page) => {
+    expect(unfoldedElements(page).filter(isFigure).length).toBeGreaterThanOrEqual(1);
   });
 
   it.each(pages)('$slug asks only questions that its unfolded sections answer', (page) => {

@@ -13,7 +13,7 @@ import { placementModules } from '../../../src/site/quizzes/placement.ts';
 import { workshopSlots } from '../../../src/site/workshop/plan.ts';
 import { checkTimetableSlides } from '../../../src/site/workshop/timetable.ts';
 import { releasedNames } from '../../released/samples.ts';
-import { figureView } from '../support/figure-views.ts';
+import { figureView } from '../support/figure-views.tsx';
 
 const namesOf = (kind: string) => releasedNames(kind).map(([name]) => name);
 

@@ -1,0 +1,99 @@
+/** Two nodes with their votes, the cable between them and, if the cluster has one, the QDevice above. */
+
+import { Cable } from '../../ui/drawings/cast/Cable.tsx';
+import { type Box, mix, type Point } from '../../ui/drawings/cast/geometry.ts';
+import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
+import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
+import type { FrameInput, Layout } from '../../ui/live-figure/figure.ts';
+import { eased } from '../../ui/live-figure/time.ts';
+import { BELOW_SHOP, LabelledShop, twoServers } from '../two-servers.tsx';
+import { nodeName } from './count.ts';
+import { type Change, currentCount, nodeLook, Recount } from './Recount.tsx';
+import { quorumTexts } from './texts.ts';
+
+/** The height of a server with a shop and a tray of votes. */
+export const voterHeight = (layout: Layout): number => BELOW_SHOP[layout] + (layout === 'wide' ? 94 : 100);
+
+export const trayOf = ({ x, y, width }: Box, layout: Layout): Point => ({
+  x: x + width / 2,
+  y: y + voterHeight(layout) - 56,
+});
+
+/** @param headroom the height of what stands above the servers */
+export function pairLayout(layout: Layout, headroom: number) {
+  const servers = twoServers(layout, headroom, voterHeight(layout));
+  return {
+    ...servers,
+    cable: servers.cableAt(headroom + 96),
+    qdevice: { x: servers.middle, y: 46 },
+    height: headroom + voterHeight(layout) + 16,
+  };
+}
+
+export interface ShopLook {
+  readonly open: number;
+  readonly status: string;
+  readonly tone?: Tone | undefined;
+}
+
+interface Props {
+  readonly input: FrameInput;
+  readonly headroom: number;
+  readonly change: Change;
+  readonly shops: readonly [ShopLook, ShopLook];
+}
+
+function QDeviceAbove({ input: { lang, layout }, headroom, change }: Props) {
+  const text = quorumTexts(lang);
+  const { left, right, qdevice } = pairLayout(layout, headroom);
+  const isOff = change.after.situation.qdevice === 'off';
+  const { chosen } = currentCount(change);
+  const [first] = chosen;
+  const vote =
+    chosen.length > 1 ? text('qdevice.forBoth') : first && text('qdevice.for', { node: nodeName(first) });
+  return (
+    <>
+      {[left, right].map((server, at) => {
+        const x = server.x + server.width * (at === 0 ? 0.4 : 0.6);
+        const route = [{ x, y: headroom }, { x, y: qdevice.y }, qdevice] as const;
+        return (
+          <Cable
+            key={at}
+            route={route}
+            plugs="start"
+            weight={2}
+            tone={!isOff && chosen.includes(at + 1) ? 'healthy' : 'unknown'}
+          />
+        );
+      })}
+      <QDevice {...qdevice} isOff={isOff} />
+      <Label x={qdevice.x} y={16} isBold>
+        {isOff ? text('qdevice.off') : vote || 'QDevice'}
+      </Label>
+    </>
+  );
+}
+
+export function PairScene(props: Props) {
+  const { input, headroom, change, shops } = props;
+  const { lang, layout } = input;
+  const { left, right, cable, qdevice } = pairLayout(layout, headroom);
+  const [before, after] = [change.before.situation, change.after.situation];
+  return (
+    <>
+      {after.qdevice && <QDeviceAbove {...props} />}
+      <Cable route={cable} cut={mix(before.isCut ? 1 : 0, after.isCut ? 1 : 0, eased(change.age, 0, 0.45))} />
+      <Server {...left} name="PMX1" {...nodeLook(lang, change, 1)} />
+      <Server {...right} name="PMX2" {...nodeLook(lang, change, 2)} />
+      <LabelledShop lang={lang} layout={layout} server={left} {...shops[0]} />
+      <LabelledShop lang={lang} layout={layout} server={right} {...shops[1]} />
+      <Recount
+        lang={lang}
+        change={change}
+        trays={[trayOf(left, layout), trayOf(right, layout)]}
+        qdevice={qdevice}
+      />
+    </>
+  );
+}

@@ -1,0 +1,186 @@
+/** Three nodes with HA. The reader cuts PMX1 off, which resets itself before the majority starts the shop. */
+import { Scissors } from 'lucide-preact';
+import { Cable, cutPoint } from '../../ui/drawings/cast/Cable.tsx';
+import { Customers } from '../../ui/drawings/cast/Customer.tsx';
+import { mix, type Route } from '../../ui/drawings/cast/geometry.ts';
+import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { Server } from '../../ui/drawings/cast/Server.tsx';
+import { Ring, Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
+import type { Figure, Frame, FrameInput, Layout } from '../../ui/live-figure/figure.ts';
+import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
+import { eased, linear, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+import { failoverCase } from '../failover-case.ts';
+import { LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
+import { countOf } from './count.ts';
+import { trayOf, voterHeight } from './PairScene.tsx';
+import { type Change, nodeLook, Recount, recountDuration, settled } from './Recount.tsx';
+import { quorumTexts } from './texts.ts';
+
+/** Real seconds per second of playback. */
+const SPEED = 12;
+const TOP = 50;
+const THIRD = { gap: 22, height: 86 } as const;
+const SHUTTER_S = 0.4;
+
+const CONNECTED = countOf({ votes: [1, 1, 1] });
+const CUT_OFF = countOf({ ...CONNECTED.situation, isCut: true });
+
+function layoutOf(layout: Layout) {
+  const { left, right, middle, cableAt } = twoServers(layout, TOP, voterHeight(layout));
+  const third = { ...right, y: TOP + right.height + THIRD.gap, height: THIRD.height };
+  const [start, end] = cableAt(TOP + 96);
+  const fork = { ...end, x: end.x - (layout === 'wide' ? 40 : 15) };
+  const bottom = third.y + third.height;
+  const thirdY = third.y + 54;
+  const branch: Route = [{ x: third.x, y: thirdY }, { x: fork.x, y: thirdY }, fork];
+  return {
+    first: { ...left, height: bottom - TOP },
+    second: right,
+    third,
+    cable: [start, fork] as const,
+    others: [[end, fork] as const, branch],
+    fork,
+    stopwatch: { x: middle, y: layout === 'wide' ? TOP + 24 : bottom + 32 },
+    height: bottom + (layout === 'wide' ? 16 : 48),
+  };
+}
+
+/** The times of playback, in seconds after the cut. */
+function storyOf({ timeouts }: FrameInput) {
+  const { resetS, startedS, openS } = failoverCase(timeouts);
+  return { reset: resetS / SPEED, started: startedS / SPEED, open: openS / SPEED };
+}
+
+function FencingScene({ input, change }: { readonly input: FrameInput; readonly change: Change }) {
+  const { lang, layout } = input;
+  const [text, common] = [quorumTexts(lang), liveFigureTexts(lang)];
+  const { first, second, third, cable, others, fork, stopwatch } = layoutOf(layout);
+  const { age } = change;
+  const { reset, started, open } = storyOf(input);
+  const isReset = age >= reset;
+  const isOffline = isReset && age < open;
+  const standby =
+    age >= open
+      ? common('shop.open')
+      : age >= started
+        ? common('shop.starting')
+        : age >= recountDuration(change)
+          ? text('shop.waits')
+          : common('shop.notStarted');
+  const ring = { x: first.x + first.width / 2, y: TOP + second.height + 20 };
+  const seconds = linear(age, 0, open) * open * SPEED;
+  const timer = isReset ? 'hasReset' : age >= 0 ? 'countdown' : 'timer';
+  const customersX = mix(shopFrontOf(first, layout).x, shopFrontOf(second, layout).x, eased(age, open, 1));
+  return (
+    <>
+      <Cable route={cable} cut={eased(age, 0, 0.45)} plugs="start" />
+      {others.map((route, at) => (
+        <Cable key={at} route={route} plugs="start" />
+      ))}
+      <circle cx={fork.x} cy={fork.y} r={4} fill="var(--cable)" />
+      <Server
+        {...first}
+        name="PMX1"
+        {...(isReset
+          ? { state: 'fenced', badge: { tone: 'fenced', text: common('server.fenced') } }
+          : nodeLook(lang, change, 1))}
+      />
+      <Server {...second} name="PMX2" {...nodeLook(lang, change, 2)} />
+      <Server {...third} name="PMX3" {...nodeLook(lang, change, 3)} />
+      <LabelledShop
+        lang={lang}
+        layout={layout}
+        server={first}
+        open={1 - eased(age, reset, SHUTTER_S)}
+        status={common(isReset ? 'shop.closed' : 'shop.open')}
+        tone={isReset ? 'unknown' : undefined}
+      />
+      <LabelledShop
+        lang={lang}
+        layout={layout}
+        server={second}
+        open={linear(age, started, open - started)}
+        status={standby}
+        tone={age >= started && age < open ? 'degraded' : undefined}
+      />
+      <Ring {...ring} share={1 - linear(age, 0, reset)} colour={age >= 0 ? 'fenced' : 'unknown'}>
+        {String(Math.round(Math.max(0, reset * SPEED - seconds)))}
+      </Ring>
+      <Label x={ring.x} y={ring.y + 39} colour={age >= 0 ? 'fenced' : 'muted'}>
+        {text(`fencing.${timer}`)}
+      </Label>
+      <Recount
+        lang={lang}
+        change={age >= 0 ? change : settled(CONNECTED)}
+        trays={[
+          trayOf(first, layout),
+          trayOf(second, layout),
+          { x: third.x + third.width / 2, y: third.y + 53 },
+        ]}
+        unlabelled={3}
+      />
+      <Customers x={customersX} y={26} areTurnedAway={isOffline} />
+      <Label
+        x={shopFrontOf(first, layout).x + 42}
+        y={isOffline ? 22 : 32}
+        anchor="start"
+        colour={isOffline ? 'failed' : 'muted'}
+        opacity={1 - eased(age, open, 0.1)}
+      >
+        {common(isOffline ? 'customers.turnedAway' : 'customers')}
+      </Label>
+      <Stopwatch {...stopwatch} seconds={Math.round(seconds)} opacity={eased(age, 0, 0.3)} />
+    </>
+  );
+}
+
+function frame(input: FrameInput): Frame {
+  const { lang, layout, time } = input;
+  const text = quorumTexts(lang);
+  const cut = timeOf(input, 'cut');
+  const isCut = time >= cut;
+  const change: Change = { before: CONNECTED, after: isCut ? CUT_OFF : CONNECTED, age: time - cut };
+  const { reset, open } = storyOf(input);
+  const counted = recountDuration(change);
+  const phases = [
+    ['open', open],
+    ['reset', reset],
+    ['minority', counted],
+    ['counting', 0],
+  ] as const;
+  const phase = phases.find(([, start]) => change.age >= start)?.[0] ?? 'connected';
+  const votes = { total: change.after.tallies.get(2)?.total ?? 0, expected: CONNECTED.expected };
+  const scissors = {
+    action: 'cut',
+    ...cutPoint(layoutOf(layout).cable),
+    icon: Scissors,
+    name: text('cut.name'),
+    label: layout === 'wide' ? liveFigureTexts(lang)('cut') : undefined,
+    labelSide: 'above',
+  } as const;
+  return {
+    picture: <FencingScene input={input} change={change} />,
+    ...(phase === 'counting'
+      ? { result: text('votes.counting'), detail: '' }
+      : { result: text(`fencing.${phase}.result`), detail: text(`fencing.${phase}.detail`, votes) }),
+    handles: isCut ? [] : [scissors],
+    nextStop: nextOf(time, [cut + counted + 0.1, cut + reset + SHUTTER_S, cut + open + 1]),
+  };
+}
+
+const afterCut = (seconds: number) => momentAt(seconds, { cut: 0 });
+
+export const FENCING: Figure = {
+  texts: (lang) => {
+    const text = quorumTexts(lang);
+    return {
+      title: text('fencing.title'),
+      ask: text('fencing.ask'),
+      description: text('fencing.description'),
+    };
+  },
+  heights: { wide: layoutOf('wide').height, narrow: layoutOf('narrow').height },
+  frame,
+  stills: [afterCut(2.5), afterCut(20)],
+  states: [momentAt(0), afterCut(2.5), afterCut(7), afterCut(20)],
+};

@@ -1,0 +1,42 @@
+import { readFileSync } from 'node:fs';
+import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
+import { SlideStill } from '../../../src/site/figures/live/Stills.tsx';
+import { viewOf } from '../../../src/site/figures/small/view.ts';
+import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
+import { figureNamed } from '../../../src/widgets/ui/live-figure/figure.ts';
+import { frameOf, reachableMoments } from '../widgets/figures/frames.ts';
+
+const VIEW_MODULES = import.meta.glob('../../../src/site/figures/small/**/*views.tsx', { eager: true });
+const FIGURE_MODULES = import.meta.glob('../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
+
+/** Everything that a reader can get to see in a live figure. */
+function AllFrames({ figure, lang }) {
+  const frames = [...figure.stills, ...reachableMoments(figure)].map((moment) =>
+    frameOf(figure, moment, lang),
+  );
+  return (
+    <>
+      <p>{figure.texts(lang).ask}</p>
+      {frames.map(({ picture, result, detail, handles = [] }, at) => (
+        <div key={at}>
+          {picture} {result} {detail} {handles.map(({ name }) => name).join(' ')}
+        </div>
+      ))}
+    </>
+  );
+}
+
+/** A Preact component that draws what a lesson gets for `<NAME view state>`. */
+export function figureView(name: string, view: string, state?: number) {
+  const source = readFileSync(lessonComponents().get(name), 'utf8');
+  const small = /import \{ VIEWS \} from '\.\/(.+)'/.exec(source)?.[1];
+  if (small) return viewOf(name, VIEW_MODULES[`../../../src/site/figures/${small}`].VIEWS, view, state);
+  const live = /\{ FIGURES \} from '\.\.\/\.\.\/(.+)'/.exec(source)[1];
+  const figure = figureNamed(FIGURE_MODULES[`../../../src/${live}`].FIGURES, view);
+  return ({ lang }) =>
+    state ? (
+      <SlideStill figure={figure} state={state} lang={lang} timeouts={HA_TIMEOUTS} />
+    ) : (
+      <AllFrames figure={figure} lang={lang} />
+    );
+}
