@@ -9,6 +9,7 @@ import { measureColdLoad } from './cold-load.ts';
 import { measureDeck } from './deck-speed.ts';
 import { measureDemoHeap } from './demo-heap.ts';
 import { measureDemoSeeks } from './demo-seek.ts';
+import { measureFigures } from './figure-speed.ts';
 import { measureFirstHour } from './first-hour-size.ts';
 import { measureGrading } from './grading-speed.ts';
 import { measureGuides } from './guide-shape.ts';
@@ -71,6 +72,8 @@ const GOALS = {
   gradingSeconds: 60,
   gradingMegabytes: 300,
   lessonBytes: 120_000,
+  scrolledLessonScriptBytes: 130_000,
+  figureFrameP95Ms: 33,
   deckBytes: 120_000,
   deckLagP95Ms: 50,
   longRunFactor: 2,
@@ -107,6 +110,7 @@ const parts = new Map<string, () => unknown>([
   ['pages', async () => weighPages(await serveSite(), PAGES)],
   ['guides', async () => measureGuides(await serveSite())],
   ['lessons', async () => measureLessons(await serveSite())],
+  ['figures', async () => measureFigures(await serveSite(), values.only)],
   [
     'cold-load',
     async () =>

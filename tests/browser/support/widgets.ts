@@ -6,9 +6,9 @@ export async function openWidget(page: Page, url: string, id: string): Promise<L
   return waitForWidget(page, id);
 }
 
-/** Opens the “In depth” section that the widget is in, if there is one. */
+/** Opens the “In depth” section or the figure’s “More controls” that the widget is in, if there is one. */
 export async function revealWidget(page: Page, id: string): Promise<void> {
-  for (const section of await page.locator(`details.in-depth:has(#${id})`).all())
+  for (const section of await page.locator(`details:is(.in-depth, .live-more):has(#${id})`).all())
     await section.evaluate((details) => details.setAttribute('open', ''));
 }
 

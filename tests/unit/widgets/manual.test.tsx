@@ -1,4 +1,4 @@
-/** The manual's example widget runs, and its list of explorables is complete. */
+/** The manual's example widget and figure run, and its list of explorables is complete. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { render } from 'preact-render-to-string';
@@ -6,15 +6,16 @@ import { expect, onTestFinished, test } from 'vitest';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { releasedFiles } from '../../released/samples.ts';
 import { docExample } from '../support/doc-examples.ts';
+import { frameOf, restAfter } from './figures/frames.ts';
 
 const MANUAL = 'docs/code/widgets.md';
 const WRAPPER = 'src/site/components/Redundancy.astro';
 const IMPORT = /from '(\.[^']+)'/g;
 
 /** Writes the widget that the wrapper names into a folder of its own, with its texts beside it, and loads it. */
-async function loadExample(page: string) {
-  const file = [...docExample(page, WRAPPER).matchAll(IMPORT)]
-    .map(([, target]) => path.posix.join(WRAPPER, '..', target))
+async function loadExample(page: string, wrapper = WRAPPER) {
+  const file = [...docExample(page, wrapper).matchAll(IMPORT)]
+    .map(([, target]) => path.posix.join(wrapper, '..', target))
     .find((target) => target.endsWith('.tsx'));
   mkdirSync('build', { recursive: true });
   const folder = mkdtempSync(path.resolve('build/widget-example-'));
@@ -26,13 +27,13 @@ async function loadExample(page: string) {
     return `from './${path.basename(imported)}'`;
   });
   writeFileSync(path.join(folder, 'Example.tsx'), source);
-  return (await import(path.join(folder, 'Example.tsx'))).default;
+  return import(path.join(folder, 'Example.tsx'));
 }
 
 test.each([MANUAL, ...releasedFiles('widget-example')])(
   'the widget in %s shows its controls and result in both languages',
   async (page) => {
-    const Example = await loadExample(page);
+    const { default: Example } = await loadExample(page);
     const html = render(<Example lang="en" />);
     expect(html).toMatch(/The service is down for 8\.76\sh per year/);
     expect(html).toMatch(/aria-current="true"[^>]*>One server/);
@@ -40,6 +41,13 @@ test.each([MANUAL, ...releasedFiles('widget-example')])(
     expect(render(<Example lang="de" />)).toMatch(/pro Jahr 8,76\sh aus/);
   },
 );
+
+test('the figure in the manual offers its handle, and ends with the shop closed', async () => {
+  const { default: Player, FIGURES } = await loadExample('docs/code/figures.md', 'src/site/figures/PowerFigure.astro');
+  expect(render(<Player view="single" lang="de" />)).toMatch(/<button[^>]*aria-label="PMX1 ausschalten"/);
+  const { result, nextStop, handles } = frameOf(FIGURES.single, restAfter(FIGURES.single, 'off'));
+  expect([result, nextStop, handles]).toEqual(['Customers are turned away.', undefined, []]);
+});
 
 test('the manual describes every explorable, and its example names two of them', () => {
   const manual = 'docs/authoring/explorables.md';

@@ -1,0 +1,162 @@
+/** The live figures in their lessons. What each frame shows is tested in `tests/unit/widgets/figures/`. */
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
+import { readPage } from '../../tools/content/lesson-page.ts';
+import { textSizesIn } from './support/text-sizes.ts';
+import { tabTo } from './support/widgets.ts';
+
+const QUORUM = '/en/clustering/quorum/';
+const PLAYING = { timeout: 15_000 };
+
+async function reach(figure: Locator): Promise<Locator> {
+  await figure.locator('.live-stages').evaluate((stages) => stages.scrollIntoView({ block: 'center' }));
+  await expect(figure.locator('.live-card > astro-island')).not.toHaveAttribute('ssr', /.*/);
+  return figure;
+}
+
+async function openFigure(page: Page, view: string): Promise<Locator> {
+  await page.goto(QUORUM);
+  return reach(page.locator(`#figure-quorum-${view}`));
+}
+
+/** Whether the picture changes within half a second. */
+function isMoving(figure: Locator): Promise<boolean> {
+  return figure.locator('.live-stages').evaluate(async (stages) => {
+    const before = stages.innerHTML;
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    return stages.innerHTML !== before;
+  });
+}
+
+test('a reader causes a split-brain by keyboard, and hears each result once it has settled', async ({ page }) => {
+  const figure = await openFigure(page, 'silence');
+  const status = figure.getByRole('status');
+  await expect(figure).toHaveRole('figure');
+  await expect(figure.getByRole('img')).toHaveAccessibleName(/Two servers are joined by a cable/);
+  await expect(status).toBeEmpty();
+  await status.evaluate((region) => {
+    const said: string[] = [];
+    Object.assign(window, { said });
+    const note = () => region.textContent && said.push(region.textContent);
+    new MutationObserver(note).observe(region, { childList: true, characterData: true, subtree: true });
+  });
+  await tabTo(page, figure.getByRole('button', { name: 'Cut the cable' }));
+  await page.keyboard.press('Enter');
+  await expect(status).toContainText('PMX2 hears nothing', PLAYING);
+  await page.keyboard.press('Tab');
+  await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(status).toContainText('Split-brain', PLAYING);
+  expect(await page.evaluate('said')).toHaveLength(2);
+  expect(await isMoving(figure)).toBe(false);
+  await figure.getByRole('button', { name: 'Again' }).press('Enter');
+  await expect(figure.getByRole('button', { name: 'Cut the cable' })).toBeVisible();
+});
+
+test('a figure moves only while it is in view and not paused', async ({ page }) => {
+  const figure = await openFigure(page, 'silence');
+  await expect.poll(() => isMoving(figure)).toBe(true);
+  await figure.getByRole('button', { name: 'Pause' }).click();
+  expect(await isMoving(figure)).toBe(false);
+  await figure.getByRole('button', { name: 'Play' }).click();
+  await expect.poll(() => isMoving(figure)).toBe(true);
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  await expect.poll(() => isMoving(figure)).toBe(false);
+});
+
+test('with reduced motion, the reader steps through fencing', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openFigure(page, 'three-nodes');
+  const [status, step] = [figure.getByRole('status'), figure.getByRole('button', { name: 'Next step' })];
+  await figure.getByRole('button', { name: 'Cut the cable' }).click();
+  await expect(status).toContainText('PMX1 has lost quorum');
+  expect(await isMoving(figure)).toBe(false);
+  await step.press('Enter');
+  await expect(status).toContainText('PMX1 has reset itself');
+  await step.press('Enter');
+  await expect(status).toContainText('never ran twice');
+  await expect(step).toBeDisabled();
+});
+
+test('"More controls" loads the whole widget in the figure’s place, and so does a link to the widget', async ({ page }) => {
+  const figure = await openFigure(page, 'three-nodes');
+  const [picture, widget] = [figure.locator('.live-stages'), page.locator('#votes-majority')];
+  const island = page.locator('astro-island:has(#votes-majority)');
+  await expect(island).toHaveAttribute('ssr', '');
+  await figure.locator('.live-more > summary').press('Enter');
+  await expect(picture).toBeHidden();
+  await expect(widget).toBeInViewport();
+  await expect(island).not.toHaveAttribute('ssr', /.*/);
+  await figure.getByText('Back to the figure').click();
+  await expect(picture).toBeInViewport();
+  await page.goto('about:blank');
+  await page.goto(`${QUORUM}#?votes-majority=votes:1-1-1-1-1`);
+  await expect(widget).toBeInViewport();
+  await expect(widget).toContainText('PMX5');
+});
+
+for (const [name, javaScriptEnabled, media] of [['without scripts', false, 'screen'], ['in print', true, 'print']] as const) {
+  test.describe(name, () => {
+    test.use({ javaScriptEnabled });
+
+    test('a figure shows the frames that make its point, and no handle', async ({ page }) => {
+      await page.goto(QUORUM);
+      await page.emulateMedia({ media });
+      const figure = page.locator('#figure-quorum-silence');
+      await expect(figure.locator('.cast:visible')).toHaveCount(2);
+      await expect(figure.locator('p:visible')).toHaveText([/^PMX2 hears nothing/, /^Split-brain/]);
+      await expect(figure.getByRole('button')).toHaveCount(0);
+    });
+  });
+}
+
+/** Runs in the page: lists the words of a picture that are cut, or that other words or a handle cover. */
+function illegibleWords(stage: Element): string[] {
+  const opacityOf = (part: Element | null): number =>
+    part && part !== stage ? Number(part.getAttribute('opacity') ?? 1) * opacityOf(part.parentElement) : 1;
+  const bounds = stage.getBoundingClientRect();
+  const parts = [...stage.querySelectorAll('text, .live-handle > *')]
+    .filter((part) => (part.textContent || part.matches('svg')) && opacityOf(part) > 0.5)
+    .map((part) => ({ name: part.textContent || 'a handle', box: part.getBoundingClientRect() }));
+  const overlap = (a: DOMRect, b: DOMRect) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 6;
+  return parts.flatMap(({ name, box }, at) => [
+    ...(box.left < bounds.left - 1 || box.right > bounds.right + 1 ? [`${name} is cut`] : []),
+    ...parts.slice(at + 1).flatMap((other) => (overlap(box, other.box) ? `${name} and ${other.name} overlap` : [])),
+  ]);
+}
+
+const LIVE = /^<(?:Architecture|Ceph|Cluster|DualNode|Failover|Ha|Migration|Quorum|Replication)Figure\b/m;
+const LESSONS = COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson))).filter((slug) =>
+  LIVE.test(readPage('en', slug).text),
+);
+const MOST_CLICKS = 12;
+
+for (const [root, width] of [['/', 320], ['/en/', 1366]] as const) {
+  test.describe(`${root} at ${width} px`, () => {
+    test.use({ viewport: { width, height: 768 }, reducedMotion: 'reduce' });
+
+    for (const slug of LESSONS) {
+      test(`the figures of ${slug} stay legible and keep their height while the reader operates them`, async ({ page }) => {
+        await page.goto(`${root}${slug}/`);
+        await expect(page.locator('.live-figure')).not.toHaveCount(0);
+        for (const figure of await page.locator('.live-figure:has(.live-player)').all()) {
+          const stage = (await reach(figure)).locator('.live-stage:visible');
+          const [step, handles] = [figure.locator('.live-step'), stage.locator('.live-handle')];
+          const heights = new Set();
+          for (let clicks = 0; clicks < MOST_CLICKS; clicks++) {
+            heights.add(await figure.evaluate((element) => element.clientHeight));
+            expect(await stage.evaluate(illegibleWords)).toEqual([]);
+            expect((await textSizesIn(stage))[0].px).toBeGreaterThanOrEqual(13);
+            const count = await handles.count();
+            const canStep = await step.isEnabled();
+            if (count > 0 && (!canStep || clicks % 4 === 3)) await handles.nth(clicks % count).click();
+            else if (canStep) await step.click();
+            else break;
+          }
+          expect(heights.size, await figure.getAttribute('id')).toBe(1);
+        }
+      });
+    }
+  });
+}
