@@ -43,7 +43,10 @@ test.each([MANUAL, ...releasedFiles('widget-example')])(
 );
 
 test('the figure in the manual offers its handle, and ends with the shop closed', async () => {
-  const { default: Player, FIGURES } = await loadExample('docs/code/figures.md', 'src/site/figures/PowerFigure.astro');
+  const { default: Player, FIGURES } = await loadExample(
+    'docs/code/figures.md',
+    'src/site/figures/PowerFigure.astro',
+  );
   expect(render(<Player view="single" lang="de" />)).toMatch(/<button[^>]*aria-label="PMX1 ausschalten"/);
   const { result, nextStop, handles } = frameOf(FIGURES.single, restAfter(FIGURES.single, 'off'));
   expect([result, nextStop, handles]).toEqual(['Customers are turned away.', undefined, []]);
