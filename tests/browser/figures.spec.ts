@@ -1,7 +1,8 @@
 /** The live figures in their lessons. What each frame shows is tested in `tests/unit/widgets/figures/`. */
+import { globSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
-import { readPage } from '../../tools/content/lesson-page.ts';
+import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
 import { textSizesIn } from './support/text-sizes.ts';
 import { tabTo } from './support/widgets.ts';
 
@@ -28,7 +29,9 @@ function isMoving(figure: Locator): Promise<boolean> {
   });
 }
 
-test('a reader causes a split-brain by keyboard, and hears each result once it has settled', async ({ page }) => {
+test('a reader causes a split-brain by keyboard, and hears each result once it has settled', async ({
+  page,
+}) => {
   const figure = await openFigure(page, 'silence');
   const status = figure.getByRole('status');
   await expect(figure).toHaveRole('figure');
@@ -78,7 +81,9 @@ test('with reduced motion, the reader steps through fencing', async ({ page }) =
   await expect(step).toBeDisabled();
 });
 
-test('"More controls" loads the whole widget in the figure’s place, and so does a link to the widget', async ({ page }) => {
+test('"More controls" loads the whole widget in the figure’s place, and so does a link to the widget', async ({
+  page,
+}) => {
   const figure = await openFigure(page, 'three-nodes');
   const [picture, widget] = [figure.locator('.live-stages'), page.locator('#votes-majority')];
   const island = page.locator('astro-island:has(#votes-majority)');
@@ -95,7 +100,10 @@ test('"More controls" loads the whole widget in the figure’s place, and so doe
   await expect(widget).toContainText('PMX5');
 });
 
-for (const [name, javaScriptEnabled, media] of [['without scripts', false, 'screen'], ['in print', true, 'print']] as const) {
+for (const [name, javaScriptEnabled, media] of [
+  ['without scripts', false, 'screen'],
+  ['in print', true, 'print'],
+] as const) {
   test.describe(name, () => {
     test.use({ javaScriptEnabled });
 
@@ -119,25 +127,35 @@ function illegibleWords(stage: Element): string[] {
     .filter((part) => (part.textContent || part.matches('svg')) && opacityOf(part) > 0.5)
     .map((part) => ({ name: part.textContent || 'a handle', box: part.getBoundingClientRect() }));
   const overlap = (a: DOMRect, b: DOMRect) =>
-    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 6;
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 6;
   return parts.flatMap(({ name, box }, at) => [
     ...(box.left < bounds.left - 1 || box.right > bounds.right + 1 ? [`${name} is cut`] : []),
-    ...parts.slice(at + 1).flatMap((other) => (overlap(box, other.box) ? `${name} and ${other.name} overlap` : [])),
+    ...parts
+      .slice(at + 1)
+      .flatMap((other) => (overlap(box, other.box) ? `${name} and ${other.name} overlap` : [])),
   ]);
 }
 
-const LIVE = /^<(?:Architecture|Ceph|Cluster|DualNode|Failover|Ha|Migration|Quorum|Replication)Figure\b/m;
-const LESSONS = COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson))).filter((slug) =>
-  LIVE.test(readPage('en', slug).text),
+const LIVE_COMPONENTS = globSync('src/site/figures/*Figure.astro')
+  .filter((file) => readFileSync(file, 'utf8').includes('<FigureView'))
+  .map((file) => basename(file, '.astro'));
+const LESSONS = lessonSlugs().filter((slug) =>
+  LIVE_COMPONENTS.some((name) => readPage('en', slug).source.includes(`\n<${name} `)),
 );
 const MOST_CLICKS = 12;
 
-for (const [root, width] of [['/', 320], ['/en/', 1366]] as const) {
+for (const [root, width] of [
+  ['/', 320],
+  ['/en/', 1366],
+] as const) {
   test.describe(`${root} at ${width} px`, () => {
-    test.use({ viewport: { width, height: 768 }, reducedMotion: 'reduce' });
+    test.use({ viewport: { width, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 
     for (const slug of LESSONS) {
-      test(`the figures of ${slug} stay legible and keep their height while the reader operates them`, async ({ page }) => {
+      test(`the figures of ${slug} stay legible and keep their height while the reader operates them`, async ({
+        page,
+      }) => {
         await page.goto(`${root}${slug}/`);
         await expect(page.locator('.live-figure')).not.toHaveCount(0);
         for (const figure of await page.locator('.live-figure:has(.live-player)').all()) {

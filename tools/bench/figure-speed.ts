@@ -39,7 +39,11 @@ async function frameTimesOf(figure: Locator) {
     gaps.push(...(await figure.evaluate(movingFrameGaps, WATCH_MS)));
   }
   await figure.locator('.live-again').click();
-  return { id: await figure.getAttribute('id'), frames: gaps.length, p95Ms: Math.round(quantile(gaps, 0.95)) };
+  return {
+    id: await figure.getAttribute('id'),
+    frames: gaps.length,
+    p95Ms: Math.round(quantile(gaps, 0.95)),
+  };
 }
 
 async function scrollThrough(page: Page): Promise<void> {
@@ -70,22 +74,27 @@ async function measureLesson(browser: Browser, base: string, slug: string) {
   // Prefetched files of the lab are not scripts of this page, and `weightOf` leaves them out.
   const { jsBytes } = await weightOf(slug, responses);
   const runsSimulator = responses.some(
-    (response) => response.request().resourceType() === 'script' && response.url().includes('/_astro/simulator.'),
+    (response) =>
+      response.request().resourceType() === 'script' && response.url().includes('/_astro/simulator.'),
   );
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', CPU_SLOWDOWN);
   const figures = [];
-  for (const figure of await page.locator('.live-figure:has(.live-player)').all()) figures.push(await frameTimesOf(figure));
+  for (const figure of await page.locator('.live-figure:has(.live-player)').all())
+    figures.push(await frameTimesOf(figure));
   const idlePercent = figures.length > 0 ? await busyPercentAtEnd(page, session) : undefined;
   await page.close();
   return { slug, jsBytes, runsSimulator, idlePercent, figures };
 }
 
 export function measureFigures(base: string, only = '') {
-  const slugs = COURSE.flatMap((module) => module.lessons.filter(({ core }) => core).map((lesson) => lessonSlug(module, lesson)));
+  const slugs = COURSE.flatMap((module) =>
+    module.lessons.filter(({ core }) => core).map((lesson) => lessonSlug(module, lesson)),
+  );
   return withBrowser(async (browser) => {
     const lessons = [];
-    for (const slug of slugs.filter((one) => one.includes(only))) lessons.push(await measureLesson(browser, base, slug));
+    for (const slug of slugs.filter((one) => one.includes(only)))
+      lessons.push(await measureLesson(browser, base, slug));
     return lessons;
   });
 }
