@@ -13,7 +13,7 @@ interface PartProps {
   readonly children: ComponentChildren;
 }
 
-/** Draws a node as a box. `head` is the top row: the name in a `<b>` or on a button, and anything shown beside it. */
+/** Draws a node as a server. `head` is its faceplate: the name in a `<b>` or on a button, and anything shown beside it. */
 export function NodeBox(props: PartProps & { readonly head: ComponentChildren }) {
   const { head, tone, isOff, class: name = '', style, children } = props;
   return (
@@ -40,7 +40,7 @@ export function PowerButton({ children, class: name = '', ...button }: JSX.Intri
   );
 }
 
-/** Draws the QDevice symbol, in the colour of the nearest `data-tone`. */
+/** Draws the QDevice symbol. Its light shows the nearest `data-tone`. */
 export function QDeviceMark() {
   return (
     <span class="draw-qdevice">

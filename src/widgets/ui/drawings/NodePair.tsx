@@ -1,5 +1,6 @@
 /** Draws two nodes side by side, each with the state of the same guest, and any content between them. */
 import type { ComponentChildren } from 'preact';
+import { GuestMark } from './GuestMark.tsx';
 import { GuestPill, NodeBox } from './Node.tsx';
 import './node-pair.css';
 import type { Tone } from './StatusIcon.tsx';
@@ -18,16 +19,14 @@ interface Props {
 }
 
 export function PairedNode({ name, guest, tone, isDown, children }: Props) {
-  const head = (
-    <>
-      <b>{name}</b>
-      <GuestPill tone={tone} isOff={tone === 'unknown'}>
-        {guest}
-      </GuestPill>
-    </>
-  );
   return (
-    <NodeBox head={head} isOff={isDown}>
+    <NodeBox head={<b>{name}</b>} isOff={isDown}>
+      <div class="draw-pair-guest">
+        <GuestMark isShop tone={tone} />
+        <GuestPill tone={tone} isOff={tone === 'unknown'}>
+          {guest}
+        </GuestPill>
+      </div>
       {children}
     </NodeBox>
   );

@@ -47,7 +47,7 @@ function VdevList({ controls, vdevs }: { readonly controls: Controls; readonly v
 
 function Pool({ controls, pool }: { readonly controls: Controls; readonly pool: PoolItem }) {
   return (
-    <div class="draw-node pic-pool" data-pool={pool.label} data-tone={pool.tone}>
+    <div class="pic-pool" data-pool={pool.label} data-tone={pool.tone}>
       <div class="pic-pool-head">
         <Part controls={controls} item={pool} class="pic-pool-name">
           <b>{pool.label}</b> <StatusIcon /> <span>{pool.status}</span>

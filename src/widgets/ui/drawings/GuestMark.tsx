@@ -1,0 +1,25 @@
+/** A guest of the cast as a small picture in HTML. `--guest` is its width. */
+import { GUEST_SIZE, Guest, Shop } from './cast/Shop.tsx';
+import './node.css';
+import type { Tone } from './StatusIcon.tsx';
+
+/** With room for the strokes. */
+const VIEW_BOX = `${-GUEST_SIZE.width / 2 - 1} -1 ${GUEST_SIZE.width + 2} ${GUEST_SIZE.height + 2}`;
+
+const SHUTTERS: Partial<Record<Tone, number>> = { healthy: 1, degraded: 0.5 };
+
+interface Props {
+  readonly isShop: boolean;
+  readonly tone: Tone;
+  /** How far the shutter is up, from 0 to 1. Without it, the tone decides. */
+  readonly open?: number | undefined;
+}
+
+export function GuestMark({ isShop, tone, open = SHUTTERS[tone] ?? 0 }: Props) {
+  const Building = isShop ? Shop : Guest;
+  return (
+    <svg class="draw-building" viewBox={VIEW_BOX} aria-hidden="true">
+      <Building x={0} y={0} tone={tone} open={open} />
+    </svg>
+  );
+}
