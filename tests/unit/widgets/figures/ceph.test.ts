@@ -1,0 +1,55 @@
+/** The figures that introduce Ceph beside the full simulator. */
+import { describe, expect, it } from 'vitest';
+import { presetRun } from '../../../../src/course/worlds/preset-runs.ts';
+import { runTimeline } from '../../../../src/course/worlds/run.ts';
+import { FIGURES } from '../../../../src/widgets/figures/ceph/CephFigures.tsx';
+import { frameOf, restAfter, textsIn } from './frames.ts';
+
+/** What the customers' labels say, from the top row to the bottom one. */
+const statusesAt = (figure, moment) =>
+  textsIn(frameOf(figure, moment, 'en', 'narrow')).filter((text) =>
+    /^(Confirmed|Waits|No receipt)/.test(text),
+  );
+
+describe('the figure on confirming an order', () => {
+  const figure = FIGURES.write;
+
+  it('confirms with one copy on ZFS first, and with three on Ceph later', () => {
+    expect(figure.states.slice(0, 2).map((moment) => statusesAt(figure, moment))).toEqual([
+      ['Confirmed, stored on 1 node', 'Waits for the receipt'],
+      ['Confirmed, stored on 1 node', 'Confirmed, stored on 3 nodes'],
+    ]);
+  });
+
+  it('loses the confirmed order where the simulator loses data', () => {
+    const statuses = statusesAt(figure, restAfter(figure, 'order', 'unplug'));
+    const simulated = ['dual-node', 'ceph'].map((name) => presetRun('F3', name).client.lost.length > 0);
+    expect(statuses).toEqual(
+      simulated.map((isLost) => (isLost ? 'Confirmed, but gone' : 'Confirmed and still there')),
+    );
+  });
+});
+
+describe('the figure on failing nodes', () => {
+  const figure = FIGURES.failure;
+
+  it('confirms with three and two copies, but not with one', () => {
+    expect(figure.states.flatMap((moment) => statusesAt(figure, moment))).toEqual([
+      'Confirmed, stored on 3 nodes',
+      'Confirmed, stored on 2 nodes',
+      'No receipt: the shop hangs',
+    ]);
+  });
+
+  it('agrees with the simulator, in which one failure causes a short pause and two stop the shop', () => {
+    const longestOutageS = (...kinds) => {
+      const faults = kinds.map((kind, at) => ({ kind, atS: 240 + at * 600 }));
+      const { outages } = runTimeline('ceph', { faults, master: 'elsewhere' }).client;
+      return Math.max(...outages.map(({ sinceMs, untilMs }) => untilMs - sinceMs)) / 1000;
+    };
+    expect(longestOutageS('other-node')).toBeLessThan(60);
+    expect(longestOutageS('other-node', 'node')).toBeGreaterThan(3600);
+    expect(statusesAt(figure, restAfter(figure, 'PMX3'))[0]).toMatch(/^Confirmed/);
+    expect(statusesAt(figure, restAfter(figure, 'PMX3', 'PMX2'))[0]).toMatch(/hangs$/);
+  });
+});
