@@ -1,0 +1,13 @@
+/** The figures on live migration, and the island that plays them. */
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Figures } from '../../ui/live-figure/figure.ts';
+import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { FAST_MIGRATION, ROUND_STATES, SLOW_MIGRATION } from './migration.tsx';
+
+export const FIGURES: Figures = {
+  copy: FAST_MIGRATION,
+  rounds: { ...FAST_MIGRATION, states: ROUND_STATES },
+  network: SLOW_MIGRATION,
+};
+
+export default withErrorBoundary(playerOf(FIGURES));

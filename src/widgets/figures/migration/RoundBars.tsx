@@ -1,0 +1,69 @@
+/** One bar for each round that has begun, as long as the round really takes. */
+import { formatNumber, significant } from '../../../availability/notation/format-number.ts';
+import { minuteClockText } from '../../../i18n/duration.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { At } from '../../ui/drawings/cast/At.tsx';
+import { rounded } from '../../ui/drawings/cast/geometry.ts';
+import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { linear } from '../../ui/live-figure/time.ts';
+import type { Story } from './story.ts';
+import { migrationTexts } from './texts.ts';
+
+const ROW_PITCH = 19;
+export const BARS_HEIGHT = 4 * ROW_PITCH;
+/** The room for a round's name on the left of its bar, and for its time on the right. */
+const ROOM = { name: 72, time: 80 } as const;
+const SHORTEST_BAR = 2;
+
+export const amountText = (value: number, unit: string, lang: Lang): string =>
+  `${formatNumber(value, lang, significant(2))}\u00a0${unit}`;
+
+export const timeText = (seconds: number, lang: Lang): string =>
+  seconds < 60 ? amountText(seconds, 's', lang) : `${minuteClockText(Math.floor(seconds))}\u00a0min`;
+
+interface Props {
+  readonly lang: Lang;
+  readonly story: Story;
+  readonly age: number;
+  readonly y: number;
+  readonly width: number;
+}
+
+export function RoundBars({ lang, story: { steps, spec, end, switched }, age, y, width }: Props) {
+  const text = migrationTexts(lang);
+  const longest = width - ROOM.name - ROOM.time;
+  const isEndless = age >= end && age < switched;
+  return (
+    <At x={ROOM.name} y={y}>
+      <path d={`M0 0V${BARS_HEIGHT}`} stroke="var(--line-strong)" />
+      {steps.map((step, at) => {
+        const hasBegun = age >= step.start;
+        const length = Math.max(SHORTEST_BAR, (longest * step.sentGiB) / spec.ramGiB);
+        const filled = length * linear(age, step.start, step.end - step.start);
+        const colour = step.isPause ? 'degraded' : 'data-sector';
+        return (
+          <At key={at} x={0} y={at * ROW_PITCH + 3} opacity={Number(hasBegun || at === 0)}>
+            <Label x={-7} y={11.5} anchor="end" colour={hasBegun ? 'ink' : 'muted'}>
+              {step.isPause ? text('pause') : text('round', { round: at + 1 })}
+            </Label>
+            <rect
+              width={rounded(length)}
+              height={13}
+              fill="none"
+              stroke={`var(--${hasBegun ? colour : 'line'})`}
+            />
+            <rect width={rounded(filled)} height={13} fill={`var(--${colour})`} />
+            <Label x={length + 7} y={11.5} anchor="start" isBold opacity={Number(hasBegun)}>
+              {timeText(step.realS, lang)}
+            </Label>
+          </At>
+        );
+      })}
+      {isEndless && (
+        <Label x={7} y={steps.length * ROW_PITCH + 14.5} anchor="start" colour="degraded" isBold>
+          {text('andSoOn')}
+        </Label>
+      )}
+    </At>
+  );
+}
