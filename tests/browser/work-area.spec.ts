@@ -85,7 +85,7 @@ test('the shortcut leaves a dialog of the web interface and returns to its field
 
 test('beside a lesson, nothing leaves the dock, and the shortcut returns to the line', async ({ page }) => {
   await page.goto('/clustering/what-a-cluster-is/');
-  await page.getByText('Datei ändern, Cluster aufbauen').click();
+  await page.locator('#figure-cluster-configuration .live-more > summary').click();
   const run = page.getByRole('button', { name: /^Ausführen: pvecm create/ });
   await run.click();
   await expect(page.locator('.term :is(input, textarea)')).toBeFocused(PATIENT);

@@ -1,0 +1,88 @@
+/** The scene of both figures: the shop on PMX1, an empty PMX2, and the Corosync cable on which entries travel. */
+import { Customers } from '../../ui/drawings/cast/Customer.tsx';
+import { along, type Point, type Route } from '../../ui/drawings/cast/geometry.ts';
+import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { Server } from '../../ui/drawings/cast/Server.tsx';
+import { EmptyLot } from '../../ui/drawings/cast/Shop.tsx';
+import type { FrameInput, Layout } from '../../ui/live-figure/figure.ts';
+import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
+import { eased } from '../../ui/live-figure/time.ts';
+import { LabelledShop, shopFrontOf, type TwoServers, twoServers } from '../two-servers.tsx';
+import { configurationTexts } from './texts.ts';
+
+const TOP = 52;
+/** On a phone, the cable runs so far below the servers. */
+const CABLE_DEPTH = 40;
+
+/** @param cableY the distance from the servers' top to the cable of the wide layout */
+export function pairLayout(layout: Layout, serverHeight: number, cableY: number) {
+  const servers = twoServers(layout, TOP, serverHeight);
+  const { left, right, middle } = servers;
+  const bottom = TOP + serverHeight;
+  if (layout === 'wide') {
+    const y = TOP + cableY;
+    return {
+      ...servers,
+      cable: servers.cableAt(y),
+      cableLabel: { x: middle, y: y - 32 },
+      height: bottom + 8,
+    };
+  }
+  const [from, to, y] = [left.x + left.width / 2, right.x + right.width / 2, bottom + CABLE_DEPTH];
+  const cable: Route = [
+    { x: from, y: bottom },
+    { x: from, y },
+    { x: to, y },
+    { x: to, y: bottom },
+  ];
+  return { ...servers, cable, cableLabel: { x: middle, y: bottom + 14 }, height: y + 25 };
+}
+
+/** Where an entry is that has come `share` of the way from one server to the other, over the cable. */
+export function overCable(cable: Route, from: Point, to: Point, share: number): Point {
+  const [first = from, ...others] = from.x < to.x ? cable : cable.toReversed();
+  return along([from, first, ...others, to], share);
+}
+
+interface Props {
+  readonly input: FrameInput;
+  readonly servers: TwoServers;
+  /** When PMX1 is switched off. */
+  readonly off?: number;
+}
+
+export function Pair({ input, servers: { left, right }, off = Number.POSITIVE_INFINITY }: Props) {
+  const { lang, layout, time } = input;
+  const common = liveFigureTexts(lang);
+  const isOff = time >= off;
+  const isWide = layout === 'wide';
+  const lotX = shopFrontOf(right, layout).x;
+  const crowdX = isWide ? shopFrontOf(left, layout).x : left.x + 34;
+  return (
+    <>
+      <Customers x={crowdX} y={28} areTurnedAway={isOff} />
+      <Label x={crowdX + 40} y={isOff ? 24 : 34} anchor="start" colour={isOff ? 'failed' : 'muted'}>
+        {common(isOff ? 'customers.turnedAway' : 'customers')}
+      </Label>
+      <Server {...left} name="PMX1" state={isOff ? 'off' : 'on'} />
+      <Server {...right} name="PMX2" />
+      <LabelledShop
+        lang={lang}
+        layout={layout}
+        server={left}
+        open={1 - eased(time, off, 0.5)}
+        status={common(isOff ? 'shop.closed' : 'shop.open')}
+        tone={isOff ? 'unknown' : undefined}
+      />
+      <EmptyLot x={lotX} y={TOP + (isWide ? 44 : 41)} />
+      <Label
+        x={isWide ? lotX + 50 : lotX}
+        y={TOP + (isWide ? 86 : 127)}
+        anchor={isWide ? 'start' : 'middle'}
+        colour={isOff ? 'failed' : 'muted'}
+      >
+        {configurationTexts(lang)(isOff ? 'lot.cannotStart' : 'lot.empty')}
+      </Label>
+    </>
+  );
+}

@@ -1,0 +1,51 @@
+/** The figures that introduce a cluster, beside the full simulator. */
+import { expect, it } from 'vitest';
+import { FIGURES } from '../../../../src/widgets/figures/configuration/ClusterFigures.tsx';
+import { Console } from '../../shell/programs/system/console.ts';
+import { frameOf, restAfter, textsIn } from './frames.ts';
+
+const NODES = ['PMX1', 'PMX2'];
+const CREATE_SHOP = 'pvesm set local --content images; qm create 100 --scsi0 local:1';
+
+const shownAfter = (view, ...actions) =>
+  textsIn(frameOf(FIGURES[view], restAfter(FIGURES[view], ...actions)));
+const countOf = (texts, wanted) => texts.filter((text) => text === wanted).length;
+const nodesWith = (lab, line, wanted) => NODES.filter((node) => lab.run(node, line).text.includes(wanted));
+
+it.each([
+  ['empty-pair', []],
+  ['pair', ['join']],
+])('lists the shop in as many web interfaces as the simulated %s', (scenario, actions) => {
+  const lab = new Console(scenario);
+  lab.run('PMX1', CREATE_SHOP);
+  const listing = nodesWith(lab, 'pvesh get /cluster/resources --type vm', 'qemu/100');
+  expect(countOf(shownAfter('join', ...actions), 'VM\u00a0100')).toBe(listing.length);
+});
+
+it('shows a new user on the nodes that have her in the simulator', () => {
+  const lab = new Console('pair');
+  const holders = () => nodesWith(lab, 'cat /etc/pve/user.cfg', 'anna').length;
+  expect(countOf(shownAfter('configuration'), 'Anna')).toBe(holders());
+  lab.run('PMX2', 'pveum user add anna@pve');
+  expect(countOf(shownAfter('configuration', 'add'), 'Anna')).toBe(holders());
+});
+
+it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the simulator does', () => {
+  const lab = new Console('pair');
+  lab.run('PMX1', CREATE_SHOP);
+  expect(nodesWith(lab, 'pvesm list local', 'vm-100-disk')).toEqual(['PMX1']);
+  lab.fault({ kind: 'power-off', host: 'PMX1' });
+  lab.advance(10_000);
+  expect(lab.run('PMX2', 'cat /etc/pve/nodes/PMX1/qemu-server/100.conf').text).toContain('vm-100-disk');
+
+  const texts = shownAfter('configuration', 'add', 'off');
+  expect(countOf(texts, 'Settings')).toBe(NODES.length);
+  expect(texts).toEqual(expect.arrayContaining(['closed', 'turned away', 'No copy', 'cannot start']));
+});
+
+it('shows the shop open and then closed in the states of "one-server"', () => {
+  const figure = FIGURES['one-server'];
+  const [running, off] = figure.states.map((moment) => textsIn(frameOf(figure, moment)));
+  expect(running).toContain('open');
+  expect(off).toContain('closed');
+});
