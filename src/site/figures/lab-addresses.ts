@@ -1,20 +1,17 @@
-/** Addresses of the course's lab as the drawings show them, read from the scenario that the terminals start with. */
-import { networkAddress } from '../../shell/programs/network/address.ts';
+/** Addresses of the course's lab as the wiring plan shows them, read from the scenario that the terminals start with. */
 import { presets } from '../../simulator/scenarios/presets.ts';
+import type { Addresses } from '../../widgets/figures/dual-node/wiring-parts.tsx';
 
-const { hosts, networks } = presets['pair-qdevice'];
+const { hosts } = presets['pair-qdevice'];
+const NETWORKS = ['lan', 'corosync0', 'corosync1'];
 
-/** Returns the subnet of a lab network in CIDR notation, such as `10.10.10.0/24`. */
-export function labNetwork(name: string): string {
-  const network = networks.find((one) => one.name === name);
-  const address = hosts.find((host) => host.addresses[name])?.addresses[name];
-  if (!network || !address) throw new Error(`The lab has no network '${name}'.`);
-  return `${networkAddress({ address, prefixLength: network.prefixLength })}/${network.prefixLength}`;
-}
-
-/** Address of a host of the lab in its LAN. */
-export function labAddress(host: string): string {
-  const address = hosts.find((one) => one.name === host)?.addresses.lan;
-  if (!address) throw new Error(`The lab has no host '${host}'.`);
+function labAddress(host: string, network: string): string {
+  const address = hosts.find((one) => one.name === host)?.addresses[network];
+  if (!address) throw new Error(`The lab has no host '${host}' in the network '${network}'.`);
   return address;
 }
+
+export const LAB_ADDRESSES: Addresses = {
+  nodes: ['PMX1', 'PMX2'].map((host) => NETWORKS.map((network) => labAddress(host, network))),
+  qdevice: { name: 'zeuge', address: labAddress('zeuge', 'lan') },
+};

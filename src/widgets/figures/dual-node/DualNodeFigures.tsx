@@ -1,0 +1,12 @@
+/** The figures on the parts of a dual-node cluster, and the island that plays them. */
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Figures } from '../../ui/live-figure/figure.ts';
+import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { NETWORKS } from './networks.tsx';
+import { NODES } from './nodes.tsx';
+import { POOLS } from './pools.tsx';
+import { WIRING } from './wiring.tsx';
+
+export const FIGURES: Figures = { nodes: NODES, pools: POOLS, networks: NETWORKS, wiring: WIRING };
+
+export default withErrorBoundary(playerOf(FIGURES));
