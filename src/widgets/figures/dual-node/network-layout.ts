@@ -60,7 +60,7 @@ const NARROW: Places = {
   ]),
   gap: { x: 104, y: 269 },
   blocksLabel: { x: 258, y: 186 },
-  heartsLabel: { x: 249, y: 285 },
+  heartsLabel: { x: 245, y: 279 },
   customers: { x: 262, y: 374 },
   customersLabel: { x: 263, y: 410 },
   height: 450,

@@ -23,7 +23,7 @@ import { BackupBlocks, JAMMED_AFTER, SharedHeartbeats } from './Traffic.tsx';
 import { dualNodeTexts } from './texts.ts';
 
 /** Seconds of playback after a backup starts. */
-const STORY = { queued: 5.5, lost: 6, reset: 11, unharmed: 6 } as const;
+const STORY = { queued: 4.8, lost: 6, reset: 11, unharmed: 6 } as const;
 /** Seconds from the new cables until the backup runs again. */
 const SECOND_BACKUP = 3;
 const FADE_S = 0.5;

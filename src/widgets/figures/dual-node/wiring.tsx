@@ -118,7 +118,7 @@ const NARROW = {
   top: 2,
   height: 96,
   gap: 238,
-  addressShifts: [-16, -16, 20],
+  addressShifts: [-22, -21, 25],
 } as const;
 
 function NarrowPlan({ lang, addresses }: PlanProps) {
