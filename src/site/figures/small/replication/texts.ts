@@ -1,9 +1,0 @@
-/** The texts of the replication figures. */
-import de from '../../../../../content/i18n/figure-replication.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/figure-replication.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
-
-export function replicationFigureTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}

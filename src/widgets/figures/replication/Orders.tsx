@@ -1,0 +1,133 @@
+/** The orders on both disks, the one that a customer is placing, and those that a run carries across. */
+import { At } from '../../ui/drawings/cast/At.tsx';
+import { cutPoint } from '../../ui/drawings/cast/Cable.tsx';
+import { Order, type OrderState, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
+import { type Box, between, type Point } from '../../ui/drawings/cast/geometry.ts';
+import type { Layout } from '../../ui/live-figure/figure.ts';
+import { eased, linear } from '../../ui/live-figure/time.ts';
+import { LAPSE } from '../pulled-plug.tsx';
+import { shopFrontOf } from '../two-servers.tsx';
+import { confirmedS, ordersUntil, type Situation } from './job.ts';
+import { PLACES } from './layout.ts';
+
+const SLOTS = 7;
+/** The real seconds that an order is on its way to the disk. */
+const WAY_S = 36;
+/** The slot of the old orders, whose edge shows behind the first one. */
+const STACK_SLOT = -0.15;
+/** A receipt has room for two digits, so the numbers start again, like those on a roll of tickets. */
+const HIGHEST_NUMBER = 99;
+
+const numbersFrom = (first: number, last: number): readonly number[] =>
+  Array.from({ length: last - first + 1 }, (_, at) => first + at);
+
+interface ReceiptProps extends Point {
+  readonly order: number;
+  readonly state?: OrderState;
+  readonly opacity?: number;
+  /** In a pile, parts of numbers would only be noise. */
+  readonly isBlank?: boolean;
+}
+
+function Receipt({ order, state, isBlank, ...place }: ReceiptProps) {
+  return (
+    <At {...place}>
+      {state === 'lost' && <rect x={-11} y={-14} width={22} height={26} fill="var(--failed-ground)" />}
+      <Order x={0} y={0} number={((order - 1) % HIGHEST_NUMBER) + 1} state={state} />
+      {isBlank && <rect x={-10} y={-8} width={20} height={15} fill="var(--degraded-ground)" />}
+    </At>
+  );
+}
+
+/**
+ * Both disks give an order the same slot. Old orders go under a stack on the left, except the replica's last one. If the newer
+ * ones do not fit beside it, they pile up.
+ */
+function rowOf({ job, crashAge }: Situation) {
+  const { confirmed, copied, nowS } = job;
+  const arrival = linear(nowS, confirmedS(confirmed + 1) - WAY_S, WAY_S);
+  // An order that has not reached the disk at the crash was never confirmed.
+  const presence = 1 - eased(crashAge, 0, LAPSE.closed);
+  const newest = confirmed + eased(arrival, 0.45, 0.45) * presence;
+  const oldest = Math.min(newest - SLOTS + 1, copied);
+  const pitch = (SLOTS - 2) / Math.max(SLOTS - 2, newest - copied - 1);
+  const slotOf = (order: number) =>
+    Math.min(order, copied + 1) - oldest + Math.max(0, order - copied - 1) * pitch;
+  return {
+    arrival,
+    presence,
+    first: Math.max(1, Math.floor(oldest) - 1),
+    isPiled: pitch < 0.8,
+    placeOf: (disk: Box, order: number) =>
+      orderSlotOf(disk, SLOTS, Math.min(SLOTS - 1, Math.max(STACK_SLOT, slotOf(order)))),
+  };
+}
+
+interface Props {
+  readonly layout: Layout;
+  readonly situation: Situation;
+}
+
+/** The copies of the snapshot's orders. They count only once all have arrived, so a crash drops them. */
+function Transfer({ layout, situation }: Props) {
+  const { job, crashAge } = situation;
+  const { source, target, cable } = PLACES[layout];
+  const { placeOf } = rowOf(situation);
+  const share = linear(job.nowS, job.latest.startS, job.latest.endS - job.latest.startS);
+  const orders = numbersFrom(job.copied + 1, ordersUntil(job.latest.startS));
+  const fall = eased(crashAge, 0.3, 1.2);
+  const middle = cutPoint(cable);
+  return (
+    <At x={0} y={26 * fall} opacity={1 - fall}>
+      {orders.map((order, at) => {
+        const [from, to] = [placeOf(source.disk, order), placeOf(target.disk, order)];
+        const onCable = orderSlotOf({ ...middle, width: 0, height: 0 }, orders.length, at);
+        const halfway = { x: layout === 'wide' ? onCable.x : from.x, y: middle.y };
+        const place = between(between(from, halfway, eased(share, 0, 0.5)), to, eased(share, 0.5, 0.5));
+        return <Receipt key={order} {...place} order={order} />;
+      })}
+    </At>
+  );
+}
+
+export function Orders({ layout, situation }: Props) {
+  const { job, crashAge } = situation;
+  const { source, target } = PLACES[layout];
+  const { arrival, presence, first, isPiled, placeOf } = rowOf(situation);
+  const atShop = between(source.customers, shopFrontOf(source.lot, layout), eased(arrival, 0, 0.5));
+  return (
+    <>
+      <g opacity={crashAge < 0 ? undefined : 0.4 + 0.6 * presence}>
+        {numbersFrom(first, job.confirmed).map((order) => (
+          <Receipt
+            key={order}
+            {...placeOf(source.disk, order)}
+            order={order}
+            state={order > job.copied ? 'single' : 'stored'}
+            isBlank={isPiled && order > job.copied && order < job.confirmed}
+          />
+        ))}
+      </g>
+      {numbersFrom(first, job.copied).map((order) => (
+        <Receipt key={order} {...placeOf(target.disk, order)} order={order} />
+      ))}
+      {crashAge > LAPSE.open &&
+        numbersFrom(job.copied + 1, job.confirmed).map((order, at, lost) => (
+          <Receipt
+            key={order}
+            {...placeOf(target.disk, order)}
+            order={order}
+            state="lost"
+            opacity={eased(crashAge, LAPSE.open + (0.8 * at) / lost.length, 0.2)}
+          />
+        ))}
+      <Receipt
+        {...between(atShop, placeOf(source.disk, job.confirmed + 1), eased(arrival, 0.5, 0.5))}
+        order={job.confirmed + 1}
+        state="single"
+        opacity={linear(arrival, 0, 0.15) * presence}
+      />
+      {job.isMidRun && <Transfer layout={layout} situation={situation} />}
+    </>
+  );
+}
