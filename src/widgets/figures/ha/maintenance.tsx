@@ -1,0 +1,79 @@
+/** The reader starts and ends maintenance mode on PMX1. The shop is an HA resource, and the mail server is not. */
+import { Check, Wrench } from 'lucide-preact';
+import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { GUEST_SIZE, Guest } from '../../ui/drawings/cast/Shop.tsx';
+import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
+import { momentAt, nextOf } from '../../ui/live-figure/time.ts';
+import { powerSwitchOf, shopFrontOf } from '../two-servers.tsx';
+import { MIGRATION, migration, RUNNING } from './cluster.ts';
+import { HaScene, haFigure, haLayout } from './HaScene.tsx';
+import { haTexts } from './texts.ts';
+
+const LAYOUTS = { wide: haLayout('wide', GUEST_SIZE.height), narrow: haLayout('narrow', 88) };
+
+function MailServer({ lang, layout }: FrameInput) {
+  const text = haTexts(lang);
+  const { left, shelfY } = LAYOUTS[layout];
+  const { x } = shopFrontOf(left, layout);
+  const isWide = layout === 'wide';
+  const status = isWide ? ({ x: x + 50, y: shelfY + 51, anchor: 'start' } as const) : { x, y: shelfY + 87 };
+  return (
+    <>
+      <Guest x={x} y={shelfY} open={1}>
+        <path d="M-11-7h22v14h-22zl11 8l11-8" fill="none" stroke="var(--ink)" stroke-width={1.4} />
+      </Guest>
+      {isWide && (
+        <Label {...status} y={shelfY + 32} size={16} isBold>
+          {text('mail')}
+        </Label>
+      )}
+      <Label {...status} colour="muted">
+        {text('mail.plain')}
+      </Label>
+    </>
+  );
+}
+
+function frame(input: FrameInput): Frame {
+  const { lang, layout, time, actions } = input;
+  const text = haTexts(lang);
+  const places = LAYOUTS[layout];
+  const last = actions.at(-1);
+  const isOn = last?.name === 'enable';
+  const end = last ? last.at + MIGRATION.end : 0;
+  const shop = last ? migration(isOn ? 'PMX2' : 'PMX1', time - last.at) : RUNNING;
+  const moved = isOn ? 'enabled' : 'disabled';
+  const changed = time < end ? 'moving' : moved;
+  const phase = last ? changed : 'before';
+  const action = isOn ? 'disable' : 'enable';
+  const handle: Handle = {
+    id: 'maintenance',
+    action,
+    ...powerSwitchOf(places.left),
+    icon: isOn ? Check : Wrench,
+    name: text(`${action}.name`),
+    label: layout === 'wide' ? text(action) : undefined,
+    labelSide: 'right',
+  };
+  return {
+    picture: (
+      <HaScene input={input} places={places} cluster={{ ...shop, first: isOn ? 'maintenance' : 'on' }}>
+        <MailServer {...input} />
+      </HaScene>
+    ),
+    result: text(`maintenance.${phase}.result`, { node: isOn ? 'PMX2' : 'PMX1' }),
+    detail: text(`maintenance.${phase}.detail`),
+    handles: time < end ? [] : [handle],
+    nextStop: nextOf(time, [end]),
+  };
+}
+
+const BEFORE = momentAt(0);
+const ENABLED = momentAt(MIGRATION.end, { enable: 0 });
+
+export const MAINTENANCE: Figure = {
+  ...haFigure('maintenance', LAYOUTS),
+  frame,
+  stills: [BEFORE, ENABLED],
+  states: [BEFORE, ENABLED, momentAt(2 * MIGRATION.end, { enable: 0, disable: MIGRATION.end })],
+};
