@@ -1,7 +1,7 @@
 /** One layout of a live figure's picture, with the controls that lie on it. */
 import type { Point } from '../drawings/cast/geometry.ts';
 import { Picture } from '../drawings/cast/Picture.tsx';
-import { type Frame, type Layout, WIDTHS } from './figure.ts';
+import { type Frame, type Layout, type Scrubber, WIDTHS } from './figure.ts';
 import type { Playback } from './usePlayback.ts';
 
 interface Props {
@@ -15,6 +15,50 @@ interface Props {
 
 const percent = (part: number, whole: number): string => `${((part / whole) * 100).toFixed(2)}%`;
 
+const ARROW_STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  ArrowRight: 1,
+  ArrowUp: 1,
+};
+
+interface SliderProps {
+  readonly scrubber: Scrubber;
+  readonly playback: Playback;
+  readonly style: Readonly<Record<string, string>>;
+}
+
+/** The thumb glides with the playback, so the input itself has no steps. Only the arrow keys move by `step`. */
+function TimeSlider({ scrubber: { from, to, step, name, valueText }, playback, style }: SliderProps) {
+  const { time } = playback.moment;
+  const steps = Math.round((to - from) / step);
+  const position = (time - from) / step;
+  const seek = (at: number): void => playback.seek(at >= steps ? to : from + Math.max(0, at) * step);
+  const pause = (): void => playback.seek(time);
+  return (
+    <input
+      type="range"
+      class="live-scrubber"
+      style={style}
+      min={0}
+      max={steps}
+      step="any"
+      value={position}
+      aria-label={name}
+      aria-valuetext={valueText}
+      onFocus={pause}
+      onPointerDown={pause}
+      onInput={({ currentTarget }) => seek(currentTarget.valueAsNumber)}
+      onKeyDown={(event) => {
+        const direction = ARROW_STEPS[event.key];
+        if (!direction || event.altKey || event.metaKey) return;
+        event.preventDefault();
+        seek(Math.round(position) + direction);
+      }}
+    />
+  );
+}
+
 export function Stage({ layout, height, description, frame, playback }: Props) {
   const width = WIDTHS[layout];
   const positionOf = ({ x, y }: Point) => ({ left: percent(x, width), top: percent(y, height) });
@@ -25,19 +69,10 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
         {picture}
       </Picture>
       {scrubber && (
-        <input
-          type="range"
-          class="live-scrubber"
+        <TimeSlider
+          scrubber={scrubber}
+          playback={playback}
           style={{ ...positionOf(scrubber), '--track': percent(scrubber.width, width) }}
-          min={0}
-          max={Math.round((scrubber.to - scrubber.from) / scrubber.step)}
-          value={Math.round((playback.moment.time - scrubber.from) / scrubber.step)}
-          aria-label={scrubber.name}
-          aria-valuetext={scrubber.valueText}
-          onFocus={() => playback.seek(playback.moment.time)}
-          onInput={({ currentTarget }) =>
-            playback.seek(scrubber.from + currentTarget.valueAsNumber * scrubber.step)
-          }
         />
       )}
       {handles.map(({ action, id = action, icon: Icon, name, label, labelSide = 'below', ...point }) => (
