@@ -1,0 +1,84 @@
+/** Where a failover stands at a moment of playback. Names that end in `S` are real seconds, counted from the outage. */
+import type { HaTimeouts } from '../../../course/models/cluster/failover-timeline.ts';
+import { mix } from '../../ui/drawings/cast/geometry.ts';
+import type { FrameInput } from '../../ui/live-figure/figure.ts';
+import { eased, linear, timeOf } from '../../ui/live-figure/time.ts';
+import { type FailoverCase, failoverCase } from '../failover-case.ts';
+
+/** Real seconds per second of playback. It is even, so that the slider's thumb follows the time axis. */
+export const SPEED = 10;
+/** How long a shutter or a padlock takes to move. */
+export const MOVE_S = 5;
+export const SHORT_LOCK_S = 20;
+/** Seconds of playback in which the lock shrinks. */
+export const SHORTENING = 0.7;
+/** Seconds of playback between two renewals. */
+const RENEWAL_PERIOD = 2.5;
+
+export type Phase = 'renewing' | 'draining' | 'reset' | 'expired' | 'twice' | 'open';
+
+export interface Story extends FailoverCase {
+  readonly phase: Phase;
+  /** The time of playback at which PMX1 was cut off, or lost power. */
+  readonly outage: number;
+  readonly hasLostPower: boolean;
+  readonly isLockShort: boolean;
+  /** Negative until the outage. */
+  readonly nowS: number;
+  readonly watchdogS: number;
+  readonly lockS: number;
+  readonly expiredS: number;
+  /** Where the figure comes to rest. */
+  readonly endS: number;
+  readonly sinceRenewalS: number;
+  /** How far the next renewal has travelled, from 0 to 1. */
+  readonly renewal: number;
+}
+
+/** The master's own wait shrinks with the lock, as it does in the failover explorer. */
+function withShortLock(timeouts: HaTimeouts): HaTimeouts {
+  const fenceDelayS = (timeouts.fenceDelayS * SHORT_LOCK_S) / timeouts.lockS;
+  return { ...timeouts, lockS: SHORT_LOCK_S, fenceDelayS };
+}
+
+function phaseAt(nowS: number, expiredS: number, { resetS, startedS, openS }: FailoverCase): Phase {
+  if (nowS >= startedS && nowS < resetS) return 'twice';
+  if (nowS >= openS) return 'open';
+  if (nowS >= expiredS) return 'expired';
+  if (nowS >= resetS) return 'reset';
+  return nowS >= 0 ? 'draining' : 'renewing';
+}
+
+export function storyOf(input: FrameInput): Story {
+  const { time } = input;
+  const isLockShort = time >= timeOf(input, 'shorten');
+  const timeouts = isLockShort ? withShortLock(input.timeouts) : input.timeouts;
+  const times = failoverCase(timeouts);
+  const outage = Math.min(timeOf(input, 'cut'), timeOf(input, 'fail'));
+  // Rounding keeps a stop from falling just short of its event.
+  const nowS = Math.round((time - outage) * SPEED * 1000) / 1000;
+  const expiredS = timeouts.lockS - times.lockAgeS;
+  // With the short lock, the figure stands still until the cut.
+  const renewal = isLockShort ? 0 : (Math.min(time, outage) / RENEWAL_PERIOD) % 1;
+  const refill = eased(renewal, 0.92, 0.08);
+  // The reader may cut at any point of a round. The countdowns then drift to the one case that the course shows.
+  const ageS = mix(
+    renewal * timeouts.roundS * (1 - refill),
+    times.lockAgeS,
+    linear(nowS, 0, timeouts.roundS),
+  );
+  return {
+    ...times,
+    phase: phaseAt(nowS, expiredS, times),
+    outage,
+    hasLostPower: time >= timeOf(input, 'fail'),
+    isLockShort,
+    nowS,
+    watchdogS: timeouts.watchdogS,
+    lockS: timeouts.lockS,
+    expiredS,
+    endS: isLockShort ? times.resetS - MOVE_S : times.openS + MOVE_S,
+    sinceRenewalS: ageS + Math.max(0, nowS),
+    renewal,
+  };
+}
