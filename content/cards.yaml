@@ -213,7 +213,7 @@
 
 - id: disable-job
   kind: command
-  lesson: L8.3
+  lesson: L8.2
   front:
     de: Wie halten Sie den Replikationsjob `100-0` an, bevor ein ausgefallener Node zurückkehrt?
     en: How do you pause replication job `100-0` before a failed node comes back?

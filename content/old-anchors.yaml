@@ -449,12 +449,12 @@ live-demo/operation:
 
 live-demo/failure:
   de:
-    die-phasen-eines-failovers: [der-failover-im-log, ausfallzeit-und-datenverlust-messen, der-stecker, messen, scharf-stellen, durchgerechnet]
+    die-phasen-eines-failovers: [warum-die-dauer-des-failovers-schwankt, der-failover-im-log, ausfallzeit-und-datenverlust-messen, der-stecker, messen, scharf-stellen, durchgerechnet]
     bevor-der-ausgefallene-node-zurückkehrt: [nicht-replizierte-daten-retten, die-luft-anhalten, zurück]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
-    the-phases-of-a-failover: [the-failover-in-the-log, measuring-downtime-and-data-loss, the-plug, measuring, arming, worked-through]
+    the-phases-of-a-failover: [why-the-failover-time-varies, the-failover-in-the-log, measuring-downtime-and-data-loss, the-plug, measuring, arming, worked-through]
     before-the-failed-node-returns: [rescuing-unreplicated-data, holding-ones-breath, back]
     check-yourself: [common-misconceptions, three-questions]
     _end: [lab, next]

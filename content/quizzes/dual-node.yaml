@@ -186,11 +186,11 @@
     title: 'pve-ha-manager: CRM.pm, LRM.pm, NodeStatus.pm, watchdog-mux.c'
     url: https://git.proxmox.com/?p=pve-ha-manager.git
   read:
-    de: '#warum-die-dauer-des-failovers-schwankt'
-    en: '#why-the-failover-time-varies'
+    de: '#die-phasen-eines-failovers'
+    en: '#the-phases-of-a-failover'
   question:
-    de: Bei zwei Tests ziehen Sie jeweils den Stecker des Nodes mit der VM. Ein Failover dauert die üblichen vier Minuten, der andere nur drei, obwohl die VM gleich schnell bootet. Was war beim langsameren Test anders?
-    en: In two tests, you pull the plug on the node that runs the VM. One failover takes the usual four minutes, and the other only three, although the VM boots equally fast. What was different in the slower test?
+    de: Bei zwei Tests ziehen Sie jeweils den Stecker des Nodes mit der VM. Ein Failover dauert vier Minuten, der andere nur drei, obwohl die VM gleich schnell bootet. Was war beim langsameren Test anders?
+    en: In two tests, you pull the plug on the node that runs the VM. One failover takes four minutes, and the other only three, although the VM boots equally fast. What was different in the slower test?
   options:
     - de: Der Node war der HA-Master.
       en: The node was the HA master.

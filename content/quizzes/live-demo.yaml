@@ -512,13 +512,13 @@
   revision: 2
   type: multiple
   level: apply
-  lesson: L8.3
+  lesson: L8.2
   source:
     title: 'Proxmox VE Administration Guide: High Availability'
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
-    de: '#bevor-der-ausgefallene-node-zurückkehrt'
-    en: '#before-the-failed-node-returns'
+    de: '#nicht-replizierte-daten-nach-einem-failover-retten'
+    en: '#rescue-unreplicated-data-after-a-failover'
   question:
     de: Nach einem Failover wollen Sie die nicht replizierten Daten von PMX1 retten. Eine HA-Regel bevorzugt PMX1. Was tun Sie, bevor Sie PMX1 einschalten?
     en: After a failover, you want to rescue the unreplicated data from PMX1. An HA rule prefers PMX1. What do you do before you power PMX1 on?

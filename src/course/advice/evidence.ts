@@ -61,7 +61,7 @@ const TASK_LESSONS: Readonly<Record<(typeof TASKS)[number], string>> = {
   ha: 'L7.5',
   failover: 'L8.3',
   'master-failover': 'L7.4',
-  rescue: 'L8.3',
+  rescue: 'L8.2',
 };
 
 /** Evidence that has not been assigned to a lesson yet. */

@@ -66,8 +66,8 @@ function deviationsIn(text: string): string[] {
 
 /** Sentences whose time means something else, by file and by a part of the sentence. */
 const OTHER_MEANINGS: readonly { readonly file: string; readonly part: RegExp }[] = [
-  // The lesson that breaks the time down into the wait and the boot.
-  { file: 'dual-node/fencing.mdx', part: /mttr\/planned\.minutes/ },
+  // The one sentence that derives the planned time from the failover that the figures show.
+  { file: 'live-demo/failure.mdx', part: /mttr\/planned\.minutes/ },
   // A company's RTO.
   { file: 'en/stages/choosing.mdx', part: /needs its database back within five minutes/ },
   // How long to wait when a cluster starts up.

@@ -74,9 +74,9 @@ it('a page that says which storage is needed to lose no data also names a SAN', 
   expectQualified(/^.*(?:RPO is zero|RPO bei null|cannot lose anything|gar nichts fehlen).*/gm, /SAN/));
 
 it('lessons and the lab rescue data as the guide does', () => {
-  const teaching = /(?:live-demo\/failure|summary-and-exam|after-failover)\.mdx$|pull-plug/;
+  const teaching = /(?:live-demo\/(?:failure|operation)|summary-and-exam|after-failover)\.mdx$|pull-plug/;
   const pages = TEXTS.filter(({ path }) => teaching.test(path));
-  expect(pages).toHaveLength(8);
+  expect(pages).toHaveLength(10);
   for (const { path, text } of pages) {
     expect(text, path).toMatch(/ignor.*(?:rename|benenn)/is);
     expect(text, path).not.toMatch(/--failback 0|zfs send/);
