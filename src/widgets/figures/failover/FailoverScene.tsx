@@ -94,14 +94,12 @@ function Survivor({ input: { lang, layout }, story }: Props) {
   const [text, common] = [failoverTexts(lang), liveFigureTexts(lang)];
   const { right } = layoutOf(layout);
   const { nowS, noticedS, startedS, openS, phase } = story;
+  const booting = { status: common('shop.starting'), tone: 'degraded' } as const;
   const shops = {
     renewing: { status: common('shop.notStarted') },
     draining: { status: text('shop.waits') },
     reset: { status: text('shop.waits') },
-    expired:
-      nowS < startedS
-        ? { status: text('shop.mayStart') }
-        : { status: common('shop.starting'), tone: 'degraded' },
+    expired: nowS < startedS ? { status: text('shop.mayStart') } : booting,
     twice: { status: text('shop.twice'), tone: 'failed' },
     open: { status: common('shop.open') },
   } as const;
