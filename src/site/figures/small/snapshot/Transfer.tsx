@@ -21,14 +21,20 @@ export function Transfer({ lang, pool, sent }: Props) {
     return isRewritten(birth) ? 'new' : 'data';
   };
   const block = (birth: number, at: number) => (
-    <Block kind={kindOf(birth, at)}>{versionName(at, birth)}</Block>
+    <Block key={birth} kind={kindOf(birth, at)}>
+      {versionName(at, birth)}
+    </Block>
   );
+  /** The versions of a block that a pool holds: a snapshot keeps the old one beside the new one. */
+  const versionsOf = (birth: number, at: number, snapshots: readonly Snapshot[]) => [
+    ...new Set([...snapshots.map(({ births }) => births[at] ?? birth), birth]),
+  ];
   const node = (name: string, births: Births, snapshots: readonly Snapshot[], leaving: Births = []) => (
     <NodeBox head={<b>{name}</b>}>
       <span class="snapshot-pool">{diskTexts(lang)('pool', { name: POOL })}</span>
       {births.map((birth, at) => (
         <div key={at} class="snapshot-lane">
-          {block(birth, at)}
+          {versionsOf(birth, at, snapshots).map((version) => block(version, at))}
           {Boolean(leaving[at]) && <span class="snapshot-arrow">{block(birth, at)}</span>}
         </div>
       ))}
