@@ -1,9 +1,48 @@
-/** A small diagram of an architecture: boxes are nodes, bars are disks and a dashed arrow is replication. */
+/** A small picture of an architecture, without words: its servers, the shop and where the shop's data lies. */
 import type { Architecture } from '../../../course/worlds/architectures.ts';
 import './architecture.css';
+import { Cable } from './cast/Cable.tsx';
+import { Disk } from './cast/Disk.tsx';
+import { QDevice, Server } from './cast/Server.tsx';
+import { Shop } from './cast/Shop.tsx';
+import './tones.css';
 
 const NODES: Readonly<Record<Architecture, number>> = { 'single-node': 1, 'dual-node': 2, ceph: 3 };
-const NODE_WIDTH = 40;
+const SERVER = { width: 104, height: 156 };
+const DISK = { y: 120, width: 38, height: 28 };
+const GAPS: Readonly<Record<Architecture, number>> = { 'single-node': 0, 'dual-node': 92, ceph: 16 };
+const MARGIN = 6;
+
+function Node({ x, hasShop }: { readonly x: number; readonly hasShop: boolean }) {
+  return (
+    <Server x={x} y={0} {...SERVER} name="">
+      {hasShop && <Shop x={SERVER.width / 2} y={39} open={1} />}
+      <Disk x={10} {...DISK} />
+      <Disk x={56} {...DISK} />
+    </Server>
+  );
+}
+
+/** The QDevice between two servers, and the arrow of the replication between their disks. */
+function DualNodeLinks() {
+  const [left, right] = [SERVER.width, SERVER.width + GAPS['dual-node']];
+  return (
+    <>
+      <Cable
+        route={[
+          { x: left, y: 62 },
+          { x: right, y: 62 },
+        ]}
+        weight={4}
+      />
+      <QDevice x={(left + right) / 2} y={62} scale={1.2} />
+      <g fill="none" stroke="var(--data-sector)" stroke-width={5}>
+        <path d={`M${left + 10} 134H${right - 10}`} stroke-dasharray="8 11" />
+        <path d={`M${right - 20} 123l12 11l-12 11`} />
+      </g>
+    </>
+  );
+}
 
 interface Props {
   readonly architecture: Architecture;
@@ -17,24 +56,22 @@ interface Props {
  */
 export function ArchitecturePicture({ architecture, servers = NODES[architecture] }: Props) {
   const count = Math.max(NODES[architecture], architecture === 'ceph' ? servers : 0);
-  const step = architecture === 'dual-node' ? 80 : 48;
-  const width = (count - 1) * step + NODE_WIDTH;
+  const step = SERVER.width + GAPS[architecture];
+  const width = (count - 1) * step + SERVER.width;
+  const viewBox = `${-MARGIN} -2 ${width + 2 * MARGIN} ${SERVER.height + 2 * MARGIN}`;
   return (
-    <svg class="draw-architecture" viewBox={`-2 -2 ${width + 4} 64`} aria-hidden="true">
-      {Array.from({ length: count }, (_, at) => (
-        <g key={at} transform={`translate(${at * step} 0)`} data-missing={at >= servers}>
-          <rect width={NODE_WIDTH} height="60" rx="6" />
-          {at < servers && <path data-shape="disks" d="M6 51h12m4 0h12" />}
-          {at === 0 && <rect data-shape="guest" x="6" y="10" width="28" height="12" rx="6" />}
-        </g>
-      ))}
-      {architecture === 'dual-node' && (
-        <>
-          <path data-shape="replication" d="M42 51 H76 M71 47 L77 51 L71 55" />
-          <path d="M60 4 L70 14 L60 24 L50 14 Z" />
-        </>
+    <svg class="draw-architecture" viewBox={viewBox} aria-hidden="true">
+      {Array.from({ length: count }, (_, at) =>
+        at < servers ? (
+          <Node key={at} x={at * step} hasShop={at === 0} />
+        ) : (
+          <rect key={at} data-shape="missing" x={at * step} {...SERVER} rx={10} />
+        ),
       )}
-      {architecture === 'ceph' && <path d={`M6 43 H${width - 6}`} />}
+      {architecture === 'dual-node' && <DualNodeLinks />}
+      {architecture === 'ceph' && (
+        <rect data-shape="storage" x={-4} y={DISK.y - 6} width={width + 8} height={50} rx={12} />
+      )}
     </svg>
   );
 }
