@@ -1,30 +1,40 @@
 /**
- * Meters that show an amount against a limit, in the colour of the nearest `data-tone`. They are hidden from screen
- * readers, so the text beside them must give the same information.
+ * Meters that show an amount against a limit. They are hidden from screen readers, so the text beside them must give
+ * the same information.
  */
+import { slotOf, Vote, VoteTray } from './cast/Vote.tsx';
 import './meter.css';
 
 interface CountProps {
   readonly count: number;
   readonly total: number;
   readonly needed: number;
-  /** The number of filled cells that are a QDevice's votes. */
+  /** The number of tokens that are a QDevice's votes. */
   readonly fromDevice?: number;
 }
 
-/** One cell for each vote or copy, with a mark after the last one that is needed. */
+const TRAY = { pitch: 35, height: 38 };
+
+/** A token for each vote or copy, in a tray that frames those that are needed. */
 export function CountMeter({ count, total, needed, fromDevice = 0 }: CountProps) {
-  const source = (at: number) => (at < count - fromDevice ? 'node' : 'device');
+  const width = total * TRAY.pitch + 4;
+  const tray = { x: width / 2, y: TRAY.height / 2 };
   return (
-    <span class="draw-count" aria-hidden="true" style={{ '--cells': total, '--limit': needed / total }}>
-      {Array.from({ length: total }, (_, at) => (
-        <i key={at} data-filled={at < count ? source(at) : undefined} />
+    <svg
+      class="draw-count"
+      viewBox={`0 0 ${width} ${TRAY.height}`}
+      aria-hidden="true"
+      style={{ '--cells': total }}
+    >
+      <VoteTray {...tray} slots={total} needed={needed} isQuorate={count >= needed} />
+      {Array.from({ length: Math.min(count, total) }, (_, at) => (
+        <Vote key={at} {...slotOf(tray, total, at)} from={at < count - fromDevice ? 'self' : 'qdevice'} />
       ))}
-    </span>
+    </svg>
   );
 }
 
-/** A bar filled to `share`, with an optional mark at `limit`. Both run from 0 to 1. */
+/** A bar in the colour of the nearest `data-tone`, filled to `share`, with a mark at `limit`. Both run from 0 to 1. */
 export function LevelMeter({ share, limit }: { readonly share: number; readonly limit?: number }) {
   const style = { '--share': share, '--limit': limit };
   return <span class="draw-level" aria-hidden="true" data-limit={limit} style={style} />;

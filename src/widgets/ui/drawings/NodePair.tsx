@@ -15,12 +15,14 @@ interface Props {
   readonly guest: string;
   readonly tone: Tone;
   readonly isDown?: boolean;
+  /** The state of the node itself, if it is blocked or has reset itself. */
+  readonly nodeTone?: Tone | undefined;
   readonly children: ComponentChildren;
 }
 
-export function PairedNode({ name, guest, tone, isDown, children }: Props) {
+export function PairedNode({ name, guest, tone, isDown, nodeTone, children }: Props) {
   return (
-    <NodeBox head={<b>{name}</b>} isOff={isDown}>
+    <NodeBox head={<b>{name}</b>} tone={nodeTone} isOff={isDown}>
       <div class="draw-pair-guest">
         <GuestMark isShop tone={tone} />
         <GuestPill tone={tone} isOff={tone === 'unknown'}>

@@ -1,15 +1,19 @@
 /** Draws the clients, switches, nodes and power supplies. Every part is a button that fails or repairs it. */
 
-import { BatteryCharging, Diamond, Network, Power, Users } from 'lucide-preact';
+import { BatteryCharging, Network, Power, Scissors } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
+import '../../../ui/drawings/cylinder.css';
 import '../../../ui/drawings/disk.css';
+import '../../../ui/drawings/handle.css';
 import {
   disksOf,
   linksOf,
   type Outcome,
   type Part,
 } from '../../../../course/models/architecture/failure-points.ts';
-import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
+import { Customers } from '../../../ui/drawings/cast/Customer.tsx';
+import { GuestMark } from '../../../ui/drawings/GuestMark.tsx';
+import { NodeBox, QDeviceMark } from '../../../ui/drawings/Node.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { HEIGHT, LINK_ROWS, layoutOf, ROWS } from './layout.ts';
@@ -73,7 +77,13 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
   const isCeph = settings.architecture === 'ceph';
   const name = `PMX${id}`;
   const head = (
-    <PartButton view={view} part={`node${id}`} name={name} class="draw-power" tone={NODE_TONES[state]}>
+    <PartButton
+      view={view}
+      part={`node${id}`}
+      name={name}
+      class="draw-power draw-handle"
+      tone={NODE_TONES[state]}
+    >
       <Power aria-hidden="true" /> {name}
     </PartButton>
   );
@@ -101,15 +111,11 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
       )}
       {outcome.guests
         .filter(({ node }) => node === id)
-        .map(({ name: guest, home, cause }) => (
-          <GuestPill
-            key={guest}
-            tone={cause ? 'blocked' : 'healthy'}
-            isOff={Boolean(cause)}
-            style={{ '--moved': home - id }}
-          >
-            {guest}
-          </GuestPill>
+        .map((guest) => (
+          <span key={guest.name} class="fp-guest" style={{ '--moved': guest.home - id }}>
+            <GuestMark isShop={guest === outcome.guests[0]} tone={guest.cause ? 'failed' : 'healthy'} />
+            {guest.name}
+          </span>
         ))}
       <div class="fp-disks">
         <span>{isCeph ? 'Ceph OSD' : 'Pool tank'}</span>
@@ -119,7 +125,7 @@ function Node({ view, id, x }: { readonly view: View; readonly id: number; reado
             view={view}
             part={part}
             name={text('disk', { number: index + 1, node: name })}
-            class="draw-disk"
+            class="draw-disk draw-cylinder"
             tone={powerTone(state !== 'off')}
           />
         ))}
@@ -140,10 +146,10 @@ function NodeLinks({ view }: { readonly view: View }) {
           view={view}
           part={part}
           name={`Corosync ${index + 1}`}
-          class="fp-part fp-link"
+          class="draw-handle fp-part fp-link"
           style={at(50, LINK_ROWS[index] ?? 0)}
         >
-          Corosync {index + 1}
+          <Scissors aria-hidden="true" /> Corosync {index + 1}
         </PartButton>
       ))}
       <span
@@ -165,7 +171,14 @@ export function Drawing({ view }: { readonly view: View }) {
     parts.map(({ part, x }, index) => {
       const name = parts.length > 1 ? `${text(kind)} ${index + 1}` : text(kind);
       return (
-        <PartButton key={part} view={view} part={part} name={name} class="fp-part" style={at(x, ROWS[kind])}>
+        <PartButton
+          key={part}
+          view={view}
+          part={part}
+          name={name}
+          class="draw-handle fp-part fp-machine"
+          style={at(x, ROWS[kind])}
+        >
           {icon} {name}
         </PartButton>
       );
@@ -178,17 +191,20 @@ export function Drawing({ view }: { readonly view: View }) {
         data-tone={SERVICE_TONES[outcome.service]}
         style={at(layout.clientsX, ROWS.top)}
       >
-        <Users aria-hidden="true" /> {text('clients')} <StatusIcon />
+        <svg viewBox="-34 -18 68 36" aria-hidden="true">
+          <Customers x={0} y={0} areTurnedAway={outcome.service === 'down'} />
+        </svg>
+        {text('clients')} <StatusIcon />
       </span>
       {layout.hasExternalDevice && (
         <PartButton
           view={view}
           part="qdevice"
           name="QDevice"
-          class="fp-part"
+          class="draw-handle fp-part fp-device"
           style={at(layout.deviceX, ROWS.top)}
         >
-          <Diamond aria-hidden="true" /> QDevice
+          <Power aria-hidden="true" /> QDevice <QDeviceMark />
         </PartButton>
       )}
       {row(layout.switches, 'switch', <Network aria-hidden="true" />)}

@@ -18,7 +18,7 @@ interface Props {
 }
 
 const BOTTOM = 100;
-const CLIENT_BOTTOM = 34;
+const CLIENT_BOTTOM = 42;
 
 export function Arrows({ nodes, positions, leg, isReply, children }: Props) {
   const [primary = 50, ...replicas] = positions.map((at) => (100 * (at + 0.5)) / nodes);

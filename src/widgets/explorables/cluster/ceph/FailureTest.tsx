@@ -17,11 +17,11 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Presets } from '../../../ui/controls/Presets.tsx';
 import { CountMeter } from '../../../ui/drawings/Meter.tsx';
-import { GuestPill } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { Wires } from '../../../ui/drawings/Wires.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
+import { Client } from './Client.tsx';
 import { failureAnswerOf } from './guess.ts';
 import { Nodes } from './Nodes.tsx';
 import { codecFor, EXAMPLES, stateOf, withEvent } from './settings.ts';
@@ -96,9 +96,7 @@ export function FailureTest({ lang }: { readonly lang: Lang }) {
     >
       <div class="drawing widget-stack cx-body">
         <div class="cx-drawing">
-          <GuestPill class="cx-guest" tone={IO_TONES[state.io]}>
-            {text(`io.${state.io}`)}
-          </GuestPill>
+          <Client tone={IO_TONES[state.io]}>{text(`io.${state.io}`)}</Client>
           <Network nodes={nodes} state={state} />
           <Nodes text={text} nodes={nodes} state={state} toggle={apply} />
           <p class="cx-states">

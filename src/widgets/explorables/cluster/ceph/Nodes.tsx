@@ -1,6 +1,8 @@
 /** The nodes with their monitors and OSDs. Each OSD shows the placement groups that it holds. */
 
+import '../../../ui/drawings/cylinder.css';
 import '../../../ui/drawings/disk.css';
+import '../../../ui/drawings/handle.css';
 import {
   type CephPart,
   type CephState,
@@ -41,6 +43,7 @@ function Name({
   if (!toggle) return <b>{name}</b>;
   return (
     <PowerButton
+      class="draw-handle"
       aria-pressed={state.failed.includes(part)}
       aria-label={text('fail', { name })}
       onClick={() => toggle(part)}
@@ -65,7 +68,11 @@ function OsdBox(props: Props & { readonly osd: Osd }) {
     : text(osd.isIn ? 'osd.down' : 'osd.out');
   const roleName = role < 0 ? '' : text(role === 0 ? 'primary' : 'replica');
   return (
-    <div class="draw-disk cx-osd" data-tone={isSilent ? 'failed' : undefined} data-chosen={role >= 0}>
+    <div
+      class="draw-disk draw-cylinder cx-osd"
+      data-tone={isSilent ? 'failed' : undefined}
+      data-chosen={role >= 0}
+    >
       <Name {...props} part={`osd${osd.id}`} name={`osd.${osd.id}`} />
       <span class="cx-role">{write ? roleName : mapState}</span>
       <span class="cx-groups" role="img" aria-label={text('holds', { groups: names.join(', ') || '–' })}>

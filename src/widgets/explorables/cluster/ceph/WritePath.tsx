@@ -5,10 +5,10 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { Checkbox } from '../../../ui/controls/Checkbox.tsx';
 import { Slider } from '../../../ui/controls/Slider.tsx';
 import { Stepper } from '../../../ui/controls/Stepper.tsx';
-import { GuestPill } from '../../../ui/drawings/Node.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Arrows } from './Arrows.tsx';
+import { Client } from './Client.tsx';
 import { writeAnswerOf } from './guess.ts';
 import { groupName, Nodes } from './Nodes.tsx';
 import { COPIES_STORED_BY_STEP, codecFor, OBJECT_COUNT, STEPS, stateOf, TOPICS } from './settings.ts';
@@ -72,9 +72,9 @@ export function WritePath({ lang }: { readonly lang: Lang }) {
             leg={LEGS[step]}
             isReply={step >= STEPS.indexOf('confirm')}
           >
-            <GuestPill class="cx-guest" tone={isDone ? 'healthy' : 'blocked'}>
+            <Client tone={isDone ? 'healthy' : 'degraded'}>
               {text(isDone ? 'guest.saved' : 'guest.waiting')}
-            </GuestPill>
+            </Client>
           </Arrows>
           <Nodes
             text={text}

@@ -120,8 +120,8 @@ function Marks(props: Props & { readonly plot: Plot }) {
   };
   const timers =
     setup.topic === 'fencing'
-      ? [timer('watchdog', 'fenced'), timer('lock', 'blocked')]
-      : [timer('lock', 'blocked')];
+      ? [timer('watchdog', 'fenced'), timer('lock', 'degraded')]
+      : [timer('lock', 'degraded')];
   const firstTimerY = Y.timers + ((2 - timers.length) * TIMER_HEIGHT) / 2;
   return (
     <>

@@ -3,19 +3,23 @@ import type { ComponentChildren } from 'preact';
 import { secondsText } from '../../../../i18n/duration.ts';
 import { LevelMeter } from '../../../ui/drawings/Meter.tsx';
 import { NodePair, PairedNode } from '../../../ui/drawings/NodePair.tsx';
-import { type FailoverTimeline, phaseAt } from './model.ts';
+import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
+import { type FailoverTimeline, type Phase, phaseAt } from './model.ts';
 import type { Settings } from './settings.ts';
 import type { FailoverTexts } from './texts.ts';
 
+const NODE_TONES: Partial<Record<Phase['name'], Tone>> = { isolated: 'blocked', reset: 'fenced' };
+
 interface CountdownProps {
   readonly label: string;
+  readonly tone: 'fenced' | 'degraded';
   readonly leftS: number;
   readonly totalS: number;
 }
 
-function Countdown({ label, leftS, totalS }: CountdownProps) {
+function Countdown({ label, tone, leftS, totalS }: CountdownProps) {
   return (
-    <div class="fx-countdown" data-tone="blocked">
+    <div class="fx-countdown" data-tone={tone}>
       <span>{label}</span>
       {leftS > 0 && <b>{secondsText(leftS)}</b>}
       <LevelMeter share={Math.max(0, leftS) / totalS} />
@@ -70,12 +74,14 @@ export function Nodes({ text, story, settings: { at, watchdog, lock }, isHealthy
       <PairedNode
         name="PMX1"
         isDown={!isAlive}
+        nodeTone={NODE_TONES[failedPhase]}
         tone={isAlive ? (runningTwiceTone ?? 'healthy') : 'unknown'}
         guest={text(isAlive ? runningGuestKey : 'guest.stopped')}
       >
         <span class="fx-status">{text(`status.${failedPhase}`)}</span>
         <Countdown
           label={text(isAlive ? 'timer.watchdog.left' : watchdogOver)}
+          tone="fenced"
           leftS={isAlive ? story.resetS - at : 0}
           totalS={watchdog}
         />
@@ -89,6 +95,7 @@ export function Nodes({ text, story, settings: { at, watchdog, lock }, isHealthy
         <span class="fx-status">{text(`status.${survivorPhase}`, { delay: story.fenceDelayS })}</span>
         <Countdown
           label={text(lockLeftS > 0 ? 'timer.lock.left' : 'timer.lock.over')}
+          tone="degraded"
           leftS={lockLeftS}
           totalS={lock}
         />

@@ -12,9 +12,9 @@ const TONES = {
   reset: 'fenced',
   off: 'failed',
   notice: 'unknown',
-  masterLock: 'blocked',
+  masterLock: 'degraded',
   delay: 'unknown',
-  nodeLock: 'blocked',
+  nodeLock: 'degraded',
   start: 'degraded',
   boot: 'degraded',
 } as const satisfies Record<string, Tone>;

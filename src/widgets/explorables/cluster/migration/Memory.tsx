@@ -12,7 +12,7 @@ export function Memory({ lang, moment }: { readonly lang: Lang; readonly moment:
   const { phase, throttle } = moment;
   const tones: Readonly<Record<MigrationState['phase'], Tone>> = {
     copy: throttle > 0 ? 'degraded' : 'healthy',
-    pause: 'blocked',
+    pause: 'degraded',
     done: 'unknown',
   };
   const source = phase === 'copy' && throttle > 0 ? 'throttled' : phase;

@@ -54,7 +54,7 @@ function Rounds({
           …
         </text>
       ) : (
-        <g data-tone="blocked" transform={`translate(${plot.x(plan.copyS)} ${plot.bottom})`}>
+        <g data-tone="degraded" transform={`translate(${plot.x(plan.copyS)} ${plot.bottom})`}>
           <rect
             class="lane-solid"
             y={plot.top - plot.bottom - 8}

@@ -4,7 +4,8 @@
  */
 
 import { Button } from '../../../ui/controls/Button.tsx';
-import { GuestPill, NodeBox } from '../../../ui/drawings/Node.tsx';
+import { GuestMark } from '../../../ui/drawings/GuestMark.tsx';
+import { NodeBox } from '../../../ui/drawings/Node.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { type NodeTone, nodeName, withIdToggled } from './model.ts';
 import { PowerToggle, type View } from './parts.tsx';
@@ -16,12 +17,13 @@ interface Props {
   readonly tone: NodeTone;
 }
 
-function Guest({ view: { text }, tone }: Props) {
+function Guest({ view: { text }, id, tone }: Props) {
   const guestTone = tone === 'blocked' ? 'healthy' : tone;
   return (
-    <GuestPill class="qx-guest" tone={guestTone} isOff={guestTone !== 'healthy'}>
+    <span class="qx-guest">
+      <GuestMark isShop={id === 1} tone={guestTone === 'healthy' ? 'healthy' : 'unknown'} />
       {text(`guest.${guestTone}`)}
-    </GuestPill>
+    </span>
   );
 }
 

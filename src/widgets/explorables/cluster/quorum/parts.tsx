@@ -1,6 +1,7 @@
 /** Small components of the quorum explorer's drawing: power button, cuttable link and vote count. */
 
 import { Scissors } from 'lucide-preact';
+import '../../../ui/drawings/handle.css';
 import { CountMeter } from '../../../ui/drawings/Meter.tsx';
 import { PowerButton } from '../../../ui/drawings/Node.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
@@ -29,7 +30,7 @@ interface ToggleProps {
 
 export function PowerToggle({ text, name, isOn, onToggle }: ToggleProps) {
   const label = text(isOn ? 'power.off' : 'power.on', { name });
-  return <PowerButton aria-label={label} title={label} onClick={onToggle} />;
+  return <PowerButton class="draw-handle" aria-label={label} title={label} onClick={onToggle} />;
 }
 
 export function LinkToggle({ text, name, isOn, onToggle }: ToggleProps) {
@@ -37,7 +38,7 @@ export function LinkToggle({ text, name, isOn, onToggle }: ToggleProps) {
   return (
     <button
       type="button"
-      class="draw-power qx-cut"
+      class="draw-power draw-handle qx-cut"
       data-tone={isOn ? undefined : 'failed'}
       aria-label={label}
       title={label}
@@ -48,7 +49,7 @@ export function LinkToggle({ text, name, isOn, onToggle }: ToggleProps) {
   );
 }
 
-/** One cell for each expected vote, filled if present, with a mark where the quorum is reached. */
+/** A slot for each expected vote, with a token if the vote is present. */
 export function VoteCount({ view, segment }: { readonly view: View; readonly segment: Segment }) {
   const { text, outcome } = view;
   const { tally, first, size } = segment;
