@@ -22,7 +22,7 @@ function Guest({ view: { text }, id, tone }: Props) {
   return (
     <span class="qx-guest">
       <GuestMark isShop={id === 1} tone={guestTone === 'healthy' ? 'healthy' : 'unknown'} />
-      {text(`guest.${guestTone}`)}
+      <span>{text(`guest.${guestTone}`)}</span>
     </span>
   );
 }
