@@ -125,7 +125,7 @@ it.each([
   ['write', 1, /A free C B′/],
   ['snapshot', 0, /A B C free Snapshot 0 extra blocks/],
   ['snapshot', 1, /A B C B′ Snapshot 1 extra block$/],
-  ['send', 1, /PMX1 pool: tank A B′ C .* PMX2 pool: tank A B C .* out of date/],
+  ['send', 1, /PMX1 pool: tank A B B′ C .* PMX2 pool: tank A B C .* out of date/],
   ['shrink', 0, /A C B D sda A C B D sdb removed sdc sdd/],
 ])('the picture of %s in state %i agrees with its caption', (name, state, expected) => {
   expect(statesOf(name, 'en')[state]?.picture).toMatch(expected);
