@@ -4,17 +4,10 @@ import de from '../../../content/i18n/figures.de.json' with { type: 'json' };
 import en from '../../../content/i18n/figures.en.json' with { type: 'json' };
 import { fillPlaceholders } from '../../../src/i18n/placeholders.ts';
 
-/** Small figures have their own frame and their own tests. */
-const isSmallFigure = (file: string) => readFileSync(file, 'utf8').includes('viewOf(');
-
-const drawings = [
-  ...globSync('src/site/figures/*.astro').filter(
-    (file) => !/\b(Frame|FigureFrame|Value|RaidzEfficiency)\./.test(file) && !isSmallFigure(file),
-  ),
-  ...globSync('src/compat/components/*.astro').filter((file) =>
-    readFileSync(file, 'utf8').includes('<FigureFrame'),
-  ),
-];
+/** The line drawings. Pictures of the cast and small figures have other frames. */
+const drawings = globSync('src/{site/figures,compat/components}/*.astro').filter((file) =>
+  readFileSync(file, 'utf8').includes('<FigureFrame'),
+);
 const tables: Readonly<Record<string, Readonly<Record<string, string>>>> = { de, en };
 
 describe('figures', () => {
