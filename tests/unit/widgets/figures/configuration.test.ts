@@ -24,10 +24,10 @@ it.each([
 
 it('shows a new user on the nodes that have her in the simulator', () => {
   const lab = new Console('pair');
-  const holders = () => nodesWith(lab, 'cat /etc/pve/user.cfg', 'anna').length;
-  expect(countOf(shownAfter('configuration'), 'Anna')).toBe(holders());
-  lab.run('PMX2', 'pveum user add anna@pve');
-  expect(countOf(shownAfter('configuration', 'add'), 'Anna')).toBe(holders());
+  const holders = () => nodesWith(lab, 'cat /etc/pve/user.cfg', 'support').length;
+  expect(countOf(shownAfter('configuration'), 'user')).toBe(holders());
+  lab.run('PMX2', 'pveum user add support@pve');
+  expect(countOf(shownAfter('configuration', 'add'), 'user')).toBe(holders());
 });
 
 it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the simulator does', () => {
