@@ -33,8 +33,7 @@ function Receipt({ order, state, isBlank, ...place }: ReceiptProps) {
   return (
     <At {...place}>
       {state === 'lost' && <rect x={-11} y={-14} width={22} height={26} fill="var(--failed-ground)" />}
-      <Order x={0} y={0} number={((order - 1) % HIGHEST_NUMBER) + 1} state={state} />
-      {isBlank && <rect x={-10} y={-8} width={20} height={15} fill="var(--degraded-ground)" />}
+      <Order x={0} y={0} number={isBlank ? undefined : ((order - 1) % HIGHEST_NUMBER) + 1} state={state} />
     </At>
   );
 }
@@ -53,13 +52,15 @@ function rowOf({ job, crashAge }: Situation) {
   const pitch = (SLOTS - 2) / Math.max(SLOTS - 2, newest - copied - 1);
   const slotOf = (order: number) =>
     Math.min(order, copied + 1) - oldest + Math.max(0, order - copied - 1) * pitch;
+  const shownSlotOf = (order: number) => Math.min(SLOTS - 1, Math.max(STACK_SLOT, slotOf(order)));
   return {
     arrival,
     presence,
     first: Math.max(1, Math.floor(oldest) - 1),
-    isPiled: pitch < 0.8,
+    /** Whether the next order hides the number of this one, on a disk whose newest order is `last`. */
+    isCovered: (order: number, last: number) => order < last && shownSlotOf(order + 1) - shownSlotOf(order) < 0.7,
     placeOf: (disk: Box, order: number) =>
-      orderSlotOf(disk, SLOTS, Math.min(SLOTS - 1, Math.max(STACK_SLOT, slotOf(order)))),
+      orderSlotOf(disk, SLOTS, shownSlotOf(order)),
   };
 }
 
@@ -93,7 +94,7 @@ function Transfer({ layout, situation }: Props) {
 export function Orders({ layout, situation }: Props) {
   const { job, crashAge } = situation;
   const { source, target } = PLACES[layout];
-  const { arrival, presence, first, isPiled, placeOf } = rowOf(situation);
+  const { arrival, presence, first, isCovered, placeOf } = rowOf(situation);
   const atShop = between(source.customers, shopFrontOf(source.lot, layout), eased(arrival, 0, 0.5));
   return (
     <>
@@ -104,12 +105,12 @@ export function Orders({ layout, situation }: Props) {
             {...placeOf(source.disk, order)}
             order={order}
             state={order > job.copied ? 'single' : 'stored'}
-            isBlank={isPiled && order > job.copied && order < job.confirmed}
+            isBlank={isCovered(order, job.confirmed)}
           />
         ))}
       </g>
       {numbersFrom(first, job.copied).map((order) => (
-        <Receipt key={order} {...placeOf(target.disk, order)} order={order} />
+        <Receipt key={order} {...placeOf(target.disk, order)} order={order} isBlank={isCovered(order, job.copied)} />
       ))}
       {crashAge > LAPSE.open &&
         numbersFrom(job.copied + 1, job.confirmed).map((order, at, lost) => (

@@ -76,7 +76,8 @@ const ORDER_COLOURS = {
 } as const;
 
 interface OrderProps extends Placement {
-  readonly number: number;
+  /** An order that lies under others shows none. */
+  readonly number: number | undefined;
   readonly state?: OrderState | undefined;
 }
 
@@ -96,7 +97,7 @@ export function Order({ number, state = 'stored', ...place }: OrderProps) {
         <ToneSign x={0} y={-1} scale={1.2} tone="failed" />
       ) : (
         <Label x={0} y={4} colour={colour} isBold>
-          {String(number)}
+          {String(number ?? '')}
         </Label>
       )}
       {state === 'single' && <ToneSign x={9} y={-14} scale={0.85} tone="degraded" />}
