@@ -51,7 +51,7 @@ export const powerSwitchOf = ({ x, y, width }: Box): Point => ({ x: x + width - 
 
 /** The centre of the shop's front, where customers and orders arrive. */
 export function shopFrontOf({ x, y, width }: Box, layout: Layout): Point {
-  return layout === 'wide' ? { x: x + 54, y: y + 88 } : { x: x + width / 2, y: y + 80 };
+  return layout === 'wide' ? { x: x + 52, y: y + 88 } : { x: x + width / 2, y: y + 80 };
 }
 
 const DISK_HEIGHT = 72;
@@ -88,12 +88,12 @@ export function LabelledShop({ lang, layout, server, open, status, tone, childre
         {children}
       </Shop>
       {isWide && (
-        <Label x={x + 50} y={server.y + 76} anchor="start" size={16} isBold>
+        <Label x={x + 48} y={server.y + 76} anchor="start" size={16} isBold>
           {liveFigureTexts(lang)('shop')}
         </Label>
       )}
       <Label
-        x={isWide ? x + 50 : x}
+        x={isWide ? x + 48 : x}
         y={server.y + (isWide ? 95 : 127)}
         anchor={isWide ? 'start' : 'middle'}
         colour={colour}

@@ -1,27 +1,39 @@
 /** The frames of a live figure that the build draws: for print, for a page without scripts and for slides. */
 import { Picture } from '../../../widgets/ui/drawings/cast/Picture.tsx';
-import { type Figure, type Setting, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
+import { type Figure, type Layout, type Setting, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
+import { HA_TIMEOUTS } from '../worked/failover-plan.ts';
+import { BothLayouts } from './Still.tsx';
 
 interface Props extends Setting {
   readonly figure: Figure;
 }
 
-/** The frames that make the figure's point, side by side, each with its sentence. */
+/** The frames that make the figure's point, side by side, each with its sentence. A single one takes the whole width. */
 export function Stills({ figure, ...setting }: Props) {
+  const { heights, stills } = figure;
   const { description } = figure.texts(setting.lang);
   return (
     <div class="live-stills">
-      {figure.stills.map((moment, at) => {
-        const { picture, result, detail } = figure.frame({ ...setting, ...moment, layout: 'narrow' });
+      {stills.map((moment, at) => {
+        const frameIn = (layout: Layout) => figure.frame({ ...setting, ...moment, layout });
+        const { picture, result, detail } = frameIn('narrow');
         return (
           <div key={at}>
-            <Picture
-              width={WIDTHS.narrow}
-              height={figure.heights.narrow}
-              description={at === 0 ? description : undefined}
-            >
-              {picture}
-            </Picture>
+            {stills.length === 1 ? (
+              <BothLayouts
+                heights={heights}
+                description={description}
+                draw={(layout) => frameIn(layout).picture}
+              />
+            ) : (
+              <Picture
+                width={WIDTHS.narrow}
+                height={heights.narrow}
+                description={at === 0 ? description : undefined}
+              >
+                {picture}
+              </Picture>
+            )}
             <p>
               <b>{result}</b> {detail}
             </p>
@@ -29,6 +41,17 @@ export function Stills({ figure, ...setting }: Props) {
         );
       })}
     </div>
+  );
+}
+
+/** A `<figure>` with only the stills, for a component that has no island. */
+export function StillFigure({ figure, lang }: Omit<Props, 'timeouts'>) {
+  return (
+    <figure class="live-figure" aria-label={figure.texts(lang).title}>
+      <div class="live-card not-content" data-pagefind-ignore>
+        <Stills figure={figure} lang={lang} timeouts={HA_TIMEOUTS} />
+      </div>
+    </figure>
   );
 }
 

@@ -10,7 +10,7 @@ import { NetworkSwitch, Server, type ServerState } from '../../../widgets/ui/dra
 import { EmptyLot, Shop } from '../../../widgets/ui/drawings/cast/Shop.tsx';
 import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
 import { figureTexts } from '../figure-texts.ts';
-import { Still } from './Still.tsx';
+import { Still } from '../live/Still.tsx';
 
 /** How many copies must be reachable: the default of a pool’s `min_size`. */
 const MIN_SIZE = 2;

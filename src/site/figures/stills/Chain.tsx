@@ -7,10 +7,10 @@ import { NetworkSwitch, Server } from '../../../widgets/ui/drawings/cast/Server.
 import { Shop } from '../../../widgets/ui/drawings/cast/Shop.tsx';
 import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
 import { figureTexts } from '../figure-texts.ts';
+import { Still } from '../live/Still.tsx';
 import { chain } from '../worked/chain-values.ts';
 import { percent, workedText } from '../worked/worked-value.ts';
 import { workedValue } from '../worked/worked-values.ts';
-import { Still } from './Still.tsx';
 
 function Ups() {
   return (

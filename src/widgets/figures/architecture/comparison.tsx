@@ -36,7 +36,7 @@ function rowOf(layout: Layout, at: number): Row {
   return { shape, left, right: WIDTHS[layout] - 4, top: top + at * pitch };
 }
 
-const heightOf = (layout: Layout): number => rowOf(layout, 2).top + LAYOUTS[layout].shape.height + 6;
+const heightOf = (layout: Layout): number => rowOf(layout, 2).top + LAYOUTS[layout].shape.height + 5;
 
 /** From this second of playback on, hours pass instead of minutes. */
 const HOURS_FROM = 10.5;

@@ -40,10 +40,10 @@ const COPIES_UNDER_WAY = CONFIRMED.zfs + 0.3;
 /** The handle, and later the stopwatch, stand in the `middle`. `network` is the place of the network's name. */
 const LAYOUTS = {
   wide: {
-    zfs: rowAt('wide', 6),
-    middle: { x: 230, y: 179 },
-    ceph: rowAt('wide', 208),
-    network: { x: 150, y: 374 },
+    zfs: rowAt('wide', 2),
+    middle: { x: 230, y: 173 },
+    ceph: rowAt('wide', 200),
+    network: { x: 150, y: 366 },
   },
   narrow: {
     zfs: rowAt('narrow', 60),
@@ -192,7 +192,7 @@ export const WRITE: Figure = {
     const text = cephTexts(lang);
     return { title: text('write.title'), ask: text('write.ask'), description: text('write.description') };
   },
-  heights: { wide: 388, narrow: 462 },
+  heights: { wide: 380, narrow: 462 },
   frame,
   stills: [ZFS_CONFIRMED, REOPENED],
   states: [ZFS_CONFIRMED, momentAt(8, { order: 0 }), REOPENED],

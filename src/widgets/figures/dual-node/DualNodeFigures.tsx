@@ -5,8 +5,8 @@ import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
 import { NETWORKS } from './networks.tsx';
 import { NODES } from './nodes.tsx';
 import { POOLS } from './pools.tsx';
-import { WIRING } from './wiring.tsx';
+import { wiringPlan } from './wiring.tsx';
 
-export const FIGURES: Figures = { nodes: NODES, pools: POOLS, networks: NETWORKS, wiring: WIRING };
+export const FIGURES: Figures = { nodes: NODES, pools: POOLS, networks: NETWORKS, wiring: wiringPlan() };
 
 export default withErrorBoundary(playerOf(FIGURES));

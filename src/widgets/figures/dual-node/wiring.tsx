@@ -4,7 +4,7 @@ import { Cable, Heart } from '../../ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { NetworkSwitch, QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
-import type { Figure, Layout } from '../../ui/live-figure/figure.ts';
+import type { Figure } from '../../ui/live-figure/figure.ts';
 import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
 import { momentAt } from '../../ui/live-figure/time.ts';
 import { dualNodeTexts } from './texts.ts';
@@ -199,20 +199,35 @@ function NarrowPlan({ lang, addresses }: PlanProps) {
   );
 }
 
-export function Wiring({ layout, ...props }: PlanProps & { readonly layout: Layout }) {
-  return layout === 'wide' ? <WidePlan {...props} /> : <NarrowPlan {...props} />;
+function addressesInWords({ lang, addresses }: PlanProps): readonly string[] {
+  if (!addresses) return [];
+  const text = dualNodeTexts(lang);
+  const nodes = NODE_NAMES.map((name, at) => {
+    const [lan = '', link0 = '', link1 = ''] = addresses.nodes[at] ?? [];
+    return text('lab.node', { name, lan, link0, link1 });
+  });
+  return [...nodes, text('lab.qdevice', addresses.qdevice)];
 }
 
-export const WIRING: Figure = {
-  texts: (lang) => ({
-    title: dualNodeTexts(lang)('wiring.title'),
-    description: dualNodeTexts(lang)('wiring.description'),
-  }),
-  heights: { wide: WIDE.top + WIDE.height + 4, narrow: NARROW.top + 2 * NARROW.height + NARROW.gap + 6 },
-  frame: ({ lang, layout }) => ({
-    picture: <Wiring lang={lang} layout={layout} />,
-    result: dualNodeTexts(lang)('wiring.result'),
-    detail: dualNodeTexts(lang)('wiring.detail'),
-  }),
-  stills: [momentAt(0)],
-};
+/** The plan as a single still, with the lab's addresses if a lesson's commands use them. */
+export function wiringPlan(addresses?: Addresses): Figure {
+  const caption = addresses ? 'lab' : 'wiring';
+  return {
+    texts: (lang) => ({
+      title: dualNodeTexts(lang)('wiring.title'),
+      description: [dualNodeTexts(lang)('wiring.description'), ...addressesInWords({ lang, addresses })].join(
+        ' ',
+      ),
+    }),
+    heights: { wide: WIDE.top + WIDE.height + 4, narrow: NARROW.top + 2 * NARROW.height + NARROW.gap + 6 },
+    frame: ({ lang, layout }) => {
+      const Plan = layout === 'wide' ? WidePlan : NarrowPlan;
+      return {
+        picture: <Plan lang={lang} addresses={addresses} />,
+        result: dualNodeTexts(lang)(`${caption}.result`),
+        detail: dualNodeTexts(lang)(`${caption}.detail`),
+      };
+    },
+    stills: [momentAt(0)],
+  };
+}

@@ -1,13 +1,12 @@
 /** The figures on the parts of a dual node beside the full simulator. */
-import { h } from 'preact';
 import { describe, expect, it } from 'vitest';
 import { masterOf } from '../../../../src/simulator/experiments/failover.ts';
 import { isQuorate } from '../../../../src/simulator/quorum/views.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { LAB_ADDRESSES } from '../../../../src/site/figures/lab-addresses.ts';
-import { WiringPlan } from '../../../../src/site/figures/wiring/WiringPlan.tsx';
 import { HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
 import { FIGURES } from '../../../../src/widgets/figures/dual-node/DualNodeFigures.tsx';
+import { wiringPlan } from '../../../../src/widgets/figures/dual-node/wiring.tsx';
 import { frameOf, restAfter, stopsFrom, textsIn } from './frames.ts';
 import { haShopOn, simulatedCluster } from './simulated-cluster.ts';
 
@@ -116,7 +115,7 @@ describe('the wiring plan', () => {
   });
 
   it('shows every address of the simulated cluster in both layouts', () => {
-    const texts = textsIn({ picture: h(WiringPlan, { lang: 'en', addresses: LAB_ADDRESSES }) });
+    const texts = textsIn(frameOf(wiringPlan(LAB_ADDRESSES), { time: 0, actions: [] }));
     const simulated = OWN_LINKS.hosts.flatMap(({ addresses }) => Object.values(addresses));
     expect(texts.filter((text) => /^\d+\.\d+\./.test(text))).toEqual([...simulated, ...simulated]);
   });

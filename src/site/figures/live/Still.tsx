@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { Picture } from '../../../widgets/ui/drawings/cast/Picture.tsx';
 import { type Layout, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
 import '../../../widgets/ui/live-figure/live-figure.css';
-import '../live/figure-view.css';
+import './figure-view.css';
 
 const LAYOUTS: readonly Layout[] = ['wide', 'narrow'];
 
@@ -14,18 +14,25 @@ interface Props {
   readonly draw: (layout: Layout) => ComponentChildren;
 }
 
-export function Still({ heights, description, draw }: Props) {
+/** Holds both layouts, and the style sheet shows the one that fits the card. */
+export function BothLayouts({ heights, description, draw }: Props) {
+  return (
+    <div class="live-stages">
+      {LAYOUTS.map((layout) => (
+        <div key={layout} class="live-stage" data-figure-layout={layout}>
+          <Picture width={WIDTHS[layout]} height={heights[layout]} description={description}>
+            {draw(layout)}
+          </Picture>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export function Still(props: Props) {
   return (
     <div class="live-card" data-pagefind-ignore>
-      <div class="live-stages">
-        {LAYOUTS.map((layout) => (
-          <div key={layout} class="live-stage" data-figure-layout={layout}>
-            <Picture width={WIDTHS[layout]} height={heights[layout]} description={description}>
-              {draw(layout)}
-            </Picture>
-          </div>
-        ))}
-      </div>
+      <BothLayouts {...props} />
     </div>
   );
 }

@@ -1,9 +1,0 @@
-/** The texts of the cluster sketch and of the figures that introduce a cluster. */
-import de from '../../../../../content/i18n/figure-cluster.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/figure-cluster.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
-
-export function clusterTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}
