@@ -60,6 +60,19 @@ export { Figures } from './ui/readouts/Figures.tsx';
 export { Legend } from './ui/readouts/Legend.tsx';
 export { Table } from './ui/readouts/Table.tsx';
 
+// Live figures, and the cast that they are drawn with.
+
+export { Cable, Heartbeats } from './ui/drawings/cast/Cable.tsx';
+export { Customers } from './ui/drawings/cast/Customer.tsx';
+export { Order } from './ui/drawings/cast/Disk.tsx';
+export { Label } from './ui/drawings/cast/Label.tsx';
+export { QDevice, Server } from './ui/drawings/cast/Server.tsx';
+export { Shop } from './ui/drawings/cast/Shop.tsx';
+export { Stopwatch } from './ui/drawings/cast/Timer.tsx';
+export { type Figure, type Frame, type FrameInput, WIDTHS } from './ui/live-figure/figure.ts';
+export { playerOf } from './ui/live-figure/LiveFigure.tsx';
+export { eased, momentAt, nextOf, timeOf } from './ui/live-figure/time.ts';
+
 // Texts, and numbers and durations in the reader's notation.
 
 export { formatHours } from '../availability/notation/duration.ts';

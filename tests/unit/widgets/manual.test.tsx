@@ -12,11 +12,14 @@ const MANUAL = 'docs/code/widgets.md';
 const WRAPPER = 'src/site/components/Redundancy.astro';
 const IMPORT = /from '(\.[^']+)'/g;
 
-/** Writes the widget that the wrapper names into a folder of its own, with its texts beside it, and loads it. */
-async function loadExample(page: string, wrapper = WRAPPER) {
-  const file = [...docExample(page, wrapper).matchAll(IMPORT)]
-    .map(([, target]) => path.posix.join(wrapper, '..', target))
+/** The file of the widget that the example's wrapper names. */
+const widgetFileIn = (page: string) =>
+  [...docExample(page, WRAPPER).matchAll(IMPORT)]
+    .map(([, target]) => path.posix.join(WRAPPER, '..', target))
     .find((target) => target.endsWith('.tsx'));
+
+/** Writes an example into a folder of its own, with its texts beside it, and loads it. */
+async function loadExample(page: string, file = widgetFileIn(page)) {
   mkdirSync('build', { recursive: true });
   const folder = mkdtempSync(path.resolve('build/widget-example-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -45,7 +48,7 @@ test.each([MANUAL, ...releasedFiles('widget-example')])(
 test('the figure in the manual offers its handle, and ends with the shop closed', async () => {
   const { default: Player, FIGURES } = await loadExample(
     'docs/code/figures.md',
-    'src/site/figures/PowerFigure.astro',
+    'src/widgets/figures/power/PowerFigures.tsx',
   );
   expect(render(<Player view="single" lang="de" />)).toMatch(/<button[^>]*aria-label="PMX1 ausschalten"/);
   const { result, nextStop, handles } = frameOf(FIGURES.single, restAfter(FIGURES.single, 'off'));
