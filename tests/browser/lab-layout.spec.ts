@@ -143,7 +143,8 @@ for (const { lang, root } of LANGUAGES) {
 for (const lesson of ['getting-started/arriving', 'clustering/what-a-cluster-is']) {
   test(`the dock beside the German lesson ${lesson} shows whole names`, async ({ page }) => {
     await page.goto(`/${lesson}/`);
-    for (const fold of await page.locator('.in-depth:has(.command-run) > summary').all()) await fold.click();
+    for (const fold of await page.locator(':is(.in-depth, .live-more):has(.command-run) > summary').all())
+      await fold.click();
     await page
       .getByRole('button', { name: /^Ausführen/ })
       .first()

@@ -27,7 +27,7 @@ for (const [at, slug] of [...LESSON_BY_KIND.values()].entries()) {
   test(`the last Run button of ${slug} prints its output beside the text`, async ({ page }) => {
     const complaints = collectPageErrors(page);
     await page.goto(`${at % 2 === 0 ? '' : '/en'}/${slug}/`);
-    await page.locator('details.in-depth').evaluateAll((folds) => {
+    await page.locator('details:is(.in-depth, .live-more)').evaluateAll((folds) => {
       for (const fold of folds) fold.setAttribute('open', '');
     });
     const line = page.locator('.command:has(+ .session-output):visible').last();

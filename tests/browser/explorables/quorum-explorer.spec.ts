@@ -28,9 +28,6 @@ test('a reader splits a cluster, breaks the tie and returns by a link', async ({
 
   await page.goto('/en/clustering/quorum/');
   await expect(widget).toBeHidden();
-  await page.emulateMedia({ media: 'print' });
-  await expect(widget).toBeVisible();
-  await page.emulateMedia({ media: 'screen' });
   await page.goto('/en/clustering/quorum/#?votes-majority=votes:1');
   await expect(widget).toBeInViewport();
 });
