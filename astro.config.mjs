@@ -33,7 +33,9 @@ const { base } = buildSettings();
 const GLOSSARY_ANCHORS = LANGUAGES.map((lang) => `${base}${languageFolder(lang)}glossary/#*`);
 /** Routes of their own, which the validator cannot look into and rejects as link targets. */
 const OWN_ROUTES = LANGUAGES.flatMap((lang) =>
-  ['first-hour/', 'labs/build-dual-node/'].map((route) => `${base}${languageFolder(lang)}${route}`),
+  ['first-hour/', 'labs/build-dual-node/', 'labs/lab-10/'].map(
+    (route) => `${base}${languageFolder(lang)}${route}`,
+  ),
 );
 
 export default defineConfig({
