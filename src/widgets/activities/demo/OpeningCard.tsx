@@ -1,16 +1,13 @@
 /** The card with which the demo opens: what will happen, with what, and how long it takes. */
-import { Boxes, Diamond, Play, Server } from 'lucide-preact';
+import { Play } from 'lucide-preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { focusPlayButton } from './controls.ts';
+import { OpeningPicture } from './OpeningPicture.tsx';
 import { chaptersOf, type ShownStep } from './outline.ts';
 import { demoTexts } from './texts.ts';
 
-const CAST = [
-  ['nodes', Server],
-  ['qdevice', Diamond],
-  ['guests', Boxes],
-] as const;
+const CAST = ['nodes', 'qdevice', 'guests'] as const;
 
 /** The steps that end a part of the demo with a title and goal of its own. */
 const ENDINGS = ['qdevice', 'migrate-restart', 'measure', 'tidy'] as const;
@@ -26,6 +23,7 @@ interface Props {
 export function OpeningCard({ lang, steps, player }: Props) {
   const text = demoTexts(lang);
   const ending = ENDINGS.find((id) => id === steps.at(-1)?.id) ?? 'other';
+  const hasGuests = ending !== 'qdevice';
   const chapters = chaptersOf(steps).map(({ title }) => title);
   const minutes = Math.max(1, Math.round((player?.lengthMs ?? 0) / 60_000));
   return (
@@ -33,13 +31,11 @@ export function OpeningCard({ lang, steps, player }: Props) {
       {player ? null : <p class="demo-progress">{text('title')}</p>}
       <p class="demo-opening-title">{text(`opening.${ending}.title`)}</p>
       <p>{text(`opening.${ending}.goal`, { chapters: chapters.join(', ') })}</p>
+      <OpeningPicture hasGuests={hasGuests} />
       <dl>
-        {CAST.slice(0, ending === 'qdevice' ? -1 : undefined).map(([id, Icon]) => (
+        {CAST.slice(0, hasGuests ? undefined : -1).map((id) => (
           <div key={id}>
-            <dt>
-              <Icon />
-              {text(`cast.${id}`)}
-            </dt>
+            <dt>{text(`cast.${id}`)}</dt>
             <dd>{text(`cast.${id}.role`)}</dd>
           </div>
         ))}
