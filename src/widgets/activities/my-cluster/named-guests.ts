@@ -20,6 +20,7 @@ export function withGuestNames(view: ClusterView, guests: readonly Guest[]): Clu
   const renameGuest = (guest: GuestItem): GuestItem => ({
     ...guest,
     label: rename(guest.label),
+    isShop: false,
     // Screen readers and the tooltip get the full name.
     name: rename(guest.name, (name) => name),
   });

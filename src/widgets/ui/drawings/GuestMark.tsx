@@ -1,5 +1,6 @@
 /** A guest of the cast as a small picture in HTML. `--guest` is its width. */
-import { GUEST_SIZE, Guest, Shop } from './cast/Shop.tsx';
+import { Disk } from './cast/Disk.tsx';
+import { EmptyLot, GUEST_SIZE, Guest, Shop } from './cast/Shop.tsx';
 import './node.css';
 import type { Tone } from './StatusIcon.tsx';
 
@@ -20,6 +21,16 @@ export function GuestMark({ isShop, tone, open = SHUTTERS[tone] ?? 0 }: Props) {
   return (
     <svg class="draw-building" viewBox={VIEW_BOX} aria-hidden="true">
       <Building x={0} y={0} tone={tone} open={open} />
+    </svg>
+  );
+}
+
+/** A guest's replica: its disk, in the place where the guest could run. */
+export function ReplicaMark() {
+  return (
+    <svg class="draw-building" viewBox={VIEW_BOX} aria-hidden="true">
+      <EmptyLot x={0} y={0} />
+      <Disk x={-22} y={26} width={44} height={34} />
     </svg>
   );
 }

@@ -4,6 +4,7 @@
  */
 
 import { clockText } from '../../../i18n/duration.ts';
+import { Building } from '../picture/Building.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from '../picture/Part.tsx';
 import { PictureFrame, type PictureProps } from '../picture/PictureFrame.tsx';
 import { loadModel, usePicture } from '../picture/usePicture.ts';
@@ -29,15 +30,14 @@ function SmallNode({ controls, node }: { readonly controls: Controls; readonly n
     >
       <div class="draw-node-head">
         <Part controls={controls} item={node} class="small-name" details={node.votes ? [node.votes] : []}>
-          <StatusIcon />
           <b>{node.label}</b>
         </Part>
         <PowerButton controls={controls} host={node} />
       </div>
       <div class="small-guests">
         {guests.map((guest) => (
-          <Part key={guest.key} controls={controls} item={guest} class="draw-guest">
-            <StatusIcon />
+          <Part key={guest.key} controls={controls} item={guest} class="small-guest">
+            <Building guest={guest} />
             {guest.vmid}
           </Part>
         ))}

@@ -6,13 +6,14 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { clockText } from '../../../i18n/duration.ts';
 import './cluster.css';
+import './guests.css';
 import { Links } from './Links.tsx';
 import { NodeBox } from './NodeBox.tsx';
 import type { Controls } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import { useGuestMoves } from './useGuestMoves.ts';
 import { loadModel, usePicture } from './usePicture.ts';
-import type { ClusterView, Counter, Summary } from './view.ts';
+import type { ClusterView, Counter, NodeItem, Summary } from './view.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
@@ -47,14 +48,21 @@ function Readout({ summary, description }: Pick<Props, 'description'> & { readon
   );
 }
 
-function Diagram({ view, controls }: { readonly view: ClusterView; readonly controls: Controls }) {
+interface DiagramProps extends Pick<Props, 'belowGuests'> {
+  readonly view: ClusterView;
+  readonly controls: Controls;
+}
+
+function Diagram({ view, controls, belowGuests }: DiagramProps) {
   const { nodes } = view;
   const diagram = useGuestMoves(nodes);
   return (
     <div class="pic-scroll" tabIndex={controls.canFault ? undefined : 0}>
       <div ref={diagram} class="pic-diagram" data-nodes={nodes.length}>
         {nodes.map((node) => (
-          <NodeBox key={node.key} controls={controls} node={node} />
+          <NodeBox key={node.key} controls={controls} node={node}>
+            {belowGuests?.(node)}
+          </NodeBox>
         ))}
         <Links controls={controls} view={view} />
       </div>
@@ -78,10 +86,12 @@ interface Props extends PictureProps {
    * pages stay small.
    */
   readonly description?: ComponentChildren;
+  /** Draws something more in each node. */
+  readonly belowGuests?: ((node: NodeItem) => ComponentChildren) | undefined;
 }
 
 export function ClusterPicture(props: Props) {
-  const { lang, scene, canFault = true, conceal = false, initial, adapt, description } = props;
+  const { lang, scene, canFault = true, conceal = false, initial, adapt, description, belowGuests } = props;
   const picture = usePicture(
     scene,
     lang,
@@ -97,7 +107,7 @@ export function ClusterPicture(props: Props) {
     <PictureFrame lang={lang} kind="cluster" canFault={canFault} picture={picture}>
       {(view, controls) => (
         <div class="pic-cluster" style={countsOf(view)}>
-          <Diagram view={view} controls={controls} />
+          <Diagram view={view} controls={controls} belowGuests={belowGuests} />
           {view.summary && !conceal ? (
             <Readout summary={view.summary} description={description} />
           ) : (

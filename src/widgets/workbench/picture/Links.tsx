@@ -36,11 +36,16 @@ function Network({ controls, network, lane }: NetworkProps) {
   return (
     <div class="pic-network" data-tone={network.tone} style={{ '--lane': lane }}>
       <Part controls={controls} item={network} class="pic-switch">
-        {network.tone !== 'healthy' && <StatusIcon />}
+        <StatusIcon />
         <span>{network.label}</span>
       </Part>
       {network.cables.map((cable) => (
-        <span key={cable.key} class="pic-port" style={{ '--column': cable.column }}>
+        <span
+          key={cable.key}
+          class="pic-port"
+          data-unplugged={cable.isUnplugged}
+          style={{ '--column': cable.column }}
+        >
           <Part controls={controls} item={cable} class="pic-cable">
             <StatusIcon />
           </Part>

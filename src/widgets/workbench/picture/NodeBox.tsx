@@ -1,6 +1,9 @@
 /** Draws one node of the cluster picture: its name and quorum state on top, then its guests, then its disks. */
 import { ChevronDown } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import { Building } from './Building.tsx';
 import { type Controls, Part, PowerButton, StatusIcon } from './Part.tsx';
+import { VoteTokens } from './VoteTokens.tsx';
 import type { DiskGroup, GuestItem, NodeItem } from './view.ts';
 
 const CHEVRON = <ChevronDown aria-hidden="true" />;
@@ -11,16 +14,18 @@ function Guest({ controls, guest }: { readonly controls: Controls; readonly gues
     <Part
       controls={controls}
       item={guest}
-      class={isReplica ? 'draw-guest pic-guest pic-replica' : 'draw-guest pic-guest'}
+      class={isReplica ? 'pic-guest pic-replica' : 'pic-guest'}
       isStatic={isReplica}
       details={ha ? [ha] : []}
     >
-      <StatusIcon />
-      <b>{guest.label}</b>{' '}
-      <span class="pic-guest-status">
-        <span>{guest.status}</span>
-      </span>{' '}
-      {ha && <span class="pic-ha">{ha}</span>}
+      <Building guest={guest} />
+      <span class="pic-guest-text">
+        <b>{guest.label}</b>{' '}
+        <span class="pic-guest-status">
+          <span>{guest.status}</span>
+        </span>{' '}
+        {ha && <span class="pic-ha">{ha}</span>}
+      </span>
     </Part>
   );
 }
@@ -46,7 +51,14 @@ function Disks({ controls, group }: { readonly controls: Controls; readonly grou
   );
 }
 
-export function NodeBox({ controls, node }: { readonly controls: Controls; readonly node: NodeItem }) {
+interface Props {
+  readonly controls: Controls;
+  readonly node: NodeItem;
+  /** Stands below the guests. */
+  readonly children?: ComponentChildren;
+}
+
+export function NodeBox({ controls, node, children }: Props) {
   return (
     <div
       class="draw-node pic-node"
@@ -59,7 +71,7 @@ export function NodeBox({ controls, node }: { readonly controls: Controls; reado
           <span>{node.label}</span>
           {controls.canFault && CHEVRON}
         </Part>
-        <div class="pic-power-room">
+        <div class="draw-vents pic-power-room">
           <PowerButton controls={controls} host={node} />
         </div>
       </div>
@@ -68,6 +80,7 @@ export function NodeBox({ controls, node }: { readonly controls: Controls; reado
           <StatusIcon /> {node.status}
         </b>{' '}
         {node.votes && <span>{node.votes}</span>}
+        {node.tokens && <VoteTokens tokens={node.tokens} />}
       </div>
       <div class="pic-guests">
         {node.guests.length === 0 && (
@@ -77,6 +90,7 @@ export function NodeBox({ controls, node }: { readonly controls: Controls; reado
           <Guest key={guest.key} controls={controls} guest={guest} />
         ))}
       </div>
+      {children}
       <div class="pic-storage">
         {node.storage.map((group) => (
           <Disks key={group.label} controls={controls} group={group} />

@@ -27,6 +27,10 @@ export interface Item {
 export interface GuestItem extends Item {
   readonly vmid: string;
   readonly isReplica: boolean;
+  /** Whether the guest is drawn as the course's shop. */
+  readonly isShop: boolean;
+  /** How far its shutter is up: 0 without a process, 1 with a booted system, and half in between. */
+  readonly open: number;
   /** The HA badge: `HA`, followed by the state unless that is `started`, as in `HA fence`. */
   readonly ha?: string;
 }
@@ -42,8 +46,12 @@ export interface DiskGroup {
   readonly disks: readonly Item[];
 }
 
+export type VoteToken = 'self' | 'node' | 'qdevice' | 'missing';
+
 export interface NodeItem extends HostItem {
   readonly votes?: string;
+  /** One for each expected vote. Absent where a node or the QDevice has several votes. */
+  readonly tokens?: readonly VoteToken[];
   readonly warnings: readonly string[];
   readonly guests: readonly GuestItem[];
   /** Set if `guests` is empty only because the guests are concealed. */
@@ -59,9 +67,15 @@ export interface WitnessItem extends HostItem {
   readonly isStorage?: true;
 }
 
+export interface CableItem extends Item {
+  /** The index of the cable's node. */
+  readonly column: number;
+  readonly isUnplugged: boolean;
+}
+
 export interface NetworkItem extends Item {
-  /** The cables from the nodes to this network. `column` is the index of the cable's node. */
-  readonly cables: readonly (Item & { readonly column: number })[];
+  /** The cables from the nodes to this network. */
+  readonly cables: readonly CableItem[];
 }
 
 export interface Counter {

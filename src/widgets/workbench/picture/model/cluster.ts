@@ -13,7 +13,7 @@ import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
 import { readManagerStatus } from '../../../../simulator/ha/live/files.ts';
 import { canReach } from '../../../../simulator/hardware/reachability.ts';
 import { corosyncConfig, quorumView } from '../../../../simulator/quorum/views.ts';
-import type { ClusterView, Conceal, NodeItem, Tone, WitnessItem } from '../view.ts';
+import type { ClusterView, Conceal, NodeItem, Tone, VoteToken, WitnessItem } from '../view.ts';
 import { type Context, countdown, createContext, isPowered, itemOf } from './context.ts';
 import { counters, latestOutages } from './counters.ts';
 import { diskGroups } from './disks.ts';
@@ -44,6 +44,19 @@ function hostState(
   return state && [state[1], text(`host.${state[0]}`)];
 }
 
+/** More tokens would not fit beside a node's state. */
+const TOKENS_MAX = 7;
+
+function voteTokens({ world, conceal }: Context, host: string): Pick<NodeItem, 'tokens'> {
+  const view = conceal ? undefined : quorumView(world, host);
+  if (!view || view.expectedVotes > TOKENS_MAX) return {};
+  const counted = view.members.map((_, at): VoteToken => (at === 0 ? 'self' : 'node'));
+  if (view.device?.votes) counted.push('qdevice');
+  if (counted.length !== view.totalVotes) return {};
+  const length = Math.max(view.expectedVotes, counted.length);
+  return { tokens: Array.from({ length }, (_, at) => counted[at] ?? 'missing') };
+}
+
 function nodeItem(context: GuestContext, facts: readonly Fact[], unit: HostUnit): NodeItem {
   const { world, text, conceal, ha } = context;
   const { part, picture, reset } = unit;
@@ -56,6 +69,7 @@ function nodeItem(context: GuestContext, facts: readonly Fact[], unit: HostUnit)
     ...itemOf(context, part, isFencing ? 'fenced' : tone, isFencing ? `${status} · Fencing` : status),
     isOn: isPowered(context, part.name),
     ...(picture?.count && !conceal ? { votes: text('host.votes', { ...picture.count }) } : {}),
+    ...voteTokens(context, part.name),
     warnings: [
       ...(reset && !conceal ? [text('host.reset', { span: countdown(context, reset.inMs) })] : []),
       ...(conceal ? [] : failedServices).map(({ name }) => text('host.serviceFailed', { name })),

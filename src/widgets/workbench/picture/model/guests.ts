@@ -14,6 +14,9 @@ export interface GuestContext extends Context {
   readonly outages: readonly Outage[];
 }
 
+const SHOP = 'VM 100';
+const SHUTTERS = { stopped: 0, booting: 0.5, up: 1 } as const;
+
 function haState({ ha }: GuestContext, vmid: string): string | undefined {
   return (ha?.service_status[`vm:${vmid}`] ?? ha?.service_status[`ct:${vmid}`])?.state;
 }
@@ -47,6 +50,8 @@ function guestItem(context: GuestContext, guest: DrawnGuest): GuestItem {
     ...itemOf(context, guest, ...guestState(context, guest)),
     vmid: guest.name,
     isReplica: false,
+    isShop: guest.label === SHOP,
+    open: SHUTTERS[guest.state],
     ...(state === undefined ? {} : { ha: state === 'started' || context.conceal ? 'HA' : `HA ${state}` }),
   };
 }
@@ -76,6 +81,8 @@ function replicaItem(context: Context, copy: DrawnCopy): GuestItem {
     // The replica of a node that is down is what saves the guest, so it is not marked as a fault.
     tone: isBroken(copy.state) && copy.state !== 'frozen' ? 'degraded' : 'unknown',
     isReplica: true,
+    isShop: false,
+    open: 0,
   };
 }
 

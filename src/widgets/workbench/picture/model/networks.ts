@@ -6,9 +6,13 @@ import { hasCarrier } from '../../../../simulator/hardware/reachability.ts';
 import type { NetworkItem, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 
-function cableState(context: Context, { host = '', name, carries }: DrawnPort): readonly [Tone, string] {
+const nicOf = ({ world }: Context, { host = '', name }: DrawnPort) =>
+  world.hardware.hosts[host]?.nics.find((candidate) => candidate.name === name);
+
+function cableState(context: Context, port: DrawnPort): readonly [Tone, string] {
   const { world, text } = context;
-  const nic = world.hardware.hosts[host]?.nics.find((candidate) => candidate.name === name);
+  const { host = '', carries } = port;
+  const nic = nicOf(context, port);
   if (nic?.cable !== 'plugged') return ['failed', text('cable.unplugged')];
   if (!isPowered(context, host)) return ['unknown', text('cable.noLink')];
   if (nic.isDown) return ['failed', text('cable.down')];
@@ -31,7 +35,11 @@ export function networkItem(context: Context, part: Part, nodes: readonly HostUn
     cables: nodes.flatMap(({ ports }, column) =>
       ports
         .filter((port) => port.switch === part.name)
-        .map((port) => ({ ...itemOf(context, port, ...cableState(context, port)), column })),
+        .map((port) => ({
+          ...itemOf(context, port, ...cableState(context, port)),
+          column,
+          isUnplugged: nicOf(context, port)?.cable !== 'plugged',
+        })),
     ),
   };
 }

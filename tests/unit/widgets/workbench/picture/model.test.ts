@@ -33,6 +33,36 @@ function operate(simulation: { readonly world: World; apply(input: Input): void 
   };
 }
 
+describe('the shapes of the cluster picture', () => {
+  it('closes the shop with its node, and opens it on the other one', () => {
+    const { view, wait, choose } = operate(startDualNode());
+    const shutters = () => view().nodes.map(({ guests }) => guests.find(({ isShop }) => isShop)?.open);
+    expect(shutters()).toEqual([1, undefined]);
+    choose('host  PMX1', 'Cut power');
+    wait(30);
+    expect(shutters()).toEqual([0, undefined]);
+    wait(300);
+    expect(shutters()).toEqual([undefined, 1]);
+  });
+
+  it('shows a token for each vote, unless concealed', () => {
+    const { view, wait, choose } = operate(startDualNode());
+    expect(view().nodes[1]?.tokens).toEqual(['self', 'node', 'qdevice']);
+    choose('host  PMX1', 'Cut power');
+    wait(30);
+    expect(view().nodes.map(({ tokens }) => tokens)).toEqual([undefined, ['self', 'qdevice', 'missing']]);
+    expect(view(true).nodes[1]?.tokens).toBeUndefined();
+  });
+
+  it('lets only a pulled cable hang', () => {
+    const { view, choose } = operate(startDualNode());
+    const cables = () => view().networks[0]?.cables ?? [];
+    choose(cables()[0]?.key ?? '', 'Unplug cable');
+    choose('host  PMX2', 'Cut power');
+    expect(cables().map(({ isUnplugged }) => isUnplugged)).toEqual([true, false]);
+  });
+});
+
 describe('a failover in the cluster picture', () => {
   it('is not confused with a restart that ended before the other node lost power', () => {
     const { view, wait, run, choose, seconds } = operate(simulationOf(DUAL_NODE));
