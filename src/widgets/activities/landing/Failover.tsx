@@ -14,6 +14,7 @@ import type { ClusterView } from '../../workbench/picture/view.ts';
 import { runPageClock } from '../../workbench/scene/page-clock.ts';
 import './failover.css';
 import { FailoverRun, SPEED } from './failover-run.ts';
+import { ShopCustomers } from './ShopCustomers.tsx';
 
 interface Props {
   readonly lang: Lang;
@@ -67,7 +68,12 @@ function Failover({ lang, texts, initial, sandboxHref }: Props) {
         </span>
       </div>
       <div class="failover-picture">
-        <ClusterPicture lang={lang} scene={run} initial={initial} />
+        <ClusterPicture
+          lang={lang}
+          scene={run}
+          initial={initial}
+          belowGuests={(node) => <ShopCustomers node={node} texts={texts} />}
+        />
       </div>
       <div class="failover-actions">
         <Button class="failover-run" onClick={onClick}>
