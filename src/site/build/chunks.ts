@@ -57,6 +57,8 @@ const RULES: readonly ChunkRule[] = [
   // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.
   { chunk: 'transfers', from: SIMULATOR, isLazy: true },
   { chunk: 'shell', from: WORKBENCH_RUNTIME, isLazy: true },
+  // The picture shares these drawings with the lessons' figures.
+  { chunk: 'cast', from: PICTURE, path: /drawings\/cast\/.*\.tsx?$/ },
   { chunk: 'picture-base', from: PICTURE, onlyWith: /ClusterPicture|page-scenes/ },
   { chunk: 'workbench-base', from: TERMINAL, onlyWith: /page-scenes/ },
 
