@@ -1,5 +1,6 @@
 /** Draws the connections between the nodes: the QDevice, the networks and replication. */
 import './links.css';
+import './two-nodes.css';
 import { type Controls, Part, PowerButton, StatusIcon } from './Part.tsx';
 import type { ClusterView, NetworkItem, WitnessItem } from './view.ts';
 
