@@ -28,6 +28,7 @@ const entry = [
   'src/site/offline/service-worker.ts',
   // Only released lessons use these.
   'src/compat/components/*.astro',
+  'src/site/figures/parts/*.astro',
   ...ALIAS_FILES,
   // Found by their folder.
   'labs/drills/*.ts',

@@ -86,11 +86,13 @@ getting-started/arriving:
 
 clustering/what-a-cluster-is:
   de:
+    ein-server-ein-shop: [figure-cluster-one-server]
     corosync-verbindet-server-zum-cluster: [corosync-verbindet-die-nodes, aus-zwei-servern-wird-ein-cluster, corosync-wer-ist-da, durchgezählt]
     jeder-node-hat-dieselbe-konfiguration: [pmxcfs-verteilt-die-konfiguration, die-datei-verschieben-heißt-den-gast-verschieben, pmxcfs-was-gilt]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
+    one-server-one-shop: [figure-cluster-one-server]
     corosync-joins-servers-into-a-cluster: [corosync-connects-the-nodes, two-servers-become-a-cluster, corosync-who-is-there, worked-through]
     every-node-has-the-same-configuration: [pmxcfs-replicates-the-configuration, moving-the-file-is-moving-the-guest, pmxcfs-what-is-in-force]
     check-yourself: [common-misconceptions, two-questions]
@@ -98,13 +100,13 @@ clustering/what-a-cluster-is:
 
 clustering/live-migration:
   de:
-    den-arbeitsspeicher-im-betrieb-kopieren: [pre-copy-den-arbeitsspeicher-in-runden-kopieren, kopieren-während-sich-das-original-ändert]
+    den-arbeitsspeicher-im-betrieb-kopieren: [figure-migration-rounds, pre-copy-den-arbeitsspeicher-in-runden-kopieren, kopieren-während-sich-das-original-ändert]
     das-netz-muss-schneller-sein-als-die-vm: [dauer-und-konvergenz, wie-lange-dauert-das, wenn-es-nie-fertig-wird, durchgerechnet]
     was-die-live-migration-braucht: [voraussetzungen-für-die-live-migration, was-der-umzug-voraussetzt]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen, umzug-oder-neustart]
     _end: [übung, weiter]
   en:
-    copy-the-memory-while-the-vm-runs: [pre-copy-sending-memory-in-rounds, copying-an-original-that-keeps-changing]
+    copy-the-memory-while-the-vm-runs: [figure-migration-rounds, pre-copy-sending-memory-in-rounds, copying-an-original-that-keeps-changing]
     the-network-must-be-faster-than-the-vm: [duration-and-convergence, how-long-does-it-take, when-it-never-ends, worked-through]
     what-live-migration-needs: [requirements-for-live-migration, what-the-move-requires]
     check-yourself: [common-misconceptions, three-questions, move-or-restart]
@@ -178,11 +180,13 @@ availability/series-parallel:
 
 stages/three-stages:
   de:
+    _top: [figure-architecture-single-node, figure-architecture-dual-node, figure-architecture-ceph]
     single-node: [single-points-of-failure-finden, kein-spof--wenn-]
     die-drei-ausbaustufen-im-vergleich: [ausfallzeit-und-datenverlust-rto-und-rpo, was-die-stufe-ändert--und-was-nicht, durchgerechnet, was-die-folie-verspricht]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
+    _top: [figure-architecture-single-node, figure-architecture-dual-node, figure-architecture-ceph]
     single-node: [find-the-single-points-of-failure, no-spof--provided-that-]
     the-three-architectures-compared: [downtime-and-data-loss-rto-and-rpo, what-the-stage-changes--and-what-it-does-not, worked-through, what-the-slide-promises]
     check-yourself: [common-misconceptions, three-questions]
@@ -378,23 +382,25 @@ dual-node/architecture:
 dual-node/replication:
   de:
     ein-replikationsjob-läuft-nach-zeitplan: [so-arbeitet-die-replikation, was-ein-lauf-tut, was-nicht-mitkommt]
-    was-ein-absturz-kostet: [datenverlust-und-rpo, wie-alt-ist-die-kopie]
+    was-ein-absturz-kostet: [figure-replication-runs, datenverlust-und-rpo, wie-alt-ist-die-kopie]
     gescheiterte-läufe-lassen-das-replikat-altern: [fehlgeschlagene-läufe-erkennen-pvesr-status, wenn-ein-lauf-scheitert, durchgerechnet]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     a-replication-job-runs-on-a-schedule: [how-replication-works, what-a-run-does, what-does-not-come-along]
-    what-a-crash-loses: [data-loss-and-rpo, how-old-is-the-copy]
+    what-a-crash-loses: [figure-replication-runs, data-loss-and-rpo, how-old-is-the-copy]
     failed-runs-make-the-replica-older: [spotting-failed-runs-with-pvesr-status, when-a-run-fails, worked-through]
     check-yourself: [common-misconceptions, three-questions]
     _end: [lab, next]
 
 dual-node/qdevice:
   de:
+    mit-zwei-nodes-fehlt-eine-stimme: [figure-quorum-without-qdevice]
     das-qdevice-liefert-die-dritte-stimme: [drei-stimmen-statt-zwei, so-vergibt-ffsplit-die-stimme, wenn-das-qdevice-ausfällt, ein-qdevice-einrichten, kein-qdevice-bei-ungerader-node-zahl, wem-gehört-die-stimme, wenn-der-zeuge-fehlt, durchgerechnet, wann-man-keins-nimmt]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
+    two-nodes-are-one-vote-short: [figure-quorum-without-qdevice]
     the-qdevice-casts-the-third-vote: [three-votes-instead-of-two, how-ffsplit-breaks-a-tie, when-the-qdevice-fails, setting-up-a-qdevice, avoid-a-qdevice-with-an-odd-number-of-nodes, whose-vote-is-it, when-the-witness-is-missing, worked-through, when-not-to-have-one]
     check-yourself: [common-misconceptions, three-questions]
     _end: [lab, next]
@@ -450,12 +456,12 @@ live-demo/operation:
 live-demo/failure:
   de:
     die-phasen-eines-failovers: [warum-die-dauer-des-failovers-schwankt, der-failover-im-log, ausfallzeit-und-datenverlust-messen, der-stecker, messen, scharf-stellen, durchgerechnet]
-    bevor-der-ausgefallene-node-zurückkehrt: [nicht-replizierte-daten-retten, die-luft-anhalten, zurück]
+    bevor-der-ausgefallene-node-zurückkehrt: [figure-failover-return, nicht-replizierte-daten-retten, die-luft-anhalten, zurück]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
     the-phases-of-a-failover: [why-the-failover-time-varies, the-failover-in-the-log, measuring-downtime-and-data-loss, the-plug, measuring, arming, worked-through]
-    before-the-failed-node-returns: [rescuing-unreplicated-data, holding-ones-breath, back]
+    before-the-failed-node-returns: [figure-failover-return, rescuing-unreplicated-data, holding-ones-breath, back]
     check-yourself: [common-misconceptions, three-questions]
     _end: [lab, next]
 

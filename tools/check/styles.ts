@@ -4,7 +4,7 @@ import { filesBelow } from './files.ts';
 import type { CheckResult } from './sizes.ts';
 
 /** Lower a limit when you have converted a file. Never raise one. */
-const LIMITS = { 'font sizes': 240, gaps: 239, breakpoints: 44, buttons: 58 };
+const LIMITS = { 'font sizes': 231, gaps: 237, breakpoints: 39, buttons: 58 };
 
 type Kind = keyof typeof LIMITS;
 

@@ -1,5 +1,5 @@
 /** The dual node on the talk's first slide. */
-import { Cable } from '../../widgets/ui/drawings/cast/Cable.tsx';
+import { Cable, LanPath } from '../../widgets/ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../widgets/ui/drawings/cast/Customer.tsx';
 import { Disk } from '../../widgets/ui/drawings/cast/Disk.tsx';
 import { Picture } from '../../widgets/ui/drawings/cast/Picture.tsx';
@@ -24,10 +24,8 @@ export function TitlePicture() {
         const middle = x + SERVER.width / 2;
         return (
           <g key={x}>
-            <Cable
+            <LanPath
               route={[{ x: middle, y: SERVER.y + SERVER.height }, { x: middle, y: QDEVICE.y }, QDEVICE]}
-              plugs="start"
-              weight={2}
             />
             <Server {...SERVER} x={x} name={`PMX${at + 1}`}>
               <Shop x={SERVER.width / 2} y={41} open={at === 0 ? 1 : 0} />

@@ -15,8 +15,8 @@ export interface FailoverCase extends FailoverTimes {
 
 /** All times are seconds after the failure. */
 export function failoverCase(timeouts: HaTimeouts): FailoverCase {
-  // On average, a node fails half a round after it has renewed its lock.
-  const lockAgeS = timeouts.roundS / 2;
+  // The node fails a second after a renewal, so that the countdowns and the stopwatch all but agree.
+  const lockAgeS = 1;
   const times = failoverTimes(timeouts, { lockAgeS });
   return { ...times, lockAgeS, openS: times.startedS + BOOT_SECONDS };
 }

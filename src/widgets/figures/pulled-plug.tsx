@@ -1,5 +1,5 @@
 /** What the figures on replication and HA share: the failover in a short time-lapse, and the QDevice. */
-import { Cable } from '../ui/drawings/cast/Cable.tsx';
+import { LanPath } from '../ui/drawings/cast/Cable.tsx';
 import { along, type Point, type Route } from '../ui/drawings/cast/geometry.ts';
 import { Label } from '../ui/drawings/cast/Label.tsx';
 import { QDevice } from '../ui/drawings/cast/Server.tsx';
@@ -24,7 +24,7 @@ export function failoverAt({ timeouts }: Setting, age: number) {
 }
 
 interface ThirdVoteProps {
-  /** A cable from PMX1 to PMX2. The QDevice sits at its middle. */
+  /** The way from PMX1 to PMX2. The QDevice sits at its middle. */
   readonly route: Route;
   readonly label: Point;
 }
@@ -33,7 +33,7 @@ interface ThirdVoteProps {
 export function ThirdVote({ route, label }: ThirdVoteProps) {
   return (
     <>
-      <Cable route={route} plugs="none" weight={2} tone="unknown" />
+      <LanPath route={route} />
       <QDevice {...along(route, 0.5)} scale={0.85} />
       <Label {...label} colour="muted">
         QDevice

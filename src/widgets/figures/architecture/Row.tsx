@@ -1,9 +1,7 @@
-/** An architecture as one row of small servers, each with a place for the shop and a disk for three orders. */
-import { At } from '../../ui/drawings/cast/At.tsx';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
+import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
 import { Disk, Order, type OrderState } from '../../ui/drawings/cast/Disk.tsx';
 import type { Box, Point } from '../../ui/drawings/cast/geometry.ts';
-import { Label, ToneSign } from '../../ui/drawings/cast/Label.tsx';
+import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { QDevice, Server, type ServerState } from '../../ui/drawings/cast/Server.tsx';
 import { EmptyLot, GUEST_SIZE, Shop } from '../../ui/drawings/cast/Shop.tsx';
 import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
@@ -80,12 +78,6 @@ export function RowNode({ row, place, name, state, shop, orders }: NodeProps) {
         {shop && <EmptyLot {...shape.shop} opacity={1 - (shop.opacity ?? 1)} />}
         {shop && <Shop {...shape.shop} {...shop} />}
         <Disk {...shape.disk} opacity={isOff ? 0.5 : 1} />
-        {isOff && (
-          <At x={14} y={16}>
-            <circle r={9.5} fill="var(--failed)" stroke="var(--sunken)" stroke-width={1.5} />
-            <ToneSign x={0} y={0} scale={0.85} tone="failed" colour="var(--sunken)" />
-          </At>
-        )}
       </Server>
       {orders.map(
         (order, at) =>
@@ -118,7 +110,7 @@ export function DualNodeLinks({ row, label }: { readonly row: Row; readonly labe
   return (
     <>
       {[row.left + width, row.right - width].map((x) => (
-        <Cable key={x} route={[{ x, y: qdevice.y }, qdevice]} plugs="start" weight={2} tone="unknown" />
+        <LanPath key={x} route={[{ x, y: qdevice.y }, qdevice]} />
       ))}
       <QDevice {...qdevice} scale={0.7} />
       <Label x={qdevice.x} y={qdevice.y + 27} colour="muted">

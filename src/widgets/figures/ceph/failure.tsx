@@ -75,7 +75,7 @@ function FailureScene({ input: { lang, layout }, ceph, age }: Props) {
         y={networkY(row) + 30}
         tone={ceph.isWritable ? writableTone : 'blocked'}
       >
-        {text('copies', { count, size: POOL_SIZE })}
+        {text('copies', { count, size: POOL_SIZE, minimum: CEPH_LAYOUT.minSize })}
       </Badge>
       <Purchase
         layout={layout}

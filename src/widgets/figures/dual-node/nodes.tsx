@@ -3,9 +3,9 @@ import { Power } from 'lucide-preact';
 import { formatPercent } from '../../../availability/notation/percent.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { At } from '../../ui/drawings/cast/At.tsx';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
+import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../ui/drawings/cast/Customer.tsx';
-import { type Box, mix, pathThrough, rounded } from '../../ui/drawings/cast/geometry.ts';
+import { type Box, mix, rounded } from '../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
 import { EmptyLot, GUEST_SIZE, Guest, Shop } from '../../ui/drawings/cast/Shop.tsx';
@@ -81,17 +81,14 @@ function Memory({ lang, server, guests }: MemoryProps) {
   );
 }
 
-/** Dotted lines, because the QDevice has no cable of its own to a node. */
 function ThirdVote({ input: { lang, layout }, age }: { readonly input: FrameInput; readonly age: number }) {
   const { left, right, qdevice } = layoutOf(layout);
   const hasVoted = age >= STORY.voted;
-  const lineTo = (x: number) => pathThrough([qdevice, { x, y: qdevice.y + 30 }, { x, y: TOP }]);
+  const lineTo = (x: number) => [qdevice, { x, y: qdevice.y + 30 }, { x, y: TOP }] as const;
   return (
     <>
-      <g fill="none" stroke="var(--healthy)" stroke-width={2.5} stroke-dasharray="0.1 6">
-        <path d={lineTo(left.x + left.width - 14)} opacity={rounded(1 - eased(age, 0, 0.4))} />
-        <path d={lineTo(right.x + 14)} />
-      </g>
+      <LanPath route={lineTo(left.x + left.width - 14)} tone="healthy" opacity={1 - eased(age, 0, 0.4)} />
+      <LanPath route={lineTo(right.x + 14)} tone="healthy" />
       <QDevice {...qdevice} />
       <Label x={qdevice.x} y={16} isBold>
         {hasVoted ? dualNodeTexts(lang)('qdevice.for', { node: 'PMX2' }) : 'QDevice'}
@@ -191,7 +188,9 @@ function frame(input: FrameInput): Frame {
     ...powerSwitchOf(layoutOf(layout).left),
     icon: Power,
     name: liveFigureTexts(lang)('switchOff.name', { name: 'PMX1' }),
-  };
+    label: layout === 'wide' ? liveFigureTexts(lang)('switchOff') : undefined,
+    labelSide: 'right',
+  } as const;
   return {
     picture: <NodesScene input={input} age={age} />,
     result: text(`nodes.${phase}.result`, shares),

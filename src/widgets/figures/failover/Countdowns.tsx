@@ -29,7 +29,7 @@ function Renewal(place: Placement) {
 
 /** @param open how far the shackle has lifted, from 0 to 1 */
 function Padlock({ open, ...place }: Placement & { readonly open: number }) {
-  const lift = rounded(open * 7);
+  const lift = rounded(open * 12);
   return (
     <At {...place}>
       <path

@@ -24,7 +24,7 @@ export function layoutOf(layout: Layout) {
   const laneY = bottom + size.aboveLanes;
   const lanes = [laneY, laneY + BAR_HEIGHT + 4] as const;
   const trackY = lanes[1] + BAR_HEIGHT + 17;
-  const axis: Axis = { left: 10, right: WIDTHS[layout] - 16, fromS: -5, toS: 180 };
+  const axis: Axis = { left: 16, right: WIDTHS[layout] - 16, fromS: -1, toS: 180 };
   return {
     left,
     right,

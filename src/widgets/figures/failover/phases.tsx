@@ -104,5 +104,5 @@ export const SHORT_LOCK: Figure = {
   texts: (lang) => figureTexts(lang, 'timers'),
   heights,
   frame: (input) => frameWith('shorten', input),
-  stills: [afterCut(120), momentAt(60 / SPEED, { shorten: 0, cut: 0 })],
+  stills: [afterCut(125), momentAt(64 / SPEED, { shorten: 0, cut: 0 })],
 };

@@ -2,7 +2,7 @@
 import { Power } from 'lucide-preact';
 import { REPLICATION_MINUTES } from '../../../course/models/architecture/mean-times.ts';
 import { lossAt, replicationRuns } from '../../../course/models/cluster/replication-timeline.ts';
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
+import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
 import { Disk, Order, orderSlotOf } from '../../ui/drawings/cast/Disk.tsx';
 import { along } from '../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
@@ -52,9 +52,7 @@ function ReturnScene({ input: { lang, layout }, age }: { readonly input: FrameIn
     <>
       {[left, right].map((server) => {
         const x = server.x + server.width / 2;
-        return (
-          <Cable key={x} route={[{ x, y: TOP }, { x, y: qdevice.y }, qdevice]} plugs="start" weight={2} />
-        );
+        return <LanPath key={x} route={[{ x, y: TOP }, { x, y: qdevice.y }, qdevice]} />;
       })}
       <QDevice {...qdevice} scale={0.85} />
       <Label x={middle} y={14} colour="muted">

@@ -73,7 +73,7 @@ function frame(input: FrameInput): Frame {
             y={places.shelfY + 2}
             width={width - 22}
             height={DISK_HEIGHT}
-            label={text(at === 0 ? 'disk' : 'replica')}
+            label={text(at === 0 || phase === 'recovered' ? 'disk' : 'replica')}
           />
         ))}
       </HaScene>

@@ -32,7 +32,7 @@ function Priorities({ lang, layout }: FrameInput) {
             {text(at === 0 ? 'rule.preferred' : 'rule.fallback')}
           </Label>
           <Label x={x + width / 2} y={shelfY + 36} colour="muted">
-            {text('rule.priority', { priority: 2 - at })}
+            {text(at === 0 ? 'rule.high' : 'rule.low')}
           </Label>
         </g>
       ))}

@@ -34,7 +34,7 @@ export function RoundBars({ lang, story: { steps, spec, end, switched }, age, y,
   const longest = width - ROOM.name - ROOM.time;
   const isEndless = age >= end && age < switched;
   return (
-    <At x={ROOM.name} y={y}>
+    <At x={ROOM.name} y={y} opacity={linear(age, 0, 0.3)}>
       <path d={`M0 0V${BARS_HEIGHT}`} stroke="var(--line-strong)" />
       {steps.map((step, at) => {
         const hasBegun = age >= step.start;
@@ -42,18 +42,13 @@ export function RoundBars({ lang, story: { steps, spec, end, switched }, age, y,
         const filled = length * linear(age, step.start, step.end - step.start);
         const colour = step.isPause ? 'degraded' : 'data-sector';
         return (
-          <At key={at} x={0} y={at * ROW_PITCH + 3} opacity={Number(hasBegun || at === 0)}>
-            <Label x={-7} y={11.5} anchor="end" colour={hasBegun ? 'ink' : 'muted'}>
+          <At key={at} x={0} y={at * ROW_PITCH + 3} opacity={Number(hasBegun)}>
+            <Label x={-7} y={11.5} anchor="end">
               {step.isPause ? text('pause') : text('round', { round: at + 1 })}
             </Label>
-            <rect
-              width={rounded(length)}
-              height={13}
-              fill="none"
-              stroke={`var(--${hasBegun ? colour : 'line'})`}
-            />
+            <rect width={rounded(length)} height={13} fill="none" stroke={`var(--${colour})`} />
             <rect width={rounded(filled)} height={13} fill={`var(--${colour})`} />
-            <Label x={length + 7} y={11.5} anchor="start" isBold opacity={Number(hasBegun)}>
+            <Label x={length + 7} y={11.5} anchor="start" isBold>
               {timeText(step.realS, lang)}
             </Label>
           </At>

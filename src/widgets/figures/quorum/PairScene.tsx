@@ -1,6 +1,6 @@
 /** Two nodes with their votes, the cable between them and, if the cluster has one, the QDevice above. */
 
-import { Cable } from '../../ui/drawings/cast/Cable.tsx';
+import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
 import { type Box, mix, type Point } from '../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
@@ -58,13 +58,7 @@ function QDeviceAbove({ input: { lang, layout }, headroom, change }: Props) {
         const x = server.x + server.width * (at === 0 ? 0.4 : 0.6);
         const route = [{ x, y: headroom }, { x, y: qdevice.y }, qdevice] as const;
         return (
-          <Cable
-            key={at}
-            route={route}
-            plugs="start"
-            weight={2}
-            tone={!isOff && chosen.includes(at + 1) ? 'healthy' : 'unknown'}
-          />
+          <LanPath key={at} route={route} tone={!isOff && chosen.includes(at + 1) ? 'healthy' : 'unknown'} />
         );
       })}
       <QDevice {...qdevice} isOff={isOff} />

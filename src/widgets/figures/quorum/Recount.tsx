@@ -51,6 +51,8 @@ export function nodeLook(
     return { state: 'off', badge: { tone: 'unknown', text: text('server.off') } };
   const tally = currentCount(change).tallies.get(id);
   if (!tally) return { state: 'on' };
+  // While the votes travel, a node claims nothing.
+  if (change.age < recountDuration(change)) return { state: tally.isQuorate ? 'on' : 'blocked' };
   return tally.isQuorate
     ? { state: 'on', badge: { tone: 'healthy', text: text('server.quorate') } }
     : { state: 'blocked', badge: { tone: 'blocked', text: text('server.blocked') } };
@@ -141,7 +143,7 @@ export function Recount(props: Props) {
         const tally = change.after.tallies.has(at + 1) ? tallies.get(at + 1) : undefined;
         const labels = tally &&
           at + 1 !== unlabelled && {
-            needed: text('tray.needed'),
+            needed: text.plural('tray.needed', quorum),
             count:
               change.age < recountDuration(change)
                 ? ''

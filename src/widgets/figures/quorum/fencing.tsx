@@ -57,6 +57,7 @@ function FencingScene({ input, change }: { readonly input: FrameInput; readonly 
   const { first, second, third, cable, others, fork, stopwatch } = layoutOf(layout);
   const { age } = change;
   const { reset, started, open } = storyOf(input);
+  const votes = age >= 0 ? change : settled(CONNECTED);
   const isReset = age >= reset;
   const isOffline = isReset && age < open;
   const standby =
@@ -83,10 +84,10 @@ function FencingScene({ input, change }: { readonly input: FrameInput; readonly 
         name="PMX1"
         {...(isReset
           ? { state: 'fenced', badge: { tone: 'fenced', text: common('server.fenced') } }
-          : nodeLook(lang, change, 1))}
+          : nodeLook(lang, votes, 1))}
       />
-      <Server {...second} name="PMX2" {...nodeLook(lang, change, 2)} />
-      <Server {...third} name="PMX3" {...nodeLook(lang, change, 3)} />
+      <Server {...second} name="PMX2" {...nodeLook(lang, votes, 2)} />
+      <Server {...third} name="PMX3" {...nodeLook(lang, votes, 3)} />
       <LabelledShop
         lang={lang}
         layout={layout}
@@ -111,7 +112,7 @@ function FencingScene({ input, change }: { readonly input: FrameInput; readonly 
       </Label>
       <Recount
         lang={lang}
-        change={age >= 0 ? change : settled(CONNECTED)}
+        change={votes}
         trays={[
           trayOf(first, layout),
           trayOf(second, layout),
@@ -140,10 +141,11 @@ function frame(input: FrameInput): Frame {
   const cut = timeOf(input, 'cut');
   const isCut = time >= cut;
   const change: Change = { before: CONNECTED, after: isCut ? CUT_OFF : CONNECTED, age: time - cut };
-  const { reset, open } = storyOf(input);
+  const { reset, started, open } = storyOf(input);
   const counted = recountDuration(change);
   const phases = [
     ['open', open],
+    ['starting', started],
     ['reset', reset],
     ['minority', counted],
     ['counting', 0],

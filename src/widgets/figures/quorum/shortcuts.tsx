@@ -10,7 +10,7 @@ import { quorumTexts } from './texts.ts';
 
 const HEADROOM = 32;
 
-export const SHORTCUT_SITUATIONS = {
+const SHORTCUT_SITUATIONS = {
   twoNode: { votes: [1, 1], twoNode: true, isCut: true },
   extraVote: { votes: [2, 1], isFirstOff: true },
 } as const satisfies Record<string, Situation>;

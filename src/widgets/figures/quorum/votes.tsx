@@ -29,7 +29,7 @@ interface Step {
 }
 
 /** The cluster before and after the reader's last action. */
-export function lastSteps(start: Situation, { actions }: Moment): readonly [before: Step, after: Step] {
+function lastSteps(start: Situation, { actions }: Moment): readonly [before: Step, after: Step] {
   let after: Step = { count: countOf(start), isOpen: true };
   let before = after;
   for (const name of actions.map((action) => action.name).filter(isSwitch)) {
@@ -64,6 +64,7 @@ function handlesFor(
   const power = (name: string, isOff?: boolean) => ({
     icon: Power,
     name: common(isOff ? 'switchOn.name' : 'switchOff.name', { name }),
+    label: layout === 'wide' ? common(isOff ? 'switchOn' : 'switchOff') : undefined,
   });
   const middle = cutPoint(cable);
   // The handle leaves the gap in a cut cable free.
@@ -77,7 +78,12 @@ function handlesFor(
     : { icon: Scissors, name: text('cut.name'), label: layout === 'wide' ? common('cut') : undefined };
   return {
     cable: { action: 'cable', ...middle, ...onCable },
-    node: { action: 'node', ...powerSwitchOf(left), ...power('PMX1', now.isFirstOff) },
+    node: {
+      action: 'node',
+      ...powerSwitchOf(left),
+      ...power('PMX1', now.isFirstOff),
+      labelSide: now.qdevice ? 'above' : 'right',
+    },
     qdevice: {
       action: 'qdevice',
       x: qdevice.x,
@@ -108,9 +114,9 @@ function votesFrame({ start, switches }: Variant, headroom: number, input: Frame
     eased(change.age, after.isOpen ? counted : 0, SHUTTER_S),
   );
   const isCounting = change.age < counted;
-  const isNeeded = !after.isOpen && !isCounting;
   const mayStart = currentCount(change).quorate.includes(2);
-  const standby = isNeeded
+  const showsVerdict = !isCounting && !(after.isOpen && mayStart);
+  const standby = showsVerdict
     ? ({
         open: 0,
         status: text(mayStart ? 'shop.mayStart' : 'shop.mayNotStart'),

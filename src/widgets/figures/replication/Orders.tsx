@@ -58,9 +58,9 @@ function rowOf({ job, crashAge }: Situation) {
     presence,
     first: Math.max(1, Math.floor(oldest) - 1),
     /** Whether the next order hides the number of this one, on a disk whose newest order is `last`. */
-    isCovered: (order: number, last: number) => order < last && shownSlotOf(order + 1) - shownSlotOf(order) < 0.7,
-    placeOf: (disk: Box, order: number) =>
-      orderSlotOf(disk, SLOTS, shownSlotOf(order)),
+    isCovered: (order: number, last: number) =>
+      order < last && shownSlotOf(order + 1) - shownSlotOf(order) < 0.7,
+    placeOf: (disk: Box, order: number) => orderSlotOf(disk, SLOTS, shownSlotOf(order)),
   };
 }
 
@@ -110,7 +110,12 @@ export function Orders({ layout, situation }: Props) {
         ))}
       </g>
       {numbersFrom(first, job.copied).map((order) => (
-        <Receipt key={order} {...placeOf(target.disk, order)} order={order} isBlank={isCovered(order, job.copied)} />
+        <Receipt
+          key={order}
+          {...placeOf(target.disk, order)}
+          order={order}
+          isBlank={isCovered(order, job.copied)}
+        />
       ))}
       {crashAge > LAPSE.open &&
         numbersFrom(job.copied + 1, job.confirmed).map((order, at, lost) => (

@@ -11,7 +11,7 @@ import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
 import { eased, linear } from '../../ui/live-figure/time.ts';
 import { failoverAt, LAPSE, ThirdVote } from '../pulled-plug.tsx';
 import { LabelledShop } from '../two-servers.tsx';
-import { type Situation, timeOfDay } from './job.ts';
+import type { Situation } from './job.ts';
 import { PLACES } from './layout.ts';
 import { Orders } from './Orders.tsx';
 import { Timeline } from './Timeline.tsx';
@@ -67,10 +67,10 @@ function Target({ input, situation: { job, crashAge } }: Props) {
         status={common(isOpen ? 'shop.open' : closed)}
         tone={isStarting ? 'degraded' : undefined}
       />
-      <Disk {...disk} label={isOpen ? undefined : text('replica', { time: timeOfDay(job.lastSyncS) })} />
+      <Disk {...disk} label={isOpen ? undefined : text('replica', { count: job.copied })} />
       {isOpen && (
         <Label x={disk.x + disk.width / 2} y={disk.y + 28} colour="failed" isBold>
-          {text.plural('missing', job.confirmed - job.copied)}
+          {text('missing', { kept: job.copied, lost: job.confirmed - job.copied })}
         </Label>
       )}
     </>
@@ -98,10 +98,15 @@ export function ReplicationScene(props: Props) {
         open={1 - eased(crashAge, 0, LAPSE.closed)}
         status={common(isOff ? 'shop.closed' : 'shop.open')}
       />
-      <Disk {...source.disk} label={text('orders')} />
+      <Disk {...source.disk} label={text('disk', { count: situation.job.confirmed })} />
       <Target {...props} />
       {isOff ? (
-        <Stopwatch {...stopwatch} seconds={failoverAt(input, crashAge).seconds} />
+        <>
+          <Stopwatch {...stopwatch} seconds={failoverAt(input, crashAge).seconds} />
+          <Label x={stopwatch.x} y={stopwatch.y + (layout === 'wide' ? 26 : -14)} colour="muted">
+            {text('downtime')}
+          </Label>
+        </>
       ) : (
         <Schedule {...props} />
       )}

@@ -101,7 +101,7 @@ export const RUNS: Figure = { ...CRASH, states: [momentAt(stepTime('during', 3))
 const FAILING = {
   startS: 6.75 * MINUTE_S,
   endS: 38.75 * MINUTE_S,
-  speed: 128,
+  speed: 160,
   spanS: 45 * MINUTE_S,
 } as const;
 const FAILED_RUNS = 3;

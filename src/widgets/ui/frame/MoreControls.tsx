@@ -1,9 +1,9 @@
 /**
  * A section for the controls that the reader does not need to answer a widget's initial question. It is collapsed
- * only in a lesson.
+ * only in a lesson, and not where the reader has already chosen a figure's "More controls".
  */
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 interface Props {
   readonly id: string;
@@ -19,8 +19,12 @@ interface Props {
 export function MoreControls({ id, label, isFromLink, children }: Props) {
   const [choice, setChoice] = useState<boolean>();
   const isOpen = choice ?? isFromLink;
+  const section = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (section.current?.closest('.live-more')) setChoice(true);
+  }, []);
   return (
-    <div class="widget-more" data-open={isOpen}>
+    <div ref={section} class="widget-more" data-open={isOpen}>
       <button type="button" aria-expanded={isOpen} aria-controls={id} onClick={() => setChoice(!isOpen)}>
         {label}
       </button>

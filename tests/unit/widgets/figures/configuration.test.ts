@@ -40,7 +40,7 @@ it('leaves PMX2 with the settings and without the disk once PMX1 is off, as the 
 
   const texts = shownAfter('configuration', 'add', 'off');
   expect(countOf(texts, 'Settings')).toBe(NODES.length);
-  expect(texts).toEqual(expect.arrayContaining(['closed', 'turned away', 'No copy', 'cannot start']));
+  expect(texts).toEqual(expect.arrayContaining(['closed', 'turned away', 'No disk', 'cannot start']));
 });
 
 it('shows the shop open and then closed in the states of "one-server"', () => {

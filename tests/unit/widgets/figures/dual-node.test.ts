@@ -115,7 +115,10 @@ describe('the wiring plan', () => {
   });
 
   it('shows every address of the simulated cluster in both layouts', () => {
-    const texts = textsIn(frameOf(wiringPlan(LAB_ADDRESSES), { time: 0, actions: [] }));
+    const plan = wiringPlan(LAB_ADDRESSES);
+    const texts = ['wide', 'narrow'].flatMap((layout) =>
+      textsIn(frameOf(plan, plan.stills[0], 'en', layout)),
+    );
     const simulated = OWN_LINKS.hosts.flatMap(({ addresses }) => Object.values(addresses));
     expect(texts.filter((text) => /^\d+\.\d+\./.test(text))).toEqual([...simulated, ...simulated]);
   });

@@ -67,7 +67,7 @@ describe('the figure on fencing', () => {
     expect(
       stopsFrom(figure, { ...rest, time: 0 }).map((stop) => badgesIn(frameOf(figure, stop)).join()),
     ).toEqual([
-      'quorum,quorum,quorum',
+      '',
       'no quorum,quorum,quorum',
       'reset,quorum,quorum',
       'reset,quorum,quorum',

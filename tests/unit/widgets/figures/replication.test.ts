@@ -7,8 +7,11 @@ import { startPair, type, wait } from '../../simulator/guests-on-zfs.ts';
 import { frameOf, restAfter, stopsFrom, textsIn, withAction } from './frames.ts';
 
 const START = { time: 0, actions: [] };
-const lossIn = (frame) => textsIn(frame).filter((text) => text.endsWith(' lost'));
-const replicaIn = (frame) => textsIn(frame).find((text) => text.startsWith('Replica as of'));
+const lossIn = (frame) =>
+  textsIn(frame)
+    .filter((text) => text.endsWith(' lost'))
+    .map((text) => text.replace(/^\d+ kept, /, ''));
+const replicaIn = (frame) => textsIn(frame).find((text) => text.startsWith('Replica with'));
 
 describe('the figure on a crash', () => {
   const figure = FIGURES.crash;
@@ -18,9 +21,9 @@ describe('the figure on a crash', () => {
     const steps = stopsFrom(figure, START).slice(1, 31);
     const shown = steps.map((step) => [frameOf(figure, step).handles[0].name, ...lossIn(crashAt(step))]);
     const round = [
-      ['Pull the plug on PMX1, just before a run', '5 orders lost', '4:50\u00a0min lost'],
-      ['Pull the plug on PMX1, during a run', '6 orders lost', '5:30\u00a0min lost'],
-      ['Pull the plug on PMX1, just after a run', '1 order lost', '1:10\u00a0min lost'],
+      ['Pull the plug on PMX1, just before a run', '5 lost', '4:50\u00a0min lost'],
+      ['Pull the plug on PMX1, during a run', '6 lost', '5:30\u00a0min lost'],
+      ['Pull the plug on PMX1, just after a run', '1 lost', '1:10\u00a0min lost'],
     ];
     expect(shown).toEqual(Array.from({ length: 10 }, () => round).flat());
   });
@@ -76,14 +79,14 @@ describe('the figure on failed runs', () => {
       .slice(1, -1)
       .map((frame) => [Number.parseInt(frame.result, 10), minutesAtRisk(frame)]);
     expect(shown).toEqual([...failures]);
-    expect(new Set(frames.map(replicaIn))).toEqual(new Set(['Replica as of 08:05']));
+    expect(new Set(frames.map(replicaIn))).toEqual(new Set(['Replica with 5 of them']));
   });
 
   it('loses more than half an hour, where the same crash without failed runs loses minutes', () => {
-    const failed = ['34 orders lost', '33:45\u00a0min lost'];
+    const failed = ['34 lost', '33:45\u00a0min lost'];
     expect(lossIn(frameOf(figure, restAfter(figure, 'cut', 'plug')))).toEqual(failed);
     expect(figure.states.map((state) => lossIn(frameOf(figure, state)))).toEqual([
-      ['4 orders lost', '3:45\u00a0min lost'],
+      ['4 lost', '3:45\u00a0min lost'],
       failed,
     ]);
   });

@@ -54,7 +54,7 @@ export function positionAt(plan: MigrationPlan, seconds: number): number {
 const ALL_PAGES = Array.from({ length: PAGES }, (_, page) => page);
 
 /** The pages that the guest writes to in a round, in an order that looks random. */
-export function pagesDirtiedIn(round: number, count: number, pages = ALL_PAGES): readonly number[] {
+function pagesDirtiedIn(round: number, count: number, pages = ALL_PAGES): readonly number[] {
   const rank = (page: number) => {
     const mixed = Math.imul(page + 1 + round * PAGES, 0x9e3779b1);
     return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b);

@@ -82,6 +82,25 @@ export function Cable({ route, cut = 0, tone, weight = 3, plugs = 'both' }: Cabl
   );
 }
 
+/** The way from a node to the QDevice. It is dotted, because it leads over the LAN and is no cable of its own. */
+export function LanPath({
+  route,
+  tone = 'unknown',
+  opacity,
+}: Pick<CableProps, 'route' | 'tone'> & Pick<Placement, 'opacity'>) {
+  return (
+    <At x={0} y={0} tone={tone} opacity={opacity}>
+      <path
+        d={pathThrough(route)}
+        fill="none"
+        stroke="var(--tone)"
+        stroke-width={tone === 'healthy' ? 3.5 : 2.5}
+        stroke-dasharray="0.1 6"
+      />
+    </At>
+  );
+}
+
 /** One heartbeat, centred on the point. */
 export function Heart({ tone = 'healthy', ...place }: Placement & { readonly tone?: Tone | undefined }) {
   return (

@@ -33,7 +33,7 @@ interface TrayProps extends Point {
   readonly slots: number;
   readonly needed: number;
   readonly isQuorate: boolean;
-  /** `needed` stands above the frame around the slots that a quorum needs, and `count` below the slots. */
+  /** `needed` stands above the slots, in the colour of the frame around those that a quorum needs, and `count` below. */
   readonly labels?: { readonly needed: string; readonly count: string } | undefined;
 }
 
@@ -65,7 +65,7 @@ export function VoteTray({ x, y, slots, needed, isQuorate, labels }: TrayProps) 
       ))}
       {labels && (
         <>
-          <Label x={left + (needed * PITCH) / 2} y={-23} colour={tone}>
+          <Label x={0} y={-23} colour={tone}>
             {labels.needed}
           </Label>
           <Label x={0} y={34}>
