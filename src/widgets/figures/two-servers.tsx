@@ -54,6 +54,11 @@ export function shopFrontOf({ x, y, width }: Box, layout: Layout): Point {
   return layout === 'wide' ? { x: x + 52, y: y + 88 } : { x: x + width / 2, y: y + 80 };
 }
 
+/** Where the shop carries its `HaMark`: on the left end of its awning. */
+export function haMarkOf(server: Box, layout: Layout): Point {
+  return { x: shopFrontOf(server, layout).x - 32, y: server.y + (layout === 'wide' ? 54 : 52) };
+}
+
 const DISK_HEIGHT = 72;
 
 /** The height of a server with a shop and a disk. Add 10 if it has a badge. */

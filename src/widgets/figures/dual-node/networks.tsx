@@ -9,6 +9,7 @@ import { Cable, Heartbeats } from '../../ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { Disk } from '../../ui/drawings/cast/Disk.tsx';
 import { between } from '../../ui/drawings/cast/geometry.ts';
+import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { FACEPLATE_HEIGHT, NetworkSwitch, QDevice, Server } from '../../ui/drawings/cast/Server.tsx';
 import { Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
@@ -16,7 +17,7 @@ import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/fig
 import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
 import { eased, momentAt, nextOf, timeLapse, timeOf } from '../../ui/live-figure/time.ts';
 import { failoverCase } from '../failover-case.ts';
-import { LabelledShop } from '../two-servers.tsx';
+import { haMarkOf, LabelledShop } from '../two-servers.tsx';
 import { DUAL_NODE } from './dual-node.ts';
 import { BACKUP_SERVER, LAYOUTS, QDEVICE, STOPWATCH, SWITCH } from './network-layout.ts';
 import { BackupBlocks, JAMMED_AFTER, SharedHeartbeats } from './Traffic.tsx';
@@ -152,6 +153,7 @@ function Nodes({ input }: Props) {
         status={common(isClosed ? 'shop.closed' : 'shop.open')}
         tone={isClosed ? 'unknown' : undefined}
       />
+      <HaMark {...haMarkOf(second, 'wide')} />
       <Customers {...customers} areTurnedAway={isClosed} />
       <Label
         x={customersLabel.x}

@@ -5,6 +5,7 @@ import type { Lang } from '../../../i18n/language.ts';
 import { Cable } from '../../ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { between, mix } from '../../ui/drawings/cast/geometry.ts';
+import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
 import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
 import { EmptyLot } from '../../ui/drawings/cast/Shop.tsx';
@@ -13,9 +14,16 @@ import type { Figure, FrameInput, Handle, Layout } from '../../ui/live-figure/fi
 import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
 import { linear } from '../../ui/live-figure/time.ts';
 import { ThirdVote } from '../pulled-plug.tsx';
-import { BELOW_SHOP, LabelledShop, powerSwitchOf, shopFrontOf, twoServers } from '../two-servers.tsx';
+import {
+  BELOW_SHOP,
+  haMarkOf,
+  LabelledShop,
+  powerSwitchOf,
+  shopFrontOf,
+  twoServers,
+} from '../two-servers.tsx';
 import type { Cluster } from './cluster.ts';
-import { HaMark, LIST_HEIGHT, ResourceList, rowStartOf } from './ResourceList.tsx';
+import { LIST_HEIGHT, ResourceList, rowStartOf } from './ResourceList.tsx';
 import { haTexts } from './texts.ts';
 
 const TOP = 50;
@@ -98,7 +106,7 @@ function Crowd({ input: { lang, layout }, places: { left, right }, cluster }: Pr
   const common = liveFigureTexts(lang);
   const x = mix(shopFrontOf(left, layout).x, shopFrontOf(right, layout).x, customersAt);
   const areTurnedAway = status !== 'open';
-  const served = isMigrating(cluster) ? haTexts(lang)('customers.served') : common('customers');
+  const served = cluster.isLive ? haTexts(lang)('customers.served') : common('customers');
   const label = areTurnedAway ? common('customers.turnedAway') : served;
   // On a phone, the label changes sides halfway, because there is no room for it on the right of PMX2.
   const side = layout === 'narrow' && customersAt > 0.5 ? -1 : 1;
@@ -121,7 +129,6 @@ function Crowd({ input: { lang, layout }, places: { left, right }, cluster }: Pr
 function MovingShop({ input: { lang, layout }, places: { left, right, list }, cluster }: Props) {
   const { shopAt, open, status, opacity, managed } = cluster;
   const server = { ...left, x: mix(left.x, right.x, shopAt) };
-  const corner = { x: shopFrontOf(server, layout).x - 32, y: TOP + (layout === 'wide' ? 54 : 52) };
   return (
     <g opacity={opacity < 1 ? opacity : undefined}>
       <LabelledShop
@@ -132,7 +139,7 @@ function MovingShop({ input: { lang, layout }, places: { left, right, list }, cl
         status={liveFigureTexts(lang)(`shop.${status}`)}
         tone={status === 'starting' ? 'degraded' : undefined}
       />
-      {managed > 0 && <HaMark {...between(rowStartOf(list), corner, managed)} />}
+      {managed > 0 && <HaMark {...between(rowStartOf(list), haMarkOf(server, layout), managed)} />}
     </g>
   );
 }
@@ -174,6 +181,11 @@ export function HaScene(props: Props) {
       <MovingShop {...props} />
       <Crowd {...props} />
       {seconds !== undefined && <Stopwatch {...stopwatch} seconds={seconds} />}
+      {seconds !== undefined && layout === 'wide' && (
+        <Label x={stopwatch.x} y={stopwatch.y - 17} colour="muted">
+          {common('downtime')}
+        </Label>
+      )}
       {isMigrating(cluster) && (
         <Label x={note.x} y={note.y + 4} colour="healthy" isBold>
           {text('migration')}

@@ -1,28 +1,11 @@
-/** The list of HA resources, and the mark that a guest on it carries. */
+/** The list of HA resources. */
 import type { Lang } from '../../../i18n/language.ts';
-import { At, type Placement } from '../../ui/drawings/cast/At.tsx';
 import type { Box, Point } from '../../ui/drawings/cast/geometry.ts';
+import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { haTexts } from './texts.ts';
 
 export const LIST_HEIGHT = 70;
-
-/** A shield, 30 by 34 units, centred on the point. */
-export function HaMark(place: Placement) {
-  return (
-    <At {...place}>
-      <path
-        d="M0-17q7 4 15 4V0q0 12-15 17Q-15 12-15 0v-13q8 0 15-4z"
-        fill="var(--metal)"
-        stroke="var(--on-metal)"
-        stroke-width={1.5}
-      />
-      <Label x={0} y={4} colour="on-metal" isBold>
-        HA
-      </Label>
-    </At>
-  );
-}
 
 /** Where the list's only row begins. */
 export const rowStartOf = ({ x, y }: Box): Point => ({ x: x + 28, y: y + 47 });

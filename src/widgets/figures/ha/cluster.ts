@@ -14,6 +14,8 @@ export interface Cluster {
   readonly opacity: number;
   /** 1 if the shop is an HA resource. Below it, the mark is on its way from the list. */
   readonly managed: number;
+  /** Whether the shop moves, or has moved, by live migration. */
+  readonly isLive?: boolean;
   /** The real time since the power cut. */
   readonly seconds?: number;
 }
@@ -57,5 +59,5 @@ export const MIGRATION = { start: 0.9, end: 3.9 } as const;
 export function migration(to: 'PMX1' | 'PMX2', age: number): Cluster {
   const share = eased(age, MIGRATION.start, MIGRATION.end - MIGRATION.start);
   const shopAt = to === 'PMX2' ? share : 1 - share;
-  return { ...RUNNING, shopAt, customersAt: shopAt };
+  return { ...RUNNING, shopAt, customersAt: shopAt, isLive: true };
 }

@@ -1,5 +1,6 @@
 /** Two nodes with their votes, the cable between them and, if the cluster has one, the QDevice above. */
 
+import type { Lang } from '../../../i18n/language.ts';
 import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
 import { type Box, mix, type Point } from '../../ui/drawings/cast/geometry.ts';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
@@ -8,7 +9,7 @@ import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 import type { FrameInput, Layout } from '../../ui/live-figure/figure.ts';
 import { eased } from '../../ui/live-figure/time.ts';
 import { BELOW_SHOP, LabelledShop, twoServers } from '../two-servers.tsx';
-import { nodeName } from './count.ts';
+import { type Count, nodeName } from './count.ts';
 import { type Change, currentCount, nodeLook, Recount } from './Recount.tsx';
 import { quorumTexts } from './texts.ts';
 
@@ -44,14 +45,20 @@ interface Props {
   readonly shops: readonly [ShopLook, ShopLook];
 }
 
+/** Whom the QDevice votes for. If both nodes ask for its vote and PMX1 gets it, the reason is the lower ID. */
+function ballotText(lang: Lang, { chosen, tallies }: Count): string {
+  const text = quorumTexts(lang);
+  const [first] = chosen;
+  if (first === undefined) return 'QDevice';
+  if (chosen.length > 1) return text('qdevice.forBoth');
+  return text(first === 1 && tallies.size > 1 ? 'qdevice.tie' : 'qdevice.for', { node: nodeName(first) });
+}
+
 function QDeviceAbove({ input: { lang, layout }, headroom, change }: Props) {
   const text = quorumTexts(lang);
   const { left, right, qdevice } = pairLayout(layout, headroom);
   const isOff = change.after.situation.qdevice === 'off';
   const { chosen } = currentCount(change);
-  const [first] = chosen;
-  const vote =
-    chosen.length > 1 ? text('qdevice.forBoth') : first && text('qdevice.for', { node: nodeName(first) });
   return (
     <>
       {[left, right].map((server, at) => {
@@ -63,7 +70,7 @@ function QDeviceAbove({ input: { lang, layout }, headroom, change }: Props) {
       })}
       <QDevice {...qdevice} isOff={isOff} />
       <Label x={qdevice.x} y={16} isBold>
-        {isOff ? text('qdevice.off') : vote || 'QDevice'}
+        {isOff ? text('qdevice.off') : ballotText(lang, currentCount(change))}
       </Label>
     </>
   );

@@ -3,6 +3,7 @@ import { Scissors } from 'lucide-preact';
 import { Cable, cutPoint } from '../../ui/drawings/cast/Cable.tsx';
 import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { mix, type Route } from '../../ui/drawings/cast/geometry.ts';
+import { HaMark } from '../../ui/drawings/cast/HaMark.tsx';
 import { Label } from '../../ui/drawings/cast/Label.tsx';
 import { Server } from '../../ui/drawings/cast/Server.tsx';
 import { Ring, Stopwatch } from '../../ui/drawings/cast/Timer.tsx';
@@ -10,7 +11,7 @@ import type { Figure, Frame, FrameInput, Layout } from '../../ui/live-figure/fig
 import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
 import { eased, linear, momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
 import { failoverCase } from '../failover-case.ts';
-import { LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
+import { haMarkOf, LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
 import { countOf } from './count.ts';
 import { trayOf, voterHeight } from './PairScene.tsx';
 import { type Change, nodeLook, Recount, recountDuration, settled } from './Recount.tsx';
@@ -104,8 +105,10 @@ function FencingScene({ input, change }: { readonly input: FrameInput; readonly 
         status={standby}
         tone={age >= started && age < open ? 'degraded' : undefined}
       />
+      <HaMark {...haMarkOf(first, layout)} opacity={1 - eased(age, started, SHUTTER_S)} />
+      <HaMark {...haMarkOf(second, layout)} opacity={eased(age, started, SHUTTER_S)} />
       <Ring {...ring} share={1 - linear(age, 0, reset)} colour={age >= 0 ? 'fenced' : 'unknown'}>
-        {String(Math.round(Math.max(0, reset * SPEED - seconds)))}
+        {String(age >= 0 ? Math.round(Math.max(0, reset * SPEED - seconds)) : input.timeouts.watchdogS)}
       </Ring>
       <Label x={ring.x} y={ring.y + 39} colour={age >= 0 ? 'fenced' : 'muted'}>
         {text(`fencing.${timer}`)}

@@ -104,7 +104,7 @@ export function ReplicationScene(props: Props) {
         <>
           <Stopwatch {...stopwatch} seconds={failoverAt(input, crashAge).seconds} />
           <Label x={stopwatch.x} y={stopwatch.y + (layout === 'wide' ? 26 : -14)} colour="muted">
-            {text('downtime')}
+            {common('downtime')}
           </Label>
         </>
       ) : (
