@@ -10,7 +10,6 @@ test('a reader splits a cluster, breaks the tie and returns by a link', async ({
   await widget.getByRole('button', { name: 'Cut link: PMX2 – PMX3' }).press('Enter');
   await expect(widget).toContainText('Not quite. Answer: Neither side');
   await expect(widget).toContainText('No partition has the 3 votes it needs.');
-  await widget.getByRole('button', { name: 'More controls' }).press('Enter');
   await widget.getByRole('checkbox', { name: 'QDevice' }).check();
   await widget.getByRole('checkbox', { name: 'HA resources' }).check();
   await widget.getByRole('button', { name: 'Cut link: PMX1 – QDevice' }).press('Enter');
