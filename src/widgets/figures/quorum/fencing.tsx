@@ -20,7 +20,7 @@ import { quorumTexts } from './texts.ts';
 /** Real seconds per second of playback. */
 const SPEED = 12;
 const TOP = 50;
-const THIRD = { gap: 22, height: 86 } as const;
+const THIRD = { gap: 20, height: 86 } as const;
 const SHUTTER_S = 0.4;
 
 const CONNECTED = countOf({ votes: [1, 1, 1] });
@@ -42,7 +42,7 @@ function layoutOf(layout: Layout) {
     others: [[end, fork] as const, branch],
     fork,
     stopwatch: { x: middle, y: layout === 'wide' ? TOP + 24 : bottom + 32 },
-    height: bottom + (layout === 'wide' ? 16 : 48),
+    height: bottom + (layout === 'wide' ? 14 : 48),
   };
 }
 
