@@ -69,15 +69,7 @@ function Tick(place: Placement) {
 function Receipt({ number, ...place }: Placement & { readonly number: number }) {
   return (
     <At {...place}>
-      <path
-        d="M-11-14h22v28l-3.7-3-3.6 3-3.7-3-3.7 3-3.6-3-3.7 3z"
-        fill="var(--healthy-ground)"
-        stroke="var(--healthy)"
-        stroke-width={1.4}
-      />
-      <Label x={0} y={4} colour="healthy" isBold>
-        {String(number)}
-      </Label>
+      <Order x={0} y={0} number={number} state="receipt" />
       <Tick x={12} y={-13} scale={0.85} />
     </At>
   );

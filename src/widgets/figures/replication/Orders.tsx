@@ -29,13 +29,8 @@ interface ReceiptProps extends Point {
   readonly isBlank?: boolean;
 }
 
-function Receipt({ order, state, isBlank, ...place }: ReceiptProps) {
-  return (
-    <At {...place}>
-      {state === 'lost' && <rect x={-11} y={-14} width={22} height={26} fill="var(--failed-ground)" />}
-      <Order x={0} y={0} number={isBlank ? undefined : ((order - 1) % HIGHEST_NUMBER) + 1} state={state} />
-    </At>
-  );
+function Receipt({ order, isBlank, ...rest }: ReceiptProps) {
+  return <Order {...rest} number={isBlank ? undefined : ((order - 1) % HIGHEST_NUMBER) + 1} />;
 }
 
 /**

@@ -5,7 +5,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button } from '../controls/Button.tsx';
 import { type Figure, type Figures, figureNamed, type Layout, type Setting } from './figure.ts';
 import './live-figure.css';
-import { Stage } from './Stage.tsx';
+import { Icon, Stage } from './Stage.tsx';
 import { liveFigureTexts } from './texts.ts';
 import { type Playback, usePlayback } from './usePlayback.ts';
 
@@ -50,7 +50,7 @@ function Controls({ lang, playback }: Pick<Setting, 'lang'> & { readonly playbac
         aria-disabled={!canMove}
         onClick={playback.togglePause}
       >
-        {showsPlay ? <Play aria-hidden="true" /> : <Pause aria-hidden="true" />}
+        <Icon icon={showsPlay ? Play : Pause} />
       </Button>
       <Button
         isQuiet
@@ -60,10 +60,10 @@ function Controls({ lang, playback }: Pick<Setting, 'lang'> & { readonly playbac
         aria-disabled={frame.nextStop === undefined}
         onClick={playback.step}
       >
-        <StepForward aria-hidden="true" /> <span>{text('step')}</span>
+        <Icon icon={StepForward} /> <span>{text('step')}</span>
       </Button>
       <Button isQuiet class="live-again" aria-label={text('again')} onClick={playback.restart}>
-        <RotateCcw aria-hidden="true" /> <span>{text('again')}</span>
+        <Icon icon={RotateCcw} /> <span>{text('again')}</span>
       </Button>
     </div>
   );

@@ -1,7 +1,8 @@
 /** One layout of a live figure's picture, with the controls that lie on it. */
 import type { Point } from '../drawings/cast/geometry.ts';
+import { memoized } from '../drawings/cast/memoized.ts';
 import { Picture } from '../drawings/cast/Picture.tsx';
-import { type Frame, type Layout, type Scrubber, WIDTHS } from './figure.ts';
+import { type Frame, type Handle, type Layout, type Scrubber, WIDTHS } from './figure.ts';
 import type { Playback } from './usePlayback.ts';
 
 interface Props {
@@ -12,6 +13,8 @@ interface Props {
   readonly frame: Frame | undefined;
   readonly playback: Playback;
 }
+
+export const Icon = memoized(({ icon: Shape }: Pick<Handle, 'icon'>) => <Shape aria-hidden="true" />);
 
 const percent = (part: number, whole: number): string => `${((part / whole) * 100).toFixed(2)}%`;
 
@@ -75,7 +78,7 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
           style={{ ...positionOf(scrubber), '--track': percent(scrubber.width, width) }}
         />
       )}
-      {handles.map(({ action, id = action, icon: Icon, name, label, labelSide = 'below', ...point }) => (
+      {handles.map(({ action, id = action, icon, name, label, labelSide = 'below', ...point }) => (
         <button
           key={id}
           type="button"
@@ -85,7 +88,7 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
           aria-label={name}
           onClick={() => playback.act(action)}
         >
-          <Icon aria-hidden="true" />
+          <Icon icon={icon} />
           {label && <span data-side={labelSide}>{label}</span>}
         </button>
       ))}

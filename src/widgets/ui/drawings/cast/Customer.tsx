@@ -1,6 +1,7 @@
 /** The shop's customers. Downtime is customers who are turned away. */
 import { At, type Placement } from './At.tsx';
 import { ToneSign } from './Label.tsx';
+import { memoized } from './memoized.ts';
 
 interface Props extends Placement {
   /** A customer who was turned away is red and has a cross. One in the background is pale. */
@@ -14,7 +15,7 @@ const COLOURS = {
 } as const;
 
 /** Head and shoulders, 24 by 28 units, centred on the point. */
-export function Customer({ state = 'shopping', ...place }: Props) {
+export const Customer = memoized(({ state = 'shopping', ...place }: Props) => {
   return (
     <At {...place}>
       <g fill={COLOURS[state]} stroke="var(--sunken)" stroke-width={3} paint-order="stroke">
@@ -24,19 +25,18 @@ export function Customer({ state = 'shopping', ...place }: Props) {
       {state === 'turnedAway' && <ToneSign x={0} y={8.5} scale={0.65} tone="failed" colour="var(--sunken)" />}
     </At>
   );
-}
+});
 
 /** A group of three, 64 by 32 units, centred on the point. */
-export function Customers({
-  areTurnedAway,
-  ...place
-}: Placement & { readonly areTurnedAway?: boolean | undefined }) {
-  return (
-    <At {...place}>
-      {[-20, 20].map((x) => (
-        <Customer key={x} x={x} y={-2} state={areTurnedAway ? 'turnedAway' : 'background'} />
-      ))}
-      <Customer x={0} y={2} state={areTurnedAway ? 'turnedAway' : 'shopping'} />
-    </At>
-  );
-}
+export const Customers = memoized(
+  ({ areTurnedAway, ...place }: Placement & { readonly areTurnedAway?: boolean | undefined }) => {
+    return (
+      <At {...place}>
+        {[-20, 20].map((x) => (
+          <Customer key={x} x={x} y={-2} state={areTurnedAway ? 'turnedAway' : 'background'} />
+        ))}
+        <Customer x={0} y={2} state={areTurnedAway ? 'turnedAway' : 'shopping'} />
+      </At>
+    );
+  },
+);

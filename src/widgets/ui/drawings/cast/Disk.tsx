@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { At, type Placement } from './At.tsx';
 import type { Box, Point } from './geometry.ts';
 import { Label, ToneSign } from './Label.tsx';
+import { memoized } from './memoized.ts';
 
 const RIM = 6;
 
@@ -16,41 +17,43 @@ interface DiskProps extends Box {
   readonly children?: ComponentChildren;
 }
 
-export function Disk({ x, y, width, height, label, state = 'present', opacity, children }: DiskProps) {
-  const arc = `a${width / 2} ${RIM} 0 0 0`;
-  const fill = { present: 'var(--sunken)', missing: 'none', broken: 'var(--failed-ground)' }[state];
-  return (
-    <At x={x} y={y} opacity={opacity}>
-      <g
-        stroke={state === 'broken' ? 'var(--failed)' : 'var(--line-strong)'}
-        stroke-width={1.2}
-        stroke-dasharray={state === 'missing' ? '4 5' : undefined}
-      >
-        <path d={`M0 ${RIM}V${height - RIM}${arc} ${width} 0V${RIM}${arc} ${-width} 0`} fill={fill} />
-        <ellipse
-          cx={width / 2}
-          cy={RIM}
-          rx={width / 2}
-          ry={RIM}
-          fill={state === 'present' ? 'var(--shutter)' : 'none'}
-        />
-        {state === 'broken' && (
-          <path
-            d={`M${width - 14} 2l-5 ${height / 3}l8 ${height / 4}l-6 ${height / 3}`}
-            fill="none"
-            stroke-width={2}
+export const Disk = memoized(
+  ({ x, y, width, height, label, state = 'present', opacity, children }: DiskProps) => {
+    const arc = `a${width / 2} ${RIM} 0 0 0`;
+    const fill = { present: 'var(--sunken)', missing: 'none', broken: 'var(--failed-ground)' }[state];
+    return (
+      <At x={x} y={y} opacity={opacity}>
+        <g
+          stroke={state === 'broken' ? 'var(--failed)' : 'var(--line-strong)'}
+          stroke-width={1.2}
+          stroke-dasharray={state === 'missing' ? '4 5' : undefined}
+        >
+          <path d={`M0 ${RIM}V${height - RIM}${arc} ${width} 0V${RIM}${arc} ${-width} 0`} fill={fill} />
+          <ellipse
+            cx={width / 2}
+            cy={RIM}
+            rx={width / 2}
+            ry={RIM}
+            fill={state === 'present' ? 'var(--shutter)' : 'none'}
           />
+          {state === 'broken' && (
+            <path
+              d={`M${width - 14} 2l-5 ${height / 3}l8 ${height / 4}l-6 ${height / 3}`}
+              fill="none"
+              stroke-width={2}
+            />
+          )}
+        </g>
+        {label && (
+          <Label x={width / 2} y={28} colour="muted">
+            {label}
+          </Label>
         )}
-      </g>
-      {label && (
-        <Label x={width / 2} y={28} colour="muted">
-          {label}
-        </Label>
-      )}
-      {children}
-    </At>
-  );
-}
+        {children}
+      </At>
+    );
+  },
+);
 
 const ORDER_PITCH = 26;
 
@@ -65,14 +68,16 @@ export const orderSlotOf = (disk: Box, slots: number, at: number): Point => ({
  * - `single`: at risk, because it exists on one node only
  * - `conflicting`: contradicts an order with the same number
  * - `lost`: confirmed to the customer, but gone
+ * - `receipt`: the customer's own copy
  */
-export type OrderState = 'stored' | 'single' | 'conflicting' | 'lost';
+export type OrderState = 'stored' | 'single' | 'conflicting' | 'lost' | 'receipt';
 
 const ORDER_COLOURS = {
   stored: 'data-sector',
   single: 'degraded',
   conflicting: 'failed',
   lost: 'failed',
+  receipt: 'healthy',
 } as const;
 
 interface OrderProps extends Placement {
@@ -82,13 +87,13 @@ interface OrderProps extends Placement {
 }
 
 /** A receipt of 22 by 28 units, centred on the point. */
-export function Order({ number, state = 'stored', ...place }: OrderProps) {
+export const Order = memoized(({ number, state = 'stored', ...place }: OrderProps) => {
   const colour = ORDER_COLOURS[state];
   return (
     <At {...place}>
       <path
         d="M-11-14h22v28l-3.7-3-3.6 3-3.7-3-3.7 3-3.6-3-3.7 3z"
-        fill={state === 'lost' ? 'none' : `var(--${colour}-ground)`}
+        fill={`var(--${colour}-ground)`}
         stroke={`var(--${colour})`}
         stroke-width={1.4}
         stroke-dasharray={state === 'lost' ? '2 3' : undefined}
@@ -104,4 +109,4 @@ export function Order({ number, state = 'stored', ...place }: OrderProps) {
       {state === 'conflicting' && <ToneSign x={10} y={-13} scale={0.85} tone="failed" />}
     </At>
   );
-}
+});

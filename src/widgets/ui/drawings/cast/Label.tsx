@@ -2,6 +2,7 @@
 import type { Tone } from '../StatusIcon.tsx';
 import { At, type Placement } from './At.tsx';
 import { type Point, rounded } from './geometry.ts';
+import { memoized } from './memoized.ts';
 import { FONT_SIZE } from './Picture.tsx';
 
 export const LINE_HEIGHT = 17;
@@ -31,7 +32,7 @@ interface LabelProps extends Point {
 }
 
 /** `y` is the baseline of the first line. */
-export function Label(props: LabelProps) {
+export const Label = memoized((props: LabelProps) => {
   const { x, y, children, anchor = 'middle', colour = 'ink', isBold, size, opacity = 1 } = props;
   if (opacity <= 0) return null;
   return (
@@ -52,7 +53,7 @@ export function Label(props: LabelProps) {
       ))}
     </>
   );
-}
+});
 
 const SIGNS: Readonly<Record<Tone, string>> = {
   healthy: 'M-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0',
@@ -64,49 +65,45 @@ const SIGNS: Readonly<Record<Tone, string>> = {
 };
 
 /** The shape that stands beside a state's colour, centred on the point. */
-export function ToneSign({
-  tone,
-  colour,
-  ...place
-}: Placement & { readonly tone: Tone; readonly colour?: string }) {
-  const ink = colour ?? `var(--${tone})`;
-  return (
-    <At {...place}>
-      <path
-        d={SIGNS[tone]}
-        fill={tone === 'unknown' ? 'none' : ink}
-        stroke={ink}
-        stroke-width={tone === 'failed' ? 2.4 : 1.6}
-      />
-    </At>
-  );
-}
+export const ToneSign = memoized(
+  ({ tone, colour, ...place }: Placement & { readonly tone: Tone; readonly colour?: string }) => {
+    const ink = colour ?? `var(--${tone})`;
+    return (
+      <At {...place}>
+        <path
+          d={SIGNS[tone]}
+          fill={tone === 'unknown' ? 'none' : ink}
+          stroke={ink}
+          stroke-width={tone === 'failed' ? 2.4 : 1.6}
+        />
+      </At>
+    );
+  },
+);
 
 /** A state in a word or two, with its sign, centred on the point. It is 24 units high. */
-export function Badge({
-  tone,
-  children,
-  ...place
-}: Placement & { readonly tone: Tone; readonly children: string }) {
-  const width = textWidth(children, true) + 29;
-  return (
-    <At {...place} tone={tone}>
-      <rect
-        x={-width / 2}
-        y={-12}
-        width={width}
-        height={24}
-        rx={12}
-        fill="var(--ground)"
-        stroke="var(--tone)"
-      />
-      <ToneSign x={12 - width / 2} y={0} tone={tone} />
-      <Label x={6.5} y={5} colour={tone} isBold>
-        {children}
-      </Label>
-    </At>
-  );
-}
+export const Badge = memoized(
+  ({ tone, children, ...place }: Placement & { readonly tone: Tone; readonly children: string }) => {
+    const width = textWidth(children, true) + 29;
+    return (
+      <At {...place} tone={tone}>
+        <rect
+          x={-width / 2}
+          y={-12}
+          width={width}
+          height={24}
+          rx={12}
+          fill="var(--ground)"
+          stroke="var(--tone)"
+        />
+        <ToneSign x={12 - width / 2} y={0} tone={tone} />
+        <Label x={6.5} y={5} colour={tone} isBold>
+          {children}
+        </Label>
+      </At>
+    );
+  },
+);
 
 interface BubbleProps extends Placement {
   readonly children: string;

@@ -4,6 +4,7 @@ import type { Tone } from '../StatusIcon.tsx';
 import { At, type Placement } from './At.tsx';
 import type { Box } from './geometry.ts';
 import { Badge, Label, ToneSign } from './Label.tsx';
+import { memoized } from './memoized.ts';
 
 export const FACEPLATE_HEIGHT = 32;
 const RADIUS = 10;
@@ -38,61 +39,65 @@ interface ServerProps extends Box {
   readonly children?: ComponentChildren;
 }
 
-export function Server({ x, y, width, height, name, state = 'on', badge, opacity, children }: ServerProps) {
-  const { body, face, light } = LOOKS[state];
-  const vents = Math.min(6, Math.floor((width - 96) / 6));
-  return (
-    <At x={x} y={y} opacity={opacity}>
-      <rect y={3} width={width} height={height} rx={RADIUS} fill="var(--shadow)" />
-      <rect width={width} height={height} rx={RADIUS} fill={body} stroke={face} stroke-width={1.5} />
-      {state === 'fenced' && (
-        <At x={5} y={FACEPLATE_HEIGHT + 4} opacity={0.1}>
-          <path
-            d={stripesAcross(width - 10, height - FACEPLATE_HEIGHT - 9)}
-            stroke="var(--fenced)"
-            stroke-width={5}
-          />
-        </At>
-      )}
-      <path
-        d={`M0 ${FACEPLATE_HEIGHT}V10Q0 0 10 0H${width - 10}q10 0 10 10V${FACEPLATE_HEIGHT}z`}
-        fill={face}
-      />
-      <ToneSign x={15} y={16} tone={light} colour={state === 'on' ? 'var(--light)' : 'var(--on-metal)'} />
-      <Label x={27} y={21.5} anchor="start" colour="on-metal" size={15} isBold>
-        {name}
-      </Label>
-      {vents > 0 && (
+export const Server = memoized(
+  ({ x, y, width, height, name, state = 'on', badge, opacity, children }: ServerProps) => {
+    const { body, face, light } = LOOKS[state];
+    const vents = Math.min(6, Math.floor((width - 96) / 6));
+    return (
+      <At x={x} y={y} opacity={opacity}>
+        <rect y={3} width={width} height={height} rx={RADIUS} fill="var(--shadow)" />
+        <rect width={width} height={height} rx={RADIUS} fill={body} stroke={face} stroke-width={1.5} />
+        {state === 'fenced' && (
+          <At x={5} y={FACEPLATE_HEIGHT + 4} opacity={0.1}>
+            <path
+              d={stripesAcross(width - 10, height - FACEPLATE_HEIGHT - 9)}
+              stroke="var(--fenced)"
+              stroke-width={5}
+            />
+          </At>
+        )}
         <path
-          d={`M${width - 13} 11${'v10m-6-10'.repeat(vents)}`}
-          stroke="var(--on-metal)"
-          stroke-width={2}
-          opacity={0.25}
+          d={`M0 ${FACEPLATE_HEIGHT}V10Q0 0 10 0H${width - 10}q10 0 10 10V${FACEPLATE_HEIGHT}z`}
+          fill={face}
         />
-      )}
-      {children}
-      {badge && (
-        <Badge x={width / 2} y={height} tone={badge.tone}>
-          {badge.text}
-        </Badge>
-      )}
-    </At>
-  );
-}
+        <ToneSign x={15} y={16} tone={light} colour={state === 'on' ? 'var(--light)' : 'var(--on-metal)'} />
+        <Label x={27} y={21.5} anchor="start" colour="on-metal" size={15} isBold>
+          {name}
+        </Label>
+        {vents > 0 && (
+          <path
+            d={`M${width - 13} 11${'v10m-6-10'.repeat(vents)}`}
+            stroke="var(--on-metal)"
+            stroke-width={2}
+            opacity={0.25}
+          />
+        )}
+        {children}
+        {badge && (
+          <Badge x={width / 2} y={height} tone={badge.tone}>
+            {badge.text}
+          </Badge>
+        )}
+      </At>
+    );
+  },
+);
 
 /** A diamond that reaches 20 units from the point. */
-export function QDevice({ isOff, ...place }: Placement & { readonly isOff?: boolean | undefined }) {
-  const { face, light } = LOOKS[isOff ? 'off' : 'on'];
-  return (
-    <At {...place}>
-      <rect x={-15.5} y={-15.5} width={31} height={31} rx={6} fill={face} transform="rotate(45)" />
-      <ToneSign x={0} y={0} scale={1.15} tone={light} colour={isOff ? 'var(--on-metal)' : 'var(--light)'} />
-    </At>
-  );
-}
+export const QDevice = memoized(
+  ({ isOff, ...place }: Placement & { readonly isOff?: boolean | undefined }) => {
+    const { face, light } = LOOKS[isOff ? 'off' : 'on'];
+    return (
+      <At {...place}>
+        <rect x={-15.5} y={-15.5} width={31} height={31} rx={6} fill={face} transform="rotate(45)" />
+        <ToneSign x={0} y={0} scale={1.15} tone={light} colour={isOff ? 'var(--on-metal)' : 'var(--light)'} />
+      </At>
+    );
+  },
+);
 
 /** A flat box with a row of ports, centred on the point. It is 22 units high. */
-export function NetworkSwitch({ width = 72, ...place }: Placement & { readonly width?: number }) {
+export const NetworkSwitch = memoized(({ width = 72, ...place }: Placement & { readonly width?: number }) => {
   const ports = Math.floor((width - 24) / 11);
   return (
     <At {...place}>
@@ -105,4 +110,4 @@ export function NetworkSwitch({ width = 72, ...place }: Placement & { readonly w
       />
     </At>
   );
-}
+});

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Tone } from '../StatusIcon.tsx';
 import { At, type Placement } from './At.tsx';
 import { rounded } from './geometry.ts';
+import { memoized } from './memoized.ts';
 
 /** Of a guest at scale 1. It stands centred on `x`, with its top at `y`. */
 export const GUEST_SIZE = { width: 84, height: 70 } as const;
@@ -53,7 +54,7 @@ const AWNING = { coloured: stripesFrom(0), white: stripesFrom(1) };
 
 const toneOf = ({ tone, open }: Props): Tone => tone ?? (open > 0 ? 'healthy' : 'unknown');
 
-export function Shop(props: Props) {
+export const Shop = memoized((props: Props) => {
   const { open, children, ...place } = props;
   return (
     <At {...place} tone={toneOf(props)}>
@@ -64,10 +65,10 @@ export function Shop(props: Props) {
       </g>
     </At>
   );
-}
+});
 
 /** A guest other than the shop. */
-export function Guest(props: Props) {
+export const Guest = memoized((props: Props) => {
   const { open, children, ...place } = props;
   return (
     <At {...place} tone={toneOf(props)}>
@@ -75,7 +76,7 @@ export function Guest(props: Props) {
       <path d="M-40 19L-30 3H30L40 19z" fill="var(--tone)" stroke="var(--tone)" stroke-width={3} />
     </At>
   );
-}
+});
 
 /** The outline of a place where a guest could run, but does not. */
 export function EmptyLot(place: Placement) {

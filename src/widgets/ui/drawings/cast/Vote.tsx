@@ -2,6 +2,7 @@
 import { At, type Placement } from './At.tsx';
 import type { Point } from './geometry.ts';
 import { Label } from './Label.tsx';
+import { memoized } from './memoized.ts';
 
 const PITCH = 35;
 
@@ -11,7 +12,7 @@ interface VoteProps extends Placement {
 }
 
 /** A token with a tick, centred on the point. */
-export function Vote({ from, ...place }: VoteProps) {
+export const Vote = memoized(({ from, ...place }: VoteProps) => {
   const [fill, tick] = from === 'node' ? ['var(--panel)', 'var(--ink)'] : ['var(--ink)', 'var(--panel)'];
   return (
     <At {...place}>
@@ -21,7 +22,7 @@ export function Vote({ from, ...place }: VoteProps) {
       <path d="M-4.5 .5l3 3l6-6.5" fill="none" stroke={tick} stroke-width={2.2} />
     </At>
   );
-}
+});
 
 /** The centre of a tray's slot, counted from 0. `tray` is the centre of the row. */
 export const slotOf = (tray: Point, slots: number, at: number): Point => ({
