@@ -34,12 +34,17 @@ function Network({ input: { layout }, story }: Props) {
   const junction = { x: forkX, y: cableYs[0] };
   return (
     <>
-      {cableYs.map((y) => {
+      {cableYs.map((y, at) => {
         const fork = { x: forkX, y };
         return (
           <Fragment key={y}>
             <Cable route={[{ x: edge, y }, fork]} cut={cut} plugs="start" />
             <Cable route={[{ x: right.x, y }, fork]} plugs="start" />
+            {layout === 'wide' && (
+              <Label x={right.x - 12} y={y - 8} anchor="end" colour="muted">
+                {at === 0 ? 'LAN' : 'Corosync'}
+              </Label>
+            )}
           </Fragment>
         );
       })}

@@ -35,7 +35,7 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
         />
       ))}
       {nowS >= 0 && (
-        <path d={`M${playhead} ${lanes[0] - 5}V${trackY}`} stroke="var(--ink)" stroke-width={1.5} />
+        <path d={`M${playhead} ${lanes[1] + BAR_HEIGHT}V${trackY}`} stroke="var(--ink)" stroke-width={1.5} />
       )}
       <Bar {...upper} fromS={-lockAgeS} toS={resetS} tone="fenced">
         {text(`bar.watchdog.${layout}`, { time: secondsText(story.watchdogS) })}
@@ -49,7 +49,12 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
         {isLockShort ? lock.time : text('bar.lock', lock)}
       </Bar>
       {isLockShort && (
-        <Label x={xOf(axis, drawnLockS)} y={lower.y + 17} anchor="start" opacity={1 - from(startedS).opacity}>
+        <Label
+          x={xOf(axis, drawnLockS) + 4}
+          y={lower.y + 17}
+          anchor="start"
+          opacity={1 - from(startedS).opacity}
+        >
           {text('lock')}
         </Label>
       )}

@@ -173,7 +173,7 @@ export function HaScene(props: Props) {
           key={at}
           x={shopFrontOf(server, layout).x}
           y={TOP + (layout === 'wide' ? 44 : 41)}
-          opacity={Math.max(linear(Math.abs(shopAt - at), 0, 0.2), 1 - cluster.opacity)}
+          opacity={Math.max(linear(Math.abs(shopAt - at), 0.4, 0.2), 1 - cluster.opacity)}
         />
       ))}
       {children}

@@ -1,6 +1,6 @@
 /** The reader starts and ends maintenance mode on PMX1. The shop is an HA resource, and the mail server is not. */
 import { Check, Wrench } from 'lucide-preact';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { Label, LINE_HEIGHT } from '../../ui/drawings/cast/Label.tsx';
 import { GUEST_SIZE, Guest } from '../../ui/drawings/cast/Shop.tsx';
 import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
 import { momentAt, nextOf } from '../../ui/live-figure/time.ts';
@@ -11,7 +11,7 @@ import { haTexts } from './texts.ts';
 
 const LAYOUTS = { wide: haLayout('wide', GUEST_SIZE.height), narrow: haLayout('narrow', 88) };
 
-function MailServer({ lang, layout }: FrameInput) {
+function MailServer({ lang, layout, isLeftBehind }: FrameInput & { readonly isLeftBehind: boolean }) {
   const text = haTexts(lang);
   const { left, shelfY } = LAYOUTS[layout];
   const { x } = shopFrontOf(left, layout);
@@ -27,9 +27,16 @@ function MailServer({ lang, layout }: FrameInput) {
           {text('mail')}
         </Label>
       )}
-      <Label {...status} colour="muted">
-        {text('mail.plain')}
-      </Label>
+      {(isWide || !isLeftBehind) && (
+        <Label {...status} colour="muted">
+          {text('mail.plain')}
+        </Label>
+      )}
+      {isLeftBehind && (
+        <Label {...status} y={status.y + (isWide ? LINE_HEIGHT : 0)} colour="degraded" isBold>
+          {text('mail.left')}
+        </Label>
+      )}
     </>
   );
 }
@@ -58,7 +65,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <HaScene input={input} places={places} cluster={{ ...shop, first: isOn ? 'maintenance' : 'on' }}>
-        <MailServer {...input} />
+        <MailServer {...input} isLeftBehind={phase === 'enabled'} />
       </HaScene>
     ),
     result: text(`maintenance.${phase}.result`, { node: isOn ? 'PMX2' : 'PMX1' }),

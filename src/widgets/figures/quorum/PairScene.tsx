@@ -1,5 +1,6 @@
 /** Two nodes with their votes, the cable between them and, if the cluster has one, the QDevice above. */
 
+import { Fragment } from 'preact';
 import type { Lang } from '../../../i18n/language.ts';
 import { Cable, LanPath } from '../../ui/drawings/cast/Cable.tsx';
 import { type Box, mix, type Point } from '../../ui/drawings/cast/geometry.ts';
@@ -65,7 +66,12 @@ function QDeviceAbove({ input: { lang, layout }, headroom, change }: Props) {
         const x = server.x + server.width * (at === 0 ? 0.4 : 0.6);
         const route = [{ x, y: headroom }, { x, y: qdevice.y }, qdevice] as const;
         return (
-          <LanPath key={at} route={route} tone={!isOff && chosen.includes(at + 1) ? 'healthy' : 'unknown'} />
+          <Fragment key={at}>
+            <LanPath route={route} tone={!isOff && chosen.includes(at + 1) ? 'healthy' : 'unknown'} />
+            <Label x={x} y={qdevice.y - 8} anchor={at === 0 ? 'start' : 'end'} colour="muted">
+              {text('nodeId', { id: at + 1 })}
+            </Label>
+          </Fragment>
         );
       })}
       <QDevice {...qdevice} isOff={isOff} />

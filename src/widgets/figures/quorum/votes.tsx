@@ -51,7 +51,8 @@ function sentenceFor(
   const alone = winner ? 'survivor' : 'stranded';
   const apart = winner ? 'one' : 'none';
   const key = situation.isFirstOff ? alone : situation.isCut ? apart : together;
-  return { result: text(`votes.${key}.result`, values), detail: text(`votes.${key}.detail`, values) };
+  const reason = key === 'one' && winner === 2 ? 'kept' : key;
+  return { result: text(`votes.${key}.result`, values), detail: text(`votes.${reason}.detail`, values) };
 }
 
 function handlesFor(
