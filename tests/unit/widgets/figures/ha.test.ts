@@ -79,3 +79,10 @@ it('leaves a guest without HA on the node in maintenance, as the simulator does'
   const { detail } = frameOf(FIGURES.maintenance, restAfter(FIGURES.maintenance, 'enable'));
   expect(detail).toContain('stays on PMX1');
 });
+
+it.each(['wide', 'narrow'])('marks that guest only during the maintenance (%s)', (layout) => {
+  const figure = FIGURES.maintenance;
+  const isMarked = (actions) =>
+    textsIn(frameOf(figure, restAfter(figure, ...actions), 'en', layout)).includes('left behind');
+  expect([[], ['enable'], ['enable', 'disable']].map(isMarked)).toEqual([false, true, false]);
+});

@@ -55,6 +55,17 @@ it('leaves the shop closed on PMX2 while HA is off, and says that PMX2 may start
   expect(textsIn(frame)).not.toContain('open');
 });
 
+it.each([
+  [['cable'], 'PMX1', 'lowest ID'],
+  [['qdevice', 'cable', 'qdevice'], 'PMX1', 'lowest ID'],
+  [['node', 'cable', 'node'], 'PMX2', 'already had quorum'],
+  [['cable', 'node', 'node'], 'PMX2', 'already had quorum'],
+])('says after %j why the QDevice votes for %s', (actions, node, reason) => {
+  const { result, detail } = frameOf(FIGURES.qdevice, restAfter(FIGURES.qdevice, ...actions));
+  expect(result).toBe(`Only ${node} has quorum.`);
+  expect(detail).toContain(reason);
+});
+
 describe('the figure on fencing', () => {
   const figure = FIGURES['three-nodes'];
 
