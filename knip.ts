@@ -38,6 +38,7 @@ const entry = [
   // Named in the commands of the build and the test runner.
   'tools/build/{connect-store,precompute}.ts',
   'src/site/build/preact-server.ts',
+  'tools/browser/serve-dist.ts',
   'tools/test/{pack-from-git,*-times}.ts',
 ];
 

@@ -23,8 +23,9 @@ export default defineConfig({
   webServer: served
     ? undefined
     : {
-        // The host name is for the tests on plain http.
-        command: `npm run preview -- --port ${port} --allowed-hosts intranet.test`,
+        command: `node tools/browser/serve-dist.ts ${port}`,
+        // The server deletes its temporary copy of the site when it is asked to stop.
+        gracefulShutdown: { signal: 'SIGTERM', timeout: 10_000 },
         url: `http://localhost:${port}/`,
         reuseExistingServer: !process.env.CI,
         stdout: 'ignore',

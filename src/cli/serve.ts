@@ -34,7 +34,7 @@ async function listen(server: Server, port: number, host: string): Promise<numbe
  * Creates the request handler for the site. sirv serves from disk, so the site is written to a temporary directory
  * that lasts as long as the process.
  */
-function handlerFor(site: SiteFiles, base: string): RequestListener {
+export function handlerFor(site: SiteFiles, base: string): RequestListener {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit());

@@ -45,7 +45,7 @@ for (const lab of labs.filter(({ id }) => SOLVED.includes(id))) {
 test('every other lab opens on one screen', async ({ page }) => {
   const complaints = collectPageErrors(page);
   for (const lab of labs.filter(({ id, guided }) => !SOLVED.includes(id) && !guided)) {
-    await new LabDriver(page, lab).open();
+    await new LabDriver(page, lab).load();
     await expectInView(page, WORKBENCH);
   }
   expect(complaints).toEqual([]);

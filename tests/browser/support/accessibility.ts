@@ -1,11 +1,16 @@
+import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import axe, { type RunOptions } from 'axe-core';
+import type axe from 'axe-core';
+import type { RunOptions } from 'axe-core';
 
 declare global {
   interface Window {
     axe: typeof axe;
   }
 }
+
+/** The minified build, which a page receives and compiles in half the time. */
+const AXE_SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 
 /** The axe tags that select all rules of WCAG 2.2, levels A and AA. */
 const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
@@ -28,7 +33,7 @@ interface ScanOptions {
 async function violationsOf(page: Page, runOnly: RunOptions['runOnly'], within?: string): Promise<string[]> {
   expect(page.frames(), 'axe looks into no frame').toHaveLength(1);
   // Inject axe only once per document, because its warm-up takes longer than a scan.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE_SOURCE);
   return page.evaluate(
     async ({ runOnly, within }) => {
       const { violations } = await window.axe.run(within ?? document, {

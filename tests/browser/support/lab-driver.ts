@@ -35,11 +35,16 @@ export class LabDriver {
     this.#frame = page.locator(`#${labName(lab.id)}`);
   }
 
-  /** Opens the lab's page, with the plain terminal and a clock that runs fast. */
-  async open(): Promise<void> {
+  /** Loads the lab's page with the plain terminal. */
+  async load(): Promise<void> {
     await this.#page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     await this.#page.goto(`/${labSlug(this.#lab.id)}/`);
     await expect(this.#frame.locator('.guide-steps > button')).toBeVisible(LONG_TIMEOUT);
+  }
+
+  /** Opens the lab's page, with the plain terminal and a clock that runs fast. */
+  async open(): Promise<void> {
+    await this.load();
     await this.#reach(this.#frame.locator('.wb-time > button'));
     await this.#page.keyboard.press('Enter');
     await this.#reach(this.#frame.getByRole('combobox', { name: 'Geschwindigkeit' }));
