@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { variantsOf } from '../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { TERM_COUNT } from './support/content.ts';
 
@@ -65,7 +66,7 @@ test('flash cards are flipped and graded by keyboard, and a reload continues wit
   await expect(cards).toContainText(WORDS.left(10));
 });
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
+for (const { lang, root, colorScheme } of variantsOf(LANGUAGES)) {
   test.describe(`flash cards in ${lang}`, () => {
     test('pass axe on the front, the back and the final screen in a narrow window', async ({ page }) => {
       await page.emulateMedia({ colorScheme });

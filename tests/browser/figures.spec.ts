@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
+import { variantsOf } from '../../tools/test/scope.ts';
 import { textSizesIn } from './support/text-sizes.ts';
 import { tabTo } from './support/widgets.ts';
 
@@ -145,10 +146,10 @@ const LESSONS = lessonSlugs().filter((slug) =>
 );
 const MOST_CLICKS = 12;
 
-for (const [root, width] of [
+for (const [root, width] of variantsOf([
   ['/', 320],
   ['/en/', 1366],
-] as const) {
+] as const)) {
   test.describe(`${root} at ${width} px`, () => {
     test.use({ viewport: { width, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 

@@ -2,6 +2,7 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { EXAMPLE_NAME } from '../../src/course/how-to/names.ts';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../src/site/exercises/index.ts';
+import { variantsOf } from '../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 
 const GUIDES = CATALOG.flatMap((entry) => guideOf(entry) ?? []);
@@ -17,7 +18,7 @@ const clipboardOf = (page: Page): Promise<string> => page.evaluate(() => navigat
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-for (const root of ['/', '/en/']) {
+for (const root of variantsOf(['/', '/en/'])) {
   test(`every guide in ${root} prints without controls and fits a phone`, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width: 320, height: 640 });

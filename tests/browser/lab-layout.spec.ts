@@ -2,6 +2,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { builtInCatalog, FIRST_HOUR_ID, labSlug } from '../../src/site/exercises/catalog.ts';
 import { loadExercise } from '../../src/site/exercises/index.ts';
+import { variantsOf } from '../../tools/test/scope.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { expectFewButtons, goToNextStep } from './support/guide.ts';
 import { expectNothingClipped, findLayoutFlaws } from './support/layout.ts';
@@ -67,11 +68,11 @@ test('the layout check reports a clipped name and overlapping controls', async (
   ]);
 });
 
-for (const [lang, mode] of [
+for (const [lang, mode] of variantsOf([
   ['de', 'click'],
   ['en', 'click'],
   ['de', 'type'],
-] as const) {
+] as const)) {
   test(`each step of the first hour and its result fit the screen: ${lang}, ${mode}`, async ({ page }) => {
     test.setTimeout(400_000);
     const complaints = collectPageErrors(page);
@@ -126,7 +127,7 @@ for (const [lang, mode] of [
   });
 }
 
-for (const { lang, root } of LANGUAGES) {
+for (const { lang, root } of variantsOf(LANGUAGES)) {
   test(`the first step of each lab fits the screen: ${lang}`, async ({ page }) => {
     test.setTimeout(LABS.length * 15_000);
     const expectLayout = layoutCheck(page);

@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { planOfDeck } from '../../src/course/demo/plan.ts';
 import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
+import { variantsOf } from '../../tools/test/scope.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { expectStep, finishStep } from './support/demo.ts';
 import { textSizesIn } from './support/text-sizes.ts';
@@ -34,7 +35,10 @@ async function tooSmall(page: Page, scale: number) {
 }
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
-  for (const { width, height, format } of SCREENS) {
+  for (const { width, height, format } of variantsOf(
+    SCREENS,
+    (screen) => screen.width === (lang === 'de' ? 1024 : 1280),
+  )) {
     test.describe(`${width} × ${height} (${lang})`, () => {
       test.use({ colorScheme, viewport: { width, height } });
 
@@ -134,7 +138,7 @@ async function skipToResult(page: Page, id: string): Promise<void> {
 }
 
 for (const { lang, root } of LANGUAGES) {
-  for (const form of ['type', 'click']) {
+  for (const form of variantsOf(['type', 'click'], (one) => one === (lang === 'de' ? 'click' : 'type'))) {
     test(`every step of the webinar's demo is legible in a screen share (${form}, ${lang})`, async ({
       page,
     }) => {

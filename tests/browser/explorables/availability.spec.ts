@@ -1,4 +1,5 @@
 import { expect, type Locator, test } from '@playwright/test';
+import { variantsOf } from '../../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { expandSection, expectStageFits, openWidget, resetWidget, showMore } from '../support/widgets.ts';
 
@@ -198,7 +199,7 @@ async function placeWager(widget: Locator): Promise<void> {
 }
 
 for (const { id, slug, first, states, damaged } of WIDGETS) {
-  for (const { lang, root } of LANGUAGES) {
+  for (const { lang, root } of variantsOf(LANGUAGES)) {
     test.describe(`${id} in ${lang}`, () => {
       test('each state shows the expected text and fits 320 px, and the German page passes axe', async ({
         page,

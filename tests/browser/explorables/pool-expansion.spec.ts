@@ -4,6 +4,7 @@ import { initialPool, LEVELS } from '../../../src/course/models/expansion/levels
 import { formatMove } from '../../../src/course/models/expansion/move.ts';
 import { solve } from '../../../src/course/models/expansion/solver.ts';
 import { vdevName } from '../../../src/simulator/zfs/planner/format.ts';
+import { variantsOf } from '../../../tools/test/scope.ts';
 import { openWidget, waitForWidget } from '../support/widgets.ts';
 
 const TOOL = '/en/tools/vdev-expansion/';
@@ -167,7 +168,10 @@ async function play(page, { press, drag }, pool, move) {
   await press(button(page, 'Run'));
 }
 
-for (const [name, input] of Object.entries(INPUTS))
+for (const [name, input] of variantsOf(
+  Object.entries(INPUTS),
+  ([name]) => name === 'mouse' || name === 'keyboard',
+))
   test.describe(() => {
     test.use(input.options ?? {});
     test(`all levels can be solved by ${name}`, async ({ page }) => {

@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { variantsOf } from '../../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import {
   expandSection,
@@ -161,7 +162,7 @@ async function show(page: Page, widget: Locator, id: string, { link, opens }: St
 }
 
 for (const { id, slug, first, damaged, states } of WIDGETS) {
-  for (const { lang, root } of LANGUAGES) {
+  for (const { lang, root } of variantsOf(LANGUAGES)) {
     test.describe(`${id} in ${lang}`, () => {
       test('each state shows the expected text and fits 320 px, and the German page passes axe', async ({
         page,

@@ -5,6 +5,7 @@ import { courseDocument } from '../../../tools/handout/pages.ts';
 import { powerPointOf } from '../../../tools/handout/powerpoint.ts';
 import { openPrintView, PRINT_VIEWS, readSlides } from '../../../tools/handout/print-view.ts';
 import { showDocument } from '../../../tools/handout/show-document.ts';
+import { variantsOf } from '../../../tools/test/scope.ts';
 import { printedIds } from '../support/print-view.ts';
 
 /** The printable area of an A4 sheet, in CSS pixels. */
@@ -52,7 +53,7 @@ async function inspectPicture(base64: string) {
 
 test.use({ viewport: PAPER });
 
-for (const lang of ['de', 'en'] as const) {
+for (const lang of variantsOf(['de', 'en'] as const)) {
   test(`the printed course has no clipped content or dead links, and ends with the solutions (${lang})`, async ({
     page,
   }) => {

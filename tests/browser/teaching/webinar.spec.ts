@@ -1,5 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
+import { variantsOf } from '../../../tools/test/scope.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
@@ -17,9 +18,12 @@ async function open(page: Page, address: string) {
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`the webinar (${lang})`, () => {
     const format = lang === 'de' ? '16:9' : '4:3';
+    const isScanned = variantsOf(LANGUAGES).some((one) => one.lang === lang);
     test.use({ colorScheme, viewport: { width: 1280, height: 720 } });
 
-    test(`shows every slide and reveal unclipped and accessible in ${format}`, async ({ page }) => {
+    test(`shows every slide and reveal unclipped${isScanned ? ' and accessible' : ''} in ${format}`, async ({
+      page,
+    }) => {
       test.slow();
       const complaints = collectPageErrors(page);
       await open(page, `${root}presenter/webinar/?format=${format}`);
@@ -32,7 +36,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
           await expect.poll(async () => (await page.evaluate(slideLayout, 'current')).problems).toEqual([]);
           if (left > 0) await page.keyboard.press('PageDown');
         }
-        if (id !== 'slide-12') await expectNoViolations(page);
+        if (isScanned && id !== 'slide-12') await expectNoViolations(page);
         await page.keyboard.press('Shift+ArrowRight');
       }
       expect(complaints).toEqual([]);

@@ -1,8 +1,9 @@
 import { expect, test } from '@playwright/test';
+import { variantsOf } from '../../../tools/test/scope.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 
-for (const { lang, root, colorScheme } of LANGUAGES) {
+for (const { lang, root, colorScheme } of variantsOf(LANGUAGES, ({ lang }) => lang === 'en')) {
   test(`a trainer prints the workshop with and without solutions (${lang})`, async ({ page, baseURL }) => {
     test.slow();
     await page.emulateMedia({ colorScheme });

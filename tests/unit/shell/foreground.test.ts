@@ -9,6 +9,7 @@ import {
   type SimulationDefinition,
 } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
+import { caseCount } from '../../../tools/test/scope.ts';
 import { runUninterrupted, runWithCopies } from './copied-world.ts';
 import { logins, randomInput } from './foreground-lines.ts';
 
@@ -50,7 +51,7 @@ describe('a random run with foreground programs', () => {
         copies += copied.copies;
         chances += copied.chances;
       }),
-      { numRuns: 50, seed: SEED },
+      { numRuns: caseCount(50), seed: SEED },
     );
     expect(copies / chances).toBeGreaterThan(0.5);
   }, 240_000);
@@ -78,7 +79,7 @@ describe('a random run with foreground programs', () => {
         expect(JSON.stringify(simulation.world)).toBe(JSON.stringify(then.world));
         expect(JSON.stringify(fork.world)).toBe(JSON.stringify(then.world));
       }),
-      { numRuns: 50, seed: SEED },
+      { numRuns: caseCount(50), seed: SEED },
     );
   }, 240_000);
 });

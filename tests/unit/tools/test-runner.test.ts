@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
+import { caseCount, variantsOf } from '../../../tools/test/scope.ts';
 import { runStages } from '../../../tools/test/steps.ts';
 import { reportTimes } from '../../../tools/test/times.ts';
 import { tempProject } from '../support/temp-project.ts';
@@ -39,10 +40,38 @@ it('stops and shows the output when a step fails beside one that passes', async 
   expect(printed()).toContain('the cause');
 });
 
+describe('the scope of a run', () => {
+  function useScope(scope: string): void {
+    vi.stubEnv('TEST_SCOPE', scope);
+    onTestFinished(() => void vi.unstubAllEnvs());
+  }
+
+  it.each(['', 'full'])('has every variant and case with "%s"', (scope) => {
+    useScope(scope);
+    expect([variantsOf(['de', 'en'], () => false), caseCount(10)]).toEqual([['de', 'en'], 10]);
+  });
+
+  it('keeps a part of every test in a short run', () => {
+    useScope('short');
+    expect(variantsOf(['de', 'en'])).toEqual(['de']);
+    expect(variantsOf(['de', 'en'], (lang) => lang === 'en')).toEqual(['en']);
+    expect(() => variantsOf(['de', 'en'], () => false)).toThrow('at least one variant');
+    expect([caseCount(600), caseCount(1)]).toEqual([150, 1]);
+  });
+
+  it('refuses an unknown scope', () => {
+    useScope('quick');
+    expect(() => caseCount(10)).toThrow("Got 'quick'");
+  });
+});
+
 describe.skipIf(process.platform === 'win32')('.ci/run', () => {
-  /** Runs a copy of the script with an npm that only prints its arguments. */
+  /** Runs a copy of the script with an npm that only prints its arguments and the scope. */
   function run(...args: string[]) {
-    const programs = { 'bin/npm': '#!/bin/sh\necho npm "$@"\n', 'bin/apt-get': '#!/bin/sh\n' };
+    const programs = {
+      'bin/npm': '#!/bin/sh\necho npm "$@"\necho "scope $TEST_SCOPE"\n',
+      'bin/apt-get': '#!/bin/sh\n',
+    };
     const { root } = tempProject(programs, ['.ci/run']);
     const env = { PATH: `${root}/bin:${process.env.PATH}` };
     const { status, stdout, stderr } = spawnSync('bash', ['.ci/run', ...args], {
@@ -50,7 +79,8 @@ describe.skipIf(process.platform === 'win32')('.ci/run', () => {
       env,
       encoding: 'utf8',
     });
-    return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [] };
+    const scope = [...stdout.matchAll(/^scope (.*)/gm)].at(-1)?.[1];
+    return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [], scope };
   }
   const INSTALL = expect.stringMatching(/^npm ci /);
 
@@ -62,6 +92,10 @@ describe.skipIf(process.platform === 'win32')('.ci/run', () => {
       'npm run test:slow',
       'npm run test:release',
     ]);
+  });
+
+  it('shortens the run only without a part', () => {
+    expect([run().scope, run('browser').scope]).toEqual(['short', '']);
   });
 
   it('runs each part of the CI workflow, which covers all parts', () => {
