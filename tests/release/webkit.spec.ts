@@ -5,7 +5,6 @@ import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import { simulationOf } from '../../src/course/start/simulation.ts';
 import { DEFAULT_SEED } from '../../src/course/start/start.ts';
-import { variantsOf } from '../../tools/test/scope.ts';
 import { type SlideLayout, slideLayout } from './support/slide-layout.ts';
 import { PAGE_DOWN, test, type WebKit } from './support/webkit.ts';
 
@@ -81,9 +80,7 @@ async function layoutsAt(webkit: WebKit, width: number, ids: readonly string[]):
 }
 
 // The module decks also hold every slide of the full and the short talk.
-const PAGES = [`en/${TALK}`, WEBINAR, `en/${WEBINAR}`, MODULES, `en/${MODULES}`];
-
-for (const page of variantsOf(PAGES, (one) => one === WEBINAR || one === `en/${TALK}`)) {
+for (const page of [`en/${TALK}`, WEBINAR, `en/${WEBINAR}`, MODULES, `en/${MODULES}`]) {
   test(`every slide of ${page} fits the window in WebKit`, async ({ nginx, webkit }) => {
     await webkit.open(nginx + page);
     const decks = Object.entries(await webkit.evaluate(decksOnPage));

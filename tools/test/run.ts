@@ -53,7 +53,7 @@ const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stag
         { name: `site under ${base}`, command: `npm run build -- --base ${base} --outDir ${folder}`, env },
       ],
       [
-        ...(isShortRun() ? [] : [playwright('build after a change', `${RELEASE_CONFIG} --grep @rebuild`)]),
+        playwright('build after a change', `${RELEASE_CONFIG} --grep @rebuild`),
         { name: 'zip archives', command: 'npm run package -- --no-build --module M11' },
       ],
       [playwright('release tests', `${RELEASE_CONFIG} --grep-invert @rebuild`)],
@@ -72,7 +72,7 @@ function stagesOf([suite = 'main', ...args]: readonly string[]): readonly Stage[
 
 const [suite = 'main'] = process.argv.slice(2);
 if (suite === 'main') console.log('This takes a few minutes, and prints only failures and a summary.');
-if (isShortRun() && suite !== 'main')
+if (isShortRun() && ['slow', 'unit', 'browser'].includes(suite))
   console.log('This is a short run, with fewer variants and random cases. TEST_SCOPE=full runs them all.');
 const results = await runStages(stagesOf(process.argv.slice(2)));
 if (results.length > 1)
@@ -86,5 +86,5 @@ const failed = results.filter(({ ok }) => !ok).map(({ name }) => name);
 if (failed.length > 0) console.error(`Failed in: ${failed.join(', ')}`);
 else console.log(`Passed in ${Math.round(process.uptime())} s.`);
 if (suite === 'main' || suite === 'quick')
-  console.log('To add the checks, sweeps, browser tests and packages, use .ci/run.');
+  console.log('To add the checks, sweeps and browser tests, use .ci/run.');
 process.exitCode = failed.length > 0 ? 1 : 0;

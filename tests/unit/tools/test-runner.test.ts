@@ -67,31 +67,28 @@ describe('the scope of a run', () => {
 
 describe.skipIf(process.platform === 'win32')('.ci/run', () => {
   /** Runs a copy of the script with an npm that only prints its arguments and the scope. */
-  function run(...args: string[]) {
+  function runWith(scope: string, ...args: string[]) {
     const programs = {
       'bin/npm': '#!/bin/sh\necho npm "$@"\necho "scope $TEST_SCOPE"\n',
       'bin/apt-get': '#!/bin/sh\n',
     };
     const { root } = tempProject(programs, ['.ci/run']);
-    const env = { PATH: `${root}/bin:${process.env.PATH}` };
+    const env = { PATH: `${root}/bin:${process.env.PATH}`, TEST_SCOPE: scope };
     const { status, stdout, stderr } = spawnSync('bash', ['.ci/run', ...args], {
       cwd: root,
       env,
       encoding: 'utf8',
     });
-    const scope = [...stdout.matchAll(/^scope (.*)/gm)].at(-1)?.[1];
-    return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [], scope };
+    const usedScope = [...stdout.matchAll(/^scope (.*)/gm)].at(-1)?.[1];
+    return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [], scope: usedScope };
   }
+  const run = (...args: string[]) => runWith('', ...args);
   const INSTALL = expect.stringMatching(/^npm ci /);
 
-  it('runs npm test and everything else without a part', () => {
-    expect(run().commands).toEqual([
-      INSTALL,
-      'npm run check',
-      'npm test',
-      'npm run test:slow',
-      'npm run test:release',
-    ]);
+  it('runs npm test and the slow tests without a part, and in the full scope also the release tests', () => {
+    const commands = [INSTALL, 'npm run check', 'npm test', 'npm run test:slow'];
+    expect(run()).toMatchObject({ status: 0, commands });
+    expect(runWith('full')).toMatchObject({ scope: 'full', commands: [...commands, 'npm run test:release'] });
   });
 
   it('shortens the run only without a part', () => {
