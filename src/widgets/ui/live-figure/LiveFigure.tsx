@@ -42,26 +42,31 @@ function Controls({ lang, playback }: Pick<Setting, 'lang'> & { readonly playbac
   const pauseLabel = text(showsPlay ? 'play' : 'pause');
   return (
     <div class="live-controls">
-      <Button
-        isQuiet
-        class="live-pause"
-        title={pauseLabel}
-        aria-label={pauseLabel}
-        aria-disabled={!canMove}
-        onClick={playback.togglePause}
-      >
-        <Icon icon={showsPlay ? Play : Pause} />
-      </Button>
-      <Button
-        isQuiet
-        class="live-step"
-        title={text('step')}
-        aria-label={text('step')}
-        aria-disabled={frame.nextStop === undefined}
-        onClick={playback.step}
-      >
-        <Icon icon={StepForward} /> <span>{text('step')}</span>
-      </Button>
+      {/* A figure with sliders follows them at once, so it has no time to pause. */}
+      {!frame.sliders && (
+        <>
+          <Button
+            isQuiet
+            class="live-pause"
+            title={pauseLabel}
+            aria-label={pauseLabel}
+            aria-disabled={!canMove}
+            onClick={playback.togglePause}
+          >
+            <Icon icon={showsPlay ? Play : Pause} />
+          </Button>
+          <Button
+            isQuiet
+            class="live-step"
+            title={text('step')}
+            aria-label={text('step')}
+            aria-disabled={frame.nextStop === undefined}
+            onClick={playback.step}
+          >
+            <Icon icon={StepForward} /> <span>{text('step')}</span>
+          </Button>
+        </>
+      )}
       <Button isQuiet class="live-again" aria-label={text('again')} onClick={playback.restart}>
         <Icon icon={RotateCcw} /> <span>{text('again')}</span>
       </Button>

@@ -14,7 +14,9 @@ interface Props {
   readonly playback: Playback;
 }
 
-export const Icon = memoized(({ icon: Shape }: Pick<Handle, 'icon'>) => <Shape aria-hidden="true" />);
+export const Icon = memoized(({ icon: Shape }: Pick<Handle, 'icon'>) =>
+  typeof Shape === 'string' ? <b aria-hidden="true">{Shape}</b> : <Shape aria-hidden="true" />,
+);
 
 const percent = (part: number, whole: number): string => `${((part / whole) * 100).toFixed(2)}%`;
 
@@ -65,19 +67,33 @@ function TimeSlider({ scrubber: { from, to, step, name, valueText }, playback, s
 export function Stage({ layout, height, description, frame, playback }: Props) {
   const width = WIDTHS[layout];
   const positionOf = ({ x, y }: Point) => ({ left: percent(x, width), top: percent(y, height) });
-  const { picture, handles = [], scrubber } = frame ?? {};
+  const trackOf = (track: Point & { readonly width: number }) => ({
+    ...positionOf(track),
+    '--track': percent(track.width, width),
+  });
+  const { picture, handles = [], scrubber, sliders = [] } = frame ?? {};
   return (
     <div class="live-stage" data-figure-layout={layout}>
       <Picture width={width} height={height} description={description}>
         {picture}
       </Picture>
-      {scrubber && (
-        <TimeSlider
-          scrubber={scrubber}
-          playback={playback}
-          style={{ ...positionOf(scrubber), '--track': percent(scrubber.width, width) }}
+      {scrubber && <TimeSlider scrubber={scrubber} playback={playback} style={trackOf(scrubber)} />}
+      {sliders.map(({ action, values, value, name, valueText, ...track }) => (
+        <input
+          key={action}
+          type="range"
+          class="live-scrubber"
+          style={trackOf(track)}
+          min={0}
+          max={values.length - 1}
+          value={values.indexOf(value)}
+          aria-label={name}
+          aria-valuetext={valueText}
+          onInput={({ currentTarget }) =>
+            playback.slide(action, values[currentTarget.valueAsNumber] ?? value)
+          }
         />
-      )}
+      ))}
       {handles.map(({ action, id = action, icon, name, label, labelSide = 'below', ...point }) => (
         <button
           key={id}

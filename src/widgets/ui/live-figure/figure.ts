@@ -15,6 +15,8 @@ export type Layout = keyof typeof WIDTHS;
 export interface Action {
   readonly name: string;
   readonly at: number;
+  /** What a slider was set to. */
+  readonly value?: number;
 }
 
 /** Times are seconds of playback since the figure started. */
@@ -39,7 +41,8 @@ export interface Handle extends Point {
   readonly action: string;
   /** Names a handle whose action changes, such as a switch, so that it keeps the focus. */
   readonly id?: string;
-  readonly icon: LucideIcon;
+  /** An icon, or a single character that the reader changes. */
+  readonly icon: LucideIcon | string;
   /** The accessible name. It must contain `label`. */
   readonly name: string;
   /** A word or two beside the button. */
@@ -57,6 +60,17 @@ export interface Scrubber extends Point {
   readonly valueText: string;
 }
 
+/** A slider that sets a value. The point is the left end of its track, which `SliderTrack` draws. */
+export interface Slider extends Point {
+  readonly action: string;
+  readonly width: number;
+  /** The values to choose from, evenly spaced. */
+  readonly values: readonly number[];
+  readonly value: number;
+  readonly name: string;
+  readonly valueText: string;
+}
+
 export interface Frame {
   /** Parts of the cast. */
   readonly picture: ComponentChildren;
@@ -66,6 +80,7 @@ export interface Frame {
   readonly detail: string;
   readonly handles?: readonly Handle[];
   readonly scrubber?: Scrubber | undefined;
+  readonly sliders?: readonly Slider[];
   /** The next time at which the picture has something to show. Without one, the figure is at rest. */
   readonly nextStop?: number | undefined;
   /** Whether things keep travelling while the figure waits for the reader's first action. */

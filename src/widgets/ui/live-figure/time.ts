@@ -12,6 +12,16 @@ export function timeOf({ actions }: Moment, name: string): number {
   return actions.findLast((action) => action.name === name)?.at ?? Number.POSITIVE_INFINITY;
 }
 
+/** `momentWith({ level: 80 })` is the start of a figure whose sliders have these values. */
+export function momentWith(values: Readonly<Record<string, number>>): Moment {
+  return { time: 0, actions: Object.entries(values).map(([name, value]) => ({ name, at: 0, value })) };
+}
+
+/** What the reader has set a slider to, if anything. */
+export function sliderValue({ actions }: Moment, name: string): number | undefined {
+  return actions.findLast((action) => action.name === name)?.value;
+}
+
 /** Rises evenly from 0 at `start` to 1 after `duration`. */
 export function linear(time: number, start: number, duration: number): number {
   if (time >= start + duration) return 1;
@@ -28,6 +38,17 @@ export function eased(time: number, start: number, duration: number): number {
 export function nextOf(time: number, stops: readonly number[]): number | undefined {
   const coming = stops.filter((stop) => stop > time && Number.isFinite(stop));
   return coming.length > 0 ? Math.min(...coming) : undefined;
+}
+
+/** The last of these phases that has begun, or else `first`. Each is given with its start, in order. */
+export function phaseAt<const First, Phase extends string>(
+  time: number,
+  first: First,
+  starts: Readonly<Record<Phase, number>>,
+): First | Phase {
+  let current: First | Phase = first;
+  for (const phase in starts) if (time >= starts[phase]) current = phase;
+  return current;
 }
 
 /** Converts playback time to real seconds, evenly between these pairs. It stands still before and after them. */

@@ -42,6 +42,7 @@ export interface Playback {
   /** Whether the reader has caused the picture, and it now stands still. */
   readonly isSettled: boolean;
   readonly act: (name: string) => void;
+  readonly slide: (name: string, value: number) => void;
   readonly togglePause: () => void;
   readonly step: () => void;
   readonly seek: (time: number) => void;
@@ -85,11 +86,15 @@ export function usePlayback(frameAt: (moment: Moment) => Frame, stage: RefObject
     frame,
     isPaused,
     canMove,
-    isSettled: isPaused || isReduced ? played.time > 0 || hasActed : !canMove && played.time > 0,
+    isSettled: (played.time > 0 || hasActed) && (isPaused || isReduced || !canMove),
     act: (name) => {
       const next = { ...moment, actions: [...moment.actions, { name, at: moment.time }] };
       setPaused(false);
       setPlayed(isReduced ? { ...next, time: frameAt(next).nextStop ?? next.time } : next);
+    },
+    slide: (name, value) => {
+      const others = moment.actions.filter((action) => action.name !== name);
+      setPlayed({ ...moment, actions: [...others, { name, at: moment.time, value }] });
     },
     togglePause: () => setPaused(canMove && !isPaused),
     step: () => frame.nextStop !== undefined && seek(frame.nextStop),

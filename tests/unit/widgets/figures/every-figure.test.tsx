@@ -55,7 +55,7 @@ describe.each(FIGURES)('%s', (_, figure) => {
     expect(new Set(sentences).size).toBe(Math.max(isLive ? 2 : 1, sentences.length));
   });
 
-  it.runIf(isLive)('offers a handle, the same on a phone, and comes to rest after it', () => {
+  it.runIf(isLive)('offers a handle or slider, the same on a phone, and comes to rest after it', () => {
     const acted = reached.filter(({ actions }) => actions.length > 0);
     expect(acted).not.toEqual([]);
     for (const moment of acted) {

@@ -32,6 +32,14 @@ export const restAfter = (figure, ...names) =>
 export function reachableMoments(figure, depth = 2, moment = START) {
   const stops = stopsFrom(figure, moment);
   if (depth === 0) return stops;
+  const slid = (frameOf(figure, moment).sliders ?? []).flatMap(({ action, values }) =>
+    values.flatMap((value) =>
+      reachableMoments(figure, depth - 1, {
+        ...moment,
+        actions: [...moment.actions, { name: action, at: 0, value }],
+      }),
+    ),
+  );
   const offering = stops.filter((stop) => frameOf(figure, stop).handles?.length);
   const chosen = new Set([offering[0], offering[offering.length >> 1], offering.at(-1)].filter(Boolean));
   const later = [...chosen].flatMap((stop) =>
@@ -39,5 +47,5 @@ export function reachableMoments(figure, depth = 2, moment = START) {
       reachableMoments(figure, depth - 1, withAction(stop, action)),
     ),
   );
-  return [...stops, ...later];
+  return [...stops, ...slid, ...later];
 }

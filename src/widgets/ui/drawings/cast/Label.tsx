@@ -25,7 +25,15 @@ interface LabelProps extends Point {
   readonly children: string;
   readonly anchor?: 'start' | 'middle' | 'end' | undefined;
   /** The name of a colour token. */
-  readonly colour?: Tone | 'ink' | 'muted' | 'data-sector' | 'on-metal' | undefined;
+  readonly colour?:
+    | Tone
+    | 'ink'
+    | 'muted'
+    | 'data-sector'
+    | 'parity-sector'
+    | 'panel'
+    | 'on-metal'
+    | undefined;
   readonly isBold?: boolean | undefined;
   readonly size?: number | undefined;
   readonly opacity?: number | undefined;

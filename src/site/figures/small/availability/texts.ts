@@ -1,9 +1,0 @@
-/** The texts of the availability figures. */
-import de from '../../../../../content/i18n/figure-availability.de.json' with { type: 'json' };
-import en from '../../../../../content/i18n/figure-availability.en.json' with { type: 'json' };
-import type { Lang } from '../../../../i18n/language.ts';
-import { type Texts, textsFor } from '../../../../i18n/texts.ts';
-
-export function availabilityFigureTexts(lang: Lang): Texts<keyof typeof de> {
-  return textsFor(lang, { de, en });
-}

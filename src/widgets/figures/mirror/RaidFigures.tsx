@@ -1,0 +1,14 @@
+/** The figures on the errors that RAID does and does not notice, and the island that plays them. */
+import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import type { Figures } from '../../ui/live-figure/figure.ts';
+import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { FLIPPED_BIT, READ_ERROR } from './raid.tsx';
+import { WRITE_HOLE } from './write-hole.tsx';
+
+export const FIGURES: Figures = {
+  'read-error': READ_ERROR,
+  'flipped-bit': FLIPPED_BIT,
+  'write-hole': WRITE_HOLE,
+};
+
+export default withErrorBoundary(playerOf(FIGURES));

@@ -1,0 +1,27 @@
+/** The block of the RAID and checksum figures: one byte that holds the price of an item. */
+import { bitOf, flipBit } from '../../../course/models/storage/block-checksum.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import type { Moment } from '../../ui/live-figure/figure.ts';
+import { mirrorTexts } from './texts.ts';
+
+export const WRITTEN = String.fromCharCode(49);
+/** The two highest bits stay hidden, so that each of the others has room for a finger on a phone. */
+export const SHOWN_BITS = [2, 3, 4, 5, 6, 7] as const;
+/** The flip of the lessons' example, which turns €49 into €17. */
+export const EXAMPLE_FLIP = 'flip-2';
+
+export const flipAction = (bit: number): string => `flip-${bit}`;
+
+export const isFlipped = (content: string, bit: number): boolean =>
+  bitOf(content, bit) !== bitOf(WRITTEN, bit);
+
+export const priceText = (content: string, lang: Lang): string =>
+  mirrorTexts(lang)('euros', { value: content.charCodeAt(0) });
+
+/** What disk 1 holds after the reader's flip, and when that was. */
+export function flipOf({ actions }: Moment): { readonly content: string; readonly at: number } {
+  const [action] = actions;
+  const bit = SHOWN_BITS.find((one) => flipAction(one) === action?.name);
+  if (!action || bit === undefined) return { content: WRITTEN, at: Number.POSITIVE_INFINITY };
+  return { content: flipBit(WRITTEN, bit), at: action.at };
+}

@@ -1,0 +1,133 @@
+/** One stripe of a RAID-5, drawn as a sum. A power cut between its two writes leaves a parity that no longer matches. */
+import { Hammer, ZapOff } from 'lucide-preact';
+import { rebuildBlock, withParity } from '../../../course/models/storage/interrupted-write.ts';
+import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
+import { Disk } from '../../ui/drawings/cast/Disk.tsx';
+import { mix } from '../../ui/drawings/cast/geometry.ts';
+import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
+import {
+  type Figure,
+  type Frame,
+  type FrameInput,
+  type Handle,
+  WIDTHS,
+} from '../../ui/live-figure/figure.ts';
+import { textsOfFigure } from '../../ui/live-figure/texts.ts';
+import { eased, momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
+import { mirrorTexts } from './texts.ts';
+
+const [FIRST, SECOND, CHANGED] = [3, 5, 7];
+const BEFORE = withParity([FIRST, SECOND]);
+const AFTER = withParity([CHANGED, SECOND]);
+const [FAILING_DISK, PARITY_DISK] = [1, 2];
+const DISK = { y: 74, width: 84, height: 112 } as const;
+const BLOCK = { width: 48, height: 40, size: 24 } as const;
+const [START_Y, BLOCK_Y] = [24, 132];
+const WRITING_S = 3;
+
+function frame(input: FrameInput): Frame {
+  const { lang, layout, time } = input;
+  const text = mirrorTexts(lang);
+  const [writeAt, failedAt] = [timeOf(input, 'cut'), timeOf(input, 'fail')];
+  const cutAt = writeAt + WRITING_S;
+  const stripe = time >= cutAt ? BEFORE.with(0, CHANGED) : BEFORE;
+  const rebuilt = rebuildBlock(stripe, FAILING_DISK);
+  const hasFailed = time >= failedAt;
+  const afterFailure = rebuilt === SECOND ? 'rebuilt' : 'misbuilt';
+  const phase = hasFailed ? afterFailure : phaseAt(time, 'inStep', { writing: writeAt, torn: cutAt });
+  const values = {
+    first: stripe[0] ?? 0,
+    second: SECOND,
+    changed: CHANGED,
+    parity: stripe[PARITY_DISK] ?? 0,
+    due: AFTER[PARITY_DISK] ?? 0,
+    rebuilt,
+  };
+
+  const pitch = layout === 'wide' ? 140 : 114;
+  const xOf = (disk: number): number => WIDTHS[layout] / 2 + (disk - 1) * pitch;
+  const stateOf = (disk: number): BlockState => {
+    if (disk === PARITY_DISK) return 'parity';
+    if (disk === FAILING_DISK && hasFailed) return 'lost';
+    return stripe[disk] === BEFORE[disk] ? 'stored' : 'new';
+  };
+  const written = eased(time, writeAt, WRITING_S);
+  const handleOf = (action: 'cut' | 'fail', x: number, label: string): Handle => ({
+    action,
+    x,
+    y: 228,
+    icon: action === 'cut' ? ZapOff : Hammer,
+    label,
+    name: label.replace('\n', ' '),
+  });
+  const fail = handleOf('fail', xOf(1.6), text('fail', { number: FAILING_DISK + 1 }));
+  const handles = { inStep: [handleOf('cut', xOf(0.3), text('cut', values)), fail], torn: [fail] };
+  return {
+    picture: (
+      <>
+        {stripe.map((value, disk) => (
+          <g key={disk}>
+            <Disk
+              {...DISK}
+              x={xOf(disk) - DISK.width / 2}
+              label={text('disk', { number: disk + 1 })}
+              state={stateOf(disk) === 'lost' ? 'broken' : 'present'}
+            />
+            <Block x={xOf(disk)} y={BLOCK_Y} {...BLOCK} state={stateOf(disk)}>
+              {String(value)}
+            </Block>
+            <Label x={xOf(disk)} y={171} colour="muted">
+              {text(disk === PARITY_DISK ? 'parity' : 'data')}
+            </Label>
+          </g>
+        ))}
+        <Label x={xOf(0.5)} y={BLOCK_Y + 8} size={24} isBold>
+          +
+        </Label>
+        <Label x={xOf(1.5)} y={BLOCK_Y + 8} size={24} colour={phase === 'torn' ? 'failed' : 'ink'} isBold>
+          {phase === 'torn' ? '≠' : '='}
+        </Label>
+        {phase === 'writing' && (
+          <Block x={xOf(0)} y={mix(START_Y, BLOCK_Y, written)} {...BLOCK} state="new">
+            {String(CHANGED)}
+          </Block>
+        )}
+        {time >= writeAt && (
+          <Block
+            x={xOf(PARITY_DISK)}
+            y={START_Y + 20 * written}
+            {...BLOCK}
+            state={time < cutAt ? 'parity' : 'free'}
+          >
+            {String(values.due)}
+          </Block>
+        )}
+        {time >= cutAt && (
+          <Badge x={xOf(0.8)} y={44} tone="degraded">
+            {text('powerCut')}
+          </Badge>
+        )}
+        {hasFailed && (
+          <Badge x={xOf(FAILING_DISK)} y={216} tone={phase === 'rebuilt' ? 'healthy' : 'failed'}>
+            {text(phase === 'rebuilt' ? 'sum.right' : 'sum.wrong', values)}
+          </Badge>
+        )}
+      </>
+    ),
+    result: text(`${phase}.result`, values),
+    detail: text(`${phase}.detail`, values),
+    handles: phase === 'inStep' || phase === 'torn' ? handles[phase] : [],
+    nextStop: nextOf(time, [cutAt]),
+  };
+}
+
+const TORN = momentAt(4, { cut: 0 });
+const MISBUILT = momentAt(4, { cut: 0, fail: 4 });
+
+export const WRITE_HOLE: Figure = {
+  texts: textsOfFigure(mirrorTexts, 'writeHole'),
+  heights: { wide: 290, narrow: 290 },
+  frame,
+  stills: [TORN, MISBUILT],
+  states: [momentAt(0), TORN, MISBUILT],
+};

@@ -1,0 +1,55 @@
+/** Two stills: the same mirror is removed from a pool of mirrors, and from a pool with a RAIDZ. */
+import { LAYOUTS } from '../../../course/models/expansion/move.ts';
+import { vdevName } from '../../../simulator/zfs/planner/format.ts';
+import { Badge } from '../../ui/drawings/cast/Label.tsx';
+import { type Figure, type Frame, type FrameInput, WIDTHS } from '../../ui/live-figure/figure.ts';
+import { momentAt } from '../../ui/live-figure/time.ts';
+import { MIRROR, poolOf, TANK, tryMove } from './example-pool.ts';
+import { listText } from './failures.tsx';
+import { POOL_HEIGHT, PoolFrames, planPool } from './PoolScene.tsx';
+import { poolTexts } from './texts.ts';
+
+const TARGET = 'mirror-1';
+const WITH_RAIDZ = poolOf([LAYOUTS.raidz1, 'sda', 'sdb', 'sde'], [MIRROR, 'sdc', 'sdd']);
+
+function frame({ lang, layout, actions }: FrameInput): Frame {
+  const text = poolTexts(lang);
+  const pool = actions.length > 0 ? WITH_RAIDZ : TANK;
+  const result = tryMove(pool, { verb: 'remove', target: TARGET });
+  const remaining = result.ok ? result.pool.vdevs : pool.vdevs;
+  const vdevs = pool.vdevs.map(
+    (vdev) => remaining.find(({ id }) => id === vdev.id) ?? { ...vdev, blocks: [] },
+  );
+  const leaving = pool.vdevs.find((vdev) => vdevName(vdev) === TARGET)?.blocks ?? [];
+  const moved = result.ok ? leaving.map(({ name }) => name) : [];
+  const outcome = result.ok ? 'removed' : 'refused';
+  const values = { target: TARGET, blocks: listText(moved, lang) };
+  return {
+    picture: (
+      <>
+        <PoolFrames
+          lang={lang}
+          plan={planPool(vdevs, layout, 4)}
+          note=""
+          removed={result.ok ? TARGET : undefined}
+          newBlocks={moved}
+        />
+        <Badge x={WIDTHS[layout] / 2} y={POOL_HEIGHT + 24} tone={result.ok ? 'healthy' : 'failed'}>
+          {text(`shrink.${outcome}.note`, values)}
+        </Badge>
+      </>
+    ),
+    result: text(`shrink.${outcome}.result`, values),
+    detail: text(`shrink.${outcome}.detail`, values),
+  };
+}
+
+export const SHRINKING: Figure = {
+  texts: (lang) => ({
+    title: poolTexts(lang)('shrink.title'),
+    description: poolTexts(lang)('shrink.description'),
+  }),
+  heights: { wide: 232, narrow: 232 },
+  frame,
+  stills: [momentAt(0), momentAt(0, { raidz: 0 })],
+};
