@@ -155,12 +155,12 @@ availability/formula:
 availability/table:
   de:
     vom-prozentwert-zur-ausfallzeit: [von-prozent-zu-ausfallzeit, ein-jahr-in-stunden, wie-lang-ist-ein-jahr]
-    die-tabelle-des-vortrags-und-ihr-fehler: [pro-jahr-oder-pro-monat, verfügbarkeitsklassen, durchgerechnet, namen-sind-keine-norm]
+    die-vier-verfügbarkeitsklassen: [die-tabelle-des-vortrags-und-ihr-fehler, pro-jahr-oder-pro-monat, verfügbarkeitsklassen, durchgerechnet, namen-sind-keine-norm]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [weiter]
   en:
     from-percentage-to-downtime: [a-year-in-hours, how-long-is-a-year]
-    the-talks-table-corrected: [per-year-or-per-month, availability-classes, worked-through, names-are-no-standard]
+    the-four-availability-classes: [the-talks-table-corrected, per-year-or-per-month, availability-classes, worked-through, names-are-no-standard]
     check-yourself: [common-misconceptions, three-questions]
     _end: [next]
 
@@ -257,6 +257,12 @@ raid/layers:
     ecc-memory-protects-the-data-in-ram: [does-zfs-need-ecc-memory]
     check-yourself: [common-misconceptions, two-questions]
     _end: [lab, next]
+
+zfs/basics:
+  de:
+    die-disk-einer-vm-ist-ein-zvol: [figure-pool-zvol]
+  en:
+    a-vms-disk-is-a-zvol: [figure-pool-zvol]
 
 zfs/checksums:
   de:
@@ -383,7 +389,7 @@ dual-node/replication:
   de:
     ein-replikationsjob-läuft-nach-zeitplan: [so-arbeitet-die-replikation, was-ein-lauf-tut, was-nicht-mitkommt]
     was-ein-absturz-kostet: [figure-replication-runs, datenverlust-und-rpo, wie-alt-ist-die-kopie]
-    gescheiterte-läufe-lassen-das-replikat-altern: [fehlgeschlagene-läufe-erkennen-pvesr-status, wenn-ein-lauf-scheitert, durchgerechnet]
+    fehlgeschlagene-läufe-lassen-das-replikat-altern: [gescheiterte-läufe-lassen-das-replikat-altern, fehlgeschlagene-läufe-erkennen-pvesr-status, wenn-ein-lauf-scheitert, durchgerechnet]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:

@@ -157,8 +157,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#die-tabelle-des-vortrags-und-ihr-fehler'
-    en: '#the-talks-table-corrected'
+    de: '#die-vier-verfügbarkeitsklassen'
+    en: '#the-four-availability-classes'
   question:
     de: Vier Angebote messen die Verfügbarkeit über verschiedene Zeiträume. Wie lange darf ein einzelner Ausfall jeweils höchstens dauern?
     en: Four offers measure availability over different periods. What is the longest single outage that each allows?
@@ -249,8 +249,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#die-tabelle-des-vortrags-und-ihr-fehler'
-    en: '#the-talks-table-corrected'
+    de: '#die-vier-verfügbarkeitsklassen'
+    en: '#the-four-availability-classes'
   question:
     de: Eine Ausschreibung verlangt nur „Hochverfügbarkeit“. Was müssen Sie klären, bevor Sie ausrechnen können, wie lange der Dienst stillstehen darf?
     en: A tender asks only for “high availability”. What do you have to clarify before you can work out how long the service may be down?
@@ -381,8 +381,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#die-tabelle-des-vortrags-und-ihr-fehler'
-    en: '#the-talks-table-corrected'
+    de: '#die-vier-verfügbarkeitsklassen'
+    en: '#the-four-availability-classes'
   question:
     de: Ihr Vertrag sagt {goal} % je Monat (730 h) zu. Wie viele Minuten darf ein einzelner Ausfall höchstens dauern?
     en: Your contract promises {goal} % per month (730 h). What is the longest single outage you can afford, in minutes?

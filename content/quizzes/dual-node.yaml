@@ -225,7 +225,7 @@
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#gescheiterte-läufe-lassen-das-replikat-altern'
+    de: '#fehlgeschlagene-läufe-lassen-das-replikat-altern'
     en: '#failed-runs-make-the-replica-older'
   question:
     de: Ein Job repliziert alle 15 Minuten. Der Lauf von {success} Uhr war erfolgreich, seit {failure} Uhr scheitert jeder Versuch. Um {crash} Uhr fällt der Node aus. Wie viele Minuten an Daten fehlen nach dem Failover?
@@ -292,7 +292,7 @@
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#gescheiterte-läufe-lassen-das-replikat-altern'
+    de: '#fehlgeschlagene-läufe-lassen-das-replikat-altern'
     en: '#failed-runs-make-the-replica-older'
   question:
     de: Der Job soll alle fünf Minuten laufen. Wie groß wäre der Datenverlust, wenn PMX1 jetzt ausfiele?
@@ -799,7 +799,7 @@
     title: 'Proxmox VE: Storage Replication'
     url: https://pve.proxmox.com/wiki/Storage_Replication
   read:
-    de: '#gescheiterte-läufe-lassen-das-replikat-altern'
+    de: '#fehlgeschlagene-läufe-lassen-das-replikat-altern'
     en: '#failed-runs-make-the-replica-older'
   question:
     de: Sie haben eine RPO von 15 Minuten zugesagt und replizieren alle fünf Minuten. Welcher Alarm zeigt zuverlässig, dass die Zusage in Gefahr ist?
