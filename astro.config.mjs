@@ -4,6 +4,7 @@ import { defineConfig } from 'astro/config';
 import { LANGUAGES, languageFolder } from './src/i18n/language.ts';
 import { baseLinksPlugin } from './src/site/build/base-links.ts';
 import { chunksPlugin } from './src/site/build/chunks.ts';
+import { conclusionPlugin } from './src/site/build/conclusions.ts';
 import { clientDirectives } from './src/site/build/directives.ts';
 import { exercisesPlugin } from './src/site/build/exercises.ts';
 import { finishSite } from './src/site/build/finish-site.ts';
@@ -47,7 +48,7 @@ export default defineConfig({
     processor: satteri({
       features: { math: true, directive: true },
       mdastPlugins: [glossaryPlugin(base), baseLinksPlugin(base), katexPlugin],
-      hastPlugins: [tablePlugin, noWrapPlugin, ...oldAnchorPlugins],
+      hastPlugins: [tablePlugin, conclusionPlugin, noWrapPlugin, ...oldAnchorPlugins],
     }),
   },
   vite: {

@@ -5,8 +5,8 @@ modules:
     slides: 1–4
     placement: [M0-Q2, M0-Q4, M0-Q5, M0-Q9, M0-Q10, M0-Q12]
     title:
-      de: Einstieg
-      en: Getting started
+      de: RTO und RPO
+      en: RTO and RPO
     deed:
       de: Sie wetten auf die Folgen eines Stromausfalls und leiten daraus RTO und RPO ab.
       en: You bet on the outcome of a power cut and turn it into an RTO and an RPO.
@@ -484,3 +484,42 @@ modules:
         title:
           de: Den eigenen Cluster testen
           en: Testing your own cluster
+
+# The numbered parts of the core. Each begins at a module and ends where the next one begins.
+parts:
+  - from: M1
+    picture: cluster
+    title: { de: Cluster, en: Cluster }
+    story:
+      de: Der Shop bekommt einen zweiten Server. Doch wer darf handeln, wenn das Kabel reißt?
+      en: The shop gets a second server. But which one may act when the cable breaks?
+    outcome:
+      de: Danach können Sie eine laufende VM umziehen und erklären, warum zwei Server eine dritte Stimme brauchen.
+      en: Afterwards, you can move a running VM, and explain why two servers need a third vote.
+  - from: M2
+    picture: availability
+    title: { de: Verfügbarkeit, en: Availability }
+    story:
+      de: Eine Reparatur schließt den Shop für acht Stunden. Wie viel Ausfall ist erlaubt?
+      en: A repair closes the shop for eight hours. How much downtime is allowed?
+    outcome:
+      de: Danach können Sie eine Zusage wie 99,99 % in Ausfallzeit umrechnen und die passende Ausbaustufe wählen.
+      en: Afterwards, you can turn a promise such as 99.99 % into downtime, and choose an architecture that keeps it.
+  - from: M4
+    picture: zfs
+    title: { de: ZFS, en: ZFS }
+    story:
+      de: Eine Disk liefert einen falschen Preis. ZFS bemerkt das und repariert den Block.
+      en: A disk returns a wrong price. ZFS notices, and repairs the block.
+    outcome:
+      de: Danach können Sie einen Pool anlegen, der beschädigte Daten selbst repariert, und ihn gefahrlos erweitern.
+      en: Afterwards, you can create a pool that repairs damaged data by itself, and expand it safely.
+  - from: M7
+    picture: failover
+    title: { de: Failover, en: Failover }
+    story:
+      de: PMX1 stirbt. Wenige Minuten später öffnet der Shop auf PMX2 wieder.
+      en: PMX1 dies. A few minutes later, the shop opens again on PMX2.
+    outcome:
+      de: Danach können Sie einen Cluster aus zwei Nodes aufbauen und sagen, wie viele Minuten und Daten ein Ausfall kostet.
+      en: Afterwards, you can set up a cluster of two nodes, and say how many minutes and how much data a failure costs.

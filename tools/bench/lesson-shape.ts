@@ -17,7 +17,7 @@ const VIEWPORT = { width: 1366, height: 768 };
 function measurePage() {
   const tops = [
     ...document.querySelectorAll(
-      ':is(.widget, .small-figure, .live-figure, [data-workbench], .pic) :is(button, input, select)',
+      ':is(.widget, .live-figure, [data-workbench], .pic) :is(button, input, select)',
     ),
   ]
     .filter((control) => control.checkVisibility() && !control.closest('.widget-foot, .check'))

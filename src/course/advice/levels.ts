@@ -1,12 +1,13 @@
 /** Rates a learner's level in each module from their results (the evidence) in its lessons. */
-import type { ModuleOutline } from '../record/progress.ts';
+import { isQuizPassed, type ModuleOutline } from '../record/progress.ts';
+import { type LearnerRecord, readEntry } from '../record/record.ts';
 import type { Evidence } from './evidence.ts';
 
 export type Level = 'unassessed' | 'weak' | 'fair' | 'good';
 
 export interface ModuleLevel {
   readonly level: Level;
-  /** Ids of the lessons in which the learner made mistakes. Empty unless the level is weak or fair. */
+  /** Ids of the lessons in which the learner made mistakes. Empty if the level is good. */
   readonly gaps: readonly string[];
   readonly evidence: readonly Evidence[];
 }
@@ -63,6 +64,25 @@ export function moduleLevel({ lessons }: ModuleOutline, all: readonly Evidence[]
   const weighted = withDecayedWeights(evidence);
   const points = weighted.reduce((sum, { weight, score }) => sum + weight * score, 0);
   const level = levelOf(evidence, rounded(points / (weightOf(weighted) || 1)));
-  const mistakes = level === 'weak' || level === 'fair' ? evidence.filter(isMistake) : [];
+  const mistakes = level === 'good' ? [] : evidence.filter(isMistake);
   return { level, evidence, gaps: [...new Set(mistakes.map(({ lesson }) => lesson))] };
+}
+
+/** What the progress page says about a module: lessons to read again, the quiz to take again, or that all is well. */
+export type Review =
+  | { readonly kind: 'lessons'; readonly lessons: readonly string[] }
+  | { readonly kind: 'quiz' | 'good' | 'none' };
+
+/** Only a lesson that was read can be repeated, and only the module's quiz is enough for a verdict. */
+export function reviewOf(
+  record: LearnerRecord,
+  { slug }: ModuleOutline,
+  { level, gaps }: ModuleLevel,
+): Review {
+  const lessons = gaps.filter((id) => readEntry(record, 'lessons', id));
+  if (lessons.length > 0) return { kind: 'lessons', lessons };
+  const score = readEntry(record, 'scores', slug);
+  if (!score) return { kind: 'none' };
+  if (!isQuizPassed(score)) return { kind: 'quiz' };
+  return { kind: level === 'good' ? 'good' : 'none' };
 }

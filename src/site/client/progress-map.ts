@@ -1,20 +1,20 @@
-/** Shows the completion percentage of the course in the header, and the progress through the core in the sidebar. */
-import { type CoreOutline, coreProgress } from '../../course/record/core-progress.ts';
+/** Shows the progress on the learner's route in the header, and the progress through the core in the sidebar. */
+import { type CoreOutline, coreCountOnRoute, coreProgress } from '../../course/record/core-progress.ts';
 import { coursePercent, type ModuleOutline } from '../../course/record/progress.ts';
 import type { LearnerRecord } from '../../course/record/record.ts';
 import { fillPlaceholders } from '../../i18n/placeholders.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 
-function drawCoursePercent(record: LearnerRecord): void {
+function drawRouteProgress(record: LearnerRecord): void {
   const link = document.querySelector<HTMLElement>('.site-progress');
   const label = link?.querySelector<HTMLElement>('[data-completion]');
   if (!link || !label) return;
   const modules: readonly ModuleOutline[] = JSON.parse(link.dataset.modules ?? '');
   const percent = coursePercent(record, modules);
-  if (link.dataset.percent === String(percent)) return;
-  label.textContent = fillPlaceholders(label.dataset.completion ?? '', { percent });
-  label.hidden = percent === 0;
-  link.dataset.percent = String(percent);
+  const core = coreCountOnRoute(record, JSON.parse(link.dataset.coreLessons ?? ''), modules);
+  const text = fillPlaceholders(label.dataset[core ? 'count' : 'completion'] ?? '', { percent, ...core });
+  if (label.textContent !== text) label.textContent = text;
+  label.hidden = core ? core.done === 0 : percent === 0;
 }
 
 function drawCoreProgress(record: LearnerRecord): void {
@@ -29,7 +29,7 @@ function drawCoreProgress(record: LearnerRecord): void {
 
 export function initCompletionDisplay(): void {
   const draw = (): void => {
-    drawCoursePercent(recordStore.record);
+    drawRouteProgress(recordStore.record);
     drawCoreProgress(recordStore.record);
   };
   draw();

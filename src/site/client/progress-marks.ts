@@ -1,5 +1,5 @@
-/** Shows the marks of `ItemLink.astro`: on finished lessons, labs and quizzes, and on lessons that can be skipped. */
-import { skippableLessons } from '../../course/record/progress.ts';
+/** Shows the marks of `ItemLink.astro`: on finished lessons, labs and passed quizzes, and on lessons that can be skipped. */
+import { isQuizPassed, skippableLessons } from '../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../course/record/record.ts';
 import type { Section } from '../../course/record/sections.ts';
 
@@ -7,7 +7,10 @@ export function drawProgress(record: LearnerRecord): void {
   const skipped = skippableLessons(record);
   for (const link of document.querySelectorAll<HTMLElement>('a[data-lesson]')) {
     const { lesson: id = '', section = 'lessons' } = link.dataset;
-    const isDone = readEntry(record, section as Section, id) !== undefined;
+    const isDone =
+      section === 'scores'
+        ? isQuizPassed(readEntry(record, section, id))
+        : readEntry(record, section as Section, id) !== undefined;
     link.querySelector('.read-mark')?.toggleAttribute('hidden', !isDone);
     link.querySelector('.skip-mark')?.toggleAttribute('hidden', isDone || !skipped.includes(id));
   }

@@ -1,6 +1,6 @@
 /**
- * Marks a lesson as read when the learner presses the button, follows the link to the next step, or reaches its end
- * after some reading time.
+ * Marks a lesson as read when the learner presses the button, follows the link to the next step, has answered all its
+ * questions, or reaches its end after some reading time.
  */
 import { withLessonRead } from '../../course/record/added-lessons.ts';
 import { withEntry } from '../../course/record/record.ts';
@@ -56,10 +56,22 @@ function trackLesson(lessonEnd: HTMLElement): void {
     else mark();
   });
   markWhenSeen(lessonEnd, mark);
+  markWhenAnswered(mark);
   const next = lessonEnd.parentElement?.querySelector<HTMLElement>('[data-next-step]');
   next?.addEventListener('click', () => {
     // A learner who returns to the guided first hour has only looked something up.
     if (next.dataset.kind !== 'first-hour') mark();
+  });
+}
+
+/** Right or wrong makes no difference. A question's own listener has stored the answer before the event gets here. */
+function markWhenAnswered(mark: () => void): void {
+  const ids = [...document.querySelectorAll<HTMLElement>('quorate-check')].map(
+    ({ dataset }) => dataset.question ?? '',
+  );
+  document.addEventListener('submit', ({ target }) => {
+    const isAnswer = target instanceof Element && target.closest('quorate-check') !== null;
+    if (isAnswer && ids.every((id) => recordStore.get('answers', id))) mark();
   });
 }
 

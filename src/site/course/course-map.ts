@@ -6,6 +6,7 @@ import {
   type CourseLesson,
   type CourseModule,
   parseCourse,
+  parseParts,
   parsePlacement,
 } from './course-schema.ts';
 
@@ -16,6 +17,9 @@ export const readCourse = contentFile(COURSE_FILE, parseCourse);
 
 /** The course's modules, in the order of the talk's agenda. */
 export const COURSE = readCourse();
+
+/** The numbered parts into which the overview groups the core's modules. */
+export const PARTS = contentFile(COURSE_FILE, parseParts)();
 
 /** The ids of the questions that the placement test draws from. */
 export const PLACEMENT_QUESTIONS = contentFile(COURSE_FILE, parsePlacement)();

@@ -78,6 +78,25 @@ const module = z.strictObject(
   'expected a module with id, slug, slides, title, deed and lessons',
 );
 
+const PART_PICTURES = ['cluster', 'availability', 'zfs', 'failover'] as const;
+export type PartPictureName = (typeof PART_PICTURES)[number];
+
+const part = z.strictObject(
+  {
+    /** The id of the part's first module. It ends where the next part begins. */
+    from: z.string('expected the id of a module, such as M1'),
+    title: bothLanguages,
+    /** What a learner can do afterwards. */
+    outcome: bothLanguages,
+    /** What happens to the shop in this part, for the landing page. Defaults to `outcome`. */
+    story: z.optional(bothLanguages),
+    picture: z.optional(z.enum(PART_PICTURES, `expected one of ${PART_PICTURES.join(', ')}`)),
+  },
+  'expected a part with from, title and outcome',
+);
+
+export type CoursePart = z.infer<typeof part>;
+
 /** An entry of the legacy `topics` list, under which earlier course files listed the placement questions. */
 const topic = z.object({ placement }, 'expected a topic with placement');
 
@@ -132,19 +151,32 @@ function checkMergedLessons(modules: readonly CourseModule[], context: z.core.$R
         }
 }
 
-const course = z.strictObject(
-  {
-    modules: z
-      .array(module, 'expected a list of modules')
-      .check(
-        z.minLength(1, 'expected at least one module'),
-        z.superRefine(checkIdsAndSlugs),
-        z.superRefine(checkMergedLessons),
-      ),
-    topics: z._default(z.array(topic, 'expected a list of topics'), []),
-  },
-  'expected a list under modules',
-);
+const course = z
+  .strictObject(
+    {
+      modules: z
+        .array(module, 'expected a list of modules')
+        .check(
+          z.minLength(1, 'expected at least one module'),
+          z.superRefine(checkIdsAndSlugs),
+          z.superRefine(checkMergedLessons),
+        ),
+      parts: z._default(z.array(part, 'expected a list of parts'), []),
+      topics: z._default(z.array(topic, 'expected a list of topics'), []),
+    },
+    'expected a list under modules',
+  )
+  .check(
+    z.superRefine(({ modules, parts }, context) => {
+      for (const [index, { from }] of parts.entries())
+        if (!modules.some(({ id }) => id === from))
+          context.addIssue({
+            code: 'custom',
+            path: ['parts', index, 'from'],
+            message: `there is no module ${from}`,
+          });
+    }),
+  );
 
 type Course = z.infer<typeof course>;
 
@@ -155,6 +187,9 @@ type Course = z.infer<typeof course>;
 export function parseCourse(source: string): readonly CourseModule[] {
   return parse(source).modules;
 }
+
+/** The parts in the text of the course file. Throws like `parseCourse`. */
+export const parseParts = (source: string): readonly CoursePart[] => parse(source).parts;
 
 /** The ids of the placement questions in the text of the course file. Throws like `parseCourse`. */
 export function parsePlacement(source: string): readonly string[] {

@@ -27,7 +27,7 @@ function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
       slug: module.slug,
       title: module.title[lang],
       lessons: await Promise.all(
-        module.lessons.map(async ({ id, added, replaces, slug, title }) => {
+        module.lessons.map(async ({ id, added, slug, title }) => {
           const labs = labsOf(id).map(async (lab) => ({
             ...lab,
             title: (await loadExercise(lab.id, lang)).title,
@@ -35,7 +35,6 @@ function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
           return {
             id,
             added,
-            replaces: replaces?.map((merged) => merged.id),
             slug,
             title: title[lang],
             labs: await Promise.all(labs),

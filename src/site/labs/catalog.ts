@@ -36,6 +36,9 @@ export const LESSON_LABS = COURSE.flatMap((module) =>
   ),
 );
 
+/** The ids of the labs in which a how-to guide is practised. */
+export const GUIDE_LABS: readonly string[] = CATALOG.flatMap((entry) => (guideOf(entry) ? entry.id : []));
+
 export function labPath(lang: Lang, id: string): string {
   return pagePath(lang, labSlug(id));
 }

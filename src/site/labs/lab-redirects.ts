@@ -2,16 +2,17 @@
 
 import { moveLessonWork, resumeUrl } from '../../widgets/activities/lab/saved-work.ts';
 import { formatFragment, parseFragment } from '../../widgets/ui/frame/fragment.ts';
+import { recordStore } from '../../widgets/ui/record/store.ts';
 
 function redirectToLab(link: HTMLAnchorElement): void {
-  const { lab: name = '', continueLabel = '' } = link.dataset;
+  const { lab: name = '', exercise = '', continueLabel = '' } = link.dataset;
   const { anchor, parts } = parseFragment(location.hash);
   const part = parts.get(name);
   const wasMoved = moveLessonWork(name, location.pathname, link.pathname);
   const resume = resumeUrl(name, link.pathname);
   if (resume) {
     link.href = resume;
-    link.textContent = continueLabel;
+    if (!recordStore.get('labs', exercise)) link.textContent = continueLabel;
   }
   if (part !== undefined) {
     location.replace(link.pathname + formatFragment({ anchor: name, parts: new Map([[name, part]]) }));

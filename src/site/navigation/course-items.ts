@@ -3,6 +3,7 @@ import { EXAM_MINUTES } from '../../course/exam/blueprint.ts';
 import { CORE_QUIZ } from '../../course/record/core-progress.ts';
 import type { Lang } from '../../i18n/language.ts';
 import {
+  CORE_LESSONS,
   CORE_QUIZ_SLUG,
   type CourseLesson,
   type CourseModule,
@@ -20,6 +21,8 @@ import { navigationTexts } from './texts.ts';
 export interface CourseItem {
   readonly slug: string;
   readonly title: string;
+  /** A core lesson's position in the core, from 1. */
+  readonly number?: number;
   readonly minutes?: number;
   /** The entry of the learner record that marks the item as done. */
   readonly entry?: { readonly section: 'lessons' | 'labs' | 'scores'; readonly id: string };
@@ -29,6 +32,7 @@ export function lessonItems(lang: Lang, module: CourseModule): Record<'core' | '
   const toItem = (lesson: CourseLesson): CourseItem => ({
     slug: lessonSlug(module, lesson),
     title: lesson.title[lang],
+    ...(lesson.core && { number: CORE_LESSONS.indexOf(lesson) + 1 }),
     minutes: lessonMinutes(lesson.id),
     entry: { section: 'lessons', id: lesson.id },
   });

@@ -16,7 +16,7 @@ import {
   textOf,
 } from '../../../tools/content/lesson-page.ts';
 import { termOrderProblems, unfoldedBlocks } from '../../../tools/content/term-order.ts';
-import { figureView } from '../support/figure-views.tsx';
+import { figureOf, figureView } from '../support/figure-views.tsx';
 
 const SLUGS = lessonSlugs().filter((slug) => findLesson(slug).lesson.core);
 
@@ -99,8 +99,17 @@ describe.each(LANGUAGES)('the core (%s)', (lang) => {
     expect(termOrderProblems(pages, GLOSSARY, componentText)).toEqual([]);
   });
 
-  it.each(pages)('$slug shows a figure', (page) => {
-    expect(unfoldedElements(page).filter(isFigure).length).toBeGreaterThanOrEqual(1);
+  it.each(pages)('$slug has a live figure, and no fold that hides a widget', (page) => {
+    const figures = unfoldedElements(page).filter(isFigure);
+    expect(
+      figures.filter(({ name, attributes }) => figureOf(name, attributes.view).texts(lang).ask),
+    ).not.toEqual([]);
+    expect(elementsOf(page.tree).map(({ name }) => name)).not.toContain('InDepth');
+  });
+
+  it.each(pages)('$slug has its summary before its questions', (page) => {
+    const names = unfoldedElements(page).map(({ name }) => name);
+    expect(names.filter((name) => name === 'KeyPoint' || name === 'Check')[0]).toBe('KeyPoint');
   });
 
   it.each(pages)('$slug asks only questions that its unfolded sections answer', (page) => {
@@ -114,9 +123,10 @@ describe.each(LANGUAGES)('the core (%s)', (lang) => {
       .flatMap(unfoldedElements)
       .filter(({ name, attributes }) => name === 'TalkSlide' && attributes.n === slide)
       .map(({ node }) => node);
-    // Slides that consist of a title and a picture are described, not quoted.
+    // Slides that consist of a title and a picture are described, not quoted, and a formula stands in the text.
     const described = pages.filter(({ frontMatter }) => String(frontMatter.slide) === slide);
-    const text = (quotes.length > 0 ? quotes : described.flatMap(unfoldedBlocks))
+    const blocks = described.flatMap(unfoldedBlocks);
+    const text = (quotes.length > 0 ? [...quotes, ...blocks.filter(({ type }) => type === 'math')] : blocks)
       .map((node) => [textOf(lang, node), ...nodesOf(node, ['math']).map(({ value }) => value)].join(' '))
       .join(' ')
       .replace(/\s+/g, ' ');

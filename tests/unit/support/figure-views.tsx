@@ -1,12 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { lessonComponents } from '../../../src/site/build/lesson-imports.ts';
 import { SlideStill } from '../../../src/site/figures/live/Stills.tsx';
-import { viewOf } from '../../../src/site/figures/small/view.ts';
 import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { figureNamed } from '../../../src/widgets/ui/live-figure/figure.ts';
 import { frameOf, reachableMoments } from '../widgets/figures/frames.ts';
 
-const VIEW_MODULES = import.meta.glob('../../../src/site/figures/small/**/*views.tsx', { eager: true });
 const FIGURE_MODULES = import.meta.glob('../../../src/widgets/figures/*/*Figures.tsx', { eager: true });
 
 /** Everything that a reader can get to see in a live figure. */
@@ -26,13 +24,16 @@ function AllFrames({ figure, lang }) {
   );
 }
 
+/** The figure behind `<NAME view>`. */
+export function figureOf(name: string, view: string) {
+  const source = readFileSync(lessonComponents().get(name), 'utf8');
+  const live = /\{ FIGURES \} from '\.\.\/\.\.\/(.+)'/.exec(source)[1];
+  return figureNamed(FIGURE_MODULES[`../../../src/${live}`].FIGURES, view);
+}
+
 /** A Preact component that draws what a lesson gets for `<NAME view state>`. */
 export function figureView(name: string, view: string, state?: number) {
-  const source = readFileSync(lessonComponents().get(name), 'utf8');
-  const small = /import \{ VIEWS \} from '\.\/(.+)'/.exec(source)?.[1];
-  if (small) return viewOf(name, VIEW_MODULES[`../../../src/site/figures/${small}`].VIEWS, view, state);
-  const live = /\{ FIGURES \} from '\.\.\/\.\.\/(.+)'/.exec(source)[1];
-  const figure = figureNamed(FIGURE_MODULES[`../../../src/${live}`].FIGURES, view);
+  const figure = figureOf(name, view);
   return ({ lang }) =>
     state ? (
       <SlideStill figure={figure} state={state} lang={lang} timeouts={HA_TIMEOUTS} />

@@ -2,11 +2,18 @@
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
+import { FINISHED } from './finished.tsx';
 import { NETWORKS } from './networks.tsx';
 import { NODES } from './nodes.tsx';
 import { POOLS } from './pools.tsx';
 import { wiringPlan } from './wiring.tsx';
 
-export const FIGURES: Figures = { nodes: NODES, pools: POOLS, networks: NETWORKS, wiring: wiringPlan() };
+export const FIGURES: Figures = {
+  nodes: NODES,
+  pools: POOLS,
+  networks: NETWORKS,
+  wiring: wiringPlan(),
+  finished: FINISHED,
+};
 
 export default withErrorBoundary(playerOf(FIGURES));

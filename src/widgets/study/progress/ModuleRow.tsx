@@ -1,15 +1,7 @@
 /** One module on the progress page. It expands to show its lessons, labs and quiz. */
-import {
-  ChevronRight,
-  Circle,
-  CircleCheck,
-  CircleDashed,
-  CircleX,
-  SkipForward,
-  TriangleAlert,
-} from 'lucide-preact';
+import { ChevronRight, Circle, CircleCheck, CircleDashed, RotateCcw, SkipForward } from 'lucide-preact';
 import type { Evidence } from '../../../course/advice/evidence.ts';
-import { moduleLevel } from '../../../course/advice/levels.ts';
+import { moduleLevel, reviewOf } from '../../../course/advice/levels.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { waivedLessons } from '../../../course/record/added-lessons.ts';
 import { completionOf, isQuizPassed, skippableLessons } from '../../../course/record/progress.ts';
@@ -22,7 +14,6 @@ import { progressTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly module: TitledModule;
-  readonly number: number;
   readonly record: LearnerRecord;
   readonly course: TitledCourse;
   readonly evidence: readonly Evidence[];
@@ -37,8 +28,6 @@ const ICONS = {
   unaided: CircleCheck,
 } as const;
 
-const LEVEL_ICONS = { weak: <CircleX />, fair: <TriangleAlert />, good: <CircleCheck /> } as const;
-
 function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof ICONS {
   if (kind === 'lab') return labStatus(record, id);
   if (kind === 'lesson') {
@@ -50,11 +39,13 @@ function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof I
   return score || readEntry(record, 'quizzes', id) ? 'started' : 'new';
 }
 
-export function ModuleRow({ lang, course, module, number, record, evidence }: Props) {
+export function ModuleRow({ lang, course, module, record, evidence }: Props) {
   const text = progressTexts(lang);
   const { lessons, labs, quiz, percent } = completionOf(record, module);
-  const { level, gaps, evidence: moduleEvidence } = moduleLevel(module, evidence);
-  const basis = describeEvidence(lang, course, record, module, moduleEvidence);
+  const level = moduleLevel(module, evidence);
+  const review = reviewOf(record, module, level);
+  const gaps = review.kind === 'lessons' ? review.lessons : [];
+  const basis = describeEvidence(lang, course, record, module, level.evidence);
   const parts = [
     text('part.lessons', { ...lessons }),
     ...(labs.total > 0 ? [text('part.labs', { ...labs })] : []),
@@ -70,19 +61,22 @@ export function ModuleRow({ lang, course, module, number, record, evidence }: Pr
         ]
       : optional.filter((lab) => lab.id === id).map(() => text('optional'));
   return (
-    <li data-level={level}>
+    <li data-review={review.kind}>
       <details>
         <summary>
           <span class="progress-title">
             <ChevronRight />{' '}
             <span>
-              {`${number} ${module.title}`} {percent > 0 || quiz ? <small>{parts.join(' · ')}</small> : null}
+              {module.title} {percent > 0 || quiz ? <small>{parts.join(' · ')}</small> : null}
             </span>
           </span>{' '}
           <span class="progress-level">
-            {level !== 'unassessed' ? (
+            {review.kind !== 'none' ? (
               <>
-                {LEVEL_ICONS[level]} {text(`level.${level}`)}
+                {review.kind === 'good' ? <CircleCheck /> : <RotateCcw />}{' '}
+                {review.kind === 'lessons'
+                  ? text.plural('review.lessons', gaps.length)
+                  : text(`review.${review.kind}`)}
               </>
             ) : null}
           </span>{' '}

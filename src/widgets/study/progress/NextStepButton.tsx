@@ -16,6 +16,7 @@ interface Props {
   readonly path?: LearningPath;
   /** Offers the step as a plain link, for leaving an activity at its start. */
   readonly isSkip?: boolean;
+  readonly isPrimary?: boolean;
 }
 
 async function loadPath(lang: Lang): Promise<LearningPath> {
@@ -30,7 +31,7 @@ async function loadPath(lang: Lang): Promise<LearningPath> {
  * Links to the learner's next step. Until the learning path has loaded, or if that fails, it links to the progress
  * page, which names the same step.
  */
-export function NextStepButton({ lang, from, path: known, isSkip }: Props): JSX.Element {
+export function NextStepButton({ lang, from, path: known, isSkip, isPrimary = true }: Props): JSX.Element {
   const { record, isLoaded } = useRecord();
   const [path, setPath] = useState(known);
   useEffect(() => {
@@ -41,7 +42,7 @@ export function NextStepButton({ lang, from, path: known, isSkip }: Props): JSX.
     : { href: pagePath(lang, 'progress'), label: pathTexts(lang)('unknown') };
   if (isSkip) return <a href={href}>{label}</a>;
   return (
-    <LinkButton isPrimary href={href} data-control="next-step">
+    <LinkButton isPrimary={isPrimary} href={href} data-control="next-step">
       {label}
     </LinkButton>
   );

@@ -1,4 +1,4 @@
-/** The progress page: the learner's next step, totals so far, and knowledge level in each module. */
+/** The progress page: the learner's next step, totals so far, and what to repeat in each module. */
 import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -34,8 +34,8 @@ function Progress({ lang, course }: Props) {
       <section aria-labelledby="progress-modules">
         <h2 id="progress-modules">{progressTexts(lang)('modules')}</h2>
         <ol class="plain-list progress-modules">
-          {course.modules.map((module, number) => (
-            <ModuleRow key={module.slug} {...{ lang, course, module, number, record, evidence }} />
+          {course.modules.map((module) => (
+            <ModuleRow key={module.slug} {...{ lang, course, module, record, evidence }} />
           ))}
         </ol>
         <EarlierPlacement {...{ lang, record }} />

@@ -6,8 +6,8 @@ import { scoreWritten } from '../../../course/exam/blueprint.ts';
 import { isIncidentPassed } from '../../../course/exam/incidents.ts';
 import { metTasks, TASKS } from '../../../course/exam/tasks.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
+import { waivedLessons } from '../../../course/record/added-lessons.ts';
 import { drillTally } from '../../../course/record/drills.ts';
-import { mergedLessonsRead } from '../../../course/record/merged-lessons.ts';
 import { completionOf } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Section } from '../../../course/record/sections.ts';
@@ -74,24 +74,20 @@ export function Totals(props: Props) {
   const { lang, course, record } = props;
   const text = progressTexts(lang);
   const all = course.modules.map((module) => completionOf(record, module));
-  const countTile = (part: 'lessons' | 'labs', merged = 0) => {
+  const countTile = (part: 'lessons' | 'labs') => {
     const sum = (key: 'done' | 'total') => all.reduce((total, one) => total + one[part][key], 0);
-    const notes = [text('of', { total: sum('total') + merged })];
-    if (merged > 0) notes.push(text('merged', { count: merged }));
-    return { value: sum('done') + merged, notes };
+    return { value: sum('done'), notes: [text('of', { total: sum('total') })] };
   };
-  const mergedRead = mergedLessonsRead(
-    record,
-    course.modules.flatMap(({ lessons }) => lessons),
-  );
+  const lessons = countTile('lessons');
+  const waived = course.modules.flatMap((module) => waivedLessons(record, module.lessons)).length;
+  if (waived > 0) lessons.notes.push(text.plural('newLessons', waived));
   const firstHour = labStatus(record, course.path.firstHour.id);
   const core = course.path.steps.filter((step) => step.core);
   const coreDone = core.filter(({ id }) => readEntry(record, 'lessons', id)).length;
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
     firstHour: firstHour !== 'new',
-    core: coreDone > 0,
-    lessons: countTile('lessons').value > 0,
+    lessons: lessons.value > coreDone,
     labs: countTile('labs').value > 0,
     drills: hasAny('drills'),
     cards: hasAny('cards'),
@@ -105,8 +101,7 @@ export function Totals(props: Props) {
       value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
       notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
     },
-    { slug: 'course', name: 'core', value: coreDone, notes: [text('ofLessons', { total: core.length })] },
-    { slug: 'course', name: 'lessons', ...countTile('lessons', mergedRead) },
+    { slug: 'course', name: 'lessons', ...lessons },
     { slug: 'labs', name: 'labs', ...countTile('labs') },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
     {

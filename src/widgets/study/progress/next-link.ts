@@ -47,7 +47,13 @@ export function pathInPackage(path: LearningPath): LearningPath {
  * Returns the link to the learner's next step.
  * @param page The slug of the lesson, quiz or overview at whose end the link appears.
  */
-export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, page?: string): NextLink {
+export function nextLink(
+  lang: Lang,
+  record: LearnerRecord,
+  path: LearningPath,
+  page?: string,
+  startLabel = pathTexts(lang)('start'),
+): NextLink {
   if (page !== undefined) {
     const isStart = page === 'course' && readSection(record, 'lessons').size === 0;
     const onward = linkTo(
@@ -58,7 +64,7 @@ export function nextLink(lang: Lang, record: LearnerRecord, path: LearningPath, 
     return page.endsWith('/quiz') ? { ...onward, label: pathTexts(lang)('skipQuiz') } : onward;
   }
   const link = linkTo(lang, nextStep(record, path));
-  return isNewcomer(record, path) ? { ...link, label: pathTexts(lang)('start') } : link;
+  return isNewcomer(record, path) ? { ...link, label: startLabel } : link;
 }
 
 /**

@@ -14,8 +14,6 @@ export interface TitledModule {
   readonly lessons: readonly {
     readonly id: string;
     readonly added?: boolean | undefined;
-    /** The ids of the released lessons that were merged into this one. */
-    readonly replaces?: readonly string[] | undefined;
     readonly slug: string;
     readonly title: string;
     readonly labs: readonly (ModuleLab & { readonly title: string })[];

@@ -1,5 +1,6 @@
 /** The result of a quiz round: the score, the missed questions and links to read about them. */
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
+import { isQuizPassed } from '../../../course/record/progress.ts';
 import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -23,6 +24,7 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
   const wrong = wrongIds(round, questions).length;
   const missed = round.missed.flatMap((key) => questions.get(key) ?? []);
   const right = round.size - round.missed.length;
+  const needsRetry = wrong > 0 && !isQuizPassed({ right, total: round.size });
   return (
     <div class="quiz-result">
       <h2 class="quiz-result-title" tabIndex={-1}>
@@ -36,8 +38,13 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
           : null}
       </p>
       <div class="quiz-actions">
-        <NextStepButton lang={lang} />
-        {wrong > 0 ? <Button onClick={onRetry}>{text('retry')}</Button> : null}
+        {needsRetry ? (
+          <Button isPrimary onClick={onRetry}>
+            {text('retry')}
+          </Button>
+        ) : null}
+        <NextStepButton lang={lang} isPrimary={!needsRetry} />
+        {wrong > 0 && !needsRetry ? <Button onClick={onRetry}>{text('retry')}</Button> : null}
         <Button onClick={onRestart}>{text('restart')}</Button>
       </div>
       {missed.length > 0 ? (
