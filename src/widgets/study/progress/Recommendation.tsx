@@ -1,4 +1,4 @@
-/** Shows the completed share of the learner's route, and the button that leads to the next step. */
+/** Shows the completed share of the course, and the button that leads to the next step. */
 import type { JSX } from 'preact';
 import { coreCountOnRoute } from '../../../course/record/core-progress.ts';
 import { coursePercent } from '../../../course/record/progress.ts';
@@ -20,13 +20,13 @@ export function Recommendation({ lang, course, record }: Props): JSX.Element {
   const text = progressTexts(lang);
   const percent = coursePercent(record, course.modules);
   const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
-  const core = coreCountOnRoute(record, coreIds, course.modules);
-  const done = core ? text('coreCount', { ...core }) : text('coursePercent', { percent });
+  // On the core, its own tile has the count.
+  const showsPercent = percent > 0 && !coreCountOnRoute(record, coreIds, course.modules);
   const hasPlacementResult = readEntry(record, 'placement', 'result') !== undefined;
   return (
     <div class="next-step">
       <p>
-        <strong>{(core?.done ?? percent) > 0 ? done : text('next')}</strong>{' '}
+        <strong>{showsPercent ? text('coursePercent', { percent }) : text('next')}</strong>{' '}
         {hasPlacementResult ? null : text('experienced')}{' '}
         <a href={pagePath(lang, 'placement')}>
           {text(hasPlacementResult ? 'placement.result' : 'placement.take')}

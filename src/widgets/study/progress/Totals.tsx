@@ -87,6 +87,7 @@ export function Totals(props: Props) {
   const hasAny = (section: Section): boolean => readSection(record, section).size > 0;
   const isBegun = {
     firstHour: firstHour !== 'new',
+    core: coreDone > 0,
     lessons: lessons.value > coreDone,
     labs: countTile('labs').value > 0,
     drills: hasAny('drills'),
@@ -101,6 +102,7 @@ export function Totals(props: Props) {
       value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
       notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
     },
+    { slug: 'course', name: 'core', value: coreDone, notes: [text('ofLessons', { total: core.length })] },
     { slug: 'course', name: 'lessons', ...lessons },
     { slug: 'labs', name: 'labs', ...countTile('labs') },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
