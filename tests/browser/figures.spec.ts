@@ -57,6 +57,17 @@ test('a reader causes a split-brain by keyboard, and hears each result once it h
   await expect(figure.getByRole('button', { name: 'Cut the cable' })).toBeVisible();
 });
 
+test('a slider answers to the keyboard, and its figure announces the result', async ({ page }) => {
+  await page.goto('/en/availability/formula/');
+  const figure = await reach(page.locator('#figure-availability-offers'));
+  const repair = figure.getByRole('slider', { name: /^MTTR/ });
+  await repair.press('ArrowLeft');
+  await expect(repair).toHaveAttribute('aria-valuetext', /^4\sh$/);
+  await expect(figure.getByRole('status')).toContainText(/1\sh\s20\smin/);
+  await figure.getByRole('button', { name: 'Again' }).click();
+  await expect(repair).toHaveAttribute('aria-valuetext', /^8\sh$/);
+});
+
 test('a figure moves only while it is in view and not paused', async ({ page }) => {
   const figure = await openFigure(page, 'silence');
   await expect.poll(() => isMoving(figure)).toBe(true);
@@ -162,15 +173,17 @@ for (const [root, width] of variantsOf([
         for (const figure of await page.locator('.live-figure:has(.live-player)').all()) {
           const stage = (await reach(figure)).locator('.live-stage:visible');
           const [step, handles] = [figure.locator('.live-step'), stage.locator('.live-handle')];
+          const sliders = stage.getByRole('slider');
           const heights = new Set();
           for (let clicks = 0; clicks < MOST_CLICKS; clicks++) {
             heights.add(await figure.evaluate((element) => element.clientHeight));
             expect(await stage.evaluate(illegibleWords)).toEqual([]);
             expect((await textSizesIn(stage))[0].px).toBeGreaterThanOrEqual(13);
             const count = await handles.count();
-            const canStep = await step.isEnabled();
+            const canStep = (await step.count()) > 0 && (await step.isEnabled());
             if (count > 0 && (!canStep || clicks % 4 === 3)) await handles.nth(clicks % count).click();
             else if (canStep) await step.click();
+            else if (clicks < (await sliders.count())) await sliders.nth(clicks).press('End');
             else break;
           }
           expect(heights.size, await figure.getAttribute('id')).toBe(1);

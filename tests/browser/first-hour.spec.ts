@@ -174,7 +174,7 @@ test('a newcomer clicks through the first hour and keeps the result', async ({ p
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   await page.goto('/en/');
-  await page.getByRole('link', { name: 'Start the first hour' }).click();
+  await page.getByRole('link', { name: 'Build and break a cluster' }).click();
   await expect(page.locator('.guide h2')).toHaveText('Create a cluster', LONG_TIMEOUT);
   await expect(page.locator('.lab-where')).toContainText('demo');
   await expect(admin.tree).toBeVisible(LONG_TIMEOUT);

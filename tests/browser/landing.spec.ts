@@ -68,7 +68,7 @@ for (const { lang, root } of LANGUAGES) {
     await expect(primary).toHaveAttribute('href', `${root}first-hour/`);
     await expect(progress).toBeHidden();
 
-    await page.getByRole('link', { name: /two hours|zwei Stunden/ }).click();
+    await page.getByRole('link', { name: /short course|Kurzkurs/ }).click();
     await page.waitForURL(`**${root}course/`);
     await primary.click();
     await page.waitForURL(/what-a-cluster-is/, { waitUntil: 'networkidle' });
@@ -76,18 +76,18 @@ for (const { lang, root } of LANGUAGES) {
     await page.waitForURL(/live-migration/);
     await expectShortPage();
     await expect(primary).toHaveAttribute('href', `${root}clustering/live-migration/`);
-    await expect(progress).toHaveText(/^[1-9]\s%$/);
+    await expect(progress).toHaveText(/^1 (of|von) 17$/);
   });
 }
 
-test('each picture card opens its widget', async ({ page }) => {
+test('each picture card opens what it shows', async ({ page }) => {
   for (const [name, id] of [
-    ['Watch the live demo', 'live-demo'],
+    ['3. ZFS', 'part-3'],
     ['Availability calculator', 'calculator'],
-    ['Expand a pool', 'expansion-game'],
+    ['ZFS pools', 'expansion-game'],
   ] as const) {
     await page.goto('/en/');
-    await page.locator('.feature-cards li', { hasText: name }).click();
+    await page.locator('.cards li', { hasText: name }).click();
     await expect(page.locator(`#${id}`)).toBeInViewport();
   }
 });

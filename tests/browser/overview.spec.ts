@@ -30,14 +30,15 @@ for (const { lang, root } of LANGUAGES) {
     await page.setViewportSize({ width: 320, height: 640 });
     await page.goto(`${root}course/`);
     const main = page.getByRole('main');
-    await expect(main.locator('.map-items a[data-lesson^=L]:visible')).toContainText(
+    await expect(main.locator('.map-items a[data-lesson^=L]:visible:not(.map-module + * *)')).toContainText(
       CORE_LESSONS.map(({ title }) => title[lang]),
     );
-    await expect(main.locator('.map-items a:visible')).toHaveCount(CORE_LESSONS.length + 1);
+    await expect(main.locator('.map-part .map-items a:visible')).toHaveCount(CORE_LESSONS.length + 1);
     await expect(main.locator('.map-items a[data-lesson]:not([data-section])')).toHaveCount(LESSONS.length);
     await expect(main.locator('.map-items a[href$="/exam/final/"] + .num')).toHaveText(/^130\s/);
-    await expect(main.locator('.map-module h3 a')).toHaveCount(COURSE.length);
-    const minutes = sum(await main.locator('.map-items .num:visible').allInnerTexts());
+    await expect(main.locator('.map-module a')).toHaveCount(COURSE.length);
+    await expect(main.locator('.map-part:has(svg) h3')).toHaveText([/^1/, /^2/, /^3/, /^4/]);
+    const minutes = sum(await main.locator('.map-part .map-items a + .num:visible').allInnerTexts());
     await expect(main).toContainText(new RegExp(`\\b${minutes}\\s(minutes|Minuten)`));
     await expect(main.locator('.button-primary')).toHaveAttribute(
       'href',
@@ -55,12 +56,12 @@ for (const { lang, root } of LANGUAGES) {
 test('the sidebar and the overview show the progress through the core', async ({ page }) => {
   await store(page, AFTER_FIRST_MODULE);
   await page.goto('/en/course/');
-  const open = page.locator('.map-items li:visible:has(.read-mark[hidden]) .num');
+  const open = page.locator('.map-part li:visible:has(.read-mark[hidden]) > a + .num');
   await expect(open).toHaveCount(CORE_LESSONS.length + 1 - FIRST_MODULE.length);
   await expect(page.locator('.core-heading p')).toHaveText(
     `${FIRST_MODULE.length} of ${CORE_LESSONS.length} lessons · ${sum(await open.allInnerTexts())} min left`,
   );
-  await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/Clustering/]);
+  await expect(page.locator('.agenda summary:has(.module-mark:visible)')).toHaveText([/1. Cluster/]);
   await expect(page.locator('.button-primary:visible')).toHaveAttribute('href', '/en/availability/formula/');
 });
 
@@ -82,7 +83,7 @@ test('after the first hour, the bet quotes the measured figures and asks for non
   await page.goto('/en/getting-started/arriving/');
   const bet = page.locator('#wager');
   await bet.scrollIntoViewIfNeeded();
-  await expect(bet.getByRole('row', { name: /first hour/ }).getByRole('cell')).toHaveText([
+  await expect(bet.getByRole('row', { name: /quick start/ }).getByRole('cell')).toHaveText([
     /2\smin\s51\ss/,
     /47\ss/,
   ]);

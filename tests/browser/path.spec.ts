@@ -5,7 +5,7 @@ import { CORE_LESSONS, COURSE } from '../../src/site/course/course-map.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 
-test('one button leads from the finished first hour through the core to the deeper lessons', async ({
+test('one button leads from the finished first hour through the core to its three ways on', async ({
   page,
 }) => {
   test.setTimeout(180_000);
@@ -15,10 +15,7 @@ test('one button leads from the finished first hour through the core to the deep
   await page.evaluate((text) => localStorage.setItem('quorate.record /', text), formatRecord(record));
   await page.goto('/en/dual-node/qdevice/');
   await page.goto('/en/progress/');
-  await expect(page.locator('.progress-totals li')).toHaveText(['The first hour done finished with help']);
-  // The finished first hour counts as one more module.
-  const percent = Math.floor(100 / (COURSE.length + 1));
-  await expect(page.locator('.next-step')).toContainText(`${percent} % of the whole course done`);
+  await expect(page.locator('.progress-totals li')).toHaveText(['Quick start done finished with help']);
   await expect(page.locator('.progress-modules > li')).toHaveCount(COURSE.length);
   await expectNoViolations(page);
 
@@ -31,10 +28,23 @@ test('one button leads from the finished first hour through the core to the deep
   await page.waitForURL('**/en/course/quiz/');
   await expect(page.locator('.quiz-start')).toContainText('8');
   await expectNoViolations(page);
-  await page.getByRole('link', { name: 'Skip the quiz' }).press('Enter');
-  await page.waitForURL('**/en/clustering/central-management/');
+  await expect(page.locator('.site-progress')).toHaveText(
+    `Progress ${CORE_LESSONS.length} of ${CORE_LESSONS.length}`,
+  );
+  await expect(page.locator('.cards a')).toHaveText(['Practise', 'Go deeper', 'Build your own']);
 
   const stored = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /'))).record;
   expect([...readSection(stored, 'required').keys()]).toEqual(['L5.5', 'L7.5']);
   expect(complaints).toEqual([]);
+});
+
+test('a lesson counts once all its questions are answered, rightly or not', async ({ page }) => {
+  await page.goto('/en/clustering/live-migration/');
+  const tick = page.locator('.agenda [data-lesson="L1.2"] .read-mark');
+  for (const check of await page.locator('quorate-check').all()) {
+    await expect(tick).toBeHidden();
+    await check.getByRole('radio').first().check();
+    await check.getByRole('button').click();
+  }
+  await expect(tick).toBeVisible();
 });

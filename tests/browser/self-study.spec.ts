@@ -98,7 +98,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
   await expectRefusal(page, Buffer.from('{"name":"other"}'), 'not an export');
   await expectRefusal(page, Buffer.from('{"format":"quorate-hand-in","version":1}'), 'is a hand-in');
   await expectRefusal(page, Buffer.alloc(5_000_001, ' '), 'larger than');
-  await expect(page.locator('[data-control=next-step]')).toContainText('Start the first hour');
+  await expect(page.locator('[data-control=next-step]')).toContainText('Begin with the quick start');
 
   await page.goto(unsolved.replace('step:create', 'step:9'));
   await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 1 von 3', PATIENT);

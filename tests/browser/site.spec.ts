@@ -83,7 +83,7 @@ test.describe('reading progress', () => {
     await page.getByRole('button', { name: 'Alles löschen' }).click();
     await page.getByRole('button', { name: 'Endgültig löschen' }).click();
     await page.goto('/');
-    await expect(page.locator('.site-progress')).toHaveAttribute('data-percent', '0');
+    await expect(page.locator('.site-progress .num')).toHaveText(/^0 von/);
   });
 
   for (const stored of ['{"version":1,"re', '42']) {

@@ -132,13 +132,13 @@ describe('the button', () => {
   });
 
   it.each([
-    [undefined, [], 'Start the first hour'],
-    [undefined, BEGUN, 'Continue: The first hour'],
-    ['dual-node/qdevice', BEGUN, 'Next: The first hour'],
+    [undefined, [], 'Begin with the quick start'],
+    [undefined, BEGUN, 'Continue: Quick start'],
+    ['dual-node/qdevice', BEGUN, 'Next: Quick start'],
     ['clustering/what-a-cluster-is', [], `Next: ${CORE_LESSONS[1].title.en}`],
-    ['ceph/zfs-or-ceph', read(...CORE), 'Next: Quiz on the talk'],
+    ['ceph/zfs-or-ceph', read(...CORE), 'Next: Recap and quiz'],
     ['zfs/quiz', [], 'Skip the quiz'],
-    ['course/quiz', [], 'Skip the quiz'],
+    ['clustering/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
     expect(nextLink('en', recordOf(entries), path, page).label).toBe(label);
   });
@@ -151,7 +151,6 @@ describe('the button', () => {
     ['zfs/pools', read('L1.1'), 'clustering/live-migration'],
     ['zfs/pools', CORE_DONE, 'zfs/quiz'],
     ['zfs/quiz', CORE_DONE, 'zfs-limits/usable-capacity'],
-    ['course/quiz', read(...CORE), 'clustering/central-management'],
     ['course', [], 'clustering/what-a-cluster-is'],
     ['zfs-limits', [], 'zfs-limits/growing'],
     ['zfs-limits', read('L6.3'), 'zfs-limits/usable-capacity'],

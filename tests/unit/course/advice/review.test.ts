@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { moduleLevel, reviewOf } from '../../../../src/course/advice/levels.ts';
+import { EMPTY_RECORD, withEntry } from '../../../../src/course/record/record.ts';
+
+const MODULE = { slug: 'raid', lessons: ['L4.1', 'L4.2'].map((id) => ({ id, labs: [] })) };
+const READ = withEntry(EMPTY_RECORD, 'lessons', 'L4.1', true, 1);
+const withQuiz = (right) => withEntry(READ, 'scores', 'raid', { right, total: 8 }, 1);
+const result = (source, lesson, isDone, weight = 1) => ({
+  source,
+  id: lesson,
+  lesson,
+  atMs: 1,
+  weight,
+  score: Number(isDone),
+  isDone,
+  flaws: [],
+});
+
+it.each([
+  [
+    'nothing about an unopened module after one drill',
+    EMPTY_RECORD,
+    [result('drill', 'L4.1', true, 3)],
+    { kind: 'none' },
+  ],
+  [
+    'nothing about mistakes on an unread lesson',
+    READ,
+    [result('placement', 'L4.2', false, 3)],
+    { kind: 'none' },
+  ],
+  [
+    'which lesson to repeat after one wrong answer',
+    READ,
+    [result('check', 'L4.1', false)],
+    { kind: 'lessons', lessons: ['L4.1'] },
+  ],
+  [
+    'to repeat a quiz that was not passed',
+    withQuiz(2),
+    [result('score', 'L4.1', false, 8)],
+    { kind: 'quiz' },
+  ],
+  ['that all is well after a passed quiz', withQuiz(8), [result('score', 'L4.1', true, 8)], { kind: 'good' }],
+])('the progress page says %s', (_, record, evidence, review) => {
+  expect(reviewOf(record, MODULE, moduleLevel(MODULE, evidence))).toEqual(review);
+});
