@@ -115,7 +115,7 @@
   kind: command
   lesson: L6.3
   front:
-    de: Wie erweitern Sie den vdev `raidz1-0` im Pool `tank` um die Disk `sdd`?
+    de: Wie erweitern Sie das vdev `raidz1-0` im Pool `tank` um die Disk `sdd`?
     en: How do you expand the vdev `raidz1-0` in the pool `tank` with the disk `sdd`?
   back:
     de: '`zpool attach tank raidz1-0 sdd` (nicht für einen Boot-Pool, denn zpool kümmert sich nicht um den Bootloader)'
@@ -135,7 +135,7 @@
   kind: command
   lesson: L6.4
   front:
-    de: Wie entfernen Sie den vdev `mirror-1` aus dem Pool `tank`?
+    de: Wie entfernen Sie das vdev `mirror-1` aus dem Pool `tank`?
     en: How do you remove the vdev `mirror-1` from the pool `tank`?
   back:
     de: '`zpool remove tank mirror-1` (nicht für einen Boot-Pool, denn zpool kümmert sich nicht um den Bootloader)'
@@ -398,7 +398,7 @@
     de: Ein Pool hat zwei Mirrors, und beide Disks des einen fallen aus. Was ist verloren?
     en: A pool has two mirrors, and both disks of one of them fail. What is lost?
   back:
-    de: Der ganze Pool, denn kein vdev kann für einen anderen einspringen.
+    de: Der ganze Pool, denn kein vdev kann für ein anderes einspringen.
     en: The whole pool, because no vdev can stand in for another.
 
 - id: txg

@@ -268,9 +268,9 @@ modules:
         en: On RAIDZ, **usable capacity** depends on the block size.
       - de: '**Thin-Disks** füllen einen Pool unbemerkt. Planen Sie bei **80 %**, handeln Sie bei **90 %**.'
         en: '**Thin disks** fill a pool unnoticed. Plan at **80 %**, and act at **90 %**.'
-      - de: '**add** legt einen vdev an, **attach** erweitert einen, **replace** tauscht eine Disk.'
+      - de: '**add** legt ein vdev an, **attach** erweitert eines, **replace** tauscht eine Disk.'
         en: '**add** creates a vdev, **attach** extends one, and **replace** swaps a disk.'
-      - de: Einen Daten-vdev können Sie nur aus einem Pool **ohne RAIDZ** entfernen.
+      - de: Ein Daten-vdev können Sie nur aus einem Pool **ohne RAIDZ** entfernen.
         en: You can remove a data vdev only from a pool **without RAIDZ**.
     lessons:
       - id: L6.1
@@ -292,7 +292,7 @@ modules:
       - id: L6.4
         slug: shrinking
         title:
-          de: 'Pool verkleinern: einen vdev entfernen'
+          de: 'Pool verkleinern: ein vdev entfernen'
           en: 'Shrinking a pool: removing a vdev'
 
   - id: M7

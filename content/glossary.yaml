@@ -764,7 +764,7 @@
     term: 'vdev'
     full: 'virtual device'
     forms: ['vdev', 'vdevs']
-    definition: 'Eine Gruppe von Disks in einem Pool, meist ein Mirror oder ein RAIDZ. Jeder vdev muss sich selbst absichern, denn mit ihm geht der ganze Pool verloren.'
+    definition: 'Eine Gruppe von Disks in einem Pool, meist ein Mirror oder ein RAIDZ. Jedes vdev muss sich selbst absichern, denn mit ihm geht der ganze Pool verloren.'
   en:
     term: 'vdev'
     full: 'virtual device'

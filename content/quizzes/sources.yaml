@@ -191,7 +191,7 @@
     - de: Der richtige Befehl dafür ist `zpool add`.
       en: The right command for this is `zpool add`.
       why:
-        de: '`add` stellt die Disk als eigenen vdev ohne Redundanz neben das RAIDZ.'
+        de: '`add` stellt die Disk als eigenes vdev ohne Redundanz neben das RAIDZ.'
         en: '`add` would put the disk next to the RAIDZ as a vdev without redundancy.'
     - de: Statt des vdevs gehört eine seiner Disks in den Befehl.
       en: You must name one of the disks, not the vdev.

@@ -220,7 +220,7 @@
       why:
         de: Sie haben jetzt bis zu vier Datensektoren je Paritätssektor statt drei.
         en: They now have up to four data sectors per parity sector instead of three.
-    - de: Der vdev verkraftet jetzt zwei Ausfälle.
+    - de: Das vdev verkraftet jetzt zwei Ausfälle.
       en: The vdev now tolerates two failures.
       why:
         de: Die Paritätsstufe wird beim Anlegen festgelegt und ändert sich nie.
@@ -328,7 +328,7 @@
       en: Mirror `{disk}` by using `zpool attach`.
       right: true
       why:
-        de: Die Disk ist ein eigener vdev ohne Redundanz. Als Mirror verkraftet er wenigstens einen Ausfall.
+        de: Die Disk ist ein eigenes vdev ohne Redundanz. Als Mirror verkraftet es wenigstens einen Ausfall.
         en: The disk is a vdev of its own without redundancy. As a mirror, it can at least survive one failure.
     - de: Sie entfernen `{disk}` mit `zpool remove`.
       en: Take `{disk}` out with `zpool remove`.
@@ -426,7 +426,7 @@
       en: Add them as a second mirror.
       right: true
       why:
-        de: Der neue vdev bringt Platz und sichert sich selbst ab.
+        de: Das neue vdev bringt Platz und sichert sich selbst ab.
         en: The new vdev adds space, and it protects itself.
     - de: Sie hängen beide an den vorhandenen Mirror an.
       en: Attach both to the existing mirror.
@@ -735,7 +735,7 @@
       why:
         de: Ein RAIDZ lässt sich grundsätzlich nicht aus einem Pool entfernen.
         en: A RAIDZ can never be removed from a pool.
-    - de: Sie ziehen eine Disk und fügen sie als neuen vdev hinzu.
+    - de: Sie ziehen eine Disk und fügen sie als neues vdev hinzu.
       en: Pull one disk and add it as a new vdev.
       why:
         de: Der Pool verlöre jede Redundanz, und das RAIDZ1 bliebe trotzdem darin.

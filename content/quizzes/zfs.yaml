@@ -378,7 +378,7 @@
       en: That of the special vdev, but not of the L2ARC
       right: true
       why:
-        de: Der Special-vdev enthält die Metadaten im Original, der L2ARC dagegen nur Kopien.
+        de: Das Special-vdev enthält die Metadaten im Original, der L2ARC dagegen nur Kopien.
         en: The special vdev holds the only copy of the metadata, whereas the L2ARC holds only copies.
     - de: Der des L2ARC, nicht aber der des Special-vdevs
       en: That of the L2ARC, but not of the special vdev
@@ -508,7 +508,7 @@
       en: A failure of `{partner}` alone
       right: true
       why:
-        de: Sie ist die letzte Disk ihres Mirrors, und ohne einen seiner vdevs ist der Pool verloren.
+        de: Sie ist die letzte Disk ihres Mirrors, und ohne eines seiner vdevs ist der Pool verloren.
         en: It is the last disk in its mirror, and the pool cannot survive without one of its vdevs.
     - de: Der Ausfall einer beliebigen Disk
       en: A failure of any one disk
@@ -518,7 +518,7 @@
     - de: Erst der Ausfall von zwei weiteren Disks
       en: Only a failure of two more disks
       why:
-        de: Redundanz gilt je vdev, und einer hat keine mehr.
+        de: Redundanz gilt je vdev, und eines hat keine mehr.
         en: Redundancy applies per vdev, and one of them has none left.
     - de: Erst der Ausfall aller drei Mirrors
       en: Only a failure of all three mirrors
@@ -724,7 +724,7 @@
       en: The whole pool is lost.
       right: true
       why:
-        de: ZFS verteilt die Daten auf alle vdevs, und kein vdev kann für einen anderen einspringen.
+        de: ZFS verteilt die Daten auf alle vdevs, und kein vdev kann für ein anderes einspringen.
         en: ZFS spreads the data over all vdevs, and no vdev can stand in for another.
     - de: Die beiden anderen Mirrors übernehmen.
       en: The other two mirrors take over.
@@ -789,7 +789,7 @@
     de: '#aus-vdevs-wird-ein-pool'
     en: '#vdevs-make-a-pool'
   question:
-    de: Sie bauen einen Pool aus sechs Disks mit je 4 TB, und jeder vdev ist ein Mirror aus zwei Disks. Wie viele TB Platz bietet der Pool ungefähr?
+    de: Sie bauen einen Pool aus sechs Disks mit je 4 TB, und jedes vdev ist ein Mirror aus zwei Disks. Wie viele TB Platz bietet der Pool ungefähr?
     en: You build a pool from six disks of 4 TB each, and every vdev is a mirror of two disks. About how many TB of space does the pool offer?
   answer: { value: 12, unit: TB, tolerance: 0.5 }
   why:

@@ -4,7 +4,7 @@ onHardware: "Die Befehle sind dieselben, ab OpenZFS 2.3 (Proxmox VE 9). Bei ec
 steps:
   attach:
     title: Die vierte Disk anhängen
-    task: Der Pool r1 auf PMX1 ist ein RAIDZ1 aus drei Disks. Wie RAID-5 braucht es den Platz einer Disk für Parität. Erweitern Sie diesen vdev um `/root/f3` und warten Sie, bis die Daten verteilt sind.
+    task: Der Pool r1 auf PMX1 ist ein RAIDZ1 aus drei Disks. Wie RAID-5 braucht es den Platz einer Disk für Parität. Erweitern Sie dieses vdev um `/root/f3` und warten Sie, bis die Daten verteilt sind.
     predict:
       question: Die vorhandenen Daten haben einen Teil Parität auf zwei Teile Daten. Was wird die Erweiterung daran ändern?
       why: Die Erweiterung verteilt die alten Blöcke auf vier Disks, berechnet ihre Parität aber nicht neu. Nur neu geschriebene Blöcke erhalten das bessere Verhältnis.
@@ -13,13 +13,13 @@ steps:
         converted: Es wird ein Teil Parität auf drei Teile Daten.
         double-parity: Es werden zwei Teile Parität auf zwei Teile Daten.
     hints:
-      - "`attach` erweitert einen bestehenden vdev. `add` legt einen neuen an."
-      - "`zpool attach POOL VDEV DISK`. Wie der vdev heißt, steht in `zpool status`."
+      - "`attach` erweitert ein bestehendes vdev. `add` legt ein neues an."
+      - "`zpool attach POOL VDEV DISK`. Wie das vdev heißt, steht in `zpool status`."
     warnings:
       data: "`/r1/data` fehlt oder ist unvollständig. Setzen Sie den Schritt zurück."
-      added: "`zpool add` hat einen zweiten vdev angelegt, der sich neben einem RAIDZ nicht mehr entfernen lässt. Setzen Sie den Schritt zurück und verwenden Sie `zpool attach`."
+      added: "`zpool add` hat ein zweites vdev angelegt, das sich neben einem RAIDZ nicht mehr entfernen lässt. Setzen Sie den Schritt zurück und verwenden Sie `zpool attach`."
       other-disk: Sie haben `/root/f4` statt `/root/f3` verwendet. Ein RAIDZ gibt keine Disk wieder her. Setzen Sie den Schritt zurück.
-    done: Der vdev hat jetzt vier Disks und mehr Platz. Ausfallen darf weiterhin nur eine.
+    done: Das vdev hat jetzt vier Disks und mehr Platz. Ausfallen darf weiterhin nur eine.
   rewrite:
     title: Alte Daten neu schreiben
     task: Alte Blöcke haben noch einen Teil Parität auf zwei Teile Daten. Notieren Sie den belegten Platz (ALLOC) aus `zpool list r1`. Schreiben Sie dann `/r1/data` mit `zfs rewrite` neu, damit die Datei weniger Parität braucht.

@@ -4,7 +4,7 @@ onHardware: Die Befehle sind dieselben. Es geht nur, wenn kein vdev des Pools ei
 steps:
   remove:
     title: Einen Mirror entfernen
-    task: Der Pool m2 auf PMX1 besteht aus zwei Mirrors. Entfernen Sie den vdev mirror-1. `/m2/data` muss erhalten bleiben.
+    task: Der Pool m2 auf PMX1 besteht aus zwei Mirrors. Entfernen Sie das vdev mirror-1. `/m2/data` muss erhalten bleiben.
     hints:
       - "`zpool list -v m2` zeigt, ob die Daten auf den anderen Mirror passen."
       - "`zpool remove -w POOL VDEV`"
@@ -37,4 +37,4 @@ mistake:
 wayBack:
   title: Wieder anhängen
   task: Hängen Sie die Disk wieder an die verbliebene an und warten Sie, bis ZFS die Daten auf sie kopiert hat (Resilver).
-  done: "`detach` nimmt einem Mirror eine Disk, `remove` dem Pool einen ganzen vdev."
+  done: "`detach` nimmt einem Mirror eine Disk, `remove` dem Pool ein ganzes vdev."

@@ -189,7 +189,7 @@
     - de: '`zpool add tank nvme-D`'
       en: '`zpool add tank nvme-D`'
       why:
-        de: Das stellt die Platte als eigenen vdev ohne Redundanz daneben, neben RAID-Z unumkehrbar. Ohne `-f` lehnt ZFS es ab.
+        de: Das stellt die Platte als eigenes vdev ohne Redundanz daneben, neben RAID-Z unumkehrbar. Ohne `-f` lehnt ZFS es ab.
         en: That puts the disk beside it as a vdev of its own without redundancy, next to RAID-Z for good. Without `-f` ZFS refuses.
     - de: '`zpool replace tank nvme-D`'
       en: '`zpool replace tank nvme-D`'
@@ -463,7 +463,7 @@
         de: Der Mirror ist das einzige vdev. Deshalb meldet ZFS `out of space`, selbst wenn der Pool leer ist.
         en: The mirror is the only vdev, so ZFS reports `out of space`, even if the pool is empty.
       whyNot:
-        de: Der Pool hat noch einen zweiten vdev. Sonst würde ZFS `out of space` melden.
+        de: Der Pool hat noch ein zweites vdev. Sonst würde ZFS `out of space` melden.
         en: The pool has a second vdev. If it did not, ZFS would report `out of space`.
     - de: Der Pool muss zum Entfernen erst exportiert werden.
       en: The pool has to be exported before removal.
@@ -504,12 +504,12 @@
       why:
         de: Ein ungenutztes Spare enthält keine Daten des Pools.
         en: An unused spare holds none of the pool’s data.
-    - de: Den Special-vdev
+    - de: Das Special-vdev
       en: The special vdev
       why:
         de: Seine Daten müssten umziehen, und das ist in Pools mit RAIDZ nicht möglich.
         en: Its data would have to move, which is not possible in a pool with RAIDZ.
-    - de: Den vdev `raidz2-0`
+    - de: Das vdev `raidz2-0`
       en: The vdev `raidz2-0`
       why:
         de: Ein RAIDZ lässt sich grundsätzlich nicht aus einem Pool entfernen.

@@ -21,13 +21,13 @@ variants:
 
   single-beside-mirror:
     label: Eine einzelne Disk stand neben einem Mirror.
-    cause: Jemand hat `zpool add -f` statt `zpool attach` benutzt. `{spare}` stand als eigener vdev ohne Redundanz neben dem Mirror.
+    cause: Jemand hat `zpool add -f` statt `zpool attach` benutzt. `{spare}` stand als eigenes vdev ohne Redundanz neben dem Mirror.
     fix: In einem Pool aus Mirrors räumt `zpool remove` die Disk wieder leer. Sie können sie auch mit `zpool attach` zum Mirror ergänzen.
     trap: &trap2 Die einzelne Disk trägt bereits Daten. Wer sie einfach ziehen lässt, legt den ganzen Pool still.
 
   single-beside-raidz:
     label: Eine einzelne Disk stand neben einem RAIDZ.
-    cause: Jemand wollte das RAIDZ erweitern und hat `zpool add -f` benutzt. `{spare}` stand als eigener vdev ohne Redundanz daneben.
+    cause: Jemand wollte das RAIDZ erweitern und hat `zpool add -f` benutzt. `{spare}` stand als eigenes vdev ohne Redundanz daneben.
     fix: Neben einem RAIDZ lässt sich kein Daten-vdev entfernen. Ergänzen Sie die Disk zum Mirror und planen Sie einen Neuaufbau des Pools.
     trap: *trap2
 

@@ -25,12 +25,12 @@ steps:
     done: Der neue Platz steht sofort bereit. Vorhandene Daten bleiben auf dem ersten Spiegel.
   raidz:
     title: Ein RAIDZ verbreitern
-    task: Hängen Sie `ata-SSD960-106` mit `zpool attach` an den vdev `raidz1-0` von `archive` an.
+    task: Hängen Sie `ata-SSD960-106` mit `zpool attach` an das vdev `raidz1-0` von `archive` an.
     warnings:
       single: "`archive` hängt jetzt von einer einzelnen Disk ab, und ein Pool mit RAIDZ gibt sie nicht wieder her. Setzen Sie den Schritt zurück."
     hints:
       - "Auf PMX1: `zpool attach -w archive raidz1-0 ata-SSD960-106`, dann `zpool list -o name,size,cap,health`"
-    done: Der vdev hat vier Disks und übersteht weiterhin den Ausfall einer davon.
+    done: Das vdev hat vier Disks und übersteht weiterhin den Ausfall einer davon.
 names:
   node:
     label: Node des Pools

@@ -19,7 +19,7 @@ steps:
     title: Die Disk ersetzen
     task: Ersetzen Sie die ausgefallene Disk mit `zpool replace` durch `/dev/disk/by-id/ata-SSD960-103` und warten Sie das Resilver ab.
     warnings:
-      added: Sie haben die Disk als eigenen vdev ohne Redundanz hinzugefügt. Entfernen Sie ihn mit `zpool remove` oder setzen Sie den Schritt zurück.
+      added: Sie haben die Disk als eigenes vdev ohne Redundanz hinzugefügt. Entfernen Sie es mit `zpool remove` oder setzen Sie den Schritt zurück.
     hints:
       - "`zpool replace` erwartet den Pool, die alte und die neue Disk."
       - "Auf PMX1: `zpool replace tank ata-SSD960-102 /dev/disk/by-id/ata-SSD960-103`, dann `zpool wait -t resilver tank`"

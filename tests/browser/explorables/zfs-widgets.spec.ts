@@ -52,7 +52,7 @@ const WIDGETS: readonly WidgetCase[] = [
         link: 'disks:4*hdd4,vdevs:raidz3.0-1',
         says: /raidz3 requires at least 4 devices/,
       },
-      { name: 'empty', link: 'disks:,vdevs:', says: /(einen Daten-vdev hinzu|Add a data vdev)/ },
+      { name: 'empty', link: 'disks:,vdevs:', says: /(ein Daten-vdev hinzu|Add a data vdev)/ },
       {
         name: 'every role',
         link: 'disks:11*hdd4,vdevs:raidz1.0-3~special.mirror.4-5~log.mirror.6-7~cache.stripe.8~spare.stripe.9',

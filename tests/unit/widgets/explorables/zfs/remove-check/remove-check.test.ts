@@ -66,7 +66,7 @@ describe('the vdev removal check', () => {
       /^sdd cannot be removed\. If this disk fails.*zpool attach\. The pool contains a RAIDZ/,
     );
     expect(summaryIn('en', 'special')).not.toContain('zpool attach');
-    expect(summaryIn('de', 'last')).toMatch(/Es ist der einzige vdev für Daten/);
+    expect(summaryIn('de', 'last')).toMatch(/Es ist das einzige vdev für Daten/);
   });
 
   it.each([{ used: 90 }, { trouble: 'checkpoint' }] as const)(
