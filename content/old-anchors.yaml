@@ -538,3 +538,7 @@ exam/summary-and-exam:
     your-own-results: [your-results]
     check-yourself: [common-misconceptions, three-questions]
     _end: [next]
+
+how-to/unlock-guest:
+  de:
+    1-fehlgeschlagenen-task-finden: [1-gescheiterten-task-finden]

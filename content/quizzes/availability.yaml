@@ -322,7 +322,7 @@
     de: '#einen-failover-im-log-lesen'
     en: '#reading-a-failover-in-the-log'
   question:
-    de: PMX1 antwortet seit einer Minute nicht. PMX2 hat Quorum und ein aktuelles Replikat, startet die VM aber noch nicht. Worauf wartet der Cluster?
+    de: PMX1 antwortet seit einer Minute nicht. PMX2 hat das Quorum und ein aktuelles Replikat, startet die VM aber noch nicht. Worauf wartet der Cluster?
     en: PMX1 has not responded for a minute. PMX2 has quorum and a current replica, but has not started the VM yet. What is the cluster waiting for?
   options:
     - de: Darauf, dass PMX1 seine VMs sicher gestoppt hat

@@ -65,7 +65,7 @@
     de: '#wie-ein-schreibzugriff-seine-drei-disks-findet'
     en: '#how-a-write-finds-its-three-disks'
   question:
-    de: Eine Datenbank schreibt auf einen gesunden Ceph-Pool mit `size 3` und `min_size 2`. Wann erhält sie die Bestätigung?
+    de: Eine Datenbank schreibt auf einen intakten Ceph-Pool mit `size 3` und `min_size 2`. Wann erhält sie die Bestätigung?
     en: A database writes to a healthy Ceph pool with `size 3` and `min_size 2`. When does it get its confirmation?
   options:
     - de: Wenn alle drei OSDs geschrieben haben

@@ -113,7 +113,7 @@
         de: Das Ziel hat jetzt den vollständigen Zustand und übernimmt.
         en: The target now has the complete state and takes over.
   why:
-    de: Die Pause kommt ganz am Ende. Scheitert die Migration vorher, läuft die VM auf der Quelle weiter.
+    de: Die Pause kommt ganz am Ende. Schlägt die Migration vorher fehl, läuft die VM auf der Quelle weiter.
     en: The pause comes at the very end. If the migration fails before that, the VM keeps running on the source.
 
 - id: M1-Q5
@@ -200,7 +200,7 @@
       en: The VMs keep running, and you can start more.
       right: '{hasQuorum}'
       why:
-        de: PMX1 hat Quorum, denn {alive} Stimmen sind vorhanden und {quorum} nötig.
+        de: PMX1 hat das Quorum, denn {alive} Stimmen sind vorhanden und {quorum} nötig.
         en: PMX1 has quorum, because {alive} votes are present and {quorum} are needed.
       whyNot:
         de: Ohne Quorum startet kein Gast. Hier sind nur {alive} Stimmen vorhanden, nötig sind {quorum}.
@@ -311,7 +311,7 @@
     de: '#wie-eine-änderung-jeden-node-erreicht'
     en: '#how-a-change-reaches-every-node'
   question:
-    de: PMX1 ist sicher ausgeschaltet, der Cluster hat Quorum. Sie verschieben `100.conf` in `/etc/pve/nodes` vom Verzeichnis von PMX1 in das von PMX2. Was bewirkt das?
+    de: PMX1 ist sicher ausgeschaltet, der Cluster hat das Quorum. Sie verschieben `100.conf` in `/etc/pve/nodes` vom Verzeichnis von PMX1 in das von PMX2. Was bewirkt das?
     en: PMX1 is definitely powered off, and the cluster has quorum. In `/etc/pve/nodes`, you move `100.conf` from the directory of PMX1 to that of PMX2. What does this do?
   options:
     - de: Die VM gehört zu PMX2, ihre Disks bleiben, wo sie sind.
@@ -378,7 +378,7 @@
         de: Jede Gruppe hat genau die Hälfte der Stimmen. Keine erreicht die nötigen {quorum}.
         en: Each group has exactly half of the votes, so neither reaches the {quorum} it needs.
       whyNot:
-        de: Eine der beiden Gruppen erreicht die nötigen {quorum} Stimmen und hat Quorum.
+        de: Eine der beiden Gruppen erreicht die nötigen {quorum} Stimmen und hat das Quorum.
         en: One of the two groups reaches the {quorum} votes it needs and has quorum.
 
 - id: M1-Q12

@@ -228,7 +228,7 @@
     de: '#fehlgeschlagene-läufe-lassen-das-replikat-altern'
     en: '#failed-runs-make-the-replica-older'
   question:
-    de: Ein Job repliziert alle 15 Minuten. Der Lauf von {success} Uhr war erfolgreich, seit {failure} Uhr scheitert jeder Versuch. Um {crash} Uhr fällt der Node aus. Wie viele Minuten an Daten fehlen nach dem Failover?
+    de: Ein Job repliziert alle 15 Minuten. Der Lauf von {success} Uhr war erfolgreich, seit {failure} Uhr schlägt jeder Versuch fehl. Um {crash} Uhr fällt der Node aus. Wie viele Minuten an Daten fehlen nach dem Failover?
     en: A job replicates every 15 minutes. The run at {success} succeeded, but every attempt since {failure} has failed. The node fails at {crash}. How many minutes of data are missing after the failover?
   answer: { value: '{answer}', unit: min, tolerance: 0.5 }
   why:
@@ -308,7 +308,7 @@
     - de: Höchstens 5 Minuten
       en: At most 5 minutes
       why:
-        de: Das gälte ungefähr bei `FailCount` 0. Hier sind {failures} Läufe gescheitert.
+        de: Das gälte ungefähr bei `FailCount` 0. Hier sind {failures} Läufe fehlgeschlagen.
         en: That would be about right with a `FailCount` of 0, but {failures} runs have failed.
     - de: Etwa {byCount} Minuten
       en: About {byCount} minutes
@@ -379,7 +379,7 @@
     de: '#das-qdevice-liefert-die-dritte-stimme'
     en: '#the-qdevice-casts-the-third-vote'
   question:
-    de: Ihr Cluster besteht aus PMX1, PMX2 und einem QDevice. {event} Wer hat danach Quorum?
+    de: Ihr Cluster besteht aus PMX1, PMX2 und einem QDevice. {event} Wer hat danach das Quorum?
     en: Your cluster consists of PMX1, PMX2 and a QDevice. {event} Which nodes have quorum afterwards?
   watch: '{watch}'
   options:
@@ -472,7 +472,7 @@
     de: '#corosync-braucht-eigene-netze'
     en: '#corosync-needs-dedicated-networks'
   question:
-    de: Ein gesunder Node mit HA-Gästen startet in manchen Nächten kurz nach Beginn des Backups neu. Alle Dienste teilen sich eine Netzwerkkarte. Was behebt die Ursache?
+    de: Ein intakter Node mit HA-Gästen startet in manchen Nächten kurz nach Beginn des Backups neu. Alle Dienste teilen sich eine Netzwerkkarte. Was behebt die Ursache?
     en: On some nights, a healthy node with HA guests reboots shortly after the backup starts. All traffic shares one network card. What fixes the cause?
   options:
     - de: Ein eigenes Netz für Corosync
@@ -546,7 +546,7 @@
     de: '#was-ein-replikationslauf-kopiert'
     en: '#what-a-replication-run-copies'
   question:
-    de: Ein Job mit dem Zeitplan `*/1` scheitert seit Stunden, weil der Ziel-Pool voll war. Sie haben gerade Platz geschaffen. Wann läuft er wieder, wenn Sie sonst nichts tun?
+    de: Ein Job mit dem Zeitplan `*/1` schlägt seit Stunden fehl, weil der Ziel-Pool voll war. Sie haben gerade Platz geschaffen. Wann läuft er wieder, wenn Sie sonst nichts tun?
     en: A job with the schedule `*/1` has been failing for hours because the target pool was full. You have just freed some space. When does it run again if you do nothing else?
   options:
     - de: Binnen einer halben Stunde
@@ -568,7 +568,7 @@
     - de: Nie, bis Sie ihn aktivieren
       en: Never, until you enable it
       why:
-        de: Ein scheiternder Job bleibt aktiviert und versucht es von selbst weiter.
+        de: Ein fehlgeschlagener Job bleibt aktiviert und versucht es von selbst weiter.
         en: A failing job stays enabled and keeps trying by itself.
 
 - id: M7-Q17
@@ -814,17 +814,17 @@
     - de: '`Enabled` steht nicht mehr auf `Yes`.'
       en: '`Enabled` no longer says `Yes`.'
       why:
-        de: Ein Job bleibt aktiviert, auch wenn jeder seiner Läufe scheitert.
+        de: Ein Job bleibt aktiviert, auch wenn jeder seiner Läufe fehlschlägt.
         en: A job stays enabled even if every one of its runs fails.
     - de: '`Duration` ist länger als 10 Minuten.'
       en: '`Duration` is longer than 10 minutes.'
       why:
-        de: Ein Lauf kann nach einer Sekunde scheitern, ohne etwas zu übertragen.
+        de: Ein Lauf kann nach einer Sekunde fehlschlagen, ohne etwas zu übertragen.
         en: A run can fail after one second without transferring anything.
     - de: '`pvecm status` meldet kein Quorum.'
       en: '`pvecm status` reports a loss of quorum.'
       why:
-        de: Die Replikation kann auch in einem Cluster mit Quorum scheitern.
+        de: Die Replikation kann auch in einem Cluster mit Quorum fehlschlagen.
         en: Replication can also fail in a cluster that has quorum.
 
 - id: M7-Q24
@@ -982,7 +982,7 @@
     de: '#benachrichtigungen-einrichten'
     en: '#set-up-alerts'
   question:
-    de: Sie haben Ihren Mailserver als SMTP-Ziel eingetragen, und die Testnachricht kam an. Später scheitert ein Replikationslauf, doch bei diesem Server geht nichts ein. Was haben Sie vergessen?
+    de: Sie haben Ihren Mailserver als SMTP-Ziel eingetragen, und die Testnachricht kam an. Später schlägt ein Replikationslauf fehl, doch bei diesem Server geht nichts ein. Was haben Sie vergessen?
     en: You have added your mail server as an SMTP target, and its test message arrived. Later, a replication run fails, but nothing reaches that server. What did you forget?
   options:
     - de: Das Ziel im Matcher anzuhaken
@@ -994,7 +994,7 @@
     - de: Den Gast als HA-Ressource einzutragen
       en: To add the guest as an HA resource
       why:
-        de: Proxmox VE meldet einen gescheiterten Lauf auch für Gäste ohne HA.
+        de: Proxmox VE meldet einen fehlgeschlagenen Lauf auch für Gäste ohne HA.
         en: Proxmox VE reports a failed run for guests without HA too.
     - de: Das Ziel auch auf dem anderen Node einzutragen
       en: To add the target on the other node too
@@ -1004,5 +1004,5 @@
     - de: Nichts, solche Fehler meldet niemand
       en: Nothing, such failures send no message
       why:
-        de: Ein gescheiterter Lauf wird gemeldet. Ohne Meldung bleibt dagegen der Ausfall des QDevice.
+        de: Ein fehlgeschlagener Lauf wird gemeldet. Ohne Meldung bleibt dagegen der Ausfall des QDevice.
         en: A failed run does send a notification. It is the QDevice that fails without one.

@@ -284,7 +284,7 @@
     de: Eine VM soll nachts ohne Ihr Zutun auf einem anderen Node starten, wenn ihr Node ausfällt. Was ist dafür nötig?
     en: You want a VM to restart on another node at night, without your help, if its node fails. What does that require?
   options:
-    - de: Die übrigen Nodes haben noch Quorum.
+    - de: Die übrigen Nodes haben noch das Quorum.
       en: The remaining nodes still have quorum.
       right: true
       why:

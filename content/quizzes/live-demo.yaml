@@ -289,7 +289,7 @@
     - de: Die Replikate sind aktuell.
       en: The replicas are up to date.
       why:
-        de: Replikationsjobs können scheitern, ohne dass sich am Quorum etwas ändert.
+        de: Replikationsjobs können fehlschlagen, ohne dass sich am Quorum etwas ändert.
         en: Replication jobs can fail without any effect on quorum.
 
 - id: M8-Q11
@@ -354,7 +354,7 @@
     - de: Nein, das Quorum fehlt schon jetzt.
       en: No, quorum is already lost.
       why:
-        de: Zwei Stimmen sind vorhanden und zwei nötig, der Cluster hat also Quorum.
+        de: Zwei Stimmen sind vorhanden und zwei nötig, der Cluster hat also das Quorum.
         en: Two votes are present and two are needed, so the cluster has quorum.
 
 - id: M8-Q13

@@ -237,7 +237,7 @@
     de: '#die-einfachste-stufe-wählen-die-rto-und-rpo-einhält'
     en: '#choose-the-simplest-architecture-for-your-rto-and-rpo'
   question:
-    de: Ein Replikationsjob startet alle {interval} Minuten, und jeder Lauf dauert {transfer} s. Wie viele Minuten an Daten verlieren Sie im schlimmsten Fall, wenn kein Lauf scheitert?
+    de: Ein Replikationsjob startet alle {interval} Minuten, und jeder Lauf dauert {transfer} s. Wie viele Minuten an Daten verlieren Sie im schlimmsten Fall, wenn kein Lauf fehlschlägt?
     en: A replication job starts every {interval} minutes, and each run takes {transfer} s. If no run fails, how many minutes of data can you lose in the worst case?
   answer: { value: '{answer}', unit: min, tolerance: 0.06 }
   why:
@@ -338,7 +338,7 @@
     de: '#die-einfachste-stufe-wählen-die-rto-und-rpo-einhält'
     en: '#choose-the-simplest-architecture-for-your-rto-and-rpo'
   question:
-    de: Sie haben eine RPO von {rpo} Minuten zugesagt, und ein Replikationslauf dauert bis zu {transfer} Minuten. Wie lang darf das Intervall höchstens sein, wenn kein Lauf scheitert?
+    de: Sie haben eine RPO von {rpo} Minuten zugesagt, und ein Replikationslauf dauert bis zu {transfer} Minuten. Wie lang darf das Intervall höchstens sein, wenn kein Lauf fehlschlägt?
     en: You have promised an RPO of {rpo} minutes, and a replication run takes up to {transfer} minutes. What is the longest interval you can use if no run fails?
   answer: { value: '{answer}', unit: min, tolerance: 0 }
   why:
@@ -466,7 +466,7 @@
       en: Still on PMX1
       right: '{isFirst}'
       why:
-        de: Beide Nodes erreichen das QDevice. Es gibt seine Stimme dem Node mit der kleinsten Nummer, also behält PMX1 Quorum und VM.
+        de: Beide Nodes erreichen das QDevice. Es gibt seine Stimme dem Node mit der kleinsten Nummer, also behält PMX1 das Quorum und die VM.
         en: Both nodes reach the QDevice. It gives its vote to the node with the lowest number, so PMX1 keeps quorum and the VM.
       whyNot:
         de: Dazu müsste PMX1 das Quorum behalten. Er erreicht aber weder PMX2 noch das QDevice.
@@ -475,7 +475,7 @@
       en: Restarted on PMX2
       right: '{isSecond}'
       why:
-        de: Nur PMX2 erreicht noch das QDevice und hat damit Quorum. PMX1 setzt sich zurück, danach startet PMX2 die VM.
+        de: Nur PMX2 erreicht noch das QDevice und hat damit das Quorum. PMX1 setzt sich zurück, danach startet PMX2 die VM.
         en: Only PMX2 still reaches the QDevice, so it has quorum. PMX1 resets itself, and PMX2 then starts the VM.
       whyNot:
         de: Dazu bräuchte PMX2 die Stimme des QDevice, und die bekommt er hier nicht.
@@ -578,7 +578,7 @@
     de: '#der-zweite-fehler-wird-teuer'
     en: '#the-second-fault-is-expensive'
   question:
-    de: Eine VM wird alle 15 Minuten repliziert. Der Lauf um 9:15 Uhr gelingt, danach scheitern alle Läufe unbemerkt. Um 12:45 Uhr fällt PMX1 aus, um 12:49 Uhr läuft die VM auf PMX2 wieder. Wie viele Stunden an Daten fehlen?
+    de: Eine VM wird alle 15 Minuten repliziert. Der Lauf um 9:15 Uhr gelingt, danach schlagen alle Läufe unbemerkt fehl. Um 12:45 Uhr fällt PMX1 aus, um 12:49 Uhr läuft die VM auf PMX2 wieder. Wie viele Stunden an Daten fehlen?
     en: A VM is replicated every 15 minutes. The run at 09:15 succeeds, but all later runs fail unnoticed. PMX1 fails at 12:45, and the VM is back on PMX2 at 12:49. How many hours of data are missing?
   answer: { value: 3.5, unit: h, tolerance: 0.02 }
   why:
@@ -605,7 +605,7 @@
     de: '#welche-fehler-einen-alarm-auslösen'
     en: '#which-faults-send-an-alert'
   question:
-    de: Ihr Matcher leitet nur Benachrichtigungen mit dem Schweregrad „Fehler“ weiter, und Mails über gescheiterte Backups kommen an. Nun fällt eine Disk in einem ZFS-Mirror aus, doch es kommt keine Mail. Warum nicht?
+    de: Ihr Matcher leitet nur Benachrichtigungen mit dem Schweregrad „Fehler“ weiter, und Mails über fehlgeschlagene Backups kommen an. Nun fällt eine Disk in einem ZFS-Mirror aus, doch es kommt keine Mail. Warum nicht?
     en: Your matcher forwards only notifications with the severity “error”, and you do get mails about failed backups. A disk in a ZFS mirror fails, but no mail arrives. Why not?
   options:
     - de: Die Meldung von ZFS wird als „Unbekannt“ eingestuft.
@@ -650,7 +650,7 @@
       why:
         de: Der ZFS-Dienst ZED schreibt an Root, und Proxmox VE leitet die Nachricht weiter.
         en: The ZFS service ZED mails the root user, and Proxmox VE passes the message on.
-    - de: Ein Replikationslauf scheitert.
+    - de: Ein Replikationslauf schlägt fehl.
       en: A replication run fails.
       right: true
       why:
@@ -683,7 +683,7 @@
     de: '#welche-fehler-einen-alarm-auslösen'
     en: '#which-faults-send-an-alert'
   question:
-    de: Am Morgen finden Sie drei Mails über gescheiterte Läufe eines Replikationsjobs. Seit sechs Stunden ist keine weitere gekommen. Was schließen Sie daraus über den Job?
+    de: Am Morgen finden Sie drei Mails über fehlgeschlagene Läufe eines Replikationsjobs. Seit sechs Stunden ist keine weitere gekommen. Was schließen Sie daraus über den Job?
     en: In the morning, you find three mails about failed runs of a replication job. No more have arrived for six hours. What can you conclude about the job?
   options:
     - de: Er kann noch bei jedem Versuch scheitern.
@@ -695,7 +695,7 @@
     - de: Er muss beim vierten Versuch gelungen sein.
       en: It must have succeeded at the fourth attempt.
       why:
-        de: Das Postfach bliebe genauso still, wenn der Job weiterhin scheitern würde.
+        de: Das Postfach bliebe genauso still, wenn der Job weiterhin fehlschlagen würde.
         en: The mailbox would be just as silent if the job were still failing.
     - de: Er kann automatisch deaktiviert worden sein.
       en: It may have been disabled automatically.
@@ -705,5 +705,5 @@
     - de: Er wartet auf Ihre Bestätigung.
       en: It is waiting for your confirmation.
       why:
-        de: Ein gescheiterter Job versucht es von selbst erneut und braucht keine Bestätigung.
+        de: Ein fehlgeschlagener Job versucht es von selbst erneut und braucht keine Bestätigung.
         en: A failed job retries by itself and needs no confirmation.

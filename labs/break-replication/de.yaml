@@ -1,5 +1,5 @@
 title: Replikation einrichten und kaputtmachen
-intro: Ein Replikat ist nur so aktuell wie der letzte erfolgreiche Lauf. Sie replizieren VM 100 nach PMX2, lassen den Job an einem vollen Pool scheitern und reparieren ihn.
+intro: Ein Replikat ist nur so aktuell wie der letzte erfolgreiche Lauf. Sie replizieren VM 100 nach PMX2, lassen den Job an einem vollen Pool fehlschlagen und reparieren ihn.
 afterFirstHour: "In der ersten Stunde haben Sie denselben Replikationsjob schon angelegt und nach einem SSH-Ausfall repariert. Neu ist hier eine andere Störung: ein voller Ziel-Pool."
 onHardware: "Die Befehle sind dieselben. Für die Replikation lohnt sich ein eigenes Netz: Die Migrationseinstellungen unter Rechenzentrum → Optionen gelten auch für sie."
 steps:
@@ -51,4 +51,4 @@ mistake:
 wayBack:
   title: Reparieren und benachrichtigen lassen
   task: Schaffen Sie Platz, stoßen Sie den Job an und richten Sie Benachrichtigungen ein.
-  done: Proxmox VE meldet gescheiterte Läufe per E-Mail. Sorgen Sie dafür, dass diese Meldungen jemanden erreichen.
+  done: Proxmox VE meldet fehlgeschlagene Läufe per E-Mail. Sorgen Sie dafür, dass diese Meldungen jemanden erreichen.

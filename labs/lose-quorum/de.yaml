@@ -24,14 +24,14 @@ steps:
     questions:
       starts:
         question: Welcher Fehler erscheint, wenn Sie VM 100 auf PMX1 starten?
-        why: Die Meldung ist der Status des gescheiterten Tasks. Im Terminal steht sie direkt unter dem Befehl.
+        why: Die Meldung ist der Status des fehlgeschlagenen Tasks. Im Terminal steht sie direkt unter dem Befehl.
         options:
           started: "`VM 100 already running`"
           not-ready:
             text: "`cluster not ready - no quorum?`"
             why: Proxmox VE startet einen Gast nur auf einem Node, der Quorum hat.
           locked: "`VM is locked`"
-    done: Eine von zwei Stimmen ist keine Mehrheit. `/etc/pve` ist nur noch lesbar, und kein Gast startet. Laufende Gäste laufen weiter.
+    done: Eine von zwei Stimmen ist keine Mehrheit. `/etc/pve` ist nur noch lesbar, und kein Gast startet. Bereits gestartete Gäste laufen weiter.
   expected:
     title: Das Quorum erzwingen
     task: PMX1 erwartet weiterhin zwei Stimmen und braucht mehr als die Hälfte davon. Da PMX2 nachweislich aus ist, senken Sie auf PMX1 mit `pvecm expected` die erwarteten Stimmen auf 1.

@@ -36,7 +36,7 @@ steps:
         why: Ein Absturz kann ein Intervall und eine Übertragung kosten. Zusammen dürfen sie die RPO nicht überschreiten.
         errors:
           whole-rpo: Dann fehlen im ungünstigsten Fall zehn Minuten und eine Übertragung.
-    done: Soll die RPO auch bei einem gescheiterten Lauf halten, nehmen Sie weniger als die Hälfte dieses Intervalls.
+    done: Soll die RPO auch bei einem fehlgeschlagenen Lauf halten, nehmen Sie weniger als die Hälfte dieses Intervalls.
   sentences:
     title: Die Empfehlung begründen
     task: Stellen Sie die Empfehlung für die Spedition zusammen.

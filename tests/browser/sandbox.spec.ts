@@ -20,7 +20,7 @@ const TEXT = {
     cut: 'Strom trennen',
     restore: 'Einschalten',
     off: 'PMX2 ist stromlos.',
-    noticed: 'PMX1 hat Quorum: 2 von 3',
+    noticed: 'PMX1 hat das Quorum: 2 von 3',
     build: 'Diesen Cluster aufbauen',
     built: 'Der neue Cluster läuft.',
     machines: 'Hosts',

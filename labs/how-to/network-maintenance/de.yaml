@@ -33,7 +33,7 @@ steps:
       why: Der Verlust des Quorums stoppt keinen Gast. Das täte nur der Watchdog, und der ist freigegeben.
     hints:
       - Verwenden Sie die Schaltfläche dieses Schritts.
-    done: "Kein Node hat Quorum. Lassen Sie beliebig viel Zeit vergehen: Keiner wird zurückgesetzt."
+    done: "Kein Node hat das Quorum. Lassen Sie beliebig viel Zeit vergehen: Keiner wird zurückgesetzt."
   arm:
     title: HA wieder aktivieren
     task: Stellen Sie das Netzwerk wieder her. Sobald beide Links und alle drei Stimmen zurück sind, führen Sie `ha-manager crm-command arm-ha` aus.

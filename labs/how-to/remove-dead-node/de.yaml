@@ -95,8 +95,8 @@ variants:
   two-of-four:
     label: Zwei von vier Nodes defekt, mit QDevice
   guest-in-error:
-    label: Gast nach gescheiterter Übernahme durch HA
+    label: Gast nach fehlgeschlagener Übernahme durch HA
   expendable-guests: { label: 'Aufgegebene VM samt Container und Template' }
   expendable-with-rule: { label: 'Aufgegebener Gast mit HA-Regel und Job' }
-  expendable-in-error: { label: 'Aufgegebener Gast nach gescheiterter Übernahme' }
+  expendable-in-error: { label: 'Aufgegebener Gast nach fehlgeschlagener Übernahme' }
   rule-for-dead-node: { label: 'HA-Regel, die nur den defekten Node nennt' }

@@ -69,7 +69,7 @@ export const obstacleSentences: {
   },
   'no-quorum': {
     de: ({ node, votes, quorum }) =>
-      `Kein Node hat Quorum: ${node} zählt ${votesDe(votes)}, nötig sind ${quorum}. Ohne Quorum wird kein Gast gestartet.`,
+      `Kein Node hat das Quorum: ${node} zählt ${votesDe(votes)}, nötig sind ${quorum}. Ohne Quorum wird kein Gast gestartet.`,
     en: ({ node, votes, quorum }) =>
       `No node has quorum: ${node} counts ${votesEn(votes)}, ${quorum} are needed. Without quorum no guest is started.`,
   },

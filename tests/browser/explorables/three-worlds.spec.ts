@@ -107,7 +107,7 @@ test('a custom fault sequence is built by keyboard and restored from its link', 
   await tabTo(page, arena.getByRole('textbox', { name: 'Zeitpunkt von Fehler 2' }));
   await typeOver(page, '1');
   await expect(arena.getByLabel('Szenario')).toHaveValue('own');
-  await expect(dual).toContainText('Kein Node hat Quorum');
+  await expect(dual).toContainText('Kein Node hat das Quorum');
   const seen = await dual.textContent();
 
   await page.reload();
