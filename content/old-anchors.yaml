@@ -78,6 +78,7 @@ getting-started/arriving:
     _end: [weiter]
   en:
     _top: [what-the-first-four-slides-say, the-modules-of-the-course, how-to-work-through-the-course, seven-lines-of-agenda, your-route-through-the-course, where-to-start]
+    downtime-and-data-loss-are-measured-separately: [downtime-and-data-loss-are-two-figures]
     set-a-limit-for-each-rto-and-rpo: [rto-rpo-and-availability, two-figures-two-questions]
     what-a-failover-needs: [what-a-failover-requires, not-a-checkbox-but-a-chain]
     what-a-failover-does-not-cover: [console-commands, finding-your-way-round-the-console, your-first-console-commands]
@@ -232,14 +233,14 @@ raid/silent-corruption:
 
 raid/write-hole:
   de:
-    ein-rebuild-berechnet-die-fehlende-disk-neu: [parität-mit-xor-berechnen, parität-ist-ein-xor]
+    echte-arrays-berechnen-die-parität-mit-xor: [parität-mit-xor-berechnen, parität-ist-ein-xor]
     das-write-hole-hinterlässt-eine-veraltete-parität: [stromausfall-zwischen-daten-und-parität, warum-das-write-hole-unbemerkt-bleibt, gegenmittel-cache-journal-ppl-und-raidz, zwei-schreibvorgänge, warum-es-niemand-merkt, was-die-lücke-schließt, durchgerechnet]
     lesefehler-während-des-rebuilds: [lesefehler-beim-rebuild, die-ure-wahrscheinlichkeit-berechnen, die-berühmte-rechnung, was-die-rechnung-verschweigt]
     ein-resilver-in-zfs-liest-weniger-und-verliert-weniger-daten: [rebuild-und-resilver-was-ein-lesefehler-kostet, wie-lange-ein-rebuild-dauert, was-ein-fehler-kostet, wie-lange-es-dauert]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
-    a-rebuild-recalculates-the-missing-disk: [calculating-parity-with-xor, parity-is-an-xor]
+    real-arrays-calculate-the-parity-with-xor: [calculating-parity-with-xor, parity-is-an-xor]
     the-write-hole-leaves-the-parity-out-of-date: [a-power-cut-between-data-and-parity, why-the-write-hole-goes-unnoticed, remedies-cache-journal-ppl-and-raidz, two-writes, why-nobody-notices, what-closes-the-gap, worked-through]
     a-read-error-during-the-rebuild: [read-errors-during-a-rebuild, calculating-the-probability-of-a-ure, the-famous-calculation, what-the-calculation-leaves-out]
     a-zfs-resilver-reads-less-and-loses-less: [rebuild-versus-resilver-what-a-read-error-costs, how-long-a-rebuild-takes, what-an-error-costs, how-long-it-takes]

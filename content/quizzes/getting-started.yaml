@@ -251,7 +251,7 @@
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
     de: '#ausfallzeit-und-datenverlust-sind-zwei-größen'
-    en: '#downtime-and-data-loss-are-two-figures'
+    en: '#downtime-and-data-loss-are-measured-separately'
   question:
     de: Das letzte Replikat einer VM zeigt den Stand von {copied} Uhr. Um {failed} Uhr fällt ihr Node aus, um {back} Uhr läuft sie auf dem anderen Node wieder. Wie viele Minuten an Daten fehlen?
     en: The latest replica of a VM shows its state at {copied}. Its node fails at {failed}, and the VM is running on the other node by {back}. How many minutes of data are missing?

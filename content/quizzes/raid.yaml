@@ -44,8 +44,8 @@
   source:
     title: Proxmox VE – Grundlagen des Clusterings
   read:
-    de: '#ein-rebuild-berechnet-die-fehlende-disk-neu'
-    en: '#a-rebuild-recalculates-the-missing-disk'
+    de: '#echte-arrays-berechnen-die-parität-mit-xor'
+    en: '#real-arrays-calculate-the-parity-with-xor'
   question:
     de: Ein Stripe eines RAID-5 enthält die Datenblöcke D₁ = {d1}, D₂ = {d2} und D₃ = {d3}, jeweils binär und dezimal. Welche Parität schreibt der Controller, als Dezimalzahl?
     en: A RAID-5 stripe holds the data blocks D₁ = {d1}, D₂ = {d2} and D₃ = {d3}, in binary and decimal. Which parity does the controller write, as a decimal number?
@@ -248,8 +248,8 @@
     title: 'OpenZFS: Man Pages'
     url: https://openzfs.github.io/openzfs-docs/man/index.html
   read:
-    de: '#ein-rebuild-berechnet-die-fehlende-disk-neu'
-    en: '#a-rebuild-recalculates-the-missing-disk'
+    de: '#echte-arrays-berechnen-die-parität-mit-xor'
+    en: '#real-arrays-calculate-the-parity-with-xor'
   question:
     de: In einem RAID-5 ist die Disk mit D₂ ausgefallen. Lesbar sind noch D₁ = {d1}, D₃ = {d3} und die XOR-Parität P = {p}. Welchen Wert hatte D₂, als Dezimalzahl?
     en: In a RAID-5, the disk with D₂ has failed. You can still read D₁ = {d1}, D₃ = {d3} and the XOR parity P = {p}. What was the value of D₂, as a decimal number?

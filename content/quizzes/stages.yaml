@@ -504,7 +504,7 @@
     title: Proxmox VE – Grundlagen des Clusterings
   read:
     de: '#ausfallzeit-und-datenverlust-sind-zwei-größen'
-    en: '#downtime-and-data-loss-are-two-figures'
+    en: '#downtime-and-data-loss-are-measured-separately'
   question:
     de: Sie verkürzen das Replikationsintervall von 15 Minuten auf eine Minute. Was verbessert sich dadurch?
     en: You shorten the replication interval from 15 minutes to one minute. What does this improve?
