@@ -19,13 +19,13 @@ const labels = files
 const NO_LABEL =
   /`[^`]*`|\[[^\]]*\]\(http|- title: .*|Virtual Machine (Manager|100)|Betreff „[^“]*|\*Restore\* und|\bNodes?\b|^Pause$/g;
 
-/** A single word counts as a label in quotes, in emphasis or in a menu path. */
+/** A single word counts as a label in quotes, in emphasis, in `<Ui>` or in a menu path. */
 const patterns = labels
   .filter(({ en }) => /^[A-Z][\w -]+$/.test(en) && !labels.some(({ de }) => de === en))
   .map(({ en, de }) => ({
     en,
     de,
-    pattern: new RegExp(en.includes(' ') ? `\\b${en}\\b` : `[„*]${en}[“*]|→ ${en}\\b|\\b${en} →|^${en}$`),
+    pattern: new RegExp(en.includes(' ') ? `\\b${en}\\b` : `[„*>]${en}[“*<]|→ ${en}\\b|\\b${en} →|^${en}$`),
   }));
 
 /** Finds English labels in a line. One is allowed if the line also has the German label. */
@@ -50,6 +50,7 @@ function germanLines(path: string): string[] {
 
 it('recognises an English label', () => {
   expect(englishLabels('Folder View')).toEqual(['Folder View is Ordner-Ansicht']);
+  expect(englishLabels('<Ui>Migrate</Ui>')).toEqual(['Migrate is Migration']);
   expect(englishLabels('unter Datacenter → HA')).toContain('Datacenter is Rechenzentrum');
 });
 
