@@ -14,7 +14,7 @@ import { TASKS, TASKS_TO_PASS } from '../../../course/exam/tasks.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { startExam } from './actions.ts';
-import { type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
+import { type ModuleTitles, moduleTitle, writtenRule } from './module-names.ts';
 import { StorageWarning } from './StorageWarning.tsx';
 import { examTexts } from './texts.ts';
 
@@ -73,7 +73,7 @@ export function Intro({ lang, modules, isLoaded }: Props) {
               <li key={block.id}>
                 <div>
                   {block.modules.map((id) => (
-                    <p key={id}>{moduleName(modules, id)}</p>
+                    <p key={id}>{moduleTitle(modules, id)}</p>
                   ))}
                 </div>{' '}
                 <span>{sizeOf(block)}</span>

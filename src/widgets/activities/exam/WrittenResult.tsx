@@ -1,7 +1,7 @@
 /** The score of the written part, module by module. */
 import { CORE_PERCENT, type WrittenScore } from '../../../course/exam/blueprint.ts';
 import type { Lang } from '../../../i18n/language.ts';
-import { blockName, type ModuleTitles, moduleName, writtenRule } from './module-names.ts';
+import { blockName, type ModuleTitles, moduleTitle, writtenRule } from './module-names.ts';
 import { examTexts } from './texts.ts';
 
 export function PassBadge({ lang, isPassed }: { readonly lang: Lang; readonly isPassed: boolean }) {
@@ -32,7 +32,7 @@ export function WrittenResult({ lang, modules, score }: Props) {
       <ul class="exam-blocks">
         {score.modules.map(({ id, right, total }) => (
           <li key={id} data-low={low.some(({ block }) => block.modules.includes(id))}>
-            <span>{moduleName(modules, id)}</span> <span>{`${right}/${total}`}</span>
+            <span>{moduleTitle(modules, id)}</span> <span>{`${right}/${total}`}</span>
             <span class="exam-meter" aria-hidden="true">
               <span style={{ inlineSize: `${(right * 100) / Math.max(1, total)}%` }} />
             </span>
@@ -41,7 +41,7 @@ export function WrittenResult({ lang, modules, score }: Props) {
       </ul>
       {low.map(({ block, right, total }) => (
         <p key={block.id} class="exam-low">
-          {text('coreLow', { modules: blockName(lang, block), right, total, core: CORE_PERCENT })}
+          {text('coreLow', { topic: blockName(lang, block), right, total, core: CORE_PERCENT })}
         </p>
       ))}
       <p class="exam-note">{writtenRule(lang)}</p>

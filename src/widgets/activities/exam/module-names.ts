@@ -9,22 +9,27 @@ import { examTexts } from './texts.ts';
 
 export type ModuleTitles = readonly { readonly id: string; readonly title: string }[];
 
+/** Returns a module's title, as the sidebar shows it. */
+export function moduleTitle(modules: ModuleTitles, id: string): string {
+  return modules.find((module) => module.id === id)?.title ?? '';
+}
+
 /** Returns a module's number and title, such as "6 ZFS: limitations". */
 export function moduleName(modules: ModuleTitles, id: string): string {
-  return `${id.slice(1)} ${modules.find((module) => module.id === id)?.title ?? ''}`;
+  return `${id.slice(1)} ${moduleTitle(modules, id)}`;
 }
 
-function numbersOf({ modules }: Block): string {
-  return [...new Set([modules[0], modules.at(-1)])].map((id) => id?.slice(1)).join('–');
-}
-
-/** Returns the label of a question block, such as "Module 6" or "Modules 7–8". */
+/** Returns the topic of a question block, such as "Dual node and live demo". */
 export function blockName(lang: Lang, block: Block): string {
-  return examTexts(lang).plural('modules', block.modules.length, { numbers: numbersOf(block) });
+  return examTexts(lang)(`block.${block.id}`);
 }
 
 /** Returns the sentence that states the pass marks of the written part. */
 export function writtenRule(lang: Lang): string {
-  const numbers = new Intl.ListFormat(lang).format(BLOCKS.filter(({ isCore }) => isCore).map(numbersOf));
-  return examTexts(lang)('writtenRule', { pass: PASS_PERCENT, core: CORE_PERCENT, numbers });
+  const text = examTexts(lang);
+  const names = BLOCKS.filter(({ isCore }) => isCore).map((block) =>
+    text('quoted', { name: blockName(lang, block) }),
+  );
+  const topics = new Intl.ListFormat(lang).format(names);
+  return text('writtenRule', { pass: PASS_PERCENT, core: CORE_PERCENT, topics });
 }
