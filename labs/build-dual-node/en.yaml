@@ -14,7 +14,7 @@ steps:
     done: The cluster has two votes and needs both.
   qdevice:
     title: Add the third vote
-    task: Set up a host outside the cluster as the QDevice. In the course, this is zeuge (192.0.2.20).
+    task: Set up a host outside the cluster as the QDevice. In the course, this is zeuge (192.0.2.20), German for “witness”.
     warnings:
       silent: The QDevice is configured but gives no vote. If this persists, check that `corosync-qnetd` runs on {qdevice}, that `corosync-qdevice` runs on both nodes, and that TCP port 5403 is open.
       aborted: The setup stopped halfway. Install `corosync-qdevice` on both nodes, then repeat it with `--force`.

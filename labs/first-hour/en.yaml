@@ -1,5 +1,5 @@
 title: "The first hour: build it, break it, repair it"
-intro: You have two simulated Proxmox VE servers (PMX1 and PMX2) and one virtual machine (VM 100). Make that VM survive a power cut. Nothing can be damaged here, and your place is saved.
+intro: You have two simulated Proxmox VE servers (PMX1 and PMX2) and one virtual machine with a web shop (VM 100, named “web”). Make that VM survive a power cut. Nothing can be damaged here, and your place is saved.
 onHardware: The dialogs and commands are the same, but Debian refuses root’s password at `pvecm qdevice setup`, and `apt update` reports errors without a subscription. The page linked below solves both. Give the cluster a second link on another network, and keep making backups, because a replica also copies your mistakes.
 checks:
   measured: the outage of VM 100 after the power cut has been measured
@@ -28,7 +28,7 @@ steps:
     chapter: Losing quorum
     title: Cut the power to PMX2
     idea: A node cannot tell whether a silent neighbour has failed or is only cut off. So each node has one **vote**, and may change things only while it sees more than half of all votes. This majority is called **quorum**.
-    task: Cut the power to PMX2 and watch PMX1 in the picture. The lines between the nodes are their networks; you will need the machine zeuge later.
+    task: Cut the power to PMX2 and watch PMX1 in the picture. The lines between the nodes are their networks; you will need the machine zeuge (“witness”) later.
     predict:
       question: What happens when PMX2 fails?
       options: { keeps: PMX1 keeps quorum, loses: PMX1 loses quorum }

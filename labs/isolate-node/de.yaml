@@ -1,5 +1,5 @@
 title: HA einschalten und Node isolieren
-intro: Fencing hinterlässt Spuren im Log, und hier lösen Sie es selbst aus. VM 100 läuft auf PMX1 und wird alle fünf Minuten nach PMX2 repliziert. Sie nehmen sie in HA auf und trennen dann PMX1 vom Netz.
+intro: Fencing hinterlässt Spuren im Log, und hier lösen Sie es selbst aus. Der Shop (VM 100, hier W2016-BCST genannt) läuft auf PMX1 und wird alle fünf Minuten nach PMX2 repliziert. Sie nehmen ihn in HA auf und trennen dann PMX1 vom Netz.
 onHardware: "Ziehen Sie alle Netzkabel eines Nodes, nicht nur eines: Mit zwei Corosync-Links merkt der Cluster den Ausfall eines einzelnen kaum. Üben Sie das, bevor wichtige VMs darauf laufen."
 steps:
   arm:

@@ -1,5 +1,5 @@
 title: Enable HA and isolate a node
-intro: Fencing leaves traces in the log, and here you cause them yourself. VM 100 runs on PMX1 and is replicated to PMX2 every five minutes. Put it under HA, and then disconnect PMX1.
+intro: Fencing leaves traces in the log, and here you cause them yourself. The shop (VM 100, here named W2016-BCST) runs on PMX1 and is replicated to PMX2 every five minutes. Put it under HA, and then disconnect PMX1.
 onHardware: "Pull all network cables of a node, not just one: with two Corosync links the cluster hardly notices the loss of one. Practise it before important VMs run there."
 steps:
   arm:

@@ -66,7 +66,7 @@ steps:
   vm:
     chapter: Gäste
     title: VM erstellen
-    task: Wir erstellen VM 100 auf PMX1 und starten sie.
+    task: Wir erstellen auf PMX1 den Shop, VM 100, und starten ihn.
     done: VM 100 läuft. Ihre Disk ist das Zvol tank/vm-100-disk-0.
     notes: Die Disk ist 32 GiB groß. Dank Thin Provisioning belegt sie nur so viel Platz, wie die VM beschrieben hat.
   container:

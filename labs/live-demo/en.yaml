@@ -66,7 +66,7 @@ steps:
   vm:
     chapter: Guests
     title: Create a VM
-    task: We create VM 100 on PMX1 and start it.
+    task: We create the shop, VM 100, on PMX1 and start it.
     done: VM 100 is running. Its disk is the zvol tank/vm-100-disk-0.
     notes: The disk size is 32 GiB. With thin provisioning, it uses only the space that the VM has written to.
   container:

@@ -1,5 +1,5 @@
 title: PMX1 für die Wartung räumen
-intro: PMX1 braucht seine neue Firmware, also ziehen Sie VM 100 und Container 101 nach PMX2 um. Ihre Disks liegen in PMX1, aber PMX2 hat schon eine Kopie, die alle fünf Minuten aktualisiert wird. Das heißt Replikation.
+intro: PMX1 braucht seine neue Firmware, also ziehen Sie den Shop (VM 100, hier W2016-BCST genannt) und den Test-Container 101 nach PMX2 um. Ihre Disks liegen in PMX1, aber PMX2 hat schon eine Kopie, die alle fünf Minuten aktualisiert wird. Das heißt Replikation.
 onHardware: Die Befehle sind dieselben. Bei viel Arbeitsspeicher dauert der Umzug länger, und unterstützt ist die Live-Migration nur zwischen CPUs desselben Herstellers mit ähnlichen Fähigkeiten und nur zu einem Node mit demselben oder einem neueren Proxmox VE.
 steps:
   vm:

@@ -1,5 +1,5 @@
 title: Clear PMX1 for maintenance
-intro: PMX1 needs its new firmware, so move VM 100 and container 101 to PMX2. Their disks are inside PMX1, but PMX2 already has a copy that is updated every five minutes. This is called replication.
+intro: PMX1 needs its new firmware, so move the shop (VM 100, here named W2016-BCST) and the test container 101 to PMX2. Their disks are inside PMX1, but PMX2 already has a copy that is updated every five minutes. This is called replication.
 onHardware: The commands are the same. With a lot of memory the move takes longer, and live migration is supported only between CPUs from the same vendor with similar capabilities, and only to a node with the same or a newer Proxmox VE.
 steps:
   vm:

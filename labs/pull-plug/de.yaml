@@ -1,5 +1,5 @@
 title: Failover messen und Daten retten
-intro: Ein Failover kostet Zeit und die jüngsten Daten. Sie trennen PMX1 vom Strom und messen beides. Dann retten Sie diese Daten, bevor die Replikation sie überschreibt.
+intro: Ein Failover kostet Zeit und die jüngsten Daten. Der Shop (VM 100, hier W2016-BCST genannt) läuft auf PMX1. Sie trennen diesen Node vom Strom und messen beides. Dann retten Sie diese Daten, bevor die Replikation sie überschreibt.
 onHardware: Die Befehle sind dieselben. Lassen Sie den Stecker gezogen, bis die Jobs deaktiviert sind, denn je nach BIOS startet der Server, sobald er wieder Strom hat.
 steps:
   plug:

@@ -1,5 +1,5 @@
 title: Measure a failover and rescue data
-intro: A failover costs time and the latest data. Cut the power to PMX1 and measure both. Then rescue that data before replication overwrites it.
+intro: A failover costs time and the latest data. The shop (VM 100, here named W2016-BCST) runs on PMX1. Cut that node’s power and measure both. Then rescue that data before replication overwrites it.
 onHardware: The commands are the same. Leave the server unplugged until you have disabled the jobs, because its BIOS may start it as soon as power returns.
 steps:
   plug:

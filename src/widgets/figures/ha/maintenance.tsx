@@ -1,4 +1,4 @@
-/** The reader starts and ends maintenance mode on PMX1. The shop is an HA resource, and the mail server is not. */
+/** The reader starts and ends maintenance mode on PMX1. The shop is an HA resource, and the test VM is not. */
 import { Check, Wrench } from 'lucide-preact';
 import { Label, LINE_HEIGHT } from '../../ui/drawings/cast/Label.tsx';
 import { GUEST_SIZE, Guest } from '../../ui/drawings/cast/Shop.tsx';
@@ -11,7 +11,7 @@ import { haTexts } from './texts.ts';
 
 const LAYOUTS = { wide: haLayout('wide', GUEST_SIZE.height), narrow: haLayout('narrow', 88) };
 
-function MailServer({ lang, layout, isLeftBehind }: FrameInput & { readonly isLeftBehind: boolean }) {
+function TestVm({ lang, layout, isLeftBehind }: FrameInput & { readonly isLeftBehind: boolean }) {
   const text = haTexts(lang);
   const { left, shelfY } = LAYOUTS[layout];
   const { x } = shopFrontOf(left, layout);
@@ -20,21 +20,21 @@ function MailServer({ lang, layout, isLeftBehind }: FrameInput & { readonly isLe
   return (
     <>
       <Guest x={x} y={shelfY} open={1}>
-        <path d="M-11-7h22v14h-22zl11 8l11-8" fill="none" stroke="var(--ink)" stroke-width={1.4} />
+        <path d="M-5-9h10M-3-9v6l-6 11h18l-6-11v-6" fill="none" stroke="var(--ink)" stroke-width={1.4} />
       </Guest>
       {isWide && (
         <Label {...status} y={shelfY + 32} size={16} isBold>
-          {text('mail')}
+          {text('test')}
         </Label>
       )}
       {(isWide || !isLeftBehind) && (
         <Label {...status} colour="muted">
-          {text('mail.plain')}
+          {text('test.plain')}
         </Label>
       )}
       {isLeftBehind && (
         <Label {...status} y={status.y + (isWide ? LINE_HEIGHT : 0)} colour="degraded" isBold>
-          {text('mail.left')}
+          {text('test.left')}
         </Label>
       )}
     </>
@@ -65,7 +65,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <HaScene input={input} places={places} cluster={{ ...shop, first: isOn ? 'maintenance' : 'on' }}>
-        <MailServer {...input} isLeftBehind={phase === 'enabled'} />
+        <TestVm {...input} isLeftBehind={phase === 'enabled'} />
       </HaScene>
     ),
     result: text(`maintenance.${phase}.result`, { node: isOn ? 'PMX2' : 'PMX1' }),

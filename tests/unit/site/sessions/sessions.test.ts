@@ -34,7 +34,7 @@ describe('a session of a lesson', () => {
     });
     expect(steps.map(({ output }) => output)).toEqual(['status: running\nstatus: running\n', '']);
     expect(startText('en', 'pair-qdevice', 'guests')).toMatch(
-      /“zeuge”; VM 100 and container 101 run on PMX1$/,
+      /“zeuge” \(witness\); the shop \(VM 100\) and the test container 101 run on PMX1$/,
     );
   });
 

@@ -17,7 +17,7 @@ const STEPS = {
   disable: command('ha-manager crm-command node-maintenance disable PMX1'),
   replicate: command("qm set 100 --onboot 1; pvesr create-local-job 100-0 PMX2 --schedule '*/5'"),
   prefer: command('ha-manager rules add node-affinity home --resources vm:100 --nodes PMX1:2,PMX2:1'),
-  mail: command('qm create 101 --name mail; qm start 101'),
+  testVm: command('qm create 101 --name test; qm start 101'),
 };
 
 function play(simulation, step) {
@@ -75,7 +75,7 @@ it('offers to turn on HA only while the shop is open', () => {
 });
 
 it('leaves a guest without HA on the node in maintenance, as the simulator does', () => {
-  expect(locateGuest(simulationAfter('add', 'mail', 'enable').world, '101').node).toBe('PMX1');
+  expect(locateGuest(simulationAfter('add', 'testVm', 'enable').world, '101').node).toBe('PMX1');
   const { detail } = frameOf(FIGURES.maintenance, restAfter(FIGURES.maintenance, 'enable'));
   expect(detail).toContain('stays on PMX1');
 });
