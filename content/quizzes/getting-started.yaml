@@ -251,7 +251,7 @@
     url: https://pve.proxmox.com/pve-docs/chapter-ha-manager.html
   read:
     de: '#ausfallzeit-und-datenverlust-sind-zwei-größen'
-    en: '#downtime-and-data-loss-are-two-figures'
+    en: '#downtime-and-data-loss-are-measured-separately'
   question:
     de: Das letzte Replikat einer VM zeigt den Stand von {copied} Uhr. Um {failed} Uhr fällt ihr Node aus, um {back} Uhr läuft sie auf dem anderen Node wieder. Wie viele Minuten an Daten fehlen?
     en: The latest replica of a VM shows its state at {copied}. Its node fails at {failed}, and the VM is running on the other node by {back}. How many minutes of data are missing?
@@ -284,7 +284,7 @@
     de: Eine VM soll nachts ohne Ihr Zutun auf einem anderen Node starten, wenn ihr Node ausfällt. Was ist dafür nötig?
     en: You want a VM to restart on another node at night, without your help, if its node fails. What does that require?
   options:
-    - de: Die übrigen Nodes haben noch Quorum.
+    - de: Die übrigen Nodes haben noch das Quorum.
       en: The remaining nodes still have quorum.
       right: true
       why:
