@@ -7,7 +7,7 @@ steps:
     hints:
       - 'Wiederholen Sie den Beitritt (`{c}# pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}`) und lesen Sie jede Zeile der Fehlermeldung. Lässt er sich gar nicht starten, klären Sie den Grund. Ein Beitritt ersetzt auf {c} das ganze `/etc/pve`.'
     goals:
-      guests: Jede VM ist erreichbar und läuft nur auf dem Node, auf dem ihre Konfiguration liegt
+      guests: Jede VM ist erreichbar und läuft normal mit der eigenen Disk
 variants:
   has-guests:
     label: Auf dem Node gab es schon einen Gast.

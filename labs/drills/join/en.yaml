@@ -7,7 +7,7 @@ steps:
     hints:
       - 'Repeat the join (`{c}# pvecm add {aIp} --link0 {cRing0} --link1 {cRing1}`) and read every line of the error. If you cannot even begin, find out why. Joining replaces the whole of `/etc/pve` on {c}.'
     goals:
-      guests: Every VM is reachable and runs only on the node that holds its configuration
+      guests: Every VM is reachable and running normally from its own disk
 variants:
   has-guests:
     label: The node already had a guest of its own.

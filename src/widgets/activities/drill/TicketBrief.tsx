@@ -37,6 +37,7 @@ export function TicketBrief({ lang, incident: { step }, met }: Props) {
           goals={step.goals.map((goal, index) => ({ text: goal.text, isMet: met[index] === true }))}
         />
       </div>
+      <p class="guide-note">{text('alsoChecked')}</p>
       <details class="drill-notes">
         <summary>{text('notes')}</summary>
         <Paragraph text={text('notesText', { password: ROOT_PASSWORD })} />

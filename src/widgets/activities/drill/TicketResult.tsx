@@ -1,12 +1,12 @@
 /**
  * The result of a closed troubleshooting ticket: the help used, the cost (time, downtime and lost data), any harm
- * done, and the remaining problems.
+ * done, and the remaining problems. The debrief's title is the only verdict, so everything here is worded as a fact.
  */
 import { HELP_KINDS, helpVerdict } from '../../../course/record/help.ts';
 import { spanText } from '../../../i18n/duration.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Figures } from '../../ui/readouts/Figures.tsx';
-import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
+import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { costTexts } from './costs.ts';
 import { drillTexts } from './texts.ts';
 import type { ClosedTicket } from './ticket-work.ts';
@@ -16,10 +16,10 @@ interface Props {
   readonly closing: ClosedTicket;
 }
 
-function helpText({ help, debrief }: ClosedTicket, lang: Lang): string | undefined {
+function helpText({ help }: ClosedTicket, lang: Lang): string | undefined {
   const text = drillTexts(lang);
   const verdict = helpVerdict(help);
-  if (verdict !== 'helped') return verdict === 'unaided' && debrief.isRestored ? text('unaided') : undefined;
+  if (verdict !== 'helped') return verdict === 'unaided' ? text('unaided') : undefined;
   const taken = HELP_KINDS.flatMap((kind) => (help[kind] ? text(`help.${kind}`, { count: help[kind] }) : []));
   return text('helped', { help: taken.join(', ') });
 }
@@ -56,18 +56,16 @@ export function TicketResult({ lang, closing }: Props) {
   const notes = [
     ...downBefore.map(({ vmid, ms }) => text('downBefore', { vmid, span: spanText(ms, lang) })),
     ...(harms.length === 0 ? [text(closing.help.undos ? 'noHarmLeft' : 'noHarm')] : []),
+    ...dataErrors.map((errors) => text('dataErrors', errors)),
   ];
   const sentences = (found: readonly { readonly text: string }[]) => found.map((one) => `${one.text}.`);
   return (
     <>
-      {help && <p class="drill-help">{help}</p>}
       <Costs {...{ lang, closing }} />
-      {notes.length > 0 && <p class="guide-note">{notes.join(' ')}</p>}
+      {notes.length > 0 && <Paragraph class="guide-note" text={notes.join(' ')} />}
+      {help && <p class="drill-help guide-note">{help}</p>}
       <Warnings title={text('harm')} items={sentences(harms)} />
-      <Warnings
-        title={text('remains')}
-        items={[...sentences(remains), ...dataErrors.map((errors) => text('dataErrors', errors))]}
-      />
+      <Warnings title={text('remains')} items={sentences(remains)} />
     </>
   );
 }

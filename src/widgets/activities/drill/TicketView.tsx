@@ -66,6 +66,7 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
       <div aria-live="polite">
         {isReady && shown > 0 ? <TicketHints {...{ lang, incident, lessons, shown }} /> : null}
       </div>
+      {shown === 0 ? <p class="guide-note">{text('hintsCount')}</p> : null}
       <div role="status">
         {isConfirmingGiveUp ? (
           <p class="guide-warning" ref={reveal}>

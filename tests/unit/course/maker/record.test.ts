@@ -40,7 +40,7 @@ const SUGGESTED = {
   osd: 'Ceph reports `HEALTH_OK` on PMX1',
   newGuest: '200.conf` exists on PMX1',
   otherHost: 'PMX1 has no quorum',
-  afterDemo: 'PMX1 and PMX2 are online in one quorate cluster',
+  afterDemo: 'PMX1 and PMX2 are online and form one working cluster',
 };
 
 describe('a recorded exercise', () => {

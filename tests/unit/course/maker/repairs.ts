@@ -29,7 +29,7 @@ const editCorosync = (expression: string) =>
 
 const RUN_JOB = 'pvesr schedule-now 100-0';
 const DELETE_JOB = 'pvesr delete 100-0 --force';
-const JOB_RUNS = 'A replication job of VM 100 is enabled, has run again';
+const JOB_RUNS = 'VM 100 is being replicated again';
 const BACKUP_JOB = 'pvesh create /cluster/backup --id nightly --schedule 21:00 --all 1 --storage local';
 const TOGETHER =
   'ha-manager rules add resource-affinity together --affinity positive --resources vm:100,ct:101';
@@ -261,7 +261,7 @@ export const REPAIRS: Readonly<Record<string, Repair>> = {
     start: { cluster: 'trio' },
     fault: ['@ fault power-off PMX3', 'sleep 30'],
     solution: ['@ fault power-on PMX3', 'sleep 120'],
-    goal: 'are online in one quorate cluster',
+    goal: 'are online and form one working cluster',
     removals: [['pvecm delnode PMX3']],
     negated: [{ not: { 'node-missing': { node: 'PMX1', peer: 'PMX3' } } }, 'node-removed'],
   },
