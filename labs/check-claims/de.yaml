@@ -29,7 +29,7 @@ steps:
     questions:
       round:
         question: Nach wie vielen Sekunden hat der HA-Master einen Auftrag spätestens gelesen?
-        why: So lange dauert eine Runde. Der Node des Gasts braucht dann bis zu einer weiteren, um den Auftrag auszuführen.
+        why: Der Master liest die Aufträge einmal pro Runde. Der Node des Gasts braucht dann bis zu einer weiteren, um den Auftrag auszuführen.
         errors:
           at-once: Der Befehl kehrt sofort zurück, aber der HA-Master hat den Auftrag dann noch nicht gelesen.
     done: Der Befehl reiht nur einen Auftrag ein. Eine kurze Wartezeit ist also normal und kein Grund für einen Neustart.

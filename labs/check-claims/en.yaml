@@ -29,7 +29,7 @@ steps:
     questions:
       round:
         question: How many seconds can pass before the HA master picks up a request?
-        why: That is the length of one round. The guest’s node then needs up to another round to carry out the request.
+        why: The master reads the requests once per round. The guest’s node then needs up to another round to carry out the request.
         errors:
           at-once: The command returns at once, but the HA master has not yet read the request.
     done: The command only queues a request, so a short wait is normal and no reason to reboot.

@@ -38,7 +38,7 @@ steps:
     questions:
       missing:
         question: Wie viele Zeilen fehlen in der kürzeren Datei?
-        why: Es sind höchstens etwa fünf, denn ZFS schreibt alle fünf Sekunden eine Transaktionsgruppe.
+        why: Es fehlen höchstens etwa 5 Zeilen, denn ZFS schreibt alle 5 Sekunden eine Transaktionsgruppe.
         errors:
           left: So viele sind noch da.
     done: Der Pool ist konsistent und brauchte keine Prüfung. Die in tank/a fehlenden Zeilen gehörten zu einer Transaktionsgruppe, die noch nicht geschrieben war.

@@ -38,7 +38,7 @@ steps:
     questions:
       missing:
         question: How many lines are missing from the shorter file?
-        why: It is at most about five, because ZFS writes a transaction group every five seconds.
+        why: At most about 5 lines are missing, because ZFS writes a transaction group every 5 seconds.
         errors:
           left: That is how many are still there.
     done: The pool is consistent and needed no check. The lines missing from tank/a belonged to a transaction group that had not been written yet.

@@ -43,7 +43,7 @@ steps:
     questions:
       reserved:
         question: Wie viel Platz reserviert z2/v8?
-        why: Das ist mehr als das Doppelte seiner Größe.
+        why: Das Volume reserviert mehr als das Doppelte seiner Größe.
     done: "Jeder Block von 8 KiB belegt 24 KiB: je zwei Sektoren für Daten, Parität und Padding."
   large:
     title: Eine bessere Blockgröße wählen

@@ -43,7 +43,7 @@ steps:
     questions:
       reserved:
         question: How much space does z2/v8 reserve?
-        why: That is more than twice its size.
+        why: The volume reserves more than twice its size.
     done: "Each 8 KiB block occupies 24 KiB: two sectors each of data, parity and padding."
   large:
     title: Choose a better block size

@@ -55,7 +55,7 @@ steps:
         why: Die Ausfallzeit reicht vom Stromausfall bis zur ersten Antwort, einschließlich Booten.
       mean:
         question: Wie lang ist das Mittel aus beiden Ausfällen?
-        why: Das ist Ihre gemessene MTTR.
+        why: Das Mittel Ihrer beiden Messungen ist die MTTR.
         errors:
           sum: Das ist die Summe. Teilen Sie sie durch zwei.
       mttf:

@@ -55,7 +55,7 @@ steps:
         why: Downtime runs from the power cut to the first response, including the boot.
       mean:
         question: What is the mean of both outages?
-        why: That is the MTTR you have measured.
+        why: The mean of your two measurements is the MTTR.
         errors:
           sum: That is the sum. Divide it by two.
       mttf:

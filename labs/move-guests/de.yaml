@@ -14,7 +14,7 @@ steps:
     done: Die „downtime“ im Log ist die Pause am Schluss. Sie dauerte nur Millisekunden. Weil PMX2 eine Kopie der Disk hatte, wurden nur deren letzte Änderungen übertragen.
   container:
     title: Den Container migrieren
-    task: "Migrieren Sie Container 101 nach PMX2 (`pct migrate`). Er schreibt jede Sekunde die Zeit in eine Datei. Lesen Sie danach im Terminal von PMX2 deren Ende: `pct exec 101 -- tail -n 30 /root/heartbeat`"
+    task: "Migrieren Sie Container 101 nach PMX2 (`pct migrate`). Er schreibt jede Sekunde die Zeit in eine Datei. Zeigen Sie danach im Terminal von PMX2 die letzten Einträge als Uhrzeiten an: `pct exec 101 -- tail -n 20 /root/heartbeat | xargs -IN date -d @N +%T`"
     predict:
       question: Was werden die Anwender des Containers von seiner Migration merken?
       options:
@@ -26,11 +26,11 @@ steps:
       cleared: VM 100 läuft wieder auf PMX1. Migrieren Sie sie noch einmal nach PMX2 (`qm migrate 100 PMX2 --online --with-local-disks`).
     hints:
       - Ein laufender Container migriert nur im Neustart-Modus, wird also gestoppt und auf dem Ziel gestartet. Suchen Sie danach in seiner Datei nach einer Lücke zwischen den Zeitstempeln.
-      - "Auf PMX1: `pct migrate VMID ZIEL --restart`. Auf PMX2: `pct exec 101 -- tail -n ZEILEN /root/heartbeat`. Vergleichen Sie die Zeitstempel."
+      - "Auf PMX1: `pct migrate VMID ZIEL --restart`. Auf PMX2: `pct exec 101 -- tail -n ZEILEN /root/heartbeat`. Die Datei zählt die Sekunden seit 1970, jede fehlende Zahl ist also eine Sekunde Ausfall."
     questions:
       gap:
         question: Wie lange war der Container nicht erreichbar?
-        why: So lange dauerten Herunterfahren, Umzug und Start.
+        why: Der Ausfall beginnt schon mit dem Herunterfahren und endet erst, wenn der Container auf dem Ziel fertig gestartet ist.
         errors:
           none: Ohne Ausfall ist nur die VM umgezogen. Suchen Sie in der Datei des Containers die Lücke zwischen den Zeitstempeln.
     done: PMX1 ist jetzt frei für die Wartung. Container starten bei der Migration neu; planen Sie dafür ein Wartungsfenster.

@@ -14,7 +14,7 @@ steps:
     done: The “downtime” in the log is the final pause, which lasted only milliseconds. Because PMX2 had a copy of the disk, only the latest changes to it were sent.
   container:
     title: Migrate the container
-    task: "Migrate container 101 to PMX2 (`pct migrate`). It logs the time to a file every second. Afterwards, read the end of that file in the terminal of PMX2: `pct exec 101 -- tail -n 30 /root/heartbeat`"
+    task: "Migrate container 101 to PMX2 (`pct migrate`). It logs the time to a file every second. Afterwards, show the last entries as clock times in the terminal of PMX2: `pct exec 101 -- tail -n 20 /root/heartbeat | xargs -IN date -d @N +%T`"
     predict:
       question: What will the users of the container notice when it migrates?
       options:
@@ -26,11 +26,11 @@ steps:
       cleared: VM 100 is running on PMX1 again. Migrate it to PMX2 once more (`qm migrate 100 PMX2 --online --with-local-disks`).
     hints:
       - A running container can only migrate in restart mode, which stops it and starts it on the target. Afterwards, look for a gap between the timestamps in its file.
-      - "On PMX1: `pct migrate VMID TARGET --restart`. On PMX2: `pct exec 101 -- tail -n LINES /root/heartbeat`. Compare the timestamps."
+      - "On PMX1: `pct migrate VMID TARGET --restart`. On PMX2: `pct exec 101 -- tail -n LINES /root/heartbeat`. The file counts the seconds since 1970, so each missing number is one second of downtime."
     questions:
       gap:
         question: How long was the container down?
-        why: That is how long shutting down, moving and starting took.
+        why: The downtime begins as soon as the container starts to shut down, and lasts until it has booted on the target.
         errors:
           none: Only the VM moved without an outage. Look for the gap between the timestamps in the container’s file.
     done: PMX1 is ready for maintenance. Containers restart when they migrate, so schedule a maintenance window.

@@ -14,6 +14,7 @@ export type OperationKind =
   | 'package-installed'
   | 'configured'
   | `replication-${'done' | 'failed'}`
+  | 'shutdown-begins'
   | `migration-${'begins' | 'failed'}`
   | `pool-${'created' | 'destroyed' | 'imported' | 'exported' | 'extended'}`
   | `device-${'attached' | 'detached'}`
@@ -119,6 +120,8 @@ const eventReaders: EventReaders = {
     if (error === undefined) return undefined;
     return { ...details('migration-failed', vmid, target), isGuest: true, error };
   },
+  // The downtime begins here, and not when the guest is off.
+  'guests.shutting-down': ({ data }) => ({ ...details('shutdown-begins', data.vmid), isGuest: true }),
   'zfs.pool-created': ({ data }) => details('pool-created', data.pool),
   'zfs.pool-destroyed': ({ data }) => details('pool-destroyed', data.pool),
   'zfs.pool-exported': ({ data }) => ({ ...details('pool-exported', data.pool), isMinor: true }),

@@ -17,7 +17,7 @@ const REPAIRS: readonly Phase['kind'][] = [
 /** Phases that only lead up to a result, or accompany one. */
 const INTERMEDIATE: readonly Phase['kind'][] = [
   'guest-starts',
-  'guest-shut-down',
+  'shutdown-begins',
   'migration-begins',
   'node-unknown',
   'replication-failed',

@@ -13,7 +13,6 @@ import { Button } from '../../ui/controls/Button.tsx';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { wrongAnswerFeedback } from './answer-feedback.ts';
-import { labTexts } from './texts.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -72,7 +71,7 @@ export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: 
           verdict={feedback?.verdict}
           hint={
             feedback?.verdict === 'wrong'
-              ? wrongAnswerFeedback(question, draft, feedback, labTexts(lang))
+              ? wrongAnswerFeedback(question, draft, feedback, lang)
               : ungradableMessage(question, feedback, lang)
           }
         />

@@ -1,17 +1,24 @@
 /** Feedback on a wrong answer that does not give the right one away. */
 import type { Answer, SettledGrade } from '../../../course/quiz/grade.ts';
+import { isTooHigh } from '../../../course/quiz/grade-number.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
-import type { Texts } from '../../../i18n/texts.ts';
-import type { LabText } from './texts.ts';
+import type { Lang } from '../../../i18n/language.ts';
+import { labTexts } from './texts.ts';
 
 /** Returns the likely misconception, or how much of the answer is right. */
 export function wrongAnswerFeedback(
   question: LocalQuestion,
   answer: Answer,
   { notes, why }: SettledGrade,
-  text: Texts<LabText>,
+  lang: Lang,
 ): string {
-  if (question.type === 'numeric') return why;
+  const text = labTexts(lang);
+  if (question.type === 'numeric') {
+    const isHigh = answer.kind === 'number' && isTooHigh(answer.typed, question, lang);
+    // An explanation with a figure in it may contain the answer.
+    const method = /\d/.test(question.why) ? '' : question.why;
+    return why || `${text(isHigh ? 'tooHigh' : 'tooLow')} ${method}`.trim();
+  }
   if (question.type === 'order' || question.type === 'match')
     return text('partly', { right: notes.filter(({ isRight }) => isRight).length, parts: notes.length });
   const chosen = answer.kind === 'choice' ? answer.chosen : [];

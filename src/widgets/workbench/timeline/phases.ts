@@ -3,7 +3,10 @@ import type { OperationKind } from '../../../simulator/story/operations.ts';
 import type { StepKind } from '../../../simulator/story/step.ts';
 import type { Tone } from '../../ui/drawings/StatusIcon.tsx';
 
-/** The events that start a phase, with the state colour of that phase. */
+/**
+ * The events that start a phase, with the state colour of that phase. A change to a pool's layout is neutral, because
+ * it can succeed and still be a mistake that cannot be undone.
+ */
 const PHASE_STATES = {
   'power-cut': 'failed',
   reset: 'failed',
@@ -34,7 +37,7 @@ const PHASE_STATES = {
   fence: 'fenced',
   'no-place': 'blocked',
   'guest-stopped': 'unknown',
-  'guest-shut-down': 'unknown',
+  'shutdown-begins': 'unknown',
   'guest-paused': 'blocked',
   'guest-out-of-space': 'blocked',
   'guest-resumed': 'healthy',
@@ -55,18 +58,18 @@ const PHASE_STATES = {
   'replication-failed': 'failed',
   'migration-begins': 'unknown',
   'migration-failed': 'failed',
-  'pool-created': 'healthy',
+  'pool-created': 'unknown',
   'pool-destroyed': 'unknown',
-  'pool-extended': 'healthy',
+  'pool-extended': 'unknown',
   'device-attached': 'unknown',
   'device-detached': 'unknown',
   'scrub-begins': 'unknown',
   'scrub-ends': 'unknown',
   'scrub-canceled': 'unknown',
   'expansion-begins': 'unknown',
-  'expansion-ends': 'healthy',
+  'expansion-ends': 'unknown',
   'removal-begins': 'unknown',
-  'removal-ends': 'healthy',
+  'removal-ends': 'unknown',
   'removal-canceled': 'unknown',
   'checksum-errors': 'degraded',
   'snapshot-taken': 'healthy',

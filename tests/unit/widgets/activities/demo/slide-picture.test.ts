@@ -31,7 +31,7 @@ it.each([
   ['the start, before anything has happened', '|', 'start'],
   [
     'the results of many',
-    '| migration-begins guest-moved migration-begins guest-shut-down guest-moved guest-starts guest-answers',
+    '| migration-begins guest-moved migration-begins shutdown-begins guest-moved guest-starts guest-answers',
     'guest-moved guest-moved guest-starts guest-answers',
   ],
   ['a fault that lasts', `${FAILOVER} |`, 'power-cut fence guest-answers guest-answers'],

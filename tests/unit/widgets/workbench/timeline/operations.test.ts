@@ -101,6 +101,15 @@ describe('work on pools', () => {
     ]);
   });
 
+  it.each(['zpool add -f p /root/f3', 'zpool attach -w p raidz1-0 /root/f3', 'zpool create q /root/f3'])(
+    'does not colour `%s` as healthy, because it may be a mistake',
+    (line) => {
+      const { type, phases } = open('pair', [FILES, 'zpool create p raidz1 /root/f0 /root/f1 /root/f2']);
+      type(line);
+      expect(new Set(phases().map(({ state }) => state))).toEqual(new Set(['unknown']));
+    },
+  );
+
   it('shows neither the setup nor a refused command', () => {
     const { on, view } = open('pair', [FILES, 'zpool create p /root/f0', 'zfs snapshot p@a']);
     expect(view()).toBeUndefined();
