@@ -158,7 +158,7 @@ steps:
     warnings:
       other-plug: *Maschine
       measured: VM 100 wurde verschoben, also gibt es keinen Ausfall zu messen. Setzen Sie den Schritt zurück und trennen Sie dann PMX1 vom Strom.
-    done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Das Bild zeigt Ausfallzeit und Datenverlust.
+    done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Das Bild zeigt Ausfallzeit und Datenverlust. Die Replikation ruht, bis PMX1 zurück ist.
   power-on:
     title: PMX1 zurückholen
     idea: Der Neustart auf einem anderen Node heißt **Failover**. Die VM bleibt auf PMX2, und ihr Replikationsjob kehrt die Richtung um. Sein nächster Lauf überschreibt die alte Disk auf PMX1.

@@ -154,7 +154,7 @@ steps:
     warnings:
       other-plug: *spared
       measured: VM 100 was moved, so there is no outage to measure. Reset the step, then cut the power to PMX1.
-    done: HA has restarted the VM on PMX2 without your help. The picture shows the downtime and the data loss.
+    done: HA has restarted the VM on PMX2 without your help. The picture shows the downtime and the data loss. Replication waits until PMX1 is back.
   power-on:
     title: Bring PMX1 back
     idea: The restart on another node is called a **failover**. The VM stays on PMX2, and its replication job reverses direction. Its next run overwrites the old disk on PMX1.

@@ -12,7 +12,7 @@ import { replicatedVolumes, snapshotName, staleSnapshots } from '../../../simula
 import { lastWriteMs } from '../../../simulator/storage/guest-writes.ts';
 import { guestLabel } from '../../../simulator/story/outages.ts';
 import type { DrawnCopy } from './parts.ts';
-import { replicationState } from './replication-state.ts';
+import { replicationState, secondsUntilRetry } from './replication-state.ts';
 
 /**
  * Whether another node has replicated this guest before, so that both nodes have its disks. The current node has no
@@ -71,6 +71,7 @@ export function copiesOf(world: World, viewer: string, guests: readonly GuestFil
         from,
         to: job.target,
         state: replicationState(world, from, job),
+        retryInS: secondsUntilRetry(world, from, job),
         isLeft: lastSyncS === 0 && (isReversed || hasEarlierRuns(world, guest, job, jobState)),
         ...(lastSyncS > 0 ? { ageMs: replicaAgeMs(world, job.target, job.guest, lastSyncS) } : {}),
       },

@@ -125,6 +125,7 @@ const COPY_FACTS = {
   late: 'copyLate',
   failed: 'copyFailed',
   unreachable: 'copyUnreachable',
+  retrying: 'copyRetrying',
   blocked: 'copyBlocked',
   frozen: 'copyFrozen',
   disabled: 'copyDisabled',

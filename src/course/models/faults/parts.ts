@@ -66,6 +66,8 @@ export interface DrawnCopy {
   /** The age of the replica's data. Absent before the first replication from the guest's current node. */
   readonly ageMs?: number;
   readonly state: ReplicationState;
+  /** The seconds until the next attempt after a failed run, if one is planned. */
+  readonly retryInS?: number | undefined;
   /** Whether these are the disks left behind when another node took over the guest. */
   readonly isLeft: boolean;
 }

@@ -7,6 +7,7 @@ import { type Fact, factsOf } from '../../../../course/models/faults/facts.ts';
 import { type HostUnit, isHostUnit } from '../../../../course/models/faults/parts.ts';
 import { rackOf, referenceNodeOf } from '../../../../course/models/faults/rack.ts';
 import { isBroken, REPLICATION_STATES } from '../../../../course/models/faults/replication-state.ts';
+import { minuteClockText } from '../../../../i18n/duration.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import { ClusterFileError } from '../../../../simulator/ha/cluster-error.ts';
@@ -153,7 +154,12 @@ function replicationArrow(
   const tone = isBroken(state) ? 'degraded' : isWorking ? 'healthy' : 'unknown';
   // While concealed, the label says that replication is stalled, but not why.
   const shown = conceal ? (isBroken(state) ? 'frozen' : 'fresh') : state;
-  return { replication: { toFirst, toSecond, label: text(`replication.${shown}`), tone } };
+  const waitS = Math.min(...copies.flatMap((copy) => (copy.state === shown && copy.retryInS) || []));
+  const label =
+    (shown === 'failed' || shown === 'retrying') && Number.isFinite(waitS)
+      ? text(`replication.${shown}.next`, { time: minuteClockText(waitS) })
+      : text(`replication.${shown}`);
+  return { replication: { toFirst, toSecond, label, tone } };
 }
 
 /** Reads the HA manager's status. Returns undefined while `/etc/pve` is not mounted or the status file is damaged. */

@@ -41,6 +41,7 @@ const TONES = {
   stays: 'failed',
   copyLate: 'degraded',
   copyFailed: 'degraded',
+  copyRetrying: 'degraded',
   copyBlocked: 'degraded',
   copyFrozen: 'degraded',
   copyDisabled: 'unknown',

@@ -26,6 +26,7 @@ const MINOR: readonly Fact['code'][] = [
   'cephDegraded',
   'copyBlocked',
   'copyFailed',
+  'copyRetrying',
   'copyLate',
   'copyFrozen',
   'copyLeft',

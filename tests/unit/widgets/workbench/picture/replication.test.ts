@@ -181,7 +181,7 @@ describe('broken replication', { timeout: TIMEOUT_MS }, () => {
   it.each([
     ['Replication overdue', /^overdue, \d/, stopScheduler, 420],
     ['Target unreachable', /^cut off, \d/, cutTarget, 2],
-    ['Replication failed', /^failed, \d/, cutTarget, 420],
+    [expect.stringMatching(/^Failed, next attempt in \d:\d\d$/), /^failed, \d/, cutTarget, 420],
     ['Replication blocked', /^blocked, \d/, ({ fail }: Cluster) => fail('host  PMX1', 'Kill pve-cluster'), 0],
     ['Replication stalled', /^replica, \d/, ({ fail }: Cluster) => fail('host  PMX1', 'Cut power'), 20],
   ])('reads “%s”, with the data at risk', (label, status, cause, seconds) => {
@@ -209,6 +209,22 @@ describe('broken replication', { timeout: TIMEOUT_MS }, () => {
     expect(nodes[1]?.guests[0]).toMatchObject({ status: 'no replica', tone: 'degraded' });
     expect(summary?.text).toMatch(sentence);
     expect(summary?.text).toContain('There is no replica yet.');
+  });
+
+  it('waits for a node that is off, and then counts down to the attempt that succeeds', () => {
+    const { simulation, fail, watch, texts } = cluster(DUAL_NODE);
+    const label = () => clusterView(simulation.world, 'en').replication?.label ?? '';
+    fail('host  PMX1', 'Cut power');
+    watch(330, 10_000);
+    expect(label()).toBe('Target unreachable');
+    simulation.apply({ kind: 'hardware.fault', fault: { kind: 'power-on', host: 'PMX1' } });
+    watch(120, 10_000);
+    const [, minutes, seconds] = /^Next attempt in (\d):(\d\d)$/.exec(label()) ?? [];
+    watch(Number(minutes) * 60 + Number(seconds) - 1, 1000);
+    expect(label()).toBe('Next attempt in 0:01');
+    watch(90);
+    expect(label()).toBe('Replication');
+    expect([...texts].join()).not.toMatch(/failed/i);
   });
 
   it('is not held up by a stale lock setting', () => {
