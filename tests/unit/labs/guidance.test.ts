@@ -82,8 +82,10 @@ describe('a slip in a command', async () => {
     ['atp install -y corosync-qnetd', 'apt'],
   ])('%s gets the suggestion %s, and no offer to wait', (typed, name) => {
     expect(slipAfter('zeuge', typed)).toMatchObject({ kind: 'name', name, host: 'zeuge', line });
-    const { guide } = learner;
-    expect(stepButtons(guide, guide.step, undefined, { isPaused: true }).moves).toEqual([]);
+    const { guide, stage } = learner;
+    expect(stepButtons(guide, guide.step, undefined, { world: stage.world, isPaused: true }).moves).toEqual(
+      [],
+    );
   });
 
   it('names the right host', () => {

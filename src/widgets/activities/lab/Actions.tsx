@@ -55,7 +55,7 @@ export function Moves({
   const isPaused = scene.pace.value === 'paused';
   const marked = browserOf(scene).marker.value?.control;
   const shortcut = help.clicks && help.parts?.shortcutOf(help.clicks, lang);
-  const situation = { isPaused, marked, hasShortcut: shortcut !== undefined };
+  const situation = { world: scene.world, isPaused, marked, hasShortcut: shortcut !== undefined };
   const { moves, primary } = stepButtons(guide, step, help.clicks, situation);
   const button = (move: Move, label: string, take: () => void, control?: string) => (
     <Button

@@ -11,6 +11,7 @@ import { expectWait } from '../../workbench/idle-pause.ts';
 import { onLearnerInput } from '../../workbench/scene/inputs.ts';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import { speedOf } from '../../workbench/speed.ts';
+import { isRefused } from './effects.ts';
 
 /** The default time to run after an action: long enough for a ZFS transaction group or a Corosync membership change. */
 const DEFAULT_WAIT_MS = 15_000;
@@ -35,6 +36,8 @@ export class LabClock {
   #afterCommandMs = 0;
   /** Length of the journal when the clock was last started. */
   #position = 0;
+  /** The latest input, and when the clock would have paused without it. */
+  #latest: { readonly input: Input; readonly pauseAtMs: number } | undefined;
 
   /** `openStep` returns the current step while it has goals left to reach. */
   constructor(scene: ClusterScene, openStep: () => Step | undefined) {
@@ -71,6 +74,7 @@ export class LabClock {
 
   /** Runs until the goals are reached, or until the step's timeout. */
   wait(): void {
+    this.#latest = undefined;
     this.#runFor(this.#openStep()?.timeoutMs ?? SETTLE_MS);
   }
 
@@ -79,11 +83,15 @@ export class LabClock {
     if (this.#scene.pace.peek() === 'paused') return;
     const nowMs = this.#scene.nowMs.peek();
     this.#pauseAtMs = nowMs + SETTLE_MS;
+    this.#latest = undefined;
     this.#limitMs = nowMs + FINISH_MS;
     this.#afterCommandMs = SETTLE_MS;
   }
 
   #onInput(input: Input): void {
+    const { world } = this.#scene;
+    if (world && isRefused(input, world)) return;
+    this.#latest = { input, pauseAtMs: this.#pauseAtMs ?? 0 };
     if (input.kind === 'shell.line' && this.#isBusy(input.session) && !isEndlessCommand(input.text)) {
       this.#commands.add(input.session);
     }
@@ -119,8 +127,17 @@ export class LabClock {
     }
     const hasRequest = this.#hasRequest();
     if (hasRequest) this.#pauseAtMs = Math.max(this.#pauseAtMs, nowMs + this.#afterCommandMs);
-    const isDue = this.#commands.size === 0 && !hasRequest && nowMs >= this.#pauseAtMs;
-    if (isDue || nowMs >= this.#limitMs) this.#scene.setPace('paused');
+    const isIdle = this.#commands.size === 0 && !hasRequest;
+    if (isIdle) this.#dropWaitIfRefused();
+    if ((isIdle && nowMs >= this.#pauseAtMs) || nowMs >= this.#limitMs) this.#scene.setPace('paused');
+  }
+
+  /** Takes back the wait after a command that has just been refused, since it has no effect to wait for. */
+  #dropWaitIfRefused(): void {
+    const { world } = this.#scene;
+    if (world && this.#latest && isRefused(this.#latest.input, world))
+      this.#pauseAtMs = this.#latest.pauseAtMs;
+    this.#latest = undefined;
   }
 
   #hasRequest(): boolean {

@@ -2,9 +2,11 @@
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { formatFault } from '../../../course/script/directives.ts';
 import type { ScriptLine } from '../../../course/script/script.ts';
+import type { ShellWorld } from '../../../shell/types.ts';
 import type { Input } from '../../../simulator/kernel/types.ts';
 import type { ClickGuide } from './click/click-guide.ts';
 import { faultControl, WAIT_CONTROL } from './controls.ts';
+import { canWaitingHelp } from './effects.ts';
 import type { Guide } from './guide.ts';
 
 /**
@@ -49,6 +51,7 @@ export interface StepButtons {
 }
 
 interface Situation {
+  readonly world: Readonly<ShellWorld> | undefined;
   readonly isPaused: boolean;
   readonly hasShortcut?: boolean;
   /** The `data-control` value that "Show me where" points at. */
@@ -76,7 +79,7 @@ export function stepButtons(
   guide: Guide,
   step: Step,
   clicks: ClickGuide | undefined,
-  { isPaused, hasShortcut, marked }: Situation,
+  { world, isPaused, hasShortcut, marked }: Situation,
 ): StepButtons {
   const { isReached, warnings, slip } = guide.view.value;
   const isLab = guide.lab.kind === 'lab';
@@ -95,11 +98,9 @@ export function stepButtons(
   const kind = tracked ? tracked.nextKind.value : action?.kind;
   const mayNeedTime =
     !isLab ||
-    (kind !== 'command' && kind !== 'fault') ||
-    inputs.length > 0 ||
+    (tracked !== undefined && kind !== 'command' && kind !== 'fault') ||
     (step.clock === 'manual' && kind !== 'fault') ||
-    action !== step.solution[0] ||
-    warnings.length > 0;
+    (world !== undefined && canWaitingHelp(step, inputs, world));
   const recommend = (): Move | undefined => {
     if (!isLab) return isReached ? 'answer' : undefined;
     if (isDoing) return undefined;
@@ -114,7 +115,9 @@ export function stepButtons(
   };
   const recommended = recommend();
   const isCommandDue = guide.lab.guided && tracked !== undefined && kind === 'command';
-  const skipsWait = isDoing || mustReset || isCommandDue || recommended === 'open' || slip?.hasFailed;
+  // Time does not undo a mistake, and a repair starts the clock by itself.
+  const hasMistake = isLab && warnings.length > 0;
+  const skipsWait = isDoing || hasMistake || isCommandDue || recommended === 'open' || slip?.hasFailed;
   const offered = [
     (warnings.length > 0 || clicks?.ending.value === 'stuck') && 'reset',
     guide.question !== undefined && 'answer',

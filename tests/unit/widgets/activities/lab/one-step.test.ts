@@ -73,9 +73,10 @@ describe('the view', () => {
 
   it.each(['click', 'type'])('shows the picture for a step that is watched, in mode %s', async (mode) => {
     const learner = await open('LAB-10', mode);
-    const { guide, clicks } = learner;
+    const { guide, clicks, stage } = learner;
     const front = () => learner.browser().front ?? guide.paneSwitcher.front.value.pane;
-    const primary = () => stepButtons(guide, guide.step, clicks, { isPaused: true }).primary;
+    const primary = () =>
+      stepButtons(guide, guide.step, clicks, { world: stage.world, isPaused: true }).primary;
     finish(learner, 'arm');
     guide.next();
     guide.predict('');
@@ -90,8 +91,8 @@ describe('the view', () => {
 });
 
 describe('the moves on offer', () => {
-  const buttons = ({ guide, clicks }, situation = {}) =>
-    stepButtons(guide, guide.step, clicks, { isPaused: true, ...situation });
+  const buttons = ({ guide, clicks, stage }, situation = {}) =>
+    stepButtons(guide, guide.step, clicks, { world: stage.world, isPaused: true, ...situation });
 
   async function openAfter(lab, id, mode = 'click') {
     const learner = await open(lab, mode);
@@ -112,10 +113,34 @@ describe('the moves on offer', () => {
     expect(buttons(learner)).toEqual({ primary: fault, moves: [fault] });
   });
 
-  it('keep Wait beside Reset where a repair is possible', async () => {
-    const learner = await open('LAB-01', 'type');
-    learner.type('PMX1', 'pvecm create demo');
-    expect(buttons(learner)).toEqual({ primary: undefined, moves: ['reset', 'wait'] });
+  it.each([
+    ['LAB-01', 'pvecm create demo'],
+    ['LAB-06', 'zpool add -f r1 /root/f3'],
+  ])('are only Reset after a mistake in %s, which waiting cannot undo', async (lab, line) => {
+    const learner = await open(lab, 'type');
+    learner.type('PMX1', line);
+    expect(buttons(learner)).toEqual({ primary: undefined, moves: ['reset'] });
+  });
+
+  it.each([
+    ['LAB-06', 'zpool add r1 /root/f3'],
+    ['LAB-06', 'zpool attach r1 /root/f0 /root/f3'],
+    ['L1.2', 'qm migrate 100 PMX2 --online'],
+  ])('leave out Wait in %s after the refused `%s`, and the clock stops with it', async (lab, line) => {
+    const learner = await open(lab, 'type');
+    const beforeMs = learner.scene.nowMs.value;
+    learner.type('PMX1', line);
+    expect(buttons(learner).moves).toEqual([]);
+    expect(learner.scene.nowMs.value - beforeMs).toBeLessThan(5000);
+  });
+
+  it('leave out Wait after only looking, and keep it once something is under way', async () => {
+    const learner = await open('L1.2', 'type');
+    learner.type('PMX1', 'qm list');
+    expect(buttons(learner).moves).toEqual([]);
+    learner.type('PMX1', 'ha-manager add vm:100');
+    learner.type('PMX1', 'qm start 999');
+    expect(buttons(learner).moves).toEqual(['wait']);
   });
 
   it('begin with the fault that is due', async () => {
