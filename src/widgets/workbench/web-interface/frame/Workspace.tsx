@@ -66,7 +66,6 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
   const log = useMemo(() => <LogPanel viewer={picture} />, [forLog]);
   return (
     <div class="pve-workspace" data-shown={pane} ref={root}>
-      {top}
       <fieldset class="pve-panes" aria-label={text('panes')}>
         {PANES.map((one) => (
           <button key={one} type="button" aria-pressed={one === pane} onClick={() => setPane(one)}>
@@ -74,6 +73,7 @@ export function Workspace({ picture, tab, shell, isInert }: Props) {
           </button>
         ))}
       </fieldset>
+      {top}
       {tree}
       {content}
       {log}
