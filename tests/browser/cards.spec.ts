@@ -1,6 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { variantsOf } from '../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { answerCard } from './support/cards.ts';
 import { TERM_COUNT } from './support/content.ts';
 
 const WORDS = {
@@ -11,6 +12,7 @@ const WORDS = {
 
 const cardsOf = (page: Page) => page.locator('.cards');
 const front = (page: Page) => cardsOf(page).locator('button.card-front');
+const nextButton = (page: Page) => cardsOf(page).locator('.quiz-actions button');
 const term = (page: Page) => cardsOf(page).locator('.card-front :is(.card-term, .card-question)');
 
 /** Answers every card of the day with the same button; returns how many there were. */
@@ -99,17 +101,16 @@ test('a card returns on its due date', async ({ page }) => {
   await expect(term(page)).toHaveText(asked);
 });
 
-test('a missed question has its button below the options, and stays in view when turned', async ({
-  page,
-}) => {
+test('a missed question is answered, and its verdict and the way on are in view', async ({ page }) => {
   const card = { at: 1, value: { key: 'M7-Q10@2', due: 1 } };
   const record = { format: 'quorate-record', version: 1, sections: { cards: { 'question/M7-Q10': card } } };
   await page.addInitScript((text) => localStorage.setItem('quorate.record /', text), JSON.stringify(record));
   await page.setViewportSize({ width: 390, height: 640 });
   await page.goto('/flash-cards/');
-  await cardsOf(page).locator('.card-details + button').press('Enter');
-  await expect(term(page)).toBeInViewport({ ratio: 1 });
-  await expect(cardsOf(page).getByRole('button', { name: 'Gut' })).toBeInViewport();
+  await answerCard(page);
+  await expect(cardsOf(page).locator('.question-verdict')).toBeInViewport();
+  await expect(nextButton(page)).toBeInViewport();
+  await expect(nextButton(page)).toBeFocused();
 });
 
 test('missed questions count once, and the progress page calls the same cards due', async ({ page }) => {
@@ -121,15 +122,18 @@ test('missed questions count once, and the progress page calls the same cards du
   await page.evaluate((text) => localStorage.setItem('quorate.record /', text), record);
   await page.reload();
   await expect(cardsOf(page)).toContainText(`${WORDS.left(12)} (2 fällig, 10 neu)`);
-  for (const grade of ['3', '1']) {
-    await front(page).click();
-    await page.keyboard.press(grade);
-    await expect(cardsOf(page)).toContainText(`${WORDS.left(11)} (1 fällig, 10 neu)`);
+  // A question that is missed again stays due; one that is answered correctly does not.
+  let due = 2;
+  for (const _ of Object.keys(cards)) {
+    await answerCard(page);
+    if ((await cardsOf(page).locator('.question').getAttribute('data-verdict')) === 'right') due--;
+    await nextButton(page).click();
+    await expect(cardsOf(page)).toContainText(`${WORDS.left(10 + due)} (${due} fällig, 10 neu)`);
   }
   await page.goto('/progress/');
-  await expect(page.locator('[data-total="cards"] strong')).toHaveText('1');
+  await expect(page.locator('[data-total="cards"] strong')).toHaveText(String(due));
   await page.goto('/');
-  await expect(page.locator('[data-recap] a')).toHaveText(/^Eine .* fällig/);
+  await expect(page.locator('[data-recap] a')).toHaveText(due === 1 ? /^Eine .* fällig/ : /^2 .* fällig/);
 });
 
 test('the explanation can come first', async ({ page }) => {

@@ -1,7 +1,9 @@
 /** Data and links saved since 0.2.0 must still open without loss. */
+
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { needsBrowser, RELEASES, type Sample } from '../released/samples.ts';
+import { answerCard } from './support/cards.ts';
 import { expectRun, openSample, runStatusCommands } from './support/released.ts';
 import { waitForWidget } from './support/widgets.ts';
 
@@ -86,10 +88,12 @@ async function expectCards(page: Page, { expected: { kept } }: Sample) {
   const front = page.locator('.cards button.card-front');
   const seen = [];
   for (const _ of kept.due ?? []) {
-    seen.push(squeeze(await page.locator('.card-front :is(.card-term, .card-question)').innerText()));
-    await front.click();
-    await page.locator('.card-grades button').last().click();
-    await expect(front).toBeVisible();
+    const asked = page.locator('.cards :is(.card-term, .card-question, .quiz-question)');
+    seen.push(squeeze(await asked.innerText()));
+    if (await front.isVisible()) await front.click();
+    else await answerCard(page);
+    await page.locator('.cards :is(.card-grades, .quiz-actions) button').last().click();
+    await expect(page.locator('.card-grades:visible, .cards [data-verdict]')).toHaveCount(0);
   }
   expect(seen).toEqual(kept.due?.map(squeeze));
 }

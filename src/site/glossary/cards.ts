@@ -27,7 +27,7 @@ export function glossaryCards(entries: readonly GlossaryEntry[], lang: Lang): re
           full: entry[lang].full ?? '',
           meaning: entry[lang].definition,
           isTwoWay: !definitionContainsTerm(entry),
-          lesson: { name, href: pagePath(lang, slug) },
+          lesson: { id: lesson.id, name, href: pagePath(lang, slug) },
         }));
     }),
   );

@@ -42,7 +42,7 @@ export function factCards(lang: Lang): readonly CardFace[] {
       full: '',
       meaning: back[lang],
       isTwoWay: false,
-      lesson: { name, href: pagePath(lang, lessonSlug(module, lesson)) },
+      lesson: { id: lesson.id, name, href: pagePath(lang, lessonSlug(module, lesson)) },
     };
   });
 }

@@ -9,11 +9,6 @@ import { cardTexts } from './texts.ts';
 interface Props {
   readonly lang: Lang;
   readonly front: ComponentChildren;
-  /**
-   * Extra content of the front. It may scroll or be a list, so it precedes the flip button instead of being inside
-   * it.
-   */
-  readonly details?: ComponentChildren;
   readonly back: ComponentChildren;
   /** The card's next due date for each rating, as text. */
   readonly nextDueTexts: Readonly<Record<Grade, string>>;
@@ -29,7 +24,7 @@ export function scrollCardIntoView(card: Element | null | undefined): void {
   if (card.getBoundingClientRect().top < headerPx) card.scrollIntoView({ block: 'start' });
 }
 
-export function Card({ lang, front, details, back, nextDueTexts, onGrade }: Props) {
+export function Card({ lang, front, back, nextDueTexts, onGrade }: Props) {
   const text = cardTexts(lang);
   const [isTurned, setTurned] = useState(false);
   const goodButton = useRef<HTMLButtonElement>(null);
@@ -51,26 +46,13 @@ export function Card({ lang, front, details, back, nextDueTexts, onGrade }: Prop
       }}
     >
       <div class="card-face" data-turned={isTurned}>
-        {isTurned || details ? (
-          <p class="card-front" id="card-front">
-            {front}
-          </p>
+        {isTurned ? (
+          <p class="card-front">{front}</p>
         ) : (
           <button type="button" class="card-front" onClick={() => setTurned(true)}>
             {front} <span class="card-hint">{text('turn')}</span>
           </button>
         )}
-        {details}
-        {details && !isTurned ? (
-          <button
-            type="button"
-            class="card-front"
-            aria-describedby="card-front"
-            onClick={() => setTurned(true)}
-          >
-            <span class="card-hint">{text('turn')}</span>
-          </button>
-        ) : null}
         <div class="card-back" role="status">
           {isTurned ? back : null}
         </div>

@@ -3,6 +3,7 @@
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { parseCardHistory } from '../../../course/cards/saved-cards.ts';
+import type { Grade } from '../../../course/cards/schedule.ts';
 import { countNewCardsToday, dailyCards, NEW_CARDS_PER_DAY } from '../../../course/cards/today.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Select } from '../../ui/controls/Select.tsx';
@@ -12,7 +13,7 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import '../quiz/quiz.css';
 import { Card, scrollCardIntoView } from './Card.tsx';
 import './cards.css';
-import { faceOf, faceOfQuestion } from './faces.tsx';
+import { faceOf } from './faces.tsx';
 import {
   type CardFace,
   deckOf,
@@ -24,6 +25,7 @@ import {
   SIDES,
   type Side,
 } from './model.ts';
+import { QuestionCard } from './QuestionCard.tsx';
 import { cardTexts } from './texts.ts';
 import { useCards } from './useCards.ts';
 
@@ -36,7 +38,7 @@ interface Props {
 
 function Cards({ lang, cards, modules }: Props) {
   const text = cardTexts(lang);
-  const { memory, nowMs, isReady, notice, missed, answer, forgetAll } = useCards(
+  const { memory, nowMs, isReady, notice, read, missed, answer, forgetAll } = useCards(
     lang,
     modules.map(({ id }) => id),
   );
@@ -46,7 +48,7 @@ function Cards({ lang, cards, modules }: Props) {
   const frame = useRef<HTMLElement>(null);
   const shouldMoveFocus = useRef(false);
 
-  const deck = deckOf(cards, deckName, side, memory);
+  const deck = deckOf(cards, deckName, side, memory, read);
   const questions = missedIn(missed, deckName, modules);
   const { queue, due, unseen, next } = dailyCards(
     [...questions.keys(), ...deck.keys()],
@@ -57,13 +59,13 @@ function Cards({ lang, cards, modules }: Props) {
   const [id = ''] = queue;
   const card = deck.get(id);
   const question = questions.get(id);
-  const currentFaces = card ? faceOf(card) : question && faceOfQuestion(question, lang);
+  const hasCard = card !== undefined || question !== undefined;
   const cardHistory = parseCardHistory(memory[id]);
   const cardKey = `${id} ${cardHistory?.reps}`;
   // Focus the next card, or the closing message after the last one. Changing the deck does not move the focus.
   useEffect(() => {
     if (shouldMoveFocus.current) {
-      frame.current?.querySelector<HTMLElement>('button.card-front, .quiz-score')?.focus();
+      frame.current?.querySelector<HTMLElement>('button.card-front, .question legend, .quiz-score')?.focus();
       scrollCardIntoView(frame.current?.querySelector('.card'));
     }
     shouldMoveFocus.current = false;
@@ -74,7 +76,12 @@ function Cards({ lang, cards, modules }: Props) {
   };
 
   const count = (slug: string) =>
-    deckOf(cards, slug, side, memory).size + missedIn(missed, slug, modules).size;
+    deckOf(cards, slug, side, memory, read).size + missedIn(missed, slug, modules).size;
+  const rating = {
+    lang,
+    nextDueTexts: dueTextsByGrade(cardHistory, nowMs, lang),
+    onGrade: (grade: Grade) => withFocusMove(() => answer(id, grade)),
+  };
   const more = Math.min(unseen, NEW_CARDS_PER_DAY);
   return (
     <section class="quiz cards not-content" aria-label={text('title')} ref={frame} data-pagefind-ignore>
@@ -108,24 +115,23 @@ function Cards({ lang, cards, modules }: Props) {
         />
       </div>
       <div class="cards-table">
-        {isReady && currentFaces ? (
+        {isReady && hasCard ? (
           <>
             <p class="question-hint">
               {text.plural('left', queue.length, { due, fresh: queue.length - due })}
             </p>
-            <Card
-              key={cardKey}
-              lang={lang}
-              {...currentFaces}
-              nextDueTexts={dueTextsByGrade(cardHistory, nowMs, lang)}
-              onGrade={(grade) => withFocusMove(() => answer(id, grade))}
-            />
+            {card && <Card key={cardKey} {...rating} {...faceOf(card)} />}
+            {question && (
+              <QuestionCard key={cardKey} {...rating} question={question} seed={cardHistory?.reps ?? 0} />
+            )}
           </>
         ) : null}
-        {isReady && !currentFaces ? (
+        {isReady && !hasCard ? (
           <div class="card cards-end">
             <p class="quiz-score" tabIndex={-1}>
-              {count(deckName) === 0 ? text('noneMissed') : doneSentence(next, lang)}
+              {count(deckName) === 0
+                ? text(deckName === 'question' ? 'noneMissed' : 'noneRead')
+                : doneSentence(next, lang)}
             </p>
             {more > 0 ? (
               <Button
@@ -139,6 +145,7 @@ function Cards({ lang, cards, modules }: Props) {
         ) : null}
       </div>
       <div class="quiz-foot">
+        {read.length > 0 ? <p>{text('source')}</p> : null}
         <p>{text('keys')}</p>
         <p>{text('where')}</p>
         <details>

@@ -3,6 +3,7 @@
 import { daysBetween } from '../../../course/cards/days.ts';
 import { type CardHistory, GRADES, type Grade, withGrade } from '../../../course/cards/schedule.ts';
 import type { CardSchedule, DailyCards } from '../../../course/cards/today.ts';
+import { type Answer, isRightAnswer } from '../../../course/quiz/grade.ts';
 import { missedCardId, moduleOfKey } from '../../../course/quiz/key.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
@@ -23,7 +24,7 @@ export interface CardFace {
   /** Whether the card can be asked in reverse. False if the explanation gives the term away. */
   readonly isTwoWay: boolean;
   /** The lesson that explains the term. */
-  readonly lesson: { readonly name: string; readonly href: string };
+  readonly lesson: { readonly id: string; readonly name: string; readonly href: string };
 }
 
 export interface Module {
@@ -43,21 +44,25 @@ export interface DeckCard extends CardFace {
 /**
  * The cards of a deck by their ids in the learner record. `deck` is a module's slug, a kind, or `''` for all.
  * Each side of a term is a card of its own. `newSide` chooses among the new ones only, so that no due card is hidden.
+ * New cards come from the lessons that were `read`, unless none was or the learner has chosen a module.
  */
 export function deckOf(
   cards: readonly CardFace[],
   deck: string,
   newSide: Side,
   schedule: CardSchedule,
+  read: readonly string[] = [],
 ): ReadonlyMap<string, DeckCard> {
   const chosen = cards.filter(({ kind, module }) => ['', module, kind ?? 'term'].includes(deck));
   return new Map(
     chosen.flatMap((card): [string, DeckCard][] => {
-      if (card.kind) return [[`${card.kind}/${card.id}`, { ...card, side: 'term' }]];
-      return SIDES.filter(
-        (side) =>
-          `${side}/${card.id}` in schedule || (side === newSide && (side === 'term' || card.isTwoWay)),
-      ).map((side) => [`${side}/${card.id}`, { ...card, side }]);
+      const isOffered = read.length === 0 || card.module === deck || read.includes(card.lesson.id);
+      const sides: readonly Side[] = card.kind ? ['term'] : SIDES;
+      return sides.flatMap((side): [string, DeckCard][] => {
+        const id = `${card.kind ?? side}/${card.id}`;
+        const isNewSide = card.kind !== undefined || (side === newSide && (side === 'term' || card.isTwoWay));
+        return id in schedule || (isOffered && isNewSide) ? [[id, { ...card, side }]] : [];
+      });
     }),
   );
 }
@@ -71,6 +76,11 @@ export function missedIn(
   const slugOf = (key: string) => modules.find(({ id }) => id === moduleOfKey(key))?.slug;
   const chosen = missed.filter(({ id }) => ['', 'question', slugOf(id)].includes(deck));
   return new Map(chosen.map((question) => [missedCardId(question.id), question]));
+}
+
+/** The rating that an answer to a missed question earns: “well” or “not at all”. */
+export function ratingOf(question: LocalQuestion, answer: Answer | undefined): Grade {
+  return isRightAnswer(question, answer) ? 3 : 1;
 }
 
 /** Returns the card's next due date for each rating: “today”, “in 3 days”. */

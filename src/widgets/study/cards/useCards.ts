@@ -34,6 +34,7 @@ export function useCards(lang: Lang, modules: readonly string[]) {
     memory,
     nowMs,
     notice,
+    read: [...readSection(record, 'lessons').keys()],
     isReady: questions !== undefined,
     missed: keys.flatMap((key) => questions?.get(key) ?? []),
     answer: (id: string, grade: Grade) => {

@@ -58,7 +58,7 @@ describe('the due cards', () => {
   });
 
   it('are in the deck whichever side is chosen for new cards', () => {
-    const lesson = { name: '', href: '' };
+    const lesson = { id: '', name: '', href: '' };
     const cards = ['a', 'b'].map(
       (id): CardFace => ({
         id,
