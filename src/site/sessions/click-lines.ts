@@ -31,11 +31,13 @@ function restOf({ groups, submit, note }: PathStep): string {
 export function clickLines(command: Command, world: ShellWorld, lang: Lang): readonly ClickLine[] {
   const moves = clickPath([command], world);
   if (moves.some(({ kind }) => kind === 'shell')) return [];
-  return moves.flatMap((move) => {
+  const lines = moves.flatMap((move) => {
     const step = describeMove(move, world, lang);
     if (move.kind !== 'click' || !step) return [];
     const where = step.crumbs.map(({ label }) => label).join(ARROW);
     const host = step.tab === undefined ? undefined : move.click.host;
     return [{ host, where, rest: restOf(step) }];
   });
+  // One page can stand for several commands, such as `qm list; pct list`.
+  return lines.filter((line, at) => JSON.stringify(line) !== JSON.stringify(lines[at - 1]));
 }

@@ -3,10 +3,10 @@ import { mapCode } from './backticks.ts';
 
 /**
  * Matches inline Markdown: code, strong, emphasis, a link, or the line break of a blank line or list item. Code is
- * matched first, so that nothing in it is read as markup.
+ * matched first, so that nothing in it is read as markup, and together with the punctuation that touches it.
  */
 const MARKUP =
-  /`[^`]*`|\*\*([^\s*].*?)\*\*|(?<![\w*])\*([^\s*][^*`]*)(?<!\s)\*(?![\w*])|\[([^[\]]+)\]\((https:\/\/[^\s)]+)\)|(\n\n|\n(?=(?:-|\d+\.) ))/g;
+  /[(„“]?`[^`]*`[).,:;?!“”]*|\*\*([^\s*].*?)\*\*|(?<![\w*])\*([^\s*][^*`]*)(?<!\s)\*(?![\w*])|\[([^[\]]+)\]\((https:\/\/[^\s)]+)\)|(\n\n|\n(?=(?:-|\d+\.) ))/g;
 
 /**
  * Renders a code span. Short hyphenated words get their own element, so that CSS can keep command options from
@@ -42,7 +42,7 @@ function renderMatch(match: RegExpExecArray, { wrapCode }: Props) {
         <InlineMarkdown text={label} />
       </a>
     );
-  if (wrapCode && whole.startsWith('`')) return wrapCode(match, <InlineMarkdown text={whole} />);
+  if (wrapCode && whole.includes('`')) return wrapCode(match, <InlineMarkdown text={whole} />);
   return lineBreak ? <br /> : mapCode(whole, (piece) => <Code key={piece} text={piece} />);
 }
 

@@ -43,9 +43,18 @@ interface TextProps {
 /** Renders Markdown in which each code span that quotes one of the `commands` can be inserted. */
 export function TextWithCommands({ lang, text, commands, inputs }: TextProps) {
   const wrapCode = (span: RegExpExecArray, code: ComponentChildren) => {
-    const host = hostFor(text, span.index, commands, inputs);
-    const line = span[0].slice(1, -1);
-    return host === undefined ? code : <CommandLine {...{ lang, host, line }}>{code}</CommandLine>;
+    const [before = '', line = '', after] = span[0].split('`');
+    const host = hostFor(text, span.index + before.length, commands, inputs);
+    if (host === undefined) return code;
+    return (
+      <span class="guide-quoted-command">
+        {before}
+        <CommandLine {...{ lang, host, line }}>
+          <InlineMarkdown text={`\`${line}\``} />
+        </CommandLine>
+        {after && <span>{after}</span>}
+      </span>
+    );
   };
   return <InlineMarkdown {...{ text, wrapCode }} />;
 }

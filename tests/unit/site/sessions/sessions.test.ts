@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import de from '../../../../content/i18n/session.de.json' with { type: 'json' };
 import en from '../../../../content/i18n/session.en.json' with { type: 'json' };
 import { parseScriptLine } from '../../../../src/course/script/play.ts';
+import { simulationOf } from '../../../../src/course/start/simulation.ts';
 import { startText, stepSentence } from '../../../../src/site/sessions/captions.ts';
+import { clickLines } from '../../../../src/site/sessions/click-lines.ts';
 import { playSession } from '../../../../src/site/sessions/play-session.ts';
 
 describe('a session of a lesson', () => {
@@ -24,6 +26,11 @@ describe('a session of a lesson', () => {
       "touch: cannot touch '/etc/pve/x': Permission denied\n",
     ]);
     expect(steps.map(({ host }) => host)).toEqual(['PMX2', 'PMX2', 'PMX2', 'PMX2']);
+  });
+
+  it('names a page of the web interface once if it stands for several commands', () => {
+    const command = { kind: 'command', host: 'PMX1', text: 'qm list; pct list' } as const;
+    expect(clickLines(command, simulationOf({ cluster: 'pair' }).world, 'en')).toHaveLength(1);
   });
 
   it('can start from a stage of the live demo', () => {

@@ -16,3 +16,11 @@ it('makes a button of each quoted command, and of no other code', () => {
 it('shows a command as text where there is no terminal', () => {
   expect(render(h(CommandLine, { host: 'PMX1', line: 'uptime' }))).not.toContain('<button');
 });
+
+it('keeps brackets and punctuation with the command that they touch', () => {
+  const commands = [{ kind: 'command' as const, host: 'PMX1', text: 'pct migrate 101 PMX2' }];
+  const html = render(h(TextWithCommands, { lang: 'en', text: 'Move it (`pct migrate`). Wait.', commands }));
+  expect(html).toMatch(
+    /^Move it <span [^>]+>\(<button [^>]+"pct migrate".*<\/button><span>\)\.<\/span><\/span> Wait\.$/,
+  );
+});
