@@ -78,6 +78,7 @@ getting-started/arriving:
     _end: [weiter]
   en:
     _top: [what-the-first-four-slides-say, the-modules-of-the-course, how-to-work-through-the-course, seven-lines-of-agenda, your-route-through-the-course, where-to-start]
+    downtime-and-data-loss-are-measured-separately: [downtime-and-data-loss-are-two-figures]
     set-a-limit-for-each-rto-and-rpo: [rto-rpo-and-availability, two-figures-two-questions]
     what-a-failover-needs: [what-a-failover-requires, not-a-checkbox-but-a-chain]
     what-a-failover-does-not-cover: [console-commands, finding-your-way-round-the-console, your-first-console-commands]
@@ -155,12 +156,12 @@ availability/formula:
 availability/table:
   de:
     vom-prozentwert-zur-ausfallzeit: [von-prozent-zu-ausfallzeit, ein-jahr-in-stunden, wie-lang-ist-ein-jahr]
-    die-tabelle-des-vortrags-und-ihr-fehler: [pro-jahr-oder-pro-monat, verfügbarkeitsklassen, durchgerechnet, namen-sind-keine-norm]
+    die-vier-verfügbarkeitsklassen: [die-tabelle-des-vortrags-und-ihr-fehler, pro-jahr-oder-pro-monat, verfügbarkeitsklassen, durchgerechnet, namen-sind-keine-norm]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [weiter]
   en:
     from-percentage-to-downtime: [a-year-in-hours, how-long-is-a-year]
-    the-talks-table-corrected: [per-year-or-per-month, availability-classes, worked-through, names-are-no-standard]
+    the-four-availability-classes: [the-talks-table-corrected, per-year-or-per-month, availability-classes, worked-through, names-are-no-standard]
     check-yourself: [common-misconceptions, three-questions]
     _end: [next]
 
@@ -232,14 +233,14 @@ raid/silent-corruption:
 
 raid/write-hole:
   de:
-    ein-rebuild-berechnet-die-fehlende-disk-neu: [parität-mit-xor-berechnen, parität-ist-ein-xor]
+    echte-arrays-berechnen-die-parität-mit-xor: [parität-mit-xor-berechnen, parität-ist-ein-xor]
     das-write-hole-hinterlässt-eine-veraltete-parität: [stromausfall-zwischen-daten-und-parität, warum-das-write-hole-unbemerkt-bleibt, gegenmittel-cache-journal-ppl-und-raidz, zwei-schreibvorgänge, warum-es-niemand-merkt, was-die-lücke-schließt, durchgerechnet]
     lesefehler-während-des-rebuilds: [lesefehler-beim-rebuild, die-ure-wahrscheinlichkeit-berechnen, die-berühmte-rechnung, was-die-rechnung-verschweigt]
     ein-resilver-in-zfs-liest-weniger-und-verliert-weniger-daten: [rebuild-und-resilver-was-ein-lesefehler-kostet, wie-lange-ein-rebuild-dauert, was-ein-fehler-kostet, wie-lange-es-dauert]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, zwei-fragen]
     _end: [übung, weiter]
   en:
-    a-rebuild-recalculates-the-missing-disk: [calculating-parity-with-xor, parity-is-an-xor]
+    real-arrays-calculate-the-parity-with-xor: [calculating-parity-with-xor, parity-is-an-xor]
     the-write-hole-leaves-the-parity-out-of-date: [a-power-cut-between-data-and-parity, why-the-write-hole-goes-unnoticed, remedies-cache-journal-ppl-and-raidz, two-writes, why-nobody-notices, what-closes-the-gap, worked-through]
     a-read-error-during-the-rebuild: [read-errors-during-a-rebuild, calculating-the-probability-of-a-ure, the-famous-calculation, what-the-calculation-leaves-out]
     a-zfs-resilver-reads-less-and-loses-less: [rebuild-versus-resilver-what-a-read-error-costs, how-long-a-rebuild-takes, what-an-error-costs, how-long-it-takes]
@@ -257,6 +258,12 @@ raid/layers:
     ecc-memory-protects-the-data-in-ram: [does-zfs-need-ecc-memory]
     check-yourself: [common-misconceptions, two-questions]
     _end: [lab, next]
+
+zfs/basics:
+  de:
+    die-disk-einer-vm-ist-ein-zvol: [figure-pool-zvol]
+  en:
+    a-vms-disk-is-a-zvol: [figure-pool-zvol]
 
 zfs/checksums:
   de:
@@ -383,7 +390,7 @@ dual-node/replication:
   de:
     ein-replikationsjob-läuft-nach-zeitplan: [so-arbeitet-die-replikation, was-ein-lauf-tut, was-nicht-mitkommt]
     was-ein-absturz-kostet: [figure-replication-runs, datenverlust-und-rpo, wie-alt-ist-die-kopie]
-    gescheiterte-läufe-lassen-das-replikat-altern: [fehlgeschlagene-läufe-erkennen-pvesr-status, wenn-ein-lauf-scheitert, durchgerechnet]
+    fehlgeschlagene-läufe-lassen-das-replikat-altern: [gescheiterte-läufe-lassen-das-replikat-altern, fehlgeschlagene-läufe-erkennen-pvesr-status, wenn-ein-lauf-scheitert, durchgerechnet]
     testen-sie-ihr-wissen: [verbreitete-irrtümer, drei-fragen]
     _end: [übung, weiter]
   en:
@@ -532,3 +539,7 @@ exam/summary-and-exam:
     your-own-results: [your-results]
     check-yourself: [common-misconceptions, three-questions]
     _end: [next]
+
+how-to/unlock-guest:
+  de:
+    1-fehlgeschlagenen-task-finden: [1-gescheiterten-task-finden]

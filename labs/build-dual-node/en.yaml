@@ -1,6 +1,6 @@
 title: Build a dual-node cluster
 intro: "Now do the whole setup yourself: turn two new nodes and a small Debian host into a cluster that survives a power cut. In the simulator, the root password is “proxmox”."
-afterFirstHour: In the first hour, you built such a cluster with guidance. In this lab, you work on your own, add a second Corosync link, and also create the first pool, the storage and the VM.
+afterFirstHour: In the quick start, you built such a cluster with guidance. In this lab, you work on your own, add a second Corosync link, and also create the first pool, the storage and the VM.
 onHardware: Do the same tasks on your own machines, and have them checked from the output of one command.
 steps:
   cluster:
@@ -14,7 +14,7 @@ steps:
     done: The cluster has two votes and needs both.
   qdevice:
     title: Add the third vote
-    task: Set up a host outside the cluster as the QDevice. In the course, this is zeuge (192.0.2.20).
+    task: Set up a host outside the cluster as the QDevice. In the course, this is zeuge (192.0.2.20), German for “witness”.
     warnings:
       silent: The QDevice is configured but gives no vote. If this persists, check that `corosync-qnetd` runs on {qdevice}, that `corosync-qdevice` runs on both nodes, and that TCP port 5403 is open.
       aborted: The setup stopped halfway. Install `corosync-qdevice` on both nodes, then repeat it with `--force`.

@@ -1,5 +1,5 @@
-title: "Die erste Stunde: aufbauen, ausfallen lassen, reparieren"
-intro: Sie haben zwei simulierte Proxmox-Server (PMX1 und PMX2) und eine virtuelle Maschine (VM 100). Sie soll einen Stromausfall überstehen. Hier geht nichts kaputt, und Ihr Stand wird gespeichert.
+title: "Schnellstart: aufbauen, ausfallen lassen, reparieren"
+intro: Sie haben zwei simulierte Proxmox-Server (PMX1 und PMX2) und eine virtuelle Maschine mit einem Webshop (VM 100, Name „web“). Sie soll einen Stromausfall überstehen. Hier geht nichts kaputt, und Ihr Stand wird gespeichert.
 onHardware: Dialoge und Befehle sind dieselben, aber Debian lehnt bei `pvecm qdevice setup` das Passwort von root ab, und `apt update` meldet ohne Subskription Fehler. Die unten verlinkte Seite hilft bei beidem. Geben Sie dem Cluster einen zweiten Link in einem anderen Netz, und machen Sie weiter Backups, denn ein Replikat übernimmt auch Ihre Fehler.
 checks:
   measured: der Ausfall von VM 100 nach dem Stromausfall ist gemessen
@@ -158,7 +158,7 @@ steps:
     warnings:
       other-plug: *Maschine
       measured: VM 100 wurde verschoben, also gibt es keinen Ausfall zu messen. Setzen Sie den Schritt zurück und trennen Sie dann PMX1 vom Strom.
-    done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Das Bild zeigt Ausfallzeit und Datenverlust.
+    done: HA hat die VM ohne Ihr Zutun auf PMX2 neu gestartet. Das Bild zeigt Ausfallzeit und Datenverlust. Die Replikation ruht, bis PMX1 zurück ist.
   power-on:
     title: PMX1 zurückholen
     idea: Der Neustart auf einem anderen Node heißt **Failover**. Die VM bleibt auf PMX2, und ihr Replikationsjob kehrt die Richtung um. Sein nächster Lauf überschreibt die alte Disk auf PMX1.

@@ -1,6 +1,6 @@
 title: Quorum verlieren und zurückgewinnen
 intro: Ein Cluster braucht drei Stimmen, um den Verlust einer zu verkraften, doch dieser hat nur zwei. Sie schalten einen Node aus und prüfen, was der andere noch kann. Auf PMX1 liegt VM 100, eine gestoppte Test-VM ohne Disk.
-afterFirstHour: In der ersten Stunde haben Sie das Quorum schon verloren und zurückgewonnen. Neu ist hier der Noteingriff, mit dem der verbliebene Node allein eine VM starten kann.
+afterFirstHour: Im Schnellstart haben Sie das Quorum schon verloren und zurückgewonnen. Neu ist hier der Noteingriff, mit dem der verbliebene Node allein eine VM starten kann.
 onHardware: "Sehen Sie nach, ob der andere Node wirklich aus ist: an der Fernwartung (IPMI, iDRAC, iLO), am Netzteil, im Rack. Ein Ping beweist es nicht."
 steps:
   lose:
@@ -24,14 +24,14 @@ steps:
     questions:
       starts:
         question: Welcher Fehler erscheint, wenn Sie VM 100 auf PMX1 starten?
-        why: Die Meldung ist der Status des gescheiterten Tasks. Im Terminal steht sie direkt unter dem Befehl.
+        why: Die Meldung ist der Status des fehlgeschlagenen Tasks. Im Terminal steht sie direkt unter dem Befehl.
         options:
           started: "`VM 100 already running`"
           not-ready:
             text: "`cluster not ready - no quorum?`"
             why: Proxmox VE startet einen Gast nur auf einem Node, der Quorum hat.
           locked: "`VM is locked`"
-    done: Eine von zwei Stimmen ist keine Mehrheit. `/etc/pve` ist nur noch lesbar, und kein Gast startet. Laufende Gäste laufen weiter.
+    done: Eine von zwei Stimmen ist keine Mehrheit. `/etc/pve` ist nur noch lesbar, und kein Gast startet. Bereits gestartete Gäste laufen weiter.
   expected:
     title: Das Quorum erzwingen
     task: PMX1 erwartet weiterhin zwei Stimmen und braucht mehr als die Hälfte davon. Da PMX2 nachweislich aus ist, senken Sie auf PMX1 mit `pvecm expected` die erwarteten Stimmen auf 1.
