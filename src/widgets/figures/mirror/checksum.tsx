@@ -7,7 +7,16 @@ import { Label } from '../../ui/drawings/cast/Label.tsx';
 import type { Figure, Frame, FrameInput, Handle } from '../../ui/live-figure/figure.ts';
 import { textsOfFigure } from '../../ui/live-figure/texts.ts';
 import { momentAt, nextOf, phaseAt, timeOf } from '../../ui/live-figure/time.ts';
-import { bitHandles, MIRROR_HEIGHTS, MirrorScene, PLACES, stateOf, TRIP_S, Trip } from './MirrorScene.tsx';
+import {
+  bitHandles,
+  MIRROR_HEIGHTS,
+  type MirrorDisk,
+  MirrorScene,
+  PLACES,
+  stateOf,
+  TRIP_S,
+  Trip,
+} from './MirrorScene.tsx';
 import { EXAMPLE_FLIP, flipOf, priceText, WRITTEN } from './price.ts';
 import { mirrorTexts } from './texts.ts';
 
@@ -53,13 +62,13 @@ function frame(input: FrameInput, canRepair: boolean): Frame {
   const phase = phaseAt(time, 'summed', times);
   const { content = WRITTEN, copies } = verifiedRead([flip.content, WRITTEN], isValid);
   const values = { price: priceText(content, lang), wrong: priceText(flip.content, lang) };
-  const first =
+  const first: MirrorDisk =
     phase === 'repaired'
-      ? ({ content: copies[0]?.content, status: { tone: 'healthy', text: text('repaired') } } as const)
-      : ({
+      ? { content: copies[0]?.content, status: { tone: 'healthy', text: text('repaired') } }
+      : {
           content: flip.content,
           status: phase === 'summed' ? undefined : { tone: 'failed', text: text('bitFlipped') },
-        } as const);
+        };
   const checked = phaseAt(time, undefined, { first: times.heldBack, second: matchedAt });
   const [, second] = PLACES[layout].disks;
   const handles: Handle[] = phase === 'summed' ? bitHandles(input) : [];

@@ -72,7 +72,7 @@ interface DiskProps {
   readonly newBlocks?: readonly string[] | undefined;
 }
 
-export function PoolDisk({ disk, state = 'present', newBlocks = [] }: DiskProps) {
+function PoolDisk({ disk, state = 'present', newBlocks = [] }: DiskProps) {
   const { x, y, width, height, name, sectors } = disk;
   const stateOf = ({ block, isParity }: (typeof sectors)[number]) => {
     if (state === 'broken') return 'lost';
