@@ -7,7 +7,7 @@ const words = (count) => `${'word '.repeat(count)}\n\n`;
 
 it('counts words, widgets, commands and checks of a lesson', () => {
   expect(readingMinutes(words(600))).toBe(4);
-  expect(readingMinutes(`${words(600)}<QuorumExplorer />\n\n<Summary />`)).toBe(6);
+  expect(readingMinutes(`${words(600)}<QuorumExplorer />\n\n<KeyPoint />\n\n<Summary />`)).toBe(6);
   expect(readingMinutes(`${words(600)}${'<Check id="M1-Q6" />\n\n'.repeat(4)}`)).toBe(7);
   const session = `<Session start="pair" lines={[\n${"  'PMX1# echo a > b',\n".repeat(8)}]} />`;
   expect(readingMinutes(words(600) + session)).toBe(6);
