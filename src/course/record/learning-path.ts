@@ -174,11 +174,12 @@ export function nextStep(record: LearnerRecord, path: LearningPath): LearningSte
   return isFirstHourOpen(record, path) ? path.firstHour : routeStep(record, path);
 }
 
-/** Returns the one way on from the end of a page: a lesson, a module's quiz, or the overview of a module or of the course. */
+/** Returns the one way on from the end of a page: a lesson, a quiz, or the overview of a module or of the course. */
 export function stepAfter(record: LearnerRecord, path: LearningPath, page: string): LearningStep {
   const { steps } = path;
   const index = steps.findIndex(({ slug }) => slug === page);
   const step = steps[index];
+  if (page === path.coreQuiz.slug) return routeStep(record, path, undefined, path.coreQuiz);
   if (!step) {
     const open = steps.filter((one) => moduleOf(one) === page && isOpen(record, path, one));
     return open.find(({ core }) => core) ?? open[0] ?? routeStep(record, path);

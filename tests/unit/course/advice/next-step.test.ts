@@ -151,6 +151,7 @@ describe('the button', () => {
     ['zfs/pools', read('L1.1'), 'clustering/live-migration'],
     ['zfs/pools', CORE_DONE, 'zfs/quiz'],
     ['zfs/quiz', CORE_DONE, 'zfs-limits/usable-capacity'],
+    ['course/quiz', read(...CORE), 'clustering/central-management'],
     ['course', [], 'clustering/what-a-cluster-is'],
     ['zfs-limits', [], 'zfs-limits/growing'],
     ['zfs-limits', read('L6.3'), 'zfs-limits/usable-capacity'],

@@ -33,8 +33,8 @@ it('quotes the later lesson if the results have no time, as those from an LMS', 
   expect(recapText('en', record, LESSONS)).toContain('Quorum');
 });
 
-it('names the first hour until a lesson is read after it', () => {
-  expect(recapText('de', withFirstHour(EMPTY_RECORD, 20), LESSONS)).toContain('ersten Stunde');
+it('names the quick start until a lesson is read after it', () => {
+  expect(recapText('de', withFirstHour(EMPTY_RECORD, 20), LESSONS)).toContain('Schnellstart');
   const record = withFirstHour(withLesson(EMPTY_RECORD, 'L1.1', 10), 20);
   expect(recapText('en', record, LESSONS)).toContain('quick start');
   expect(recapText('en', withLesson(record, 'L1.3', 30), LESSONS)).toContain('Quorum');
