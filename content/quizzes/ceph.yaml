@@ -516,8 +516,8 @@
     de: '#ceph-wartet-auf-jede-kopie'
     en: '#ceph-waits-for-every-copy'
   question:
-    de: Nach dem Umzug von lokalem ZFS auf Ceph mit denselben SSDs schafft eine Datenbank weniger Commits pro Sekunde. Der Cluster ist gesund. Woran liegt das?
-    en: After moving from local ZFS to Ceph on the same SSDs, a database manages fewer commits per second. The cluster is healthy. Why is that?
+    de: Nach dem Umzug von lokalem ZFS auf Ceph mit denselben SSDs schafft eine Datenbank weniger Transaktionen (Commits) pro Sekunde. Der Cluster ist gesund. Woran liegt das?
+    en: After moving from local ZFS to Ceph on the same SSDs, a database manages fewer transactions (commits) per second. The cluster is healthy. Why is that?
   options:
     - de: Jeder Commit wartet auf andere Nodes.
       en: Every commit waits for other nodes.

@@ -134,7 +134,7 @@ test('a solution that was shown counts as help after a reset and a reload', asyn
   ]);
 
   await button('Close ticket').click();
-  await button('Give up and show the cause').click();
+  await button('Give up and close').click();
   await answer('I do not know.');
   await expect(page.getByRole('heading', { name: 'Not resolved' })).toBeFocused();
   await chooseInMenu(page, 'Reset');
@@ -176,12 +176,12 @@ test("Click mode chosen in the demo also applies to a drill's help, which fits t
   await page.goto(`/en/drills/ticket/#drill?drill=case:${caseNumberOf(TICKETS, 'replication-2', 3)}`);
   await use('Help: hint 1 of 3');
   await expectInView('.drill-hint', /Replication\s→ Guest \d+, Job 0\s→ Log/);
-  await use('Help: show the clues');
+  await use('(clues)');
   await expectInView('.drill-hint', /Shell.*zpool history/);
-  await use('Help: show the fix');
+  await use('(fix)');
   await expectInView('.drill-hint', /Schedule now/);
   await use('Help: give up');
-  await use('Give up and show the cause');
+  await use('Give up and close');
   await guide.getByRole('radio', { name: 'I do not know.' }).check();
   await use('Answer and show the debrief');
   await use('Next: Clues');

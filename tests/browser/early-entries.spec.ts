@@ -29,7 +29,7 @@ test('settings changed before hydration are applied', async ({ page, network }) 
 });
 
 test('a button pressed before hydration takes effect', async ({ page, network }) => {
-  const hydrate = await openUnhydrated(page, network, '/en/availability/formula/');
+  const hydrate = await openUnhydrated(page, network, '/en/tools/availability-calculator/');
   const calculator = page.locator('#calculator');
   await calculator.getByRole('button', { name: 'Double the MTBF' }).click();
   hydrate();

@@ -137,7 +137,11 @@ function illegibleWords(stage: Element): string[] {
   const bounds = stage.getBoundingClientRect();
   const parts = [...stage.querySelectorAll('text, .live-handle > *')]
     .filter((part) => (part.textContent || part.matches('svg')) && opacityOf(part) > 0.5)
-    .map((part) => ({ name: part.textContent || 'a handle', box: part.getBoundingClientRect() }));
+    .map((part) => ({
+      name: part.textContent || 'a handle',
+      box: part.getBoundingClientRect(),
+      isHandle: part.matches('.live-handle > *'),
+    }));
   const overlap = (a: DOMRect, b: DOMRect) =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 6;
@@ -145,6 +149,8 @@ function illegibleWords(stage: Element): string[] {
     ...(box.left < bounds.left - 1 || box.right > bounds.right + 1 ? [`${name} is cut`] : []),
     ...parts
       .slice(at + 1)
+      // A bit that can be flipped is covered by a handle with the same digit.
+      .filter((other) => !(other.isHandle && /^[01]$/.test(name) && other.name === name))
       .flatMap((other) => (overlap(box, other.box) ? `${name} and ${other.name} overlap` : [])),
   ]);
 }

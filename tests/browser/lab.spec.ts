@@ -63,12 +63,17 @@ test('an attempt survives a reload, a link to the lesson and a change of languag
   await expect(page.locator('.guide-steps > button')).toHaveText('Schritt 2 von 3', PATIENT);
   for (const step of joinCluster.steps.slice(1)) await hands.solve(step);
   const figures = (await page.locator('.lab-figures').innerText()).match(/\d[\d:]*/g);
+  // The finished lab counts its lesson, and so leads to the next one.
+  await expect(page.getByRole('link', { name: 'Weiter: Live-Migration' })).toBeVisible();
   await page.getByRole('button', { name: 'Fehler vorführen' }).click();
   await page.getByRole('button', { name: 'Korrektur vorführen' }).click(PATIENT);
   await expect(page.locator('.guide h2')).toHaveText(joinCluster.mistake.wayBack.title);
   await changeLanguage(page, 'English');
-  await page.getByRole('link', { name: 'Back to the lesson' }).click(PATIENT);
-  await page.getByRole('link', { name: 'Continue lab' }).click();
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+  await expect(page.getByRole('link', { name: 'Continue: Live migration' })).toBeVisible(PATIENT);
+  await page.goto('/en/clustering/what-a-cluster-is/');
+  await expect(page.getByRole('link', { name: 'Continue lab' })).toBeHidden();
+  await page.getByRole('link', { name: /^Practise it in a lab/ }).click();
   await expect(page.locator('.lab-figures')).toHaveText(`Cluster time: ${figures?.[0]} · Inputs: 6`, PATIENT);
 });
 

@@ -28,13 +28,18 @@ test('one button leads from the finished first hour through the core to its thre
   await page.waitForURL('**/en/course/quiz/');
   await expect(page.locator('.quiz-start')).toContainText('8');
   await expectNoViolations(page);
-  await expect(page.locator('.site-progress')).toHaveText(
+  await expect(page.locator('.site-progress')).toHaveAccessibleName(
     `Progress ${CORE_LESSONS.length} of ${CORE_LESSONS.length}`,
   );
   await expect(page.locator('.cards a')).toHaveText(['Practise', 'Go deeper', 'Build your own']);
 
   const stored = parseRecord(await page.evaluate(() => localStorage.getItem('quorate.record /'))).record;
   expect([...readSection(stored, 'required').keys()]).toEqual(['L5.5', 'L7.5']);
+
+  // The progress page measures the modules by the route that the learner has taken.
+  await page.goto('/en/progress/');
+  await expect(page.locator('.progress-modules > li').first()).toContainText(/Short course 3\/3\s+100/);
+  await expect(page.locator('.progress')).not.toContainText(/Quiz to do|Already experienced/);
   expect(complaints).toEqual([]);
 });
 

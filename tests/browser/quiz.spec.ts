@@ -1,7 +1,10 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { MODULE_QUIZ_SIZE as SIZE } from '../../src/course/quiz/draw.ts';
+import { drawQuiz, MODULE_QUIZ_SIZE as SIZE } from '../../src/course/quiz/draw.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { startRound } from '../../src/course/quiz/round.ts';
+import { formatRecord } from '../../src/course/record/format.ts';
+import { EMPTY_RECORD, withEntry } from '../../src/course/record/record.ts';
+import { CORE_LESSONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { samplesOf } from '../released/samples.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
@@ -121,7 +124,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       );
 
       await page.goto(`${root}flash-cards/`);
-      await expect(page.locator('.card-question')).toHaveText(wrong);
+      await expect(page.locator('.card legend')).toContainText(wrong);
     });
 
     test('passes axe in every state', async ({ page }) => {
@@ -240,3 +243,27 @@ test.describe('without JavaScript', () => {
     await expect(solutions.first().locator('p, li').first()).toBeVisible();
   });
 });
+
+for (const { right, title, hint } of [
+  { right: true, title: 'You have finished the short course', hint: 'All questions' },
+  { right: false, title: 'Result', hint: 'To pass' },
+]) {
+  test(`after the last lesson, the closing quiz ends with "${title}"`, async ({ page }) => {
+    const record = CORE_LESSONS.reduce(
+      (read, { id }) => withEntry(read, 'lessons', id, true, 1),
+      EMPTY_RECORD,
+    );
+    const round = JSON.stringify({ version: 1, round: startRound(drawQuiz(localBank('en', 'M2'), 1, 1), 1) });
+    await page.goto('/en/about/');
+    await page.evaluate((stored) => Object.assign(localStorage, stored), {
+      'quorate.record /': formatRecord(record),
+      'quorate.quiz.course': round,
+    });
+    await page.goto('/en/course/quiz/');
+    await answerByKeyboard(page, 'en', right);
+    await quizOf(page).getByRole('button', { name: 'Show result' }).click();
+    await expect(page.locator('.quiz-result-title')).toHaveText(title);
+    await expect(page.locator('.quiz-result')).toContainText(hint);
+    await expect(page.locator('[data-core]')).toContainText(right ? 'finished' : 'quiz to pass');
+  });
+}

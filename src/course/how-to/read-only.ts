@@ -1,5 +1,5 @@
 /** Tells the commands that a guide may run before its checks from those that change something. */
-import { statementsOf } from '../web-interface/command-line.ts';
+import { statementsOf } from '../web-interface/statements.ts';
 
 const FILTERS = ['grep', 'head', 'tail', 'wc', 'sort', 'uniq', 'cut'];
 

@@ -1,5 +1,5 @@
 /** A learner's progress through the core, the short route through the talk. */
-import { type Count, coursePercent, type ModuleOutline, skippableLessons } from './progress.ts';
+import { type Count, coursePercent, isQuizPassed, type ModuleOutline, skippableLessons } from './progress.ts';
 import { type LearnerRecord, readEntry } from './record.ts';
 
 /** The id of the core's closing quiz in the learner record. */
@@ -13,7 +13,7 @@ export interface CoreOutline {
 
 export interface CoreProgress {
   readonly lessons: Count;
-  readonly isQuizTaken: boolean;
+  readonly isQuizPassed: boolean;
   /** The time for the quiz and the unread lessons, without those that the placement test lets the learner skip. */
   readonly minutesLeft: number;
 }
@@ -21,13 +21,13 @@ export interface CoreProgress {
 export function coreProgress(record: LearnerRecord, { lessons, quizMinutes }: CoreOutline): CoreProgress {
   const skipped = skippableLessons(record);
   const unread = lessons.filter(({ id }) => !readEntry(record, 'lessons', id));
-  const isQuizTaken = readEntry(record, 'scores', CORE_QUIZ) !== undefined;
+  const score = readEntry(record, 'scores', CORE_QUIZ);
   return {
     lessons: { done: lessons.length - unread.length, total: lessons.length },
-    isQuizTaken,
+    isQuizPassed: isQuizPassed(score),
     minutesLeft: unread
       .filter(({ id }) => !skipped.includes(id))
-      .reduce((sum, { minutes }) => sum + minutes, isQuizTaken ? 0 : quizMinutes),
+      .reduce((sum, { minutes }) => sum + minutes, score ? 0 : quizMinutes),
   };
 }
 

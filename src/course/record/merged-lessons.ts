@@ -28,3 +28,15 @@ export function withSuccessors(record: LearnerRecord, successors: Successors): L
   }
   return next;
 }
+
+/** Counts the merged lessons that the learner read in addition to their successors. */
+export function mergedLessonsRead(
+  record: LearnerRecord,
+  lessons: readonly { readonly id: string; readonly replaces?: readonly string[] | undefined }[],
+): number {
+  const isInherited = (successor: string, merged: string): boolean =>
+    !writtenAt(record, 'lessons', successor) && writtenAt(record, 'lessons', merged) > 0;
+  return lessons.flatMap(({ id, replaces = [] }) =>
+    replaces.filter((merged) => readEntry(record, 'lessons', merged) && !isInherited(id, merged)),
+  ).length;
+}

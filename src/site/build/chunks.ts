@@ -79,6 +79,8 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'guide-frame', from: LAB, path: /workbench\/guide\/|texts\.ts|i18n\/(workbench|terminal|lab)\./ },
 
   // What labs, the web interface and `qm` add to a terminal.
+  // Labs share this small module with the web interface, which would otherwise load all of the next chunk.
+  { chunk: 'shell', from: LAB, isLazy: true, path: /course\/web-interface\/statements/ },
   { chunk: 'exercises', from: LAB, isLazy: true, path: /src\/course\/|widgets\/workbench\/|virtual:/ },
   { chunk: 'answers', from: LAB, path: /src\/availability\/|reading|quiz\/(grade|answer-state)/ },
   { chunk: 'questions', from: LAB, path: /(course|study|i18n)\/quiz[/.]/ },

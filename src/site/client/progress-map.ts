@@ -21,8 +21,9 @@ function drawCoreProgress(record: LearnerRecord): void {
   const line = document.querySelector<HTMLElement>('[data-core]');
   if (!line) return;
   const outline: CoreOutline = JSON.parse(line.dataset.core ?? '');
-  const { lessons, minutesLeft } = coreProgress(record, outline);
-  const template = line.dataset[minutesLeft > 0 ? 'open' : 'finished'] ?? '';
+  const { lessons, isQuizPassed, minutesLeft } = coreProgress(record, outline);
+  const end = isQuizPassed ? 'finished' : 'retry';
+  const template = line.dataset[minutesLeft > 0 ? 'open' : end] ?? '';
   line.textContent = fillPlaceholders(template, { ...lessons, minutesLeft });
   line.style.setProperty('--completion', `${(lessons.done * 100) / lessons.total}%`);
 }

@@ -6,8 +6,10 @@ import type { TitledCourse, TitledModule } from '../../widgets/study/progress/ou
 import { CATALOG, loadExercise } from '../exercises/index.ts';
 import { loadTickets } from '../exercises/tickets.ts';
 import { LESSON_LABS } from '../labs/catalog.ts';
+import { groupParts } from '../navigation/module-groups.ts';
+import { navigationTexts } from '../navigation/texts.ts';
 import { BANK } from '../quizzes/bank.ts';
-import { COURSE, type CourseModule } from './course-map.ts';
+import { COURSE, type CourseModule, PARTS } from './course-map.ts';
 import { coursePath } from './course-path.ts';
 import { currentLessonId } from './merged-lessons.ts';
 
@@ -27,7 +29,7 @@ function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
       slug: module.slug,
       title: module.title[lang],
       lessons: await Promise.all(
-        module.lessons.map(async ({ id, added, slug, title }) => {
+        module.lessons.map(async ({ id, added, replaces, slug, title }) => {
           const labs = labsOf(id).map(async (lab) => ({
             ...lab,
             title: (await loadExercise(lab.id, lang)).title,
@@ -35,6 +37,7 @@ function titledModules(lang: Lang): Promise<readonly TitledModule[]> {
           return {
             id,
             added,
+            replaces: replaces?.map((merged) => merged.id),
             slug,
             title: title[lang],
             labs: await Promise.all(labs),
@@ -58,6 +61,10 @@ export async function courseOutline(lang: Lang, hasPage: (slug: string) => boole
   );
   return {
     modules: await titledModules(lang),
+    parts: groupParts(COURSE, PARTS).map(({ number, title, modules }) => ({
+      title: navigationTexts(lang)('part', { number, title: title[lang] }),
+      modules: modules.map(({ slug }) => slug),
+    })),
     path: coursePath(lang, hasPage),
     lessonOf: {
       question: lessonsById([...BANK.values()].flat()),

@@ -28,7 +28,6 @@ test('a lesson lets the reader guess and cause the damage; print, embed and link
   const widget = await openWidget(page, lesson, id);
   const height = async () => (await widget.boundingBox())?.height;
   await expect(widget).toContainText('Both disks hold the same');
-  await expect(widget.getByRole('button', { name: 'Attempted repair' })).toBeHidden();
   const opened = await height();
 
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
@@ -59,7 +58,6 @@ test('a bit flipped by keyboard reaches the application on RAID-1', async ({ pag
 
 test('a block without redundancy gives EIO', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs/checksums/', 'bit-flip-tree');
-  await press(widget, 'More controls');
   await widget.getByLabel('Pool').selectOption('single');
   await press(widget, /Damage block D/);
   await press(widget, 'Run scrub');
@@ -89,7 +87,6 @@ test('better disks lower the risk of a rebuild', async ({ page }) => {
 test('an incremental send carries only the overwritten block', async ({ page }) => {
   const widget = await openWidget(page, '/en/zfs/snapshots/', 'shared-blocks-snapshots');
   for (const name of [
-    'More controls',
     'Take snapshot',
     'Send to PMX2',
     'overwrite F1',

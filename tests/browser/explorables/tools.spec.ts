@@ -70,7 +70,12 @@ test('the widgets of the lessons fit one screen', async ({ page }) => {
   ] as const) {
     const widget = await openWidget(page, `/${slug}/`, id);
     await widget.evaluate((element) => element.scrollIntoView({ block: 'end' }));
-    await expect.poll(async () => (await widget.boundingBox())?.height, id).toBeLessThanOrEqual(700);
+    // Below a figure, a widget opens with its further controls, which need not fit.
+    const height = () =>
+      widget.evaluate(
+        (frame) => frame.clientHeight - (frame.querySelector('.widget-more-body')?.clientHeight ?? 0),
+      );
+    await expect.poll(height, id).toBeLessThanOrEqual(700);
   }
 });
 

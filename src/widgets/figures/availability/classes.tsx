@@ -11,6 +11,7 @@ import { At } from '../../ui/drawings/cast/At.tsx';
 import { mix, rounded } from '../../ui/drawings/cast/geometry.ts';
 import { Label, ToneSign } from '../../ui/drawings/cast/Label.tsx';
 import {
+  type Action,
   type Figure,
   type Frame,
   type FrameInput,
@@ -121,11 +122,7 @@ const LONGEST_BAR = 1.25;
 const ROW_PITCH = 54;
 const MARGIN = 14;
 
-/** The year's outages. They are all of one kind, so choosing the other kind starts a new year. */
-function outagesOf({ actions }: Moment): { kind: keyof typeof OUTAGE_HOURS; count: number } {
-  const kind = actions.at(-1)?.name === 'failover' ? 'failover' : 'repair';
-  return { kind, count: actions.length - 1 - actions.findLastIndex(({ name }) => name !== kind) };
-}
+const hoursOf = ({ name }: Action): number => OUTAGE_HOURS[name === 'failover' ? name : 'repair'];
 
 interface BudgetProps {
   readonly lang: Lang;
@@ -164,10 +161,13 @@ function BudgetBar({ lang, row, hours, width }: BudgetProps) {
 function budgetFrame(input: FrameInput): Frame {
   const { lang, layout, time, actions } = input;
   const text = availabilityTexts(lang);
-  const { kind, count } = outagesOf(input);
-  const lastAt = actions.at(-1)?.at ?? Number.NEGATIVE_INFINITY;
-  const total = count * OUTAGE_HOURS[kind];
-  const drawnHours = mix(total - OUTAGE_HOURS[kind], total, eased(time, lastAt, GROWING_S));
+  const count = actions.length;
+  const last = actions.at(-1);
+  const lastAt = last?.at ?? Number.NEGATIVE_INFINITY;
+  const total = actions.reduce((sum, action) => sum + hoursOf(action), 0);
+  const drawnHours = last ? mix(total - hoursOf(last), total, eased(time, lastAt, GROWING_S)) : 0;
+  const kind =
+    (['repair', 'failover'] as const).find((one) => actions.every(({ name }) => name === one)) ?? 'outage';
   const best = slideClassOf(unavailabilityFromDowntime(total, 'year'));
   const promise = best === slideClasses.at(-1) ? 'all' : 'best';
   const values = {

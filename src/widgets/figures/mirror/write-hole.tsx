@@ -24,6 +24,7 @@ const DISK = { y: 74, width: 84, height: 112 } as const;
 const BLOCK = { width: 48, height: 40, size: 24 } as const;
 const [START_Y, BLOCK_Y] = [24, 132];
 const WRITING_S = 3;
+const REBUILDING_S = 1.5;
 
 function frame(input: FrameInput): Frame {
   const { lang, layout, time } = input;
@@ -33,6 +34,9 @@ function frame(input: FrameInput): Frame {
   const stripe = time >= cutAt ? BEFORE.with(0, CHANGED) : BEFORE;
   const rebuilt = rebuildBlock(stripe, FAILING_DISK);
   const hasFailed = time >= failedAt;
+  const rebuiltAt = failedAt + REBUILDING_S;
+  const isRebuilt = time >= rebuiltAt;
+  const isBalanced = rebuilt === SECOND || isRebuilt;
   const afterFailure = rebuilt === SECOND ? 'rebuilt' : 'misbuilt';
   const phase = hasFailed ? afterFailure : phaseAt(time, 'inStep', { writing: writeAt, torn: cutAt });
   const values = {
@@ -48,6 +52,7 @@ function frame(input: FrameInput): Frame {
   const xOf = (disk: number): number => WIDTHS[layout] / 2 + (disk - 1) * pitch;
   const stateOf = (disk: number): BlockState => {
     if (disk === PARITY_DISK) return 'parity';
+    if (disk === FAILING_DISK && isRebuilt) return rebuilt === SECOND ? 'new' : 'damaged';
     if (disk === FAILING_DISK && hasFailed) return 'lost';
     return stripe[disk] === BEFORE[disk] ? 'stored' : 'new';
   };
@@ -65,7 +70,7 @@ function frame(input: FrameInput): Frame {
   return {
     picture: (
       <>
-        {stripe.map((value, disk) => (
+        {(isRebuilt ? stripe.with(FAILING_DISK, rebuilt) : stripe).map((value, disk) => (
           <g key={disk}>
             <Disk
               {...DISK}
@@ -84,8 +89,8 @@ function frame(input: FrameInput): Frame {
         <Label x={xOf(0.5)} y={BLOCK_Y + 8} size={24} isBold>
           +
         </Label>
-        <Label x={xOf(1.5)} y={BLOCK_Y + 8} size={24} colour={phase === 'torn' ? 'failed' : 'ink'} isBold>
-          {phase === 'torn' ? '≠' : '='}
+        <Label x={xOf(1.5)} y={BLOCK_Y + 8} size={24} colour={isBalanced ? 'ink' : 'failed'} isBold>
+          {isBalanced ? '=' : '≠'}
         </Label>
         {phase === 'writing' && (
           <Block x={xOf(0)} y={mix(START_Y, BLOCK_Y, written)} {...BLOCK} state="new">
@@ -107,7 +112,17 @@ function frame(input: FrameInput): Frame {
             {text('powerCut')}
           </Badge>
         )}
-        {hasFailed && (
+        {hasFailed && !isRebuilt && (
+          <Block
+            x={mix(xOf(PARITY_DISK), xOf(FAILING_DISK), eased(time, failedAt, REBUILDING_S))}
+            y={BLOCK_Y}
+            {...BLOCK}
+            state="new"
+          >
+            {String(rebuilt)}
+          </Block>
+        )}
+        {isRebuilt && (
           <Badge x={xOf(FAILING_DISK)} y={216} tone={phase === 'rebuilt' ? 'healthy' : 'failed'}>
             {text(phase === 'rebuilt' ? 'sum.right' : 'sum.wrong', values)}
           </Badge>
@@ -117,12 +132,12 @@ function frame(input: FrameInput): Frame {
     result: text(`${phase}.result`, values),
     detail: text(`${phase}.detail`, values),
     handles: phase === 'inStep' || phase === 'torn' ? handles[phase] : [],
-    nextStop: nextOf(time, [cutAt]),
+    nextStop: nextOf(time, [cutAt, rebuiltAt]),
   };
 }
 
 const TORN = momentAt(4, { cut: 0 });
-const MISBUILT = momentAt(4, { cut: 0, fail: 4 });
+const MISBUILT = momentAt(6, { cut: 0, fail: 4 });
 
 export const WRITE_HOLE: Figure = {
   texts: textsOfFigure(mirrorTexts, 'writeHole'),

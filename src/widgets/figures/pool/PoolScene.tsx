@@ -10,7 +10,7 @@ import { Block } from '../../ui/drawings/cast/Block.tsx';
 import { Customers } from '../../ui/drawings/cast/Customer.tsx';
 import { Disk } from '../../ui/drawings/cast/Disk.tsx';
 import type { Box, Point } from '../../ui/drawings/cast/geometry.ts';
-import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
+import { Badge, Label, textWidth } from '../../ui/drawings/cast/Label.tsx';
 import { Shop } from '../../ui/drawings/cast/Shop.tsx';
 import { type Layout, WIDTHS } from '../../ui/live-figure/figure.ts';
 import { poolTexts } from './texts.ts';
@@ -117,6 +117,9 @@ export function PoolFrames({ lang, plan, failed = [], note, removed, newBlocks }
   const text = poolTexts(lang);
   const { box, vdevs } = plan;
   const tone = poolTone(plan, failed);
+  const title = `${text('pool', { name: POOL })} ${note}`;
+  const hasSingleDisk = vdevs.some(({ disks }) => disks.length === 1);
+  const status = text(tone === 'healthy' ? 'status.unprotected' : `status.${tone}`);
   return (
     <>
       {note !== undefined && (
@@ -129,11 +132,17 @@ export function PoolFrames({ lang, plan, failed = [], note, removed, newBlocks }
             stroke-width={1.5}
           />
           <Label x={box.x + 10} y={box.y + 21} anchor="start" isBold>
-            {`${text('pool', { name: POOL })} ${note}`}
+            {title}
           </Label>
-          <Badge x={box.x + box.width - 64} y={box.y + 16} tone={tone} opacity={failed.length}>
-            {text(`status.${tone}`)}
-          </Badge>
+          {(tone !== 'healthy' || hasSingleDisk) && (
+            <Badge
+              x={box.x + 24 + textWidth(title, true) + textWidth(status, true) / 2}
+              y={box.y + 16}
+              tone={tone === 'failed' ? tone : 'degraded'}
+            >
+              {status}
+            </Badge>
+          )}
         </>
       )}
       {vdevs.map(({ vdev, box: frame, disks }) => {
@@ -196,7 +205,6 @@ interface ShopProps extends Pick<PoolProps, 'lang' | 'plan' | 'failed'> {
 
 export function ShopOnPool({ lang, layout, plan, failed = [], label, closing = 1 }: ShopProps) {
   const left = shopDiskLeft(layout);
-  const lost = lostBlocksIn(plan, failed);
   const isDown = poolTone(plan, failed) === 'failed';
   return (
     <>
@@ -211,7 +219,7 @@ export function ShopOnPool({ lang, layout, plan, failed = [], label, closing = 1
           key={name}
           {...shopBlockPlace(plan, layout, name)}
           width={28}
-          state={lost.includes(name) ? 'lost' : 'stored'}
+          state={isDown ? 'lost' : 'stored'}
         >
           {name}
         </Block>

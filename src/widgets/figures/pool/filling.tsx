@@ -3,7 +3,6 @@ import { allocateBlocks } from '../../../course/models/fill-level/metaslab-store
 import { FillRun } from '../../../course/models/fill-level/workload.ts';
 import { bestFit } from '../../../simulator/zfs/space/metaslab-search.ts';
 import type { Ranges } from '../../../simulator/zfs/space/ranges.ts';
-import { Block } from '../../ui/drawings/cast/Block.tsx';
 import { rounded } from '../../ui/drawings/cast/geometry.ts';
 import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import { type Figure, type Frame, type FrameInput, WIDTHS } from '../../ui/live-figure/figure.ts';
@@ -41,6 +40,7 @@ function frame(input: FrameInput): Frame {
   const isSplit = pieces.length > 1;
   const middle = WIDTHS[layout] / 2;
   const width = WIDTHS[layout] - 2 * STRIP.x;
+  const writeWidth = (width * WRITE_BYTES) / POOL_BYTES;
   const xOf = (bytes: number): number => rounded(STRIP.x + (width * bytes) / POOL_BYTES);
   const areaOf = (ranges: Ranges): string =>
     ranges
@@ -64,9 +64,10 @@ function frame(input: FrameInput): Frame {
     picture: (
       <>
         <path d={ways.join('')} fill="none" stroke="var(--data-sector)" stroke-width={1.6} />
-        <Block x={middle} y={20} width={230} height={28} state="new">
+        <rect x={middle - writeWidth / 2} y={2} width={writeWidth} height={32} fill="var(--data-sector)" />
+        <Label x={middle + writeWidth / 2 + 8} y={23} anchor="start" colour="data-sector" isBold>
           {text('fill.write')}
-        </Block>
+        </Label>
         <rect {...STRIP} width={width} fill="var(--line-strong)" />
         <path d={areaOf(gaps)} fill="var(--panel)" />
         <path d={areaOf(pieces)} fill="var(--data-sector)" />

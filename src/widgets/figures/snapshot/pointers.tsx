@@ -3,7 +3,7 @@ import { Camera, Check, ZapOff } from 'lucide-preact';
 import { applyToPool, type BlockPool, spaceOf } from '../../../course/models/storage/shared-blocks.ts';
 import { Block, type BlockState } from '../../ui/drawings/cast/Block.tsx';
 import { between, mix } from '../../ui/drawings/cast/geometry.ts';
-import { Label } from '../../ui/drawings/cast/Label.tsx';
+import { Badge, Label } from '../../ui/drawings/cast/Label.tsx';
 import {
   type Figure,
   type Frame,
@@ -120,7 +120,7 @@ function frame(input: FrameInput, hasSnapshot: boolean): Frame {
   };
   const choice = (action: 'finish' | 'cut' | 'snapshot', offset: number, icon: Handle['icon']): Handle => {
     const label = text(`choice.${action}`);
-    return { action, x: middle + offset, y: 222, icon, label, name: label };
+    return { action, x: middle + offset, y: 220, icon, label, name: label };
   };
   const handlesOf = (): Handle[] => {
     if (isWaiting) return [choice('finish', -76, Check), choice('cut', 76, ZapOff)];
@@ -161,6 +161,7 @@ function frame(input: FrameInput, hasSnapshot: boolean): Frame {
           if (change && !change.isCutOff && time >= change.at + WRITING_S) return null;
           const stored = isReplaced ? oldState : 'stored';
           const state = name === undefined ? 'free' : stored;
+          const leftOver = change?.isCutOff ? newName(change.name) : text('free');
           return (
             <Block
               key={slot}
@@ -170,11 +171,16 @@ function frame(input: FrameInput, hasSnapshot: boolean): Frame {
               size={state === 'free' ? 14 : 17}
               state={state}
             >
-              {name === undefined || state === 'free' ? text('free') : name}
+              {name === undefined || state === 'free' ? leftOver : name}
             </Block>
           );
         })}
         <List {...lists} row="disk" title={text('disk')} targets={targets} />
+        {phase === 'cutOff' && (
+          <Badge x={middle} y={226} tone="degraded">
+            {text('powerCut')}
+          </Badge>
+        )}
         {isTaken && (
           <List
             {...lists}

@@ -42,6 +42,7 @@ function frame({ lang, layout, time, actions }: FrameInput): Frame {
     sent.includes(name) && shareOf(name) < 1 ? earlier[at] : pool.replica?.births[at],
   );
   const isCurrent = dataset.every((birth, at) => birth === received[at]);
+  const arrived = sent.filter((name) => shareOf(name) === 1).length;
   const isSending = time < arrivedAt;
 
   const width = layout === 'wide' ? 180 : 122;
@@ -121,8 +122,8 @@ function frame({ lang, layout, time, actions }: FrameInput): Frame {
             </Label>
           </Server>
         ))}
-        <Label x={WIDTHS[layout] / 2} y={68} colour="data-sector" opacity={sent.length} isBold>
-          {text.plural('sent', sent.length)}
+        <Label x={WIDTHS[layout] / 2} y={68} colour="data-sector" opacity={arrived} isBold>
+          {text.plural('sent', arrived)}
         </Label>
         {blocksOn(0, dataset)}
         {blocksOn(1, received)}

@@ -17,6 +17,8 @@ interface Props {
   readonly record: LearnerRecord;
   readonly course: TitledCourse;
   readonly evidence: readonly Evidence[];
+  /** The core's lessons while the core is the learner's route. A module that has some is measured by those alone. */
+  readonly routeIds: readonly string[];
 }
 
 const ICONS = {
@@ -39,18 +41,37 @@ function statusOf(record: LearnerRecord, { kind, id }: StepLink): keyof typeof I
   return score || readEntry(record, 'quizzes', id) ? 'started' : 'new';
 }
 
-export function ModuleRow({ lang, course, module, record, evidence }: Props) {
+function summaryOf({ lang, module, record, routeIds }: Props): { percent: number; parts: string[] } {
   const text = progressTexts(lang);
   const { lessons, labs, quiz, percent } = completionOf(record, module);
+  const labPart = text('part.labs', { ...labs });
+  const quizPart = quiz ? [text('part.quiz', { ...quiz })] : [];
+  const onRoute = module.lessons.filter(({ id }) => routeIds.includes(id));
+  if (onRoute.length > 0) {
+    const count = {
+      done: onRoute.filter(({ id }) => readEntry(record, 'lessons', id)).length,
+      total: onRoute.length,
+    };
+    const parts = [
+      ...(count.done > 0 ? [text('part.core', count)] : []),
+      ...(labs.done > 0 ? [labPart] : []),
+      ...quizPart,
+    ];
+    return { percent: Math.floor((100 * count.done) / count.total), parts };
+  }
+  if (percent === 0 && !quiz) return { percent, parts: [] };
+  const parts = [text('part.lessons', { ...lessons }), ...(labs.total > 0 ? [labPart] : [])];
+  return { percent, parts: [...parts, ...(quiz ? quizPart : [text('part.noQuiz')])] };
+}
+
+export function ModuleRow(props: Props) {
+  const { lang, course, module, record, evidence } = props;
+  const text = progressTexts(lang);
+  const { percent, parts } = summaryOf(props);
   const level = moduleLevel(module, evidence);
   const review = reviewOf(record, module, level);
   const gaps = review.kind === 'lessons' ? review.lessons : [];
   const basis = describeEvidence(lang, course, record, module, level.evidence);
-  const parts = [
-    text('part.lessons', { ...lessons }),
-    ...(labs.total > 0 ? [text('part.labs', { ...labs })] : []),
-    quiz ? text('part.quiz', { ...quiz }) : text('part.noQuiz'),
-  ];
   const optional = module.lessons.flatMap((lesson) => lesson.labs).filter((lab) => lab.isOptional);
   const notesOn = ({ kind, id }: StepLink): readonly string[] =>
     kind === 'lesson'
@@ -67,7 +88,7 @@ export function ModuleRow({ lang, course, module, record, evidence }: Props) {
           <span class="progress-title">
             <ChevronRight />{' '}
             <span>
-              {module.title} {percent > 0 || quiz ? <small>{parts.join(' · ')}</small> : null}
+              {module.title} {parts.length > 0 ? <small>{parts.join(' · ')}</small> : null}
             </span>
           </span>{' '}
           <span class="progress-level">

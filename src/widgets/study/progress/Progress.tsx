@@ -1,6 +1,8 @@
 /** The progress page: the learner's next step, totals so far, and what to repeat in each module. */
+import { Fragment } from 'preact';
 import { evidenceOf } from '../../../course/advice/evidence.ts';
 import { savedAssignmentIds } from '../../../course/assignment/saved-ids.ts';
+import { coreCountOnRoute } from '../../../course/record/core-progress.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
@@ -19,9 +21,21 @@ interface Props {
   readonly course: TitledCourse;
 }
 
+/** The modules in the order of the overview: those of each part, and then the rest. */
+function groupsOf(lang: Lang, { parts, modules }: TitledCourse) {
+  const inParts = parts.flatMap((part) => part.modules);
+  return [
+    ...parts.map((part) => ({ ...part, modules: modules.filter(({ slug }) => part.modules.includes(slug)) })),
+    { title: progressTexts(lang)('further'), modules: modules.filter(({ slug }) => !inParts.includes(slug)) },
+  ].filter((group) => group.modules.length > 0);
+}
+
 function Progress({ lang, course }: Props) {
   const { record } = useRecord();
   const evidence = evidenceOf(record, course);
+  const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
+  const onCore = coreCountOnRoute(record, coreIds, course.modules);
+  const routeIds = onCore ? coreIds : [];
   return (
     <div class="progress not-content" data-pagefind-ignore>
       {savedAssignmentIds(record).length > 0 ? (
@@ -29,15 +43,20 @@ function Progress({ lang, course }: Props) {
           <LinkButton href={pagePath(lang, 'assignment')}>{progressTexts(lang)('assignments')}</LinkButton>
         </p>
       ) : null}
-      <Recommendation {...{ lang, course, record }} />
+      <Recommendation {...{ lang, course, record, onCore }} />
       <Totals {...{ lang, course, record }} />
       <section aria-labelledby="progress-modules">
         <h2 id="progress-modules">{progressTexts(lang)('modules')}</h2>
-        <ol class="plain-list progress-modules">
-          {course.modules.map((module) => (
-            <ModuleRow key={module.slug} {...{ lang, course, module, record, evidence }} />
-          ))}
-        </ol>
+        {groupsOf(lang, course).map(({ title, modules }) => (
+          <Fragment key={title}>
+            <h3>{title}</h3>
+            <ol class="plain-list progress-modules">
+              {modules.map((module) => (
+                <ModuleRow key={module.slug} {...{ lang, course, module, record, evidence, routeIds }} />
+              ))}
+            </ol>
+          </Fragment>
+        ))}
         <EarlierPlacement {...{ lang, record }} />
         <p class="progress-note">{progressTexts(lang)('levelRule')}</p>
       </section>

@@ -1,7 +1,6 @@
 /** Shows the completed share of the course, and the button that leads to the next step. */
 import type { JSX } from 'preact';
-import { coreCountOnRoute } from '../../../course/record/core-progress.ts';
-import { coursePercent } from '../../../course/record/progress.ts';
+import { type Count, coursePercent } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry } from '../../../course/record/record.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { pagePath } from '../../ui/frame/page-path.ts';
@@ -14,23 +13,28 @@ interface Props {
   readonly lang: Lang;
   readonly course: TitledCourse;
   readonly record: LearnerRecord;
+  /** The count of core lessons, while the core is the learner's route. */
+  readonly onCore: Count | undefined;
 }
 
-export function Recommendation({ lang, course, record }: Props): JSX.Element {
+export function Recommendation({ lang, course, record, onCore }: Props): JSX.Element {
   const text = progressTexts(lang);
   const percent = coursePercent(record, course.modules);
-  const coreIds = course.path.steps.filter((step) => step.core).map(({ id }) => id);
   // On the core, its own tile has the count.
-  const showsPercent = percent > 0 && !coreCountOnRoute(record, coreIds, course.modules);
+  const showsPercent = percent > 0 && !onCore;
   const hasPlacementResult = readEntry(record, 'placement', 'result') !== undefined;
+  const canSkipLessons = onCore ? onCore.done < onCore.total : percent < 100;
+  const placement = pagePath(lang, 'placement');
   return (
     <div class="next-step">
       <p>
         <strong>{showsPercent ? text('coursePercent', { percent }) : text('next')}</strong>{' '}
-        {hasPlacementResult ? null : text('experienced')}{' '}
-        <a href={pagePath(lang, 'placement')}>
-          {text(hasPlacementResult ? 'placement.result' : 'placement.take')}
-        </a>
+        {hasPlacementResult && <a href={placement}>{text('placement.result')}</a>}
+        {!hasPlacementResult && canSkipLessons && (
+          <>
+            {text('experienced')} <a href={placement}>{text('placement.take')}</a>
+          </>
+        )}
       </p>
       <NextStepButton lang={lang} path={course.path} />
     </div>

@@ -7,7 +7,9 @@ import { isIncidentPassed } from '../../../course/exam/incidents.ts';
 import { metTasks, TASKS } from '../../../course/exam/tasks.ts';
 import { labStatus } from '../../../course/exercise/credit.ts';
 import { waivedLessons } from '../../../course/record/added-lessons.ts';
+import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
 import { drillTally } from '../../../course/record/drills.ts';
+import { mergedLessonsRead } from '../../../course/record/merged-lessons.ts';
 import { completionOf } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Section } from '../../../course/record/sections.ts';
@@ -70,17 +72,26 @@ function hardwareTiles({ lang, record }: Props) {
   });
 }
 
+/** Lessons of an earlier release that have since been merged still count as read, beside today's lessons. */
+function lessonTile({ lang, course, record }: Props) {
+  const text = progressTexts(lang);
+  const lessons = course.modules.flatMap((module) => module.lessons);
+  const done = lessons.filter(({ id }) => readEntry(record, 'lessons', id)).length;
+  const total = lessons.length;
+  const merged = mergedLessonsRead(record, lessons);
+  const waived = course.modules.flatMap((module) => waivedLessons(record, module.lessons)).length;
+  const notes = [merged > 0 ? text('withMerged', { done, total, merged }) : text('of', { total })];
+  if (waived > 0) notes.push(text.plural('newLessons', waived));
+  return { value: done + merged, notes };
+}
+
 export function Totals(props: Props) {
   const { lang, course, record } = props;
   const text = progressTexts(lang);
-  const all = course.modules.map((module) => completionOf(record, module));
-  const countTile = (part: 'lessons' | 'labs') => {
-    const sum = (key: 'done' | 'total') => all.reduce((total, one) => total + one[part][key], 0);
-    return { value: sum('done'), notes: [text('of', { total: sum('total') })] };
-  };
-  const lessons = countTile('lessons');
-  const waived = course.modules.flatMap((module) => waivedLessons(record, module.lessons)).length;
-  if (waived > 0) lessons.notes.push(text.plural('newLessons', waived));
+  const labs = course.modules.map((module) => completionOf(record, module).labs);
+  const countLabs = (key: 'done' | 'total'): number => labs.reduce((sum, count) => sum + count[key], 0);
+  const lessons = lessonTile(props);
+  const quiz = readEntry(record, 'scores', CORE_QUIZ);
   const firstHour = labStatus(record, course.path.firstHour.id);
   const core = course.path.steps.filter((step) => step.core);
   const coreDone = core.filter(({ id }) => readEntry(record, 'lessons', id)).length;
@@ -89,7 +100,7 @@ export function Totals(props: Props) {
     firstHour: firstHour !== 'new',
     core: coreDone > 0,
     lessons: lessons.value > coreDone,
-    labs: countTile('labs').value > 0,
+    labs: countLabs('done') > 0,
     drills: hasAny('drills'),
     cards: hasAny('cards'),
     exam: hasAny('exams') || hasAny('grades'),
@@ -102,9 +113,19 @@ export function Totals(props: Props) {
       value: text(firstHour === 'started' ? 'status.started' : 'status.finished'),
       notes: firstHour === 'helped' || firstHour === 'unaided' ? [text(`status.${firstHour}`)] : [],
     },
-    { slug: 'course', name: 'core', value: coreDone, notes: [text('ofLessons', { total: core.length })] },
+    {
+      slug: 'course',
+      name: 'core',
+      value: coreDone,
+      notes: [text('ofLessons', { total: core.length }), ...(quiz ? [text('part.quiz', { ...quiz })] : [])],
+    },
     { slug: 'course', name: 'lessons', ...lessons },
-    { slug: 'labs', name: 'labs', ...countTile('labs') },
+    {
+      slug: 'labs',
+      name: 'labs',
+      value: countLabs('done'),
+      notes: [text('of', { total: countLabs('total') })],
+    },
     { slug: 'drills', name: 'drills', ...drillTile(props) },
     {
       slug: 'flash-cards',

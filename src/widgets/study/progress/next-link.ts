@@ -28,13 +28,23 @@ export interface LabOrigin {
 function linkTo(
   lang: Lang,
   { kind, slug, label }: LearningStep,
-  verb: 'begin' | 'continue' | 'next' = 'continue',
+  verb: 'begin' | 'continue' | 'next' | 'deeper' = 'continue',
 ): NextLink {
   return {
     kind,
     href: pagePath(lang, slug),
     label: pathTexts(lang)(verb, { step: label }),
   };
+}
+
+/** Whether the step is the learner's first lesson beyond the core. */
+function leavesCore(record: LearnerRecord, { steps }: LearningPath, step: LearningStep): boolean {
+  const deeper = steps.filter(({ kind, core }) => kind === 'lesson' && !core);
+  return (
+    steps.some(({ core }) => core) &&
+    deeper.includes(step) &&
+    !deeper.some(({ id }) => readEntry(record, 'lessons', id))
+  );
 }
 
 /** The LMS package of one module is scored on that module, so there the route follows the order of its lessons. */
@@ -54,16 +64,16 @@ export function nextLink(
   page?: string,
   startLabel = pathTexts(lang)('start'),
 ): NextLink {
+  const resume = (step: LearningStep): NextLink =>
+    linkTo(lang, step, leavesCore(record, path, step) ? 'deeper' : 'continue');
   if (page !== undefined) {
     const isStart = page === 'course' && readSection(record, 'lessons').size === 0;
-    const onward = linkTo(
-      lang,
-      stepAfter(record, path, page),
-      isStart ? 'begin' : page === 'course' ? 'continue' : 'next',
-    );
+    const step = stepAfter(record, path, page);
+    if (page === 'course' && !isStart) return resume(step);
+    const onward = linkTo(lang, step, isStart ? 'begin' : 'next');
     return page.endsWith('/quiz') ? { ...onward, label: pathTexts(lang)('skipQuiz') } : onward;
   }
-  const link = linkTo(lang, nextStep(record, path));
+  const link = resume(nextStep(record, path));
   return isNewcomer(record, path) ? { ...link, label: startLabel } : link;
 }
 

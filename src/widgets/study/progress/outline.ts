@@ -14,6 +14,8 @@ export interface TitledModule {
   readonly lessons: readonly {
     readonly id: string;
     readonly added?: boolean | undefined;
+    /** The ids of the released lessons that were merged into this one. */
+    readonly replaces?: readonly string[] | undefined;
     readonly slug: string;
     readonly title: string;
     readonly labs: readonly (ModuleLab & { readonly title: string })[];
@@ -22,6 +24,8 @@ export interface TitledModule {
 
 export interface TitledCourse extends CourseOutline {
   readonly modules: readonly TitledModule[];
+  /** The numbered parts of the core, each with the slugs of its modules. */
+  readonly parts: readonly { readonly title: string; readonly modules: readonly string[] }[];
   readonly path: LearningPath;
   readonly drills: readonly string[];
 }

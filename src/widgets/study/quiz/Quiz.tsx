@@ -1,8 +1,11 @@
 /** A complete quiz: the start screen, the questions one by one, and the result. Wrong answers can be retried. */
 import { useEffect, useRef } from 'preact/hooks';
 import { currentQuestionId } from '../../../course/quiz/round.ts';
+import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
+import { readEntry } from '../../../course/record/record.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { useRecord } from '../../ui/record/useRecord.ts';
 import { QuestionForm } from './QuestionForm.tsx';
 import { Result } from './Result.tsx';
 import { quizTexts } from './texts.ts';
@@ -14,7 +17,8 @@ interface Props extends QuizSpec {
 }
 
 function Quiz(props: Props) {
-  const { lang, size, pool } = props;
+  const { lang, size, pool, quiz, lessons = [] } = props;
+  const { record } = useRecord();
   const text = quizTexts(lang);
   const { isReady, hasFailed, round, notice, questions, best, start, reload, answer, next, retry } =
     useRound(props);
@@ -80,6 +84,7 @@ function Quiz(props: Props) {
           round={round}
           questions={questions}
           best={best}
+          endsCore={quiz === CORE_QUIZ && lessons.every((id) => readEntry(record, 'lessons', id))}
           onRetry={withFocusMove(retry)}
           onRestart={withFocusMove(start)}
         />

@@ -1,6 +1,6 @@
 /** The result of a quiz round: the score, the missed questions and links to read about them. */
 import { type Questions, type Round, wrongIds } from '../../../course/quiz/round.ts';
-import { isQuizPassed } from '../../../course/record/progress.ts';
+import { isQuizPassed, PASS_PERCENT } from '../../../course/record/progress.ts';
 import type { Score } from '../../../course/record/sections.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { Button } from '../../ui/controls/Button.tsx';
@@ -15,27 +15,34 @@ interface Props {
   readonly round: Round;
   readonly questions: Questions;
   readonly best: Score | undefined;
+  /** The learner has read all lessons of the core, and this is its closing quiz. */
+  readonly endsCore: boolean;
   readonly onRetry: () => void;
   readonly onRestart: () => void;
 }
 
-export function Result({ lang, round, questions, best, onRetry, onRestart }: Props) {
+export function Result({ lang, round, questions, best, endsCore, onRetry, onRestart }: Props) {
   const text = quizTexts(lang);
   const wrong = wrongIds(round, questions).length;
   const missed = round.missed.flatMap((key) => questions.get(key) ?? []);
   const right = round.size - round.missed.length;
-  const needsRetry = wrong > 0 && !isQuizPassed({ right, total: round.size });
+  const isPassed = isQuizPassed({ right, total: round.size });
+  const needsRetry = wrong > 0 && !isPassed;
+  const hasEverPassed = isPassed || isQuizPassed(best);
+  // The page's own ways on follow the quiz.
+  const isEnd = endsCore && hasEverPassed;
   return (
     <div class="quiz-result">
       <h2 class="quiz-result-title" tabIndex={-1}>
-        {text('result')}
+        {text(isEnd ? 'coreFinished' : 'result')}
       </h2>
       <p class="quiz-score">{text('score', { right, count: round.size })}</p>
       <p>
         {wrong === 0 ? text('allRight') : text.plural('stillWrong', wrong)}{' '}
         {best && best.right / best.total > right / round.size
           ? text('best', { right: best.right, count: best.total })
-          : null}
+          : null}{' '}
+        {hasEverPassed ? null : text('passMark', { count: Math.ceil((round.size * PASS_PERCENT) / 100) })}
       </p>
       <div class="quiz-actions">
         {needsRetry ? (
@@ -43,7 +50,7 @@ export function Result({ lang, round, questions, best, onRetry, onRestart }: Pro
             {text('retry')}
           </Button>
         ) : null}
-        <NextStepButton lang={lang} isPrimary={!needsRetry} />
+        {isEnd ? null : <NextStepButton lang={lang} isPrimary={!needsRetry} />}
         {wrong > 0 && !needsRetry ? <Button onClick={onRetry}>{text('retry')}</Button> : null}
         <Button onClick={onRestart}>{text('restart')}</Button>
       </div>

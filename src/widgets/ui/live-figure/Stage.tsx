@@ -1,4 +1,5 @@
 /** One layout of a live figure's picture, with the controls that lie on it. */
+import { useRef } from 'preact/hooks';
 import type { Point } from '../drawings/cast/geometry.ts';
 import { memoized } from '../drawings/cast/memoized.ts';
 import { Picture } from '../drawings/cast/Picture.tsx';
@@ -72,6 +73,13 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
     '--track': percent(track.width, width),
   });
   const { picture, handles = [], scrubber, sliders = [] } = frame ?? {};
+  const lastAction = useRef<string>();
+  /** The second click of a double click must not reach another handle that has taken the place of the first. */
+  const press = (action: string, clicks: number): void => {
+    if (clicks > 1 && action !== lastAction.current) return;
+    lastAction.current = action;
+    playback.act(action);
+  };
   return (
     <div class="live-stage" data-figure-layout={layout}>
       <Picture width={width} height={height} description={description}>
@@ -102,7 +110,7 @@ export function Stage({ layout, height, description, frame, playback }: Props) {
           style={positionOf(point)}
           title={label ? undefined : name}
           aria-label={name}
-          onClick={() => playback.act(action)}
+          onClick={({ detail }) => press(action, detail)}
         >
           <Icon icon={icon} />
           {label && <span data-side={labelSide}>{label}</span>}

@@ -137,6 +137,8 @@ describe('the button', () => {
     ['dual-node/qdevice', BEGUN, 'Next: Quick start'],
     ['clustering/what-a-cluster-is', [], `Next: ${CORE_LESSONS[1].title.en}`],
     ['ceph/zfs-or-ceph', read(...CORE), 'Next: Recap and quiz'],
+    [undefined, CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
+    ['course', CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
     ['zfs/quiz', [], 'Skip the quiz'],
     ['clustering/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {

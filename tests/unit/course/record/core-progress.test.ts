@@ -22,11 +22,13 @@ it('counts the core lessons that are read, and the minutes of those that are nei
   );
   expect(coreProgress(record, CORE)).toEqual({
     lessons: { done: 1, total: 3 },
-    isQuizTaken: false,
+    isQuizPassed: false,
     minutesLeft: 13,
   });
   const taken = withEntry(record, 'scores', CORE_QUIZ, { right: 0, total: 8 }, 1);
-  expect(coreProgress(taken, CORE)).toMatchObject({ isQuizTaken: true, minutesLeft: 7 });
+  expect(coreProgress(taken, CORE)).toMatchObject({ isQuizPassed: false, minutesLeft: 7 });
+  const passed = withEntry(record, 'scores', CORE_QUIZ, { right: 6, total: 8 }, 1);
+  expect(coreProgress(passed, CORE).isQuizPassed).toBe(true);
 });
 
 describe('the route that the header counts', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatRecord, parseRecord } from '../../../../src/course/record/format.ts';
 import { withImported } from '../../../../src/course/record/import.ts';
 import { importChanges } from '../../../../src/course/record/import-changes.ts';
-import { withSuccessors } from '../../../../src/course/record/merged-lessons.ts';
+import { mergedLessonsRead, withSuccessors } from '../../../../src/course/record/merged-lessons.ts';
 import { migrate } from '../../../../src/course/record/migrate.ts';
 import { completionOf, coursePercent, skippableLessons } from '../../../../src/course/record/progress.ts';
 import {
@@ -58,6 +58,14 @@ describe.each(mergedLessons())('$id', ({ id, page, successor, successorPage }) =
     const record = carried(stored(['placement', 'result', placement]));
     expect(readEntry(record, 'placement', 'result')).toEqual(placement);
     expect(skippableLessons(record)).not.toContain(successor.id);
+  });
+
+  it('is counted beside its successor only if both were read', () => {
+    const count = (...read) =>
+      mergedLessonsRead(carried(stored(...read.map((one) => ['lessons', one, true]))), [
+        { id: successor.id, replaces: [id] },
+      ]);
+    expect([count(id), count(successor.id), count(id, successor.id)]).toEqual([0, 0, 1]);
   });
 
   it('keeps its own entries, and is carried over only once', () => {

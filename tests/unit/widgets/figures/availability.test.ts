@@ -39,7 +39,7 @@ it.each([
   [Array(6).fill('repair'), 0, 'none'],
   [['failover'], 4, 'all four'],
   [['failover', 'failover'], 3, '99.99 %'],
-  [['repair', 'failover'], 4, 'all four'],
+  [['repair', 'failover'], 2, '99.9 %'],
 ])('a year with %j meets %i classes', (outages, met, sentence) => {
   const moment = restAfter(FIGURES.budget, ...outages);
   expect(shownIn(FIGURES.budget, moment).filter((text) => text === 'met')).toHaveLength(met);

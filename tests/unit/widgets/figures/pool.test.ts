@@ -23,7 +23,7 @@ it.each([
   ['sdd', 'sdc'],
 ])('the pool survives without %s and %s exactly if it does in the simulator', (...disks) => {
   const survives = canDoWithout(TANK, disks);
-  expect(textsIn(frameAfter(POOLS.pool, ...disks))).toContain(survives ? 'at risk' : 'lost');
+  expect(textsIn(frameAfter(POOLS.pool, ...disks))).toContain(survives ? 'disk failed' : 'lost');
   expect(survives).toBe(
     disks.includes('sda') !== disks.includes('sdb') && disks.includes('sdc') !== disks.includes('sdd'),
   );
@@ -42,6 +42,7 @@ describe('the colleague’s disk', () => {
   ])('after %j, the pool has %i TB, and survives its failure: %s', (actions, size, survives) => {
     const texts = textsIn(frameAfter(LIMITS.grow, ...actions));
     const command = texts.find((text) => text.startsWith('zpool'));
+    expect(texts.includes('at risk')).toBe(!survives);
     expect(texts).toContain(`Pool: tank · ${size}\u00a0TB`);
     expect(canDoWithout(`${TANK}\nPMX1# ${command}\n@ advance 1m\nPMX1# zpool status\n=> sde`, ['sde'])).toBe(
       survives,
