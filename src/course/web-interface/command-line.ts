@@ -3,8 +3,6 @@ import { shellQuoted } from '../../shell/programs/core/shell-quote.ts';
 import { normaliseBoolean, parseBoolean, splitList } from '../../simulator/settings/values.ts';
 import type { Values } from './form.ts';
 
-export { type Statement, statementsOf } from './statements.ts';
-
 export interface ParsedCommand {
   readonly host: string;
   /** The command and its arguments, unquoted. */

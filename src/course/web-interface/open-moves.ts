@@ -10,9 +10,9 @@ import { formatFault } from '../script/directives.ts';
 import type { Command } from '../script/script.ts';
 import { type Click, contextOf, fillForm } from './action.ts';
 import { findAction } from './actions/index.ts';
-import { statementsOf } from './command-line.ts';
 import type { ClickTarget } from './make-gesture.ts';
 import { type ClickPathMove, clickPath } from './path.ts';
+import { statementsOf } from './statements.ts';
 
 export interface StepSoFar extends Pick<ClickTarget, 'world' | 'browser' | 'text'> {
   readonly inputs: readonly Input[];

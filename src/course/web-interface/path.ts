@@ -4,10 +4,11 @@ import type { ShellWorld } from '../../shell/types.ts';
 import type { Command, Condition, ScriptLine } from '../script/script.ts';
 import type { Click } from './action.ts';
 import { ACTIONS, findAction } from './actions/index.ts';
-import { type ParsedCommand, type Statement, statementsOf } from './command-line.ts';
+import type { ParsedCommand } from './command-line.ts';
 import { DATACENTER } from './menus.ts';
 import { type MissingInfo, type QueryClick, recognizeQuery } from './queries.ts';
 import { type ShellReason, shellReason } from './shell-reasons.ts';
+import { type Statement, statementsOf } from './statements.ts';
 
 export type ClickPathMove =
   /**

@@ -4,7 +4,7 @@
  */
 import type texts from '../../../content/i18n/click-path.en.json';
 import type { ShellWorld } from '../../shell/types.ts';
-import type { Statement } from './command-line.ts';
+import type { Statement } from './statements.ts';
 
 type IdOf<Key> = Key extends `reason.${infer Id}` ? Id : never;
 export type ShellReason = IdOf<keyof typeof texts>;

@@ -36,6 +36,7 @@ function frame(input: FrameInput): Frame {
   const hasFailed = time >= failedAt;
   const rebuiltAt = failedAt + REBUILDING_S;
   const isRebuilt = time >= rebuiltAt;
+  const isRebuilding = hasFailed && !isRebuilt;
   const isBalanced = rebuilt === SECOND || isRebuilt;
   const afterFailure = rebuilt === SECOND ? 'rebuilt' : 'misbuilt';
   const phase = hasFailed ? afterFailure : phaseAt(time, 'inStep', { writing: writeAt, torn: cutAt });
@@ -89,7 +90,14 @@ function frame(input: FrameInput): Frame {
         <Label x={xOf(0.5)} y={BLOCK_Y + 8} size={24} isBold>
           +
         </Label>
-        <Label x={xOf(1.5)} y={BLOCK_Y + 8} size={24} colour={isBalanced ? 'ink' : 'failed'} isBold>
+        <Label
+          x={xOf(1.5)}
+          y={BLOCK_Y + 8}
+          size={24}
+          colour={isBalanced ? 'ink' : 'failed'}
+          opacity={isRebuilding ? 0 : 1}
+          isBold
+        >
           {isBalanced ? '=' : '≠'}
         </Label>
         {phase === 'writing' && (
@@ -112,7 +120,7 @@ function frame(input: FrameInput): Frame {
             {text('powerCut')}
           </Badge>
         )}
-        {hasFailed && !isRebuilt && (
+        {isRebuilding && (
           <Block
             x={mix(xOf(PARITY_DISK), xOf(FAILING_DISK), eased(time, failedAt, REBUILDING_S))}
             y={BLOCK_Y}

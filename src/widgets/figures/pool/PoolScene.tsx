@@ -136,7 +136,7 @@ export function PoolFrames({ lang, plan, failed = [], note, removed, newBlocks }
           </Label>
           {(tone !== 'healthy' || hasSingleDisk) && (
             <Badge
-              x={box.x + 24 + textWidth(title, true) + textWidth(status, true) / 2}
+              x={box.x + 30 + textWidth(title, true) + textWidth(status, true) / 2}
               y={box.y + 16}
               tone={tone === 'failed' ? tone : 'degraded'}
             >

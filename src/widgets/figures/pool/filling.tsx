@@ -65,7 +65,7 @@ function frame(input: FrameInput): Frame {
       <>
         <path d={ways.join('')} fill="none" stroke="var(--data-sector)" stroke-width={1.6} />
         <rect x={middle - writeWidth / 2} y={2} width={writeWidth} height={32} fill="var(--data-sector)" />
-        <Label x={middle + writeWidth / 2 + 8} y={23} anchor="start" colour="data-sector" isBold>
+        <Label x={middle + writeWidth / 2 + 8} y={15} anchor="start" colour="data-sector" isBold>
           {text('fill.write')}
         </Label>
         <rect {...STRIP} width={width} fill="var(--line-strong)" />

@@ -4,8 +4,8 @@ import {
   changedOptions,
   commandLine,
   readArguments,
-  statementsOf,
 } from '../../../../src/course/web-interface/command-line.ts';
+import { statementsOf } from '../../../../src/course/web-interface/statements.ts';
 
 describe('command lines of dialogs', () => {
   test('any text is quoted as a single argument', () => {

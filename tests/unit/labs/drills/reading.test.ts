@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { allInstructions } from '../../../../src/course/how-to/guide.ts';
 import { commandsOf } from '../../../../src/course/script/script.ts';
-import { statementsOf } from '../../../../src/course/web-interface/command-line.ts';
+import { statementsOf } from '../../../../src/course/web-interface/statements.ts';
 import { COURSE, lessonSlug } from '../../../../src/site/course/course-map.ts';
 import { loadGuide } from '../../../../src/site/how-to/files.ts';
 import { playedCommands } from '../../../../src/site/how-to/play-guide.ts';
