@@ -7,10 +7,11 @@ const LESSON = 'availability/formula/';
 
 for (const { lang, root } of LANGUAGES) {
   test.describe(`pages in ${lang}`, () => {
-    test('the agenda lists all twelve modules and has no dead links', async ({ page, request }) => {
+    test('the agenda lists every lesson and has no dead links', async ({ page, request }) => {
       await page.goto(root + LESSON);
       const agenda = page.getByRole('navigation').filter({ has: page.locator('.agenda') });
-      for (const module of COURSE) await expect(agenda).toContainText(module.title[lang]);
+      for (const { title } of COURSE.flatMap(({ lessons }) => lessons))
+        await expect(agenda).toContainText(title[lang]);
       const hrefs = await agenda
         .getByRole('link')
         .evaluateAll((links) => links.map((link) => link.getAttribute('href')));

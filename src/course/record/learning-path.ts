@@ -1,7 +1,7 @@
 /** Chooses the learner's next step through the course. `docs/using/self-study.md` describes the rule. */
 
 import { isObject } from '../base/json.ts';
-import { PASS_PERCENT, skippableLessons } from './progress.ts';
+import { isQuizPassed, PASS_PERCENT, skippableLessons } from './progress.ts';
 import { type LearnerRecord, readEntry, readSection, withEntry, writtenAt } from './record.ts';
 import type { Section } from './sections.ts';
 import { bestExam } from './standing.ts';
@@ -122,14 +122,16 @@ function isSkipped(record: LearnerRecord, { steps }: LearningPath, lesson: Learn
 
 /**
  * Whether a step should be suggested. A quiz is, from when one of its lessons is read until it is taken or the learner
- * reads on outside the core: in a later module or, for the core's quiz, anywhere.
+ * reads on in a later module. The core's quiz is until it is passed or the learner reads any lesson outside the core.
  */
 function isOpen(record: LearnerRecord, path: LearningPath, step: LearningStep): boolean {
   if (step.kind === 'lesson') return !readEntry(record, 'lessons', step.id) && !isSkipped(record, path, step);
   const { steps } = path;
   const own = steps.filter((one) => (step.kind === 'quiz' ? moduleOf(one) === step.id : one.core));
   const later = steps.slice(steps.indexOf(step) + 1).filter(({ core }) => !core);
-  return !readEntry(record, 'scores', step.id) && lastRead(record, own) > lastRead(record, later);
+  const score = readEntry(record, 'scores', step.id);
+  const isDone = step.id === path.coreQuiz.id ? isQuizPassed(score) : score !== undefined;
+  return !isDone && lastRead(record, own) > lastRead(record, later);
 }
 
 function finalStep(record: LearnerRecord, path: LearningPath): LearningStep {

@@ -10,7 +10,7 @@ import { waivedLessons } from '../../../course/record/added-lessons.ts';
 import { CORE_QUIZ } from '../../../course/record/core-progress.ts';
 import { drillTally } from '../../../course/record/drills.ts';
 import { mergedLessonsRead } from '../../../course/record/merged-lessons.ts';
-import { completionOf } from '../../../course/record/progress.ts';
+import { completionOf, isQuizPassed } from '../../../course/record/progress.ts';
 import { type LearnerRecord, readEntry, readSection } from '../../../course/record/record.ts';
 import type { Section } from '../../../course/record/sections.ts';
 import { bestExam } from '../../../course/record/standing.ts';
@@ -117,7 +117,12 @@ export function Totals(props: Props) {
       slug: 'course',
       name: 'core',
       value: coreDone,
-      notes: [text('ofLessons', { total: core.length }), ...(quiz ? [text('part.quiz', { ...quiz })] : [])],
+      notes: [
+        text('ofLessons', { total: core.length }),
+        ...(quiz
+          ? [`${text('part.quiz', { ...quiz })}, ${text(isQuizPassed(quiz) ? 'passed' : 'failed')}`]
+          : []),
+      ],
     },
     { slug: 'course', name: 'lessons', ...lessons },
     {

@@ -29,7 +29,6 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
   const isPassed = isQuizPassed({ right, total: round.size });
   const needsRetry = wrong > 0 && !isPassed;
   const hasEverPassed = isPassed || isQuizPassed(best);
-  // The page's own ways on follow the quiz.
   const isEnd = endsCore && hasEverPassed;
   return (
     <div class="quiz-result">
@@ -50,9 +49,12 @@ export function Result({ lang, round, questions, best, endsCore, onRetry, onRest
             {text('retry')}
           </Button>
         ) : null}
-        {isEnd ? null : <NextStepButton lang={lang} isPrimary={!needsRetry} />}
+        {/* The closing quiz is followed by the page's own ways on. */}
+        {endsCore ? null : <NextStepButton lang={lang} isPrimary={!needsRetry} />}
         {wrong > 0 && !needsRetry ? <Button onClick={onRetry}>{text('retry')}</Button> : null}
-        <Button onClick={onRestart}>{text('restart')}</Button>
+        <Button isPrimary={endsCore && !hasEverPassed && !needsRetry} onClick={onRestart}>
+          {text('restart')}
+        </Button>
       </div>
       {missed.length > 0 ? (
         <>

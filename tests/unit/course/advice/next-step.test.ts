@@ -31,7 +31,7 @@ import {
 const { path } = course;
 const MODULE_0 = course.modules[0].lessons.map(({ id }) => id);
 const CORE = CORE_LESSONS.map(({ id }) => id);
-const CORE_DONE = [...read(...CORE), score('course', 5)];
+const CORE_DONE = [...read(...CORE), score('course', 8)];
 /** The lessons in the order of the route, which ends with the introduction. */
 const ROUTE = [...new Set([...CORE, ...LESSONS.filter((id) => !MODULE_0.includes(id)), ...MODULE_0])];
 /** The first lesson of the route that the placement test does not ask about in these modules. */
@@ -139,6 +139,7 @@ describe('the button', () => {
     ['ceph/zfs-or-ceph', read(...CORE), 'Next: Recap and quiz'],
     [undefined, CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
     ['course', CORE_DONE, 'Go deeper: What a cluster shares, and what it does not'],
+    [undefined, [...read(...CORE), score('course', 2)], 'Continue: Recap and quiz'],
     ['zfs/quiz', [], 'Skip the quiz'],
     ['clustering/quiz', [], 'Skip the quiz'],
   ])('has the expected label at the end of %s (%#)', (page, entries, label) => {
