@@ -396,8 +396,8 @@
       why:
         de: Die alte Disk muss weiterhin jeden Block aufnehmen und begrenzt die Größe.
         en: The old disk still has to hold every block, so it limits the size.
-    - de: Sofort, mit einem Befehl zum Vergrößern
-      en: Right now, if you tell ZFS to expand it
+    - de: Sobald Sie ihn per Befehl vergrößern
+      en: Once you tell ZFS to expand it
       why:
         de: Kein Befehl kann Platz nutzen, den nur eine Disk des Mirrors hat.
         en: No command can use space that only one disk of the mirror has.

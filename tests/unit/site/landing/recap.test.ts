@@ -62,5 +62,5 @@ it('names the closing quiz once it is passed, until a lesson is read after it', 
     withEntry(withLesson(EMPTY_RECORD, 'L1.1', 10), 'scores', 'course', { right, total: 8 }, 20);
   expect(recapText('en', withQuiz(6), LESSONS)).toContain('6 of 8');
   expect(recapText('en', withQuiz(5), LESSONS)).toContain('You last read');
-  expect(recapText('en', withLesson(withQuiz(6), 'L1.2', 30), LESSONS)).toContain('You last read');
+  expect(recapText('en', withLesson(withQuiz(6), 'L1.3', 30), LESSONS)).toContain('You last read');
 });

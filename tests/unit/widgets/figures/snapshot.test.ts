@@ -8,7 +8,8 @@ const count = (texts, text) => texts.filter((one) => one === text).length;
 it.each([
   [['B'], 4, true, true],
   [['B', 'finish'], 3, false, true],
-  [['B', 'cut'], 3, true, false],
+  // The unfinished block is left over in free space.
+  [['B', 'cut'], 3, true, true],
 ])(
   'after %j, %i blocks are in use; the old one exists: %s, the new one: %s',
   (actions, used, hasOld, hasNew) => {
