@@ -74,9 +74,7 @@ test('the placement test works by keyboard, survives a reload and moves the star
 
   await page.goto('/en/progress/');
   const asked = questionCount(KNOWN[1]);
-  await expect(page.locator('.progress-modules')).toContainText(
-    `Placement test: ${asked} of ${asked} correct`,
-  );
+  await expect(page.locator('.progress')).toContainText(`Placement test: ${asked} of ${asked} correct`);
   await expect(page.locator('.progress-modules > li:not([data-review=none])')).toHaveCount(0);
   await expect(page.locator('[data-control=next-step]')).toHaveText(next);
   await expect(page.locator('[data-total=lessons]')).toHaveCount(0);
