@@ -55,6 +55,8 @@ test('on a phone the contents are one closed line', async ({ page }) => {
   await contents.locator('summary').press('Enter');
   await expect(contents.getByRole('link').first()).toBeVisible();
   await expectNoSidewaysScroll(page);
+  // A code block that scrolls becomes focusable only once the page is idle.
+  await expect(page.locator('pre[data-language=text]').first()).toHaveAttribute('tabindex', '0');
   await expectNoViolations(page);
 });
 
