@@ -13,11 +13,17 @@ import { decimalText } from '../../../ui/text/byte-text.ts';
 const CATALOGUE_SIZES: readonly number[] = Object.values(diskCatalogue);
 /** Separates the sizes in a list. A comma between two digits is part of the number instead. */
 const SEPARATOR = /[+;]|,\s|(?<=\p{L}),/u;
-const COUNT = /^\s*([1-9]\d?)\s*[x×*]/i;
+const COUNT = /^\s*([1-9]\d{0,2})\s*[x×*]/i;
+/** The SSD sizes above 100 TB. No disk is sold with about as many gigabytes. */
+const LARGE_SSD_TERABYTES = [102.4, 122.88, 153.6, 184.32, 204.8, 245.76, 307.2, 368.64, 491.52];
 
-/** Formats a disk size with three digits, or with four if that is exact, as for `15.36 TB`. */
+/** Formats a disk size with three digits, or with up to five if that is exact, as for `122.88 TB`. */
 export function sizeText(lang: Lang, bytes: number): string {
-  return decimalText(bytes, lang, Number(bytes.toPrecision(4)) === bytes ? 4 : 3);
+  return decimalText(
+    bytes,
+    lang,
+    [4, 5].find((digits) => Number(bytes.toPrecision(digits)) === bytes),
+  );
 }
 
 /** Formats a row's disks with their counts, such as `2 × 4 TB + 1 × 8 TB`. */
@@ -32,11 +38,12 @@ export function sizesText(lang: Lang, row: DiskRow): string {
   return new Set(sizesOf(row)).size > 1 ? disksText(lang, row) : sizeText(lang, row.sizes[0] ?? 0);
 }
 
-/** Parses one size into bytes. Without a unit, a number below 100 means terabytes and any other gigabytes. */
+/** Parses one size into bytes. Without a unit, a number means terabytes if it is below 100 or a large SSD's size. */
 function readSize(text: string, lang: Lang, known: readonly number[]): Checked<number> {
   const inTerabytes = quantityReadings(text, lang, 'TB');
-  const isLarge = inTerabytes.ok && (inTerabytes.value[0]?.value ?? 0) >= 100;
-  const readings = isLarge ? quantityReadings(text, lang, 'GB') : inTerabytes;
+  const number = (inTerabytes.ok && inTerabytes.value[0]?.value) || 0;
+  const isGigabytes = number >= 100 && !LARGE_SSD_TERABYTES.some((size) => Math.abs(size - number) < 1);
+  const readings = isGigabytes ? quantityReadings(text, lang, 'GB') : inTerabytes;
   const bytesOf = (reading: Parameters<typeof convert>[0]): number =>
     exactSize(Math.round(convert(reading, 'B')), known);
   const read = chooseReading(readings, diskSizeRange, bytesOf);

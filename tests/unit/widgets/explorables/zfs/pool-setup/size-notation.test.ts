@@ -19,12 +19,30 @@ it.each([
   ['1,92 TB', [1.92e12]],
   ['1.92TB', [1.92e12]],
   ['122 TB', [122e12]],
+  ['61.44', [61.44e12]],
+  ['122.88', [122.88e12]],
+  ['122,88', [122.88e12]],
+  ['122', [122e12]],
+  ['153.6', [153.6e12]],
+  ['245.76', [245.76e12]],
+  ['122.88 GB', [122.88e9]],
+  ['2 x 122.88 + 480', [122.88e12, 122.88e12, 480e9]],
+  ['100 x 4', Array(100).fill(hdd4)],
   ['32 GiB', [2 ** 35]],
   ['2 x 4 TB + 8 TB', [hdd4, hdd4, hdd8]],
   ['4, 8', [hdd4, hdd8]],
   ['4TB,8TB', [hdd4, hdd8]],
 ])('reads %s in both languages', (text, value) => {
   for (const lang of ['de', 'en'] as const) expect(readSizes(text, lang, [])).toEqual({ ok: true, value });
+});
+
+it.each([100, 120, 128, 146, 200, 240, 250, 256, 300, 400, 480, 480.1, 500, 512, 931.5, 1920])(
+  'reads %d as gigabytes',
+  (size) => expect(readSizes(String(size), 'en', [])).toEqual({ ok: true, value: [Math.round(size * 1e9)] }),
+);
+
+it('shows a large SSD with the size on its label', () => {
+  expect(sizesText('de', diskRow([122.88e12]))).toBe('122,88\u00a0TB');
 });
 
 it.each(['', '+', '0', '-4', 'big', '4 h', '1 MB', '2 PB', '0 x 4 TB', '4 + x'])('refuses "%s"', (text) => {
