@@ -102,6 +102,7 @@ const SLOW = [
   'unit/widgets/activities/transcript/run-buttons',
   'unit/widgets/explorables/availability/calculator/examples',
   'unit/widgets/explorables/availability/guesses',
+  'unit/widgets/explorables/zfs/vdev-builder/layout-table',
   'unit/widgets/workbench/idle-pause',
   'unit/widgets/workbench/picture/replication',
 ].map((name) => `tests/${name}.test.ts`);

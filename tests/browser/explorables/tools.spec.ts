@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { openWidget, waitForWidget } from '../support/widgets.ts';
+import { expandSection, openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -43,11 +43,12 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
   await expect(planner).toContainText('zpool add tank mirror sdd sde sdf');
 
   await openTab('Calculate capacity', 'vdev-builder');
-  await page.getByRole('button', { name: 'dRAID2' }).click();
+  await page.getByRole('group', { name: 'Disks and data' }).getByRole('textbox').fill('24 x 8');
+  await page.getByRole('radio', { name: 'dRAID2' }).check();
   await openTab('Remove a vdev', 'remove-check');
   await expect(page.getByText('does not support your dRAID layout')).toBeVisible();
   await openTab('Calculate capacity', 'vdev-builder');
-  await expect(page.getByRole('button', { name: /^draid2:8d:24c:2s/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^draid2:8d:24c:1s/ })).toBeVisible();
 });
 
 test('the capacity tool and the planner do not load the simulator or the shell', async ({ page }) => {
@@ -92,19 +93,36 @@ test('on a phone, the capacity stays in view while the block size changes', asyn
   await expect(builder).toContainText('zfs list shows 14.4T');
 });
 
-test('on a phone, two 7-wide RAIDZ2 of 18 TB disks take four entries on the first screen', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('two entries compare the layouts of eight disks, and a click or key selects one', async ({ page }) => {
   const builder = await openWidget(page, '/en/tools/vdev-builder/', 'vdev-builder');
-  const row = builder.getByRole('group', { name: 'Data vdev 1' });
-  await expect(row).toBeInViewport({ ratio: 1 });
-  await row.getByLabel('Type').selectOption('RAIDZ2');
-  await row.getByLabel('Disks per vdev').selectOption('7');
-  await row.getByLabel('Disk size').fill('18');
-  await row.getByLabel('vdevs', { exact: true }).selectOption('2');
-  await expect(builder.locator('.widget-headline')).toContainText(/168.TB \(153.TiB\)/);
-  await expect(builder.locator('.widget-headline')).toBeInViewport({ ratio: 1 });
-  await builder.getByRole('button', { name: 'Three mirrors' }).click();
-  await expect(builder.getByLabel('Data', { exact: true })).toHaveValue('file');
+  const disks = builder.getByRole('group', { name: 'Disks and data' });
+  const headline = builder.locator('.widget-headline');
+  const mirrors = builder.getByRole('row', { name: '4 × mirror' });
+  const raidz2 = builder.getByRole('row', { name: 'RAIDZ2 of 8 disks' });
+  // Typing 18 or 12 passes through a single disk, which must not lose the layout.
+  for (const count of ['1', '8']) await disks.getByLabel('Disks', { exact: true }).selectOption(count);
+  await disks.getByRole('textbox').fill('4');
+  await expect(mirrors).toContainText(/15\.8.TB.*1 at best 4.*8×.\/ 4×/);
+  await expect(raidz2).toContainText(/22\.6.TB.*2.*1×.\/ 1×/);
+  for (const viewport of [
+    { width: 1366, height: 768 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(viewport);
+    await expect(raidz2.getByRole('radio')).toBeChecked();
+    await expect(raidz2).toBeInViewport({ ratio: 1 });
+    const place = await raidz2.boundingBox();
+    await mirrors.getByRole('cell').last().click();
+    await expect(headline).toContainText(/15\.8.TB/);
+    await mirrors.getByRole('radio').press('ArrowDown');
+    await expect(headline).toContainText(/7\.83.TB/);
+    expect(await raidz2.boundingBox()).toEqual(place);
+    await raidz2.click();
+  }
+
+  await expandSection(builder, /^Custom layout/);
+  await builder.getByLabel('Type').selectOption('single disks');
+  await mirrors.click();
+  await builder.getByRole('radio', { name: '8 single disks' }).check();
+  await expect(headline).toContainText(/31\.7.TB/);
 });

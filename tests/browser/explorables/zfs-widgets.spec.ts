@@ -52,7 +52,7 @@ const WIDGETS: readonly WidgetCase[] = [
         link: 'disks:4*hdd4,vdevs:raidz3.0-1',
         says: /raidz3 requires at least 4 devices/,
       },
-      { name: 'empty', link: 'disks:,vdevs:', says: /(ein Daten-vdev hinzu|Add a data vdev)/ },
+      { name: 'empty', link: 'disks:,vdevs:', says: /(ein Daten-vdev hinzu|add a data vdev)/ },
       {
         name: 'every role',
         link: 'disks:11*hdd4,vdevs:raidz1.0-3~special.mirror.4-5~log.mirror.6-7~cache.stripe.8~spare.stripe.9',
@@ -243,6 +243,7 @@ test('vdev builder: a pool is typed, corrected and changed by keyboard alone', a
 
 test('vdev builder: a special vdev is added, weakened and lost by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/en/tools/vdev-builder/', 'vdev-builder');
+  await expandSection(widget, /^Custom layout/);
   await tabTo(page, widget.getByRole('button', { name: 'Add: Special' }));
   await page.keyboard.press('Enter');
   await expect(widget).toContainText('a mirror of 3 disks. In a pool with RAIDZ, it can never be removed.');

@@ -11,6 +11,7 @@ import { type Capacity, capacityOf } from './capacity.ts';
 import type { Design } from './design.ts';
 import { type Problems, problemsOf, topLevelsOf } from './problems.ts';
 import { isData, isEssential } from './purpose.ts';
+import { poolSpeed, type Speed } from './speed.ts';
 
 /** A possible next change to a vdev, listed once for all vdevs of the same shape. */
 export interface ShownMove extends Move {
@@ -28,6 +29,7 @@ export interface BuilderResult {
   readonly problems: Problems;
   readonly capacity: Capacity;
   readonly survival: Survival;
+  readonly speed: Speed;
   readonly chances: readonly SurvivalChance[];
   readonly moves: readonly ShownMove[];
 }
@@ -47,6 +49,7 @@ export function builderViewOf(design: Design): BuilderView {
     problems,
     capacity: capacityOf(design),
     survival: survivalOf(tolerances),
+    speed: poolSpeed(design),
     chances: survivalChances(tolerances),
     moves: shownMoves(design),
   };

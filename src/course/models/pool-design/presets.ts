@@ -45,20 +45,3 @@ export const presetDesigns = {
 };
 
 export type BuilderPreset = keyof typeof presetDesigns;
-
-type Example = Exclude<BuilderPreset, 'empty'>;
-
-/** The pools of the example buttons. Each takes all other settings from the current design. */
-export function examplePools(current: Design): Readonly<Record<Example, Design>> {
-  const withPool = (name: Example): Design => {
-    const { rack, vdevs } = presetDesigns[name];
-    return { ...current, rack, vdevs };
-  };
-  return {
-    'six-raidz2': withPool('six-raidz2'),
-    'six-mirrors': withPool('six-mirrors'),
-    'four-raidz1': withPool('four-raidz1'),
-    accident: withPool('accident'),
-    draid: withPool('draid'),
-  };
-}

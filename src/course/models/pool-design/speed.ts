@@ -7,8 +7,7 @@ import type { Design } from './design.ts';
 import { topLevelsOf } from './problems.ts';
 import { isData } from './purpose.ts';
 
-export const speedKinds = ['randomRead', 'randomWrite', 'streamRead', 'streamWrite'] as const;
-export type SpeedKind = (typeof speedKinds)[number];
+type SpeedKind = 'randomRead' | 'randomWrite' | 'streamRead' | 'streamWrite';
 
 /** Performance for each kind of I/O, in multiples of one disk. */
 export type Speed = Readonly<Record<SpeedKind, number>>;

@@ -37,13 +37,13 @@ interface Props extends RowContext {
   /** The row's accessible name. */
   readonly name: string;
   readonly row: DiskRow & Partial<VdevRow>;
-  readonly repeat: number;
-  readonly onRepeat: (repeat: number) => void;
+  readonly repeat?: number;
+  readonly onRepeat?: (repeat: number) => void;
   readonly children?: ComponentChildren;
   readonly onChange: (changes: Partial<VdevRow>) => void;
 }
 
-const maxCount = ({ row, repeat, remainingDisks }: Props): number =>
+const maxCount = ({ row, repeat = 1, remainingDisks }: Props): number =>
   row.count + Math.floor(Math.max(0, remainingDisks) / repeat);
 
 const range = (first: number, last: number): number[] =>
@@ -124,7 +124,7 @@ function DraidFields({ lang, id, row, onChange }: Props): JSX.Element | null {
 }
 
 export function RowFields(props: Props): JSX.Element {
-  const { lang, id, row, repeat, remainingDisks, onChange } = props;
+  const { lang, id, row, repeat = 1, remainingDisks, onChange, onRepeat } = props;
   const text = setupTexts(lang);
   const { kind = 'stripe', count } = row;
   const kinds = isAuxiliary(row) ? undefined : isData(row) ? props.kinds : KINDS_WITHOUT_PARITY;
@@ -161,13 +161,13 @@ export function RowFields(props: Props): JSX.Element {
           />
         </div>
         <SizeField {...props} />
-        {hasRepeat && (
+        {hasRepeat && onRepeat && (
           <Select
             id={`${id}-repeat`}
             label={text('repeat')}
             options={range(1, repeat + Math.floor(Math.max(0, remainingDisks) / count))}
             value={repeat}
-            onChange={props.onRepeat}
+            onChange={onRepeat}
           />
         )}
         {props.children}

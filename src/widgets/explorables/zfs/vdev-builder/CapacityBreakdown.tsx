@@ -4,9 +4,9 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import type { CapacityStep } from './capacity-steps.ts';
 
-/** Formats a negative size with a typographic minus sign. */
-function signed(bytes: number, write: (bytes: number) => string): string {
-  return bytes < 0 ? `−${write(-bytes)}` : write(bytes);
+/** Formats a total, or a change with its typographic sign. */
+function signed(bytes: number, isTotal: boolean, write: (bytes: number) => string): string {
+  return isTotal ? write(bytes) : `${bytes < 0 ? '−' : '+'}${write(Math.abs(bytes))}`;
 }
 
 export function CapacityBreakdown({
@@ -18,8 +18,8 @@ export function CapacityBreakdown({
 }) {
   return (
     <ol class="plain-list vb-way">
-      {steps.map(({ key, label, how, bytes, isResult }) => (
-        <li key={key} class={isResult ? 'widget-subtitle' : undefined}>
+      {steps.map(({ key, label, how, bytes, isTotal }) => (
+        <li key={key} class={isTotal ? 'widget-subtitle' : undefined}>
           <span class="vb-way-what">
             {label}
             {how === '' ? null : (
@@ -30,8 +30,8 @@ export function CapacityBreakdown({
             )}
           </span>{' '}
           <span class="num">
-            {signed(bytes, (size) => decimalText(size, lang))}{' '}
-            <span class="widget-note">{signed(bytes, (size) => binaryText(size, lang))}</span>
+            {signed(bytes, isTotal, (size) => decimalText(size, lang))}{' '}
+            <span class="widget-note">{signed(bytes, isTotal, (size) => binaryText(size, lang))}</span>
           </span>
         </li>
       ))}

@@ -17,7 +17,7 @@ export function DesignRows({ lang, linked }: EditorProps): JSX.Element {
   const [edited, setEdited] = useState<{ readonly rows: PoolRows; readonly key: string }>();
   const rows = edited?.key === keyOf(design) ? edited.rows : toRows(design);
   return (
-    <div class="vb-rows widget-later">
+    <div class="vb-rows">
       <RowsEditor
         lang={lang}
         id={id}

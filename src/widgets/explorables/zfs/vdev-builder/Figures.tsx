@@ -6,7 +6,7 @@ import type { Lang } from '../../../../i18n/language.ts';
 import { Figures } from '../../../ui/readouts/Figures.tsx';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
-import { percentText } from './labels.ts';
+import { speedText } from './labels.ts';
 import { builderTexts } from './texts.ts';
 
 /** The fill level at which to plan an expansion. It is an operational rule, not a limit of ZFS. */
@@ -42,7 +42,7 @@ export function Headline({ lang, view }: Props): JSX.Element {
   );
 }
 
-export function Comparison({ lang, view: { capacity } }: Props): JSX.Element {
+export function Comparison({ lang, view: { capacity, speed } }: Props): JSX.Element {
   const text = builderTexts(lang);
   const bytes = effectiveBytes(capacity);
   const { usableBytes, sizeBytes } = capacity.space;
@@ -53,8 +53,8 @@ export function Comparison({ lang, view: { capacity } }: Props): JSX.Element {
         class="vb-comparison"
         figures={[
           [text('raw'), decimalText(rawBytes, lang)],
-          [text('efficiency'), percentText(lang, bytes / rawBytes)],
           [text('plan'), decimalText(bytes * PLAN_SHARE, lang)],
+          [text('throughput'), speedText(lang, speed.streamRead, speed.streamWrite)],
           ['zfs list', <samp key="zfs">{zfsSizeText(usableBytes)}</samp>],
           ['zpool list', <samp key="zpool">{zfsSizeText(sizeBytes)}</samp>],
         ]}

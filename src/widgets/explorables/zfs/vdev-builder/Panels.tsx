@@ -1,21 +1,17 @@
-/**
- * The vdev builder's collapsible panels: a block's layout, the capacity calculation, failures, performance and later
- * changes.
- */
+/** The capacity tool's collapsible panels: a block's layout, the calculation, failures and later changes. */
 import type { ComponentChildren } from 'preact';
+import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { BuilderResult } from '../../../../course/models/pool-design/model.ts';
-import { isData, isEssential } from '../../../../course/models/pool-design/purpose.ts';
+import { isEssential } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
 import { Failures } from './Failures.tsx';
 import { NextMoves } from './NextMoves.tsx';
 import './panels.css';
-import { poolSpeed } from '../../../../course/models/pool-design/speed.ts';
 import { CapacityBreakdown } from './CapacityBreakdown.tsx';
 import { capacityStepsOf } from './capacity-steps.ts';
 import { SectorGrid, SectorLegend } from './SectorGrid.tsx';
-import { diskEquivalentText, SpeedTable } from './SpeedTable.tsx';
 import { builderTexts } from './texts.ts';
 
 interface Props {
@@ -31,10 +27,6 @@ export function Panels({ lang, design, view }: Props) {
   const text = builderTexts(lang);
   const { capacity, survival, moves } = view;
   const [block] = capacity.blocks;
-  const { randomRead } = poolSpeed(design);
-  const sizes = design.vdevs
-    .filter(isData)
-    .flatMap(({ disks }) => disks.map((place) => design.rack[place] ?? 0));
   const values = { ...survival, version: design.version };
   return (
     <div class="vb-panels">
@@ -55,8 +47,8 @@ export function Panels({ lang, design, view }: Props) {
         ))}
         <SectorLegend lang={lang} />
       </Panel>
-      <Panel title={text('way')} note={decimalText(capacity.space.usableBytes, lang)} isOpen>
-        <CapacityBreakdown lang={lang} steps={capacityStepsOf(lang, capacity, sizes)} />
+      <Panel title={text('way')} note={decimalText(effectiveBytes(capacity), lang)} isOpen>
+        <CapacityBreakdown lang={lang} steps={capacityStepsOf(lang, design, capacity)} />
       </Panel>
       <Panel
         title={text('failures')}
@@ -71,12 +63,6 @@ export function Panels({ lang, design, view }: Props) {
           hasOtherDisks={!design.vdevs.every(isEssential)}
           hasDraid={design.vdevs.some(({ layout }) => layout.type === 'draid')}
         />
-      </Panel>
-      <Panel
-        title={text('speed')}
-        note={text('speedSummary', { disks: diskEquivalentText(lang, randomRead) })}
-      >
-        <SpeedTable lang={lang} design={design} />
       </Panel>
       <Panel title={text('next')} note={text('nextSummary', values)}>
         <NextMoves lang={lang} design={design} moves={moves} />

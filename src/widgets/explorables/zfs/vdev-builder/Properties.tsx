@@ -28,7 +28,7 @@ export function BlockSize({ lang, linked }: EditorProps) {
   const size = blockBytes(design);
   const sizes = blockSizes[design.owner].filter((bytes) => bytes >= minShownBlockBytes || bytes === size);
   return (
-    <div class="vb-fields vb-block-size">
+    <>
       <Select
         {...field('owner')}
         label={text('owner')}
@@ -43,7 +43,7 @@ export function BlockSize({ lang, linked }: EditorProps) {
           update(design.owner === 'file' ? { recordBytes: value } : { volumeBlockBytes: value })
         }
       />
-    </div>
+    </>
   );
 }
 

@@ -19,11 +19,9 @@ export function Refusals({ lang, design, problems }: Props) {
   const text = builderTexts(lang);
   const { impossible, overridable } = problems;
   if (impossible.length > 0) {
-    // The vdev's row already says how many disks it needs.
-    const unexplained = impossible.filter(({ refusal }) => refusal.rule !== 'spec.too-few-devices');
     return (
       <Verdict tone="failed">
-        {[...new Set(unexplained.map(({ refusal }) => refusalText(lang, refusal)))].map((sentence) => (
+        {[...new Set(impossible.map(({ refusal }) => refusalText(lang, refusal)))].map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
         <ProgramOutput lines={impossible.flatMap(zpoolErrorLines).slice(0, 1)} />

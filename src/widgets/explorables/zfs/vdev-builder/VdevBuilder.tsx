@@ -1,14 +1,9 @@
-/** The capacity tool: enter a pool's vdevs, and see its capacity, fault tolerance and expansion options. */
+/** The capacity tool: compare the layouts of some disks, and see one's capacity, fault tolerance and expansion options. */
 import { useMemo } from 'preact/hooks';
 import { builderAdapter } from '../../../../course/models/pool-design/adapter.ts';
 import { builderViewOf } from '../../../../course/models/pool-design/model.ts';
-import {
-  type BuilderPreset,
-  examplePools,
-  presetDesigns,
-} from '../../../../course/models/pool-design/presets.ts';
+import { type BuilderPreset, presetDesigns } from '../../../../course/models/pool-design/presets.ts';
 import type { Lang } from '../../../../i18n/language.ts';
-import { Presets } from '../../../ui/controls/Presets.tsx';
 import { Disclosure } from '../../../ui/frame/Disclosure.tsx';
 import { withErrorBoundary } from '../../../ui/frame/ErrorBoundary.tsx';
 import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
@@ -19,10 +14,12 @@ import { usePoolHandover } from '../pool-setup/usePoolHandover.ts';
 import { CommandField } from './CommandField.tsx';
 import { DesignBoard } from './DesignBoard.tsx';
 import { DesignRows } from './DesignRows.tsx';
+import { DiskFields } from './DiskFields.tsx';
 import { Comparison, Headline } from './Figures.tsx';
 import { capacityOutcome, QUESTION_DESIGN } from './guess.ts';
+import { LayoutTable } from './LayoutTable.tsx';
 import { Panels } from './Panels.tsx';
-import { BlockSize, Properties } from './Properties.tsx';
+import { Properties } from './Properties.tsx';
 import { Refusals } from './Refusals.tsx';
 import { builderCodec } from './settings.ts';
 import { summaryText } from './summary.ts';
@@ -60,15 +57,6 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       {...(hasPredictionQuestion && { guess })}
       isCompact
       notice={notice}
-      presets={
-        <Presets
-          lang={lang}
-          linked={linked}
-          presets={examplePools(design)}
-          label={(name) => text(`preset.${name}`)}
-          legend={text('presets')}
-        />
-      }
       headline={builderView.kind === 'result' ? <Headline lang={lang} view={builderView} /> : noResult}
       details={
         <Disclosure title={text('details')} note={text('detailsNote')}>
@@ -82,10 +70,13 @@ function VdevBuilder({ lang, preset = 'six-raidz2', id = 'vdev-builder' }: VdevB
       stageClass="widget-stack vb"
       controls={
         <div class="widget-stack">
-          <DesignRows {...common} />
-          <BlockSize {...common} />
+          <DiskFields {...common} />
+          <LayoutTable key={linked.round} {...common} />
           <MoreInColumn lang={lang} linked={linked}>
             <div>
+              <Disclosure title={text('custom')} note={text('customNote')}>
+                <DesignRows {...common} />
+              </Disclosure>
               <Disclosure title={text('command')} note="zpool create">
                 <CommandField {...common} />
               </Disclosure>

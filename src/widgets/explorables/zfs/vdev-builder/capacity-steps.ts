@@ -1,18 +1,26 @@
-/** The steps from the disks' nominal size to the space that datasets can use, each with its calculation. */
+/** The steps from the disks' nominal size to the amount of data that fits, each with its calculation. */
 
-import type { Capacity, MeasuredVdev } from '../../../../course/models/pool-design/capacity.ts';
+import {
+  type Capacity,
+  capacityOf,
+  effectiveBytes,
+  type MeasuredVdev,
+} from '../../../../course/models/pool-design/capacity.ts';
+import { blockBytes, type Design } from '../../../../course/models/pool-design/design.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { poolSpace } from '../../../../simulator/zfs/space/pool-space.ts';
-import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
+import { binaryText } from '../../../ui/text/byte-text.ts';
 import { zfsSizeText } from '../../../ui/text/zfs-size-text.ts';
+import { sizeText } from '../pool-setup/size-notation.ts';
 import { builderTexts } from './texts.ts';
 
+type TotalKey = 'disks' | 'listed' | 'usable';
 /**
- * The steps in order. `smallest` limits each disk to the size of the smallest in its vdev, `deflate` applies the
- * vdevs' deflate ratios, `log` subtracts the embedded log and `slop` the space that ZFS reserves.
+ * `smallest` limits each disk to the size of the smallest in its vdev, `deflate` applies the vdevs' deflate ratios,
+ * `log` subtracts the embedded log and `slop` the space that ZFS reserves. `blocks` corrects for the block size.
  */
-type StepKey =
-  | 'disks'
+type ChangeKey =
   | 'partitions'
   | 'smallest'
   | 'leaves'
@@ -21,15 +29,17 @@ type StepKey =
   | 'deflate'
   | 'log'
   | 'slop'
-  | 'usable';
+  | 'blocks'
+  | 'compression';
 
 export interface CapacityStep {
-  readonly key: StepKey;
+  readonly key: TotalKey | ChangeKey;
   readonly label: string;
   /** The calculation; empty if the label is explanation enough. */
   readonly how: string;
+  /** The total so far, or the signed change to it. */
   readonly bytes: number;
-  readonly isResult: boolean;
+  readonly isTotal: boolean;
 }
 
 /** The maximum number of terms shown. Further ones are replaced by an ellipsis. */
@@ -48,54 +58,51 @@ function total(vdevs: readonly MeasuredVdev[], bytes: (vdev: MeasuredVdev) => nu
 }
 
 /** Returns the labels and formulas of the steps, omitting those that change nothing. */
-export function capacityStepsOf(
-  lang: Lang,
-  { vdevs, space }: Capacity,
-  diskSizes: readonly number[],
-): readonly CapacityStep[] {
+export function capacityStepsOf(lang: Lang, design: Design, capacity: Capacity): readonly CapacityStep[] {
   const text = builderTexts(lang);
-  const nominalBytes = total(vdevs, (vdev) => vdev.diskBytes);
+  const { vdevs, space } = capacity;
+  const sizes = design.vdevs
+    .filter(isData)
+    .flatMap(({ disks }) => disks.map((slot) => sizeText(lang, design.rack[slot] ?? 0)));
+  const nominal = total(vdevs, (vdev) => vdev.diskBytes);
   const partitions = total(vdevs, (vdev) => vdev.partitionBytes);
   const counted = total(vdevs, (vdev) => vdev.disks * vdev.memberBytes);
   const leaves = total(vdevs, (vdev) => vdev.disks * vdev.leafBytes);
-  const top = total(vdevs, (vdev) => vdev.topLevelBytes);
+  const topLevel = total(vdevs, (vdev) => vdev.topLevelBytes);
+  const top = isNegligible(leaves - topLevel, vdevs.length) ? leaves : topLevel;
   // A special vdev counts in the pool's SIZE and embedded log, but these steps follow the data vdevs.
   const { sizeBytes, embeddedLogBytes } = poolSpace(vdevs);
-  const deflated = space.blockBytes + embeddedLogBytes;
-  const perDisk = (bytes: number) => ({ lost: binaryText(bytes / diskSizes.length, lang) });
+  const uncompressed = effectiveBytes(capacityOf({ ...design, ratio: 1 }));
+  const usable = effectiveBytes(capacity);
+  const perDisk = (bytes: number) => text('step.perDisk', { lost: binaryText(bytes / sizes.length, lang) });
   const metaslabs = vdevs.map(
     (vdev) => `${vdev.metaslabs.count} × ${binaryText(vdev.metaslabs.bytes, lang)}`,
   );
   const ratios = [...new Set(vdevs.map((vdev) => `× ${vdev.deflateRatio}/512`))].join(', ');
-  const steps: readonly Omit<CapacityStep, 'label' | 'isResult'>[] = [
-    { key: 'disks', bytes: nominalBytes, how: groupedSum(diskSizes.map((size) => decimalText(size, lang))) },
-    {
-      key: 'partitions',
-      bytes: partitions,
-      how: text('step.partitions.how', perDisk(nominalBytes - partitions)),
-    },
-    ...(counted === partitions ? [] : [{ key: 'smallest', bytes: counted, how: '' } as const]),
-    { key: 'leaves', bytes: leaves, how: text('step.leaves.how', perDisk(counted - leaves)) },
-    ...(isNegligible(leaves - top, vdevs.length)
-      ? []
-      : [{ key: 'vdevs', bytes: top, how: text('step.vdevs.how') } as const]),
-    { key: 'metaslabs', bytes: sizeBytes, how: groupedSum(metaslabs) },
-    ...(deflated === sizeBytes ? [] : [{ key: 'deflate', bytes: deflated, how: ratios } as const]),
-    ...(embeddedLogBytes === 0
-      ? []
-      : [{ key: 'log', bytes: -embeddedLogBytes, how: text('step.log.how') } as const]),
-    { key: 'slop', bytes: -space.slopBytes, how: text('step.slop.how') },
-    {
-      key: 'usable',
-      bytes: space.usableBytes,
-      how: text('step.usable.how', { listed: zfsSizeText(space.usableBytes) }),
-    },
+  const values = { size: binaryText(blockBytes(design), lang), ratio: design.ratio.toLocaleString(lang) };
+  const sum = (key: CapacityStep['key'], bytes: number, how = ''): CapacityStep => {
+    return { key, bytes, how, label: text(`step.${key}`, values), isTotal: true };
+  };
+  const change = (key: ChangeKey, bytes: number, how = ''): CapacityStep[] =>
+    bytes === 0 ? [] : [{ ...sum(key, bytes, how), isTotal: false }];
+  const listed = text('step.listed.how', { listed: zfsSizeText(space.usableBytes) });
+  const forData = [
+    ...change('blocks', uncompressed - space.usableBytes, text('step.blocks.how')),
+    ...change('compression', usable - uncompressed, text('step.compression.how')),
   ];
-  return steps.map((step) => ({
-    ...step,
-    label: text(`step.${step.key}`),
-    isResult: step.key === 'usable',
-  }));
+  return [
+    sum('disks', nominal, groupedSum(sizes)),
+    ...change('partitions', partitions - nominal, perDisk(nominal - partitions)),
+    ...change('smallest', counted - partitions),
+    ...change('leaves', leaves - counted, perDisk(counted - leaves)),
+    ...change('vdevs', top - leaves),
+    ...change('metaslabs', sizeBytes - top, groupedSum(metaslabs)),
+    ...change('deflate', space.blockBytes + embeddedLogBytes - sizeBytes, ratios),
+    ...change('log', -embeddedLogBytes, text('step.log.how')),
+    ...change('slop', -space.slopBytes, text('step.slop.how')),
+    ...(forData.length > 0 ? [sum('listed', space.usableBytes, listed), ...forData] : []),
+    sum('usable', usable, forData.length > 0 ? '' : listed),
+  ];
 }
 
 /** Whether a loss is below 1 MiB per vdev. That is only rounding to whole sectors, which is not shown as a step. */

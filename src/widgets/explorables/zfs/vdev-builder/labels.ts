@@ -19,14 +19,19 @@ export function vdevName(lang: Lang, { vdevs }: Pick<Design, 'vdevs'>, group: nu
   return `${vdev?.purpose ?? ''} ${keyword}-${topLevelIndex}`.trimStart();
 }
 
+/** Formats read and write performance in multiples of one disk: `8× / 4×`. */
+export function speedText(lang: Lang, read: number, write: number): string {
+  return [read, write].map((disks) => `${formatNumber(disks, lang, upToDecimals(1))}×`).join(' / ');
+}
+
 export function toleratesText(lang: Lang, count: number): string {
   const text = builderTexts(lang);
   if (count === 0) return text('tolerates.none');
   return text.plural('tolerates', count);
 }
 
-export function percentText(lang: Lang, share: number): string {
-  return `${formatNumber(share * 100, lang, upToDecimals(1))}${narrowNoBreakSpace}%`;
+export function percentText(lang: Lang, share: number, decimals = 1): string {
+  return `${formatNumber(share * 100, lang, upToDecimals(decimals))}${narrowNoBreakSpace}%`;
 }
 
 /** Formats a probability or share with one decimal, without ever rounding it to 0 % or 100 %. */

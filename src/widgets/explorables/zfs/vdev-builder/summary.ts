@@ -13,7 +13,7 @@ import { refusalText } from './refusal-text.ts';
 import { builderTexts } from './texts.ts';
 
 /** Describes the pool's vdevs, as in `3 × mirror of 2 disks and raidz1 of 3 disks`. */
-function describeVdevs(lang: Lang, { vdevs }: Design): string {
+export function describeVdevs(lang: Lang, vdevs: Design['vdevs']): string {
   const text = builderTexts(lang);
   const counted = new Map<string, number>();
   for (const vdev of vdevs) {
@@ -46,7 +46,7 @@ export function summaryText(lang: Lang, design: Design, view: BuilderView): stri
   }
   const { capacity, survival } = view;
   return text('happened', {
-    vdevs: describeVdevs(lang, design),
+    vdevs: describeVdevs(lang, design.vdevs),
     usable: decimalText(effectiveBytes(capacity), lang),
     failures: failuresText(lang, survival),
   });

@@ -3,7 +3,8 @@ import { builderAdapter } from '../../../../../../src/course/models/pool-design/
 import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
 import { diskCatalogue, unassignedSlots } from '../../../../../../src/course/models/pool-design/design.ts';
 import { poolState } from '../../../../../../src/course/models/pool-design/failure.ts';
-import { examplePools, presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
+import { layoutsOf } from '../../../../../../src/course/models/pool-design/layouts.ts';
+import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
 import { problemsOf } from '../../../../../../src/course/models/pool-design/problems.ts';
 import {
   editGroup,
@@ -51,9 +52,9 @@ describe('the rows of the form', () => {
     ).toEqual([2, 1, 1]);
   });
 
-  it('and the examples change the pool and no other setting', () => {
+  it('and the layouts change the pool and no other setting', () => {
     const own = { ...six, owner: 'file', ashift: 13, ratio: 1.5, version: '2.2', pool: 'data' } as const;
-    for (const design of [withRows(own, { vdevs: [row('mirror', 2)] }), ...Object.values(examplePools(own))])
+    for (const design of [withRows(own, { vdevs: [row('mirror', 2)] }), ...layoutsOf(own)])
       expect({ ...design, rack: own.rack, vdevs: own.vdevs }).toEqual(own);
   });
 

@@ -32,7 +32,7 @@ describe("the builder's texts", () => {
       '3 × Mirror mit 2 Disks: 11,8 TB nutzbar. Verkraftete Disk-Ausfälle: 1, bestenfalls 3.',
     );
     expect(summaryIn('en', 'accident')).toMatch(/^stripe: 1 single disk and RAIDZ1 of 3 disks: /);
-    expect(summaryIn('en', 'empty')).toBe('Add a data vdev to see the capacity.');
+    expect(summaryIn('en', 'empty')).toBe('Enter your disks or add a data vdev to see the capacity.');
     const narrow = { ...six, vdevs: [{ layout: { type: 'raidz', parity: 3 }, disks: [0, 1] } as const] };
     expect(summaryText('de', narrow, builderViewOf(narrow))).toBe(
       'Dieser Pool ist ungültig: raidz3 braucht mindestens 4 Disks.',
@@ -73,9 +73,8 @@ describe("the builder's texts", () => {
           ...overridable.map((refusal) => replicationSentence(lang, refusal)),
         ];
         if (shown.kind === 'result') {
-          const sizes = design.vdevs.flatMap(({ disks }) => disks.map((place) => design.rack[place] ?? 0));
           sentences.push(
-            ...capacityStepsOf(lang, shown.capacity, sizes).map(({ label, how }) => `${label} ${how}`),
+            ...capacityStepsOf(lang, design, shown.capacity).map(({ label, how }) => `${label} ${how}`),
             ...shown.capacity.blocks.map((block) => sectorSentence(lang, block)),
             ...shown.moves.flatMap((move) => [
               moveCommand(design, move, 'NEW'),

@@ -3,9 +3,11 @@ import { describe, expect, it } from 'vitest';
 import { writeCommand } from '../../../../../../src/course/models/pool-design/command-line.ts';
 import { builderViewOf } from '../../../../../../src/course/models/pool-design/model.ts';
 import { presetDesigns } from '../../../../../../src/course/models/pool-design/presets.ts';
-import { poolSpeed, speedKinds, vdevSpeed } from '../../../../../../src/course/models/pool-design/speed.ts';
+import { poolSpeed, vdevSpeed } from '../../../../../../src/course/models/pool-design/speed.ts';
 import { builderCodec } from '../../../../../../src/widgets/explorables/zfs/vdev-builder/settings.ts';
 import { anyDesign } from './designs.ts';
+
+const speedKinds = ['randomRead', 'randomWrite', 'streamRead', 'streamWrite'] as const;
 
 describe('the estimate of a pool’s speed', () => {
   it('gives a raidz the IOPS of one disk and the sequential throughput of its data disks', () => {

@@ -1,0 +1,93 @@
+/** Compares the layouts of the pool's disks. Selecting a row applies its layout. */
+import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
+import type { Design } from '../../../../course/models/pool-design/design.ts';
+import { arrangedSlots, layoutKey, layoutsOf } from '../../../../course/models/pool-design/layouts.ts';
+import { builderViewOf } from '../../../../course/models/pool-design/model.ts';
+import { problemsOf } from '../../../../course/models/pool-design/problems.ts';
+import { isData } from '../../../../course/models/pool-design/purpose.ts';
+import type { Lang } from '../../../../i18n/language.ts';
+import { Table } from '../../../ui/readouts/Table.tsx';
+import { binaryText, decimalText } from '../../../ui/text/byte-text.ts';
+import { percentText, speedText } from './labels.ts';
+import type { EditorProps } from './props.ts';
+import { describeVdevs } from './summary.ts';
+import { builderTexts } from './texts.ts';
+import './layout-table.css';
+
+const COLUMNS = ['layout', 'usable', 'failures', 'iops'] as const;
+
+function noteOf(lang: Lang, design: Design): string {
+  const text = builderTexts(lang);
+  const layout = design.vdevs[0]?.layout;
+  const spares = design.vdevs.find(({ purpose }) => purpose === 'spare')?.disks.length;
+  const notes = [
+    layout?.type === 'draid' && `${layout.data}d:${layout.spares}s`,
+    spares && text.plural('spares', spares),
+    problemsOf(design).overridable.length > 0 && text('needsForce'),
+  ];
+  return notes.filter(Boolean).join(', ');
+}
+
+function Results({ lang, design }: { readonly lang: Lang; readonly design: Design }): JSX.Element {
+  const text = builderTexts(lang);
+  const view = builderViewOf(design);
+  if (view.kind !== 'result') return <td colSpan={COLUMNS.length - 1}>{text('impossibleMove')}</td>;
+  const bytes = effectiveBytes(view.capacity);
+  const share = bytes / arrangedSlots(design).reduce((sum, slot) => sum + (design.rack[slot] ?? 0), 0);
+  const { guaranteed, best } = view.survival;
+  return (
+    <>
+      <td class="vb-usable" style={{ '--share': share }}>
+        <b>{decimalText(bytes, lang)}</b> <small>{binaryText(bytes, lang)}</small>{' '}
+        <small>{percentText(lang, share, 0)}</small>
+      </td>
+      <td>
+        {`${guaranteed} `}
+        {best > guaranteed && <small>{text('atBest', { best })}</small>}
+      </td>
+      <td>{speedText(lang, view.speed.randomRead, view.speed.randomWrite)}</td>
+    </>
+  );
+}
+
+export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
+  const { id, settings: design, change } = linked;
+  const text = builderTexts(lang);
+  const listed = layoutsOf(design);
+  // The reader's own layout keeps its row while others are tried, until the disks or the other vdevs change.
+  const custom = useRef<{ readonly vdevs: Design['vdevs']; readonly context: string }>();
+  const context = JSON.stringify([design.rack, listed[0]?.vdevs]);
+  const current = layoutKey(design);
+  if (current !== '' && !listed.map(layoutKey).includes(current))
+    custom.current = { vdevs: design.vdevs, context };
+  const own = custom.current?.context === context ? [{ ...design, vdevs: custom.current.vdevs }] : [];
+  return (
+    <div class="vb-layouts widget-later" hidden={current === ''}>
+      <Table
+        label={text('layouts')}
+        caption={text('layoutsNote')}
+        headings={COLUMNS.map((column) => text(`column.${column}`))}
+      >
+        {[...listed, ...own].map((layout, at) => {
+          const isCurrent = layoutKey(layout) === current;
+          const select = () => isCurrent || change(layout);
+          return (
+            <tr key={at} onClick={select}>
+              <th scope="row">
+                <label class="choice-option">
+                  <input type="radio" name={`${id}-layout`} checked={isCurrent} onChange={select} />
+                  <span>
+                    {describeVdevs(lang, layout.vdevs.filter(isData))} <small>{noteOf(lang, layout)}</small>
+                  </span>
+                </label>
+              </th>
+              <Results lang={lang} design={layout} />
+            </tr>
+          );
+        })}
+      </Table>
+    </div>
+  );
+}
