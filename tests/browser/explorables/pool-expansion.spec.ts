@@ -102,14 +102,20 @@ test('the clicker steps through the three ways to grow a pool', async ({ page })
   await page.goto('/en/presenter/modules/?deck=M6#slide-l6-3');
   await waitForWidget(page, 'pool-growth');
   const slide = page.locator('#slide-l6-3');
+  await expect(slide.locator('.game-facts b').first()).toHaveText(/^7.85\sTB$/);
+  await expect(slide.locator('.draw-disk:visible')).toHaveCount(3);
+  const extras = slide.locator(':is(.pool-bay, .pool-legend, .game-command):visible');
+  await expect(extras).toHaveCount(0);
+  await slide.locator('.draw-disk:visible').first().click();
+  await expect(extras).toHaveCount(5);
   for (const [command, capacity] of [
     ['zpool add tank raidz1', '15.8'],
     ['zpool online -e', '15.8'],
     ['zpool attach tank raidz1-0', '10.9'],
   ]) {
-    await expect(slide.locator('.game-command')).toContainText(command);
-    await expect(slide.locator('.game-facts b').first()).toContainText(capacity);
     await page.keyboard.press('PageDown');
+    await expect(extras).toHaveText([new RegExp(command)]);
+    await expect(slide.locator('.game-facts b').first()).toContainText(capacity);
   }
 });
 

@@ -1,12 +1,13 @@
-/** The three ways in which a pool grows, as moves on the RAIDZ example of free play. */
+/** The untouched pool and the three ways in which it grows, as moves on the RAIDZ example of free play. */
 import type { Game } from './game.ts';
 import type { Move } from './move.ts';
 import { EXAMPLES } from './own-pool.ts';
 
-export const WAY_IDS = ['add', 'replace', 'attach'] as const;
+export const WAY_IDS = ['start', 'add', 'replace', 'attach'] as const;
 type WayId = (typeof WAY_IDS)[number];
 
-export const WAYS: Readonly<Record<WayId, readonly Move[]>> = {
+const WAYS: Readonly<Record<WayId, readonly Move[]>> = {
+  start: [],
   add: [{ verb: 'add', type: 'raidz1', disks: ['sdd', 'sde', 'sdf'], isForced: false }],
   replace: [
     { verb: 'replace', target: 'sda', disk: 'sdg' },

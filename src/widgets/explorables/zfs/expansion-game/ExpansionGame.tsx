@@ -6,7 +6,7 @@ import { type Game, positionOf, replayGame, withSetup } from '../../../../course
 import { requirementsOf } from '../../../../course/models/expansion/goal.ts';
 import { LEVEL_IDS } from '../../../../course/models/expansion/levels.ts';
 import { MAX_DISKS } from '../../../../course/models/expansion/own-pool.ts';
-import { WAYS } from '../../../../course/models/expansion/ways.ts';
+import { gameOfWay, WAY_IDS } from '../../../../course/models/expansion/ways.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { BootWarning } from '../../../ui/drawings/BootWarning.tsx';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
@@ -51,7 +51,7 @@ function ExpansionGame({
   id = 'expansion-game',
 }: Props): JSX.Element {
   const text = gameTexts(lang);
-  const linked = useLinkedSettings(gameCodec(id, firstLevel, hasWays ? WAYS.add : []));
+  const linked = useLinkedSettings(gameCodec(id, firstLevel));
   const { settings: game, change, update } = linked;
   const { notice } = usePoolHandover(lang, linked, gameAdapter);
   const position = useMemo(() => positionOf(game), [game]);
@@ -116,6 +116,8 @@ function ExpansionGame({
     feedback.body,
     ...(hasResult ? facts.map(({ label, value }) => `${label}: ${value}.`) : []),
   ];
+  // A slide shows only the pool and the result of a way, until the presenter touches a disk.
+  const isPlain = hasWays && entered?.game !== game && WAY_IDS.some((way) => linked.holds(gameOfWay(way)));
   return (
     <WidgetFrame
       lang={lang}
@@ -149,7 +151,7 @@ function ExpansionGame({
         </div>
       }
       stage={
-        <div class="game" ref={gameBox}>
+        <div class="game" ref={gameBox} data-plain={isPlain || undefined}>
           {hasWays ? (
             <Ways lang={lang} linked={linked} />
           ) : (

@@ -50,18 +50,14 @@ export function exampleOf(setup: PoolSetup): ExampleId | undefined {
   return EXAMPLE_IDS.find((id) => encodeFields(writeSetup(EXAMPLES[id])) === encodeFields(writeSetup(setup)));
 }
 
-export function gameCodec(
-  id: string,
-  firstLevel: Game['level'],
-  moves: Game['moves'] = [],
-): SettingsCodec<Game> {
-  const initial: Game = { level: firstLevel, setup: EXAMPLES.raidz, version: '2.4', moves };
+export function gameCodec(id: string, firstLevel: Game['level']): SettingsCodec<Game> {
+  const initial: Game = { level: firstLevel, setup: EXAMPLES.raidz, version: '2.4', moves: [] };
   const codec = linkCodec(
     id,
     initial,
     { level: oneOf([...LEVEL_IDS, 'free']), version: ['zfs', oneOf(GAME_VERSIONS)], moves: list(move, '~') },
     // Links from earlier releases that name no level must still open the first level.
-    { defaults: { ...initial, moves: [], level: firstLevel === 'free' ? LEVEL_IDS[0] : firstLevel } },
+    { defaults: { ...initial, level: firstLevel === 'free' ? LEVEL_IDS[0] : firstLevel } },
   );
   return {
     ...codec,
