@@ -19,8 +19,9 @@ export function revealCount(slide: HTMLElement): number {
 
 export function showRevealed(slide: HTMLElement, revealed: number): void {
   const stages = stagesOf(slide);
-  for (const [index, stage] of stages.entries())
-    stage.toggleAttribute('data-shown', index === Math.min(revealed, stages.length - 1));
+  // With no stage marked, a preview shows the one that is printed.
+  const shown = Number.isFinite(revealed) ? Math.min(revealed, stages.length - 1) : undefined;
+  for (const [index, stage] of stages.entries()) stage.toggleAttribute('data-shown', index === shown);
   if (slide.dataset.reveal === undefined) return;
   slide.dataset.revealed = String(revealed);
   for (const [index, item] of listItems(slide).entries())

@@ -23,6 +23,8 @@ export interface ShowState {
   readonly slide: string;
   /** The number of the slide's reveal steps that are shown. */
   readonly revealed?: number;
+  /** When Next showed this slide or reveal step. Undefined if it was reached in another way. */
+  readonly advancedAtMs?: number | undefined;
   /** The step of the slide's widget that the clicker chose last. */
   readonly step?: number;
   readonly isDark: boolean;
@@ -75,7 +77,7 @@ export class SlideShow {
   }
 
   /** Shows the slide with that index, clamped to the deck. The clock starts with the first move. */
-  goTo(index: number): void {
+  goTo(index: number, advancedAtMs?: number): void {
     const slide = this.slides[Math.min(Math.max(0, index), this.slides.length - 1)];
     if (!slide) return;
     const { format, startedAtMs } = this.state.peek();
@@ -86,6 +88,7 @@ export class SlideShow {
       isDark: false,
       startedAtMs: startedAtMs ?? nowMs,
       slideSinceMs: nowMs,
+      advancedAtMs,
     };
   }
 
@@ -96,9 +99,9 @@ export class SlideShow {
   /** Reveals the next part of the slide, then steps through its widget, then goes on to the next slide. */
   forward(): void {
     const { revealed = 0 } = this.state.peek();
-    if (revealed < this.#reveals) this.#reveal(revealed + 1);
+    if (revealed < this.#reveals) this.#reveal(revealed + 1, this.#nowMs());
     else if (!this.#stepWidget(1) && this.index.peek() < this.slides.length - 1) {
-      this.move(1);
+      this.goTo(this.index.peek() + 1, this.#nowMs());
       // Reset the widget to its first step, unless it has custom settings from a link or the user. Those stay until
       // the next key press.
       if (this.#widget.marked.length > 0) this.#showStep(0);
@@ -143,8 +146,8 @@ export class SlideShow {
     return this.slides[this.index.peek()]?.reveals ?? 0;
   }
 
-  #reveal(revealed: number): void {
-    this.state.value = { ...this.state.peek(), revealed, isDark: false };
+  #reveal(revealed: number, advancedAtMs?: number): void {
+    this.state.value = { ...this.state.peek(), revealed, advancedAtMs, isDark: false };
   }
 
   toggleDark(): void {

@@ -119,6 +119,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   const [slides, deck] = await deckOf(choice, lang, view);
   const linked = linkedSlide(slides, anchorInAddress());
   const show = new SlideShow(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
+  document.documentElement.toggleAttribute('data-original', choice === 'talk' || choice === 'short');
   placeSlides(show, view);
   hideUnusedPresets();
   showPresenterDetails();
@@ -158,6 +159,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     mirrorPage(name, leader);
     loadFonts();
   });
+  void afterFirstSlide(() => import('./figure-playback.tsx')).then(({ playFigures }) => playFigures(show));
   addEventListener('storage', showPresenterDetails);
   keepScreenAwake();
   return { show, view };

@@ -31,13 +31,17 @@ async function playDemo(): Promise<PowerCut> {
 
 let played: Promise<PowerCut> | undefined;
 
+export function demoPowerCut(): Promise<PowerCut> {
+  played ??= asyncBuildResult(['demo-power-cut'], playDemo);
+  return played;
+}
+
 /**
  * Returns the downtime and data loss of each architecture. The dual node's row comes from the live demo, so that it
  * agrees with the demo's slide.
  */
 export async function betRows(lang: Lang): Promise<readonly BetRow[]> {
-  played ??= asyncBuildResult(['demo-power-cut'], playDemo);
-  const { downtimeMs, lostMs, worstLossMs } = await played;
+  const { downtimeMs, lostMs, worstLossMs } = await demoPowerCut();
   return architectures.map((architecture) => {
     if (architecture === 'dual-node')
       return {

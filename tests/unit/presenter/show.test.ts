@@ -24,6 +24,25 @@ const TALK = chosenSlides(SLIDES, 'talk');
 
 const ids = (slides: readonly SlideInfo[]) => slides.map(({ id }) => id);
 
+it('only Next records when it was pressed, because only it plays a figure', () => {
+  let nowMs = 0;
+  const show = new SlideShow([slide('one', { reveals: 1 }), slide('two')], '16:9', () => nowMs);
+  const moves = [
+    show.forward,
+    show.toggleDark,
+    show.forward,
+    show.backward,
+    show.forward,
+    () => show.goTo(0),
+  ];
+  const times = moves.map((move) => {
+    nowMs += 1;
+    move.call(show);
+    return show.state.value.advancedAtMs;
+  });
+  expect(times).toEqual([1, 1, 3, undefined, 5, undefined]);
+});
+
 describe('the slides of a talk', () => {
   it('are those of the webinar, a cut of them, or everything of one module', () => {
     expect(ids(chosenSlides(SLIDES, 'talk'))).toEqual(['one', 'two', 'three']);

@@ -1,6 +1,12 @@
 /** The frames of a live figure that the build draws: for print, for a page without scripts and for slides. */
 import { Picture } from '../../../widgets/ui/drawings/cast/Picture.tsx';
-import { type Figure, type Layout, type Setting, WIDTHS } from '../../../widgets/ui/live-figure/figure.ts';
+import {
+  type Figure,
+  type Layout,
+  type Moment,
+  type Setting,
+  WIDTHS,
+} from '../../../widgets/ui/live-figure/figure.ts';
 import { HA_TIMEOUTS } from '../worked/failover-plan.ts';
 import { BothLayouts } from './Still.tsx';
 
@@ -55,14 +61,19 @@ export function StillFigure({ figure, lang }: Omit<Props, 'timeouts'>) {
   );
 }
 
-/** The picture of one state, counted from 1. The slide has its own caption. */
-export function SlideStill({ figure, state, ...setting }: Props & { readonly state: number }) {
+/** The moment of a state, counted from 1. */
+export function stateOf(figure: Figure, state: number): Moment {
   const states = figure.states ?? figure.stills;
   const moment = states[state - 1];
-  if (!moment) {
-    const { title } = figure.texts(setting.lang);
-    throw new Error(`The figure "${title}" has no state ${state}. Use 1 to ${states.length}.`);
-  }
+  if (moment) return moment;
+  throw new Error(
+    `The figure "${figure.texts('en').title}" has no state ${state}. Use 1 to ${states.length}.`,
+  );
+}
+
+/** The picture of one state. The slide has its own caption. */
+export function SlideStill({ figure, state, ...setting }: Props & { readonly state: number }) {
+  const moment = stateOf(figure, state);
   const { picture, result, detail } = figure.frame({ ...setting, ...moment, layout: 'wide' });
   return (
     <Picture width={WIDTHS.wide} height={figure.heights.wide} description={`${result} ${detail}`}>

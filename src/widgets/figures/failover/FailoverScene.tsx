@@ -98,19 +98,20 @@ function FailingNode({ input: { lang, layout }, story }: Props) {
 function Survivor({ input: { lang, layout }, story }: Props) {
   const [text, common] = [failoverTexts(lang), liveFigureTexts(lang)];
   const { right } = layoutOf(layout);
-  const { nowS, noticedS, startedS, openS, phase } = story;
+  const { nowS, noticedS, startedS, openS, phase, wasMaster } = story;
   const booting = { status: common('shop.starting'), tone: 'degraded' } as const;
   const shops = {
     renewing: { status: common('shop.notStarted') },
     draining: { status: text('shop.waits') },
     reset: { status: text('shop.waits') },
-    expired: nowS < startedS ? { status: text('shop.mayStart') } : booting,
+    expired: nowS < startedS ? { status: text(wasMaster ? 'shop.waits' : 'shop.mayStart') } : booting,
     twice: { status: text('shop.twice'), tone: 'failed' },
     open: { status: common('shop.open') },
   } as const;
   const thoughts = { renewing: 'doubt', draining: 'doubt', reset: 'blind' } as const;
   const isWaiting = phase === 'renewing' || phase === 'draining' || phase === 'reset';
   const doubt = isWaiting ? 'degraded' : undefined;
+  const verdict = wasMaster && nowS < startedS ? 'master' : 'sure';
   const opened = eased(nowS, openS, MOVE_S);
   return (
     <>
@@ -127,7 +128,7 @@ function Survivor({ input: { lang, layout }, story }: Props) {
         tone={phase === 'twice' ? 'failed' : doubt}
         opacity={eased(nowS, noticedS - MOVE_S, MOVE_S) - eased(nowS, openS, MOVE_S / 2)}
       >
-        {text(`thought.${isWaiting ? thoughts[phase] : 'sure'}`)}
+        {text(`thought.${isWaiting ? thoughts[phase] : verdict}`)}
       </Bubble>
       <Customers x={shopFrontOf(right, layout).x} y={CROWD.y - 2} opacity={opened} />
     </>
@@ -135,10 +136,10 @@ function Survivor({ input: { lang, layout }, story }: Props) {
 }
 
 /** The row of customers who are turned away grows for as long as the shop is down. */
-function Crowd({ input: { lang, layout }, story: { nowS } }: Props) {
+function Crowd({ input: { lang, layout }, story: { nowS, axisS } }: Props) {
   const isDown = nowS >= 0;
   const most = CROWD.most[layout];
-  const everyS = layoutOf(layout).axis.toS / (most - CROWD.first + 1);
+  const everyS = axisS / (most - CROWD.first + 1);
   const arrivalOf = (at: number) =>
     at < CROWD.first ? 1 : eased(nowS, (at - CROWD.first + 1) * everyS, MOVE_S);
   return (

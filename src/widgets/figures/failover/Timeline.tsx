@@ -12,8 +12,10 @@ import { BAR_HEIGHT, Bar, Track, xOf } from './time-axis.tsx';
 export function Timeline({ input, story }: { readonly input: FrameInput; readonly story: Story }) {
   const { lang, layout, time, timeouts } = input;
   const text = failoverTexts(lang);
-  const { axis, lanes, trackY } = layoutOf(layout);
-  const { nowS, lockAgeS, resetS, expiredS, startedS, openS, isLockShort } = story;
+  const { lanes, trackY } = layoutOf(layout);
+  const axis = { ...layoutOf(layout).axis, toS: story.axisS };
+  const { nowS, lockAgeS, resetS, expiredS, startedS, openS, isLockShort, wasMaster } = story;
+  const room = wasMaster ? 'narrow' : layout;
   const upper = { axis, nowS, y: lanes[0] };
   const lower = { axis, nowS, y: lanes[1] };
   const from = (seconds: number) => ({ fromS: seconds, opacity: eased(nowS, seconds, MOVE_S / 2) });
@@ -38,11 +40,11 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
         <path d={`M${playhead} ${lanes[1] + BAR_HEIGHT}V${trackY}`} stroke="var(--ink)" stroke-width={1.5} />
       )}
       <Bar {...upper} fromS={-lockAgeS} toS={resetS} tone="fenced">
-        {text(`bar.watchdog.${layout}`, { time: secondsText(story.watchdogS) })}
+        {text(`bar.watchdog.${room}`, { time: secondsText(story.watchdogS) })}
       </Bar>
       {expiredS > resetS && (
         <Bar {...upper} {...from(resetS)} toS={expiredS} tone="unknown">
-          {text(`bar.margin.${layout}`)}
+          {text(`bar.margin.${room}`)}
         </Bar>
       )}
       <Bar {...lower} fromS={-lockAgeS} toS={drawnLockS - lockAgeS} tone="degraded">
@@ -72,8 +74,13 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
           </Label>
         </>
       ) : (
-        <Bar {...lower} {...from(expiredS)} toS={openS} tone="healthy">
-          {text('bar.start')}
+        <Bar {...lower} {...from(wasMaster ? startedS : expiredS)} toS={openS} tone="healthy">
+          {wasMaster ? text('bar.boot', { time: secondsText(openS - startedS) }) : text('bar.start')}
+        </Bar>
+      )}
+      {wasMaster && (
+        <Bar {...lower} {...from(expiredS)} toS={startedS} tone="degraded">
+          {text('bar.master', { time: secondsText(startedS - expiredS) })}
         </Bar>
       )}
       <Track axis={axis} y={trackY} downS={Math.min(nowS, openS)} />

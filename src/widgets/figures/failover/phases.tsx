@@ -1,9 +1,10 @@
 /** The reader cuts PMX1 off and watches its two countdowns run out: with the real lock, and with one that is too short. */
 import { ChevronsLeft, Scissors } from 'lucide-preact';
+import { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import { minuteClockText, secondsText } from '../../../i18n/duration.ts';
 import type { Figure, Frame, FrameInput, Handle, Scrubber } from '../../ui/live-figure/figure.ts';
 import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
-import { momentAt, nextOf, timeOf } from '../../ui/live-figure/time.ts';
+import { momentAt, momentWith, nextOf, timeOf } from '../../ui/live-figure/time.ts';
 import { FailoverScene } from './FailoverScene.tsx';
 import { layoutOf } from './layout.ts';
 import { MOVE_S, SHORT_LOCK_S, SHORTENING, SPEED, type Story, storyOf } from './story.ts';
@@ -99,6 +100,15 @@ export const PHASES: Figure = {
   // Slides show a node that has lost power: the failure, its detection, the wait, the restart and the open shop.
   states: [0, 10, 100, 150, 180].map(afterPowerLoss),
 };
+
+/** The same figure for a measured failover of the HA master: its detection, the end of the wait, and the open shop. */
+export function measuredFailover(downtimeS: number): Figure {
+  const states = [2 * MOVE_S, downtimeS - BOOT_SECONDS - 1, downtimeS + MOVE_S].map((seconds) => {
+    const { time, actions } = afterPowerLoss(seconds);
+    return { time, actions: [...momentWith({ measured: downtimeS }).actions, ...actions] };
+  });
+  return { ...PHASES, states };
+}
 
 export const SHORT_LOCK: Figure = {
   texts: (lang) => figureTexts(lang, 'timers'),

@@ -1,8 +1,9 @@
 /** Where a failover stands at a moment of playback. Names that end in `S` are real seconds, counted from the outage. */
+import { BOOT_SECONDS } from '../../../course/models/cluster/failover-seconds.ts';
 import type { HaTimeouts } from '../../../course/models/cluster/failover-timeline.ts';
 import { mix } from '../../ui/drawings/cast/geometry.ts';
 import type { FrameInput } from '../../ui/live-figure/figure.ts';
-import { eased, linear, timeOf } from '../../ui/live-figure/time.ts';
+import { eased, linear, sliderValue, timeOf } from '../../ui/live-figure/time.ts';
 import { type FailoverCase, failoverCase } from '../failover-case.ts';
 
 /** Real seconds per second of playback. It is even, so that the slider's thumb follows the time axis. */
@@ -23,6 +24,10 @@ export interface Story extends FailoverCase {
   readonly outage: number;
   readonly hasLostPower: boolean;
   readonly isLockShort: boolean;
+  /** PMX1 was the HA master, so PMX2 waits on after the lock has expired. */
+  readonly wasMaster: boolean;
+  /** The end of the time axis. */
+  readonly axisS: number;
   /** Negative until the outage. */
   readonly nowS: number;
   readonly watchdogS: number;
@@ -41,6 +46,12 @@ function withShortLock(timeouts: HaTimeouts): HaTimeouts {
   return { ...timeouts, lockS: SHORT_LOCK_S, fenceDelayS };
 }
 
+/** A failover of the HA master that took so long. What neither the lock nor the boot took, the new master waited. */
+function measuredCase(timeouts: HaTimeouts, openS: number): FailoverCase {
+  const startedS = openS - BOOT_SECONDS;
+  return { ...failoverCase(timeouts), lockAgeS: 0, resetS: timeouts.watchdogS, startedS, openS };
+}
+
 function phaseAt(nowS: number, expiredS: number, { resetS, startedS, openS }: FailoverCase): Phase {
   if (nowS >= startedS && nowS < resetS) return 'twice';
   if (nowS >= openS) return 'open';
@@ -53,7 +64,8 @@ export function storyOf(input: FrameInput): Story {
   const { time } = input;
   const isLockShort = time >= timeOf(input, 'shorten');
   const timeouts = isLockShort ? withShortLock(input.timeouts) : input.timeouts;
-  const times = failoverCase(timeouts);
+  const measuredS = sliderValue(input, 'measured');
+  const times = measuredS ? measuredCase(timeouts, measuredS) : failoverCase(timeouts);
   const outage = Math.min(timeOf(input, 'cut'), timeOf(input, 'fail'));
   // Rounding keeps a stop from falling just short of its event.
   const nowS = Math.round((time - outage) * SPEED * 1000) / 1000;
@@ -73,6 +85,8 @@ export function storyOf(input: FrameInput): Story {
     outage,
     hasLostPower: time >= timeOf(input, 'fail'),
     isLockShort,
+    wasMaster: measuredS !== undefined,
+    axisS: Math.max(3, Math.ceil(times.openS / 60)) * 60,
     nowS,
     watchdogS: timeouts.watchdogS,
     lockS: timeouts.lockS,

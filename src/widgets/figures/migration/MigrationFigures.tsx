@@ -3,8 +3,10 @@ import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
 import type { Figures } from '../../ui/live-figure/figure.ts';
 import { playerOf } from '../../ui/live-figure/LiveFigure.tsx';
 import { FAST_MIGRATION, ROUND_STATES, SLOW_MIGRATION } from './migration.tsx';
+import { MOVE } from './move.tsx';
 
 export const FIGURES: Figures = {
+  move: MOVE,
   copy: FAST_MIGRATION,
   rounds: { ...FAST_MIGRATION, states: ROUND_STATES },
   network: SLOW_MIGRATION,

@@ -1,0 +1,46 @@
+/** What a live migration is good for, without its mechanics: the open shop moves, and its server is free for service. */
+import { Cable } from '../../ui/drawings/cast/Cable.tsx';
+import { Customers } from '../../ui/drawings/cast/Customer.tsx';
+import { mix } from '../../ui/drawings/cast/geometry.ts';
+import { Server } from '../../ui/drawings/cast/Server.tsx';
+import { EmptyLot } from '../../ui/drawings/cast/Shop.tsx';
+import type { Figure, Frame, FrameInput } from '../../ui/live-figure/figure.ts';
+import { liveFigureTexts } from '../../ui/live-figure/texts.ts';
+import { eased, momentAt } from '../../ui/live-figure/time.ts';
+import { LabelledShop, shopFrontOf, twoServers } from '../two-servers.tsx';
+import { migrationTexts } from './texts.ts';
+
+const TOP = 46;
+const SERVER_HEIGHT = 150;
+const MOVE_S = 2;
+
+function frame({ lang, layout, time }: FrameInput): Frame {
+  const text = migrationTexts(lang);
+  const { left, right, cableAt } = twoServers(layout, TOP, SERVER_HEIGHT);
+  const moved = eased(time, 0, MOVE_S);
+  const server = { ...left, x: mix(left.x, right.x, moved) };
+  const badge = moved === 1 ? ({ tone: 'healthy', text: text('move.free') } as const) : undefined;
+  const status = liveFigureTexts(lang)('shop.open');
+  const picture = (
+    <>
+      <Cable route={cableAt(TOP + 130)} />
+      <Server {...left} name="PMX1" badge={badge} />
+      <Server {...right} name="PMX2" />
+      <EmptyLot x={shopFrontOf(left, layout).x} y={TOP + 44} opacity={moved} />
+      <EmptyLot x={shopFrontOf(right, layout).x} y={TOP + 44} opacity={1 - moved} />
+      <LabelledShop {...{ lang, layout, server, status }} open={1} />
+      <Customers x={shopFrontOf(server, layout).x} y={24} />
+    </>
+  );
+  return { picture, result: text('fast.end.result'), detail: text('move.detail') };
+}
+
+export const MOVE: Figure = {
+  texts: (lang) => {
+    const text = migrationTexts(lang);
+    return { title: text('fast.end.result'), description: text('move.detail') };
+  },
+  heights: { wide: TOP + SERVER_HEIGHT + 16, narrow: TOP + SERVER_HEIGHT + 16 },
+  frame,
+  stills: [momentAt(MOVE_S)],
+};
