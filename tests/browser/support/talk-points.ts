@@ -25,8 +25,6 @@ export const TALK_POINTS = {
       'Erhöhte Verfügbarkeit 99,9 % 8,76 h',
       'Cluster-Verfügbarkeit 99,99 % 52,6 min',
       'Hochverfügbarkeit 99,999 % 5,26 min',
-      '0,53 h',
-      '0,88 h',
     ],
     en: [
       'MTBF',
@@ -35,8 +33,6 @@ export const TALK_POINTS = {
       'Increased availability 99.9 % 8.76 h',
       'Cluster availability 99.99 % 52.6 min',
       'High availability 99.999 % 5.26 min',
-      '0.53 h',
-      '0.88 h',
     ],
   },
   'slide-7': {
@@ -114,23 +110,23 @@ export const TALK_POINTS = {
     ],
   },
   'slide-14': {
+    de: ['Hyperconverged', 'ZFS Dual Node', 'Ceph-Cluster', 'Ausfalltest'],
+    en: ['Hyperconverged', 'ZFS dual node', 'Ceph cluster', 'Failure test'],
+  },
+};
+
+/** What the full talk has on these slides, and the webinar only in their notes. */
+export const ORIGINAL_POINTS = {
+  'slide-6': { de: ['0,53 h', '0,88 h'], en: ['0.53 h', '0.88 h'] },
+  'slide-7': { de: ['Ziele', 'Switch'], en: ['goals', 'switch'] },
+  'slide-14': {
     de: [
-      'Hyperconverged',
       'Roundup',
       'Einführung in Ceph',
       'Vergleich von ZFS und Ceph',
       'Einrichtung',
       'Hochverfügbarkeit mit Ceph',
-      'Ausfalltest',
     ],
-    en: [
-      'Hyperconverged',
-      'Round-up',
-      'Introduction to Ceph',
-      'ZFS and Ceph compared',
-      'Setup',
-      'High availability with Ceph',
-      'Failure test',
-    ],
+    en: ['Round-up', 'Introduction to Ceph', 'ZFS and Ceph compared', 'Setup', 'High availability with Ceph'],
   },
 };

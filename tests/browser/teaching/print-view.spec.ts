@@ -67,6 +67,12 @@ test('the printed webinar is light, has stills in place of the demo, and no cont
   expect(ids).toEqual(WEBINAR_SLIDES.flatMap((id) => (id === 'slide-12' ? stills : id)));
   await expect(page.locator(`#${ids.at(-1)} .slide-foot`)).toContainText(`${ids.length} / ${ids.length}`);
 
+  const pictures = (id: string) => page.locator(`#${id} :is(.cast, .pool-drawing)`).filter({ visible: true });
+  await expect(pictures('slide-5')).toHaveText([/Web interface/, /free for maintenance/]);
+  await expect(pictures('slide-migration')).toHaveText([/out of date/, /No customer/]);
+  await expect(pictures('slide-8')).toHaveText([/€17.*€49/]);
+  await expect(pictures('slide-l6-3')).toHaveText([/raidz1-1/, /8\sTB/, /sdc.*sdd/]);
+
   const powerCut = page.getByRole('region', { name: 'PMX1 loses power' });
   await expect(powerCut.locator('[data-node="PMX1"]')).toHaveAttribute('data-power', 'off');
   await expect(powerCut.locator('.still-terminal')).toContainText(/pvecm status.*Total votes: +2/);

@@ -4,7 +4,7 @@ import { variantsOf } from '../../../tools/test/scope.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
-import { TALK_POINTS } from '../support/talk-points.ts';
+import { ORIGINAL_POINTS, TALK_POINTS } from '../support/talk-points.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -42,16 +42,26 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       expect(complaints).toEqual([]);
     });
 
-    test('has every point of the talk on a slide', async ({ page }) => {
-      await open(page, `${root}presenter/webinar/`);
-      for (const [id, points] of Object.entries(TALK_POINTS)) {
+    test('has every point of the talk, and leaves the original’s details to the notes', async ({ page }) => {
+      const found = async (id: string, part: string, points: readonly string[]) => {
         await page.evaluate((anchor) => location.assign(`#${anchor}`), id);
         await expect(current(page)).toHaveId(id);
-        await expect(current(page).locator('.slide-sheet')).toBeVisible();
-        const shown = (await current(page).locator('.slide-sheet').innerText()).replace(/\s+/g, ' ');
-        const missing = points[lang].filter((point) => !shown.toLowerCase().includes(point.toLowerCase()));
-        expect(missing, id).toEqual([]);
+        await expect(current(page).locator(part)).toBeVisible();
+        const shown = (await current(page).locator(part).innerText()).replace(/\s+/g, ' ');
+        return points.filter((point) => shown.toLowerCase().includes(point.toLowerCase()));
+      };
+      await open(page, `${root}presenter/webinar/?view=solo`);
+      for (const [id, { [lang]: points }] of Object.entries(TALK_POINTS))
+        expect(await found(id, '.slide-sheet', points)).toEqual(points);
+      for (const [id, { [lang]: points }] of Object.entries(ORIGINAL_POINTS)) {
+        expect(await found(id, '.slide-sheet', points)).toEqual([]);
+        expect(await found(id, '.slide-notes', points)).toEqual(points);
       }
+      await open(page, `${root}presenter/deck/`);
+      for (const [id, { [lang]: points }] of Object.entries(ORIGINAL_POINTS))
+        expect(await found(id, '.slide-sheet', points)).toEqual(points);
+      const links = ['constantin.glez.de', 'tadeubento.com'];
+      expect(await found('slide-13', '.slide-sheet', [...links, 'chapter-pvecm'])).toEqual(links);
     });
   });
 }
@@ -88,9 +98,13 @@ test('the chooser offers the webinar first, and it ends with the public address'
   await expect(page.locator('.stage-clocks')).toContainText('of 35:00');
   await expect(current(page).getByRole('img', { name: /QR code/ })).toBeVisible();
   await expect(current(page).locator('figcaption')).toHaveText('example.org/course/en');
+  await page.evaluate(() => location.assign('#slide-13'));
+  const links = current(page).locator('.slide-sheet').getByRole('link');
+  await expect(links.first()).toHaveAttribute('href', /pve-docs\/chapter-pvecm/);
+  await expect(links.last()).toHaveText('example.org/course/en/how-to/build-cluster');
 });
 
-test('the clicker builds up a picture in both windows, after a reload and backwards', async ({
+test('the clicker plays a figure in both windows, and Back, a reload and reduced motion jump', async ({
   context,
   page: speaker,
 }) => {
@@ -103,13 +117,32 @@ test('the clicker builds up a picture in both windows, after a reload and backwa
         current(window).locator('.slide-stage:has(.stage-picture:visible) .stage-caption'),
       ).toHaveText(caption);
   };
+  const motionIn = (window: Page) => current(window).locator('.stage-motion');
+  for (const window of [speaker, audience]) {
+    await window.emulateMedia({ reducedMotion: 'no-preference' });
+    await window.waitForLoadState('networkidle');
+  }
   await speaker.keyboard.press('PageDown');
+  // The still has lost quorum. The motion begins before the cable is cut.
+  await Promise.all(
+    [speaker, audience].map((window) => expect(motionIn(window)).toContainText('has 2 of 2')),
+  );
+  for (const window of [speaker, audience]) await expect(motionIn(window)).toHaveCount(0, PATIENT);
   await expectCaption(/^Quorum/);
   for (const window of [audience, speaker]) {
     await window.reload();
     await expect(window.locator('.stage')).toBeAttached(PATIENT);
     await expectCaption(/^Quorum/);
+    await window.waitForLoadState('networkidle');
+    expect(await motionIn(window).count()).toBe(0);
   }
+  await audience.emulateMedia({ reducedMotion: 'reduce' });
+  await speaker.keyboard.press('PageDown');
+  await expect(motionIn(speaker)).toBeAttached();
+  await expectCaption(/^One of two/);
+  expect(await motionIn(audience).count()).toBe(0);
+  await speaker.keyboard.press('PageUp');
+  expect(await motionIn(speaker).count()).toBe(0);
   await speaker.keyboard.press('PageUp');
   await expectCaption(/^Failure or broken cable/);
   await speaker.keyboard.press('PageUp');

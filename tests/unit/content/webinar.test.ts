@@ -4,17 +4,21 @@ import { DemoPlayer } from '../../../src/course/demo/player.ts';
 import { measurePowerCut } from '../../../src/course/exercise/facts/power-cut.ts';
 import { simulationTarget } from '../../../src/course/script/target.ts';
 import { DEFAULT_SEED } from '../../../src/course/start/start.ts';
-import { spanText } from '../../../src/i18n/duration.ts';
+import { minuteClockText, spanText } from '../../../src/i18n/duration.ts';
 import { chosenSlides, linkedSlide, totalSeconds, WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
 import { startSimulation } from '../../../src/shell/simulation.ts';
 import { deckLengths, slideSources, webinarSources } from '../../../src/site/build/slides.ts';
 import { COURSE } from '../../../src/site/course/course-map.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
+import { stateOf } from '../../../src/site/figures/live/Stills.tsx';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
-import { betRows } from '../../../src/site/worlds/bet-rows.ts';
+import { betRows, demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
+import { measuredFailover } from '../../../src/widgets/figures/failover/phases.tsx';
 import { openSessions } from '../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { lessonSlugs } from '../../../tools/content/lesson-page.ts';
 import { isOnTime, rehearsedWebinar } from '../../../tools/content/rehearsal.ts';
+import { figureOf } from '../support/figure-views.tsx';
+import { frameOf, textsIn } from '../widgets/figures/frames.ts';
 import { FAILOVER_FIGURES, SPOILERS } from './spoilers.ts';
 
 const DEMO = 'slide-12';
@@ -91,6 +95,18 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
     }
   });
 
+  it('ends the migration on PMX2, with pictures that the slide before it does not have', () => {
+    const [benefits, migration] = ['slide-5', 'slide-migration'].map((id) =>
+      [...webinarSources(lang)[WEBINAR_SLIDES.indexOf(id)].matchAll(/<(\w+) view="(.+)" state=\{(\d)/g)].map(
+        ([, name, view, state]) =>
+          frameOf(figureOf(name, view), stateOf(figureOf(name, view), Number(state))),
+      ),
+    );
+    expect(migration).toHaveLength(4);
+    expect(migration[3].result).toContain('open on PMX2');
+    for (const frame of migration) expect(benefits.map(textsIn)).not.toContainEqual(textsIn(frame));
+  });
+
   it('ends the demo’s introduction with its cue, because the first press replaces these notes', () => {
     expect(webinarSources(lang)[WEBINAR_SLIDES.indexOf(DEMO)]).toMatch(/<\/Cue>\s*<\/Notes>/);
   });
@@ -110,7 +126,7 @@ describe.each(['de', 'en'] as const)('the webinar (%s)', (lang) => {
   );
 });
 
-it('the bet is settled with the figures that the webinar’s demo measures', async () => {
+it('the bet and the failover’s parts have the figures that the webinar’s demo measures', async () => {
   const simulation = startSimulation('empty-pair', DEFAULT_SEED);
   openSessions(simulation, 'en');
   const player = new DemoPlayer(stepsToPlay(steps, chosen), simulationTarget(simulation));
@@ -125,6 +141,19 @@ it('the bet is settled with the figures that the webinar’s demo measures', asy
     lostData: spanText(lostMs, 'en'),
     worstLossMs: 300_000,
   });
+
+  const downtimeS = Math.round(downtimeMs / 1000);
+  const figure = measuredFailover(Math.round((await demoPowerCut()).downtimeMs / 1000));
+  const texts = textsIn(frameOf(figure, stateOf(figure, 3)));
+  const [lock, master, boot] = ['Lock:', 'New master:', 'Boot:'].map((part) =>
+    Number(/(\d+)\ss$/.exec(texts.find((text) => text.startsWith(part)))[1]),
+  );
+  expect(lock + master + boot).toBe(downtimeS);
+  expect(texts.join()).toContain(minuteClockText(downtimeS));
+  const { events } = simulation.world;
+  const cut = events.findLast(({ type, host }) => type === 'hardware.power-off' && host === 'PMX1');
+  const start = events.find(({ type, atMs }) => type === 'guests.started' && atMs > cut.atMs);
+  expect(Math.abs((start.atMs - cut.atMs) / 1000 - lock - master)).toBeLessThan(3);
 }, 60_000);
 
 it('the chooser gets the length of every built-in deck', () => {
