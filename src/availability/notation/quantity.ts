@@ -1,5 +1,6 @@
 /** Parses numbers, durations and sizes typed by the user: `ca. 53`, `3 nodes`, `5 h 59 min`, `2:30`, `24K`. */
 
+import { minuteClockText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
 import { accepted, type Checked, type Range, rangeIssue, refused } from '../issue.ts';
 import { numberReadings } from './read-number.ts';
@@ -112,7 +113,10 @@ export function quantityReadings(input: string, lang: Lang, wanted: Unit): Readi
   return termReadings(number, suffix.trim(), lang, wanted);
 }
 
-/** The likeliest reading within `range`, which is given in the unit that `measure` returns. */
+/**
+ * The likeliest reading within `range`, which is given in the unit that `measure` returns. Refuses `3:20` if both
+ * hours and minutes fit, because neither is likelier.
+ */
 export function chooseReading(
   readings: Readings,
   range: Range,
@@ -120,7 +124,9 @@ export function chooseReading(
 ): Checked<Quantity> {
   if (!readings.ok) return readings;
   const issues = readings.value.map((reading) => rangeIssue(measure(reading), range));
-  const chosen = readings.value[issues.indexOf(undefined)];
+  const [chosen, other] = readings.value.filter((_, at) => !issues[at]);
+  if (chosen?.value && other && isTimeUnit(other.unit) && other.unit !== chosen.unit)
+    return refused({ code: 'ambiguous-clock', text: minuteClockText(chosen.value) });
   return chosen ? accepted(chosen) : refused(issues[0] ?? { code: 'empty' });
 }
 

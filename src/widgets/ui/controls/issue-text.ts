@@ -20,6 +20,7 @@ export function issueText(issue: Issue, lang: Lang, notation: FieldNotation): st
   switch (issue.code) {
     case 'not-a-number':
     case 'broken-grouping':
+    case 'ambiguous-clock':
       return text(`issue.${issue.code}`, { text: issue.text, example: notation.example });
     case 'unknown-unit':
     case 'other-unit':

@@ -8,8 +8,9 @@ it.each([
   ['2 Std. und 30 Min.', 'h', 2.5],
   ['2h30', 'h', 2.5],
   ['2H 30M', 'h', 2.5],
-  ['2:30', 'h', 2.5],
-  ['2:30', 's', 150],
+  ['2:30 min', 's', 150],
+  ['2:30 Std.', 'h', 2.5],
+  ['0:00', 's', 0],
   ['2:30 h', 'min', 150],
   ['1:02:30', 's', 3750],
   ['1,2 Mio. h', 'h', 1_200_000],
@@ -51,6 +52,10 @@ it.each([
   ['2:75', 'h', 'not-a-number'],
   ['2.5M', 'h', 'ambiguous-unit'],
   ['6 M', 'h', 'ambiguous-unit'],
+  ['3:20', 'h', 'ambiguous-clock'],
+  ['3:20', 'min', 'ambiguous-clock'],
+  ['03:20', 's', 'ambiguous-clock'],
+  ['ca. 3:20', 'a', 'ambiguous-clock'],
   ['3 or 4', '', 'not-a-number'],
   ['1 TB', 'h', 'unknown-unit'],
   ['1 Äpfel', 'h', 'unknown-unit'],
@@ -61,4 +66,9 @@ it.each([
   ['1e999', '', 'not-finite'],
 ] as const)('refuses %j in %j as %s', (text, unit, code) => {
   expect(readQuantity(text, 'en', unit)).toMatchObject({ issue: { code } });
+});
+
+it('does not ask about 3:20 where only one reading is within the limits', () => {
+  expect(readQuantity('3:20', 'en', 's', { maximum: 600 })).toEqual({ ok: true, value: 200 });
+  expect(readQuantity('3:20', 'en', 'min', { minimum: 5 })).toEqual({ ok: true, value: 200 });
 });

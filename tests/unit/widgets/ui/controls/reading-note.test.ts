@@ -6,7 +6,6 @@ const plain = (text: string | undefined) => text?.replace(/\s/g, ' ');
 it.each([
   ['100,000 h', 'de', 'h', 'Gelesen als 100 h. Meinten Sie 100 000 h?'],
   ['8.760 h', 'en', 'h', 'Read as 8.76 h. Did you mean 8 760 h?'],
-  ['2:30', 'en', 'h', 'Read as 150 min. Did you mean 150 s?'],
   ['500 GB', 'en', 'TB', 'Read as 0.5 TB.'],
   ['90 min', 'en', 'h', undefined],
 ] as const)('explains %s in a field (%s, %s)', (typed, lang, unit, note) => {
