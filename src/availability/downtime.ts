@@ -9,21 +9,29 @@ import type { CalculationStep } from './step.ts';
 export const yearHours = { common: 8_760, mean: 8_766, leap: 8_784 } as const;
 export type YearLength = keyof typeof yearHours;
 
-export type Period = 'year' | 'month' | 'week' | 'day';
-const periods = ['year', 'month', 'week', 'day'] as const satisfies readonly Period[];
+export type Period = 'year' | 'quarter' | 'month' | 'week' | 'day';
+const periods = ['year', 'quarter', 'month', 'week', 'day'] as const satisfies readonly Period[];
 
-/** Length of a period in hours. A month is a twelfth of the year (730 h of 8,760 h). */
-export function periodHours(period: Period, year: YearLength = 'common'): number {
-  switch (period) {
-    case 'year':
-      return yearHours[year];
-    case 'month':
-      return yearHours[year] / 12;
-    case 'week':
-      return 168;
-    case 'day':
-      return 24;
-  }
+/** The part of the week for which an availability is promised. */
+export interface ServiceHours {
+  /** As it was typed. */
+  readonly text: string;
+  readonly weekHours: number;
+  /** The number of days a week with service. */
+  readonly days: number;
+}
+
+const PERIODS_PER_YEAR = { year: 1, quarter: 4, month: 12 } as const;
+
+/**
+ * The hours of service in a period, by default all. A month is a twelfth of the year (730 h of 8,760 h), and a day is
+ * an average day with service.
+ */
+export function periodHours(period: Period, year: YearLength = 'common', service?: ServiceHours): number {
+  const { weekHours = 168, days = 7 } = service ?? {};
+  if (period === 'week') return weekHours;
+  if (period === 'day') return weekHours / days;
+  return (yearHours[year] / PERIODS_PER_YEAR[period]) * (weekHours / 168);
 }
 
 export interface Downtime {
@@ -34,8 +42,13 @@ export interface Downtime {
 }
 
 /** Downtime in one period, in hours. */
-export function downtimeIn(period: Period, unavailability: number, year: YearLength = 'common'): Downtime {
-  const hours = periodHours(period, year);
+export function downtimeIn(
+  period: Period,
+  unavailability: number,
+  year: YearLength = 'common',
+  service?: ServiceHours,
+): Downtime {
+  const hours = periodHours(period, year, service);
   const downtimeHours = unavailability * hours;
   const step: CalculationStep = {
     formula: 'downtime',
@@ -48,8 +61,12 @@ export function downtimeIn(period: Period, unavailability: number, year: YearLen
 }
 
 /** Downtime in every period, longest first. */
-export function downtimes(unavailability: number, year: YearLength = 'common'): readonly Downtime[] {
-  return periods.map((period) => downtimeIn(period, unavailability, year));
+export function downtimes(
+  unavailability: number,
+  year: YearLength = 'common',
+  service?: ServiceHours,
+): readonly Downtime[] {
+  return periods.map((period) => downtimeIn(period, unavailability, year, service));
 }
 
 /** The unavailability that a downtime in a period amounts to; 1 at most. */
@@ -57,6 +74,7 @@ export function unavailabilityFromDowntime(
   downtimeHours: number,
   period: Period,
   year: YearLength = 'common',
+  service?: ServiceHours,
 ): number {
-  return Math.min(1, downtimeHours / periodHours(period, year));
+  return Math.min(1, downtimeHours / periodHours(period, year, service));
 }

@@ -9,7 +9,7 @@ export type Issue =
   | { readonly code: 'broken-grouping'; readonly text: string }
   | { readonly code: 'unknown-unit' | 'other-unit'; readonly unit: string }
   | { readonly code: 'ambiguous-unit' }
-  | { readonly code: 'ambiguous-clock'; readonly text: string }
+  | { readonly code: 'ambiguous-clock' | 'not-service-hours' | 'not-a-time-span'; readonly text: string }
   | { readonly code: 'not-finite' }
   | { readonly code: 'not-whole'; readonly value: number }
   | { readonly code: 'too-small'; readonly minimum: number; readonly inclusive: boolean }

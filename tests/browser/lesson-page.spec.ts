@@ -124,15 +124,16 @@ test('a widget’s menu confirms a copied link, and shows it if the browser refu
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const widget = await openWidget(page, '/en/tools/availability-calculator/', 'calculator');
+  await widget.getByRole('textbox', { name: 'Availability' }).fill('99.95');
   await chooseWidgetAction(widget, 'Copy link');
   await expect(widget.getByRole('status').filter({ hasText: 'Link copied' })).toBeVisible();
   await expect(widget.getByRole('button', { name: 'More actions' })).toBeFocused();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('#calculator');
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/calculator\/#99\.95$/);
   await page.evaluate(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error('refused'));
   });
   await chooseWidgetAction(widget, 'Copy link');
-  await expect(widget.getByRole('textbox', { name: /Select and copy this link/ })).toHaveValue(/#calculator/);
+  await expect(widget.getByRole('textbox', { name: /Select and copy this link/ })).toHaveValue(/#99\.95$/);
 });
 
 test('a guess that asks for a reset offers it in one click', async ({ page }) => {

@@ -1,6 +1,12 @@
 /** The model of the availability calculator. */
 import { type SlideClass, slideClassOf } from '../../availability/classes.ts';
-import { type Downtime, downtimeIn, downtimes, type YearLength } from '../../availability/downtime.ts';
+import {
+  type Downtime,
+  downtimeIn,
+  downtimes,
+  type ServiceHours,
+  type YearLength,
+} from '../../availability/downtime.ts';
 import type { FieldIssue, Range } from '../../availability/issue.ts';
 import { type Duration, hoursOf } from '../../availability/notation/time-unit.ts';
 import { availabilityFromRepair, type MtbfConvention, validateRepair } from '../../availability/repair.ts';
@@ -21,6 +27,11 @@ export interface CalculatorSettings {
   /** The target availability, used when MTBF or MTTR is computed. */
   readonly goal: number;
   readonly year: YearLength;
+  /**
+   * Only downtime within these hours counts. MTBF and MTTR stay clock time: failures are spread evenly over the week,
+   * so the availability is the same in any part of it.
+   */
+  readonly service?: ServiceHours | undefined;
 }
 
 export type CalculatorView =
@@ -60,15 +71,15 @@ export function calculate(settings: CalculatorSettings): CalculatorView {
 }
 
 function result(
-  { year }: CalculatorSettings,
+  { year, service }: CalculatorSettings,
   { availability, unavailability }: AvailabilityValue,
 ): CalculatorResult {
   return {
     kind: 'result',
     value: { availability, unavailability },
     slideClass: slideClassOf(unavailability),
-    annualHours: downtimeIn('year', unavailability, year).downtimeHours,
-    downtimes: downtimes(unavailability, year),
+    annualHours: downtimeIn('year', unavailability, year, service).downtimeHours,
+    downtimes: downtimes(unavailability, year, service),
     otherConvention: undefined,
   };
 }

@@ -51,10 +51,42 @@ test('each value can be entered, and the one that follows is marked', async ({ p
     await type(page, field(widget, name), typed);
     await page.keyboard.press('Enter');
     await expect.poll(() => valuesOf(widget)).toEqual(values);
-    await expect(widget.locator('.calc-cell', { hasText: 'calculated' }).locator('label')).toHaveText(
-      follows,
-    );
+    await expect(widget.getByRole('radio', { checked: true })).toHaveAccessibleName(follows);
   }
+  await widget.getByRole('radio', { name: /MTBF/ }).check();
+  await type(page, field(widget, 'mttr'), '2');
+  await expect.poll(() => valuesOf(widget)).toEqual(['99.9', '8.76 h', '43.8 min', '83.3', '2']);
+});
+
+test('retyping the value shown is an entry, and passing through a field is not', async ({ page }) => {
+  const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
+  await type(page, field(widget, 'goal'), '99.95');
+  await type(page, field(widget, 'mtbf'), '3');
+  await expect(widget.locator('.calc-before')).toHaveCount(0);
+  await field(widget, 'goal').focus();
+  await page.keyboard.press('Tab');
+  await type(page, field(widget, 'mttr'), '24');
+  await expect(field(widget, 'goal')).toHaveValue('99.9088');
+});
+
+test('a short link opens an availability, to which service hours and a chain are added', async ({ page }) => {
+  const widget = await openWidget(page, `/en/${TOOL}#99,95%`, 'calculator');
+  await expect(field(widget, 'per-year')).toHaveValue(/^4\.38.h$/);
+  await expect(widget).not.toContainText(/before|talk|Ceph/);
+  await page.evaluate(() => location.assign('#99.99'));
+  await expect(field(widget, 'per-year')).toHaveValue(/^52\.6.min$/);
+  await type(page, field(widget, 'goal'), '99.9');
+  await expect(page).toHaveURL(/calculator\/#99\.9$/);
+  await type(page, field(widget, 'service'), 'Monday to Friday, 8 to 18');
+  await page.reload();
+  await expect(field(widget, 'per-year')).toHaveValue(/^2\.61.h$/);
+  await widget.getByRole('button', { name: 'Use 24/7' }).click();
+  await expect(page).toHaveURL(/calculator\/#99\.9$/);
+  await type(page, field(widget, 'per-month'), '13 min');
+  await type(page, field(widget, 'service'), 'Mon-Fri 8-18');
+  await expect(field(widget, 'goal')).toHaveValue('99.9003');
+  await widget.getByRole('link', { name: /chain of components/ }).click();
+  await expect(await waitForWidget(page, 'block-builder')).toContainText(/Firewall.*99\.30/s);
 });
 
 test('rejected input changes nothing, although its first characters were valid', async ({ page }) => {
@@ -65,6 +97,7 @@ test('rejected input changes nothing, although its first characters were valid',
     ['mttr', '5 min x', /remains 8.h/],
     ['goal', '100', /less than 100.%.*remains 99\.9696.%/],
     ['per-year', '400 d', /less than 1.yr.*remains 2\.67.h/],
+    ['per-month', '3:20', /“3:20 h” or “3:20 min”.*remains 13\.3.min/],
     ['per-month', '12 apples', /“apples”.*remains 13\.3.min/],
   ] as const) {
     await resetWidget(widget);
@@ -73,7 +106,7 @@ test('rejected input changes nothing, although its first characters were valid',
     await expect(field(widget, name)).toHaveAccessibleDescription(message);
     expect(await valuesOf(widget)).toEqual(initial.with(FIELDS.indexOf(name), typed));
     await expect(widget.locator('.calc-before')).toHaveCount(0);
-    await expect(page).toHaveURL(/find:availability,mtbf:3a,mttr:8h,/);
+    await expect(page).toHaveURL(/find:availability,mtbf:3a,mttr:8h$/);
   }
 });
 
@@ -125,16 +158,20 @@ test('the slide steps through three cases, and gives away neither failover time 
   for (const [at, downtime] of [/^2\.67.h$/, /^16.h$/, /^52\.6.min$/].entries()) {
     if (at > 0) await page.keyboard.press('ArrowRight');
     await expect(field(widget, 'per-year')).toHaveValue(downtime);
-    await expect(widget.locator('.calc-formula')).toBeInViewport({ ratio: 1 });
+    await expect(widget.locator('.calc-bar:visible')).toHaveCount(at + 1);
+    await expect(widget.locator('.calc-bar').nth(at)).toHaveText(downtime);
+    await expect(widget.locator(':is(.calc-formula, .calc-before):visible')).toHaveCount(0);
     await expect(widget).not.toContainText(/failover|data loss/i, { useInnerText: true });
   }
   await expect(field(widget, 'mttr')).toHaveValue('2.62');
+  await field(widget, 'mttr').fill('24');
+  await expect(widget.locator('.calc-formula')).toBeInViewport({ ratio: 1 });
 });
 
 test('the cards are labelled as examples, and a percentage in a time field is sent to its own field', async ({
   page,
 }) => {
-  const calculator = await openWidget(page, '/tools/availability-calculator/', 'calculator');
+  const calculator = await openWidget(page, '/availability/formula/', 'calculator');
   await expect(calculator.locator('.calc-examples')).toContainText(/Beispiele.*3.Jahre.*8.Stunden.*ersetzt/);
   for (const id of ['mtbf', 'mttr', 'per-year', 'per-month']) {
     await field(calculator, id).fill('99,95 %');

@@ -10,7 +10,7 @@ import { fieldNote } from './reading-note.ts';
 import { SelectInput } from './Select.tsx';
 import { TextField } from './TextField.tsx';
 import { sharedTexts } from './texts.ts';
-import { useDraft } from './useDraft.ts';
+import { type DraftOptions, useDraft } from './useDraft.ts';
 
 interface Props {
   readonly lang: Lang;
@@ -21,6 +21,7 @@ interface Props {
   readonly range: Range;
   readonly units: readonly TimeUnit[];
   readonly onChange: (value: Duration) => void;
+  readonly restore?: DraftOptions<Duration, Issue>['restore'];
   /** Extra content shown after the unit selector. */
   readonly children?: ComponentChildren;
   readonly issue?: Issue | undefined;
@@ -49,6 +50,7 @@ export function DurationField(props: Props) {
     isCalculated: props.isCalculated,
     explain: (typed) => fieldNote(typed, lang, value.unit, range),
     onChange,
+    restore: props.restore,
   });
   const formattedValue = formatDuration(value, lang);
   return (

@@ -16,6 +16,7 @@ export interface NumberFieldProps {
   readonly label: string;
   readonly value: number;
   readonly onChange: (value: number) => void;
+  readonly restore?: DraftOptions<number, Issue>['restore'];
   readonly hint?: string | undefined;
   /** The value is a result that may lie outside the limits. */
   readonly isCalculated?: boolean | undefined;
@@ -39,10 +40,11 @@ export function NotationField({
   read,
   explain,
   onChange,
+  restore,
   isCalculated,
   formatForMessage = format,
   ...field
 }: Props) {
-  const draft = useDraft<number>({ value, format, read, explain, onChange, isCalculated });
+  const draft = useDraft<number>({ value, format, read, explain, onChange, restore, isCalculated });
   return <TextField {...field} draft={draft} lastValidText={formatForMessage(value)} />;
 }

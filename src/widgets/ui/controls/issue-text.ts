@@ -21,6 +21,8 @@ export function issueText(issue: Issue, lang: Lang, notation: FieldNotation): st
     case 'not-a-number':
     case 'broken-grouping':
     case 'ambiguous-clock':
+    case 'not-service-hours':
+    case 'not-a-time-span':
       return text(`issue.${issue.code}`, { text: issue.text, example: notation.example });
     case 'unknown-unit':
     case 'other-unit':

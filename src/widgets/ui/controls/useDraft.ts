@@ -15,6 +15,8 @@ export interface DraftOptions<Value, Problem> {
    * restores any other settings that the entry has changed.
    */
   readonly onChange: (value: Value) => void;
+  /** Undoes a rejected entry instead of `onChange`, which is then also called for text that repeats the value. */
+  readonly restore?: (() => void) | undefined;
   /** The value is a result that may lie outside the field's limits, so only typed text is validated. */
   readonly isCalculated?: boolean | undefined;
   /** Explains how valid text was interpreted, where that is not obvious. */
@@ -59,6 +61,7 @@ export function useDraft<Value, Problem = Issue>({
   format,
   read,
   onChange,
+  restore,
   explain,
   isCalculated,
   identify = format,
@@ -83,13 +86,13 @@ export function useDraft<Value, Problem = Issue>({
     note: note?.belongsTo === identity ? note.text : undefined,
     type(next) {
       if (!(origin.current && typed && continuesEntry(typed.text, next)))
-        origin.current = { identity, restore: () => onChange(value), hasChanged: false };
+        origin.current = { identity, restore: restore ?? (() => onChange(value)), hasChanged: false };
       const result = read(next);
       if (result.ok) {
         const belongsTo = identify(result.value);
         setDraft({ text: next, belongsTo });
         setNote({ text: explain?.(next), belongsTo });
-        if (belongsTo === identity) return;
+        if (belongsTo === identity && !restore) return;
         origin.current.hasChanged = true;
         return onChange(result.value);
       }

@@ -3,13 +3,15 @@
  * "part" of the fragment.
  */
 import { signal } from '@preact/signals';
-import type { Fields, Fragment, PartReading } from './fragment.ts';
+import type { Fields, Fragment, PartReading, ShortForm } from './fragment.ts';
 import {
+  expandShortForm,
   formatFragment,
   fragmentTo,
   keepParts,
   parseFragment,
   readPart,
+  shorten,
   trimPunctuation,
   withPart,
 } from './fragment.ts';
@@ -22,6 +24,7 @@ export const partsInAddress = signal('');
 const listeners = new Set<Listener>();
 let current: Fragment = { anchor: '', parts: new Map() };
 let isFollowing = false;
+let shortForm: ShortForm | undefined;
 
 /** Starts watching the URL, once per page. The other functions call it as needed. */
 export function followAddress(): void {
@@ -31,6 +34,13 @@ export function followAddress(): void {
   partsInAddress.value = formatFragment({ anchor: '', parts: current.parts });
   addEventListener('hashchange', onHashChange);
   if (current.parts.size > 0) scrollToAnchor(current.anchor);
+}
+
+/** Reads and writes this short form from now on. A page can have one. */
+export function allowShortForm(form: ShortForm): void {
+  followAddress();
+  shortForm = form;
+  current = expandShortForm(current, form);
 }
 
 /** Reads one widget's part of the URL. */
@@ -69,7 +79,8 @@ export function adoptParts(parts: string): void {
 
 /** Returns a link to this page with only this widget's settings, so that others are not shared by accident. */
 export function linkWith(widget: string, fields: Fields): string {
-  return `${location.origin}${location.pathname}${fragmentTo(widget, fields)}`;
+  const fragment = shorten(parseFragment(fragmentTo(widget, fields)), shortForm);
+  return `${location.origin}${location.pathname}${formatFragment(fragment)}`;
 }
 
 /**
@@ -83,7 +94,7 @@ export function onAddressChange(listener: Listener): () => void {
 }
 
 function onHashChange(): void {
-  const next = parseFragment(trimPunctuation(location.hash));
+  const next = expandShortForm(parseFragment(trimPunctuation(location.hash)), shortForm);
   const hadParts = next.parts.size > 0;
   current = keepParts(next, current);
   if (hadParts) scrollToAnchor(current.anchor);
@@ -93,7 +104,7 @@ function onHashChange(): void {
 
 function replaceAddress(): void {
   partsInAddress.value = formatFragment({ anchor: '', parts: current.parts });
-  const hash = formatFragment(current);
+  const hash = formatFragment(shorten(current, shortForm));
   if (hash === location.hash) return;
   history.replaceState(history.state, '', `${location.pathname}${location.search}${hash}`);
 }

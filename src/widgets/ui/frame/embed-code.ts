@@ -16,8 +16,9 @@ const escapeAttribute = (text: string) => text.replace(/[&<>"]/g, (char) => `&#$
 
 /** Returns the HTML that embeds a widget in another site, as an iframe with only that widget. */
 export function embedCode({ lang, id, title, link, height }: Embed): string {
-  // Remove the anchor, which would scroll the embedding page to the iframe.
-  const settings = formatFragment({ ...parseFragment(new URL(link).hash), anchor: '' });
+  const { anchor, parts } = parseFragment(new URL(link).hash);
+  // The widget's own anchor would scroll the embedding page to the iframe. Any other is a short form of its settings.
+  const settings = formatFragment({ anchor: anchor === id || parts.size > 0 ? '' : anchor, parts });
   const page = new URL(pagePath(lang, `embed/${id}`) + settings, link);
   const script = new URL(`${pagePath(ROOT_LANGUAGE, '')}embed.js`, link);
   return [

@@ -90,6 +90,29 @@ export function fragmentTo(widget: string, fields: Fields): string {
   return formatFragment(withPart({ anchor: widget, parts: new Map() }, widget, fields));
 }
 
+/** Lets a page's main widget write its commonest settings in place of the anchor, such as `#99.95`. */
+export interface ShortForm {
+  readonly widget: string;
+  /** Returns undefined for an ordinary anchor. */
+  read(anchor: string): Fields | undefined;
+  /** Returns undefined for settings that have no short form. */
+  write(fields: Fields): string | undefined;
+}
+
+/** Turns an anchor in the short form into the widget's part. */
+export function expandShortForm(fragment: Fragment, short: ShortForm | undefined): Fragment {
+  const fields = short?.read(fragment.anchor);
+  return short && fields ? withPart({ ...fragment, anchor: '' }, short.widget, fields) : fragment;
+}
+
+/** Replaces the fragment by its short form, if that loses nothing. */
+export function shorten(fragment: Fragment, short: ShortForm | undefined): Fragment {
+  if (!short || fragment.parts.size > 1 || !['', short.widget].includes(fragment.anchor)) return fragment;
+  const part = readPart(fragment, short.widget);
+  const anchor = part.kind === 'fields' ? short.write(part.fields) : undefined;
+  return anchor ? { anchor, parts: new Map() } : fragment;
+}
+
 /** Carries the previous widget parts over, because following a heading link replaces the whole fragment. */
 export function keepParts(next: Fragment, previous: Fragment): Fragment {
   return { anchor: next.anchor, parts: new Map([...previous.parts, ...next.parts]) };

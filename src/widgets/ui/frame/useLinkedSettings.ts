@@ -3,8 +3,8 @@
  * URL.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { linkWith, onAddressChange, partInAddress, writePart } from './address.ts';
-import { encodeFields, type Fields } from './fragment.ts';
+import { allowShortForm, linkWith, onAddressChange, partInAddress, writePart } from './address.ts';
+import { encodeFields, type Fields, type ShortForm } from './fragment.ts';
 import { usePrinting } from './usePrinting.ts';
 
 export interface SettingsCodec<Settings> {
@@ -14,6 +14,7 @@ export interface SettingsCodec<Settings> {
   readonly initial: Settings;
   /** The healthy state that a lesson shows instead of `initial`, until the reader changes something. */
   readonly opening?: Settings;
+  readonly shortForm?: ShortForm;
   encode(settings: Settings): Fields;
   /** Returns null for invalid fields. The widget then shows a notice and uses the initial values. */
   decode(fields: Fields): Settings | null;
@@ -52,7 +53,7 @@ export interface LinkedSettings<Settings> {
   holds(settings: Settings): boolean;
   reset(): void;
   /** Returns the URL that restores these settings. Browser only. */
-  link(): string;
+  link(settings?: Settings): string;
 }
 
 /** Returns the settings, with functions to change, reset and share them. */
@@ -93,6 +94,7 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
       setPhase('linked');
     };
     if (codec.opening !== undefined) restoreDefaults();
+    if (codec.shortForm) allowShortForm(codec.shortForm);
     read();
     return onAddressChange(read);
   }, [codec.id]);
@@ -130,6 +132,6 @@ export function useLinkedSettings<Settings>(codec: SettingsCodec<Settings>): Lin
     }),
     holds: (other) => linkText(other) === linkText(settings),
     reset,
-    link: () => linkWith(codec.id, codec.encode(settings)),
+    link: (shared = settings) => linkWith(codec.id, codec.encode(shared)),
   };
 }

@@ -1,6 +1,6 @@
 /** The calculator's upper part: the availability and its downtime as fields, and the scale of classes. */
 import type { JSX } from 'preact';
-import { downtimeIn, type Period } from '../../../../availability/downtime.ts';
+import { type Period, periodHours } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
 import { goalRange } from '../../../../course/models/calculator.ts';
@@ -15,26 +15,32 @@ import { Ruler } from '../nines-ruler/Ruler.tsx';
 import { Cell } from './Cell.tsx';
 import { DOWNTIME_UNITS, type DowntimePeriod, downtimeRange, readDowntime } from './downtime-entry.ts';
 import type { ResultProps } from './props.ts';
+import { ServiceField } from './ServiceField.tsx';
 import { summarize, summarizeBefore } from './sentences.ts';
 import { calculatorTexts } from './texts.ts';
 import { useEdit } from './useEdit.ts';
 
-const SHORT_PERIODS: readonly Period[] = ['week', 'day'];
+const OTHER_PERIODS: readonly Period[] = ['quarter', 'week', 'day'];
 
 export function Answer(props: ResultProps): JSX.Element {
-  const { lang, view } = props;
+  const { lang, linked, view } = props;
+  const labelOf = (period: Period): string =>
+    period === 'day' && linked.settings.service
+      ? calculatorTexts(lang)('service.day')
+      : sharedTexts(lang)(`period.${period}`);
   return (
     <>
       <div class="calc-answer">
         <Availability {...props} />
         <Downtime {...props} period="year" />
         <Downtime {...props} period="month" />
+        {props.isTool && <ServiceField {...props} />}
         <dl class="calc-periods">
           {view.downtimes
-            .filter(({ period }) => SHORT_PERIODS.includes(period))
+            .filter(({ period }) => OTHER_PERIODS.includes(period))
             .map(({ period, downtimeHours }) => (
               <div key={period}>
-                <dt>{sharedTexts(lang)(`period.${period}`)}</dt>
+                <dt>{labelOf(period)}</dt>
                 <dd>{formatHours(downtimeHours, lang)}</dd>
               </div>
             ))}
@@ -45,16 +51,17 @@ export function Answer(props: ResultProps): JSX.Element {
   );
 }
 
-function Availability({ lang, linked, view }: ResultProps): JSX.Element {
+function Availability({ lang, linked, compared, view }: ResultProps): JSX.Element {
   const { settings } = linked;
   const shown = shownAvailability(settings, view.value.unavailability);
-  const { enter, listeners } = useEdit(linked, shown);
+  const { enter, restore, listeners } = useEdit(linked);
   return (
     <Cell
       lang={lang}
+      linked={linked}
       name="availability"
-      isCalculated={settings.sought === 'availability'}
-      before={summarizeBefore(lang, settings)?.availability}
+      quantity="availability"
+      before={summarizeBefore(lang, compared)?.availability}
       listeners={listeners}
     >
       <PercentField
@@ -64,6 +71,7 @@ function Availability({ lang, linked, view }: ResultProps): JSX.Element {
         value={shown}
         range={goalRange}
         onChange={(value) => enter({ of: 'availability', value })}
+        restore={restore}
         readsShares
         isCalculated
       />
@@ -71,28 +79,38 @@ function Availability({ lang, linked, view }: ResultProps): JSX.Element {
   );
 }
 
-function Downtime({ lang, linked, view, period }: ResultProps & { readonly period: DowntimePeriod }) {
-  const { year } = linked.settings;
+function Downtime({
+  lang,
+  linked,
+  compared,
+  view,
+  period,
+}: ResultProps & { readonly period: DowntimePeriod }) {
+  const { settings } = linked;
+  const { year, service } = settings;
   const { availability, unavailability } = view.value;
-  const { enter, listeners } = useEdit(linked, availability);
-  const hours = downtimeIn(period, unavailability, year).downtimeHours;
-  const format = (value: number): string =>
-    formatHours(downtimeIn(period, fromAvailability(value).unavailability, year).downtimeHours, lang);
+  const { enter, restore, listeners } = useEdit(linked);
+  const total = periodHours(period, year, service);
+  const hours = unavailability * total;
+  const format = (value: number): string => formatHours(fromAvailability(value).unavailability * total, lang);
   const draft = useDraft<number>({
     value: availability,
     format,
-    identify: (value) => `${value} ${year}`,
-    read: (typed) => readDowntime(typed, lang, period, year),
-    explain: (typed) => fieldNote(typed, lang, DOWNTIME_UNITS[period], downtimeRange(period, year)),
-    onChange: (value) => enter({ of: 'availability', value }),
+    identify: (value) => `${value} ${total}`,
+    read: (typed) => readDowntime(typed, lang, period, settings),
+    explain: (typed) => fieldNote(typed, lang, DOWNTIME_UNITS[period], downtimeRange(period, settings)),
+    onChange: (value) =>
+      enter({ of: 'availability', value, downtime: (1 - value) * periodHours('year', year, service) }),
+    restore,
     isCalculated: true,
   });
   return (
     <Cell
       lang={lang}
+      linked={linked}
       name={period}
       detail={hours >= 1 / 60 ? durationText(hours * 3_600) : undefined}
-      before={period === 'year' ? summarizeBefore(lang, linked.settings)?.year : undefined}
+      before={period === 'year' ? summarizeBefore(lang, compared)?.year : undefined}
       listeners={listeners}
     >
       <TextField
@@ -111,7 +129,7 @@ function Downtime({ lang, linked, view, period }: ResultProps & { readonly perio
   );
 }
 
-function Scale({ lang, linked, view }: ResultProps): JSX.Element {
+function Scale({ lang, linked, compared, view }: ResultProps): JSX.Element {
   const { settings } = linked;
   const { enter, listeners } = useEdit(linked);
   return (
@@ -119,7 +137,10 @@ function Scale({ lang, linked, view }: ResultProps): JSX.Element {
       <Ruler
         lang={lang}
         unavailability={view.value.unavailability}
-        comparison={{ before: summarizeBefore(lang, settings)?.unavailability, year: settings.year }}
+        comparison={{
+          before: summarizeBefore(lang, compared)?.unavailability,
+          yearHours: periodHours('year', settings.year, settings.service),
+        }}
         valueText={calculatorTexts(lang)('scaleValue', { ...summarize(lang, settings, view) })}
         onChange={(value) => enter({ of: 'availability', value })}
       />

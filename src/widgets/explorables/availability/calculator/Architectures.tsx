@@ -7,12 +7,13 @@ import { Button } from '../../../ui/controls/Button.tsx';
 import { pagePath } from '../../../ui/frame/page-path.ts';
 import { rulerTexts } from '../nines-ruler/texts.ts';
 import { ARCHITECTURE_RESULTS, talkText } from './architecture-results.ts';
+import './architectures.css';
 import { withBaseline } from './comparison.ts';
 import type { PartProps } from './props.ts';
 import { calculatorPresets, exampleOf } from './settings.ts';
 import { calculatorTexts } from './texts.ts';
 
-export function Architectures({ lang, linked }: PartProps): JSX.Element {
+export function Architectures({ lang, linked, isTool }: PartProps): JSX.Element {
   const text = calculatorTexts(lang);
   const { settings } = linked;
   const { mtbf, mttr } = calculatorPresets.server;
@@ -41,9 +42,11 @@ export function Architectures({ lang, linked }: PartProps): JSX.Element {
           </Button>
         ))}
       </fieldset>
-      <p class="calc-talk">
-        {talkText(lang)} <a href={pagePath(lang, 'stages/three-stages')}>{text('talk.link')}</a>
-      </p>
+      {!isTool && (
+        <p class="calc-talk">
+          {talkText(lang)} <a href={pagePath(lang, 'stages/three-stages')}>{text('talk.link')}</a>
+        </p>
+      )}
     </div>
   );
 }

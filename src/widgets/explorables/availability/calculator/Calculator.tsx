@@ -10,6 +10,7 @@ import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
 import { Answer } from './Answer.tsx';
 import { Architectures } from './Architectures.tsx';
 import './calculator.css';
+import { ownBaseline, settingsOf } from './comparison.ts';
 import { Definitions } from './Definitions.tsx';
 import { Formula } from './Formula.tsx';
 import type { ResultProps } from './props.ts';
@@ -18,29 +19,39 @@ import { adviceText, assumptionText, erratumText, questionText, summaryText } fr
 import { type CalculatorPreset, calculatorCodec, calculatorPresets } from './settings.ts';
 import { Time } from './Time.tsx';
 import { calculatorTexts } from './texts.ts';
+import { chainUrl, toolCodec } from './tool-link.ts';
 
 interface CalculatorProps {
   readonly lang: Lang;
   readonly preset?: CalculatorPreset;
   /** The widget's id in the URL. Set it only if a page has two calculators. */
   readonly id?: string;
+  /** On its own page, the calculator starts at once, has short links, and leaves out what belongs to the lesson. */
+  readonly isTool?: boolean;
 }
 
-function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorProps): JSX.Element {
+function Calculator({
+  lang,
+  preset = 'server',
+  id = 'calculator',
+  isTool = false,
+}: CalculatorProps): JSX.Element {
   const text = calculatorTexts(lang);
   const opening = calculatorPresets[preset];
-  const linked = useLinkedSettings(calculatorCodec(id, opening));
+  const linked = useLinkedSettings((isTool ? toolCodec : calculatorCodec)(id, opening));
   const { settings } = linked;
   const view = calculate(settings);
-  const parts = { lang, linked };
+  const compared = isTool ? { ...settings, before: ownBaseline(settings, opening) } : settings;
+  const parts = { lang, linked, compared, isTool };
   return (
     <LinkedFrame
-      {...parts}
+      lang={lang}
+      linked={{ ...linked, link: () => linked.link({ ...settingsOf(settings), example: settings.example }) }}
       text={text}
       question={questionText(lang, preset, settings)}
       isCompact
       details={<Definitions key={linked.round} {...parts} view={view} />}
-      summary={summaryText(lang, settings, view)}
+      summary={summaryText(lang, compared, view)}
     >
       <div class="calc" key={linked.round}>
         {view.kind === 'result' ? <Answer {...parts} view={view} /> : <p>{text('impossible')}</p>}
@@ -50,16 +61,19 @@ function Calculator({ lang, preset = 'server', id = 'calculator' }: CalculatorPr
           {view.kind === 'result' && <Formula {...parts} view={view} />}
         </div>
         {view.kind === 'result' && <Explanation {...parts} view={view} />}
-        <Architectures {...parts} />
-        {preset !== 'failover' && preset !== 'conventions' && <Steps linked={linked} opening={opening} />}
+        {/* On the tool's page, only an older link can have chosen an example. */}
+        {(!isTool || settings.example) && <Architectures {...parts} />}
+        {!isTool && preset !== 'failover' && preset !== 'conventions' && (
+          <Steps {...parts} opening={opening} />
+        )}
       </div>
     </LinkedFrame>
   );
 }
 
-function Explanation({ lang, linked: { settings }, view }: ResultProps): JSX.Element {
+function Explanation({ lang, compared: settings, isTool, view }: ResultProps): JSX.Element {
   const text = calculatorTexts(lang);
-  const erratum = erratumText(lang, settings);
+  const erratum = isTool ? undefined : erratumText(lang, settings);
   return (
     <div class="calc-explanation">
       <p class="calc-advice">
@@ -69,6 +83,11 @@ function Explanation({ lang, linked: { settings }, view }: ResultProps): JSX.Ele
         {erratum ?? assumptionText(lang, settings)}{' '}
         {erratum && <a href={pagePath(lang, 'availability/table')}>{text('erratum.link')}</a>}
       </p>
+      {isTool && (
+        <p class="widget-note calc-chain">
+          {text('chain')} <a href={chainUrl(lang, view.value.unavailability)}>{text('chain.link')}</a>
+        </p>
+      )}
     </div>
   );
 }

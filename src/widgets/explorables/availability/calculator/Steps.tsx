@@ -1,20 +1,57 @@
-/** The cases that a presenter's clicker steps through: the initial values, a slow repair, and four nines. */
+/**
+ * The cases that a presenter's clicker steps through: the initial values, a slow repair, and four nines. A slide
+ * compares their downtimes as bars.
+ */
 import type { JSX } from 'preact';
-import type { CalculatorSettings } from '../../../../course/models/calculator.ts';
+import { formatHours, spellDuration } from '../../../../availability/notation/duration.ts';
+import { type CalculatorSettings, calculate } from '../../../../course/models/calculator.ts';
+import { shownTime } from '../../../../course/models/calculator-values.ts';
 import { ClickerSteps } from '../../../ui/controls/ClickerSteps.tsx';
-import { inputKey, withBaseline } from './comparison.ts';
+import { InlineMarkdown } from '../../../ui/text/InlineMarkdown.tsx';
+import { inputKey, settingsOf } from './comparison.ts';
 import { applyEntry } from './entry.ts';
 import type { PartProps } from './props.ts';
+import { summarize } from './sentences.ts';
 import { calculatorPresets } from './settings.ts';
+import './slide.css';
+import { calculatorTexts } from './texts.ts';
 
-interface Props extends Pick<PartProps, 'linked'> {
-  readonly opening: CalculatorSettings;
-}
-
-export function Steps({ linked, opening }: Props): JSX.Element {
-  const slow = withBaseline(opening, calculatorPresets['slow-repair']);
-  const fourNines = applyEntry(opening, { of: 'availability', value: 0.9999 });
-  const steps = [opening, ...(slow.before ? [slow] : []), fourNines];
-  const current = steps.find((step) => inputKey(step) === inputKey(linked.settings));
-  return <ClickerSteps values={steps} current={current} onChange={linked.change} />;
+export function Steps({
+  lang,
+  linked,
+  opening,
+}: PartProps & { readonly opening: CalculatorSettings }): JSX.Element {
+  const text = calculatorTexts(lang);
+  const slow = calculatorPresets['slow-repair'];
+  const fourNines = settingsOf(applyEntry(opening, { of: 'availability', value: 0.9999 }));
+  const steps = [opening, ...(inputKey(slow) === inputKey(opening) ? [] : [slow]), fourNines];
+  const at = steps.findIndex((step) => inputKey(step) === inputKey(linked.settings));
+  const cases = steps.flatMap((step) => {
+    const view = calculate(step);
+    return view.kind === 'result' ? { step, view } : [];
+  });
+  const longest = Math.max(...cases.map(({ view }) => view.annualHours));
+  return (
+    <>
+      <ClickerSteps values={steps} current={steps[at]} onChange={linked.change} />
+      <figure class="calc-cases" hidden={at < 0}>
+        <figcaption>{text('cases', { mtbf: spellDuration(opening.mtbf, lang) })}</figcaption>
+        {cases.map(({ step, view }, index) => (
+          <p key={index} aria-current={index === at}>
+            <span>
+              <InlineMarkdown
+                text={text(step.sought === 'mttr' ? 'case.goal' : 'case.mttr', {
+                  ...summarize(lang, step, view),
+                  mttr: spellDuration(shownTime('mttr', step), lang),
+                })}
+              />
+            </span>{' '}
+            <strong class="calc-bar" style={{ '--share': view.annualHours / longest }}>
+              {formatHours(view.annualHours, lang)}
+            </strong>
+          </p>
+        ))}
+      </figure>
+    </>
+  );
 }

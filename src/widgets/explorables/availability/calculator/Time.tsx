@@ -19,11 +19,11 @@ interface Props extends PartProps {
   readonly issue?: Issue | undefined;
 }
 
-export function Time({ lang, linked, time, issue }: Props): JSX.Element {
+export function Time({ lang, linked, compared, isTool, time, issue }: Props): JSX.Element {
   const text = calculatorTexts(lang);
   const { settings } = linked;
   const shown = shownTime(time, settings);
-  const { enter, listeners } = useEdit(linked, shown);
+  const { enter, restore, listeners } = useEdit(linked);
   const offered = toggleOffer(settings, time);
   const offer = (
     <Button
@@ -38,9 +38,10 @@ export function Time({ lang, linked, time, issue }: Props): JSX.Element {
   return (
     <Cell
       lang={lang}
+      linked={linked}
       name={time}
-      isCalculated={settings.sought === time}
-      before={timeBefore(lang, time, settings)}
+      quantity={time}
+      before={isTool ? undefined : timeBefore(lang, time, compared)}
       action={offer}
       listeners={listeners}
     >
@@ -53,6 +54,7 @@ export function Time({ lang, linked, time, issue }: Props): JSX.Element {
         units={timeUnits}
         check={(value) => entryIssue(settings, { of: time, value })}
         onChange={(value) => enter({ of: time, value })}
+        restore={restore}
         issue={issue}
         percentAdvice={text('percent')}
         isCalculated

@@ -14,8 +14,8 @@ export const ARCHITECTURE_EXAMPLES = ['server', 'dual-node', 'ceph'] as const;
 export type ArchitectureExample = (typeof ARCHITECTURE_EXAMPLES)[number];
 
 /**
- * The calculator's settings, plus the earlier settings (`before`) to compare them with. Both are in the URL, so that
- * a shared link and a presentation's second window show the comparison too.
+ * The calculator's settings, plus the earlier settings (`before`) to compare them with. Outside the tool's own page,
+ * both are in the URL, so that a presentation's second window shows the comparison too.
  */
 export interface CalculatorState extends CalculatorSettings {
   readonly before?: CalculatorSettings | undefined;
@@ -25,15 +25,18 @@ export interface CalculatorState extends CalculatorSettings {
   readonly example?: ArchitectureExample | undefined;
   /** The quantity that was entered last. It is not in the URL. */
   readonly entered?: Sought | undefined;
+  /** The hours per year, if the availability was last entered as a downtime. They are not in the URL. */
+  readonly downtime?: number | undefined;
 }
 
-function settingsOf({ sought, convention, mtbf, mttr, goal, year }: CalculatorState): CalculatorSettings {
-  return { sought, convention, mtbf, mttr, goal, year };
+export function settingsOf(state: CalculatorState): CalculatorSettings {
+  const { sought, convention, mtbf, mttr, goal, year, service } = state;
+  return { sought, convention, mtbf, mttr, goal, year, service };
 }
 
 /**
- * Returns a key that is equal for settings that differ only in their units, the length of the year or an unused
- * field.
+ * Returns a key that is equal for settings that differ only in their units, the hours that count in a year or an
+ * unused field.
  */
 export function inputKey({ sought, convention, mtbf, mttr, goal }: CalculatorSettings): string {
   const values = {
@@ -60,4 +63,13 @@ export function toggleOffer(state: CalculatorState, offer: Offer): CalculatorSta
   const times = { mtbf: shownTime('mtbf', before), mttr: shownTime('mttr', before) };
   const improved = scaleDuration(times[offer], offer === 'mtbf' ? 2 : 0.5);
   return { ...before, ...times, sought: 'availability', [offer]: improved, before, offer };
+}
+
+/**
+ * The earlier settings that the tool's own page compares with: an availability that the user gave, or the user's own
+ * times before an offer. The values with which the page opens are nobody's.
+ */
+export function ownBaseline({ before, offer }: CalculatorState, opening: CalculatorSettings) {
+  const isOwn = before && (offer ? inputKey(before) !== inputKey(opening) : before.sought !== 'availability');
+  return isOwn ? before : undefined;
 }

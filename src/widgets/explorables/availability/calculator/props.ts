@@ -6,6 +6,10 @@ import type { CalculatorState } from './comparison.ts';
 export interface PartProps {
   readonly lang: Lang;
   readonly linked: LinkedSettings<CalculatorState>;
+  /** The settings with only those earlier values that this page shows. */
+  readonly compared: CalculatorState;
+  /** On its own page, the calculator leaves out what belongs to the lesson. */
+  readonly isTool: boolean;
 }
 
 /** The props of a part that needs a result, which contradictory times do not have. */

@@ -32,7 +32,10 @@ export function summarize(lang: Lang, settings: CalculatorSettings, view: Calcul
   return {
     availability: formatPercentExactly(shownAvailability(settings, unavailability), lang),
     year: formatHours(view.annualHours, lang),
-    month: formatHours(downtimeIn('month', unavailability, settings.year).downtimeHours, lang),
+    month: formatHours(
+      downtimeIn('month', unavailability, settings.year, settings.service).downtimeHours,
+      lang,
+    ),
     unavailability,
   };
 }
@@ -43,8 +46,12 @@ export function timeBefore(lang: Lang, time: Offer, state: CalculatorState): str
   return before === formatDuration(shownTime(time, state), lang) ? undefined : before;
 }
 
-export function summarizeBefore(lang: Lang, { before }: CalculatorState): Summary | undefined {
-  if (!before) return undefined;
+/** The result before the last input, if that has changed it. */
+export function summarizeBefore(lang: Lang, state: CalculatorState): Summary | undefined {
+  const { before } = state;
+  const keepsGoal =
+    state.sought !== 'availability' && before?.sought !== 'availability' && before?.goal === state.goal;
+  if (!before || keepsGoal) return undefined;
   const view = calculate(before);
   return view.kind === 'result' ? summarize(lang, before, view) : undefined;
 }
@@ -79,11 +86,11 @@ export function questionText(lang: Lang, preset: CalculatorPreset, settings: Cal
 }
 
 /** Points out the slip in the talk's table, if the reader has entered the availability of that row. */
-export function erratumText(lang: Lang, { sought, goal }: CalculatorSettings): string | undefined {
+export function erratumText(lang: Lang, { sought, goal, service }: CalculatorSettings): string | undefined {
   const row = slideClasses.find(
     ({ availability, verdict }) => availability === goal && verdict === 'differs',
   );
-  if (sought === 'availability' || !row) return undefined;
+  if (sought === 'availability' || service || !row) return undefined;
   const hours = (value: number): string => formatDuration({ value, unit: 'h' }, lang, significant(2));
   return calculatorTexts(lang)('erratum', {
     printed: hours(row.slideHoursPerYear),
@@ -93,6 +100,7 @@ export function erratumText(lang: Lang, { sought, goal }: CalculatorSettings): s
 
 export function assumptionText(lang: Lang, settings: CalculatorState): string {
   const { offer, before } = settings;
+  if (settings.service) return calculatorTexts(lang)('assumes.service');
   if (offer && before)
     return calculatorTexts(lang)('assumes.offer', {
       mtbf: spellDuration(shownTime('mtbf', before), lang),

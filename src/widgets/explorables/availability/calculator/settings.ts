@@ -1,4 +1,6 @@
 /** The calculator's examples and the URL encoding of its settings. */
+import type { ServiceHours } from '../../../../availability/downtime.ts';
+import { readServiceHours } from '../../../../availability/notation/service-hours.ts';
 import { roundedDuration } from '../../../../availability/notation/time-unit.ts';
 import { meanTimes } from '../../../../course/models/architecture/mean-times.ts';
 import {
@@ -76,6 +78,14 @@ function ifDefined<Value>({ read, write }: Format<Value>): Format<Value | undefi
   return optional<Value | undefined>({ read, write: (value) => (value === undefined ? '' : write(value)) });
 }
 
+const serviceHours = optional<ServiceHours | undefined>({
+  read: (text) => {
+    const read = readServiceHours(text);
+    return read.ok ? read.value : null;
+  },
+  write: (service) => service?.text ?? '',
+});
+
 /** Creates the codec that stores one calculator's settings in the URL. */
 export function calculatorCodec(id: string, initial: CalculatorSettings): SettingsCodec<CalculatorState> {
   const codec = linkCodec<CalculatorState>(
@@ -85,11 +95,15 @@ export function calculatorCodec(id: string, initial: CalculatorSettings): Settin
       ...FORMATS,
       sought: ['find', FORMATS.sought],
       convention: ['reading', FORMATS.convention],
-      before: ifDefined(row<CalculatorSettings>('_', FORMATS)),
+      service: ['hours', serviceHours],
+      before: ifDefined(row<Omit<CalculatorSettings, 'service'>>('_', FORMATS)),
       offer: ifDefined(oneOf(OFFERS)),
       example: ifDefined(oneOf(ARCHITECTURE_EXAMPLES)),
     },
-    { defaults: { ...initial, before: undefined, offer: undefined, example: undefined } },
+    {
+      defaults: { ...initial, service: undefined, before: undefined, offer: undefined, example: undefined },
+      check: (state) => ({ ...state, before: state.before && { ...state.before, service: state.service } }),
+    },
   );
   return { ...codec, opening: initial };
 }

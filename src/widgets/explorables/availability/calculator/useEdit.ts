@@ -10,23 +10,24 @@ import { applyEntry, type Entry } from './entry.ts';
 
 interface Edit {
   readonly enter: (entry: Entry) => void;
+  /** Returns to the current settings, to undo a rejected entry. */
+  readonly restore: () => void;
   /** Listeners for the element around the control, which detect the end of an edit. */
   readonly listeners: Pick<HTMLAttributes<HTMLDivElement>, 'onFocusOut' | 'onKeyDown' | 'onPointerDown'>;
 }
 
-/** `shown` is the control's current value. A field passes it back to undo a rejected entry. */
-export function useEdit({ settings, change }: LinkedSettings<CalculatorState>, shown?: Entry['value']): Edit {
+export function useEdit({ settings, change }: LinkedSettings<CalculatorState>): Edit {
   const edit = useRef<{ start: CalculatorState; latest: CalculatorState } | null>(null);
   const endIf = (hasEnded: boolean): void => {
     if (hasEnded) edit.current = null;
   };
   return {
     enter: (entry) => {
-      if (entry.value === shown) return change(settings);
       const start = edit.current?.latest === settings ? edit.current.start : settings;
       edit.current = { start, latest: applyEntry(start, entry) };
       change(edit.current.latest);
     },
+    restore: () => change(settings),
     listeners: {
       onFocusOut: ({ relatedTarget }) => endIf(!(relatedTarget instanceof HTMLSelectElement)),
       onKeyDown: ({ key }) => endIf(key === 'Enter'),

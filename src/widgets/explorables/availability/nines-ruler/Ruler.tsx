@@ -1,7 +1,6 @@
 /** A scale of nines on which the reader chooses an availability, marked with the course's four classes. */
 import type { JSX } from 'preact';
 import { type SlideClass, slideClasses, slideClassOf } from '../../../../availability/classes.ts';
-import { downtimeIn, type YearLength } from '../../../../availability/downtime.ts';
 import { formatHours } from '../../../../availability/notation/duration.ts';
 import { formatPercentExactly } from '../../../../availability/notation/percent.ts';
 import { fromAvailability } from '../../../../availability/step.ts';
@@ -20,7 +19,7 @@ interface Props {
    * Marks an earlier unavailability, and labels each class with its downtime. Without it, the ruler counts the nines
    * and leaves the downtime for the reader to discover.
    */
-  readonly comparison?: { readonly before: number | undefined; readonly year: YearLength };
+  readonly comparison?: { readonly before: number | undefined; readonly yearHours: number };
 }
 
 const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
@@ -104,11 +103,7 @@ function ClassLabel({
     >
       <strong>{rulerTexts(lang)(`class.${row.id}`)}</strong>{' '}
       <span>{formatPercentExactly(row.availability, lang)}</span>{' '}
-      {comparison && (
-        <span class="ruler-downtime">
-          {formatHours(downtimeIn('year', limit, comparison.year).downtimeHours, lang)}
-        </span>
-      )}
+      {comparison && <span class="ruler-downtime">{formatHours(limit * comparison.yearHours, lang)}</span>}
     </Button>
   );
 }

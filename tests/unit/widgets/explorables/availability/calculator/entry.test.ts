@@ -11,7 +11,9 @@ import { LANGUAGES } from '../../../../../../src/i18n/language.ts';
 import type { CalculatorState } from '../../../../../../src/widgets/explorables/availability/calculator/comparison.ts';
 import { readDowntime } from '../../../../../../src/widgets/explorables/availability/calculator/downtime-entry.ts';
 import {
+  applyDefinitions,
   applyEntry,
+  chooseSought,
   type Entry,
   entryIssue,
 } from '../../../../../../src/widgets/explorables/availability/calculator/entry.ts';
@@ -58,13 +60,13 @@ describe.each(LANGUAGES)('one entry in %s', (lang) => {
     ['month', '43.8', ['99.9 %', '8.76 h', '43.8 min']],
     ['month', '1 h 30 min', ['99.795 %', '18 h', '1.5 h']],
   ] as const)('reads a downtime per %s of %s', (period, typed, figures) => {
-    const read = readDowntime(typed, lang, period, 'common');
+    const read = readDowntime(typed, lang, period, server);
     assert(read.ok);
     expect(figuresOf(applyEntry(server, availability(read.value)))).toEqual(figures);
   });
 
   it.each(['0', '-1 h', '1e-9 s', '31 d', '99,95 %'])('refuses a downtime per month of %s', (typed) => {
-    expect(readDowntime(typed, lang, 'month', 'common').ok).toBe(false);
+    expect(readDowntime(typed, lang, 'month', server).ok).toBe(false);
   });
 });
 
@@ -79,6 +81,26 @@ describe('a series of entries', () => {
     [failover, [hours('mtbf', 900)], 'availability'],
   ])('calculates the value that was not entered last (%#)', (start, entries, sought) => {
     expect(entries.reduce(applyEntry, start).sought).toBe(sought);
+  });
+
+  it('follows the last two of any four entries, also if they repeat the value shown', () => {
+    const kinds = ['availability', 'mtbf', 'mttr'] as const;
+    const retype = (state: CalculatorState, of: (typeof kinds)[number]) =>
+      applyEntry(
+        state,
+        of === 'availability'
+          ? availability(shownAvailability(state, resultOf(state).value.unavailability))
+          : { of, value: shownTime(of, state) },
+      );
+    const orders = kinds.flatMap((a) =>
+      kinds.flatMap((b) => kinds.flatMap((c) => kinds.map((d) => [a, b, c, d]))),
+    );
+    for (const order of orders.filter((one) => new Set(one).size > 1)) {
+      const kept = [...new Set(order.toReversed())].slice(0, 2);
+      expect(order.reduce(retype, server).sought, order.join()).toBe(
+        kinds.find((kind) => !kept.includes(kind)),
+      );
+    }
   });
 
   it('keeps the last two entries, and all shown values fit the formula', () => {
@@ -99,6 +121,49 @@ describe('a series of entries', () => {
         expect(Math.abs(repairOf(state).unavailability / unavailability - 1)).toBeLessThan(0.01);
       }),
     );
+  });
+});
+
+describe('choosing the calculated value', () => {
+  it('keeps the values shown, and holds while the others are entered', () => {
+    const chosen = chooseSought(applyEntry(server, availability(0.9995)), 'mtbf');
+    assert(chosen);
+    expect(chosen).toMatchObject({ sought: 'mtbf', goal: 0.9995, mttr: { value: 13.1, unit: 'h' } });
+    expect([hours('mttr', 4), availability(0.999)].reduce(applyEntry, chosen).sought).toBe('mtbf');
+    expect(chooseSought(server, 'mttr')?.goal).toBe(0.999696);
+  });
+
+  it('is not possible while a value is beyond the limits of its field', () => {
+    expect(chooseSought({ ...server, sought: 'mtbf', goal: 0.999999999999 }, 'mttr')).toBeUndefined();
+  });
+});
+
+describe('service hours', () => {
+  const service = { text: 'Mo-Fr 8-18', weekHours: 50, days: 5 };
+  const office = applyDefinitions(server, { service });
+  const downtime = (state: CalculatorState, typed: number): CalculatorState => {
+    const read = readDowntime(`${typed} h`, 'en', 'year', state);
+    assert(read.ok);
+    return applyEntry(state, { of: 'availability', value: read.value, downtime: typed });
+  };
+
+  it('shorten the downtime of a percentage, whichever is entered first', () => {
+    const first = applyDefinitions(applyEntry(server, availability(0.999)), { service });
+    for (const state of [first, applyEntry(office, availability(0.999))])
+      expect(figuresOf(state)).toEqual(['99.9 %', '2.61 h', '13 min']);
+  });
+
+  it('lower the percentage of a downtime, whichever is entered first', () => {
+    for (const state of [downtime(office, 2.607), applyDefinitions(downtime(server, 2.607), { service })])
+      expect(figuresOf(state)).toEqual(['99.9 %', '2.61 h', '13 min']);
+  });
+
+  it('keep the percentage if the downtime is longer than they are', () => {
+    expect(applyDefinitions(downtime(server, 4_380), { service }).goal).toBe(0.5);
+  });
+
+  it('do not change the availability that follows from MTBF and MTTR', () => {
+    expect(figuresOf(office)).toEqual(['99.9696 %', '47.6 min', '3.97 min']);
   });
 });
 

@@ -1,0 +1,53 @@
+/** The field for the service hours, with a button that switches between office hours and around the clock. */
+import type { JSX } from 'preact';
+import { periodHours } from '../../../../availability/downtime.ts';
+import { formatNumber, upToDecimals } from '../../../../availability/notation/format-number.ts';
+import { readServiceHours } from '../../../../availability/notation/service-hours.ts';
+import { Button } from '../../../ui/controls/Button.tsx';
+import { TextField } from '../../../ui/controls/TextField.tsx';
+import { useDraft } from '../../../ui/controls/useDraft.ts';
+import { Cell } from './Cell.tsx';
+import { applyDefinitions } from './entry.ts';
+import type { PartProps } from './props.ts';
+import { calculatorTexts } from './texts.ts';
+
+export function ServiceField({ lang, linked }: PartProps): JSX.Element {
+  const text = calculatorTexts(lang);
+  const { settings } = linked;
+  const always = text('service.always');
+  const draft = useDraft({
+    value: settings.service,
+    format: (service) => service?.text ?? always,
+    read: readServiceHours,
+    onChange: (service) => linked.change(applyDefinitions(settings, { service })),
+    restore: () => linked.change(settings),
+  });
+  const other = settings.service ? always : text('service.office');
+  const hours = formatNumber(periodHours('week', settings.year, settings.service), lang, upToDecimals(2));
+  const choose = (): void => {
+    draft.type(other);
+    draft.settle();
+  };
+  return (
+    <Cell
+      lang={lang}
+      linked={linked}
+      name="service"
+      detail={text(settings.service?.days === 7 ? 'service.daily' : 'service.week', { hours })}
+      action={
+        <Button class="calc-offer" onClick={choose}>
+          {text('service.use', { hours: other })}
+        </Button>
+      }
+    >
+      <TextField
+        lang={lang}
+        id={`${linked.id}-service`}
+        label={text('service')}
+        draft={draft}
+        notation={{ limit: String, example: text('service.office') }}
+        lastValidText={settings.service?.text ?? always}
+      />
+    </Cell>
+  );
+}
