@@ -45,7 +45,9 @@ describe('downtime per period', () => {
   });
 
   it('weeks and days do not depend on the year', () => {
-    expect(downtimes(0.5, 'leap').map(({ downtimeHours }) => downtimeHours)).toEqual([4_392, 366, 84, 12]);
+    expect(downtimes(0.5, 'leap').map(({ downtimeHours }) => downtimeHours)).toEqual([
+      4_392, 1_098, 366, 84, 12,
+    ]);
   });
 
   it('0.53 h and 0.08 h per year do not correspond to exactly four and five nines', () => {
