@@ -305,6 +305,21 @@ pages:
   zfs-limits/shrinking/:
     en: [remove a vdev, undo zpool add, convert RAIDZ1 to RAIDZ2 or to mirrors]
     de: [vdev entfernen, zpool add rückgängig machen, RAIDZ1 in RAIDZ2 oder Mirrors umwandeln]
+  tools/availability-calculator/:
+    en: [uptime calculator, SLA calculator, downtime calculator]
+    de: [Uptime-Rechner, SLA-Rechner, Ausfallzeit berechnen]
+  tools/vdev-builder/:
+    en: [RAIDZ calculator, vdev builder, calculate capacity]
+    de: [RAIDZ-Rechner, vdev-Baukasten, Kapazität berechnen]
+  tools/pool-planner/:
+    en: [pool expansion planner, plan a pool change]
+    de: [Pool-Erweiterung planen, Pool-Umbau planen]
+  tools/vdev-removal/:
+    en: [vdev removal check]
+    de: [Entfernen eines vdevs prüfen]
+  presenter/:
+    en: [presenting, PowerPoint]
+    de: [Vortragen, PowerPoint]
   sources/checking-sources/:
     en: [checking sources, outdated guides]
     de: [Quellen prüfen, veraltete Anleitungen]

@@ -67,6 +67,7 @@ for (const { lang, root } of LANGUAGES) {
     await expectShortPage();
     await expect(primary).toHaveAttribute('href', `${root}first-hour/`);
     await expect(progress).toBeHidden();
+    await expect(page.getByRole('banner')).toContainText('Webinar');
 
     await page.getByRole('link', { name: /short course|Kurzkurs/ }).click();
     await page.waitForURL(`**${root}course/`);
@@ -84,7 +85,7 @@ test('each picture card opens what it shows', async ({ page }) => {
   for (const [name, id] of [
     ['3. ZFS', 'part-3'],
     ['Availability calculator', 'calculator'],
-    ['ZFS pools', 'expansion-game'],
+    ['Expand a ZFS pool', 'expansion-game'],
   ] as const) {
     await page.goto('/en/');
     await page.locator('.cards li', { hasText: name }).click();

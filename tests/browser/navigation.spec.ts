@@ -16,8 +16,16 @@ test('each of the five sections is marked and has its own sidebar', async ({ pag
     Course: ['The short course', 'Recap and quiz', 'Quick start', 'demo', 'Placement test'],
     Practice: ['Labs', 'Incident drills', 'Sandbox', 'Review', 'Final exam'],
     Guides: ['All how-to guides', 'Cheat sheet', 'Glossary', 'VMware', 'own hardware', 'Simulator accuracy'],
-    Tools: ['Overview', 'Availability calculator', 'ZFS pools', 'My cluster'],
-    Teach: ['Overview', 'Presenting', 'Deck builder', 'workshop', 'exercise', 'assignment', 'Results'],
+    Tools: ['Overview', 'Availability calculator', 'capacity', 'Expand', 'planner', 'Remove', 'My cluster'],
+    'Webinar & teaching': [
+      'Overview',
+      'Webinar',
+      'Deck builder',
+      'workshop',
+      'exercise',
+      'assignment',
+      'Results',
+    ],
   })) {
     await sectionsOf(page).getByRole('link', { name }).press('Enter');
     await expect(sectionsOf(page).locator('[aria-current]')).toHaveText(name);
@@ -50,7 +58,7 @@ test('the sidebar scrolls to a late lesson', async ({ page }) => {
 test('the review has the cards and the mixed quiz', async ({ page }) => {
   await page.goto('/en/flash-cards/');
   await page.getByRole('link', { name: 'Mixed quiz' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Review: Mixed quiz');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Mixed quiz');
   await expect(sidebarOf(page).locator('[aria-current]')).toHaveText('Review');
 });
 
@@ -90,7 +98,7 @@ test.describe('at 320 px without JavaScript', () => {
     for (const slug of ['', 'sandbox/', 'glossary/']) {
       await page.goto(`/en/${slug}`);
       await sectionsOf(page).getByRole('button').press('Enter');
-      for (const name of ['Course', 'Practice', 'Guides', 'Tools', 'Teach', 'Progress']) {
+      for (const name of ['Course', 'Practice', 'Guides', 'Tools', 'Webinar', 'Progress']) {
         await page.keyboard.press('Tab');
         await expect(sectionsOf(page).getByRole('link', { name })).toBeFocused();
       }
@@ -98,6 +106,6 @@ test.describe('at 320 px without JavaScript', () => {
     await sectionsOf(page).getByRole('link', { name: 'Tools' }).click();
     await expect(sectionsOf(page).getByRole('button')).toHaveText('Sections: Tools');
     await page.getByRole('button', { name: 'Menu' }).click();
-    await expect(sidebarOf(page).getByRole('link', { name: 'ZFS pools' })).toBeVisible();
+    await expect(sidebarOf(page).getByRole('link', { name: 'ZFS pool planner' })).toBeVisible();
   });
 });

@@ -11,6 +11,8 @@ interface PageLink {
 interface Entry extends PageLink {
   /** Pages that share this sidebar entry, including its own. */
   readonly tabs?: readonly PageLink[];
+  /** The sidebar lists each of the tabs in place of the entry, so the page shows them only while it is folded away. */
+  readonly listsTabs?: boolean;
 }
 
 interface Section {
@@ -87,11 +89,12 @@ export const SECTIONS: readonly Section[] = [
       { slug: 'tools', label: 'overview' },
       { slug: 'tools/availability-calculator', label: 'calculator' },
       {
-        slug: 'tools/vdev-expansion',
+        slug: 'tools/vdev-builder',
         label: 'pools',
+        listsTabs: true,
         tabs: [
-          { slug: 'tools/vdev-expansion', label: 'pools.expand' },
           { slug: 'tools/vdev-builder', label: 'pools.capacity' },
+          { slug: 'tools/vdev-expansion', label: 'pools.expand' },
           { slug: 'tools/pool-planner', label: 'pools.plan' },
           { slug: 'tools/vdev-removal', label: 'pools.remove' },
         ],

@@ -58,7 +58,7 @@ test('add a special vdev, read its rule, lose it, and pass the pool on', async (
   await expect(game.locator('.game-feedback')).toContainText('the whole pool is lost');
   await expect(game.locator('.game-facts')).not.toContainText(/any one disk|TB/);
   await expect(game).toBeInViewport({ ratio: 1 });
-  await page.getByRole('link', { name: 'Remove a vdev' }).first().click();
+  await page.getByRole('link', { name: 'Remove a ZFS vdev' }).first().click();
   await expect(page).toHaveURL(/special\.mirror\.3-4/);
 });
 

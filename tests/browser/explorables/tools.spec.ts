@@ -3,15 +3,16 @@ import { expandSection, openWidget, waitForWidget } from '../support/widgets.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('each tool is linked from the sidebar or a tab and fits one screen', async ({ page }) => {
-  await page.goto('/tools/');
+test('each tool is linked from the sidebar and fits one screen', async ({ page }) => {
   for (const [name, id] of [
     ['Verfügbarkeitsrechner', 'calculator'],
-    ['ZFS-Pools', 'expansion-game'],
-    ['Kapazität berechnen', 'vdev-builder'],
-    ['Umbau planen', 'from-a-to-b'],
-    ['vdev entfernen', 'remove-check'],
+    ['ZFS-Pool erweitern', 'expansion-game'],
+    ['ZFS-Kapazitätsrechner', 'vdev-builder'],
+    ['ZFS-Pool-Planer', 'from-a-to-b'],
+    ['ZFS-vdev entfernen', 'remove-check'],
   ] as const) {
+    // From another pool tool, a tool would open with that tool's pool instead of its own example.
+    await page.goto('/tools/');
     await page.getByRole('navigation').getByRole('link', { name }).click();
     await expect(page.locator(`#${id}`)).toBeInViewport({ ratio: 1 });
   }
@@ -24,30 +25,32 @@ test('the pool tools pass the pool on, or say why they cannot', async ({ page })
   };
   const game = await openWidget(page, '/en/tools/vdev-expansion/', 'expansion-game');
   await game.getByRole('button', { name: 'Run' }).click();
-  await openTab('Calculate capacity', 'vdev-builder');
+  await openTab('ZFS capacity calculator', 'vdev-builder');
   await expect(page.getByText('widened RAIDZ counts as newly created')).toBeVisible();
-  await openTab('Expand a pool', 'expansion-game');
+  await openTab('Expand a ZFS pool', 'expansion-game');
   await expect(game.getByRole('button', { name: 'Undo' })).toBeEnabled();
 
   const planner = await openWidget(page, '/en/tools/pool-planner/', 'from-a-to-b');
   await planner.getByLabel('Size').first().fill('2 x 6 TB + 10 TB');
-  await openTab('Remove a vdev', 'remove-check');
+  await openTab('Remove a ZFS vdev', 'remove-check');
   await page.getByRole('slider', { name: 'Usage' }).press('End');
   await page.reload();
   await waitForWidget(page, 'remove-check');
-  await openTab('Expand a pool', 'expansion-game');
+  await openTab('Expand a ZFS pool', 'expansion-game');
   await expect(page.getByRole('button', { name: /^sdc 10.TB/ })).toBeVisible();
-  await openTab('Calculate capacity', 'vdev-builder');
-  await openTab('Plan a change', 'from-a-to-b');
+  await openTab('ZFS capacity calculator', 'vdev-builder');
+  await openTab('ZFS pool planner', 'from-a-to-b');
   await expect(planner.getByLabel('Usage in %')).toHaveValue('95');
   await expect(planner).toContainText('zpool add tank mirror sdd sde sdf');
 
-  await openTab('Calculate capacity', 'vdev-builder');
+  // On a phone, tabs take the sidebar's place.
+  await page.setViewportSize({ width: 320, height: 640 });
+  await openTab('ZFS capacity calculator', 'vdev-builder');
   await page.getByRole('group', { name: 'Disks and data' }).getByRole('textbox').fill('24 x 8');
   await page.getByRole('radio', { name: 'dRAID2' }).check();
-  await openTab('Remove a vdev', 'remove-check');
+  await openTab('Remove a ZFS vdev', 'remove-check');
   await expect(page.getByText('does not support your dRAID layout')).toBeVisible();
-  await openTab('Calculate capacity', 'vdev-builder');
+  await openTab('ZFS capacity calculator', 'vdev-builder');
   await expect(page.getByRole('button', { name: /^draid2:8d:24c:1s/ })).toBeVisible();
 });
 

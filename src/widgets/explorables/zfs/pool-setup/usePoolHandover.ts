@@ -1,6 +1,6 @@
 /**
  * Passes a pool between the pages of the ZFS pool tools: imports the pool from the URL, and adds the current pool to
- * the tab links that lead to the other tools.
+ * the links that lead to the other tools.
  */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import {
@@ -29,16 +29,17 @@ interface Handover {
 }
 
 /**
- * Updates the tab links. Each tool's settings stay in the URL fragment as long as they describe this pool, so that
- * returning to the tool restores its moves and settings.
+ * Updates the tabs and their sidebar links. Each tool's settings stay in the URL fragment as long as they describe this
+ * pool, so that returning to the tool restores its moves and settings.
  */
 function linkTabs(id: string, pool: SharedPool, isUnchanged: boolean): void {
   const parts = new Map(
     [...parseFragment(location.hash).parts].filter(([name]) => isUnchanged || name === id),
   );
   const hash = formatFragment(withPart({ anchor: '', parts }, POOL_FRAGMENT_KEY, encodePool(pool)));
-  for (const tab of document.querySelectorAll<HTMLAnchorElement>('.page-tabs a'))
-    tab.hash = tab.hasAttribute('aria-current') ? location.hash : hash;
+  const tools = [...document.querySelectorAll<HTMLAnchorElement>('.page-tabs a')].map((tab) => tab.pathname);
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('.page-tabs a, .section-pages a'))
+    if (tools.includes(link.pathname)) link.hash = link.hasAttribute('aria-current') ? location.hash : hash;
 }
 
 export function usePoolHandover<Settings extends object>(

@@ -1,0 +1,46 @@
+/** Each tool has one name: the heading of its page. */
+import { globSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { LANGUAGES, languageFolder } from '../../../src/i18n/language.ts';
+import { SECTIONS } from '../../../src/site/navigation/sections.ts';
+import { navigationTexts } from '../../../src/site/navigation/texts.ts';
+
+/** Where the interface names each tool, as `area:key` of `content/i18n`. */
+const TOOLS = {
+  'availability-calculator': { titles: ['calculator:title', 'landing:calculator'], links: [] },
+  'vdev-builder': { titles: ['vdev-builder:title'], links: ['my-cluster:pool.builder'] },
+  'vdev-expansion': { titles: ['expansion-game:title', 'landing:pool'], links: [] },
+  'pool-planner': { titles: ['from-a-to-b:title'], links: ['my-cluster:pool.planner'] },
+  'vdev-removal': { titles: ['remove-check:title'], links: [] },
+};
+const FORMER_NAMES = /vdev builder|vdev-Baukasten|expansion planner|removal check/i;
+
+const read = (path: string): string => readFileSync(path, 'utf8');
+const menu = SECTIONS.flatMap(({ entries }) => entries.flatMap((entry) => entry.tabs ?? [entry]));
+const pages = globSync('content/docs/**/*.mdx').map(read).join('\n');
+
+describe.each(LANGUAGES)('in %s', (lang) => {
+  const textAt = (place: string): string => {
+    const [area, key = ''] = place.split(':');
+    return JSON.parse(read(`content/i18n/${area}.${lang}.json`))[key];
+  };
+
+  it.each(Object.entries(TOOLS))('%s has the same name everywhere', (tool, { titles, links }) => {
+    const path = `${languageFolder(lang)}tools/${tool}`;
+    const { title, searchTitle } = parse(read(`content/docs/${path}.mdx`).split('---')[1] ?? '');
+    const labels = menu.filter(({ slug }) => slug === `tools/${tool}`).map(({ label }) => label);
+    expect(labels.map((label) => navigationTexts(lang)(label))).toEqual([title]);
+    expect(titles.map(textAt)).toEqual(titles.map(() => title));
+
+    const linkTexts = pages.match(new RegExp(`(?<=\\[)[^\\]]+(?=\\]\\(/${path}/\\))`, 'g')) ?? [];
+    expect(linkTexts).toContain(title);
+    for (const text of [searchTitle, ...links.map(textAt), ...linkTexts])
+      expect(text.toLowerCase()).toContain(title.toLowerCase());
+  });
+});
+
+it('uses no former name of a tool', () => {
+  const files = globSync(['content/{docs,i18n,quizzes}/**/*.{mdx,json,yaml}', 'labs/**/*.yaml']);
+  expect(files.filter((file) => FORMER_NAMES.test(read(file)))).toEqual([]);
+});
