@@ -26,9 +26,8 @@ import { watchData } from './src/site/build/watch-data.ts';
 import { widgetImports } from './src/site/build/widget-imports.ts';
 import { buildProgress } from './tools/build/progress.ts';
 
-/** Public address, for canonical links and the sitemap: `SITE=https://example.org npm run build`. */
-const site = process.env.SITE;
-const { base } = buildSettings();
+/** The origin is for link previews, canonical links and the sitemap: `SITE=https://example.org npm run build`. */
+const { base, origin: site } = buildSettings();
 
 /** Written by a component, so that the validator does not see them; a unit test checks these links. */
 const GLOSSARY_ANCHORS = LANGUAGES.map((lang) => `${base}${languageFolder(lang)}glossary/#*`);

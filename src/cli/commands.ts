@@ -12,6 +12,7 @@ export interface Command {
 }
 
 const SITE_OPTIONS = `  --base PATH         sub-path of the site, such as /kurs/ (default: /)
+  --site URL          public address, such as https://example.org, for link previews
   --legal-notice URL  link to your legal notice in the footer
   --privacy URL       link to your privacy page in the footer`;
 

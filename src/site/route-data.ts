@@ -5,10 +5,27 @@ import { lessonOf } from './course/lesson-schema.ts';
 import { recordSuccessors } from './course/merged-lessons.ts';
 import { MESSAGES_SLUG } from './how-to/messages.ts';
 import { pagePath, toLang } from './lang.ts';
+import { slugOf } from './navigation/sections.ts';
+import { PREVIEW_SIZE, previewOf, previewPath, previewTexts } from './page/link-preview.ts';
+import { searchTitleOf } from './page/search-title.ts';
 import { TERMS_SEPARATOR } from './search/index-file.ts';
 
-export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute } }) => {
+export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute }, site, url }) => {
   const lang = toLang(starlightRoute.lang);
+  const slug = slugOf(url);
+  const title = searchTitleOf(slug, starlightRoute.entry.data, lang);
+  for (const tag of starlightRoute.head) {
+    if (tag.tag === 'title') tag.content = `${title} | ${starlightRoute.siteTitle}`;
+    if (tag.attrs?.property === 'og:title') tag.attrs.content = title;
+  }
+  const preview = previewOf(slug);
+  for (const [property, content] of Object.entries({
+    'og:image': (site?.origin ?? '') + import.meta.env.BASE_URL + previewPath(preview, lang),
+    'og:image:width': String(PREVIEW_SIZE.width),
+    'og:image:height': String(PREVIEW_SIZE.height),
+    'og:image:alt': previewTexts(lang)(`${preview}.alt`),
+  }))
+    starlightRoute.head.push({ tag: 'meta', attrs: { property, content } });
   const href = `${pagePath(lang, '')}manifest.webmanifest`;
   starlightRoute.head.push({ tag: 'link', attrs: { rel: 'manifest', href } });
   const successors = JSON.stringify(recordSuccessors());

@@ -57,12 +57,20 @@ for (const [turn, { root, colorScheme }] of LANGUAGES.entries()) {
   }
 }
 
-test('every page has a policy, a description, an icon and the credit', async ({ request }) => {
+test('every page has a policy, a description, a link preview, an icon and the credit', async ({
+  request,
+}) => {
   for (const { root } of LANGUAGES) {
     for (const { slug } of PAGES) {
       const html = await (await request.get(root + slug)).text();
       expect(html, slug).toContain('<meta http-equiv="Content-Security-Policy"');
       expect(html, slug).toMatch(/<meta name="description" content="[^"]{20,}/);
+      expect(html, slug).toMatch(/<title>[^<]*(Proxmox|ZFS|SLA)[^<]* \| Quorate</);
+      expect(html, slug).toMatch(/<meta property="og:title" content="[^"]*(Proxmox|ZFS|SLA)/);
+      expect(html, slug).toMatch(/<meta property="og:image:alt" content="[^"]{20,}/);
+      const picture =
+        /<meta property="og:image" content="(?:https?:\/\/[^/]+)?(\/[^"]+)/.exec(html)?.[1] ?? 'none';
+      expect((await request.head(picture)).headers()['content-type'], slug).toBe('image/png');
       expect(html, slug).toContain('favicon.svg');
       expect(html, slug).toContain('Stefan Bohn');
       expect(html, slug).toMatch(/Inoffiziell|Unofficial/);

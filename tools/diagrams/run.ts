@@ -1,6 +1,6 @@
 /**
  * `npm run diagrams`: renders the changed sources in content/diagrams and removes SVGs that no longer have a source.
- * The SVGs are committed; the site's build only reads them.
+ * It also draws the link previews. Both are committed; the site's build only reads them.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import {
@@ -10,6 +10,7 @@ import {
   svgFileNameOf,
 } from '../../src/site/diagrams/source.ts';
 import { openDiagramRenderer } from './drawing/draw.ts';
+import { drawPreviews } from './previews/draw.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const SOURCES = new URL('content/diagrams/', ROOT);
@@ -57,4 +58,5 @@ for (const file of stale) rmSync(new URL(file, RENDERED));
 console.log(
   `${wanted.size} diagrams: ${missing.length - failures} drawn, ${wanted.size - missing.length} unchanged, ${stale.length} stale removed, ${failures} failed.`,
 );
+await drawPreviews();
 process.exitCode = failures === 0 ? 0 : 1;

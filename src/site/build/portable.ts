@@ -14,6 +14,8 @@ export const PORTABLE_ENV = { BASE: BASE_PLACEHOLDER, SITE: '', LEGAL_NOTICE_URL
 
 const OPERATOR_LINK = /<a data-operator-link="(legalNotice|privacy)" href="[^"]*"(.*?<\/a>)/g;
 
+const PREVIEW_START = '<meta property="og:image" content="';
+
 export const escapeMarkup = (text: string) => text.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
 
 export function withOperatorLinks(html: string, settings: HostingSettings): string {
@@ -33,10 +35,16 @@ export function rewriteSite(site: SiteFiles, change: (text: string, path: string
   return new Map(files);
 }
 
-/** Applies the operator's settings to the portable site. The result equals a build with those settings. */
+/**
+ * Applies the operator's settings to the portable site. The result equals a build with those settings, except that
+ * it has no canonical links and no sitemap.
+ */
 export function siteFor(portable: SiteFiles, settings: HostingSettings): SiteFiles {
   const site = rewriteSite(portable, (text) =>
-    withOperatorLinks(text.replaceAll(BASE_PLACEHOLDER, settings.base.slice(0, -1)), settings),
+    withOperatorLinks(text.replaceAll(BASE_PLACEHOLDER, settings.base.slice(0, -1)), settings).replace(
+      PREVIEW_START,
+      (start) => start + escapeMarkup(settings.origin ?? ''),
+    ),
   );
   return new Map([...site, ...offlinePacks(site)]);
 }

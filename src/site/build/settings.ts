@@ -4,6 +4,8 @@ import { parseArgs } from 'node:util';
 export interface HostingSettings {
   /** The site's base path, with a slash at both ends. */
   readonly base: string;
+  /** The public origin, such as `https://example.org`, without a slash at the end. */
+  readonly origin: string | undefined;
   readonly legalNotice: string | undefined;
   readonly privacy: string | undefined;
 }
@@ -32,11 +34,26 @@ export function parseLink(text: string | undefined, name: string): string | unde
   throw new RangeError(`${name} must start with https://, http:// or /. Got '${text}'.`);
 }
 
+/** Returns the origin of the site's public address, or undefined if it is empty. The address may end in `base`. */
+export function parseOrigin(text: string | undefined, name: string, base: string): string | undefined {
+  const address = text?.trim();
+  if (!address) return undefined;
+  if (!/^https?:\/\//i.test(address) || !URL.canParse(address))
+    throw new RangeError(`${name} must be an address such as https://example.org. Got '${text}'.`);
+  const { origin, pathname } = new URL(address);
+  if (['/', base].includes(pathname.replace(/\/*$/, '/'))) return origin;
+  throw new RangeError(
+    `${name} ends in ${pathname}, but the base path is ${base}. Set --base ${pathname} too.`,
+  );
+}
+
 /** Reads the settings from the build's environment. Astro's `--base` option overrides `BASE`. */
 export function buildSettings(env = process.env, args = process.argv.slice(2)): HostingSettings {
-  const { base } = parseArgs({ args, options: { base: { type: 'string' } }, strict: false }).values;
+  const option = parseArgs({ args, options: { base: { type: 'string' } }, strict: false }).values.base;
+  const base = typeof option === 'string' ? parseBase(option, '--base') : parseBase(env.BASE, 'BASE');
   return {
-    base: typeof base === 'string' ? parseBase(base, '--base') : parseBase(env.BASE, 'BASE'),
+    base,
+    origin: parseOrigin(env.SITE, 'SITE', base),
     legalNotice: parseLink(env.LEGAL_NOTICE_URL, 'LEGAL_NOTICE_URL'),
     privacy: parseLink(env.PRIVACY_URL, 'PRIVACY_URL'),
   };

@@ -32,7 +32,7 @@ export function mapPages(site: SiteFiles, change: (html: string, path: string) =
 
 /** Matches files that downloadable copies omit: older font formats, and files that only matter on a web server. */
 const NOT_FOR_LEARNERS =
-  /\.(ttf|woff)$|^embed[/.]|^(404\.html|screenshot\.png|service-worker\.js|sitemap.*)$/;
+  /\.(ttf|woff)$|^embed[/.]|^previews\/|^(404\.html|screenshot\.png|service-worker\.js|sitemap.*)$/;
 
 const SCRIPT_LANGUAGE = new RegExp(`\\.(${LANGUAGES.join('|')})\\.js$`);
 
@@ -48,17 +48,14 @@ function isFor(lang: Lang, path: string): boolean {
  */
 const DEMO_STEPS = /demo-steps\/[0-9a-f]{16}/g;
 
-function withoutDemoSteps([path, content]: readonly [string, Buffer]): readonly [string, Buffer][] {
-  if (path.match(DEMO_STEPS)) return [];
-  const namesFolder = path.endsWith('.html') && content.includes('demo-steps/');
-  return [[path, namesFolder ? Buffer.from(content.toString().replace(DEMO_STEPS, '')) : content]];
-}
+/** Matches the tags for link previews, whose pictures a downloadable copy omits. */
+const PREVIEW_TAGS = /<meta (?:property="og:|name="twitter:)[^"]*" content="[^"]*"\/?>/g;
 
 /** The files that a learner needs to take the course in one language. */
 export function filesOfLanguage(site: SiteFiles, lang: Lang): SiteFiles {
-  return new Map(
-    [...site]
-      .filter(([path]) => !NOT_FOR_LEARNERS.test(splitLanguage(path).rest) && isFor(lang, path))
-      .flatMap(withoutDemoSteps),
+  const files = [...site].filter(
+    ([path]) =>
+      !NOT_FOR_LEARNERS.test(splitLanguage(path).rest) && !path.match(DEMO_STEPS) && isFor(lang, path),
   );
+  return mapPages(new Map(files), (html) => html.replace(DEMO_STEPS, '').replace(PREVIEW_TAGS, ''));
 }

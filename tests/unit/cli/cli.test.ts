@@ -35,6 +35,7 @@ it.each([
   [['--port', 'http'], '--port must be a number'],
   [['--port', '70000'], '--port must be a number'],
   [['export'], 'Name exactly one directory'],
+  [['export', 'out', '--site', 'example.org'], '--site must be an address'],
   [['export', 'out', '--base', '../x'], '--base must be a path'],
 ])('refuses %j', async (args, message) => {
   expect(await run(...args)).toEqual({ code: 1, out: '', err: expect.stringContaining(message) });

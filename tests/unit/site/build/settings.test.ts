@@ -1,7 +1,7 @@
 import { markdownToHtml } from 'satteri';
 import { expect, it } from 'vitest';
 import { baseLinksPlugin } from '../../../../src/site/build/base-links.ts';
-import { buildSettings, parseBase, parseLink } from '../../../../src/site/build/settings.ts';
+import { buildSettings, parseBase, parseLink, parseOrigin } from '../../../../src/site/build/settings.ts';
 
 it('normalises a sub-path', () => {
   for (const text of ['kurs', '/kurs', 'kurs/', ' /kurs/\r', '//kurs//'])
@@ -29,6 +29,21 @@ it('accepts URLs and absolute paths as operator links', () => {
   expect(parseLink(' ', 'X')).toBeUndefined();
   for (const text of ['example.org/impressum', 'javascript:void 0', '//example.org', 'https://'])
     expect(() => parseLink(text, 'PRIVACY_URL')).toThrow(/^PRIVACY_URL must start with/);
+});
+
+it('takes the origin from a public address, with or without the sub-path', () => {
+  for (const text of [
+    'https://example.org',
+    ' HTTPS://Example.org/ ',
+    'https://example.org/kurs',
+    'https://example.org/kurs/',
+  ])
+    expect(parseOrigin(text, 'SITE', '/kurs/')).toBe('https://example.org');
+  expect(buildSettings({ SITE: 'http://example.org:8080' }, []).origin).toBe('http://example.org:8080');
+  expect(buildSettings({ SITE: '' }, []).origin).toBeUndefined();
+  for (const text of ['example.org', '/kurs/', 'ftp://example.org', 'https://'])
+    expect(() => parseOrigin(text, '--site', '/')).toThrow(/^--site must be an address such as/);
+  expect(() => parseOrigin('https://example.org/kurs/', '--site', '/')).toThrow('Set --base /kurs/ too.');
 });
 
 it('prefixes only root-relative links with the sub-path', async () => {

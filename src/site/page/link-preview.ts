@@ -1,0 +1,33 @@
+/** The pictures that chats and social networks show with a link. `npm run diagrams` draws them into `public/`. */
+import de from '../../../content/i18n/link-preview.de.json' with { type: 'json' };
+import en from '../../../content/i18n/link-preview.en.json' with { type: 'json' };
+import type { Lang } from '../../i18n/language.ts';
+import { type Texts, textsFor } from '../../i18n/texts.ts';
+import { sectionOf } from '../navigation/sections.ts';
+
+export const PREVIEW_SIZE = { width: 1200, height: 630 } as const;
+
+const OWN_PREVIEWS = {
+  demo: 'demo',
+  presenter: 'webinar',
+  'presenter/webinar': 'webinar',
+  'my-cluster': 'my-cluster',
+  'tools/availability-calculator': 'calculator',
+  'tools/vdev-builder': 'capacity',
+  'tools/vdev-expansion': 'expansion',
+  'tools/pool-planner': 'planner',
+  'tools/vdev-removal': 'removal',
+} as const;
+
+export type Preview = (typeof OWN_PREVIEWS)[keyof typeof OWN_PREVIEWS] | 'course' | 'home';
+
+/** A page without a picture of its own shows the course's if it belongs to the course, or else the landing page's. */
+export function previewOf(slug: string): Preview {
+  const own: Partial<Record<string, Preview>> = OWN_PREVIEWS;
+  return own[slug] ?? (sectionOf(slug)?.id === 'course' ? 'course' : 'home');
+}
+
+/** The picture's path below the site's root. */
+export const previewPath = (preview: Preview, lang: Lang): string => `previews/${preview}.${lang}.png`;
+
+export const previewTexts = (lang: Lang): Texts<keyof typeof de> => textsFor(lang, { de, en });

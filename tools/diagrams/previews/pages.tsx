@@ -1,0 +1,83 @@
+/** Each link preview as an HTML page, from which `draw.ts` takes the picture. */
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import type { FunctionComponent } from 'preact';
+import { render } from 'preact-render-to-string';
+import { LANGUAGES, type Lang } from '../../../src/i18n/language.ts';
+import { navigationTexts } from '../../../src/site/navigation/texts.ts';
+import { type Preview, previewPath, previewTexts } from '../../../src/site/page/link-preview.ts';
+import { Picture } from '../../../src/widgets/ui/drawings/cast/Picture.tsx';
+import { Audience, CutCable, DualNode, Failover, Report } from './cluster-scenes.tsx';
+import { Downtimes, Expansion, Layouts, Plan, Removal } from './tool-scenes.tsx';
+
+export interface PreviewPage {
+  /** The picture's path below `public/`. */
+  readonly path: string;
+  readonly html: string;
+  /** Changes whenever the picture would. */
+  readonly fingerprint: string;
+}
+
+const read = (path: string): string =>
+  readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8').replaceAll('\r', '');
+
+/** The calculators' German names are too long for one line. */
+const hyphenated = (title: string): string => title.replace('rechner', '\u00adrechner');
+
+function previewsOf(lang: Lang): Record<Preview, readonly [string, FunctionComponent<{ lang: Lang }>]> {
+  const text = previewTexts(lang);
+  const name = navigationTexts(lang);
+  return {
+    home: [text('home.title'), CutCable],
+    course: [text('course.title'), DualNode],
+    demo: [text('demo.title'), Failover],
+    webinar: [text('webinar.title'), Audience],
+    'my-cluster': [name('myCluster'), Report],
+    calculator: [name('calculator'), Downtimes],
+    capacity: [name('pools.capacity'), Layouts],
+    expansion: [name('pools.expand'), Expansion],
+    planner: [name('pools.plan'), Plan],
+    removal: [name('pools.remove'), Removal],
+  };
+}
+
+/** The dark colours for the text and the light ones for the drawing. Other tokens do not make a picture stale. */
+function colours(): string {
+  const [dark = '', light = ''] = read('src/site/styles/tokens.css').split(':root[data-theme="light"]');
+  const of = (css: string) => css.match(/--[\w-]+: #\w+;/g)?.join('');
+  return `:root,main{${of(dark)}}:root{${of(light)}}`;
+}
+
+export function previewPages(): readonly PreviewPage[] {
+  const sheets = [
+    'src/widgets/ui/drawings/tones.css',
+    'src/widgets/ui/drawings/cast/cast.css',
+    'tools/diagrams/previews/preview.css',
+  ];
+  const styles = colours() + sheets.map(read).join('');
+  const logo = read('public/favicon.svg');
+  return LANGUAGES.flatMap((lang) => {
+    const text = previewTexts(lang);
+    const previews = previewsOf(lang);
+    return (Object.keys(previews) as Preview[]).map((preview) => {
+      const [title, Scene] = previews[preview];
+      const words = render(
+        <>
+          <hgroup>
+            <h1>{hyphenated(title)}</h1>
+            <p>{text(`${preview}.line`)}</p>
+          </hgroup>
+          <footer>{text('unofficial')}</footer>
+        </>,
+      );
+      const drawing = render(
+        <Picture width={320} height={320}>
+          <Scene lang={lang} />
+        </Picture>,
+      );
+      const html = `<!doctype html><html lang="${lang}"><style>${styles}</style><main><header>${logo}Quorate</header>${words}</main>${drawing}`;
+      const fingerprint = createHash('sha256').update(html).digest('hex').slice(0, 12);
+      return { path: previewPath(preview, lang), html, fingerprint };
+    });
+  });
+}
