@@ -15,7 +15,7 @@ function outageText(text: Texts<TimelineText>, lang: Lang, outage: ShownOutage):
   const { label, span, records, lost, untilAtMs } = outage;
   const count = records.toLocaleString(lang);
   const downtimeText = text(untilAtMs === undefined ? 'stillAway' : 'wasAway', {
-    guest: label,
+    guest: outage.isPlanned ? `${label} (${text('planned')})` : label,
     span,
     records: count,
   });

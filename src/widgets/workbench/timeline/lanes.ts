@@ -68,7 +68,13 @@ export function lanesOf(
       name,
       spans: outages
         .filter(({ label }) => label === name)
-        .map((outage): Span => ({ ...times(outage), tone: 'failed', labels: [text('away')] })),
+        .map(
+          (outage): Span => ({
+            ...times(outage),
+            tone: outage.isPlanned ? 'unknown' : 'failed',
+            labels: [text(outage.isPlanned ? 'planned' : 'away')],
+          }),
+        ),
     })),
   ];
 }

@@ -12,6 +12,7 @@ import type { StoryFormatOptions } from '../../../simulator/story/format.ts';
 import { linkNetwork } from '../../../simulator/story/link-network.ts';
 import { type NodeSpan, nodeSpans } from '../../../simulator/story/node-spans.ts';
 import { guestLabel, type Outage, outagesOf } from '../../../simulator/story/outages.ts';
+import { isPlanned } from '../../../simulator/story/planned-outage.ts';
 import type { StepKind, StoryStep } from '../../../simulator/story/step.ts';
 import { type Story, splitIntoStories, storiesOf } from '../../../simulator/story/stories.ts';
 import { type Phase, phasesOf } from './phases.ts';
@@ -30,6 +31,7 @@ export interface ShownOutage {
   readonly records: number;
   /** The time span of acknowledged writes that were lost; absent if none were. */
   readonly lost?: string;
+  readonly isPlanned?: true;
 }
 
 export interface ShownNode {
@@ -53,11 +55,8 @@ export interface StoryView {
   readonly outages: readonly ShownOutage[];
 }
 
-function describeOutage(
-  world: ShellWorld,
-  { vmid, sinceMs, untilAtMs, lost }: Outage,
-  lang: Lang,
-): ShownOutage {
+function describeOutage(world: ShellWorld, outage: Outage, lang: Lang): ShownOutage {
+  const { vmid, sinceMs, untilAtMs, lost } = outage;
   const { nowMs } = world.kernel;
   return {
     vmid,
@@ -67,6 +66,7 @@ function describeOutage(
     span: spanText((untilAtMs ?? nowMs) - sinceMs, lang),
     records: lostRecords({ sinceMs, ...(untilAtMs === undefined ? {} : { untilAtMs }) }, nowMs),
     ...(lost ? { lost: spanText(lost.untilMs - lost.fromMs, lang) } : {}),
+    ...(isPlanned(world, outage) ? { isPlanned: true } : {}),
   };
 }
 

@@ -9,6 +9,7 @@ import { downtimes } from '../../../../simulator/guests/heartbeat.ts';
 import { missingWrites } from '../../../../simulator/guests/written-data.ts';
 import { isWritable } from '../../../../simulator/pmxcfs/cluster-status.ts';
 import { lastOutage, type Outage } from '../../../../simulator/story/outages.ts';
+import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
 import type { Counter } from '../view.ts';
 import type { GuestContext } from './guests.ts';
 
@@ -127,12 +128,16 @@ export function counters(context: GuestContext, nodes: readonly HostUnit[]): rea
   const guests = nodes.flatMap((node) => node.guests).sort((a, b) => Number(a.name) - Number(b.name));
   const guest = guests.find(({ name, state }) => (outage ? name === outage.vmid : state !== 'stopped'));
   if (!guest) return [];
+  const ms = outage ? downtimeMs(world, outage) : 0;
+  const wasPlanned = outage !== undefined && isPlanned(world, outage);
+  // After a live migration's pause, the counter still shows the outage before it.
+  const isLatest = outage !== undefined && ms === (outage.untilAtMs ?? world.kernel.nowMs) - outage.sinceMs;
   const downtime: Counter = {
     id: 'downtime',
-    label: text('counter.downtime', { guest: guest.label }),
-    ms: outage ? downtimeMs(world, outage) : 0,
+    label: text(wasPlanned && isLatest ? 'counter.planned' : 'counter.downtime', { guest: guest.label }),
+    ms,
     untilAtMs: outage?.untilAtMs,
-    ...(outage?.obstacle ? { tone: 'failed' } : {}),
+    ...(outage?.obstacle ? { tone: wasPlanned ? 'degraded' : 'failed' } : {}),
   };
   const replicated = new Set(nodes.flatMap(({ copies }) => copies.map((copy) => copy.guest)));
   const replicatedGuest = guests.find(({ label, state }) => state !== 'stopped' && replicated.has(label));

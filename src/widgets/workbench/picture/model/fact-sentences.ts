@@ -7,6 +7,7 @@ import { formatList } from '../../../../i18n/list.ts';
 import type { TextValues } from '../../../../i18n/placeholders.ts';
 import type { World } from '../../../../simulator/cluster.ts';
 import type { Obstacle } from '../../../../simulator/story/outages.ts';
+import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
 import type { Tone } from '../../../ui/drawings/StatusIcon.tsx';
 import { factTexts } from './fact-texts.ts';
 
@@ -143,6 +144,7 @@ export function describeFacts(
       const host = formatList(hosts, lang);
       return text.plural(`fact.${fact.code}`, hosts.length, { ...values, host });
     };
-    return { key: group.map(keyOfFact).join(), tone: TONES[fact.code], text: sentence() };
+    const tone = fact.code === 'away' && isPlanned(world, fact.outage) ? 'degraded' : TONES[fact.code];
+    return { key: group.map(keyOfFact).join(), tone, text: sentence() };
   });
 }

@@ -5,6 +5,7 @@ import { isBroken } from '../../../../course/models/faults/replication-state.ts'
 import { durationText } from '../../../../i18n/duration.ts';
 import type { ManagerStatus } from '../../../../simulator/ha/types.ts';
 import type { Outage } from '../../../../simulator/story/outages.ts';
+import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
 import type { GuestItem, Tone } from '../view.ts';
 import { type Context, isPowered, itemOf } from './context.ts';
 
@@ -24,14 +25,16 @@ function haState({ ha }: GuestContext, vmid: string): string | undefined {
 function guestState(context: GuestContext, { host = '', name: vmid }: DrawnGuest): readonly [Tone, string] {
   const { world, text, outages } = context;
   const process = world.guests.running[host]?.[vmid];
-  const obstacle = outages.find((outage) => outage.vmid === vmid)?.obstacle?.kind;
+  const outage = outages.find((one) => one.vmid === vmid);
+  const obstacle = outage?.obstacle?.kind;
   const migration = world.migrations[host]?.[vmid];
   if (migration && migration.result === undefined && isPowered(context, host))
     return ['degraded', text('guest.migrating', { target: migration.target })];
   if (!process) {
-    const isStopped =
-      obstacle === undefined || obstacle === 'not-started' || obstacle === 'stopped-on-request';
-    return isStopped ? ['unknown', text('guest.stopped')] : ['failed', text('guest.down')];
+    const isStopped = !outage || !obstacle || obstacle === 'not-started' || obstacle === 'stopped-on-request';
+    if (!isStopped && !isPlanned(world, outage)) return ['failed', text('guest.down')];
+    const isRestarting = obstacle === 'order' || obstacle === 'recovery';
+    return isRestarting ? ['degraded', text('guest.restarting')] : ['unknown', text('guest.stopped')];
   }
   if (process.isPaused) return ['blocked', text('guest.paused')];
   if (process.outOfSpace)

@@ -2,6 +2,7 @@
 
 import type { Fact } from '../../../../course/models/faults/facts.ts';
 import { guestLabel, type Outage } from '../../../../simulator/story/outages.ts';
+import { isPlanned } from '../../../../simulator/story/planned-outage.ts';
 import type { Item, Summary } from '../view.ts';
 import { type Context, countdown } from './context.ts';
 import { mainOutage } from './counters.ts';
@@ -51,6 +52,8 @@ function outageSentence(context: Context, outage: Outage | undefined): Sentence 
   const { world, text } = context;
   const { obstacle, vmid } = outage;
   const values = { guest: guestLabel(world, vmid), node: 'node' in obstacle ? obstacle.node : '' };
+  if (obstacle.kind === 'unnoticed' && isPlanned(world, outage))
+    return { key: `planned ${vmid}`, text: text('wait.planned', values) };
   if ('hasExpired' in obstacle) return { key: `expired ${vmid}`, text: text('wait.expired') };
   const leftMs = 'untilAtMs' in obstacle ? obstacle.untilAtMs - world.kernel.nowMs : 0;
   const left = leftMs > 0 ? text('wait.left', { span: countdown(context, leftMs) }) : '';
