@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../exercise.schema.json
-# Stored runs refer to these steps by id and replay their solutions and goals, so changing one changes those runs.
+# Stored runs refer to these steps by id and replay their solutions and goals, so what these do to the cluster must not change.
 format: quorate-exercise
 version: 1
 id: live-demo
@@ -10,11 +10,11 @@ steps:
   - id: look-around
     solution: |
       PMX1# pveversion
-      PMX1# timedatectl | grep synchronized
-      PMX1# ping -c3 10.10.10.12 | tail -n 2
+      PMX1# ping -c3 10.10.10.12
+      PMX1# timedatectl
       PMX2# pveversion
-      PMX2# timedatectl | grep synchronized
-      PMX2# ping -c3 10.10.10.11 | tail -n 2
+      PMX2# ping -c3 10.10.10.11
+      PMX2# timedatectl
     goals:
       - { id: up-pmx1, host-up: PMX1 }
       - { id: up-pmx2, host-up: PMX2 }
@@ -37,7 +37,7 @@ steps:
 
   - id: alone
     solution: |
-      PMX1# pvecm status | grep -E 'votes:|Quorum:|Flags'
+      PMX1# pvecm status
     goals:
       - { id: quorate, quorate: PMX1 }
     show: ['^Quorum: 1']
@@ -61,7 +61,7 @@ steps:
 
   - id: two-of-two
     solution: |
-      PMX1# pvecm status | grep -E 'votes:|Quorum:|Flags'
+      PMX1# pvecm status
     goals:
       - { id: expected, expected-votes: { node: PMX1, count: 2 } }
       - { id: quorate, quorate: PMX1 }
@@ -91,7 +91,7 @@ steps:
       - { id: installed-pmx1, package-installed: { host: PMX1, name: corosync-qdevice } }
       - { id: installed-pmx2, package-installed: { host: PMX2, name: corosync-qdevice } }
     verify: |
-      PMX2# dpkg -l corosync-qdevice | tail -n 1
+      PMX2# dpkg -l corosync-qdevice
     show: ['^ii corosync-qdevice']
     timeout: 2m
 
@@ -109,7 +109,7 @@ steps:
       - { id: quorate-pmx1, quorate: PMX1 }
       - { id: quorate-pmx2, quorate: PMX2 }
     verify: |
-      PMX1# pvecm status | grep -E 'votes:|Quorum:|Flags'
+      PMX1# pvecm status
     show: ['^Total votes: 3', '^Quorum: 2']
     timeout: 2m
 
@@ -131,7 +131,7 @@ steps:
     solution: |
       PMX2# zpool status tank
       PMX1# zfs get compression tank
-      PMX1# zpool status tank | grep ONLINE
+      PMX1# zpool status tank
     goals:
       - { id: pool-pmx1, pool-healthy: { node: PMX1, pool: tank } }
       - { id: pool-pmx2, pool-healthy: { node: PMX2, pool: tank } }
@@ -145,7 +145,7 @@ steps:
     goals:
       - { id: active, storage-active: { node: PMX1, storage: vmdata } }
     verify: |
-      PMX1# grep -A5 vmdata /etc/pve/storage.cfg
+      PMX1# cat /etc/pve/storage.cfg
     show: ['^ nodes PMX']
     showClicked: ['^vmdata ZFS']
     timeout: 30s
@@ -187,7 +187,8 @@ steps:
 
   - id: heartbeat
     solution: |
-      PMX1# sleep 3; pct exec 101 -- tail -n 3 /root/heartbeat
+      @ advance 3s
+      PMX1# pct exec 101 -- tail -n 3 /root/heartbeat
     goals:
       - { id: vm-runs, guest-runs: { guest: vm:100, node: PMX1 } }
       - { id: ct-runs, guest-runs: { guest: ct:101, node: PMX1 } }
@@ -204,15 +205,15 @@ steps:
       - { id: vm-replicated, replicated: { guest: vm:100, to: PMX2 } }
       - { id: ct-replicated, replicated: { guest: ct:101, to: PMX2 } }
     verify: |
-      PMX1# pvesr status | cut -c 1-33,97-
+      PMX1# pvesr status
     show: ['^10*-0 *local/PMX2']
     showClicked: [' 0 PMX2 OK']
     timeout: 400s
 
   - id: snapshots
     solution: |
-      PMX1# zfs list -H -t snapshot -o name
-      PMX1# ssh PMX2 zfs list -H -t snapshot -o name
+      PMX1# zfs list -t snapshot
+      PMX1# ssh PMX2 zfs list -t snapshot
     goals:
       - { id: vm-snapshot, same-snapshot: { volume: vmdata:vm-100-disk-0, nodes: [PMX1, PMX2] } }
       - { id: ct-snapshot, same-snapshot: { volume: vmdata:subvol-101-disk-0, nodes: [PMX1, PMX2] } }
@@ -222,7 +223,7 @@ steps:
   - id: migrate-live
     milestone: true
     solution: |
-      PMX1# qm migrate 100 PMX2 --online --with-local-disks | grep -E 'downtime|migration finished'
+      PMX1# qm migrate 100 PMX2 --online --with-local-disks
     goals:
       - { id: vm-runs, guest-runs: { guest: vm:100, node: PMX2 } }
     show: ['- downtime * ms']
@@ -230,7 +231,7 @@ steps:
 
   - id: turned
     solution: |
-      PMX2# pvesr status | cut -c 1-33,97-
+      PMX2# pvesr status
     goals:
       - { id: target, replication-job: { guest: vm:100, to: PMX1 } }
     show: ['^100-0 *local/PMX1']
@@ -241,12 +242,12 @@ steps:
     milestone: true
     solution: |
       PMX1# pct migrate 101 PMX2 --restart
-      PMX2# qm migrate 100 PMX1 --online --with-local-disks | tail -n 1
-      PMX2# pct migrate 101 PMX1 --restart | grep -E 'shutdown|container|finished'
+      PMX2# qm migrate 100 PMX1 --online --with-local-disks
+      PMX2# pct migrate 101 PMX1 --restart
     goals:
       - { id: vm-runs, guest-runs: { guest: vm:100, node: PMX1 } }
       - { id: ct-runs, guest-runs: { guest: ct:101, node: PMX1 } }
-    show: ['shutdown CT 101', 'start container on target']
+    show: ['shutdown CT 101']
     showClicked: ['start container on target']
     timeout: 3m
 
@@ -256,7 +257,8 @@ steps:
       PMX1# ha-manager add vm:100 --state started
       PMX1# ha-manager add ct:101 --state started
       PMX1# ha-manager rules add node-affinity home --resources vm:100,ct:101 --nodes PMX1:2,PMX2:1
-      PMX1# sleep 20; ha-manager status
+      @ advance 20s
+      PMX1# ha-manager status
     goals:
       - { id: vm-started, ha-started: { guest: vm:100, node: PMX1 } }
       - { id: ct-started, ha-started: { guest: ct:101, node: PMX1 } }
@@ -274,7 +276,7 @@ steps:
       - { id: quorate, quorate: PMX2 }
     verify: |
       @ advance 10s
-      PMX2# pvecm status | grep -E 'votes:|Quorum:|Flags'
+      PMX2# pvecm status
     show: ['^Total votes: 2', '^Flags: Quorate']
     showClicked: ['^quorum OK']
     timeout: 1m
@@ -285,7 +287,7 @@ steps:
       - { id: vm-started, ha-started: { guest: vm:100, node: PMX2 } }
       - { id: ct-started, ha-started: { guest: ct:101, node: PMX2 } }
     verify: |
-      PMX2# journalctl -u pve-ha-crm -o cat | grep -E 'vm:100.*from|fencing:'
+      PMX2# journalctl -u pve-ha-crm -o cat
     show: ['fencing: acknowledged']
     timeout: 10m
 
@@ -303,8 +305,8 @@ steps:
   - id: measure
     outage: true
     solution: |
-      PMX2# explain 100 | tail -n 3
-    show: ['^VM 100', '^ *:*:']
+      PMX2# explain 100
+    show: ['^VM 100', '^ *:*:*: ']
     timeout: 1m
 
   - id: hold
@@ -319,7 +321,7 @@ steps:
       - { id: jobs, replication-disabled: [vm:100, ct:101] }
       - { id: failback, failback-off: [vm:100, ct:101] }
     verify: |
-      PMX2# pvesr status | cut -c 1-33,97-
+      PMX2# pvesr status
     show: ['^10*-0 No']
     showClicked: ['^N* 10* 0 PMX']
     timeout: 1m
@@ -333,7 +335,7 @@ steps:
       - { id: votes, total-votes: { node: PMX1, count: 3 } }
     verify: |
       @ advance 10s
-      PMX2# pvecm status | grep -E 'votes:|Quorum:|Flags'
+      PMX2# pvecm status
     show: ['^Total votes: 3']
     showClicked: ['^lrm PMX1 (idle']
 
@@ -357,7 +359,7 @@ steps:
       - { id: vm-replicated, replicated: { guest: vm:100, to: PMX1 } }
       - { id: ct-replicated, replicated: { guest: ct:101, to: PMX1 } }
     verify: |
-      PMX2# pvesr status | cut -c 1-33,97-
+      PMX2# pvesr status
     show: ['^10*-0 Yes local/PMX1']
     showClicked: [' 0 PMX1 OK']
     timeout: 10m
@@ -373,7 +375,7 @@ steps:
       - { id: vm-started, ha-started: { guest: vm:100, node: PMX1 } }
       - { id: ct-started, ha-started: { guest: ct:101, node: PMX1 } }
     verify: |
-      PMX2# ha-manager status | grep service
+      PMX2# ha-manager status
     show: ['^service *(PMX1, started)']
     showClicked: [' started PMX1']
     timeout: 10m
@@ -383,12 +385,12 @@ steps:
     solution: |
       PMX1# ha-manager set vm:100 --failback 1
       PMX1# ha-manager set ct:101 --failback 1
+      PMX1# pvecm status
       PMX1# zpool status -x
-      PMX1# pvecm status | grep Total
-      PMX1# pvesr status | cut -c 1-33,97-
+      PMX1# pvesr status
     goals:
       - { id: pool-pmx1, pool-healthy: { node: PMX1, pool: tank } }
       - { id: votes, total-votes: { node: PMX1, count: 3 } }
-    show: ['^all pools are healthy', '^Total votes: 3', '^10*-0 Yes']
+    show: ['^all pools are healthy', '^10*-0 Yes']
     showClicked: [' 0 PMX2 OK']
     timeout: 1m

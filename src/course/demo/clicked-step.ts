@@ -3,6 +3,7 @@ import { latestRequest } from '../../shell/requests.ts';
 import type { ShellWorld } from '../../shell/types.ts';
 import type { Step } from '../exercise/exercise.ts';
 import type { RunOptions } from '../script/run.ts';
+import type { ScriptLine } from '../script/script.ts';
 import { findAction } from '../web-interface/actions/index.ts';
 import {
   type Browser,
@@ -24,6 +25,15 @@ import { typedCommands } from './typed-commands.ts';
 /** The longest field value whose typing is animated. A longer value is pasted. */
 const TYPED_LENGTH_MAX = 40;
 
+/** The demo is about votes, which no page shows, so it types the commands that print them. */
+function movesOf(lines: readonly ScriptLine[], world: ShellWorld): readonly ClickPathMove[] {
+  return clickPath(lines, world).map((move) =>
+    move.kind === 'click' && move.lacks === 'votes'
+      ? { kind: 'shell', command: move.command, reason: 'votes' }
+      : move,
+  );
+}
+
 /**
  * Returns a step's click paths. A step without commands is watched on the HA page of the node that verifies it, and
  * never switches to the Shell.
@@ -32,10 +42,10 @@ function pathOf(
   step: Step,
   world: ShellWorld,
 ): Readonly<Record<'solution' | 'verify', readonly ClickPathMove[]>> {
-  const verify = clickPath(step.verify ?? [], world);
+  const verify = movesOf(step.verify ?? [], world);
   const host = typedCommands(step)[0]?.host;
   if (host === undefined || step.solution.some(({ kind }) => kind === 'command'))
-    return { solution: clickPath(step.solution, world), verify };
+    return { solution: movesOf(step.solution, world), verify };
   return {
     solution: clickPath([{ kind: 'command', host, text: 'ha-manager status' }, ...step.solution], world),
     verify: verify.filter(({ kind }) => kind !== 'shell'),

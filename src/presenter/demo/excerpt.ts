@@ -22,6 +22,16 @@ function shortened({ kind, text }: ExcerptLine): ExcerptLine {
   return { kind, text: text.length > length ? text.slice(0, length - 1) + OMISSION : text };
 }
 
+/** Narrows the gaps between the columns of a table that would wrap. */
+function narrowed(lines: readonly ExcerptLine[]): readonly ExcerptLine[] {
+  if (lines.every(({ text }) => text.length <= COLUMNS)) return lines;
+  const isGap = (at: number) => lines.every(({ text }) => (text[at] ?? ' ') === ' ');
+  return lines.map(({ kind, text }) => ({
+    kind,
+    text: text.replace(/ /g, (space, at: number) => (isGap(at) && isGap(at + 1) ? '' : space)),
+  }));
+}
+
 /** Returns the kept lines, with a mark wherever others are left out. */
 function withGaps(lines: readonly ExcerptLine[], kept: ReadonlySet<number>): readonly ExcerptLine[] {
   return lines.flatMap((line, at) => (kept.has(at) ? line : at === 0 || kept.has(at - 1) ? GAP : []));
@@ -40,7 +50,9 @@ export function excerptOf(
     ({ host, text }): ExcerptLine =>
       host ? { kind: 'command', text: `${host}# ${text}` } : { kind: 'fault', text },
   );
-  const lines = [...typed.slice(0, command + 1), ...output, ...typed.slice(command + 1)].map(shortened);
+  const lines = [...typed.slice(0, command + 1), ...narrowed(output), ...typed.slice(command + 1)].map(
+    shortened,
+  );
   if (rowCount(lines) <= ROWS) return lines;
   const outputIndexes = output.map((_, at) => command + 1 + at);
   const actionIndexes = typed.map((_, at) => (at > command ? at + output.length : at));

@@ -46,7 +46,8 @@ export async function expectResultOnScreen(page: Page, step: Step): Promise<void
   const prompt = new RegExp(`^root@${typedCommands(step).at(-1)?.host}:~#\\s*$`);
   const parts = [
     ...step.show.map((hasText) => marked.filter({ hasText }).last()),
-    rows.filter({ hasText: prompt }),
+    // After long output, the terminal shows the highlighted lines and a button that returns to the prompt.
+    rows.filter({ hasText: prompt }).or(demo.locator('.term-jump')).first(),
     ...['.demo-title', '.demo-result', '[data-picture]', '[data-pane=timeline]:visible, .seek'].map((one) =>
       demo.locator(one),
     ),

@@ -55,6 +55,8 @@ describe('the live demo in print', () => {
     for (const { title, terminal } of stills) {
       expect(rowCount(terminal), title).toBeLessThanOrEqual(ROWS);
       expect(terminal.map(({ kind }) => kind).join(), title).toMatch(/command.*highlight/);
+      const wrapped = terminal.filter(({ kind, text }) => kind === 'highlight' && text.length > COLUMNS);
+      expect(wrapped, title).toEqual([]);
     }
     const [plug, measure] = ['plug', 'measure'].map(
       (id) => stills[steps.findIndex((step) => step.id === id)],

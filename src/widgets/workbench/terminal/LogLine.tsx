@@ -9,6 +9,9 @@ interface Props {
   readonly isOpenQuestion?: boolean;
 }
 
+/** A marked line that is longer than this wraps in a narrow terminal. */
+const WIDE_COLUMNS = 64;
+
 export function LogLine({ line, highlight, isOpenQuestion = false }: Props) {
   const question = useRef('');
   if (isOpenQuestion) question.current = line;
@@ -23,7 +26,16 @@ export function LogLine({ line, highlight, isOpenQuestion = false }: Props) {
     );
   }
   const parts = splitPrompt(line);
-  if (!parts) return <div>{isMarked ? <mark>{line}</mark> : line || '\u00a0'}</div>;
+  if (!parts)
+    return (
+      <div>
+        {isMarked ? (
+          <mark data-wide={line.length > WIDE_COLUMNS || undefined}>{line}</mark>
+        ) : (
+          line || '\u00a0'
+        )}
+      </div>
+    );
   return (
     <div class="term-command">
       <span>{parts.prompt}</span>

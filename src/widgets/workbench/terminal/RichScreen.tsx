@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Texts } from '../../../i18n/texts.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { lineToAnnounce } from './announce-line.ts';
-import type { OutputOptions } from './line-style.ts';
+import { isHighlighted, type OutputOptions } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';
 import { isPasswordFocused, PasswordField } from './PasswordField.tsx';
 import { fieldName, newOutput } from './question.ts';
@@ -103,6 +103,10 @@ export function RichScreen({
     if (takesFocus) mounted.focus();
     return () => mounted.dispose();
   }, [mount, scene, terminals]);
+  // Only a demo, which shows one step's output at a time, changes the type size.
+  const marked = outputFrom === undefined ? [] : view.lines.filter((line) => isHighlighted(line, highlight));
+  const columns = marked.reduce((most, { length }) => Math.max(most, length), 0);
+  useLayoutEffect(() => screen.current?.fitColumns(columns), [mount, scene, terminals, columns]);
   // Reuse the terminal across hosts, because creating one is too slow for a tab click.
   useLayoutEffect(
     () => screen.current?.show(host, { highlight, outputFrom }),

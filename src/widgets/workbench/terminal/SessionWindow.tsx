@@ -52,7 +52,7 @@ export function SessionWindow(props: Props) {
     },
     [terminals, usesXterm],
   );
-  const { linesBack, toggle } = useOutputScroll(terminals, view, size, highlight);
+  const { linesBack, hiddenCommand, toggle } = useOutputScroll(terminals, view, size, highlight);
   const hint = terminals.hint.value;
   const status = statusOf(text, {
     view,
@@ -81,6 +81,11 @@ export function SessionWindow(props: Props) {
             props.onChooseHost();
           }}
         />
+        {hiddenCommand && highlight?.length ? (
+          <code class="term-latest" translate={false}>
+            {hiddenCommand}
+          </code>
+        ) : null}
         {toggle ? (
           <Button isQuiet class="term-jump" aria-label={jumpLabel} onClick={toggle}>
             {linesBack === undefined ? <ArrowUpToLine /> : <ArrowDownToLine />}

@@ -1,5 +1,6 @@
 /** The terminal's scroll position: at a highlighted line, at the start of a tall output, or at the prompt. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { splitPrompt } from './line-style.ts';
 import { type ScreenSize, tallOutput } from './output-scroll.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalController } from './terminal-controller.ts';
@@ -10,6 +11,8 @@ export interface OutputScroll {
    * prompt.
    */
   readonly linesBack: number | undefined;
+  /** The latest command, while its own line is above the top of the screen. */
+  readonly hiddenCommand: string | undefined;
   /** Jumps between the start of the output and the prompt. Undefined while the output fits. */
   readonly toggle: (() => void) | undefined;
 }
@@ -34,6 +37,8 @@ export function useOutputScroll(
   }, [typed]);
   return {
     linesBack: output && top !== undefined ? lines.length - top : undefined,
+    hiddenCommand:
+      output && top !== output.command ? splitPrompt(lines[output.command] ?? '')?.command : undefined,
     toggle: output && (() => setChoice(top === undefined ? { lines, top: output.command } : { lines })),
   };
 }

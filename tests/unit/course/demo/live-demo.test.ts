@@ -11,6 +11,7 @@ import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
 import { firstChunk, isHighlighted } from '../../../../src/widgets/workbench/terminal/line-style.ts';
+import { tallOutput } from '../../../../src/widgets/workbench/terminal/output-scroll.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 
 const liveDemo = await loadExercise('live-demo');
@@ -18,8 +19,9 @@ const liveDemo = await loadExercise('live-demo');
 const FRAME_MS = 250;
 const INTERRUPTED = 130;
 
-/** The rows of a 16:9 slide above its prompt, and the columns of a lesson at 1366 px. */
-const SCREEN = { rows: 9, columns: 88 };
+/** The terminal on a 16:9 slide, and in a lesson at 1366 px. */
+const SLIDE = { rows: 10, columns: 118 };
+const LESSON = { rows: 10, columns: 88 };
 
 function play(seed: number, lang: 'de' | 'en') {
   const simulation = startSimulation('empty-pair', seed);
@@ -36,6 +38,13 @@ function play(seed: number, lang: 'de' | 'en') {
 }
 
 const commands = liveDemo.steps.flatMap(typedCommands);
+
+it('types plain commands, without filters, pauses or options that only trim the output', () => {
+  const texts = commands.map(({ text }) => text);
+  expect(texts.filter((text) => /[|;]|^(grep|sed|awk|cut|head|tail|sleep) | -H /.test(text))).toEqual([
+    'zfs send tank/vm-100-disk-0@rescue | zfs recv tank/rescue-100',
+  ]);
+});
 
 describe.each([
   [1, 'de'],
@@ -66,40 +75,49 @@ describe.each([
     expect(entered.filter((line) => lines.includes(line))).toEqual(lines);
   });
 
-  /** The lines of a step that are on the screen when it ends. */
-  function visibleLines(id: string): readonly string[] {
+  /** The lines that a step prints in the terminal in which it ends. */
+  function linesOf(id: string): readonly string[] {
     const index = liveDemo.steps.findIndex((step) => step.id === id);
     const [start, end] = player.memory.marks.slice(index);
     const host = liveDemo.steps.map(typedCommands)[index]?.at(-1)?.host ?? '';
-    const { lines } = screenOf(
-      world.output.slice(firstChunk(world.output, host, start?.output), end?.output),
-      host,
-    );
-    const rowsFrom = (at: number) =>
-      lines.slice(at).reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / SCREEN.columns)), 0);
-    return lines.filter((_, at) => rowsFrom(at) <= SCREEN.rows);
+    const output = world.output.slice(firstChunk(world.output, host, start?.output), end?.output);
+    return screenOf(output, host).lines;
   }
 
-  it.each(liveDemo.steps)(
-    'ends step $id with its highlighted lines and their command on the screen',
-    ({ id, show: highlight }) => {
-      const visible = visibleLines(id);
-      const lines = visible.filter((_, at) => visible.slice(0, at).some((line) => line.startsWith('root@')));
-      expect(highlight).not.toEqual([]);
-      expect(highlight.filter((pattern) => !lines.some((line) => isHighlighted(line, [pattern])))).toEqual(
-        [],
-      );
-    },
-  );
+  /** Those of them that are on the screen, once the terminal has scrolled to the highlighted lines. */
+  function visibleLines(id: string, size = SLIDE): readonly string[] {
+    const lines = linesOf(id);
+    const rows = (from: number, to?: number) =>
+      lines
+        .slice(from, to)
+        .reduce((sum, line) => sum + Math.max(1, Math.ceil(line.length / size.columns)), 0);
+    const top = tallOutput(lines, size, liveDemo.steps.find((step) => step.id === id)?.show)?.highlightTop;
+    return lines.filter((_, at) =>
+      top === undefined ? rows(at) < size.rows : at >= top && rows(top, at + 1) <= size.rows,
+    );
+  }
+
+  it.each(liveDemo.steps)('ends step $id with its few deciding lines in view', ({ id, show }) => {
+    expect(show).not.toEqual([]);
+    for (const pattern of show) {
+      const marked = linesOf(id).filter((line) => isHighlighted(line, [pattern]));
+      expect(marked.length, String(pattern)).toBeGreaterThanOrEqual(1);
+      expect(marked.length, String(pattern)).toBeLessThanOrEqual(3);
+      for (const size of [SLIDE, LESSON])
+        expect(visibleLines(id, size)).toEqual(expect.arrayContaining(marked));
+      expect(marked.filter((line) => line.length > SLIDE.columns)).toEqual([]);
+    }
+  });
 
   it.each([
     ['witness', /^active$/],
     ['heartbeat', /^\d{10}$/],
     ['pools', /^tank .*ONLINE/],
     ['replicate', /^10[01]-0 /],
+    ['measure', /^VM 100 |^ +(Data written|Was von) /],
   ])('marks nothing but the outcome in step %s', (id, outcome) => {
     const { show } = liveDemo.steps.find((step) => step.id === id) ?? {};
-    for (const line of visibleLines(id)) expect(isHighlighted(line, show), line).toBe(outcome.test(line));
+    for (const line of linesOf(id)) expect(isHighlighted(line, show), line).toBe(outcome.test(line));
   });
 
   it('cuts the power of the HA master, like the reference runs on the last slide', () => {
@@ -109,12 +127,12 @@ describe.each([
   it('reports the power cut as the terminal did, despite the migrations after it', () => {
     const { downtimeMs = 0, lostMs = 0 } = measurePowerCut(world) ?? {};
     const plain = (text: string) => text.replace(/\s+/g, ' ');
-    const report = /VM 100 .*/.exec(plain(visibleLines('measure').join(' ')))?.[0];
+    const report = /VM 100 W.*/.exec(plain(visibleLines('measure').join(' ')))?.[0];
     for (const ms of [downtimeMs, lostMs]) expect(report).toContain(plain(` ${spanText(ms, lang)}`));
   });
 
   it('measures only the VM, so that the step has one downtime and one data loss', () => {
-    expect(visibleLines('measure').join(' ')).not.toContain('CT 101');
+    expect(linesOf('measure').filter((line) => /^(VM|CT) \d+ /.test(line))).toHaveLength(1);
   });
 
   it('never shows a password', () => {
