@@ -37,6 +37,77 @@ test('copied code shows the calculator on another site, with its settings and it
   expect(complaints).toEqual([]);
 });
 
+test('the embedded demo plays, seeks and can be taken over without disturbing its host', async ({
+  page,
+  context,
+  nginx,
+  serve,
+}) => {
+  test.slow();
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto(`${nginx}en/demo/#live-demo?live-demo=step:replicate`);
+  await expect(page.locator('.demo-player[data-state="paused"]')).toBeVisible();
+  await page.locator('.wb-menu > button').click();
+  await page.getByRole('button', { name: 'Copy embed code' }).click();
+  await expect(page.getByText('Code copied')).toBeVisible();
+  const code = await page.evaluate(() => navigator.clipboard.readText());
+  const stored = () => page.evaluate(() => ({ ...localStorage }));
+  const before = await stored();
+
+  const host = await serve(
+    () =>
+      `<!doctype html><title>Blog</title><body style="margin:0"><input><p style="height:900px"></p>${code.replace('#', '?theme=dark#')}`,
+  );
+  const complaints = collectPageErrors(page);
+  const frame = page.frameLocator('iframe');
+  const player = frame.locator('.demo-player');
+  for (const width of [1200, 700, 360]) {
+    // The last visit is made with storage denied.
+    if (width === 360)
+      await page.addInitScript(() => {
+        if (parent === window) return;
+        const deny = () => {
+          throw new DOMException('Denied', 'SecurityError');
+        };
+        for (const name of ['localStorage', 'sessionStorage'])
+          Object.defineProperty(window, name, { get: deny });
+      });
+    await page.setViewportSize({ width, height: 800 });
+    await page.goto(host.origin);
+    await expect(player).toHaveAttribute('data-state', 'paused');
+    await expect(player).toContainText('Set up replication');
+    await expect(frame.locator('html')).toHaveAttribute('data-theme', 'dark');
+    expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'BODY']);
+
+    await frame.locator('.demo-play').click();
+    await page.locator('input').click();
+    await expect(player).toContainText('Both guests have a replica', { timeout: 60_000 });
+    expect(await page.evaluate(() => [scrollY, document.activeElement?.tagName])).toEqual([0, 'INPUT']);
+
+    await frame.locator('.demo-play').click();
+    await player.getByRole('slider').press('ArrowRight');
+    await expect(player).toContainText('Live-migrate the VM');
+    await frame.getByRole('tab', { name: 'Terminal' }).click();
+    await frame.locator('.term :is(input, textarea)').focus();
+    await page.keyboard.type('pvecm nodes\n');
+    await expect(player).toHaveAttribute('data-state', 'taken-over');
+    await expect(frame.locator('.term')).toContainText('Membership information');
+    await expect(frame.locator('.embed-credit')).toBeVisible();
+    const overflow = await frame
+      .locator('html')
+      .evaluate((html) => [html.scrollWidth - innerWidth, html.scrollHeight - innerHeight]);
+    expect(overflow).toEqual([0, 0]);
+  }
+  expect(await player.evaluate(() => document.fullscreenEnabled)).toBe(true);
+  await frame.locator('.wb-menu > button').click();
+  const opening = context.waitForEvent('page');
+  await frame.getByRole('link', { name: /transcript/i }).click();
+  await expect(await opening).toHaveURL(`${nginx}en/demo/#transcript-migrate-live`);
+  await page.goto(`${nginx}embed.js`);
+  expect(await stored()).toEqual(before);
+  expect(complaints).toEqual([]);
+});
+
 test('every widget with embed code has a bare page that starts', async ({ page, nginx }) => {
   const site = readSite('build/release/kurs');
   const pages = new Set<string>();

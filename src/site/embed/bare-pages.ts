@@ -5,6 +5,7 @@
 
 import { type HTMLElement, parse } from 'node-html-parser';
 import { languageFolder, splitLanguage } from '../../i18n/language.ts';
+import { DEMO_HEIGHT } from '../../widgets/activities/demo/embed-height.ts';
 import type { SiteFiles } from '../build/site-files.ts';
 
 const STYLE = `<style>
@@ -14,6 +15,9 @@ main{padding:0}
 main>*,main .widget{max-width:none!important;margin:0!important}
 main astro-island:not([ssr]) .widget-stage{content-visibility:visible}
 :root{--sl-nav-height:0px}
+:root:has(.wb) body{display:flex;flex-direction:column;height:${DEMO_HEIGHT.narrow}px}
+@media (width >= 56rem){:root:has(.wb) body{height:${DEMO_HEIGHT.wide}px}}
+:root[data-embed-page] main:has(.wb){flex:1;padding:0;--workbench-height:100%}
 .embed-credit{padding:.5rem .75rem;color:var(--muted);font-size:.8rem;line-height:1.4}
 .embed-credit a{margin-inline-end:.5rem;color:var(--accent)}
 </style>`;
@@ -42,16 +46,17 @@ function buildEmbedPage(
     .filter(({ rawText }) => !rawText.includes('dataset.lessonPage'));
   const astroRuntime = page
     .querySelectorAll('body :is(script:not([type]), style)')
-    .filter(({ rawText }) => /self\.Astro|astro-island/.test(rawText));
+    .filter(({ rawText }) => /self\.Astro|astro-island|dataset\.demoResumes/.test(rawText));
+  const heading = page.querySelector('h1')?.rawText;
   const credit = page.querySelectorAll('.credit > p:not(.footer-links)').map(({ innerHTML }) => innerHTML);
-  return `<!doctype html><html lang="${page.querySelector('html')?.getAttribute('lang')}" data-theme="light"><head>
-${markup(head)}<title>${widget.querySelector('.widget-title')?.rawText} | Quorate</title>
+  return `<!doctype html><html lang="${page.querySelector('html')?.getAttribute('lang')}" data-theme="light" data-embed-page><head>
+${markup(head)}<title>${widget.querySelector('.widget-title')?.rawText ?? heading} | Quorate</title>
 <meta name="robots" content="noindex">${STYLE}<script src="${base}embed/frame.js"></script></head><body>
 ${markup([page.querySelector('#old-browser'), page.querySelector('#old-browser + script'), ...astroRuntime])}
 <main class="sl-markdown-content"><h1 class="sr-only">Quorate</h1>${markup([widget.closest('astro-island')])}</main>
-<footer class="embed-credit"><a href="${base}${source.replace(/index\.html$/, '')}">Quorate · ${page.querySelector('h1')?.rawText}</a>
+<footer class="embed-credit"><a href="${base}${source.replace(/index\.html$/, '')}">Quorate · ${heading}</a>
 ${credit.join(' ')} ${markup(page.querySelectorAll('[data-operator-link]'))}</footer>
-</body></html>`;
+${markup(page.querySelectorAll('#page-scripts, #page-scripts + script'))}</body></html>`;
 }
 
 /** One page per widget ID and language, at `embed/<id>/`. */

@@ -4,14 +4,13 @@
  */
 import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
 import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
-import { LinkButton } from '../../ui/controls/Button.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
-import { pagePath } from '../../ui/frame/page-path.ts';
 import { chooseInputMode } from '../../workbench/input-mode.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { Caption } from './Caption.tsx';
 import { type PlayerProps, usePlayback } from './controls.ts';
+import { DemoMenu } from './DemoMenu.tsx';
 import { type DemoSource, openDemoScene } from './loading.ts';
 import {
   hasCommands,
@@ -23,7 +22,14 @@ import {
   showsResult,
 } from './model.ts';
 import { OpeningCard } from './OpeningCard.tsx';
-import { bringsChanges, openingOf, planOfVersion, type Version, versionOf } from './opening.ts';
+import {
+  bringsChanges,
+  openingFields,
+  openingOf,
+  planOfVersion,
+  type Version,
+  versionOf,
+} from './opening.ts';
 import { shownSteps, stepAt } from './outline.ts';
 import { Player } from './Player.tsx';
 import { planOnPage } from './page-plan.ts';
@@ -100,17 +106,16 @@ function Demo(props: DemoProps) {
     : !controls.isUsed.value && !bringsChanges(linked) && !playback?.kept.discarded.value;
   const announced =
     hasCard && isAtStart(play, first) ? steps.filter(({ index }) => index >= first) : undefined;
-  const transcriptLink = (close: () => void) => (
-    <LinkButton
-      href={`${isPage ? '' : pagePath(lang, 'demo')}#transcript-${outline[shownIndex(play)]?.id}`}
-      onClick={() => {
+  const menu = (close: () => void) => (
+    <DemoMenu
+      {...{ lang, name, isPage }}
+      position={openingFields(outline, play, version)}
+      onTranscript={() => {
         controls.pause();
         if (isFullSize) setFullSize(false);
         close();
       }}
-    >
-      {text('transcript')}
-    </LinkButton>
+    />
   );
   const choices = (
     <>
@@ -145,9 +150,13 @@ function Demo(props: DemoProps) {
           />
         ) : undefined
       }
-      player={onSlide ? undefined : <Player {...player} {...{ size, isInLesson, announced }} />}
+      player={
+        onSlide ? undefined : (
+          <Player {...player} {...{ size, isInLesson, announced }} embedId={isPage ? name : undefined} />
+        )
+      }
       clockLabel={onSlide ? undefined : text('simulatedTime')}
-      menu={onSlide ? undefined : transcriptLink}
+      menu={onSlide ? undefined : menu}
       choices={onSlide ? undefined : choices}
       isScripted={play.state.kind !== 'taken-over' && play.state.kind !== 'finished'}
       onClose={isFullSize && isInLesson ? () => setFullSize(false) : undefined}

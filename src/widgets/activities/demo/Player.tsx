@@ -22,6 +22,8 @@ import type { PlayerSize } from './useFullScreen.ts';
 interface Props extends PlayerProps {
   readonly size: PlayerSize;
   readonly isInLesson: boolean;
+  /** Makes the build write an embed page with this id. */
+  readonly embedId: string | undefined;
   /** The steps that the opening card announces; undefined if there is no card. */
   readonly announced: readonly TimedStep[] | undefined;
 }
@@ -132,7 +134,7 @@ export function Player(props: Props) {
     <OpeningCard lang={lang} steps={announced} player={{ lengthMs: lengthMs(announced), onPlay }} />
   );
   return (
-    <div class="demo-player" data-state={play.state.kind}>
+    <div class="demo-player" data-state={play.state.kind} data-embed={props.embedId}>
       <Caption {...props} card={card}>
         <div class="demo-aside">
           <Discarded {...props} />

@@ -1,6 +1,7 @@
 /** Saves the demo's state, so that a reload or a link opens it again with the viewer's changes. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { linkWith, writeAnchor, writePart } from '../../ui/frame/address.ts';
+import { isEmbedPage } from '../../ui/frame/embed-code.ts';
 import { savePart } from '../../ui/frame/saved-part.ts';
 import { linkedFields, type SceneLinkOptions } from '../../workbench/scene/linked-run.ts';
 import { useExercise } from '../../workbench/useExercise.ts';
@@ -11,8 +12,8 @@ import { openingFields, type Version } from './opening.ts';
 
 /**
  * On the demo's own page, the URL holds the position in the script, and all inputs are saved as well once the viewer
- * has changed something. A lesson always saves the inputs. On a slide, the talk saves the state instead. Returns a
- * function that makes a link to the current state.
+ * has changed something. A lesson always saves the inputs. On a slide, the talk saves the state instead. An embed
+ * saves nothing, and writes no anchor, which would scroll its host page. Returns a function that makes a link to the current state.
  */
 export function useSavedDemo(
   linkOptions: SceneLinkOptions,
@@ -22,12 +23,13 @@ export function useSavedDemo(
 ): () => string {
   const { name } = linkOptions;
   const isPage = layout === 'page';
+  const isSaved = layout !== 'slide' && !isEmbedPage();
   const position = isPage && !isOffScript(play) ? openingFields(outline, play, version) : undefined;
   const hasChanges = playback?.hasChanges === true;
   const needsRun = !position || hasChanges;
   const { link, save } = useExercise({
     ...linkOptions,
-    store: layout === 'slide' ? undefined : 'page',
+    store: isSaved ? 'page' : undefined,
     // During a seek, the position and the run do not match.
     fields: () =>
       needsRun && play.state.kind !== 'seeking'
@@ -38,7 +40,7 @@ export function useSavedDemo(
   const isOpening = useRef(true);
   // A layout effect, so that a reload never finds an older position than the one on the screen.
   useLayoutEffect(() => {
-    if (isLoading(play) || layout === 'slide') return;
+    if (isLoading(play) || !isSaved) return;
     if (position && !isOpening.current) {
       // A saved run belongs to one URL. Deleting it also keeps a reload from bringing back discarded changes.
       savePart(name, undefined);

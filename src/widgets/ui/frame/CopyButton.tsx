@@ -5,14 +5,21 @@ interface Props {
   readonly label: string;
   readonly copied: string;
   readonly refused: string;
-  readonly content: () => Promise<string>;
+  readonly content: () => Promise<string> | string;
+  /** Hides the button in SCORM packages. */
+  readonly isWebOnly?: boolean;
 }
 
-export function CopyButton({ label, copied, refused, content }: Props) {
+export function CopyButton({ label, copied, refused, content, isWebOnly }: Props) {
   const { copy, message, field } = useCopy(label);
   return (
     <>
-      <button type="button" class="button" onClick={async () => copy(await content(), copied, refused)}>
+      <button
+        type="button"
+        class="button"
+        data-web-only={isWebOnly}
+        onClick={async () => copy(await content(), copied, refused)}
+      >
         {label}
       </button>
       <span role="status">{message}</span>

@@ -1,10 +1,7 @@
 /** A widget's menu with Reset, Copy link and Copy embed code. What was copied is confirmed beside its button. */
 import { Ellipsis } from 'lucide-preact';
-import de from '../../../../content/i18n/embed.de.json' with { type: 'json' };
-import en from '../../../../content/i18n/embed.en.json' with { type: 'json' };
 import type { Lang } from '../../../i18n/language.ts';
-import { textsFor } from '../../../i18n/texts.ts';
-import { embedCode } from './embed-code.ts';
+import { embedCode, embedTexts } from './embed-code.ts';
 import { frameTexts } from './frame-texts.ts';
 import { Menu } from './Menu.tsx';
 import { useCopy } from './useCopy.tsx';
@@ -22,7 +19,7 @@ interface Props {
 
 export function WidgetMenu({ lang, id, title, onReset, link }: Props) {
   const text = frameTexts(lang);
-  const embedText = textsFor(lang, { de, en });
+  const embedText = embedTexts(lang);
   const { copy, clear, message, field } = useCopy();
   const copyEmbedCode = (address: string) => {
     const height = (document.getElementById(id)?.offsetHeight ?? 0) + CREDIT_HEIGHT;
