@@ -128,17 +128,21 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
 
   let linesBack: number | undefined;
   let isDisposed = false;
+  // Once scrolled back, xterm.js follows no output until it has been scrolled down, even if it is cleared meanwhile.
+  let isHeld = false;
   // xterm.js parses what is written asynchronously, so scroll only after that.
   const scroll = () =>
     terminal.write('', () => {
       if (isDisposed) return;
+      const { viewportY, baseY } = terminal.buffer.active;
+      isHeld = linesBack !== undefined || (isHeld && viewportY === baseY);
       if (linesBack === undefined) terminal.scrollToBottom();
       else terminal.scrollToLine(rowAbove(terminal, linesBack));
     });
   const painter = new Painter((text) => {
     for (let at = 0; at < text.length; at += WRITE_CHARACTERS)
       terminal.write(text.slice(at, at + WRITE_CHARACTERS));
-    if (linesBack !== undefined) scroll();
+    if (linesBack !== undefined || isHeld) scroll();
   });
   const stopPainting = effect(() => {
     const { version, generation } = scene;
