@@ -25,10 +25,10 @@ import { typedCommands } from './typed-commands.ts';
 /** The longest field value whose typing is animated. A longer value is pasted. */
 const TYPED_LENGTH_MAX = 40;
 
-/** The demo is about votes, which no page shows, so it types the commands that print them. */
+/** The demo is about votes, which no page shows, so it types the command that prints them. */
 function movesOf(lines: readonly ScriptLine[], world: ShellWorld): readonly ClickPathMove[] {
   return clickPath(lines, world).map((move) =>
-    move.kind === 'click' && move.lacks === 'votes'
+    move.kind === 'click' && move.command.text === 'pvecm status'
       ? { kind: 'shell', command: move.command, reason: 'votes' }
       : move,
   );

@@ -71,7 +71,7 @@ describe('the clicked live demo', () => {
       if (instruction.kind === 'shell')
         reasons[step] = [...new Set([...(reasons[step] ?? []), instruction.reason])];
     expect(reasons).toEqual({
-      'look-around': ['time', 'ping'],
+      'look-around': ['ping', 'time'],
       alone: ['votes'],
       'two-of-two': ['votes'],
       witness: ['qdevice', 'no-interface'],

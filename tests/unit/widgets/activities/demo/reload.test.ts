@@ -38,7 +38,7 @@ describe.each(['link', 'talk'])(
       await yieldToPage();
       saved.playback.handBack();
       for (let press = 0; press < presses; press++) saved.playback.next();
-      for (let tick = 0; tick < 20; tick++) saved.playback.tick(TICK_MS);
+      for (let tick = 0; tick < 5; tick++) saved.playback.tick(TICK_MS);
       expect(saved.playback.hasChanges).toBe(true);
 
       const { playback, scene, status } = await setUp(saved.scene.save());
