@@ -87,7 +87,7 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
     await frame.locator('.demo-play').click();
     await player.getByRole('slider').press('ArrowRight');
     await expect(player).toContainText('Live-migrate the VM');
-    await frame.getByRole('tab', { name: 'Terminal' }).click();
+    await frame.getByRole('button', { name: 'Terminal', exact: true }).click();
     await frame.locator('.term :is(input, textarea)').focus();
     await page.keyboard.type('pvecm nodes\n');
     await expect(player).toHaveAttribute('data-state', 'taken-over');

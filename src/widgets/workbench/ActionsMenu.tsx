@@ -2,7 +2,8 @@
 import { Ellipsis } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { Button, LinkButton } from '../ui/controls/Button.tsx';
-import { CopyLink } from '../ui/frame/CopyLink.tsx';
+import { CopyButton } from '../ui/frame/CopyButton.tsx';
+import { frameTexts } from '../ui/frame/frame-texts.ts';
 import { Menu } from '../ui/frame/Menu.tsx';
 import { useModule } from '../ui/frame/useModule.ts';
 import { resetTabs } from './browser.ts';
@@ -39,6 +40,7 @@ export function ActionsMenu(props: Props) {
   const { lang, scene, terminals, host, screen, link, onReset, confirmReset, canBeOlder, menu, isFinal } =
     props;
   const text = workbenchTexts(lang);
+  const frameText = frameTexts(lang);
   const [isConfirming, setConfirming] = useState(false);
   const Confirm = useModule(() => import('../ui/controls/Confirm.tsx'), isConfirming)?.Confirm;
   const reset = () => {
@@ -69,7 +71,14 @@ export function ActionsMenu(props: Props) {
             {isFinal ? null : (
               <Button onClick={() => chooseReset(close)}>{confirmReset?.action ?? text('reset')}</Button>
             )}
-            {link ? <CopyLink lang={lang} link={link} /> : null}
+            {link ? (
+              <CopyButton
+                label={frameText('copyLink')}
+                copied={frameText('linkCopied')}
+                refused={frameText('linkShown')}
+                content={link}
+              />
+            ) : null}
             {props.picture || props.conceal ? null : (
               <Button onClick={() => toggleDescription(close)}>
                 {text(props.panes.showsDescription ? 'hideDescription' : 'description')}

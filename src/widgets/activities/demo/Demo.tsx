@@ -4,13 +4,18 @@
  */
 import { useCallback, useLayoutEffect, useState } from 'preact/hooks';
 import { chosenIndexes, type DemoPlan } from '../../../course/demo/plan.ts';
+import { LinkButton } from '../../ui/controls/Button.tsx';
+import { linkWith } from '../../ui/frame/address.ts';
+import { CopyButton } from '../../ui/frame/CopyButton.tsx';
 import { withErrorBoundary } from '../../ui/frame/ErrorBoundary.tsx';
+import { embedCode, embedTexts, isEmbedPage } from '../../ui/frame/embed-code.ts';
+import { pagePath } from '../../ui/frame/page-path.ts';
 import { chooseInputMode } from '../../workbench/input-mode.ts';
 import type { ClusterView } from '../../workbench/picture/view.ts';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { Caption } from './Caption.tsx';
 import { type PlayerProps, usePlayback } from './controls.ts';
-import { DemoMenu } from './DemoMenu.tsx';
+import { DEMO_HEIGHT } from './embed-height.ts';
 import { type DemoSource, openDemoScene } from './loading.ts';
 import {
   hasCommands,
@@ -106,16 +111,29 @@ function Demo(props: DemoProps) {
     : !controls.isUsed.value && !bringsChanges(linked) && !playback?.kept.discarded.value;
   const announced =
     hasCard && isAtStart(play, first) ? steps.filter(({ index }) => index >= first) : undefined;
+  const position = openingFields(outline, play, version);
+  const embed = { lang, id: name, title: text('title'), height: DEMO_HEIGHT.narrow };
+  const embedText = embedTexts(lang);
   const menu = (close: () => void) => (
-    <DemoMenu
-      {...{ lang, name, isPage }}
-      position={openingFields(outline, play, version)}
-      onTranscript={() => {
-        controls.pause();
-        if (isFullSize) setFullSize(false);
-        close();
-      }}
-    />
+    <>
+      <LinkButton
+        href={`${isPage && !isEmbedPage() ? '' : pagePath(lang, 'demo')}#transcript-${position.step}`}
+        onClick={() => {
+          controls.pause();
+          if (isFullSize) setFullSize(false);
+          close();
+        }}
+      >
+        {text('transcript')}
+      </LinkButton>
+      <CopyButton
+        isWebOnly
+        label={embedText('copy')}
+        copied={embedText('copied')}
+        refused={embedText('refused')}
+        content={() => embedCode({ ...embed, link: linkWith(name, position) })}
+      />
+    </>
   );
   const choices = (
     <>
@@ -150,11 +168,7 @@ function Demo(props: DemoProps) {
           />
         ) : undefined
       }
-      player={
-        onSlide ? undefined : (
-          <Player {...player} {...{ size, isInLesson, announced }} embedId={isPage ? name : undefined} />
-        )
-      }
+      player={onSlide ? undefined : <Player {...player} {...{ size, isInLesson, announced }} />}
       clockLabel={onSlide ? undefined : text('simulatedTime')}
       menu={onSlide ? undefined : menu}
       choices={onSlide ? undefined : choices}

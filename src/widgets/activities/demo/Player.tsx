@@ -22,8 +22,6 @@ import type { PlayerSize } from './useFullScreen.ts';
 interface Props extends PlayerProps {
   readonly size: PlayerSize;
   readonly isInLesson: boolean;
-  /** Makes the build write an embed page with this id. */
-  readonly embedId: string | undefined;
   /** The steps that the opening card announces; undefined if there is no card. */
   readonly announced: readonly TimedStep[] | undefined;
 }
@@ -134,7 +132,11 @@ export function Player(props: Props) {
     <OpeningCard lang={lang} steps={announced} player={{ lengthMs: lengthMs(announced), onPlay }} />
   );
   return (
-    <div class="demo-player" data-state={play.state.kind} data-embed={props.embedId}>
+    <div
+      class="demo-player"
+      data-state={play.state.kind}
+      data-embed={props.isInLesson ? undefined : 'live-demo'}
+    >
       <Caption {...props} card={card}>
         <div class="demo-aside">
           <Discarded {...props} />
