@@ -38,6 +38,10 @@ export function Controls({ lang, talk, demos, dialog, command, onClose }: Props)
   const text = presenterTexts(lang);
   const { show, view } = talk;
   useLayoutEffect(listChosenSteps, []);
+  // A video call lists the windows by title, and the presenter must not share the notes by mistake.
+  useLayoutEffect(() => {
+    if (view !== 'print') document.title = text(`window.${view}`, { deck: show.slides[0]?.title ?? '' });
+  }, []);
   const PrintBar = useModule(() => import('./PrintBar.tsx'), view === 'print')?.PrintBar;
   if (view === 'print') return PrintBar ? <PrintBar lang={lang} /> : null;
   const slides = show.slides;

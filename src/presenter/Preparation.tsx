@@ -13,10 +13,11 @@ import { clockText } from '../i18n/duration.ts';
 import type { Texts } from '../i18n/texts.ts';
 import { CopyControls } from '../widgets/study/offline/CopyControls.tsx';
 import { useOffline } from '../widgets/study/offline/useOffline.ts';
+import { LinkButton } from '../widgets/ui/controls/Button.tsx';
 import { Select } from '../widgets/ui/controls/Select.tsx';
 import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
-import { ownRoot, parsePublicAddress } from '../widgets/ui/frame/public-address.ts';
+import { ownRoot } from '../widgets/ui/frame/public-address.ts';
 import { useModule } from '../widgets/ui/frame/useModule.ts';
 import type { InputMode } from '../widgets/workbench/input-mode.ts';
 import { checkPublicUrl } from './audience-address.ts';
@@ -25,8 +26,10 @@ import { useCustomDecks } from './custom/useCustomDecks.ts';
 import type { View } from './place-slides.ts';
 import { toDeckChoice } from './slides.ts';
 import './preparation.css';
+import { DetailFields } from './DetailFields.tsx';
 import type { DryRunStatus } from './dry-run-demo.ts';
-import { type Presenter, storedPresenter, storePresenter } from './presenter.ts';
+import { PowerPointButton } from './PowerPointButton.tsx';
+import { NO_PRESENTER, storedPresenter } from './presenter.ts';
 import type { Format } from './state.ts';
 import { type PresenterText, presenterTexts } from './texts.ts';
 
@@ -80,41 +83,8 @@ function OfflineCheck({ lang, text }: CheckProps) {
   const isSaved = copy.status === 'saved' || copy.status === 'outdated';
   return (
     <Check text={text} mark={isSaved ? 'yes' : isImpossible ? 'no' : 'open'}>
-      <CopyControls lang={lang} of={lang} copy={copy} />
+      <CopyControls lang={lang} of={lang} copy={copy} isSecondary />
     </Check>
-  );
-}
-
-interface FieldProps {
-  readonly label: string;
-  readonly value: string;
-  readonly hint?: string;
-  readonly isInvalid?: boolean;
-  readonly change: (value: string) => void;
-}
-
-function Field({ label, value, hint, isInvalid, change }: FieldProps) {
-  const id = useId();
-  return (
-    <div class="field">
-      <label class="field-label" for={id}>
-        {label}
-      </label>
-      <input
-        class="input"
-        id={id}
-        type="text"
-        value={value}
-        aria-invalid={isInvalid}
-        aria-describedby={hint && `${id}-hint`}
-        onInput={(event) => change(event.currentTarget.value)}
-      />
-      {hint ? (
-        <p class={isInvalid ? 'field-issue' : 'field-hint'} id={`${id}-hint`}>
-          {hint}
-        </p>
-      ) : null}
-    </div>
   );
 }
 
@@ -127,23 +97,18 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
   const ownDecks = useCustomDecks(text('choice.own'));
   const [format, setFormat] = useState<Format>('16:9');
   const [form, setForm] = useState<InputMode>('type');
-  const [presenter, setPresenter] = useState<Presenter>({ name: '', contact: '', address: '' });
+  const [presenter, setPresenter] = useState(NO_PRESENTER);
   const [root, setRoot] = useState<string>();
-  const [isSaved, setSaved] = useState(true);
-  const [can, setCan] = useState({ connect: true, stayAwake: true });
+  const [missing, setMissing] = useState<readonly ('windows' | 'awake')[]>([]);
   // Load the saved values before the user can type, or they would overwrite the input.
   useLayoutEffect(() => {
     setPresenter(storedPresenter());
     setRoot(ownRoot());
     setForm(talkInputMode());
     setChoice(toDeckChoice(new URLSearchParams(location.search).get('deck') ?? 'webinar'));
-    setCan({ connect: 'BroadcastChannel' in window, stayAwake: 'wakeLock' in navigator });
+    const has = { windows: 'BroadcastChannel' in window, awake: 'wakeLock' in navigator };
+    setMissing((['windows', 'awake'] as const).filter((ability) => !has[ability]));
   }, []);
-  const change = (changed: Partial<Presenter>) => {
-    const next = { ...presenter, ...changed };
-    setPresenter(next);
-    setSaved(storePresenter(next));
-  };
   const isTalk = choice === 'talk' || choice === 'short';
   const deck = choice === 'webinar' ? pages.webinar : isTalk ? pages.talk : pages.modules;
   const timed = (value: string, deck: string) => ({
@@ -151,17 +116,14 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
     label: text('choice.length', { deck, length: clockText((lengths[value] ?? 0) * 1000) }),
   });
   const own = useModule(loadDeckCheck, choice === 'own');
-  const isAddressInvalid = presenter.address.trim() !== '' && !parsePublicAddress(presenter.address);
   const address = root ? checkPublicUrl(presenter.address, root, lang) : undefined;
-  const link = (view: View, name: PresenterText, isMain = false) => (
-    <a
-      class={isMain ? 'button button-primary' : 'button'}
-      href={`${deck}?view=${view}&${choice === 'own' ? ownDecks.query : `deck=${choice}`}&format=${format}`}
-      target="_blank"
-      rel="noopener"
-    >
+  const isModule = modules.some((module) => module.id === choice);
+  const urlOf = (view: View) =>
+    `${deck}?view=${view}&${choice === 'own' ? ownDecks.query : `deck=${choice}`}&format=${format}`;
+  const link = (view: View, name: PresenterText) => (
+    <LinkButton isPrimary={view === 'speaker'} href={urlOf(view)} target="_blank" rel="noopener">
       {text(name)}
-    </a>
+    </LinkButton>
   );
   return (
     <section class="prep not-content" aria-label={text('prep.title')}>
@@ -173,12 +135,23 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
           timed('talk', text('choice.talk')),
           timed('short', text('choice.short')),
           { value: 'workshop', label: text('choice.workshop') },
+          { value: 'module', label: text('choice.module') },
           ...ownDecks.options,
-          ...modules.map((module) => timed(module.id, module.title)),
         ]}
-        value={choice === 'own' ? ownDecks.value : choice}
-        onChange={(value) => setChoice(ownDecks.choose(value) ? 'own' : value)}
+        value={choice === 'own' ? ownDecks.value : isModule ? 'module' : choice}
+        onChange={(value) =>
+          setChoice(value === 'module' ? (modules[0]?.id ?? '') : ownDecks.choose(value) ? 'own' : value)
+        }
       />
+      {isModule ? (
+        <Select
+          id={`${id}-module`}
+          label={text('prep.module')}
+          options={modules.map((module) => timed(module.id, module.title))}
+          value={choice}
+          onChange={setChoice}
+        />
+      ) : null}
       <Select
         id={`${id}-format`}
         label={text('prep.format')}
@@ -202,31 +175,22 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
           saveTalkInputMode(chosen);
         }}
       />
+      <div class="prep-details">
+        <DetailFields
+          lang={lang}
+          presenter={presenter}
+          onChange={(changed) => setPresenter((current) => ({ ...current, ...changed }))}
+        />
+      </div>
       <p class="prep-go">
-        {link('speaker', 'prep.speaker', true)} {link('audience', 'prep.audience')}{' '}
-        {link('solo', 'prep.solo')} {link('print', 'print.open')}{' '}
-        <a
-          class="button"
-          href={pagePath(lang, 'presenter/builder') + (choice === 'own' ? `?${ownDecks.query}` : '')}
-        >
-          {text('prep.builder')}
-        </a>
-      </p>
-      <Field label={text('prep.name')} value={presenter.name} change={(name) => change({ name })} />
-      <Field
-        label={text('prep.contact')}
-        value={presenter.contact}
-        change={(contact) => change({ contact })}
-      />
-      <Field
-        label={text('prep.address')}
-        hint={text(isAddressInvalid ? 'prep.addressInvalid' : 'prep.addressHint')}
-        isInvalid={isAddressInvalid}
-        value={presenter.address}
-        change={(address) => change({ address })}
-      />
-      <p class="prep-kept" aria-live="polite">
-        {text(isSaved ? 'prep.kept' : 'prep.unsaved')}
+        {link('speaker', 'prep.speaker')} {link('audience', 'prep.audience')} {link('solo', 'prep.solo')}{' '}
+        {link('print', 'print.open')}{' '}
+        {choice === 'own' ? (
+          <LinkButton href={`${pagePath(lang, 'presenter/builder')}?${ownDecks.query}`}>
+            {text('prep.builder')}
+          </LinkButton>
+        ) : null}
+        <PowerPointButton lang={lang} printView={urlOf('print')} deck={choice} presenter={presenter} />
       </p>
       <h2>{text('prep.checks')}</h2>
       <ul class="prep-checks">
@@ -235,12 +199,11 @@ function Preparation({ lang, pages, modules, lengths }: Props) {
             {address.sentence}
           </Check>
         ) : null}
-        <Check text={text} mark={can.connect ? 'yes' : 'no'}>
-          {text(can.connect ? 'prep.windows.yes' : 'prep.windows.no')}
-        </Check>
-        <Check text={text} mark={can.stayAwake ? 'yes' : 'no'}>
-          {text(can.stayAwake ? 'prep.awake.yes' : 'prep.awake.no')}
-        </Check>
+        {missing.map((ability) => (
+          <Check key={ability} text={text} mark="no">
+            {text(`prep.${ability}.no`)}
+          </Check>
+        ))}
         {own && choice === 'own' ? <own.DeckCheck key={ownDecks.id} lang={lang} id={ownDecks.id} /> : null}
         <DemoCheck key={`${form} ${choice}`} lang={lang} text={text} form={form} deck={choice} />
         <OfflineCheck lang={lang} text={text} />

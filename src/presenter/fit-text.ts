@@ -6,10 +6,11 @@ const STEP = 0.04;
  * Lowers the box's `--fit` property from 1 until the text fits or `smallest` is reached. The style sheet multiplies
  * the font size by it.
  */
-function fitText(box: HTMLElement, smallest: number): void {
+export function fitText(box: HTMLElement, smallest: number, fitsWidth = false): void {
   for (let fit = 1; ; fit -= STEP) {
     box.style.setProperty('--fit', fit.toFixed(2));
-    if (box.scrollHeight <= box.clientHeight + 1 || fit - STEP < smallest) return;
+    const isTooWide = fitsWidth && box.scrollWidth > box.clientWidth + 1;
+    if ((box.scrollHeight <= box.clientHeight + 1 && !isTooWide) || fit - STEP < smallest) return;
   }
 }
 

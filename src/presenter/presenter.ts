@@ -4,31 +4,31 @@ import { storeOrReport } from '../widgets/ui/frame/unsaved.ts';
 
 export interface Presenter {
   readonly name: string;
+  readonly company: string;
   readonly contact: string;
   /** The course's public URL, as typed. */
   readonly address: string;
+  /** An image as a data URL. */
+  readonly logo: string;
 }
 
+export const NO_PRESENTER: Presenter = { name: '', company: '', contact: '', address: '', logo: '' };
+
 const KEY = 'quorate.presenter';
-const PARTS = ['name', 'contact', 'address'] as const;
 
 /** Reads the saved details. Missing ones are empty strings. */
 export function storedPresenter(): Presenter {
   const read = (part: keyof Presenter) => readStorage(`${KEY}.${part}`) ?? '';
-  return { name: read('name'), contact: read('contact'), address: read('address') };
+  return {
+    name: read('name'),
+    company: read('company'),
+    contact: read('contact'),
+    address: read('address'),
+    logo: read('logo'),
+  };
 }
 
-/** Saves the details. Returns false if the browser refuses to store them. */
-export function storePresenter(presenter: Presenter): boolean {
-  return PARTS.every((part) => storeOrReport(`${KEY}.${part}`, presenter[part]));
-}
-
-/** Fills the slides' placeholders with the name, contact and course URL. An empty value leaves the default text. */
-export function showPresenterDetails(): void {
-  const presenter = storedPresenter();
-  for (const part of PARTS) {
-    if (presenter[part] === '') continue;
-    for (const place of document.querySelectorAll(`[data-presenter="${part}"]`))
-      place.textContent = presenter[part];
-  }
+/** Saves one detail. Returns false if the browser refuses to store it. */
+export function storePresenter(part: keyof Presenter, value: string): boolean {
+  return storeOrReport(`${KEY}.${part}`, value);
 }

@@ -6,7 +6,7 @@ import { anchorInAddress, onAddressChange, writeAnchor } from '../widgets/ui/fra
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { pagePath } from '../widgets/ui/frame/page-path.ts';
 import { placeSlides, slidesOnPage, toView, type View } from './place-slides.ts';
-import { showPresenterDetails } from './presenter.ts';
+import { showPresenterDetails } from './show-presenter.ts';
 import {
   type Choice,
   chosenSlides,
@@ -40,20 +40,27 @@ export interface Talk {
   readonly view: View;
 }
 
-/** The slides to show, and a name that only windows with the same slides share. */
-async function deckOf(choice: Choice, lang: Lang, view: View): Promise<[readonly SlideInfo[], string]> {
+interface Deck {
+  readonly slides: readonly SlideInfo[];
+  /** Only windows with the same slides share it. */
+  readonly name: string;
+  readonly logo?: string | undefined;
+}
+
+async function deckOf(choice: Choice, lang: Lang, view: View): Promise<Deck> {
   // The handout prints every slide of the page.
   if (view === 'print' && new URLSearchParams(location.search).get('deck') === 'all')
-    return [slidesOnPage(), 'all'];
+    return { slides: slidesOnPage(), name: 'all' };
   if (choice === 'workshop') {
     const parts = document.querySelector<HTMLElement>('[data-workshop]')?.dataset.workshop;
-    return [slidesOfParts(slidesOnPage(), JSON.parse(parts ?? '[]')), choice];
+    return { slides: slidesOfParts(slidesOnPage(), JSON.parse(parts ?? '[]')), name: choice };
   }
-  if (choice !== 'own') return [chosenSlides(slidesOnPage(), choice), choice];
+  if (choice !== 'own') return { slides: chosenSlides(slidesOnPage(), choice), name: choice };
   const { mountCustomDeck, customTalkName } = await importWithRetry(() => import('./custom/mount.tsx'));
-  const ids = await mountCustomDeck(lang, view === 'print');
-  const slides = slidesOnPage();
-  return [ids.flatMap((id) => slides.find((slide) => slide.id === id) ?? []), customTalkName()];
+  const { ids, logo } = await mountCustomDeck(lang, view === 'print');
+  const all = slidesOnPage();
+  const slides = ids.flatMap((id) => all.find((slide) => slide.id === id) ?? []);
+  return { slides, name: customTalkName(), logo };
 }
 
 /** Keeps the URL's anchor and the current slide in sync, in both directions. */
@@ -116,13 +123,13 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   const query = new URLSearchParams(location.search);
   const view = toView(query.get('view'));
   const choice = chosenDeck();
-  const [slides, deck] = await deckOf(choice, lang, view);
+  const { slides, name: deck, logo } = await deckOf(choice, lang, view);
   const linked = linkedSlide(slides, anchorInAddress());
   const show = new SlideShow(slides, toFormat(query.get('format')), () => Date.now(), linked, widgetStepsOn);
   document.documentElement.toggleAttribute('data-original', choice === 'talk' || choice === 'short');
   placeSlides(show, view);
   hideUnusedPresets();
-  showPresenterDetails();
+  showPresenterDetails(logo);
   if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
     void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseQrCodes }) =>
       showCourseQrCodes(lang),
@@ -160,7 +167,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     loadFonts();
   });
   void afterFirstSlide(() => import('./figure-playback.tsx')).then(({ playFigures }) => playFigures(show));
-  addEventListener('storage', showPresenterDetails);
+  addEventListener('storage', () => showPresenterDetails(logo));
   keepScreenAwake();
   return { show, view };
 }

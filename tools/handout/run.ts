@@ -4,7 +4,7 @@
  * is given. With `-- --address <url>`, the slides have the QR code of the course's public address.
  */
 
-import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
@@ -13,15 +13,12 @@ import { parsePublicAddress } from '../../src/widgets/ui/frame/public-address.ts
 import { serve } from '../bench/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../browser/chromium.ts';
 import { courseDocument, SITE } from './pages.ts';
-import { powerPointOf } from './powerpoint.ts';
-import { openPrintView, PRINT_VIEWS, readSlides } from './print-view.ts';
+import { openPrintView, PRINT_VIEWS, savePowerPoint } from './print-view.ts';
 import { showDocument } from './show-document.ts';
 
 const FOLDER = new URL('../../handout/', import.meta.url);
 const SOLUTIONS = { de: 'Lösungen', en: 'Solutions' } as const;
 const MEGABYTE = 1_000_000;
-/** Makes a slide's picture 2560 pixels wide. */
-const PICTURE_SCALE = 2;
 
 function report(file: URL): void {
   console.log(`${fileURLToPath(file)}  ${(statSync(file).size / MEGABYTE).toFixed(1)} MB`);
@@ -75,10 +72,9 @@ async function main(): Promise<void> {
     await openPrintView(talk, PRINT_VIEWS.allSlides, { site, lang, address });
     await print(talk, new URL(`quorate-talk-${lang}.pdf`, FOLDER));
 
-    const webinar = await browser.newPage({ deviceScaleFactor: PICTURE_SCALE });
-    await openPrintView(webinar, PRINT_VIEWS.webinar, { site, lang, address });
+    const webinar = await browser.newPage();
     const file = new URL(`quorate-webinar-${lang}.pptx`, FOLDER);
-    writeFileSync(file, await powerPointOf(await readSlides(webinar), lang));
+    copyFileSync(await savePowerPoint(webinar, { site, lang, address }), file);
     await webinar.close();
     report(file);
   }

@@ -14,7 +14,6 @@ import { deckFileName } from '../custom/saved-deck.ts';
 import { customDecks, deckQuery } from '../custom/storage.ts';
 import { deckTexts } from '../custom/texts.ts';
 import { slidesOnPage } from '../place-slides.ts';
-import { storedPresenter } from '../presenter.ts';
 import type { SlideInfo } from '../slides.ts';
 import '../custom/text-slide.css';
 import '../custom/own-slides.css';
@@ -138,7 +137,7 @@ function Builder(course: Course) {
     const texts = {
       title: state.deck.name ?? '',
       subtitle: '',
-      speaker: storedPresenter().name.slice(0, LIMITS.title),
+      speaker: '',
       date: '',
     };
     const slide = { kind: 'title', id, ...texts, notes: '', seconds: 30 } as const;

@@ -1,15 +1,15 @@
-/** The deck builder's panel for exporting and importing decks and choosing a logo. An invalid file changes nothing. */
-import { Upload } from 'lucide-preact';
-import { useRef, useState } from 'preact/hooks';
+/** The deck builder's panel for exporting and importing decks. An invalid file changes nothing. */
+import { useState } from 'preact/hooks';
+import { Button } from '../../widgets/ui/controls/Button.tsx';
 import { FileDrop } from '../../widgets/ui/files/FileDrop.tsx';
 import { readText } from '../../widgets/ui/files/read-text.ts';
-import { DECK_FILE, IMAGE_TYPES, LIMITS, parseDeck } from '../custom/deck.ts';
+import { pagePath } from '../../widgets/ui/frame/page-path.ts';
+import { DECK_FILE, parseDeck } from '../custom/deck.ts';
 import { deckProblemText } from '../custom/problem-text.ts';
 import { exportDeck } from '../custom/saved-deck.ts';
 import type { Editing, Props } from './context.ts';
 import { addDeck, findDuplicateDeck } from './deck-library.ts';
 import { FileMessages } from './fields.tsx';
-import { imageProblemText, readImage } from './read-image.ts';
 
 /** Imports a deck file. Returns a message for the user, and the deck's id if it was added. */
 async function importDeck({ lang, text }: Editing, file: File): Promise<{ message: string; id?: string }> {
@@ -49,46 +49,16 @@ function DeckImport({ editing }: Props) {
   );
 }
 
-function Logo({ editing: { text, deck, change } }: Props) {
-  const picker = useRef<HTMLInputElement>(null);
-  const [message, setMessage] = useState('');
-  const upload = async (file: File) => {
-    const read = await readImage(file, LIMITS.logoBytes);
-    if ('problem' in read) return imageProblemText(text, read.problem, LIMITS.logoBytes);
-    return text(change((current) => ({ ...current, logo: read.data })) ? 'logo.added' : 'image.noRoom');
-  };
+/** A deck from an earlier release may bring its own logo, which hides the presenter's. */
+function DeckLogo({ editing: { lang, text, deck, change } }: Props) {
+  if (!deck.logo) return <a href={pagePath(lang, 'presenter')}>{text('logo.elsewhere')}</a>;
   return (
-    <>
-      <div>
-        <button type="button" class="button" onClick={() => picker.current?.click()}>
-          <Upload size={16} aria-hidden="true" /> {text('logo.choose')}
-        </button>
-        <input
-          ref={picker}
-          hidden
-          type="file"
-          accept={IMAGE_TYPES.join()}
-          onChange={async ({ currentTarget: input }) => {
-            const file = input.files?.[0];
-            if (file) setMessage(await upload(file));
-            input.value = '';
-          }}
-        />
-        <p role="status">{message}</p>
-      </div>
-      {deck.logo ? (
-        <p class="builder-check">
-          <img class="builder-logo" src={deck.logo} alt={text('logo.current')} />
-          <button
-            type="button"
-            class="button"
-            onClick={() => change((current) => ({ ...current, logo: undefined }))}
-          >
-            {text('logo.remove')}
-          </button>
-        </p>
-      ) : null}
-    </>
+    <p class="builder-check">
+      <img class="builder-logo" src={deck.logo} alt={text('logo.current')} />
+      <Button onClick={() => change((current) => ({ ...current, logo: undefined }))}>
+        {text('logo.remove')}
+      </Button>
+    </p>
   );
 }
 
@@ -96,7 +66,7 @@ export function FilePanel({ editing }: Props) {
   const { id, text, deck } = editing;
   return (
     <div class="builder-form">
-      <Logo key={id} editing={editing} />
+      <DeckLogo editing={editing} />
       <hr />
       <p>{text('file.hint')}</p>
       <p>

@@ -1,6 +1,7 @@
 /** Turns a chosen file into a data URL. It is only ever shown in an <img>, where an SVG can neither run nor load anything. */
-import { IMAGE_TYPES } from '../custom/deck.ts';
-import type { DeckTexts } from '../custom/texts.ts';
+import type { Lang } from '../../i18n/language.ts';
+import { IMAGE_TYPES, LIMITS } from '../custom/deck.ts';
+import { type DeckTexts, deckTexts } from '../custom/texts.ts';
 
 const SOURCE_BYTES_MAX = 30_000_000;
 /** The longer side in pixels, tried in this order until the image is small enough. */
@@ -62,4 +63,15 @@ export async function readImage(
 
 export function imageProblemText(text: DeckTexts, problem: ImageProblem, bytesMax: number): string {
   return text(`image.${problem}`, { kilobytes: bytesMax / 1000, megabytes: SOURCE_BYTES_MAX / 1e6 });
+}
+
+/** Returns the logo as a data URL, or a sentence that says why it cannot be used. */
+export async function readLogo(
+  file: File,
+  lang: Lang,
+): Promise<{ readonly data: string } | { readonly problem: string }> {
+  const read = await readImage(file, LIMITS.logoBytes);
+  return 'problem' in read
+    ? { problem: imageProblemText(deckTexts(lang), read.problem, LIMITS.logoBytes) }
+    : read;
 }

@@ -19,7 +19,7 @@ function TitleBody({ slide: { subtitle, speaker, date } }: { readonly slide: Sli
   return (
     <FittedBody>
       {subtitle ? <p class="own-subtitle">{subtitle}</p> : null}
-      {speaker ? <p class="own-speaker">{speaker}</p> : null}
+      {speaker ? <p class="own-speaker">{speaker}</p> : <p data-presenter="name" />}
       {date ? <p>{date}</p> : null}
     </FittedBody>
   );

@@ -1,4 +1,4 @@
-/** Adds a custom deck's slides, notes and logo to the page that holds the course's slides. */
+/** Adds a custom deck's slides and notes to the page that holds the course's slides. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../i18n/language.ts';
@@ -89,11 +89,6 @@ function editCourseSlide({ id, notes }: SlideOf<'course'>): HTMLElement | undefi
   return section;
 }
 
-function addLogo(section: HTMLElement, src: string): void {
-  const logo = Object.assign(document.createElement('img'), { src, alt: '', className: 'slide-logo' });
-  section.querySelector('.slide-foot')?.append(logo);
-}
-
 /** The saved deck, or one slide that says why there is none. */
 function deckToShow(lang: Lang): CustomDeck {
   const text = deckTexts(lang);
@@ -113,10 +108,13 @@ export function customTalkName(): string {
 }
 
 /**
- * Adds the custom deck to the page and returns the ids of its slides in order. The print view gets no
- * player, because it replaces the demos with stills.
+ * Adds the custom deck to the page and returns the ids of its slides in order, and its logo. The print view gets
+ * no player, because it replaces the demos with stills.
  */
-export async function mountCustomDeck(lang: Lang, isPrint: boolean): Promise<readonly string[]> {
+export async function mountCustomDeck(
+  lang: Lang,
+  isPrint: boolean,
+): Promise<{ readonly ids: readonly string[]; readonly logo: string | undefined }> {
   addFormerSlides();
   const { slides, logo, images } = deckToShow(lang);
   registerDeckDemos(slides);
@@ -124,14 +122,14 @@ export async function mountCustomDeck(lang: Lang, isPrint: boolean): Promise<rea
   const Player = hasDemo
     ? (await importWithRetry(() => import('./RecordedDemo.tsx'))).RecordedDemo
     : undefined;
-  return slides.flatMap((slide) => {
+  const ids = slides.flatMap((slide) => {
     const section =
       slide.kind === 'course' ? editCourseSlide(slide) : addCustomSlide({ lang, slide, images, Player });
     if (!section) return [];
     section.dataset.seconds = String(slide.seconds);
     if ('reveal' in slide && slide.reveal) section.dataset.reveal = 'items';
     else if ('reveal' in slide) delete section.dataset.reveal;
-    if (logo) addLogo(section, logo);
     return slide.id;
   });
+  return { ids, logo };
 }

@@ -1,9 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { courseDocument } from '../../../tools/handout/pages.ts';
-import { powerPointOf } from '../../../tools/handout/powerpoint.ts';
-import { openPrintView, PRINT_VIEWS, readSlides } from '../../../tools/handout/print-view.ts';
+import { openPrintView, PRINT_VIEWS, savePowerPoint } from '../../../tools/handout/print-view.ts';
 import { showDocument } from '../../../tools/handout/show-document.ts';
 import { variantsOf } from '../../../tools/test/scope.ts';
 import { printedIds } from '../support/print-view.ts';
@@ -41,15 +41,19 @@ function deadLinks(): string[] {
 
 const words = (text: string) => text.replace(/\s+/g, ' ').trim();
 
-/** Runs in the page: returns a picture's size, and whether the strip of the slide's footer has more than one colour. */
+/** Runs in the page: returns a picture's size, and whether it has more than one colour. */
 async function inspectPicture(base64: string) {
   const picture = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]));
   const { width, height } = picture;
-  const context = new OffscreenCanvas(width, height).getContext('2d');
-  context?.drawImage(picture, 0, 0);
-  const footer = new Uint32Array(context?.getImageData(0, height - 40, width, 20).data.buffer ?? []);
-  return { width, height, hasFooter: new Set(footer).size > 1 };
+  const context = new OffscreenCanvas(64, 36).getContext('2d');
+  context?.drawImage(picture, 0, 0, 64, 36);
+  const pixels = new Uint32Array(context?.getImageData(0, 2, 64, 34).data.buffer ?? []);
+  return { width, height, isDrawn: new Set(pixels).size > 1 };
 }
+
+const NAME = 'Ada <b>Example</b> & "Co" $&';
+const COMPANY = 'Example\vSystems';
+const CONTACT = 'ada@example.org';
 
 test.use({ viewport: PAPER });
 
@@ -89,7 +93,7 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
     expect(notes.filter((said) => said.length < 200)).toEqual([]);
   });
 
-  test(`the PowerPoint file has the webinar's pictures, titles and notes (${lang})`, async ({
+  test(`the PowerPoint file has the webinar's pictures, and its titles, presenter and notes as text (${lang})`, async ({
     page,
     baseURL,
   }) => {
@@ -101,7 +105,17 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
     const notes = await Promise.all(ids.map((id) => page.locator(`#${id} .slide-notes`).innerText()));
     const titles = await Promise.all(ids.map((id) => page.locator(`#${id}`).getAttribute('data-title')));
     const cues = await page.locator('.slide-cue').allTextContents();
-    const files = unzipSync(await powerPointOf(await readSlides(page), lang));
+    const scripts: string[] = [];
+    page.on('request', (request) => scripts.push(request.url()));
+    const site = new URL(baseURL ?? '').href;
+    await page.goto(`${site}presenter/`);
+    await page.locator('astro-island:not([ssr]) .prep').waitFor();
+    await page.getByLabel('Ihr Name').fill(NAME);
+    await page.getByLabel('Ihre Firma').fill(COMPANY);
+    await page.getByLabel('Ihr Kontakt').fill(CONTACT);
+    expect(scripts.filter((url) => url.includes('/powerpoint.'))).toEqual([]);
+    const files = unzipSync(readFileSync(await savePowerPoint(page, { site, lang, address })));
+    expect(scripts.filter((url) => url.includes('/powerpoint.'))).toHaveLength(1);
     /** Returns the text or an attribute of each of a part's elements with this name. */
     const read = (part: string, name: string, attribute = '') =>
       page.evaluate(
@@ -119,19 +133,22 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
     for (const [index, id] of ids.entries()) {
       const slide = `ppt/slides/slide${index + 1}.xml`;
       expect(await read(slide, 'p:ph', 'type'), id).toEqual(['title']);
-      expect(await read(slide, 'a:t'), id).toEqual([titles[index]]);
-      const description = (await read(slide, 'p:cNvPr', 'descr')).join('');
-      expect(description, id).toContain(titles[index]);
-      descriptions.push(description);
+      expect(await read(slide, 'parsererror'), id).toEqual([]);
+      const texts = (await read(slide, 'a:p')).map(words);
+      expect(texts[0], id).toBe(words(titles[index] ?? ''));
+      if (index === 0) expect(texts).toEqual(expect.arrayContaining([NAME, 'Example Systems']));
+      if (id === ids.at(-1))
+        expect(texts).toEqual(expect.arrayContaining([NAME, CONTACT, 'example.org/course']));
+      descriptions.push(...(await read(slide, 'p:cNvPr', 'descr')));
 
       const targets = await read(`ppt/slides/_rels/slide${index + 1}.xml.rels`, 'Relationship', 'Target');
       const pictures = targets.filter((target) => target.startsWith('../media/'));
       expect(pictures, id).toHaveLength(1);
       const bytes = Buffer.from(files[pictures.join().replace('..', 'ppt')] ?? []);
       expect(await page.evaluate(inspectPicture, bytes.toString('base64')), id).toEqual({
-        width: 1280,
-        height: 720,
-        hasFooter: true,
+        width: 1920,
+        height: 1080,
+        isDrawn: true,
       });
 
       // The last paragraph is the slide's number.
@@ -139,7 +156,6 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
       expect(paragraphs.map(words), id).toEqual(notes[index]?.trim().split(/\n+/).map(words));
       expect(paragraphs.filter((paragraph) => cues.includes(paragraph))).toEqual([]);
     }
-    expect(descriptions.join()).toContain('PMX1# pvecm qdevice setup');
-    expect(descriptions.join()).toContain('example.org/course');
+    expect(descriptions.join()).toContain('pvecm qdevice setup');
   });
 }

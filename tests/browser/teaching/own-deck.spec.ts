@@ -68,10 +68,6 @@ async function buildDeck(page: Page): Promise<Buffer> {
   await button(page, 'Quiz questions').click();
   await page.locator('.builder-questions').getByRole('checkbox').first().check();
   await button(page, 'Logo and file').click();
-  const chooser = page.waitForEvent('filechooser');
-  await button(page, 'Choose a logo').click();
-  await (await chooser).setFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) });
-  await expect(page.getByAltText('Your logo')).toBeVisible();
   const download = page.waitForEvent('download');
   await button(page, 'Export as a file').click();
   await page.setViewportSize({ width: 320, height: 640 });
@@ -101,6 +97,10 @@ test('a custom deck is built, exported, imported and presented with a clicker on
   await preparation.getByRole('link', { name: 'Present', exact: true }).click();
   await button(preparation, 'Check your demos').click();
   await expect(preparation.getByText('Every step ends as recorded.')).toBeVisible({ timeout: 45_000 });
+  const chooser = preparation.waitForEvent('filechooser');
+  await button(preparation, 'Choose a logo').click();
+  await (await chooser).setFiles({ name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) });
+  await expect(preparation.getByAltText('Your logo')).toBeVisible();
   await preparation.getByLabel('Public address').fill('example.org/course');
   const open = async (name: string) => {
     const opened = context.waitForEvent('page');
@@ -110,6 +110,8 @@ test('a custom deck is built, exported, imported and presented with a clicker on
   };
   const speaker = await open('Open the speaker view');
   const audience = await open('Open the audience view');
+  await expect(speaker).toHaveTitle(/^Speaker, with notes: Welcome/);
+  await expect(audience).toHaveTitle(/^Audience: Welcome/);
   const complaints = collectPageErrors(audience);
   expect(await audience.evaluate(() => isSecureContext)).toBe(false);
 

@@ -12,9 +12,11 @@ interface Props {
   /** Language of the copy. */
   readonly of: Lang;
   readonly copy: CopyState;
+  /** The page has another main action. */
+  readonly isSecondary?: boolean;
 }
 
-export function CopyControls({ lang, of, copy }: Props) {
+export function CopyControls({ lang, of, copy, isSecondary }: Props) {
   const text = offlineTexts(lang);
   const id = useId();
   const { status, bytes, received } = copy;
@@ -24,7 +26,7 @@ export function CopyControls({ lang, of, copy }: Props) {
   const action = status === 'saved' ? 'remove' : 'save';
   const button = (kind: 'save' | 'remove') => (
     <Button
-      isPrimary={kind === 'save'}
+      isPrimary={kind === 'save' && !isSecondary}
       data-action={kind}
       aria-disabled={copy.isBusy}
       aria-describedby={id}

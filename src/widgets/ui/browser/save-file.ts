@@ -1,7 +1,7 @@
-/** Offers a text as a download. */
-export function saveFile(name: string, text: string, type: string): void {
+/** Offers a text or binary data as a download. */
+export function saveFile(name: string, content: string | Blob, type: string): void {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([text], { type }));
+  link.href = URL.createObjectURL(new Blob([content], { type }));
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
