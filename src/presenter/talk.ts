@@ -130,6 +130,7 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
   placeSlides(show, view);
   hideUnusedPresets();
   showPresenterDetails(logo);
+  addEventListener('storage', () => showPresenterDetails(logo));
   if (slides.some(({ id }) => document.querySelector(`#${id} .course-code`)))
     void afterFirstSlide(() => import('./course-code.tsx')).then(({ showCourseQrCodes }) =>
       showCourseQrCodes(lang),
@@ -167,7 +168,6 @@ export async function openTalk(lang: Lang): Promise<Talk | undefined> {
     loadFonts();
   });
   void afterFirstSlide(() => import('./figure-playback.tsx')).then(({ playFigures }) => playFigures(show));
-  addEventListener('storage', () => showPresenterDetails(logo));
   keepScreenAwake();
   return { show, view };
 }

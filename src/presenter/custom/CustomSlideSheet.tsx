@@ -1,6 +1,7 @@
 /** Renders the content of a slide that the presenter has created. */
 import type { ComponentChildren } from 'preact';
 import type { Lang } from '../../i18n/language.ts';
+import { storedPresenter } from '../presenter.ts';
 import type { DeckSlide, SlideOf } from './deck.ts';
 import { ExerciseBody } from './ExerciseBody.tsx';
 import { FittedBody } from './FittedBody.tsx';
@@ -19,7 +20,11 @@ function TitleBody({ slide: { subtitle, speaker, date } }: { readonly slide: Sli
   return (
     <FittedBody>
       {subtitle ? <p class="own-subtitle">{subtitle}</p> : null}
-      {speaker ? <p class="own-speaker">{speaker}</p> : <p data-presenter="name" />}
+      {speaker ? (
+        <p class="own-speaker">{speaker}</p>
+      ) : (
+        <p data-presenter="name">{storedPresenter().name || null}</p>
+      )}
       {date ? <p>{date}</p> : null}
     </FittedBody>
   );

@@ -32,6 +32,8 @@ export interface TextBox {
 const DRAWN = 'svg, pre, .katex, .widget, .pic, .sr-only, noscript, style, script';
 /** A paragraph with one of these stays in the picture too, because its words must stay around them. */
 const DRAWN_INLINE = 'svg, img, code, kbd, .katex, .badge';
+/** The element that hides lifted text. No style sheet selects it. */
+const COVER = 'data';
 /** PowerPoint wraps a line that fills its box exactly. */
 const SPARE_WIDTH = 4;
 
@@ -45,8 +47,6 @@ function blockOf(element: Element): Element {
 function linesOf(node: Node): readonly DOMRect[] {
   const range = new Range();
   range.selectNodeContents(node);
-  // A space before the first word may keep it away from a drawing.
-  range.setStart(node, Math.max(0, node.textContent?.search(/[^ \n]/) ?? 0));
   return [...range.getClientRects()].filter(({ width }) => width > 0);
 }
 
@@ -66,14 +66,16 @@ function paragraphsIn(root: Element) {
     const block = blockOf(parent);
     const last = paragraphs.at(-1);
     if (last?.block === block) last.nodes.push(node);
-    else if (isText) paragraphs.push({ block, nodes: [node] });
+    else if (node.textContent?.trim()) paragraphs.push({ block, nodes: [node] });
   }
   return paragraphs;
 }
 
 /** The text that a slide's picture shows, for screen readers. */
 export function textOf(sheet: Element): string {
-  const shown = paragraphsIn(sheet).filter(({ block }) => !block.closest('.katex-html'));
+  const shown = paragraphsIn(sheet).filter(
+    ({ block, nodes }) => !block.closest('.katex-html') && nodes[0]?.parentElement?.localName !== COVER,
+  );
   return words(shown.map(({ nodes }) => nodes.map((node) => node.textContent).join('')).join(' ')).trim();
 }
 
@@ -119,7 +121,8 @@ function boxOf(block: Element, nodes: readonly Node[], sheet: DOMRect): TextBox 
   const style = getComputedStyle(block);
   const frame = block.getBoundingClientRect();
   const lines = nodes.flatMap(linesOf);
-  const zoom = block.currentCSSZoom ?? 1;
+  // Some slides enlarge their body with a transform.
+  const zoom = frame.width / (block as HTMLElement).offsetWidth;
   const pixels = (length: string) => Number.parseFloat(length) * zoom;
   const align = /center/.test(style.textAlign)
     ? 'center'
@@ -159,9 +162,8 @@ export function liftText(sheet: Element): readonly TextBox[] {
   const boxes = lifted.map(({ block, nodes }) => boxOf(block, nodes, sheet.getBoundingClientRect()));
   for (const { nodes } of lifted)
     for (const node of nodes) {
-      // No style sheet selects this element.
-      const cover = sheet.ownerDocument.createElement('data');
-      cover.style.visibility = 'hidden';
+      const cover = sheet.ownerDocument.createElement(COVER);
+      cover.style.opacity = '0';
       node.parentNode?.insertBefore(cover, node).append(node);
     }
   return boxes.filter(({ runs }) => runs.some(({ text }) => text.trim() !== ''));

@@ -10,3 +10,9 @@ it('omits the demo’s prepared steps, and their URL, from a copy of the course'
   const copy = [...filesOfLanguage(site, 'en')].map(([path, content]) => [path, String(content)]);
   expect(copy).toEqual([['en/demo/index.html', 'stepFolder: ""']]);
 });
+
+it('omits the code that writes PowerPoint files from a copy of the course', () => {
+  const paths = ['_astro/powerpoint.Dsm2fjRz.en.js', '_astro/Preparation.Dsm2fjRz.en.js'];
+  const site = new Map(paths.map((path) => [path, Buffer.from('')]));
+  expect([...filesOfLanguage(site, 'en').keys()]).toEqual(paths.slice(1));
+});
