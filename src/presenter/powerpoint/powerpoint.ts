@@ -21,7 +21,12 @@ interface Options extends Addresses {
 
 /** PNG keeps text and lines sharp. A cover's gradient is several times smaller as a JPEG. */
 async function pictureOf(sheet: HTMLElement): Promise<string> {
-  const canvas = await snapdom.toCanvas(sheet, { scale: PICTURE_SCALE, dpr: 1, embedFonts: true });
+  const canvas = await snapdom.toCanvas(sheet, {
+    scale: PICTURE_SCALE,
+    dpr: 1,
+    embedFonts: true,
+    reconcile: true,
+  });
   return canvas.toDataURL(sheet.matches('.slide-cover') ? 'image/jpeg' : 'image/png');
 }
 

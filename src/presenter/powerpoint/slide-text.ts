@@ -34,8 +34,8 @@ const DRAWN = 'svg, pre, .katex, .widget, .pic, .sr-only, noscript, style, scrip
 const DRAWN_INLINE = 'svg, img, code, kbd, .katex, .badge';
 /** The element that hides lifted text. No style sheet selects it. */
 const COVER = 'data';
-/** PowerPoint wraps a line that fills its box exactly. */
-const SPARE_WIDTH = 4;
+/** Office programs set text a little wider than a browser, and would wrap a line that fills its box. */
+const SPARE_SHARE = 0.025;
 
 const words = (text: string) => text.replace(/[ \t\r\n]+/g, ' ');
 const isInline = (element: Element) => /^(inline|contents)$/.test(getComputedStyle(element).display);
@@ -129,10 +129,11 @@ function boxOf(block: Element, nodes: readonly Node[], sheet: DOMRect): TextBox 
     : /end|right/.test(style.textAlign)
       ? 'right'
       : 'left';
+  const spare = frame.width * SPARE_SHARE;
   // Left-aligned text may start after a number or an icon.
   const textLeft = Math.min(...lines.map(({ left }) => left));
-  const left = align === 'left' ? textLeft : frame.left + pixels(style.paddingLeft) - SPARE_WIDTH;
-  const right = frame.right - pixels(style.paddingRight) + (align === 'right' ? 0 : SPARE_WIDTH);
+  const left = align === 'left' ? textLeft : frame.left + pixels(style.paddingLeft) - spare;
+  const right = frame.right - pixels(style.paddingRight) + (align === 'right' ? 0 : spare);
   const letterHeight = lines[0]?.height ?? 0;
   const lineHeight = pixels(style.lineHeight) || letterHeight;
   const leading = (lineHeight - letterHeight) / 2;
@@ -163,7 +164,8 @@ export function liftText(sheet: Element): readonly TextBox[] {
   for (const { nodes } of lifted)
     for (const node of nodes) {
       const cover = sheet.ownerDocument.createElement(COVER);
-      cover.style.opacity = '0';
+      cover.style.color = 'transparent';
+      node.parentElement?.closest('a')?.style.setProperty('text-decoration', 'none');
       node.parentNode?.insertBefore(cover, node).append(node);
     }
   return boxes.filter(({ runs }) => runs.some(({ text }) => text.trim() !== ''));
