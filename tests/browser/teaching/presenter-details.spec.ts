@@ -23,7 +23,9 @@ function misplaced(): string[] {
     const covers = (other: DOMRect) =>
       Math.min(own.right, other.right) - Math.max(own.left, other.left) > 1 &&
       Math.min(own.bottom, other.bottom) - Math.max(own.top, other.top) > 1;
-    const others = [...sheet.querySelectorAll('h2, p, li, figcaption, .slide-foot > span, .stage-code svg')];
+    const others = [
+      ...sheet.querySelectorAll('h2, p:not(.sr-only), li, figcaption, .slide-foot > span, .stage-code svg'),
+    ];
     const covered = others.filter(
       (other) => !other.contains(detail) && other.checkVisibility() && covers(boxOf(other)),
     );
