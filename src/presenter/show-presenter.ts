@@ -5,6 +5,8 @@ import { storedPresenter } from './presenter.ts';
 /** Low enough for a pasted paragraph, because a detail is never cut. */
 const SMALLEST = 0.1;
 const SMALLEST_UNBROKEN = 0.6;
+/** A mail address and a phone number each get their own line. */
+const CONTACT_SEPARATOR = /\s[·•|]\s|[,;]\s/;
 const PLACES = '[data-presenter="name"], [data-presenter="contact"]';
 
 /** What a place says while the presenter has entered nothing. */
@@ -43,7 +45,7 @@ function fill(place: HTMLElement, lines: readonly string[]): void {
 export function showPresenterDetails(deckLogo?: string): void {
   const { name, company, contact, logo } = storedPresenter();
   for (const place of document.querySelectorAll<HTMLElement>(PLACES))
-    fill(place, place.dataset.presenter === 'name' ? [name, company] : [contact]);
+    fill(place, place.dataset.presenter === 'name' ? [name, company] : contact.split(CONTACT_SEPARATOR));
   const src = deckLogo ?? logo;
   for (const footer of document.querySelectorAll('.slide .slide-foot')) {
     const shown = footer.querySelector('.slide-logo');

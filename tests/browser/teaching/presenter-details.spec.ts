@@ -4,7 +4,11 @@ const LOGO =
   '<svg xmlns="http://www.w3.org/2000/svg" width="900" height="60"><rect width="900" height="60"/></svg>';
 
 const DETAILS = [
-  ['Dr. Ada Example-Musterfrau', 'Example Systems for Information Technology Ltd', 'ada@example.org'],
+  [
+    'Dr. Ada Example-Musterfrau',
+    'Example Systems for Information Technology Ltd',
+    'ada@example.org · +49 30 1234567',
+  ],
   ['W'.repeat(150), 'A company with a long name. '.repeat(8), `${'m'.repeat(120)}@example.org`],
 ] as const;
 
@@ -57,7 +61,7 @@ test('name, company, contact and logo are entered once, and no deck cuts them', 
       await page.getByLabel('Ihre Firma').fill(company);
       await page.getByLabel('Ihr Kontakt').fill(contact);
       await expect(deck.locator('#slide-1 [data-presenter] > span')).toHaveText([name, company]);
-      await expect(slides.locator('[data-presenter="contact"]')).toHaveText(contact);
+      await expect(slides.locator('[data-presenter="contact"] > span')).toHaveText(contact.split(' · '));
       expect(await deck.evaluate(misplaced), path).toEqual([]);
     }
     await page.getByLabel('Ihr Name').clear();
