@@ -3,8 +3,10 @@
  * whatever does not play shows the result. All windows count from the time of the key press, which keeps them in step.
  */
 import { computed, effect } from '@preact/signals';
-import { render } from 'preact';
+import { type ComponentChildren, render } from 'preact';
+import type { Lang } from '../i18n/language.ts';
 import { Picture } from '../widgets/ui/drawings/cast/Picture.tsx';
+import { withErrorBoundary } from '../widgets/ui/frame/ErrorBoundary.tsx';
 import { importWithRetry } from '../widgets/ui/frame/import-with-retry.ts';
 import { type Figures, type Moment, type Setting, WIDTHS } from '../widgets/ui/live-figure/figure.ts';
 import { motionTo } from '../widgets/ui/live-figure/motion.ts';
@@ -28,6 +30,18 @@ async function load(topic: string): Promise<void> {
   const [, importFigures] = MODULES.find(([path]) => path.toLowerCase().endsWith(file)) ?? [];
   if (importFigures) loaded.set(topic, await importWithRetry(importFigures));
 }
+
+interface FrameProps {
+  readonly lang: Lang;
+  readonly height: number;
+  readonly picture: () => ComponentChildren;
+}
+
+const MovingFrame = withErrorBoundary(({ height, picture }: FrameProps) => (
+  <Picture width={WIDTHS.wide} height={height}>
+    {picture()}
+  </Picture>
+));
 
 const figuresOn = (slide: string) =>
   [...document.querySelectorAll<HTMLElement>(`#${slide} .slide-stage [data-figure]`)].map((box) => {
@@ -59,9 +73,11 @@ function play(slide: string, sinceMs: number): (() => void) | undefined {
       return;
     }
     render(
-      <Picture width={WIDTHS.wide} height={figure.heights.wide}>
-        {frameAt(moment).picture}
-      </Picture>,
+      <MovingFrame
+        lang={setting.lang}
+        height={figure.heights.wide}
+        picture={() => frameAt(moment).picture}
+      />,
       cover,
     );
     request = requestAnimationFrame(draw);

@@ -51,11 +51,15 @@ const DEMO_STEPS = /demo-steps\/[0-9a-f]{16}/g;
 /** Matches the tags for link previews, whose pictures a downloadable copy omits. */
 const PREVIEW_TAGS = /<meta (?:property="og:|name="twitter:)[^"]*" content="[^"]*"\/?>/g;
 
+/** Latin-1 maps bytes to characters one to one, so the rest of the page stays as it is. */
+const forCopy = (page: Buffer) =>
+  Buffer.from(page.toString('latin1').replace(DEMO_STEPS, '').replace(PREVIEW_TAGS, ''), 'latin1');
+
 /** The files that a learner needs to take the course in one language. */
 export function filesOfLanguage(site: SiteFiles, lang: Lang): SiteFiles {
   const files = [...site].filter(
     ([path]) =>
       !NOT_FOR_LEARNERS.test(splitLanguage(path).rest) && !path.match(DEMO_STEPS) && isFor(lang, path),
   );
-  return mapPages(new Map(files), (html) => html.replace(DEMO_STEPS, '').replace(PREVIEW_TAGS, ''));
+  return new Map(files.map(([path, content]) => [path, path.endsWith('.html') ? forCopy(content) : content]));
 }
