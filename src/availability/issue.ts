@@ -8,7 +8,7 @@ export type Issue =
   | { readonly code: 'not-a-number'; readonly text: string }
   | { readonly code: 'broken-grouping'; readonly text: string }
   | { readonly code: 'unknown-unit' | 'other-unit'; readonly unit: string }
-  | { readonly code: 'ambiguous-unit' }
+  | { readonly code: 'ambiguous-unit' | 'ambiguous-days' }
   | { readonly code: 'ambiguous-clock' | 'not-service-hours' | 'not-a-time-span'; readonly text: string }
   | { readonly code: 'not-finite' }
   | { readonly code: 'not-whole'; readonly value: number }

@@ -19,6 +19,8 @@ const SYNONYMS = [
   [/([ap])\.m\b/g, '$1m'],
   [/\b(?:from|von|on|and|und)\b|uhr|(?<=\d ?)h\b|[.:](?!\d)|(?<!\d)[.:]|[,;&+/]/g, ' '],
 ] as const;
+/** Words that include Saturday in some contracts and not in others. */
+const WORKING_DAYS = /(?:werk|arbeits)t[aä]g|(?:work(?:ing)?|business) ?day/i;
 /** Hours a day and days a week, in either order. */
 const PRODUCT = /^(\d\d?) ?[x×*/] ?(\d\d?)(?: ?[x×*/] ?365)?$/;
 const TIME = String.raw`(\d\d?)(?:[:.]?(\d\d))? *([ap]m)?`;
@@ -56,6 +58,7 @@ export function readServiceHours(typed: string): Checked<ServiceHours | undefine
     accepted(weekHours === 168 ? undefined : { text, weekHours, days });
   if (text === '') return accepted(undefined);
   if (text.length > MAX_LENGTH) return unreadable;
+  if (WORKING_DAYS.test(text)) return refused({ code: 'ambiguous-days' });
   const [days = 0, hours = 0] = (PRODUCT.exec(text.toLowerCase())?.slice(1) ?? [])
     .map(Number)
     .sort((a, b) => a - b);

@@ -85,8 +85,14 @@ test('a short link opens an availability, to which service hours and a chain are
   await type(page, field(widget, 'per-month'), '13 min');
   await type(page, field(widget, 'service'), 'Mon-Fri 8-18');
   await expect(field(widget, 'goal')).toHaveValue('99.9003');
+  await expect(widget.locator('.calc-chain')).toContainText('around the clock');
+  await page.setViewportSize({ width: 1366, height: 768 });
   await widget.getByRole('link', { name: /chain of components/ }).click();
-  await expect(await waitForWidget(page, 'block-builder')).toContainText(/Firewall.*99\.30/s);
+  const chain = await waitForWidget(page, 'block-builder');
+  await expect(chain).toContainText(/Firewall.*99\.30/s);
+  await expect(chain.locator('.widget-head')).not.toContainText('UPS');
+  for (const part of [chain.locator('.bb-total'), field(chain, 'a')])
+    await expect(part).toBeInViewport({ ratio: 1 });
 });
 
 test('rejected input changes nothing, although its first characters were valid', async ({ page }) => {

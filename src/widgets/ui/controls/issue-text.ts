@@ -44,6 +44,7 @@ export function issueText(issue: Issue, lang: Lang, notation: FieldNotation): st
       return text('issue.required-above-count', { count: issue.count });
     case 'too-many-blocks':
       return text('issue.too-many-blocks', { limit: issue.maximum });
+    case 'ambiguous-days':
     case 'empty':
     case 'empty-text':
     case 'not-finite':

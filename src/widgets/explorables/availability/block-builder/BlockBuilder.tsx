@@ -67,25 +67,31 @@ function BlockBuilder({ lang, preset = 'chain', id = 'block-builder' }: BlockBui
     select(draggedId);
     change(moveBeside(root, draggedId, target.id, target.side));
   });
+  // A link brings the reader's own diagram, to which the lesson's question and examples do not apply.
+  const isFromLink = linked.phase === 'linked';
+  const examples = (
+    <Presets
+      lang={lang}
+      linked={linked}
+      presets={presets}
+      label={(name) => text(`preset.${name}`)}
+      legend={text('presets')}
+    />
+  );
   return (
     <LinkedFrame
       lang={lang}
       linked={linked}
       text={text}
       isCompact
-      question={text(preset === 'chain' ? 'question.chain' : 'question')}
+      question={text(isFromLink ? 'question.linked' : preset === 'chain' ? 'question.chain' : 'question')}
       {...(preset === 'chain' ? { guess } : {})}
       onReset={() => setFailure(undefined)}
       more={
         <>
-          <Presets
-            lang={lang}
-            linked={linked}
-            presets={presets}
-            label={(name) => text(`preset.${name}`)}
-            legend={text('presets')}
-          />
+          {!isFromLink && examples}
           <Editor lang={lang} id={id} root={root} selectedId={selectedId} change={change} />
+          {isFromLink && examples}
           <Disclosure title={text('details')}>
             <Findings lang={lang} root={root} view={view} />
           </Disclosure>

@@ -16,7 +16,7 @@ import { Cell } from './Cell.tsx';
 import { DOWNTIME_UNITS, type DowntimePeriod, downtimeRange, readDowntime } from './downtime-entry.ts';
 import type { ResultProps } from './props.ts';
 import { ServiceField } from './ServiceField.tsx';
-import { summarize, summarizeBefore } from './sentences.ts';
+import { downtimeText, summarize, summarizeBefore } from './sentences.ts';
 import { calculatorTexts } from './texts.ts';
 import { useEdit } from './useEdit.ts';
 
@@ -41,7 +41,7 @@ export function Answer(props: ResultProps): JSX.Element {
             .map(({ period, downtimeHours }) => (
               <div key={period}>
                 <dt>{labelOf(period)}</dt>
-                <dd>{formatHours(downtimeHours, lang)}</dd>
+                <dd>{downtimeText(lang, downtimeHours)}</dd>
               </div>
             ))}
         </dl>

@@ -85,7 +85,8 @@ function Explanation({ lang, compared: settings, isTool, view }: ResultProps): J
       </p>
       {isTool && (
         <p class="widget-note calc-chain">
-          {text('chain')} <a href={chainUrl(lang, view.value.unavailability)}>{text('chain.link')}</a>
+          {text('chain')} <a href={chainUrl(lang, view.value.unavailability)}>{text('chain.link')}</a>{' '}
+          {settings.service && text('chain.service')}
         </p>
       )}
     </div>

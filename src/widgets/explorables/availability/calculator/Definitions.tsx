@@ -16,6 +16,7 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
   const { lang, linked, isTool, view } = props;
   const text = calculatorTexts(lang);
   const { settings, field } = linked;
+  const yearHours = periodHours('year', settings.year, settings.service);
   const nonDefaultLabels = [
     settings.convention !== 'uptime' && text('convention.cycle'),
     settings.year !== 'common' && text(`year.${settings.year}`),
@@ -37,10 +38,7 @@ export function Definitions(props: PartProps & { readonly view: CalculatorView }
           {text('other', {
             availability: formatAvailability(view.otherConvention.unavailability, lang, 4),
             difference: formatHours(
-              Math.abs(
-                view.otherConvention.unavailability * periodHours('year', settings.year, settings.service) -
-                  view.annualHours,
-              ),
+              Math.abs(view.otherConvention.unavailability * yearHours - view.annualHours),
               lang,
             ),
           })}

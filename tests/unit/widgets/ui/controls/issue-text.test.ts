@@ -9,6 +9,7 @@ const issues: readonly Issue[] = [
   { code: 'not-a-number', text: 'acht' },
   { code: 'broken-grouping', text: '1.2.3' },
   { code: 'unknown-unit', unit: 'parsec' },
+  { code: 'ambiguous-days' },
   { code: 'not-finite' },
   { code: 'not-whole', value: 1.5 },
   { code: 'too-small', minimum: 1, inclusive: true },
