@@ -52,6 +52,8 @@ const range = (first: number, last: number): number[] =>
 /** The types offered for special and log vdevs. A link or a command can also give a special vdev parity. */
 const KINDS_WITHOUT_PARITY = ['stripe', 'mirror'] as const;
 
+const SEVERAL_NUMBERS = /\d[\s/]+\d|\d\D+\d+\D+\d/;
+
 function SizeField(props: Props): JSX.Element {
   const { lang, id, row, knownSizes, onChange } = props;
   const text = setupTexts(lang);
@@ -96,6 +98,7 @@ function SizeField(props: Props): JSX.Element {
         <p class="field-issue" id={`${id}-size-issue`}>
           <span aria-hidden="true">✕ </span>
           {issueText(draft.issue, lang, notation)}{' '}
+          {SEVERAL_NUMBERS.test(draft.text) && `${text('sizeHint')} `}
           {sharedTexts(lang)('keeps', { value: sizesText(lang, row) })}
         </p>
       )}

@@ -53,10 +53,10 @@ export function Comparison({ lang, view: { capacity, speed } }: Props): JSX.Elem
         class="vb-comparison"
         figures={[
           [text('raw'), decimalText(rawBytes, lang)],
-          [text('plan'), decimalText(bytes * PLAN_SHARE, lang)],
-          [text('throughput'), speedText(lang, speed.streamRead, speed.streamWrite)],
           ['zfs list', <samp key="zfs">{zfsSizeText(usableBytes)}</samp>],
           ['zpool list', <samp key="zpool">{zfsSizeText(sizeBytes)}</samp>],
+          [text('plan'), decimalText(bytes * PLAN_SHARE, lang)],
+          [text('throughput'), speedText(lang, speed.streamRead, speed.streamWrite)],
         ]}
       />
       <p class="widget-note vb-listed">

@@ -1,5 +1,5 @@
 /** Compares the layouts of the pool's disks. Selecting a row applies its layout. */
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { effectiveBytes } from '../../../../course/models/pool-design/capacity.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
@@ -18,7 +18,7 @@ import './layout-table.css';
 
 const COLUMNS = ['layout', 'usable', 'failures', 'iops'] as const;
 
-function noteOf(lang: Lang, design: Design): string {
+function notesOf(lang: Lang, design: Design): ComponentChildren {
   const text = builderTexts(lang);
   const layout = design.vdevs[0]?.layout;
   const spares = design.vdevs.find(({ purpose }) => purpose === 'spare')?.disks.length;
@@ -27,7 +27,13 @@ function noteOf(lang: Lang, design: Design): string {
     spares && text.plural('spares', spares),
     problemsOf(design).overridable.length > 0 && text('needsForce'),
   ];
-  return notes.filter(Boolean).join(', ');
+  return notes.filter(Boolean).flatMap((note, at, all) => [
+    ' ',
+    <small key={note}>
+      {note}
+      {at < all.length - 1 && ','}
+    </small>,
+  ]);
 }
 
 function Results({ lang, design }: { readonly lang: Lang; readonly design: Design }): JSX.Element {
@@ -67,7 +73,7 @@ export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
     <div class="vb-layouts widget-later" hidden={current === ''}>
       <Table
         label={text('layouts')}
-        caption={text('layoutsNote')}
+        caption={`${design.owner === 'volume' ? text('volumeNote') : ''} ${text('layoutsNote')}`.trim()}
         headings={COLUMNS.map((column) => text(`column.${column}`))}
       >
         {[...listed, ...own].map((layout, at) => {
@@ -79,7 +85,8 @@ export function LayoutTable({ lang, linked }: EditorProps): JSX.Element {
                 <label class="choice-option">
                   <input type="radio" name={`${id}-layout`} checked={isCurrent} onChange={select} />
                   <span>
-                    {describeVdevs(lang, layout.vdevs.filter(isData))} <small>{noteOf(lang, layout)}</small>
+                    {describeVdevs(lang, layout.vdevs.filter(isData))}
+                    {notesOf(lang, layout)}
                   </span>
                 </label>
               </th>

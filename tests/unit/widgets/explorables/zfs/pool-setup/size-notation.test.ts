@@ -31,6 +31,10 @@ it.each([
   ['32 GiB', [2 ** 35]],
   ['2 x 4 TB + 8 TB', [hdd4, hdd4, hdd8]],
   ['4, 8', [hdd4, hdd8]],
+  ['4,4,8,8', [hdd4, hdd4, hdd8, hdd8]],
+  ['4, 4, 8, 8', [hdd4, hdd4, hdd8, hdd8]],
+  ['4,8,18 TB', [hdd4, hdd8, 18e12]],
+  ['1,92, 3,84', [1.92e12, 3.84e12]],
   ['4TB,8TB', [hdd4, hdd8]],
 ])('reads %s in both languages', (text, value) => {
   for (const lang of ['de', 'en'] as const) expect(readSizes(text, lang, [])).toEqual({ ok: true, value });
@@ -45,9 +49,12 @@ it('shows a large SSD with the size on its label', () => {
   expect(sizesText('de', diskRow([122.88e12]))).toBe('122,88\u00a0TB');
 });
 
-it.each(['', '+', '0', '-4', 'big', '4 h', '1 MB', '2 PB', '0 x 4 TB', '4 + x'])('refuses "%s"', (text) => {
-  expect(readSizes(text, 'en', []).ok).toBe(false);
-});
+it.each(['', '+', '0', '-4', 'big', '4 h', '1 MB', '2 PB', '0 x 4 TB', '4 + x', '1,92,3,84'])(
+  'refuses "%s"',
+  (text) => {
+    expect(readSizes(text, 'en', []).ok).toBe(false);
+  },
+);
 
 it.each(['de', 'en'] as const)('reads the rounded sizes that it shows as the exact ones in %s', (lang) => {
   const sizes = [1_920_383_410_176, 4e12, 4e12, 2 ** 41, diskSizeRange.minimum, diskSizeRange.maximum];

@@ -44,6 +44,12 @@ function TableOf({ design }: { readonly design: Design }) {
 const rowsOf = (design: Design) =>
   render(h(TableOf, { design })).match(/<tr><th scope="row".*?<\/tr>/g) ?? [];
 
+it('explains equal capacities and the need for IOPS only for VM disks', () => {
+  const tableFor = (owner: Design['owner']) => render(h(TableOf, { design: { ...six, owner } }));
+  expect(tableFor('volume')).toMatch(/<caption>VMs mostly need IOPS.*padding/);
+  expect(tableFor('file')).not.toContain('VMs');
+});
+
 it.each(CASES)(
   'agrees with the shell to the byte for %s',
   (_, design) => {
