@@ -45,8 +45,8 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
 }) => {
   test.slow();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto(`${nginx}en/demo/#live-demo?live-demo=step:replicate`);
-  await expect(page.locator('.demo-player[data-state="paused"]')).toBeVisible();
+  await page.goto(`${nginx}en/demo/#live-demo?live-demo=step:measure,phase:done`);
+  await expect(page.locator('.demo-outage')).toBeVisible();
   await page.locator('.wb-menu > button').click();
   await page.getByRole('button', { name: 'Copy embed code' }).click();
   await expect(page.getByText('Code copied')).toBeVisible();
@@ -54,13 +54,23 @@ test('the embedded demo plays, seeks and can be taken over without disturbing it
   const stored = () => page.evaluate(() => ({ ...localStorage }));
   const before = await stored();
 
+  const plainHost = await serve(
+    () => `<!doctype html><title>Blog</title><body style="margin:0;width:700px">${code}`,
+  );
+  const edited = code.replace('#?live-demo=', '?theme=dark#?live-demo=step:replicate,');
   const host = await serve(
     () =>
-      `<!doctype html><title>Blog</title><body style="margin:0"><input><p style="height:900px"></p>${code.replace('#', '?theme=dark#')}`,
+      `<!doctype html><title>Blog</title><body style="margin:0"><input><p style="height:900px"></p>${edited}`,
   );
   const complaints = collectPageErrors(page);
   const frame = page.frameLocator('iframe');
   const player = frame.locator('.demo-player');
+  await page.setViewportSize({ width: 1366, height: 680 });
+  await page.goto(plainHost.origin);
+  await expect(player).toHaveAttribute('data-state', 'paused');
+  await expect(frame.getByRole('button', { name: 'Play the demo' })).toBeInViewport({ ratio: 1 });
+  await expect(frame.locator('.demo-play')).toBeInViewport({ ratio: 1 });
+
   for (const width of [1200, 700, 360]) {
     // The last visit is made with storage denied.
     if (width === 360)

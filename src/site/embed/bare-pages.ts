@@ -16,7 +16,7 @@ main>*,main .widget{max-width:none!important;margin:0!important}
 main astro-island:not([ssr]) .widget-stage{content-visibility:visible}
 :root{--sl-nav-height:0px}
 :root:has(.wb) body{display:flex;flex-direction:column;height:${DEMO_HEIGHT.narrow}px}
-@media (width >= 56rem){:root:has(.wb) body{height:${DEMO_HEIGHT.wide}px}}
+@media (width >= 34rem){:root:has(.wb) body{height:${DEMO_HEIGHT.wide}px}}
 :root[data-embed-page] main:has(.wb){flex:1;padding:0;--workbench-height:100%}
 .embed-credit{padding:.5rem .75rem;color:var(--muted);font-size:.8rem;line-height:1.4}
 .embed-credit a{margin-inline-end:.5rem;color:var(--accent)}

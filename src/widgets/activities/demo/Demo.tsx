@@ -112,7 +112,7 @@ function Demo(props: DemoProps) {
   const announced =
     hasCard && isAtStart(play, first) ? steps.filter(({ index }) => index >= first) : undefined;
   const position = openingFields(outline, play, version);
-  const embed = { lang, id: name, title: text('title'), height: DEMO_HEIGHT.narrow };
+  const embed = { lang, id: name, title: text('title'), height: DEMO_HEIGHT.wide };
   const embedText = embedTexts(lang);
   const menu = (close: () => void) => (
     <>
@@ -131,7 +131,7 @@ function Demo(props: DemoProps) {
         label={embedText('copy')}
         copied={embedText('copied')}
         refused={embedText('refused')}
-        content={() => embedCode({ ...embed, link: linkWith(name, position) })}
+        content={() => embedCode({ ...embed, link: linkWith(name, { form: play.form, version }) })}
       />
     </>
   );
