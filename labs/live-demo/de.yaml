@@ -130,8 +130,8 @@ steps:
   measure:
     title: Ausfall messen
     task: Wie lange stand VM 100, und was fehlt? Das zeigt explain, ein Befehl nur des Simulators.
-    done: Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2.
-    notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Der Datenverlust ist nur so klein, weil die Migration das Replikat gerade aktualisiert hatte. Planen Sie mit dem Höchstwert, einem ganzen Intervall plus einem Transfer. Den Befehl explain gibt es nur im Simulator.
+    done: Es fehlt wenig, weil die Migration das Replikat eben erneuert hat. „explain“ gibt es nur im Simulator.
+    notes: Die Ausfallzeit besteht aus dem Warten auf das Fencing und dem Booten. Alles, was die VM seit der letzten Replikation geschrieben hat, fehlt auf PMX2. Planen Sie mit dem Höchstwert, einem ganzen Intervall plus einem Transfer.
   hold:
     chapter: Failback
     title: Replikation und Failback anhalten

@@ -130,8 +130,8 @@ steps:
   measure:
     title: Measure the outage
     task: How long was VM 100 down, and what did it lose? We ask the simulator’s own explain command.
-    done: Everything the VM wrote after the last replication is missing on PMX2.
-    notes: The downtime is the wait for fencing plus the boot. The data loss is small only because the migration had just updated the replica. Plan with the worst case, a whole interval plus one transfer. The explain command exists only in the simulator.
+    done: Little is lost because the migration just updated the replica. “explain” exists only in the simulator.
+    notes: The downtime is the wait for fencing plus the boot. Everything the VM wrote after the last replication is missing on PMX2. Plan with the worst case, a whole interval plus one transfer.
   hold:
     chapter: Failback
     title: Pause replication and failback

@@ -287,7 +287,7 @@ steps:
       - { id: vm-started, ha-started: { guest: vm:100, node: PMX2 } }
       - { id: ct-started, ha-started: { guest: ct:101, node: PMX2 } }
     verify: |
-      PMX2# journalctl -u pve-ha-crm -o cat
+      PMX2# journalctl -u pve-ha-crm
     show: ['fencing: acknowledged']
     timeout: 10m
 

@@ -5,6 +5,7 @@ import { isHighlighted, splitPrompt } from './line-style.ts';
 interface Props {
   readonly line: string;
   readonly highlight?: readonly RegExp[];
+  readonly isProse?: boolean | undefined;
   /** Whether a program is waiting for an answer to this line. Sighted users see it beside the input field instead. */
   readonly isOpenQuestion?: boolean;
 }
@@ -12,7 +13,7 @@ interface Props {
 /** A marked line that is longer than this wraps in a narrow terminal. */
 const WIDE_COLUMNS = 64;
 
-export function LogLine({ line, highlight, isOpenQuestion = false }: Props) {
+export function LogLine({ line, highlight, isProse, isOpenQuestion = false }: Props) {
   const question = useRef('');
   if (isOpenQuestion) question.current = line;
   const isMarked = !isOpenQuestion && isHighlighted(line, highlight);
@@ -28,7 +29,7 @@ export function LogLine({ line, highlight, isOpenQuestion = false }: Props) {
   const parts = splitPrompt(line);
   if (!parts)
     return (
-      <div>
+      <div class={isProse && !isMarked ? 'term-prose' : undefined}>
         {isMarked ? (
           <mark data-wide={line.length > WIDE_COLUMNS || undefined}>{line}</mark>
         ) : (

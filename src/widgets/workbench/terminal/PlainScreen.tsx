@@ -5,6 +5,7 @@ import { useModule } from '../../ui/frame/useModule.ts';
 import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import { InputField } from './InputField.tsx';
 import { LogLine } from './LogLine.tsx';
+import { proseLines } from './line-style.ts';
 import type { ScreenSize } from './output-scroll.ts';
 import { fieldName, questionOf } from './question.ts';
 import type { SessionView } from './session-view.ts';
@@ -60,6 +61,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
   const firstLine = Math.max(0, view.lines.length - LINES_MAX);
   const question = questionOf(view);
   const lines = [...view.lines.slice(firstLine), ...(question ? [question] : [])];
+  const isProse = proseLines(lines);
   const position = useRef(linesBack);
   position.current = linesBack;
   useLayoutEffect(() => {
@@ -102,6 +104,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
           key={firstLine + at}
           line={line}
           highlight={highlight}
+          isProse={isProse[at]}
           isOpenQuestion={firstLine + at === view.lines.length}
         />
       ))}

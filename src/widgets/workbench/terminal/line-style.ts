@@ -20,6 +20,15 @@ export function splitPrompt(line: string): { readonly prompt: string; readonly c
   return prompt === undefined ? undefined : { prompt, command: line.slice(prompt.length) };
 }
 
+/** Tells for each line whether `explain` printed it. Its output is prose, which may wrap, unlike the tables of other commands. */
+export function proseLines(lines: readonly string[]): readonly boolean[] {
+  let command = '';
+  return lines.map((line) => {
+    command = splitPrompt(line)?.command ?? command;
+    return /^\s*explain\b/.test(command);
+  });
+}
+
 export function isHighlighted(line: string, highlight: readonly RegExp[] = []): boolean {
   return highlight.some((pattern) => line.search(pattern) >= 0) && !PROMPT.test(line);
 }

@@ -10,7 +10,11 @@ import { startSimulation } from '../../../../src/shell/simulation.ts';
 import { downtimes } from '../../../../src/simulator/guests/heartbeat.ts';
 import { loadExercise } from '../../../../src/site/exercises/index.ts';
 import { openSessions } from '../../../../src/widgets/workbench/scene/cluster-scene.ts';
-import { firstChunk, isHighlighted } from '../../../../src/widgets/workbench/terminal/line-style.ts';
+import {
+  firstChunk,
+  isHighlighted,
+  proseLines,
+} from '../../../../src/widgets/workbench/terminal/line-style.ts';
 import { tallOutput } from '../../../../src/widgets/workbench/terminal/output-scroll.ts';
 import { screenOf } from '../../../../src/widgets/workbench/terminal/screen.ts';
 
@@ -41,9 +45,9 @@ const commands = liveDemo.steps.flatMap(typedCommands);
 
 it('types plain commands, without filters, pauses or options that only trim the output', () => {
   const texts = commands.map(({ text }) => text);
-  expect(texts.filter((text) => /[|;]|^(grep|sed|awk|cut|head|tail|sleep) | -H /.test(text))).toEqual([
-    'zfs send tank/vm-100-disk-0@rescue | zfs recv tank/rescue-100',
-  ]);
+  expect(texts.filter((text) => /[|;]|^(grep|sed|awk|cut|head|tail|sleep) | -H | -o cat/.test(text))).toEqual(
+    ['zfs send tank/vm-100-disk-0@rescue | zfs recv tank/rescue-100'],
+  );
 });
 
 describe.each([
@@ -133,6 +137,14 @@ describe.each([
 
   it('measures only the VM, so that the step has one downtime and one data loss', () => {
     expect(linesOf('measure').filter((line) => /^(VM|CT) \d+ /.test(line))).toHaveLength(1);
+  });
+
+  it('lets only the output of explain wrap as prose', () => {
+    const lines = [...linesOf('boot'), ...linesOf('measure'), ...linesOf('hold')];
+    const isProse = proseLines(lines);
+    const prose = lines.filter((_, at) => isProse[at]);
+    expect(prose).toEqual(linesOf('measure').slice(0, prose.length));
+    expect(prose.at(-1)).toMatch(/Data written|Was von/);
   });
 
   it('never shows a password', () => {
