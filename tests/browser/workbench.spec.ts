@@ -50,7 +50,7 @@ test('a reader runs a line, types another, shares the result and returns to the 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/en/live-demo/setting-up/');
-  const run = page.getByRole('button', { name: 'Run: pvecm status | tail -n 16', exact: true });
+  const run = page.getByRole('button', { name: 'Run: pvecm status', exact: true });
   const dock = page.locator(DOCK);
   await run.press('Enter');
   await expect(dock.locator('.term-log')).toContainText(/Total votes:\s+3/);
@@ -150,7 +150,7 @@ test('the sandbox opens in the chosen input mode, and a node’s Shell is its te
 
 test('the web interface beside a lesson can fill the window', async ({ page }) => {
   await page.goto('/en/live-demo/setting-up/');
-  const run = page.getByRole('button', { name: 'Run: pvecm status | tail -n 16', exact: true });
+  const run = page.getByRole('button', { name: 'Run: pvecm status', exact: true });
   const dock = page.locator(DOCK);
   await run.click();
   await dock.getByRole('button', { name: 'pmx1:8006' }).click();
