@@ -25,7 +25,7 @@ steps:
     chapter: Quorum
     title: Quorum mit zwei Nodes
     task: Jeder Node hat eine Stimme, und ein Cluster arbeitet nur mit der Mehrheit, dem Quorum. Darf einer von zwei Nodes ausfallen?
-    done: Nein. Zur Mehrheit sind beide Stimmen nötig. Fällt ein Node aus, verliert der andere das Quorum.
+    done: Zur Mehrheit sind beide Stimmen nötig. Fällt ein Node aus, verliert der andere das Quorum.
     notes: Der Cluster ist jetzt anfälliger als ein einzelner Server, weil er von zwei Rechnern abhängt. Zwei Nodes brauchen eine dritte Stimme.
   witness:
     title: QDevice-Host vorbereiten

@@ -25,7 +25,7 @@ steps:
     chapter: Quorum
     title: Quorum with two nodes
     task: Each node has one vote, and a cluster works only with a majority, called quorum. Can it lose one of two nodes?
-    done: No. A majority of two votes is two, so if one node fails, the other loses quorum.
+    done: A majority of two votes is two, so if one node fails, the other loses quorum.
     notes: The cluster is now more fragile than a single server, because it depends on two machines. Two nodes need a third vote.
   witness:
     title: Prepare the QDevice host
