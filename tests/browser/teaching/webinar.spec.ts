@@ -4,7 +4,7 @@ import { variantsOf } from '../../../tools/test/scope.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
-import { ORIGINAL_POINTS, TALK_POINTS } from '../support/talk-points.ts';
+import { ORIGINAL_POINTS, ORIGINAL_ROWS, TALK_POINTS } from '../support/talk-points.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -60,6 +60,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       await open(page, `${root}presenter/deck/`);
       for (const [id, { [lang]: points }] of Object.entries(ORIGINAL_POINTS))
         expect(await found(id, '.slide-sheet', points)).toEqual(points);
+      expect(await found('slide-7', '.slide-sheet', ORIGINAL_ROWS[lang])).toEqual(ORIGINAL_ROWS[lang]);
       const links = ['constantin.glez.de', 'tadeubento.com'];
       expect(await found('slide-13', '.slide-sheet', [...links, 'chapter-pvecm'])).toEqual(links);
     });
@@ -84,8 +85,8 @@ test('links and own decks that name a former slide show its successor', async ({
     await page.keyboard.press('Shift+ArrowRight');
   }
   await page.goto('/en/presenter/builder/');
-  await expect(page.locator('.builder-open', { hasText: 'each server can replace' })).toHaveCount(2);
-  await expect(page.locator('.builder-library label', { hasText: 'each server can replace' })).toHaveCount(1);
+  await expect(page.locator('.builder-open', { hasText: 'two servers, two pools' })).toHaveCount(2);
+  await expect(page.locator('.builder-library label', { hasText: 'two servers, two pools' })).toHaveCount(1);
 });
 
 test('the chooser offers the webinar first, and it ends with the public address', async ({ page }) => {
@@ -146,7 +147,7 @@ test('the clicker plays a figure in both windows, and Back, a reload and reduced
   await speaker.keyboard.press('PageUp');
   await expectCaption(/^Failure or broken cable/);
   await speaker.keyboard.press('PageUp');
-  await expectCaption(/^Own networks/);
+  await expectCaption(/^Replication/);
 });
 
 test('the clicker steps through a widget in both windows, after a reload and backwards', async ({
