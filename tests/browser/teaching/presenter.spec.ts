@@ -48,6 +48,9 @@ function clippedElements(slide: Element): string[] {
   const foot = slide.querySelector('.slide-foot')?.getClientRects()[0]?.top ?? innerHeight;
   return [...slide.querySelectorAll('.slide-body :is(.widget, .wb, figure, table, li)')].flatMap((piece) => {
     if (piece.parentElement?.closest('.widget, .wb, figure')) return [];
+    // A slide may have one version for the full talk and one for the other decks.
+    if (piece.closest(':root:not([data-original]) .slide-original, [data-original] .slide-updated'))
+      return [];
     const contents = new Range();
     contents.selectNodeContents(piece);
     const hasBox = getComputedStyle(piece).display !== 'contents';
