@@ -51,6 +51,8 @@ async function showInFull(webkit: WebKit, id: string): Promise<void> {
     webkit.evaluate((all) => document.querySelectorAll(all).length, `${CURRENT} :is(${UNREVEALED})`);
   await webkit.type(PAGE_DOWN.repeat(await hidden()));
   await webkit.waitFor(`${CURRENT}#${id}:not(:has(${UNREVEALED}))`);
+  // A figure plays for seconds. The still below its frames is where it ends.
+  await webkit.evaluate(() => document.querySelector('.stage-motion')?.remove() ?? true);
 }
 
 /** Widgets adapt to their size a frame after they appear. */
