@@ -1,5 +1,5 @@
 /** Makes a scrollable element a tab stop, so that keyboard users can scroll it with the arrow keys. */
-import { type MutableRef, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { type MutableRef, useEffect, useRef, useState } from 'preact/hooks';
 
 interface ScrollStop<E extends HTMLElement> {
   readonly ref: MutableRef<E | null>;
@@ -15,7 +15,7 @@ export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
   const ref = useRef<E>(null);
   const [isScrollable, setScrollable] = useState(true);
   const observer = useRef<ResizeObserver>();
-  useLayoutEffect(() => {
+  useEffect(() => {
     const { current } = ref;
     if (!current) return;
     observer.current ??= new ResizeObserver(([entry]) => {

@@ -1,9 +1,8 @@
 /** A text description of the cluster's state, with a forecast of when guests that are down will run again. */
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
 import { StatusIcon } from '../../ui/drawings/StatusIcon.tsx';
 import { useIsShown } from '../../ui/frame/useIsShown.ts';
-import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import type { ClusterScene } from '../scene/page-scenes.ts';
 import { useThrottledView } from '../scene/useThrottledView.ts';
 import { workbenchTexts } from '../texts.ts';
@@ -11,7 +10,9 @@ import './description.css';
 import { useForecast } from './useForecast.ts';
 
 export function Description({ lang, scene }: { readonly lang: Lang; readonly scene: ClusterScene }) {
-  const { ref, tabIndex } = useScrollStop<HTMLElement>();
+  const ref = useRef<HTMLElement>(null);
+  // Always a tab stop, because the text grows and shrinks while the cluster runs.
+  const tabIndex = 0;
   const [downGuests, setDownGuests] = useState<readonly string[]>([]);
   const isShown = useIsShown(ref);
   const forecast = useForecast(scene, isShown ? downGuests : []);
