@@ -36,17 +36,46 @@ export const TALK_POINTS = {
     ],
   },
   'slide-7': {
-    de: ['Single Node', 'ZFS Dual Node', 'Ceph-Cluster', 'Wartung Mit Unterbrechung Im Betrieb Im Betrieb'],
+    de: [
+      'Single Node',
+      'ZFS Dual Node',
+      'Ceph-Cluster',
+      'SPoF Der Server Keiner',
+      'Redundanz Disks Hardware Alle Ebenen',
+      'Wartung Mit Downtime Im Betrieb Im Betrieb',
+      'Datenverlust Hohe Wahrscheinlichkeit',
+      'Datendelta durch asynchrone Spiegelung Kein Datendelta',
+      'Einfache Verfügbarkeit Cluster-Verfügbarkeit Hochverfügbarkeit',
+    ],
     en: [
       'Single node',
       'ZFS dual node',
       'Ceph cluster',
+      'SPoF The server None',
+      'Redundancy Disks Hardware All levels',
       'Maintenance With downtime While running While running',
+      'Data loss High probability',
+      'Data delta from asynchronous mirroring No data delta',
+      'Basic availability Cluster availability High availability',
     ],
   },
   'slide-8': {
-    de: ['Silent Data Corruption', 'RAID-5 Write Hole', 'Viele Fehlerquellen'],
-    en: ['Silent data corruption', 'RAID-5 write hole', 'Many sources of error'],
+    de: [
+      'Silent Data Corruption',
+      'Storage-Manager',
+      'Storage-Hardware',
+      'Datenkapazität',
+      'RAID-5 Write Hole',
+      'Viele Fehlerquellen',
+    ],
+    en: [
+      'Silent data corruption',
+      'Storage manager',
+      'Storage hardware',
+      'Data capacity',
+      'RAID-5 write hole',
+      'Many sources of error',
+    ],
   },
   'slide-9': {
     de: ['ZFS', 'Copy-on-Write', 'Prüfsummen', 'Selbstheilung', 'Scrub'],
@@ -89,38 +118,7 @@ export const TALK_POINTS = {
 /** What the full talk has on these slides, and the webinar only in their notes. */
 export const ORIGINAL_POINTS = {
   'slide-6': { de: ['0,53 h', '0,88 h'], en: ['0.53 h', '0.88 h'] },
-  'slide-7': {
-    de: [
-      'Ziele',
-      'Switch',
-      'Single Point of Failure',
-      'Redundanz',
-      'Alle Ebenen',
-      'Datenverlust',
-      'Asynchrone Spiegelung',
-      'Kein Datendelta',
-      'Einfache Verfügbarkeit',
-      'Cluster-Verfügbarkeit',
-      'Hochverfügbarkeit',
-    ],
-    en: [
-      'goals',
-      'switch',
-      'Single point of failure',
-      'Redundancy',
-      'All levels',
-      'Data loss',
-      'Asynchronous mirroring',
-      'No data delta',
-      'Basic availability',
-      'Cluster availability',
-      'High availability',
-    ],
-  },
-  'slide-8': {
-    de: ['Storage-Manager', 'Storage-Hardware', 'Datenkapazität'],
-    en: ['Storage manager', 'Storage hardware', 'Data capacity'],
-  },
+  'slide-7': { de: ['Ziele', 'Switch'], en: ['goals', 'switch'] },
   'slide-14': {
     de: [
       'Roundup',
@@ -131,24 +129,4 @@ export const ORIGINAL_POINTS = {
     ],
     en: ['Round-up', 'Introduction to Ceph', 'ZFS and Ceph compared', 'Setup', 'High availability with Ceph'],
   },
-};
-
-/** The rows of slide 7 in the full talk. */
-export const ORIGINAL_ROWS = {
-  de: [
-    'SPoF Der Server Keiner',
-    'Redundanz Disks Hardware Alle Ebenen',
-    'Wartung Mit Downtime Im Betrieb Im Betrieb',
-    'Datenverlust Hohe Wahrscheinlichkeit',
-    'Datendelta durch asynchrone Spiegelung Kein Datendelta',
-    'Einfache Verfügbarkeit Cluster-Verfügbarkeit Hochverfügbarkeit',
-  ],
-  en: [
-    'SPoF The server None',
-    'Redundancy Disks Hardware All levels',
-    'Maintenance With downtime While running While running',
-    'Data loss High probability',
-    'Data delta from asynchronous mirroring No data delta',
-    'Basic availability Cluster availability High availability',
-  ],
 };

@@ -4,7 +4,7 @@ import { variantsOf } from '../../../tools/test/scope.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
-import { ORIGINAL_POINTS, ORIGINAL_ROWS, TALK_POINTS } from '../support/talk-points.ts';
+import { ORIGINAL_POINTS, TALK_POINTS } from '../support/talk-points.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -60,7 +60,6 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       await open(page, `${root}presenter/deck/`);
       for (const [id, { [lang]: points }] of Object.entries(ORIGINAL_POINTS))
         expect(await found(id, '.slide-sheet', points)).toEqual(points);
-      expect(await found('slide-7', '.slide-sheet', ORIGINAL_ROWS[lang])).toEqual(ORIGINAL_ROWS[lang]);
       const links = ['constantin.glez.de', 'tadeubento.com'];
       expect(await found('slide-13', '.slide-sheet', [...links, 'chapter-pvecm'])).toEqual(links);
     });
