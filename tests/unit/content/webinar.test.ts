@@ -11,6 +11,7 @@ import { deckLengths, slideSources, webinarSources } from '../../../src/site/bui
 import { COURSE } from '../../../src/site/course/course-map.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { stateOf } from '../../../src/site/figures/live/Stills.tsx';
+import { HA_TIMEOUTS } from '../../../src/site/figures/worked/failover-plan.ts';
 import { plannedSlide } from '../../../src/site/presenter/planned-slide.ts';
 import { betRows, demoPowerCut } from '../../../src/site/worlds/bet-rows.ts';
 import { measuredFailover } from '../../../src/widgets/figures/failover/phases.tsx';
@@ -143,12 +144,15 @@ it('the bet and the failover’s parts have the figures that the webinar’s dem
   });
 
   const downtimeS = Math.round(downtimeMs / 1000);
-  const figure = measuredFailover(Math.round((await demoPowerCut()).downtimeMs / 1000));
+  const figure = measuredFailover(Math.round((await demoPowerCut()).downtimeMs / 1000), HA_TIMEOUTS.lockS);
   const texts = textsIn(frameOf(figure, stateOf(figure, 3)));
   const [lock, master, boot] = ['Lock:', 'New master:', 'Boot:'].map((part) =>
     Number(/(\d+)\ss$/.exec(texts.find((text) => text.startsWith(part)))[1]),
   );
   expect(lock + master + boot).toBe(downtimeS);
+  const barsAt = (state) =>
+    textsIn(frameOf(figure, stateOf(figure, state))).filter((text) => /\d\ss$/.test(text));
+  expect([1, 2, 3].map((state) => barsAt(state).length)).toEqual([1, 2, 3]);
   expect(texts.join()).toContain(minuteClockText(downtimeS));
   const { events } = simulation.world;
   const cut = events.findLast(({ type, host }) => type === 'hardware.power-off' && host === 'PMX1');

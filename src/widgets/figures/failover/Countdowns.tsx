@@ -100,7 +100,9 @@ export function Countdowns(props: Props) {
   const fallen = eased(nowS, expiredS + MOVE_S, MOVE_S);
   return (
     <>
-      <Countdown {...props} name="watchdog" at={watchdog} timeoutS={story.watchdogS} tone="fenced" />
+      {!story.wasMaster && (
+        <Countdown {...props} name="watchdog" at={watchdog} timeoutS={story.watchdogS} tone="fenced" />
+      )}
       <Countdown {...props} name="lock" at={lock} timeoutS={story.lockS} tone="degraded" />
       <Padlock
         x={front.x}

@@ -40,7 +40,7 @@ function Network({ input: { layout }, story }: Props) {
           <Fragment key={y}>
             <Cable route={[{ x: edge, y }, fork]} cut={cut} plugs="start" />
             <Cable route={[{ x: right.x, y }, fork]} plugs="start" />
-            {layout === 'wide' && (
+            {layout === 'wide' && !story.wasMaster && (
               <Label x={right.x - 12} y={y - 8} anchor="end" colour="muted">
                 {at === 0 ? 'LAN' : 'Corosync'}
               </Label>

@@ -15,7 +15,8 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
   const { lanes, trackY } = layoutOf(layout);
   const axis = { ...layoutOf(layout).axis, toS: story.axisS };
   const { nowS, lockAgeS, resetS, expiredS, startedS, openS, isLockShort, wasMaster } = story;
-  const room = wasMaster ? 'narrow' : layout;
+  // A measured run shows only the parts that add up to its downtime.
+  const hasWatchdog = !wasMaster;
   const upper = { axis, nowS, y: lanes[0] };
   const lower = { axis, nowS, y: lanes[1] };
   const from = (seconds: number) => ({ fromS: seconds, opacity: eased(nowS, seconds, MOVE_S / 2) });
@@ -24,7 +25,7 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
   const playhead = xOf(axis, Math.max(0, nowS));
   return (
     <>
-      {lanes.map((y) => (
+      {lanes.slice(hasWatchdog ? 0 : 1).map((y) => (
         <rect
           key={y}
           x={axis.left}
@@ -39,12 +40,14 @@ export function Timeline({ input, story }: { readonly input: FrameInput; readonl
       {nowS >= 0 && (
         <path d={`M${playhead} ${lanes[1] + BAR_HEIGHT}V${trackY}`} stroke="var(--ink)" stroke-width={1.5} />
       )}
-      <Bar {...upper} fromS={-lockAgeS} toS={resetS} tone="fenced">
-        {text(`bar.watchdog.${room}`, { time: secondsText(story.watchdogS) })}
-      </Bar>
-      {expiredS > resetS && (
+      {hasWatchdog && (
+        <Bar {...upper} fromS={-lockAgeS} toS={resetS} tone="fenced">
+          {text(`bar.watchdog.${layout}`, { time: secondsText(story.watchdogS) })}
+        </Bar>
+      )}
+      {hasWatchdog && expiredS > resetS && (
         <Bar {...upper} {...from(resetS)} toS={expiredS} tone="unknown">
-          {text(`bar.margin.${room}`)}
+          {text(`bar.margin.${layout}`)}
         </Bar>
       )}
       <Bar {...lower} fromS={-lockAgeS} toS={drawnLockS - lockAgeS} tone="degraded">

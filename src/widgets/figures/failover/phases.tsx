@@ -101,9 +101,9 @@ export const PHASES: Figure = {
   states: [0, 10, 100, 150, 180].map(afterPowerLoss),
 };
 
-/** The same figure for a measured failover of the HA master: its detection, the end of the wait, and the open shop. */
-export function measuredFailover(downtimeS: number): Figure {
-  const states = [2 * MOVE_S, downtimeS - BOOT_SECONDS - 1, downtimeS + MOVE_S].map((seconds) => {
+/** The same figure for a measured failover of the HA master: the end of each wait, and the open shop. */
+export function measuredFailover(downtimeS: number, lockS: number): Figure {
+  const states = [lockS - 1, downtimeS - BOOT_SECONDS - 1, downtimeS + MOVE_S].map((seconds) => {
     const { time, actions } = afterPowerLoss(seconds);
     return { time, actions: [...momentWith({ measured: downtimeS }).actions, ...actions] };
   });
