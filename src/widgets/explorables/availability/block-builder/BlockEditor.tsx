@@ -39,14 +39,6 @@ export function BlockEditor({ lang, id, block, change }: Props) {
   });
   return (
     <>
-      <TextField
-        lang={lang}
-        id={`${id}-name`}
-        label={text('name')}
-        draft={name}
-        notation={{ limit: String, example: block.name }}
-        lastValidText={block.name}
-      />
       <Choice
         id={`${id}-rating`}
         legend={text('rating')}
@@ -60,6 +52,14 @@ export function BlockEditor({ lang, id, block, change }: Props) {
         }
       />
       <RatingFields lang={lang} id={id} block={block} change={change} />
+      <TextField
+        lang={lang}
+        id={`${id}-name`}
+        label={text('name')}
+        draft={name}
+        notation={{ limit: String, example: block.name }}
+        lastValidText={block.name}
+      />
     </>
   );
 }

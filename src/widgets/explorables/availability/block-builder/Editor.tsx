@@ -54,13 +54,6 @@ export function Editor({ lang, id, root, selectedId, change }: Props) {
       <legend class="field-label">
         {text('selected', { name: nameOf(node), place: place.index + 1, count: place.parent.members.length })}
       </legend>
-      <div class="button-row">
-        {actions.map(({ label, run, isOff }) => (
-          <Button key={label} disabled={isOff} onClick={() => change(run())}>
-            {label}
-          </Button>
-        ))}
-      </div>
       <div class="field-grid" key={node.id}>
         {node.kind === 'block' ? (
           <BlockEditor
@@ -78,6 +71,13 @@ export function Editor({ lang, id, root, selectedId, change }: Props) {
             setRule={(rule) => change(setRedundant(root, node.id, rule))}
           />
         )}
+      </div>
+      <div class="button-row">
+        {actions.map(({ label, run, isOff }) => (
+          <Button key={label} disabled={isOff} onClick={() => change(run())}>
+            {label}
+          </Button>
+        ))}
       </div>
       <Disclosure title={text('add')}>
         <div class="button-row">
