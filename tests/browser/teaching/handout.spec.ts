@@ -100,6 +100,7 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
     test.slow();
     await page.setViewportSize({ width: 1280, height: 720 });
     const address = 'https://example.org/course/';
+    const shownAddress = { de: 'example.org/course', en: 'example.org/course/en' }[lang];
     await openPrintView(page, PRINT_VIEWS.webinar, { site: new URL(baseURL ?? '').href, lang, address });
     const ids = await printedIds(page);
     const notes = await Promise.all(ids.map((id) => page.locator(`#${id} .slide-notes`).innerText()));
@@ -137,8 +138,7 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
       const texts = (await read(slide, 'a:p')).map(words);
       expect(texts[0], id).toBe(words(titles[index] ?? ''));
       if (index === 0) expect(texts).toEqual(expect.arrayContaining([NAME, 'Example Systems']));
-      if (id === ids.at(-1))
-        expect(texts).toEqual(expect.arrayContaining([NAME, CONTACT, 'example.org/course']));
+      if (id === ids.at(-1)) expect(texts).toEqual(expect.arrayContaining([NAME, CONTACT, shownAddress]));
       descriptions.push(...(await read(slide, 'p:cNvPr', 'descr')));
 
       const targets = await read(`ppt/slides/_rels/slide${index + 1}.xml.rels`, 'Relationship', 'Target');
