@@ -34,3 +34,12 @@ jobs:
         with:
           name: test-times-${{ strategy.job-index }}
           path: build/test-times/
+
+  audit:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v4
+      # The site's libraries are bundled, so they are development dependencies too.
+      - run: npm audit --include dev --audit-level high
