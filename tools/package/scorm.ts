@@ -90,12 +90,14 @@ function courseOf({ completion, module }: Package): Course {
 }
 
 /** A banner that explains how a module's package is scored, because every package contains the whole site. */
-function scoringBanner({ lang, module }: Package): string {
+function scoringBanner({ lang, module, completion }: Package): string {
   if (!module) return '';
   const hasLabs = moduleOutline(module).lessons.some(({ labs }) => labs.length > 0);
   const values = { number: module.id.slice(1), percent: PASS_PERCENT };
-  const rule = hostingTexts(lang)(hasLabs ? 'lms.moduleRule' : 'lms.moduleQuizRule', values);
-  return `<div class="rule">${escapeMarkup(rule)}</div>`;
+  const text = hostingTexts(lang);
+  const rules = [text(hasLabs ? 'lms.moduleRule' : 'lms.moduleQuizRule', values)];
+  if (completion === 'reading') rules.push(text('lms.readingRule'));
+  return `<div class="rule">${escapeMarkup(rules.join(' '))}</div>`;
 }
 
 /**

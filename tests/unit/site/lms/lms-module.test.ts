@@ -100,4 +100,16 @@ describe("a module's package", () => {
     expect(launch).toContain('LAB-08');
     expect(site.size).toBe(1);
   });
+
+  it.each([
+    ['en', 'marks it as completed', /\bexam\b/],
+    ['de', 'gilt es als abgeschlossen', /Prüfung/],
+  ] as const)('says whether reading completes it, and warns of no exam: %s', (lang, readingRule, exam) => {
+    const [module] = namedModules(['M0']);
+    const launch = (completion: 'exam' | 'reading') =>
+      String(scormPackage(new Map(), { id: 'ops', completion, lang, module }).get('launch.html'));
+    expect(launch('reading')).toContain(readingRule);
+    expect(launch('exam')).not.toContain(readingRule);
+    expect(launch('reading').match(/id="noCredit".*/)?.[0]).not.toMatch(exam);
+  });
 });
