@@ -2,7 +2,7 @@
  * Loads the code that tracks and performs a lab step's actions. It loads immediately in Click mode (the learner uses
  * the web interface), and only on "Do it for me" in Type mode (the learner uses the shell).
  */
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useModule } from '../../ui/frame/useModule.ts';
 import { inputMode } from '../../workbench/input-mode.ts';
 import { type ClusterScene, loadAllPrograms } from '../../workbench/scene/page-scenes.ts';
@@ -10,6 +10,7 @@ import { terminalControllerOf } from '../../workbench/terminal/terminal-controll
 import type * as ClickMode from './click/ClickMode.tsx';
 import type { Guide } from './guide.ts';
 import type { GuideProps } from './guide-props.ts';
+import { paneOf } from './pane-switcher.ts';
 
 export interface ClickHelp {
   readonly clicks: ClickMode.ClickGuide | undefined;
@@ -44,6 +45,13 @@ export function useClickMode({ guide, scene }: GuideProps): ClickHelp {
     begun.delete(guide);
     return stop;
   }, [clicks]);
+  const previousMode = useRef(mode);
+  useEffect(() => {
+    // Click mode keeps the picture behind the web interface, where it would hide the terminal of a small work area.
+    if (previousMode.current === 'click' && mode === 'type' && guide.lab.kind === 'lab' && guide.step)
+      guide.paneSwitcher.prepare(paneOf(guide.step));
+    previousMode.current = mode;
+  }, [mode]);
   useEffect(() => {
     if (!clicks || !request) return undefined;
     let isWanted = true;

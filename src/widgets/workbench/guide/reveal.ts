@@ -16,16 +16,25 @@ export function reveal(element: Element | null): void {
   });
 }
 
-/** Reveals the open question, or else the task, when the guide gives room to the work area. Returns a cleanup. */
+/**
+ * Reveals the open question, or else the task, when the guide gives room to the work area. Also reveals the task when
+ * the learner clicks in the work area without having scrolled to it. Returns a cleanup.
+ */
 export function keepTaskInView(scrollArea: HTMLElement | null): () => void {
+  const find = (selector: string) => scrollArea?.querySelector(`.lab-stack:not([hidden]) > ${selector}`);
+  const workArea = scrollArea?.closest('.wb-body')?.querySelector('.wb-panes');
+  const revealTask = () => scrollArea?.scrollTop === 0 && reveal(find('.guide-task') ?? null);
+  workArea?.addEventListener('pointerup', revealTask);
   let heightBefore = 0;
   const observer = new ResizeObserver(([entry]) => {
     const height = entry?.contentRect.height ?? 0;
-    const find = (selector: string) => scrollArea?.querySelector(`.lab-stack:not([hidden]) > ${selector}`);
-    const isWorking = scrollArea?.closest('.wb-body')?.querySelector('.wb-panes:focus-within');
+    const isWorking = workArea?.matches(':focus-within');
     if (height < heightBefore && isWorking) reveal(find('.question') ?? find('.guide-task') ?? null);
     heightBefore = height;
   });
   if (scrollArea) observer.observe(scrollArea);
-  return () => observer.disconnect();
+  return () => {
+    observer.disconnect();
+    workArea?.removeEventListener('pointerup', revealTask);
+  };
 }

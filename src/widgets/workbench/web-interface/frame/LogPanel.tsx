@@ -1,6 +1,6 @@
 /** The panel at the bottom: the cluster's tasks and its log. */
 import { ChevronDown, ChevronUp } from 'lucide-preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo, useRef, useState } from 'preact/hooks';
 import type { Viewer } from '../../../../course/web-interface/action.ts';
 import { Icon } from '../Icon.tsx';
 import { Grid } from '../parts/Grid.tsx';
@@ -13,6 +13,12 @@ export function LogPanel({ viewer }: { readonly viewer: Viewer }) {
   const [row, setRow] = useState<string>();
   const [isTall, setTall] = useState(false);
   const table = useMemo(() => (open === 0 ? clusterTaskTable : clusterLogTable)(viewer), [open, viewer]);
+  const root = useRef<HTMLDivElement>(null);
+  const openTab = (tab: number): void => {
+    setOpen(tab);
+    const isFolded = root.current?.querySelector('.pve-tab-page')?.clientHeight === 0;
+    if (isFolded) setTall(true);
+  };
   const resize = (
     <button
       type="button"
@@ -25,12 +31,12 @@ export function LogPanel({ viewer }: { readonly viewer: Viewer }) {
     </button>
   );
   return (
-    <div class={isTall ? 'pve-logs is-tall' : 'pve-logs'} data-part="log">
+    <div class={isTall ? 'pve-logs is-tall' : 'pve-logs'} data-part="log" ref={root}>
       <Tabs
         label={text('log.all')}
         tabs={[text('tasks'), text('log.cluster')]}
         open={open}
-        onOpen={setOpen}
+        onOpen={openTab}
         aside={resize}
       >
         <Grid key={open} table={table} selected={row} onSelect={setRow} />

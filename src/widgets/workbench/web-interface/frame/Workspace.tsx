@@ -12,6 +12,7 @@ import { REVEAL_EVENT } from '../reveal.ts';
 import { TreePane } from '../tree/TreePane.tsx';
 import { type InterfaceModel, panelOf } from '../view-model.ts';
 import './frame.css';
+import './small-frame.css';
 import { LogPanel } from './LogPanel.tsx';
 import { PanelView } from './PanelView.tsx';
 import { TopBar } from './TopBar.tsx';
