@@ -12,6 +12,8 @@ export interface OutputOptions {
 }
 
 const PROMPT = /^[\w-]+@[\w.-]+:[~/][^#$]*[#$] /;
+/** The time that starts a line of the journal, or of the log of a migration or a replication job. */
+const LOG_ENTRY = /^(?:[A-Z][a-z]{2} \d\d|\d{4}-\d\d-\d\d)[ T]\d\d:\d\d:\d\d/;
 const SGR = { prompt: '\u001b[32m', command: '\u001b[1;97m', mark: '\u001b[7;34m', reset: '\u001b[0m' };
 
 /** Splits a line into prompt and command. Returns undefined if it does not start with a shell prompt. */
@@ -20,12 +22,12 @@ export function splitPrompt(line: string): { readonly prompt: string; readonly c
   return prompt === undefined ? undefined : { prompt, command: line.slice(prompt.length) };
 }
 
-/** Tells for each line whether `explain` printed it. Its output is prose, which may wrap, unlike the tables of other commands. */
+/** Tells for each line whether it is a log entry or `explain` printed it. Such prose may wrap, unlike a table. */
 export function proseLines(lines: readonly string[]): readonly boolean[] {
   let command = '';
   return lines.map((line) => {
     command = splitPrompt(line)?.command ?? command;
-    return /^\s*explain\b/.test(command);
+    return /^\s*explain\b/.test(command) || LOG_ENTRY.test(line);
   });
 }
 
