@@ -4,6 +4,7 @@
  */
 import { withLessonRead } from '../../course/record/added-lessons.ts';
 import { withEntry } from '../../course/record/record.ts';
+import { requestPersistence } from '../../widgets/ui/browser/persist.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 import { drawProgress } from './progress-marks.ts';
 import { reportRecordProblems } from './progress-notice.ts';
@@ -50,10 +51,19 @@ function trackLesson(lessonEnd: HTMLElement): void {
     if (!isUnmarkedByUser)
       recordStore.update((record) => withLessonRead(record, lesson, required, Date.now()));
   };
+  // The note is live only at the button, so that an automatic mark does not interrupt the reading or a question.
+  for (const [type, live] of [
+    ['focusin', 'polite'],
+    ['focusout', 'off'],
+  ] as const)
+    lessonEnd.addEventListener(type, () =>
+      lessonEnd.querySelector('[data-done]')?.setAttribute('aria-live', live),
+    );
   lessonEnd.querySelector('button')?.addEventListener('click', () => {
     isUnmarkedByUser = recordStore.get('lessons', lesson) === true;
-    if (isUnmarkedByUser) recordStore.set('lessons', lesson, undefined);
-    else mark();
+    if (isUnmarkedByUser) return void recordStore.set('lessons', lesson, undefined);
+    mark();
+    requestPersistence({ isDeliberate: true });
   });
   markWhenSeen(lessonEnd, mark);
   markWhenAnswered(mark);

@@ -44,7 +44,7 @@ export async function saveCopy(lang: Lang, onProgress: (bytes: number) => void):
     done += catalog[one].bytes;
   }
   // Asks the browser not to evict the copy. It works without that permission too.
-  requestPersistence();
+  requestPersistence({ isDeliberate: true });
 }
 
 export async function removeCopy(lang: Lang): Promise<void> {

@@ -1,8 +1,10 @@
 import { formatRecord } from '../../../course/record/format.ts';
 import type { LearnerRecord } from '../../../course/record/record.ts';
+import { requestPersistence } from '../browser/persist.ts';
 import { saveJsonFile } from '../browser/save-file.ts';
 
 /** Downloads the learner record as a JSON backup, which the progress page can import. */
 export function downloadRecord(record: LearnerRecord): void {
   saveJsonFile(`quorate-progress-${new Date().toISOString().slice(0, 10)}.json`, formatRecord(record));
+  requestPersistence({ isDeliberate: true });
 }

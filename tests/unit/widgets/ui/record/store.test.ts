@@ -8,6 +8,7 @@ import {
   readSection,
   withEntry,
 } from '../../../../../src/course/record/record.ts';
+import { requestPersistence } from '../../../../../src/widgets/ui/browser/persist.ts';
 import { RecordStore } from '../../../../../src/widgets/ui/record/store.ts';
 import { samplesOf } from '../../../../released/samples.ts';
 
@@ -102,6 +103,17 @@ describe('the store', () => {
     store.set('runs', 'page:sandbox sandbox', { run: 'a' });
     expect(persist).not.toHaveBeenCalled();
     for (const id of ['L1.1', 'L1.2']) store.set('lessons', id, true);
+    expect(persist).toHaveBeenCalledOnce();
+  });
+
+  it('lets Firefox prompt for persistent storage only after a deliberate action', () => {
+    const persist = vi.fn(async () => false);
+    vi.stubGlobal('navigator', { storage: { persist }, userAgent: 'Gecko/20100101 Firefox/153.0' });
+    vi.stubGlobal('sessionStorage', { getItem: () => null, setItem: () => {} });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    browser().tab().set('lessons', 'L1.1', true);
+    expect(persist).not.toHaveBeenCalled();
+    requestPersistence({ isDeliberate: true });
     expect(persist).toHaveBeenCalledOnce();
   });
 
