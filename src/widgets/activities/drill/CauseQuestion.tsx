@@ -2,11 +2,11 @@
  * Asks the learner what caused the incident in a troubleshooting drill. Shown after they close the ticket and before
  * the debrief.
  */
-import type { TargetedSubmitEvent } from 'preact';
 import { useId } from 'preact/hooks';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
+import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { drillTexts } from './texts.ts';
@@ -21,10 +21,7 @@ interface Props {
 export function CauseQuestion({ lang, incident, onAnswer }: Props) {
   const text = drillTexts(lang);
   const form = useId();
-  const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    onAnswer(String(new FormData(event.currentTarget).get('cause')));
-  };
+  const { onSubmit, radio } = useRequiredChoice('cause', onAnswer);
   return (
     <GuideFrame
       class="drill drill-question"
@@ -38,11 +35,11 @@ export function CauseQuestion({ lang, incident, onAnswer }: Props) {
         </Button>
       }
     >
-      <form id={form} onSubmit={submit}>
+      <form id={form} onSubmit={onSubmit}>
         <div class="answer-cards" role="radiogroup" aria-label={text('question')}>
           {[...incident.choices, { id: '', text: text('unsure') }].map((choice) => (
             <AnswerCard key={choice.id} lang={lang} text={choice.text}>
-              <input type="radio" name="cause" value={choice.id} required />
+              <input {...radio} value={choice.id} />
             </AnswerCard>
           ))}
         </div>

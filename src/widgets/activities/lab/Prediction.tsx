@@ -7,6 +7,7 @@ import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { AnswerCard } from '../../study/quiz/AnswerCard.tsx';
 import { quizTexts } from '../../study/quiz/texts.ts';
+import { useRequiredChoice } from '../../study/quiz/useRequiredChoice.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { InlineMarkdown, Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { labTexts } from './texts.ts';
@@ -37,15 +38,9 @@ export function Predict({
   onPredict,
 }: Props & { readonly onPredict: (option: string) => void }) {
   const text = labTexts(lang);
+  const { onSubmit, radio } = useRequiredChoice('prediction', onPredict);
   return (
-    <form
-      class="question guide-box lab-predict"
-      id={FORM_ID}
-      onSubmit={(event) => {
-        event.preventDefault();
-        onPredict(String(new FormData(event.currentTarget).get('prediction')));
-      }}
-    >
+    <form class="question guide-box lab-predict" id={FORM_ID} onSubmit={onSubmit}>
       <fieldset>
         <legend>
           <InlineMarkdown text={`${text('predict')} ${prediction.text}`} />
@@ -53,7 +48,7 @@ export function Predict({
         <div class="answer-cards">
           {prediction.options.map((option) => (
             <AnswerCard key={option.id} lang={lang} text={option.text}>
-              <input type="radio" name="prediction" value={option.id} required />
+              <input {...radio} value={option.id} />
             </AnswerCard>
           ))}
         </div>

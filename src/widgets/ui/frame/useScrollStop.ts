@@ -31,3 +31,8 @@ export function useScrollStop<E extends HTMLElement>(): ScrollStop<E> {
   useEffect(() => () => observer.current?.disconnect(), []);
   return { ref, tabIndex: isScrollable ? 0 : undefined };
 }
+
+/** The attributes of a scroll stop without a role of its own, at which a screen reader would otherwise say nothing. */
+export function namedStop(tabIndex: 0 | undefined, label: string) {
+  return tabIndex === undefined ? {} : ({ tabIndex, role: 'group', 'aria-label': label } as const);
+}

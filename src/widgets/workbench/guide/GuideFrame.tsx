@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { useScrollStop } from '../../ui/frame/useScrollStop.ts';
+import { namedStop, useScrollStop } from '../../ui/frame/useScrollStop.ts';
 import './guide.css';
 import { keepTaskInView } from './reveal.ts';
 
@@ -60,7 +60,7 @@ export function GuideFrame({
   return (
     <div class={`guide ${extra}`} ref={root}>
       {position ? <div class="guide-position">{position}</div> : null}
-      <div class="guide-text" ref={scrollArea.ref} tabIndex={scrollArea.tabIndex}>
+      <div class="guide-text" ref={scrollArea.ref} {...namedStop(scrollArea.tabIndex, title)}>
         <h2 tabIndex={-1}>{title}</h2>
         {children}
       </div>

@@ -58,7 +58,7 @@ export function HandInForm({ context, rows }: Props) {
           ref={field}
           class="input"
           autocomplete="name"
-          required
+          aria-required
           maxLength={NAME_MAX}
           value={name}
           onInput={(event) => setName(event.currentTarget.value)}

@@ -5,7 +5,7 @@
 import { X } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
+import { namedStop, useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import './window.css';
@@ -19,7 +19,8 @@ interface Props {
   readonly footer?: ComponentChildren;
 }
 
-const FIRST_CONTROL = '.pve-window-body :is(input, select, textarea, button):not(:disabled, [readonly])';
+const FIRST_CONTROL =
+  '.pve-window-body :is(input, select, textarea, button):not(:disabled, [readonly], .pve-task *)';
 
 /** Moves the focus to the first field, or else to the window itself, so that its text is read. */
 export function focusWindow(window: HTMLElement | null): void {
@@ -72,7 +73,7 @@ export function Window({ title, size = 'medium', ...slots }: Props) {
           </button>
         </div>
         {slots.header}
-        <div class="pve-window-body" ref={body.ref} tabIndex={body.tabIndex}>
+        <div class="pve-window-body" ref={body.ref} {...namedStop(body.tabIndex, text('pageContent'))}>
           {slots.children}
         </div>
         {slots.footer ? <div class="pve-window-footer">{slots.footer}</div> : null}

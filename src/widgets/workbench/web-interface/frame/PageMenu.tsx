@@ -54,6 +54,8 @@ export function PageMenu({ kind, label, items, page, pageId }: Props) {
       role="tablist"
       aria-label={label}
       aria-orientation="vertical"
+      // Firefox makes a scrolling element a tab stop of its own.
+      tabIndex={-1}
       ref={ref}
       onKeyDown={(event) => {
         const isRow = getComputedStyle(event.currentTarget).flexDirection === 'row';

@@ -1,7 +1,7 @@
 /** Renders the tables, tiles, logs and messages of a page or window. */
 import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Context } from '../../../../course/web-interface/action.ts';
-import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
+import { namedStop, useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { buttonOf } from '../buttons.ts';
 import { HighlightContext, useHighlight } from '../highlight.ts';
 import { MarkIcon } from '../MarkIcon.tsx';
@@ -142,7 +142,11 @@ export function Parts({ parts, ...shared }: Props & { readonly parts: readonly P
     [parts, shared.context],
   );
   return (
-    <div class={fillsPage ? 'pve-parts is-filled' : 'pve-parts'} ref={ref} tabIndex={tabIndex}>
+    <div
+      class={fillsPage ? 'pve-parts is-filled' : 'pve-parts'}
+      ref={ref}
+      {...namedStop(tabIndex, shared.context.text('pageContent'))}
+    >
       {views}
     </div>
   );
