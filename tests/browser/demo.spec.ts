@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { recordAnnouncements } from './support/announcements.ts';
 import {
   expectResultOnScreen,
   expectStep,
@@ -56,6 +57,7 @@ test("the failover plays automatically, and the run survives the user's commands
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
+  const spoken = await recordAnnouncements(page);
   await page.goto('/en/demo/#live-demo?live-demo=step:arm');
   await expectStep(page, 'arm', 'ready');
   const log = demo(page).locator('.term-log');
@@ -76,6 +78,8 @@ test("the failover plays automatically, and the run survives the user's commands
   await button(page, 'Play').click();
   // Play continues past the end of the step.
   await expect(demo(page).locator('.demo')).not.toHaveAttribute('data-step', 'recovery', { timeout: 60_000 });
+  expect(spoken.join()).toMatch(/About \d+ seconds until the result/);
+  expect(spoken.join()).not.toMatch(/ha-ma|exit code/);
   const field = demo(page).locator('.term-entry input');
   await field.fill('echo my-own-line');
   await field.press('Enter');

@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
 import { variantsOf } from '../../tools/test/scope.ts';
+import { recordAnnouncements } from './support/announcements.ts';
 import { textSizesIn } from './support/text-sizes.ts';
 import { tabTo } from './support/widgets.ts';
 
@@ -33,25 +34,20 @@ function isMoving(figure: Locator): Promise<boolean> {
 test('a reader causes a split-brain by keyboard, and hears each result once it has settled', async ({
   page,
 }) => {
+  const said = await recordAnnouncements(page);
   const figure = await openFigure(page, 'silence');
   const status = figure.getByRole('status');
   await expect(figure).toHaveRole('figure');
   await expect(figure.getByRole('img')).toHaveAccessibleName(/Two servers are joined by a cable/);
   await expect(status).toBeEmpty();
-  await status.evaluate((region) => {
-    const said: string[] = [];
-    Object.assign(window, { said });
-    const note = () => region.textContent && said.push(region.textContent);
-    new MutationObserver(note).observe(region, { childList: true, characterData: true, subtree: true });
-  });
   await tabTo(page, figure.getByRole('button', { name: 'Cut the cable' }));
   await page.keyboard.press('Enter');
-  await expect(status).toContainText('PMX2 hears nothing', PLAYING);
+  await expect.poll(() => said.join(), PLAYING).toContain('PMX2 hears nothing');
   await page.keyboard.press('Tab');
   await expect(figure.getByRole('button', { name: 'Start the shop on PMX2' })).toBeFocused();
   await page.keyboard.press('Space');
-  await expect(status).toContainText('Split-brain', PLAYING);
-  expect(await page.evaluate('said')).toHaveLength(2);
+  await expect.poll(() => said.join(), PLAYING).toContain('Split-brain');
+  expect(said).toHaveLength(2);
   expect(await isMoving(figure)).toBe(false);
   await figure.getByRole('button', { name: 'Again' }).press('Enter');
   await expect(figure.getByRole('button', { name: 'Cut the cable' })).toBeVisible();

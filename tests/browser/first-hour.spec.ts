@@ -1,6 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { Admin, LONG_TIMEOUT } from './support/admin.ts';
+import { recordAnnouncements } from './support/announcements.ts';
 import { goToNextStep } from './support/guide.ts';
 import { keyboard, mouse } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
@@ -66,6 +67,9 @@ async function startVm(admin: Admin) {
 
 async function loseQuorum(admin: Admin) {
   await goOnTo(admin, 'Cut the power to PMX2');
+  await expect(admin.page.locator('.lab input:invalid')).toHaveCount(0);
+  await admin.input.press(admin.page.locator('.guide [type=submit]'));
+  await expect(admin.page.locator('.lab input:invalid').first()).toBeFocused();
   await answer(admin, /loses quorum/);
   await admin.input.press(button(admin, 'Cut power to PMX2'));
   await expect(admin.page.getByText('Predicted correctly')).toBeInViewport(LONG_TIMEOUT);
@@ -170,6 +174,7 @@ test('a newcomer clicks through the first hour and keeps the result', async ({ p
   test.setTimeout(600_000);
   const complaints = collectPageErrors(page);
   const admin = new Admin(page, mouse(), { runsAxe: false });
+  const spoken = await recordAnnouncements(page);
   const keys = new Admin(page, keyboard(page), { runsAxe: false });
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
@@ -182,6 +187,7 @@ test('a newcomer clicks through the first hour and keeps the result', async ({ p
   await speedUp(page);
 
   await createCluster(keys);
+  await expect.poll(() => spoken.join().match(/Done\. PMX1.*?Ctrl\+comma/g)).toHaveLength(1);
   for (const chapter of [joinCluster, loseQuorum, addThirdVote, replicate, pullPlug, solveIncident])
     await test.step(chapter.name, () => chapter(admin));
 

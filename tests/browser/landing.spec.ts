@@ -1,11 +1,13 @@
 import { expect, test } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { recordAnnouncements } from './support/announcements.ts';
 
 test('one click on the landing page shows a failover', async ({ page }) => {
   const downloads: string[] = [];
   page.on('request', (request) => {
     if (/\/simulator\.[^/]*\.js$/.test(request.url())) downloads.push(request.url());
   });
+  const spoken = await recordAnnouncements(page);
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/en/', { waitUntil: 'networkidle' });
   const cluster = page.getByRole('region', { name: 'Simulated cluster' });
@@ -18,6 +20,7 @@ test('one click on the landing page shows a failover', async ({ page }) => {
   });
   expect(downloads).toHaveLength(1);
   await expect(cluster.locator('[data-counter=lost]')).toHaveText('VM 100 data lost 2:00 min');
+  await expect.poll(() => spoken.join()).toMatch(/running on PMX2.* downtime: \d min.* data lost: 120 s\./);
   await expect(cluster.getByRole('link', { name: 'sandbox' })).toHaveAttribute('href', '/en/sandbox/');
   await expectNoViolations(page);
 

@@ -7,6 +7,7 @@ import { startSimulation } from '../../src/shell/simulation.ts';
 import { variantsOf } from '../../tools/test/scope.ts';
 import { explorationRun } from '../unit/course/run/long-runs.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { recordAnnouncements } from './support/announcements.ts';
 import { type Network, test } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
@@ -226,6 +227,7 @@ test('typing appears before the simulator has loaded, and carries over to the fu
   network,
   page,
 }) => {
+  const said = await recordAnnouncements(page);
   const release = await holdHeavyParts(network);
   await page.goto('/sandbox/');
   const field = page.locator('.term-entry input');
@@ -239,7 +241,7 @@ test('typing appears before the simulator has loaded, and carries over to the fu
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
   await page.keyboard.type('atus');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.term-panel [role=log]')).toContainText(/Total votes:\s+3/);
+  await expect.poll(() => said.join()).toMatch(/Total votes:\s+3/);
 });
 
 test("a link copied before the simulator has loaded equals the page's URL", async ({

@@ -1,34 +1,19 @@
 /** What a screen reader gets when a program asks something. */
 import { expect, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { recordAnnouncements } from './support/announcements.ts';
 import { test } from './support/network.ts';
 
 const USUAL_NAME = 'Befehlszeile auf PMX1';
-
-/** Records what a screen reader announces: text that is added to a live region, and a field that takes the focus. */
-async function listen(page: Page): Promise<() => Promise<string[]>> {
-  const spoken = await page.evaluateHandle(() => {
-    const texts: string[] = [];
-    new MutationObserver((changes) => {
-      for (const { target, addedNodes } of changes) {
-        const element = target instanceof Element ? target : target.parentElement;
-        if (!element?.closest('.term [aria-live]')) continue;
-        for (const node of target instanceof Text ? [target] : addedNodes) texts.push(node.textContent ?? '');
-      }
-    }).observe(document, { subtree: true, childList: true, characterData: true });
-    addEventListener('focusin', ({ target }) => {
-      if (target instanceof HTMLInputElement) texts.push(target.labels?.[0]?.textContent ?? '');
-    });
-    return texts;
-  });
-  return () => spoken.jsonValue();
-}
 
 for (const kind of ['plain', 'rich']) {
   test.describe(`the ${kind} terminal`, () => {
     const outputOf = (page: Page) => page.locator(kind === 'plain' ? '.term-log' : '.term-twin');
 
+    let spoken: string[];
+
     test.beforeEach(async ({ page }) => {
+      spoken = await recordAnnouncements(page);
       await page.addInitScript((value) => localStorage.setItem('quorate-terminal', value), kind);
       await page.goto('/terminal/');
       await expect(outputOf(page)).toContainText('Debian GNU/Linux');
@@ -36,10 +21,9 @@ for (const kind of ['plain', 'rich']) {
     });
 
     test('speaks each question once, and names the field after it', async ({ page }) => {
-      const spoken = await listen(page);
-      const times = async (question: string) =>
-        (await spoken()).filter((text) => text.includes(question)).length;
+      const times = (question: string) => spoken.filter((text) => text.includes(question)).length;
       const field = page.locator(':focus');
+      await expect(field).toHaveAccessibleDescription(/Esc, dann Tab.*Strg\+Komma/);
       const [first, second] = ['a', 'b'].map((file) => `rm: remove regular empty file '${file}'?`);
       await page.keyboard.type('touch a b; rm -i a a b\n');
       for (const [question, count] of [
@@ -56,19 +40,19 @@ for (const kind of ['plain', 'rich']) {
       }
       await expect(field).toHaveAccessibleName(USUAL_NAME);
       await expect(outputOf(page)).toContainText(`${second} n`);
-      expect([await times(first), await times(second)]).toEqual([2, 1]);
+      expect([times(first), times(second)]).toEqual([2, 1]);
     });
 
     test('speaks a password prompt again after a wrong password, and never the password', async ({
       page,
     }) => {
-      const spoken = await listen(page);
       const prompt = "root@192.0.2.20's password:";
-      const times = async () => (await spoken()).filter((text) => text.includes(prompt)).length;
+      const times = () => spoken.filter((text) => text.includes(prompt)).length;
       const field = page.locator(':focus');
       await page.keyboard.type('ssh -o StrictHostKeyChecking=no root@192.0.2.20\n');
       await expect(field).toHaveAccessibleName(prompt);
       await expect(outputOf(page)).toContainText(prompt);
+      await expect.poll(() => spoken.join()).toContain('StrictHostKeyChecking');
       await expectNoViolations(page);
 
       await page.keyboard.press('Escape');
@@ -80,7 +64,7 @@ for (const kind of ['plain', 'rich']) {
       await expect(field).toHaveValue('WRONG');
       expect(await page.locator('.term-panel').innerHTML()).not.toContain('WRONG');
       // Once for the prompt, and once for returning to the field.
-      expect(await times()).toBe(2);
+      expect(times()).toBe(2);
 
       await page.keyboard.press('Enter');
       await expect(outputOf(page)).toContainText('Permission denied');
@@ -90,8 +74,9 @@ for (const kind of ['plain', 'rich']) {
       await expect(field).toHaveAccessibleName(USUAL_NAME);
       await page.keyboard.type('echo $((6 * 7))x\n');
       await expect(outputOf(page)).toContainText('42x');
-      expect(await times()).toBe(3);
-      expect((await spoken()).join('\n')).not.toMatch(/WRONG|proxmox/);
+      await expect.poll(() => spoken.join()).toContain('42x');
+      expect(times()).toBe(3);
+      expect(spoken.join('\n')).not.toMatch(/WRONG|proxmox/);
     });
   });
 }

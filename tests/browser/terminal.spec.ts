@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { recordAnnouncements } from './support/announcements.ts';
 import { test } from './support/network.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
@@ -207,6 +208,7 @@ test('a link restores the run, and a damaged link shows a notice and starts afre
 });
 
 test('unfinished input survives switching between the full and the plain terminal', async ({ page }) => {
+  const said = await recordAnnouncements(page);
   await chooseTerminal(page, 'rich');
   await page.goto('/terminal/');
   const rich = page.locator('.xterm-helper-textarea');
@@ -215,7 +217,7 @@ test('unfinished input survives switching between the full and the plain termina
   await page.keyboard.type('pvecm status');
   await page.keyboard.press('Enter');
   await expect(page.locator('.term-twin')).toContainText(/Total votes:\s+3/);
-  await expect(page.locator('.term-panel [role=log]')).toContainText(/Total votes:\s+3/);
+  await expect.poll(() => said.join()).toMatch(/Total votes:\s+3/);
   await expectNoViolations(page);
   await page.keyboard.type('half');
   await page.keyboard.press('Escape');
@@ -225,38 +227,31 @@ test('unfinished input survives switching between the full and the plain termina
   await expect(field(page)).toHaveValue('half');
 });
 
-test('the full terminal announces output once to screen readers, and announces a recalled command', async ({
+test('the full terminal announces output once to screen readers, and echoes editing keys', async ({
   page,
 }) => {
+  const said = await recordAnnouncements(page);
   await chooseTerminal(page, 'rich');
   await page.goto('/terminal/');
   await expect(page.locator('.term-twin')).toContainText('root@PMX1');
-  const said: string[] = [];
-  await page.exposeFunction('hear', (words: string) => said.push(words));
-  await page.evaluate(() => {
-    const hear: unknown = Reflect.get(window, 'hear');
-    new MutationObserver((changes) => {
-      for (const { target, addedNodes } of changes) {
-        const place = target instanceof Element ? target : target.parentElement;
-        if (!place?.closest('.term-panel [aria-live]') || typeof hear !== 'function') continue;
-        const words = target instanceof Text ? [target] : [...addedNodes];
-        for (const { textContent } of words) hear(textContent);
-      }
-    }).observe(document, { subtree: true, childList: true, characterData: true });
-  });
   await page.locator('.xterm-helper-textarea').focus();
   await page.keyboard.type('true\n');
-  await expect.poll(() => said).toContain('root@PMX1:~# true');
+  await expect.poll(() => said.join()).toContain('true. Der letzte Befehl');
   said.length = 0;
   await page.keyboard.type('hostname');
   expect(said.filter(Boolean), 'letters are the screen reader’s own').toEqual([]);
   await page.keyboard.press('Enter');
-  await expect.poll(() => said.filter(Boolean)).toEqual(['root@PMX1:~# hostname', 'PMX1']);
+  await expect
+    .poll(() => said.filter(Boolean))
+    .toEqual(['hostname. PMX1. Der letzte Befehl endete mit Exit-Code 0.']);
   await page.keyboard.press('ArrowUp');
   await expect.poll(() => said.at(-1)).toBe('hostname');
+  for (const key of ['Backspace', 'ArrowLeft', 'End']) await page.keyboard.press(key);
+  await expect.poll(() => said.slice(2)).toEqual(['e', 'm', 'Zeilenende']);
 });
 
 test('nano changes a file in the full terminal, and cat shows it', async ({ page }) => {
+  const said = await recordAnnouncements(page);
   await chooseTerminal(page, 'rich');
   await page.goto('/terminal/');
   const rich = page.locator('.xterm-helper-textarea');
@@ -273,7 +268,7 @@ test('nano changes a file in the full terminal, and cat shows it', async ({ page
   await page.keyboard.press('Control+x');
   await expect(screen).not.toContainText('GNU nano');
   await page.keyboard.type('cat note\n');
-  await expect(page.locator('.term-panel [role=log]')).toContainText(/one\s*two/);
+  await expect.poll(() => said.join()).toMatch(/one\. two/);
 });
 
 test('in the plain field, nano is a text field that needs no special keys', async ({ page }) => {

@@ -1,5 +1,6 @@
 /** A preview of the selected slide, with warnings about text that does not fit and Markdown problems. */
 import { useMemo, useState } from 'preact/hooks';
+import { announced } from '../../widgets/ui/announce/announced.ts';
 import type { DeckSlide } from '../custom/deck.ts';
 import type { Fit } from '../custom/FittedBody.tsx';
 import { renderMarkdown } from '../custom/markdown.tsx';
@@ -22,7 +23,7 @@ export function Preview({ editing, slide }: Props & { readonly slide: DeckSlide 
   return (
     <div class="builder-preview">
       <SlidePicture editing={editing} slide={slide} onFit={setFit} />
-      <div role="status">
+      <div role="status" {...announced}>
         {[...warnings].map((warning) => (
           <p key={warning} class="builder-notice">
             {warning}

@@ -5,6 +5,7 @@ import { readDuration } from '../../availability/notation/duration.ts';
 import { hoursOf } from '../../availability/notation/time-unit.ts';
 import { clockText } from '../../i18n/duration.ts';
 import type { Lang } from '../../i18n/language.ts';
+import { announced } from '../../widgets/ui/announce/announced.ts';
 import { sharedTexts } from '../../widgets/ui/controls/texts.ts';
 import { useDraft } from '../../widgets/ui/controls/useDraft.ts';
 import { deckTexts } from '../custom/texts.ts';
@@ -124,7 +125,7 @@ export function IconButton({ label, isDisabled = false, onClick, children }: Ico
 /** Shows the result of an import or upload, one line per file. */
 export function FileMessages({ messages }: { readonly messages: readonly string[] }) {
   return (
-    <div class="builder-messages" role="status">
+    <div class="builder-messages" role="status" {...announced}>
       {messages.map((message, index) => (
         <p key={index}>{message}</p>
       ))}

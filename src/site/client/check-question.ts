@@ -8,6 +8,7 @@ import type { LocalQuestion } from '../../course/quiz/local-question.ts';
 import { toLang } from '../../i18n/language.ts';
 import { type AnswerState, optionState } from '../../widgets/study/quiz/answer-state.ts';
 import { addMissedCard } from '../../widgets/study/quiz/missed.ts';
+import { announceChanges } from '../../widgets/ui/announce/announced.ts';
 import { answerNote } from '../../widgets/ui/controls/reading-note.ts';
 import { recordStore } from '../../widgets/ui/record/store.ts';
 import { mapCode, plain } from '../../widgets/ui/text/backticks.ts';
@@ -51,6 +52,7 @@ class CheckQuestion extends HTMLElement {
       return { answer, verdict };
     };
     if (restore(form, question.id, recordStore.get('answers', id))) show();
+    announceChanges(place);
     form.addEventListener('submit', (event) => {
       event.preventDefault();
       const { answer, verdict } = show();

@@ -43,6 +43,13 @@ interface Props extends Pick<WorkbenchProps, 'lang' | 'layout'> {
   readonly onTerminal: () => void;
 }
 
+/** The hints that are shown while the terminal has the focus, as the description of its input. */
+export function waysOutOfTerminal({ lang, layout, hasGuide }: Omit<Props, 'root' | 'onTerminal'>): string {
+  const text = workbenchTexts(lang);
+  const toGuide = ` ${text(layout === 'dock' ? 'keys.toText' : 'keys.toGuide')} ${text('keys.shortcut')}.`;
+  return `${text('keys.leave')}.${hasGuide ? toGuide : ''}`;
+}
+
 export function FocusShortcut({ lang, layout, root, hasGuide, onTerminal }: Props) {
   const text = workbenchTexts(lang);
   // Undefined until hydration, so that the hint appears only once the key works.

@@ -11,7 +11,7 @@ import { ClockControls } from './ClockControls.tsx';
 import { ClusterPane } from './ClusterPane.tsx';
 import { runClockForCommands } from './command-time.ts';
 import { closeDock } from './dock.ts';
-import { FOCUS_SHORTCUT, FocusShortcut } from './FocusShortcut.tsx';
+import { FOCUS_SHORTCUT, FocusShortcut, waysOutOfTerminal } from './FocusShortcut.tsx';
 import { useInsertCommand } from './guide/useInsertCommand.ts';
 import { InputModeSwitch } from './InputModeSwitch.tsx';
 import { pauseWhenIdle } from './idle-pause.ts';
@@ -112,6 +112,8 @@ function ActiveWorkbench(props: WorkbenchProps) {
         marksHighlight={props.marksHighlight}
         outputFrom={props.outputFrom}
         hideStates={Boolean(props.picture)}
+        isScripted={props.isScripted}
+        waysOut={waysOutOfTerminal({ lang, layout, hasGuide })}
         onChooseHost={panes.revealTerminal}
       />
     </div>

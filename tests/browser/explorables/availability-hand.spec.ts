@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { recordAnnouncements } from '../support/announcements.ts';
 import { openWidget, showMore } from '../support/widgets.ts';
 
 test('invalid input stays in the field when its unit is changed', async ({ page }) => {
@@ -89,11 +90,13 @@ test('a bet stays on the page when the browser refuses to store it', async ({ pa
 });
 
 test('the live region updates only after input pauses', async ({ page }) => {
+  const spoken = await recordAnnouncements(page);
   const widget = await openWidget(page, '/availability/table/', 'nines-ruler');
-  const live = widget.locator('.widget-happened [aria-live="polite"]');
+  const live = widget.locator('.widget-happened [aria-live="off"]');
   const before = await live.innerText();
   await widget.getByRole('slider').focus();
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
   expect(await live.innerText()).toBe(before);
   await expect(live).toContainText(/99,888.%/);
+  await expect.poll(() => spoken).toEqual([expect.stringMatching(/99,888.%/)]);
 });

@@ -66,7 +66,7 @@ test('`remembering` caches results and accepts a known one', () => {
 
 test('the frame announces `happened`', () => {
   const html = render(<WidgetFrame lang="en" id="a" title="" stage="" happened="Fenced." />);
-  expect(html).toMatch(/aria-live="polite"[^>]*>Fenced\./);
+  expect(html).toMatch(/aria-live="off"[^>]*>Fenced\./);
 });
 
 test('the linked frame of 0.2.0 shows `stage` and `happened`', () => {
@@ -82,7 +82,7 @@ test('the linked frame of 0.2.0 shows `stage` and `happened`', () => {
       />
     );
   }
-  expect(render(<Widget />)).toMatch(/<b>3<\/b>.*aria-live="polite"[^>]*>Fenced\./);
+  expect(render(<Widget />)).toMatch(/<b>3<\/b>.*aria-live="off"[^>]*>Fenced\./);
 });
 
 test('`Examples` marks the current example and loads another by its name', () => {

@@ -1,4 +1,5 @@
 /** Status messages about the last action. The live region stays mounted, so that screen readers announce them. */
+import { announced } from '../../ui/announce/announced.ts';
 
 export interface Notice {
   readonly text: string;
@@ -7,7 +8,7 @@ export interface Notice {
 
 export function Notices({ notices }: { readonly notices: readonly Notice[] }) {
   return (
-    <div class="assignment-notices" role="status">
+    <div class="assignment-notices" role="status" {...announced}>
       {notices.map(({ text, isProblem = false }) => (
         <p key={text} data-problem={isProblem}>
           {text}

@@ -1,12 +1,14 @@
 /** The demo's caption: describes the current step and, once it has run, its result. */
 import type { ComponentChildren, RenderableProps } from 'preact';
 import type { DemoLayout } from '../../../course/demo/plan.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { PlayerProps } from './controls.ts';
 import { isLoading, noticeOf, shownIndex, showsResult } from './model.ts';
 import { OutageResult } from './OutageResult.tsx';
 import { stepAt } from './outline.ts';
 import { demoTexts } from './texts.ts';
+import { useWaitNotice } from './wait-notice.ts';
 
 interface Props extends PlayerProps {
   /** The pane layout on a slide; undefined elsewhere. */
@@ -28,8 +30,8 @@ function CaptionText({ lang, play, playback, steps, layout }: Props) {
   return (
     <>
       <p class="demo-head">
-        <span class="demo-progress">{layout ? progress : chapter}</span>{' '}
-        <span class="demo-title">{title}</span>
+        <span class="demo-progress">{layout ? progress : chapter}</span>
+        <span class="sr-only">:</span> <span class="demo-title">{title}</span>
       </p>
       {notice ? (
         <p class="demo-notice">
@@ -49,6 +51,7 @@ export function Caption({ card, children, ...props }: RenderableProps<Props>) {
   const { lang, play, playback, steps, layout } = props;
   const step = playback?.selection.steps[shownIndex(play)];
   const powerCut = step?.showsOutage && showsResult(play) ? play.powerCut : undefined;
+  useWaitNotice(props);
   // A slide does not know its step until the talk's state has been restored.
   const isUnknown = layout !== undefined && play.state.kind === 'asleep';
   return (
@@ -60,7 +63,7 @@ export function Caption({ card, children, ...props }: RenderableProps<Props>) {
       data-phase={isLoading(play) ? 'loading' : play.phase}
     >
       {card}
-      <div class="demo-text" aria-live="polite">
+      <div class="demo-text" {...announced}>
         {card || isUnknown ? null : <CaptionText {...props} />}
       </div>
       {powerCut ? <OutageResult lang={lang} powerCut={powerCut} /> : null}

@@ -85,6 +85,10 @@ export class DemoPlayback {
     return this.#performer.offsetMs;
   }
 
+  get waitedMs(): number {
+    return this.#performer.waitedMs;
+  }
+
   /** Whether the run may contain the viewer's inputs, so that a position in the script cannot restore it. */
   get hasChanges(): boolean {
     return !this.#player.memory.isScripted;

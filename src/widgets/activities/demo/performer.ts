@@ -13,6 +13,8 @@ export class Performer {
   phase: Phase = 'ready';
   /** The playing time since the start of the shown step or, in the phase `done`, since its result appeared. */
   readonly offsetMs: Signal<number> = signal(0);
+  /** The playing time for which the script has done nothing but wait for the cluster. */
+  waitedMs = 0;
   readonly #scene: ClusterScene;
   readonly #screen: DemoScreen;
   readonly #timeLapse: () => number;
@@ -39,6 +41,7 @@ export class Performer {
   /** Moves to a point in a phase without showing it, which a seek does until it has arrived. */
   moveTo(phase: Phase, offsetMs = 0): void {
     this.phase = phase;
+    this.waitedMs = 0;
     this.#soughtMs = offsetMs;
     this.offsetMs.value = offsetMs;
   }
@@ -68,6 +71,7 @@ export class Performer {
   /** Carries out the player's next instruction. */
   #follow(player: DemoPlayer): boolean {
     const instruction = player.next();
+    this.waitedMs = instruction.kind === 'wait' ? this.waitedMs + POLL_MS / this.#timeLapse() : 0;
     switch (instruction.kind) {
       case 'step-done':
         // After the last step there is nothing to wait for.

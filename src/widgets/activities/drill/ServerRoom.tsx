@@ -13,6 +13,7 @@ import type { ClusterSpec, HostSpec, NetworkSpec } from '../../../simulator/scen
 import { NodeBox, PowerButton } from '../../ui/drawings/Node.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
 import './server-room.css';
+import { announced } from '../../ui/announce/announced.ts';
 import { drillTexts } from './texts.ts';
 
 interface Choice extends HardwarePart {
@@ -122,7 +123,9 @@ export function ServerRoom({ lang, incident, scene }: Props) {
         ))}
       </ul>
       <div class="room-jobs" ref={jobs}>
-        <p role="status">{chosen?.label ?? (report || text('roomHelp', { seconds: JOB_MS / 1000 }))}</p>
+        <p role="status" {...announced}>
+          {chosen?.label ?? (report || text('roomHelp', { seconds: JOB_MS / 1000 }))}
+        </p>
         {chosen
           ? JOBS[chosen.kind].map((job) => (
               <Button key={job} onClick={() => order(chosen, job)}>

@@ -3,6 +3,7 @@ import { useComputed } from '@preact/signals';
 import type { Incident } from '../../../course/drill/incident.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import { ROOT_PASSWORD } from '../../../simulator/scenarios/root-password.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { Paragraph } from '../../ui/text/InlineMarkdown.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import type { ClusterScene } from '../../workbench/scene/page-scenes.ts';
@@ -31,7 +32,7 @@ export function TicketBrief({ lang, incident: { step }, met }: Props) {
   return (
     <>
       <Paragraph class="guide-task" text={step.task} />
-      <div aria-live="polite">
+      <div {...announced}>
         <Goals
           lang={lang}
           goals={step.goals.map((goal, index) => ({ text: goal.text, isMet: met[index] === true }))}

@@ -1,5 +1,6 @@
 /** The open ticket: the report, the goals, the latest hint, and the buttons that end the attempt. */
 import { useState } from 'preact/hooks';
+import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { HelpButton } from '../../workbench/guide/HelpButton.tsx';
@@ -59,15 +60,17 @@ export function TicketView({ lang, incident, lessons, work, scene, onHint, onClo
       title={incident.exercise.title}
       actions={isReady ? actions : null}
     >
-      <div role="status">{outdated && <p class="guide-warning">{text(`outdated.${outdated}`)}</p>}</div>
+      <div role="status" {...announced}>
+        {outdated && <p class="guide-warning">{text(`outdated.${outdated}`)}</p>}
+      </div>
       {work.earlier ? <EarlierAttempt lang={lang} fields={work.earlier} /> : null}
       <TicketBrief {...{ lang, incident, met }} />
       <p class="guide-moves">{isReady ? <WaitButton {...{ lang, scene }} /> : null}</p>
-      <div aria-live="polite">
+      <div {...announced}>
         {isReady && shown > 0 ? <TicketHints {...{ lang, incident, lessons, shown }} /> : null}
       </div>
       {shown === 0 ? <p class="guide-note">{text('hintsCount')}</p> : null}
-      <div role="status">
+      <div role="status" {...announced}>
         {isConfirmingGiveUp ? (
           <p class="guide-warning" ref={reveal}>
             {text('notRestored')}

@@ -1,5 +1,6 @@
 /** Lists the hints of a lab step that the learner has asked for. `shown` is their number. */
 import type { VNode } from 'preact';
+import { announced } from '../../ui/announce/announced.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
 
@@ -10,7 +11,7 @@ interface Props {
 
 export function Hints({ hints, shown }: Props) {
   return (
-    <ol class="lab-hints" aria-live="polite">
+    <ol class="lab-hints" {...announced}>
       {hints.slice(0, shown).map((hint, index) => (
         <li key={index} ref={reveal}>
           {typeof hint === 'string' ? <InlineMarkdown text={hint} /> : hint}

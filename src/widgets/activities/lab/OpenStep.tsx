@@ -2,6 +2,7 @@
 import type { VNode } from 'preact';
 import type { Step } from '../../../course/exercise/exercise.ts';
 import { commandsOf } from '../../../course/script/script.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { CommandLine, TextWithCommands } from '../../workbench/guide/CommandLine.tsx';
 import { Goals } from '../../workbench/guide/Goals.tsx';
 import { reveal } from '../../workbench/guide/reveal.ts';
@@ -64,7 +65,7 @@ export function OpenStep(props: Props) {
         <Predict lang={lang} prediction={step.prediction} onPredict={(option) => guide.predict(option)} />
       ) : (
         <>
-          <div class="lab-stack" aria-live="polite">
+          <div class="lab-stack" {...announced}>
             <Goals
               lang={lang}
               goals={counts.questions > 0 && !isAskingOne ? [...view.goals, answers] : view.goals}
@@ -91,7 +92,7 @@ export function OpenStep(props: Props) {
             hints={hints.map((hint) => (typeof hint === 'string' ? withCommands(hint) : hint))}
             shown={view.hints}
           />
-          <div role="status">
+          <div role="status" {...announced}>
             {sentence ? (
               <p key={sentence} class="lab-sentence" ref={reveal}>
                 {withCommands(sentence, terminal)}

@@ -2,6 +2,7 @@
 import type { Answer } from '../../../course/quiz/grade.ts';
 import type { LocalQuestion } from '../../../course/quiz/local-question.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { reveal } from '../../workbench/guide/reveal.ts';
 import { Answered } from './Answered.tsx';
 import { LabQuestion } from './LabQuestion.tsx';
@@ -42,7 +43,7 @@ export function Questions({ lang, id, questions, answered, revealed, isInView, o
           onWrong={onWrong}
         />
       ) : null}
-      <div role="status">
+      <div role="status" {...announced}>
         {open && open.id === revealed ? (
           <div ref={reveal}>
             <Answered lang={lang} question={open} isRevealed />

@@ -10,6 +10,7 @@ import { GuideFrame } from '../../workbench/guide/GuideFrame.tsx';
 import { StepMenu } from '../../workbench/guide/StepMenu.tsx';
 import type { GuideScreen, StepLessons } from './guide-props.ts';
 import './lab.css';
+import { announced } from '../../ui/announce/announced.ts';
 import { labTexts } from './texts.ts';
 
 type StepTexts = Pick<Step, 'id' | 'chapter' | 'title' | 'idea' | 'lesson' | 'task' | 'done'>;
@@ -122,8 +123,9 @@ export function Steps(props: Props) {
       {hasTask && intro && index === 0 ? <Paragraph class="lab-intro" text={intro} /> : null}
       {hasTask && step.idea ? <Paragraph class="lab-idea" text={step.idea} /> : null}
       {step && isEarlier ? <Paragraph class="guide-task" text={step.task} /> : null}
-      <div class="lab-stack" aria-live="polite">
+      <div class="lab-stack" {...announced}>
         {step && isDone ? <Result key={index} {...props} {...{ step, index }} /> : null}
+        {step && isDone && !isEarlier ? <p class="sr-only">{text('wayToNext')}</p> : null}
       </div>
       {/* Stays mounted but hidden while an earlier step is viewed, so that a half-entered answer is kept. */}
       <div class="lab-stack" hidden={isDone}>

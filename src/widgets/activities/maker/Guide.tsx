@@ -4,6 +4,7 @@
  */
 import { useEffect, useRef } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Confirm } from '../../ui/controls/Confirm.tsx';
 import { useModule } from '../../ui/frame/useModule.ts';
@@ -99,7 +100,7 @@ export function Guide({ lang, scene, session }: Props & { readonly session: Draf
         <small>{text('stageOf', { number: STAGES.indexOf(draft.stage) + 1, count: STAGES.length })}</small>{' '}
         {text(`stage.${draft.stage}`)}
       </h2>
-      <div role="status" class="maker-notice">
+      <div role="status" {...announced} class="maker-notice">
         {hasLostMark ? (
           <p class="maker-warning">{text(draft.stage === 'build' ? 'lostStart' : 'lostStep')}</p>
         ) : null}

@@ -6,6 +6,7 @@ import { useState } from 'preact/hooks';
 import { DRAFT_BYTES_MAX } from '../../../course/files/draft-file.ts';
 import type { CheckResult } from '../../../course/maker/check-file.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { Status } from '../../ui/drawings/StatusIcon.tsx';
 import { ownExercises } from '../../ui/files/document-store.ts';
 import { FileDrop } from '../../ui/files/FileDrop.tsx';
@@ -86,7 +87,7 @@ export function Import({ lang }: { readonly lang: Lang }) {
     <>
       <FileDrop lang={lang} label={text('import')} accept=".yaml,.yml,.json" isMultiple onFiles={onFiles} />
       {batch?.files.length ? <Check lang={lang} files={batch.files} onResult={onResult(batch)} /> : null}
-      <div class="maker-stack maker-notice" aria-live="polite">
+      <div class="maker-stack maker-notice" {...announced}>
         {outcomes.map(({ name, result, warnings }, index) => (
           <div key={index}>
             <p>

@@ -9,6 +9,7 @@ import { type Change, changesOf, harmText, riskChangeText } from '../../../my-cl
 import { type Assessment, assess, type Finding } from '../../../my-cluster/sentences/report-text.ts';
 import type { RowText } from '../../../my-cluster/sentences/row-text.ts';
 import type { ClusterTexts } from '../../../my-cluster/sentences/texts.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { Table } from '../../ui/readouts/Table.tsx';
 import { Progress } from './Progress.tsx';
 import { Badge, Verdict, VerdictLines } from './Severity.tsx';
@@ -76,7 +77,7 @@ export function FixTrial({ text, cluster, rows, assessment, finding, fixed }: Pr
   return (
     <div class="mc-trial">
       <Progress {...{ text, simulation }} />
-      <div role="status">
+      <div role="status" {...announced}>
         <p>
           {result ? <b>{result.summary}</b> : null}{' '}
           {result?.changes.length === 0 ? text('trial.unchanged') : null}

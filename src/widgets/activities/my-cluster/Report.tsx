@@ -10,6 +10,7 @@ import { assumedSentences } from '../../../my-cluster/sentences/assumed-text.ts'
 import { assess, dateText, isoDay, titleText } from '../../../my-cluster/sentences/report-text.ts';
 import { myClusterTexts } from '../../../my-cluster/sentences/texts.ts';
 import { withAssumedStorage } from '../../../my-cluster/twin/guests.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { Checkbox } from '../../ui/controls/Checkbox.tsx';
 import { linkWith } from '../../ui/frame/address.ts';
@@ -96,7 +97,7 @@ export function Report({ lang, cluster: pasted, paste, onAssume, onShowLines }: 
         {titleText(text, cluster)}
       </h2>
       <div class="mc-result">
-        <div id="mc-verdict" role="status">
+        <div id="mc-verdict" role="status" {...announced}>
           <Verdict {...{ text, assessment }} />
         </div>
         <NeverChecked text={text} />

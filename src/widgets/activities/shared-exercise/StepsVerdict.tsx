@@ -4,6 +4,7 @@ import type { TaskVerdict } from '../../../course/assignment/grade/material.ts';
 import type { Exercise } from '../../../course/exercise/exercise.ts';
 import type { Start } from '../../../course/start/start.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import type { Fields } from '../../ui/frame/fragment.ts';
 import { TaskRunner } from '../../workbench/scene/task-runner.ts';
 import { Warnings } from '../drill/TicketResult.tsx';
@@ -66,7 +67,7 @@ export function StepsVerdict({
   readonly verdict: TaskVerdict | undefined;
 }) {
   return (
-    <div class="played-harms" role="status">
+    <div class="played-harms" role="status" {...announced}>
       {verdict ? <Reasons {...{ lang, verdict }} /> : <p>{sharedTexts(lang)('verdict.pending')}</p>}
     </div>
   );

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { GRADES, type Grade } from '../../../course/cards/schedule.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { cardTexts } from './texts.ts';
 
@@ -53,7 +54,7 @@ export function Card({ lang, front, back, nextDueTexts, onGrade }: Props) {
             {front} <span class="card-hint">{text('turn')}</span>
           </button>
         )}
-        <div class="card-back" role="status">
+        <div class="card-back" role="status" {...announced}>
           {isTurned ? back : null}
         </div>
       </div>

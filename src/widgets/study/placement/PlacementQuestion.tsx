@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { DONT_KNOW } from '../../../course/advice/placement.ts';
 import { type Answer, grade } from '../../../course/quiz/grade.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import type { QuestionProps } from '../quiz/entry.ts';
 import { QuestionFields } from '../quiz/QuestionFields.tsx';
@@ -32,7 +33,7 @@ export function PlacementQuestion({ onAnswer, ...props }: Props) {
       }}
     >
       <QuestionFields {...props} answer={draft} onChange={setDraft} />
-      <p class="question-verdict" role="status">
+      <p class="question-verdict" role="status" {...announced}>
         {isMissing && !isAnswered
           ? text(props.question.type === 'numeric' ? 'missingNumber' : 'missing')
           : ''}

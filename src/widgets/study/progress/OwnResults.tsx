@@ -15,6 +15,7 @@ import { pagePath } from '../../ui/frame/page-path.ts';
 import { useRecord } from '../../ui/record/useRecord.ts';
 import { readBet } from '../bet/model.ts';
 import './own-results.css';
+import { announced } from '../../ui/announce/announced.ts';
 import { progressTexts } from './texts.ts';
 
 /** One of the five safeguards under review, with the lesson and the lab that teach it. */
@@ -77,7 +78,7 @@ function Comparison({ lang, reference, record }: Props & { readonly record: Lear
           </Button>
         ))}
       </fieldset>
-      <dl class="own-bars" aria-live="polite">
+      <dl class="own-bars" {...announced}>
         {rows.map(([source, values]) => (
           <div key={source} data-source={source}>
             <dt>{text(`own.${source}`)}</dt>

@@ -5,6 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Grade } from '../../../course/quiz/grade.ts';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
 import type { AnswerState } from './answer-state.ts';
 import { quizTexts } from './texts.ts';
@@ -67,10 +68,10 @@ interface VerdictProps {
   readonly lang: Lang;
 }
 
-/** The live region above the cards. Render it before there is a verdict, so that screen readers announce it. */
+/** The verdict above the cards. Render it before there is a verdict, so that screen readers announce it. */
 export function Verdict({ lang, id, verdict, hint }: VerdictProps) {
   return (
-    <p class="question-verdict" id={id} role="status" data-state={verdict}>
+    <p class="question-verdict" id={id} role="status" {...announced} data-state={verdict}>
       {verdict === 'right' || verdict === 'wrong' ? <strong>{quizTexts(lang)(verdict)}</strong> : null}
       {hint ? <InlineMarkdown text={` ${hint}`} /> : null}
     </p>

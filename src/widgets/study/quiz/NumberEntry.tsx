@@ -2,6 +2,7 @@
  * The input for a numeric question. After grading, it shows the likely mistake, the correct value and its derivation.
  */
 import type { SettledGrade } from '../../../course/quiz/grade.ts';
+import { announced } from '../../ui/announce/announced.ts';
 import { answerNote } from '../../ui/controls/reading-note.ts';
 import { AnswerCard } from './AnswerCard.tsx';
 import type { EntryProps } from './entry.ts';
@@ -48,7 +49,7 @@ export function NumberEntry(props: Props) {
           />
         </div>
       )}
-      <div id={`${id}-reading`} aria-live="polite">
+      <div id={`${id}-reading`} {...announced}>
         {note && <p class="question-hint">{note}</p>}
       </div>
     </>

@@ -3,6 +3,7 @@
  * order with reasons.
  */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { announced } from '../../ui/announce/announced.ts';
 import { Button } from '../../ui/controls/Button.tsx';
 import { plain } from '../../ui/text/backticks.ts';
 import { InlineMarkdown } from '../../ui/text/InlineMarkdown.tsx';
@@ -71,7 +72,7 @@ export function OrderEntry({ lang, question, answer, graded, onChange }: EntryPr
           );
         })}
       </ol>
-      <p class="sr-only" aria-live="polite">
+      <p class="sr-only" {...announced}>
         {moved
           ? text('moved', {
               item: plain(moved.text),

@@ -18,6 +18,7 @@ export interface NumberFieldProps {
   readonly onChange: (value: number) => void;
   readonly restore?: DraftOptions<number, Issue>['restore'];
   readonly hint?: string | undefined;
+  readonly suffix?: string;
   /** The value is a result that may lie outside the limits. */
   readonly isCalculated?: boolean | undefined;
 }

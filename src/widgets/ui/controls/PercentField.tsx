@@ -26,11 +26,8 @@ export function PercentField({ range, readsShares, ...field }: Props) {
       }}
       formatForMessage={(share) => formatPercentExactly(share, lang)}
       inputMode="decimal"
-    >
-      <span class="field-suffix" aria-hidden="true">
-        %
-      </span>
-    </NotationField>
+      suffix="%"
+    />
   );
 }
 

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Issue } from '../../../availability/issue.ts';
 import type { Lang } from '../../../i18n/language.ts';
 import './fields.css';
+import { announced } from '../announce/announced.ts';
 import { type FieldNotation, issueText } from './issue-text.ts';
 import { sharedTexts } from './texts.ts';
 import type { Draft } from './useDraft.ts';
@@ -19,15 +20,22 @@ interface Props {
   readonly issue?: Issue | undefined;
   readonly hint?: string | undefined;
   readonly inputMode?: 'text' | 'decimal' | 'numeric';
-  /** Content shown beside the input, such as a unit or a select. */
+  /** A unit that is shown after the input, and spoken after its value. */
+  readonly suffix?: string;
+  /** Content shown beside the input, such as a select. */
   readonly children?: ComponentChildren;
 }
 
 export function TextField(props: Props) {
-  const { lang, id, label, draft, notation, lastValidText, hint } = props;
+  const { lang, id, label, draft, notation, lastValidText, hint, suffix } = props;
   const text = sharedTexts(lang);
   const issue = draft.issue ?? props.issue;
-  const describedBy = [issue ? `${id}-issue` : '', draft.note ? `${id}-note` : '', hint ? `${id}-hint` : '']
+  const describedBy = [
+    suffix ? `${id}-suffix` : '',
+    issue ? `${id}-issue` : '',
+    draft.note ? `${id}-note` : '',
+    hint ? `${id}-hint` : '',
+  ]
     .filter(Boolean)
     .join(' ');
   return (
@@ -52,6 +60,11 @@ export function TextField(props: Props) {
           onBlur={draft.settle}
           onKeyDown={({ key }) => key === 'Enter' && draft.settle()}
         />
+        {suffix ? (
+          <span class="field-suffix" id={`${id}-suffix`}>
+            {suffix}
+          </span>
+        ) : null}
         {props.children}
       </div>
       {issue ? (
@@ -61,7 +74,7 @@ export function TextField(props: Props) {
           {draft.issue && lastValidText !== undefined ? text('keeps', { value: lastValidText }) : null}
         </p>
       ) : null}
-      <div id={`${id}-note`} aria-live="polite">
+      <div id={`${id}-note`} {...announced}>
         {draft.note && <p class="field-hint field-note">{draft.note}</p>}
       </div>
       {hint ? (

@@ -4,6 +4,7 @@
  */
 import { useRef, useState } from 'preact/hooks';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../announce/announced.ts';
 import { frameTexts } from './frame-texts.ts';
 
 export interface GuessProps {
@@ -61,7 +62,7 @@ export function Guess({
           {label}
         </button>
       ))}
-      <p role="status" data-answered={answer !== undefined}>
+      <p role="status" {...announced} data-answered={answer !== undefined}>
         {verdict()}
         {answer !== undefined && reason ? <span> {reason}</span> : null}
       </p>

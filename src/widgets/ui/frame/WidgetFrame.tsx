@@ -9,6 +9,7 @@ import './frame.css';
 import './compact.css';
 import './staging.css';
 import type { Lang } from '../../../i18n/language.ts';
+import { announced } from '../announce/announced.ts';
 import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
 import type { SettingsPhase } from './useLinkedSettings.ts';
@@ -89,9 +90,7 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
       <Content {...props} />
       <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
         <span class="widget-happened-label">{text('happened')}</span>
-        <span aria-live="polite" aria-atomic="true">
-          {props.summary ?? props.happened}
-        </span>
+        <span {...announced}>{props.summary ?? props.happened}</span>
       </p>
       {props.more ? (
         <MoreControls id={`${props.id}-more`} label={text('more')} isFromLink={props.phase === 'linked'}>

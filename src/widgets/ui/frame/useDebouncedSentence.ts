@@ -1,4 +1,4 @@
-/** Debounces the text of a live region, so that a moving slider is not announced at every step. */
+/** Debounces a widget's summary, so that it does not flicker and rewrap at every step of a moving slider. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 const DEBOUNCE_MS = 500;

@@ -5,6 +5,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Button } from '../controls/Button.tsx';
 import { type Figure, type Figures, figureNamed, type Layout, type Setting } from './figure.ts';
 import './live-figure.css';
+import { announced } from '../announce/announced.ts';
 import { Icon, Stage } from './Stage.tsx';
 import { liveFigureTexts } from './texts.ts';
 import { type Playback, usePlayback } from './usePlayback.ts';
@@ -106,7 +107,7 @@ function LiveFigure({ figure, ...setting }: Setting & { readonly figure: Figure 
       <p class="live-result">
         <b>{frame.result}</b> {frame.detail}
       </p>
-      <p class="sr-only" role="status">
+      <p class="sr-only" role="status" {...announced}>
         {isSettled && `${frame.result} ${frame.detail}`}
       </p>
       <Controls lang={setting.lang} playback={playback} />

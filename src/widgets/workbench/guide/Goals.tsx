@@ -15,7 +15,7 @@ export function Goals({ lang, goals }: Props) {
   return (
     <ul class="guide-goals" aria-label={text('goals')}>
       {goals.map(({ text: label, isMet }) => (
-        <li key={label} data-met={isMet} aria-atomic="true">
+        <li key={label} data-met={isMet}>
           {isMet ? <SquareCheck /> : <Square />}
           <span>
             <span class="sr-only">{text(isMet ? 'goal.met' : 'goal.open')} </span>

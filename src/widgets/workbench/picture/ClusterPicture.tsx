@@ -4,9 +4,10 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { clockText } from '../../../i18n/duration.ts';
+import { clockText, spanText } from '../../../i18n/duration.ts';
 import './cluster.css';
 import './guests.css';
+import { announced } from '../../ui/announce/announced.ts';
 import { Links } from './Links.tsx';
 import { NodeBox } from './NodeBox.tsx';
 import type { Controls } from './Part.tsx';
@@ -30,7 +31,19 @@ function Figure({ id, label, ms, tone, around }: Counter) {
   );
 }
 
-function Readout({ summary, description }: Pick<Props, 'description'> & { readonly summary: Summary }) {
+/** The downtime and the data loss, once the outage is over and they no longer grow. */
+function finalCounters({ counters }: Summary): readonly Counter[] {
+  const isOver = counters.some(
+    ({ id, ms, untilAtMs }) => id === 'downtime' && ms > 0 && untilAtMs !== undefined,
+  );
+  return isOver ? counters.filter(({ id }) => id === 'downtime' || id === 'lost') : [];
+}
+
+function Readout({
+  lang,
+  summary,
+  description,
+}: Pick<Props, 'lang' | 'description'> & { readonly summary: Summary }) {
   // Announce a sentence when it is new, not each time its countdown ticks.
   const announcement = useMemo(() => summary.text, [summary.key]);
   return (
@@ -41,9 +54,12 @@ function Readout({ summary, description }: Pick<Props, 'description'> & { readon
           {summary.text}
         </p>
       )}
-      <p class="sr-only" aria-live="polite">
-        {announcement}
-      </p>
+      <div class="sr-only" {...announced}>
+        <p>{announcement}</p>
+        {finalCounters(summary).map(({ id, label, ms }) => (
+          <p key={id}>{`${label}: ${spanText(ms, lang)}`}</p>
+        ))}
+      </div>
     </div>
   );
 }
@@ -109,7 +125,7 @@ export function ClusterPicture(props: Props) {
         <div class="pic-cluster" style={countsOf(view)}>
           <Diagram view={view} controls={controls} belowGuests={belowGuests} />
           {view.summary && !conceal ? (
-            <Readout summary={view.summary} description={description} />
+            <Readout lang={lang} summary={view.summary} description={description} />
           ) : (
             <p class="pic-readout pic-concealed">{controls.text('concealed')}</p>
           )}

@@ -7,6 +7,7 @@ import { importWithRetry } from '../../ui/frame/import-with-retry.ts';
 import { type Controls, Part } from './Part.tsx';
 import { PictureFrame, type PictureProps } from './PictureFrame.tsx';
 import './pool.css';
+import { announced } from '../../ui/announce/announced.ts';
 import { usePicture } from './usePicture.ts';
 import type { PoolItem, VdevItem } from './view.ts';
 
@@ -83,7 +84,7 @@ export function PoolPicture(props: PictureProps & { readonly host: string }) {
             <Pool key={pool.key} controls={controls} pool={pool} />
           ))}
           {otherDisks.length > 0 && <VdevList controls={controls} vdevs={otherDisks} />}
-          <p class="sr-only" aria-live="polite">
+          <p class="sr-only" {...announced}>
             {pools.map(({ name, status }) => `${name}: ${status}.`).join(' ')}
           </p>
         </div>

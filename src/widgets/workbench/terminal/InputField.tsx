@@ -6,11 +6,12 @@ import type { TerminalController } from './terminal-controller.ts';
 
 interface Props {
   readonly id: string;
+  readonly describedBy?: string;
   readonly terminals: TerminalController;
   readonly view: SessionView;
 }
 
-export function InputField({ id, terminals, view: { host, mode } }: Props) {
+export function InputField({ id, describedBy, terminals, view: { host, mode } }: Props) {
   const field = useRef<HTMLInputElement>(null);
   const { text: typed, cursor } = terminals.line(host);
 
@@ -49,6 +50,7 @@ export function InputField({ id, terminals, view: { host, mode } }: Props) {
       ref={field}
       type={mode === 'secret' ? 'password' : 'text'}
       value={typed}
+      aria-describedby={describedBy}
       autocomplete="off"
       autocapitalize="off"
       autoCorrect="off"

@@ -1,5 +1,4 @@
 /** One line of terminal output as HTML. */
-import { useRef } from 'preact/hooks';
 import { isHighlighted, splitPrompt } from './line-style.ts';
 
 interface Props {
@@ -14,18 +13,8 @@ interface Props {
 const WIDE_COLUMNS = 64;
 
 export function LogLine({ line, highlight, isProse, isOpenQuestion = false }: Props) {
-  const question = useRef('');
-  if (isOpenQuestion) question.current = line;
-  const isMarked = !isOpenQuestion && isHighlighted(line, highlight);
-  if (question.current !== '' && line.startsWith(question.current) && !isMarked) {
-    // The answer is a text node of its own, so that screen readers do not announce the question again.
-    return (
-      <div class={isOpenQuestion ? 'term-question sr-only' : undefined}>
-        {question.current}
-        {line.slice(question.current.length) || null}
-      </div>
-    );
-  }
+  if (isOpenQuestion) return <div class="term-question sr-only">{line}</div>;
+  const isMarked = isHighlighted(line, highlight);
   const parts = splitPrompt(line);
   if (!parts)
     return (

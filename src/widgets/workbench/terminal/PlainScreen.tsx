@@ -17,6 +17,7 @@ interface Props {
   readonly terminals: TerminalController;
   readonly view: SessionView;
   readonly highlight?: readonly RegExp[];
+  readonly describedBy: string;
   readonly linesBack: number | undefined;
   readonly onResize: (size: ScreenSize) => void;
 }
@@ -92,7 +93,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
     <div
       class="term-log"
       role="log"
-      aria-live="polite"
+      aria-live="off"
       aria-label={text('log', { host: view.host })}
       tabIndex={tabIndex}
       ref={log}
@@ -112,7 +113,7 @@ function Log({ text, view, highlight, linesBack, onResize }: Props) {
   );
 }
 
-function InputLine({ text, terminals, view }: Props) {
+function InputLine({ text, terminals, view, describedBy }: Props) {
   const id = useId();
   const { host, prompt } = view;
   return (
@@ -123,7 +124,7 @@ function InputLine({ text, terminals, view }: Props) {
           {prompt}
         </span>
       </label>
-      <InputField id={id} terminals={terminals} view={view} />
+      <InputField id={id} describedBy={describedBy} terminals={terminals} view={view} />
       <button type="button" class="button" onClick={() => terminals.submit(host)}>
         {text('run')}
       </button>

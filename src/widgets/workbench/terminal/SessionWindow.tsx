@@ -19,6 +19,7 @@ import { terminalTexts } from './texts.ts';
 import { useOutputScroll } from './useOutputScroll.ts';
 import type { ScreenChoice } from './useScreenChoice.ts';
 import { useSessionView } from './useSessionView.ts';
+import { useSpokenOutput } from './useSpokenOutput.ts';
 
 /** The fewest rows reported to the shell. Full-screen programs need this many, even if fewer are visible. */
 const ROWS_MIN = 4;
@@ -35,6 +36,9 @@ interface Props extends OutputOptions {
   /** Hides the status icons in the hosts' tabs. */
   readonly hideStates?: boolean;
   readonly marksHighlight?: boolean;
+  readonly isScripted: boolean | undefined;
+  /** The keys that lead out of the terminal, as sentences for screen readers. */
+  readonly waysOut: string;
   readonly onChooseHost: () => void;
 }
 
@@ -61,6 +65,14 @@ export function SessionWindow(props: Props) {
     pending: pendingLine(scene, host),
     isPaused: scene.pace.value === 'paused',
   });
+  const panel = useSpokenOutput({
+    text,
+    view,
+    status,
+    generation: scene.generation.value,
+    isScripted: props.isScripted,
+  });
+  const describedBy = `${panelId}-keys`;
   const jumpLabel = text(linesBack === undefined ? 'toOutputStart' : 'toPrompt');
   const shared = {
     text,
@@ -68,6 +80,7 @@ export function SessionWindow(props: Props) {
     view,
     highlight: props.marksHighlight === false ? undefined : highlight,
     linesBack,
+    describedBy,
     onResize,
   };
   return (
@@ -93,7 +106,7 @@ export function SessionWindow(props: Props) {
           </Button>
         ) : null}
       </div>
-      <div class="term-panel" role="tabpanel" id={panelId} aria-labelledby={tabId(panelId, host)}>
+      <div class="term-panel" ref={panel} role="tabpanel" id={panelId} aria-labelledby={tabId(panelId, host)}>
         {usesXterm ? (
           <RichScreen
             {...shared}
@@ -113,9 +126,10 @@ export function SessionWindow(props: Props) {
           />
         )}
       </div>
-      <p class={hint ? 'term-status is-hint' : 'term-status'} aria-live="polite" aria-atomic="true">
-        {status}
+      <p id={describedBy} hidden>
+        {usesXterm ? `${props.waysOut} ${text('plainHint')}` : props.waysOut}
       </p>
+      <p class={hint ? 'term-status is-hint' : 'term-status'}>{status}</p>
     </>
   );
 }

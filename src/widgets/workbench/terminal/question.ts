@@ -1,5 +1,7 @@
-/** Presents a program's question, such as a confirmation or a password prompt, to screen readers. */
+/** Presents a program's output and its question, such as a confirmation or a password prompt, to screen readers. */
 import type { Texts } from '../../../i18n/texts.ts';
+import { asSentences } from '../../ui/announce/queue.ts';
+import { splitPrompt } from './line-style.ts';
 import { newLines } from './new-lines.ts';
 import type { SessionView } from './session-view.ts';
 import type { TerminalText } from './texts.ts';
@@ -34,4 +36,27 @@ export function newOutput(
   const question = questionOf(after);
   const isStillOpen = question === earlier && after.lines.length === at;
   return { ...newLines(before.lines, lines), question: isStillOpen ? undefined : question };
+}
+
+export interface SpokenState {
+  readonly view: SessionView;
+  /** The status line. */
+  readonly status: string;
+}
+
+/** What has happened between two states, as one text. It ends with the open question or else with the status. */
+export function spokenOutput(
+  text: Texts<TerminalText>,
+  before: SpokenState,
+  after: SpokenState,
+  isQuestionSpoken = false,
+): string {
+  const { lines, left, question } = newOutput(before.view, after.view);
+  const hasEnded = lines.length > 0 && after.view.mode === 'prompt';
+  const status = hasEnded || after.status !== before.status ? after.status : '';
+  return asSentences([
+    ...lines.map((line) => splitPrompt(line)?.command ?? line),
+    left > 0 ? text('moreLines', { count: left }) : '',
+    isQuestionSpoken ? '' : (question ?? status),
+  ]);
 }

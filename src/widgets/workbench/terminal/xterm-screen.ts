@@ -22,8 +22,8 @@ export interface XtermOptions {
 export interface XtermScreen {
   /** Shows a host's session. */
   show(session: string, output: OutputOptions): void;
-  /** Sets the accessible name of the input, and whether the Tab key reaches it. */
-  setInput(input: { readonly name: string; readonly isTabStop: boolean }): void;
+  /** Sets the accessible name and description of the input, and whether the Tab key reaches it. */
+  setInput(input: { readonly name: string; readonly describedBy: string; readonly isTabStop: boolean }): void;
   /**
    * Scrolls so that the top of the screen is this many lines above the prompt. Pass undefined to scroll to the
    * prompt.
@@ -177,7 +177,8 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
     show(session, output) {
       shown.value = { session, ...output };
     },
-    setInput({ name, isTabStop }) {
+    setInput({ name, describedBy, isTabStop }) {
+      terminal.textarea?.setAttribute('aria-describedby', describedBy);
       terminal.textarea?.setAttribute('aria-label', name);
       terminal.textarea?.setAttribute('tabindex', isTabStop ? '0' : '-1');
     },

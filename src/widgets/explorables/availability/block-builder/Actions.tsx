@@ -6,6 +6,7 @@ import { addInParallel, blockLimit } from '../../../../course/models/block-diagr
 import { isWorking } from '../../../../course/models/block-diagram/failure.ts';
 import { blockCount, findNode, type Group, nameOf } from '../../../../course/models/block-diagram/tree.ts';
 import type { Lang } from '../../../../i18n/language.ts';
+import { announced } from '../../../ui/announce/announced.ts';
 import { Button } from '../../../ui/controls/Button.tsx';
 import { Status } from '../../../ui/drawings/StatusIcon.tsx';
 import { builderTexts } from './texts.ts';
@@ -38,7 +39,7 @@ export function Actions({ lang, root, selectedId, failedIds, change, fail }: Pro
       >
         {text(isFailed ? 'repair' : 'fail')}
       </Button>
-      <span role="status">
+      <span role="status" {...announced}>
         <Status tone={isUp ? 'healthy' : 'failed'}>{text(isUp ? 'up' : 'down')}</Status>
       </span>
     </div>

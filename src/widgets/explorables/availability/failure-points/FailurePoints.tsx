@@ -15,6 +15,7 @@ import { LinkedFrame } from '../../../ui/frame/LinkedFrame.tsx';
 import { useLinkedSettings } from '../../../ui/frame/useLinkedSettings.ts';
 import { Drawing, SERVICE_TONES, type View } from './Drawing.tsx';
 import './failure-points.css';
+import { announced } from '../../../ui/announce/announced.ts';
 import { ANSWERS, answerOf } from './guess.ts';
 import {
   codecFor,
@@ -46,7 +47,7 @@ function Score({ view: { text, outcome, found }, total }: { readonly view: View;
   return (
     <p class="draw-panel fp-score" data-tone={SERVICE_TONES[outcome.service]}>
       <Status>{text(`service.${outcome.service}`)}</Status>
-      <span aria-live="polite">
+      <span {...announced}>
         {total === 0 ? text('noneLeft') : text('found', { found: found.length, total })}
       </span>
     </p>

@@ -6,6 +6,7 @@ import {
 } from '../../../../course/models/pool-design/command-line.ts';
 import type { Design } from '../../../../course/models/pool-design/design.ts';
 import type { LineIssue } from '../../../../course/models/pool-design/line-issue.ts';
+import { announced } from '../../../ui/announce/announced.ts';
 import { useDraft } from '../../../ui/controls/useDraft.ts';
 import { CopyButton } from '../../../ui/frame/CopyButton.tsx';
 import type { EditorProps } from './props.ts';
@@ -54,7 +55,7 @@ export function CommandField({ lang, linked }: EditorProps) {
         ) : (
           <p class="field-hint">{text('lineHint')}</p>
         )}
-        <div aria-live="polite">{draft.note && <p class="field-hint field-note">{draft.note}</p>}</div>
+        <div {...announced}>{draft.note && <p class="field-hint field-note">{draft.note}</p>}</div>
       </div>
       <div class="copy-row">
         <CopyButton

@@ -5,6 +5,7 @@ import type { Design } from '../../../../course/models/pool-design/design.ts';
 import { poolState } from '../../../../course/models/pool-design/failure.ts';
 import type { Lang } from '../../../../i18n/language.ts';
 import { diskName } from '../../../../simulator/hardware/disk-name.ts';
+import { announced } from '../../../ui/announce/announced.ts';
 import { StatusIcon } from '../../../ui/drawings/StatusIcon.tsx';
 import { PoolDrawing } from '../pool-drawing/PoolDrawing.tsx';
 import { PoolLegend } from '../pool-drawing/PoolLegend.tsx';
@@ -48,7 +49,7 @@ export function DesignBoard({ lang, design, used, isValid }: Props): JSX.Element
   return (
     <div class="vb-board">
       <div class="vb-board-head">
-        <p role="status">
+        <p role="status" {...announced}>
           {names.length > 0 && <StatusIcon tone={TONES[state]} />}{' '}
           {names.length > 0 ? (
             <b>{text(`state.${state}`)}</b>

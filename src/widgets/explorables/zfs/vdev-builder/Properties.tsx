@@ -60,9 +60,8 @@ export function Properties({ lang, linked }: EditorProps) {
           label={text('ratio')}
           range={compressionRatioRange}
           hint={text('ratioHint')}
-        >
-          <span class="field-suffix">{text('ratioUnit')}</span>
-        </NumberField>
+          suffix={text('ratioUnit')}
+        />
         <Select {...field('version')} label={text('version')} options={versions} />
       </div>
       <Choice {...field('ashift')} legend={text('ashift')} options={ashifts} />

@@ -9,6 +9,7 @@ import { useControls } from '../controls.ts';
 import { Icon } from '../Icon.tsx';
 import { DialogFooter } from './DialogFooter.tsx';
 import './dialog.css';
+import { announced } from '../../../ui/announce/announced.ts';
 import { FieldView } from './FieldView.tsx';
 import { focusWindow, Window } from './Window.tsx';
 
@@ -124,7 +125,7 @@ function Summary({ rows }: { readonly rows: NonNullable<Form['summary']> }) {
 
 function Notes({ notes }: { readonly notes: readonly Note[] }) {
   return (
-    <div role="status" class="pve-notes">
+    <div role="status" {...announced} class="pve-notes">
       {notes.map(({ mark, text }) => (
         <p key={text} data-mark={mark}>
           <Icon shape={NOTE_ICONS[mark]} />

@@ -1,6 +1,8 @@
 /** Shows the command equivalent to the latest action, and its result. */
+import { useLayoutEffect } from 'preact/hooks';
 import { requestText } from '../../../../shell/requests.ts';
 import type { RequestState } from '../../../../shell/types.ts';
+import { announceChanges } from '../../../ui/announce/announced.ts';
 import { useScrollStop } from '../../../ui/frame/useScrollStop.ts';
 import { useControls } from '../controls.ts';
 import { MarkIcon } from '../MarkIcon.tsx';
@@ -13,9 +15,10 @@ interface Props {
 export function CommandBar({ request, error }: Props) {
   const { text } = useControls();
   const { ref, tabIndex } = useScrollStop<HTMLDivElement>();
+  useLayoutEffect(() => announceChanges(ref.current), []);
   const isRunning = request?.exitCode === undefined;
   return (
-    <div class="pve-command" role="status" ref={ref} tabIndex={tabIndex}>
+    <div class="pve-command" role="status" aria-live="off" ref={ref} tabIndex={tabIndex}>
       {request ? (
         <>
           <p>
@@ -29,7 +32,7 @@ export function CommandBar({ request, error }: Props) {
           </p>
         </>
       ) : (
-        <p>{text('noCommand')}</p>
+        <p data-unannounced>{text('noCommand')}</p>
       )}
     </div>
   );

@@ -1,6 +1,7 @@
 /** The content of the task viewer: the live log and the status. */
 import { useState } from 'preact/hooks';
 import type { Context } from '../../../../course/web-interface/action.ts';
+import { announced } from '../../../ui/announce/announced.ts';
 import { notSimulatedAttributes } from '../controls.ts';
 import { CellView } from '../parts/CellView.tsx';
 import { Parts } from '../parts/Parts.tsx';
@@ -12,7 +13,9 @@ export function TaskViewer({ task, context }: { readonly task: TaskView; readonl
   const [open, setOpen] = useState(0);
   const aside = (
     <>
-      <p role="status">{task.result ? <CellView cell={task.result} /> : null}</p>
+      <p role="status" {...announced}>
+        {task.result ? <CellView cell={task.result} /> : null}
+      </p>
       <button type="button" class="pve-button" {...notSimulatedAttributes(text)}>
         {text('stop')}
       </button>

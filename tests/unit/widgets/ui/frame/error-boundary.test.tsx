@@ -70,7 +70,7 @@ describe('the frame', () => {
     const html = render(frame);
     expect(html).toContain('aria-labelledby="probe-title"');
     expect(html.indexOf('Was passiert?')).toBeLessThan(html.indexOf('<svg'));
-    expect(html).toMatch(/aria-live="polite"[^>]*>Nichts\./);
+    expect(html).toMatch(/aria-live="off"[^>]*>Nichts\./);
   });
 
   it('says that a link was damaged', () => {

@@ -65,9 +65,9 @@ describe('the terminal painter', () => {
 });
 
 describe('new lines for screen readers', () => {
-  it('are limited to twenty, with a count of the rest', () => {
-    const lines = Array.from({ length: 30 }, (_, at) => `line ${at}`);
-    expect(newLines([], lines)).toEqual({ lines: lines.slice(0, 20), left: 10 });
+  it('are limited to thirty, with a count of the rest', () => {
+    const lines = Array.from({ length: 40 }, (_, at) => `line ${at}`);
+    expect(newLines([], lines)).toEqual({ lines: lines.slice(0, 30), left: 10 });
     expect(newLines(lines, lines)).toEqual({ lines: [], left: 0 });
     expect(newLines(lines, lines.slice(0, 3))).toEqual({ lines: [], left: 0 });
   });

@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
 import { startSimulation } from '../../../../../src/shell/simulation.ts';
-import { fieldName, newOutput } from '../../../../../src/widgets/workbench/terminal/question.ts';
+import {
+  fieldName,
+  newOutput,
+  spokenOutput,
+} from '../../../../../src/widgets/workbench/terminal/question.ts';
 import { SessionReader } from '../../../../../src/widgets/workbench/terminal/session-view.ts';
 import { terminalTexts } from '../../../../../src/widgets/workbench/terminal/texts.ts';
 
@@ -53,4 +57,19 @@ it.each([
   ['read -s pin', 'Password for PMX1, not shown'],
 ])('names the field for `%s`, which asks nothing', (line, name) => {
   expect(terminal()(line)).toMatchObject({ question: undefined, name });
+});
+
+it.each([
+  ['pvecm status', /^pvecm status\. Cluster information\. Name: .*Quorum: 2\. Flags: .*Qdevice\. Status\.$/],
+  ['seq 40', / 29\. More lines: 11\. Read them .* above the command line\. Status\.$/],
+  ['touch a; rm -i a', /rm: remove regular empty file 'a'\?$/],
+])('speaks the output of %s as one text', (text, expected) => {
+  const simulation = startSimulation('pair-qdevice');
+  simulation.apply({ kind: 'shell.open', session: 'PMX1', host: 'PMX1' });
+  const reader = new SessionReader('PMX1');
+  const state = () => ({ view: reader.view(simulation.world, 0), status: 'Status' });
+  const before = state();
+  simulation.apply({ kind: 'shell.line', session: 'PMX1', text });
+  expect(spokenOutput(terminalTexts('en'), before, state())).toMatch(expected);
+  expect(spokenOutput(terminalTexts('en'), state(), state())).toBe('');
 });
