@@ -2,6 +2,8 @@
  * Declarations of Proxmox VE command-line tools. Parsing, usage text, validation and completion are all derived from
  * them.
  */
+
+import { memoize } from '../../simulator/kernel/memoize.ts';
 import { isPveAtLeast } from '../../simulator/os/version-order.ts';
 import { valueError } from '../../simulator/settings/check.ts';
 import { ownEntry, type Schema } from '../../simulator/settings/property-string.ts';
@@ -186,11 +188,19 @@ export function optionsOf({ options, hasFormatOptions }: CommandDeclaration): re
   return hasFormatOptions ? [...options, ...FORMAT_OPTIONS] : options;
 }
 
+/** A command's options by their full names. Numbered options give `qm set` hundreds of them. */
+export const optionsByName = memoize(
+  (command: CommandDeclaration): ReadonlyMap<string, OptionDeclaration> => {
+    const byName = new Map<string, OptionDeclaration>();
+    for (const option of optionsOf(command))
+      for (const name of optionNames(option)) if (!byName.has(name)) byName.set(name, option);
+    return byName;
+  },
+);
+
 /** Finds an option by its full name. */
 export function findOption(command: CommandDeclaration, name: string): OptionDeclaration | undefined {
-  return optionsOf(command).find((option) =>
-    option.highestNumber === undefined ? option.name === name : optionNames(option).includes(name),
-  );
+  return optionsByName(command).get(name);
 }
 
 export function completions(texts: readonly string[], typed: string): Completion[] {

@@ -5,8 +5,7 @@ import { normaliseBoolean, parseBoolean, splitList } from '../../simulator/setti
 import {
   type CommandDeclaration,
   findOption,
-  optionNames,
-  optionsOf,
+  optionsByName,
   type ParameterDeclaration,
   type Parameters,
 } from './declaration.ts';
@@ -21,7 +20,7 @@ export type ParseResult =
  * that is unambiguous, and their case does not matter (Getopt::Long).
  */
 function expandOption(command: CommandDeclaration, typed: string): { name?: string; complaint?: string } {
-  const names = optionsOf(command).flatMap(optionNames);
+  const names = [...optionsByName(command).keys()];
   const wanted = typed.toLowerCase();
   const exact = names.find((name) => name.toLowerCase() === wanted);
   if (exact !== undefined) return { name: exact };

@@ -23,12 +23,11 @@ export type FoundCommand =
  * aliases cannot be abbreviated.
  */
 function matchingWords(commands: readonly CommandDeclaration[], depth: number, typed: string): string[] {
-  const wordsOf = (some: readonly CommandDeclaration[]) => [
-    ...new Set(some.flatMap((command) => command.words[depth] ?? [])),
-  ];
-  if (wordsOf(commands).includes(typed)) return [typed];
+  if (commands.some(({ words }) => words[depth] === typed)) return [typed];
   const real = commands.filter(({ aliasOf }) => aliasOf === undefined);
-  return wordsOf(real).filter((word) => word.startsWith(typed));
+  return [...new Set(real.flatMap(({ words }) => words[depth] ?? []))].filter((word) =>
+    word.startsWith(typed),
+  );
 }
 
 /** Finds the subcommand of a command line: every word may be shortened to a unique prefix. */

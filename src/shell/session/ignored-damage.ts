@@ -5,6 +5,7 @@
 
 import { guestConfig } from '../../simulator/guests/config.ts';
 import { attachedDisks } from '../../simulator/guests/disks.ts';
+import { memoize } from '../../simulator/kernel/memoize.ts';
 import { localFileSystem } from '../../simulator/os/files/filesystem.ts';
 import { isRootFull } from '../../simulator/os/files/local-space.ts';
 import { isWritable, runningPmxcfs } from '../../simulator/pmxcfs/cluster-status.ts';
@@ -23,6 +24,13 @@ const DROP_INS = Object.entries({
   '/etc/systemd/system': /\.(?:d|mount|service|timer)$/,
 });
 const PEM = /^-----BEGIN [A-Z ]+-----\n[\w+/=\n]+-----END [A-Z ]+-----\n?$/;
+const checkPem = memoize((text) => ({ isValid: PEM.test(text) }));
+const certificatePaths = memoize((host) => ({
+  required: expandNames(
+    `nodes/${host}/pve-ssl.{key,pem} pve-root-ca.pem pve-www.key authkey.pub priv/authkey.key`,
+  ),
+  custom: expandNames(`nodes/${host}/pveproxy-ssl.{key,pem}`),
+}));
 
 function changedFiles(ctx: ShellContext, host: string): string[] {
   const files = ctx.world.os[host]?.files ?? {};
@@ -44,13 +52,12 @@ function damagedCertificates({ world }: ShellContext, host: string): string[] {
   if (!entries?.[`nodes/${host}`] || !isWritable(world, host)) return [];
   // A host that runs pmxcfs without the rest of Proxmox VE never had certificates.
   if (!entries['pve-root-ca.pem'] && !entries['priv/pve-root-ca.key']) return [];
+  const { required, custom } = certificatePaths(host);
   return [
-    ...expandNames(`nodes/${host}/pve-ssl.{key,pem} pve-root-ca.pem pve-www.key authkey.pub priv/authkey.key`)
-      .filter((path) => !PEM.test(entries[path]?.content ?? ''))
+    ...required
+      .filter((path) => !checkPem(entries[path]?.content ?? '').isValid)
       .map((path) => `missing or damaged /etc/pve/${path}`),
-    ...expandNames(`nodes/${host}/pveproxy-ssl.{key,pem}`)
-      .filter((path) => entries[path])
-      .map((path) => `/etc/pve/${path}`),
+    ...custom.filter((path) => entries[path]).map((path) => `/etc/pve/${path}`),
   ];
 }
 

@@ -81,8 +81,11 @@ function haWorkers(world: World, host: string): string[] {
 }
 
 function clusterSettings(world: World, host: string): string[] {
-  return Object.entries(runningPmxcfs(world, host)?.pmxcfs.database.entries ?? {}).flatMap(
-    ([path, { content }]) => {
+  const entries = runningPmxcfs(world, host)?.pmxcfs.database.entries ?? {};
+  return Object.keys(entries)
+    .filter((path) => path.endsWith('.conf') || CLUSTER_FILES.has(path) || PARSED_FILES.includes(path))
+    .flatMap((path) => {
+      const content = entries[path]?.content ?? '';
       const guestFile = /\/(\d+\.conf)$/.exec(path)?.[1];
       const pattern = CLUSTER_FILES.get(path);
       const guestSettings = path.includes('/lxc/') ? containerSettings : vmSettings;
@@ -92,8 +95,7 @@ function clusterSettings(world: World, host: string): string[] {
         ...(found ?? []).slice(0, NOTES_PER_FILE).map((setting) => `'${setting.trim()}'`),
         ...invalid.map((line) => `parse error at '${line.slice(0, 60)}'`),
       ].map((what) => `${guestFile ?? path}: ${what}`);
-    },
-  );
+    });
 }
 
 /**

@@ -1,4 +1,6 @@
 /** Resolves a command name to a program, based on `PATH` and the installed packages. */
+
+import { memoize } from '../../simulator/kernel/memoize.ts';
 import { type ExecTarget, runsInContainers } from '../container.ts';
 import { getVariable } from '../environment.ts';
 import type { Program, ShellContext } from '../types.ts';
@@ -8,9 +10,9 @@ import type { Shell } from './shell.ts';
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** Splits a search path, resolving the links `/bin` and `/sbin` to their targets in `/usr`. */
-function directoriesOf(path: string): string[] {
-  return path.split(':').map((directory) => directory.replace(/^\/(s?bin)$/, '/usr/$1').replace(/\/$/, ''));
-}
+const directoriesOf = memoize((path): readonly string[] =>
+  path.split(':').map((directory) => directory.replace(/^\/(s?bin)$/, '/usr/$1').replace(/\/$/, '')),
+);
 
 export function hasSearchPath(shell: Shell): boolean {
   return directoriesOf(getVariable(shell.environment, 'PATH') ?? DEFAULT_PATH).some(

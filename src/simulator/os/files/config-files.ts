@@ -1,5 +1,6 @@
 /** Reads line-based `key value` configuration files, such as sshd_config. */
 
+import { memoize } from '../../kernel/memoize.ts';
 import type { OsWorld } from '../types.ts';
 import { normalise, parentOf } from './paths.ts';
 
@@ -29,9 +30,11 @@ export function configLines(text: string, path = ''): ConfigLine[] {
   });
 }
 
+const splitPattern = memoize((pattern): readonly string[] => pattern.split('*'));
+
 /** Matches a pattern with at most one `*`. */
 export function matchesPattern(pattern: string, text: string): boolean {
-  const [start = '', end] = pattern.split('*');
+  const [start = '', end] = splitPattern(pattern);
   return end === undefined ? text === start : text.startsWith(start) && text.endsWith(end);
 }
 

@@ -3,6 +3,8 @@
  * a short description between two private-use marker characters. Content of any size is thus an ordinary string that
  * passes through pipes, variables and copies.
  */
+
+import { memoize } from '../../kernel/memoize.ts';
 import { decodeUtf8, utf8Bytes, utf8Length } from './utf8.ts';
 
 /** The marker characters that open and close the description of a bulk piece. */
@@ -65,7 +67,7 @@ function encodePiece(piece: Piece): string {
   }
 }
 
-const HEAD = /^([brzts])(\d{1,15}(?::\d{1,15})*);/;
+const HEAD = /^([brzts])(\d{1,15})(?::(\d{1,15}))?(?::(\d{1,15}))?(?::\d{1,15})*;/;
 
 function readText(json: string): string | undefined {
   try {
@@ -80,7 +82,9 @@ function readText(json: string): string | undefined {
 function readPiece(inside: string): Piece | undefined {
   const match = HEAD.exec(inside);
   if (!match) return undefined;
-  const [a = 0, b = 0, c = 0] = (match[2] ?? '').split(':').map(Number);
+  const a = Number(match[2]);
+  const b = Number(match[3] ?? 0);
+  const c = Number(match[4] ?? 0);
   const rest = inside.slice(match[0].length);
   switch (match[1]) {
     case 'b':
@@ -106,8 +110,7 @@ function textPiece(text: string): Piece[] {
   return text === '' ? [] : [{ kind: 'text', text, bytes: utf8Length(text) }];
 }
 
-/** Splits content into its pieces. Stray markers are treated as text. */
-export function piecesOf(content: string): readonly Piece[] {
+function splitContent(content: string): readonly Piece[] {
   const pieces: Piece[] = [];
   let [at, open] = [0, content.indexOf(BULK_OPEN)];
   while (open >= 0) {
@@ -122,6 +125,15 @@ export function piecesOf(content: string): readonly Piece[] {
     open = content.indexOf(BULK_OPEN, piece ? at : open + BULK_OPEN.length);
   }
   return [...pieces, ...textPiece(content.slice(at))];
+}
+
+/** Each write to a file or volume splits the same few contents many times. Long ones would hold on to much memory. */
+const splitShortContent = memoize(splitContent);
+const CACHED_LENGTH_MAX = 4096;
+
+/** Splits content into its pieces. Stray markers are treated as text. */
+export function piecesOf(content: string): readonly Piece[] {
+  return content.length > CACHED_LENGTH_MAX ? splitContent(content) : splitShortContent(content);
 }
 
 function toHex(bytes: Uint8Array): string {

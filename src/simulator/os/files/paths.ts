@@ -1,9 +1,13 @@
 /** String operations on absolute paths: join, split and normalise. */
 
+/** Matches an empty name, `.` or `..` in an absolute path. */
+const REDUNDANT_NAME = /\/\.{0,2}(?:\/|$)/;
+
 /**
  * Returns the absolute path without `.`, `..` and repeated slashes. A relative path is resolved against `directory`.
  */
 export function normalise(path: string, directory = '/'): string {
+  if (path.startsWith('/') && !REDUNDANT_NAME.test(path)) return path;
   const names: string[] = [];
   for (const name of (path.startsWith('/') ? path : `${directory}/${path}`).split('/')) {
     if (name === '..') names.pop();

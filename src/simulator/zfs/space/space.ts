@@ -60,10 +60,11 @@ function hasHistograms({ features }: Pool): boolean {
 function fragmentationOf(pool: Pool, top: TopLevel, used: Ranges): number {
   const size = 2 ** top.metaslabShift;
   const free = subtractRanges([{ from: 0, to: top.metaslabs * size }], used);
-  const perMetaslab = Array.from({ length: top.metaslabs }, (_, number) =>
+  const cursor = pool.allocation.cursors[`${top.id}.0`] ?? 0;
+  const reached = Math.ceil(Math.max(cursor, used.at(-1)?.to ?? 0) / size);
+  const perMetaslab = Array.from({ length: Math.min(reached, top.metaslabs) }, (_, number) =>
     freeWithin(free, { from: number * size, to: (number + 1) * size }),
   );
-  const cursor = pool.allocation.cursors[`${top.id}.0`] ?? 0;
   const written = perMetaslab.filter(
     (freeRanges, number) => lengthOf(freeRanges) < size || number * size < cursor,
   );

@@ -16,13 +16,13 @@ export function treesOf(content: PoolContent): ReadonlySet<ObjectTree> {
 }
 
 /** Every run a tree references: data, indirect blocks and the dataset's own tables. */
-export function* runsOf(tree: ObjectTree): Generator<BlockRun> {
-  yield* tree.metadata;
+export function runsOf(tree: ObjectTree): readonly BlockRun[] {
+  const runs = [...tree.metadata];
   for (const object of Object.values(tree.objects)) {
-    // Delegating to an empty array is slow, and most small files have no runs.
-    if (object.runs.length > 0) yield* object.runs;
-    if (object.metadata.length > 0) yield* object.metadata;
+    for (const run of object.runs) runs.push(run);
+    for (const run of object.metadata) runs.push(run);
   }
+  return runs;
 }
 
 function reachableRuns(content: PoolContent): ReadonlySet<BlockRun> {
@@ -62,6 +62,7 @@ export function usedSpace(pool: Pick<Pool, 'content' | 'onDisk' | 'checkpoint'>)
   const others = [pool.onDisk, pool.checkpoint?.content].filter((content) => content !== undefined);
   const used = new Map(contentSpace(pool.content));
   for (const content of others) {
+    if (content === pool.content) continue;
     for (const [vdev, ranges] of contentSpace(content)) {
       used.set(vdev, uniteRanges(used.get(vdev) ?? [], ranges));
     }
