@@ -21,7 +21,11 @@ export const FENCE = /^\s*(?:(?:`{3,}|~{3,}) ?[\w-]*|(?:Code|Bash):|\{(?:code|no
 export const MARGIN =
   /^(?: {0,8}(?:(?:>|&gt;) {0,2}(?=>|&gt;)|(?:>|&gt;) ?){1,12}|\[(?:[\d./-]{8,10}[ T])?\d\d:\d\d:\d\d(?:[.,:]\d{1,6})?\] )/;
 
+/** All markup contains one of these signs, and most lines have none. */
+const MARKUP_SIGN = /[[<`*&‘’–]/;
+
 export function withoutMarkup(line: string): string {
+  if (!MARKUP_SIGN.test(line)) return line;
   return line
     .replace(TAGS, '')
     .replace(/&(?:lt|gt|amp|quot|#39);/g, (entity) => ENTITIES[entity] ?? entity)

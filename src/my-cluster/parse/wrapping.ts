@@ -56,6 +56,7 @@ const divisibleLengthOf = (row: Row) => (/^\s+\S+$/.test(row.text) ? row.text.tr
 
 /** The number of columns that the text takes on a screen. */
 export function columnsOf(text: string): number {
+  if (!text.includes('\t')) return text.length;
   const [last = '', ...before] = text.split('\t').reverse();
   return before.reduce((sum, { length }) => sum + length + TAB_WIDTH - (length % TAB_WIDTH), 0) + last.length;
 }

@@ -3,7 +3,7 @@ import type { Fault } from '../../simulator/hardware/types.ts';
 import type { Cluster } from '../assumptions.ts';
 import { type Cable, cablesOf } from '../twin/cabling.ts';
 import { networkFaults, nodeFaults } from '../twin/faults.ts';
-import { type FaultOutcome, type LeanCopy, leanCopy, simulateFaults } from '../twin/lean.ts';
+import { type FaultOutcome, type LeanCopy, leanCopy } from '../twin/lean.ts';
 import { networksOf } from '../twin/networks.ts';
 import { cablesDown } from './failures.ts';
 import { poolImpact } from './pool-impact.ts';
@@ -37,11 +37,10 @@ function firstEquivalentNode(
 }
 
 /**
- * Returns a memoised function that simulates faults on the cluster's copy. A node's faults are applied to the first
+ * Returns a function that simulates faults on the cluster's copy. A node's faults are applied to the first
  * equivalent node, and the names are swapped back.
  */
 function faultSimulatorFor(cluster: Cluster, copy: LeanCopy) {
-  const played = new Map<string, FaultOutcome>();
   return (faults: readonly Fault[], node = ''): FaultOutcome => {
     const first = firstEquivalentNode(cluster, copy, node);
     const swap = (name: string) => {
@@ -49,9 +48,7 @@ function faultSimulatorFor(cluster: Cluster, copy: LeanCopy) {
       return name === first ? node : name;
     };
     const swapped = faults.map((fault) => ('host' in fault ? { ...fault, host: swap(fault.host) } : fault));
-    const key = JSON.stringify(swapped);
-    const aftermath = played.get(key) ?? simulateFaults(copy, swapped);
-    played.set(key, aftermath);
+    const aftermath = copy.outcomeOf(swapped);
     return {
       ...aftermath,
       partitions: aftermath.partitions.map((each) => ({ ...each, nodes: each.nodes.map(swap) })),

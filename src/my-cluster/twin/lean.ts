@@ -4,6 +4,7 @@ import { DEFAULT_SEED } from '../../course/start/start.ts';
 import { clusterSubsystems, type World } from '../../simulator/cluster.ts';
 import type { Fault } from '../../simulator/hardware/types.ts';
 import { createEngine, type Engine } from '../../simulator/kernel/engine.ts';
+import { memoize } from '../../simulator/kernel/memoize.ts';
 import { cloneWorld } from '../../simulator/kernel/simulation.ts';
 import type { Subsystem } from '../../simulator/kernel/types.ts';
 import { startUnit } from '../../simulator/os/units.ts';
@@ -17,10 +18,17 @@ import { hardwareOf } from './hardware.ts';
 import { disconnectedNics } from './networks.ts';
 
 export interface LeanCopy {
-  readonly world: World;
+  /** Simulates the faults. Without any, returns the present state. */
+  readonly outcomeOf: (faults: readonly Fault[]) => FaultOutcome;
   /** The nodes with a probe: an HA guest without a disk, which arms the watchdog and which any node can start. */
   readonly armed: readonly string[];
   readonly master?: string;
+}
+
+/** Everything that the outcome of a fault depends on. */
+interface Setup extends Pick<LeanCopy, 'armed'> {
+  readonly spec: ClusterSpec;
+  readonly presentFaults: readonly Fault[];
   /** The time to allow for corosync and the QDevice to agree on a new membership. */
   readonly regroupMs: number;
 }
@@ -127,8 +135,8 @@ function faultOutcomeOf(world: World, firstEvent: number, sinceMs: number): Faul
   };
 }
 
-/** Applies the faults to the copy itself, and runs until membership, fencing and the first recovery are over. */
-function settle({ world, armed, regroupMs }: LeanCopy, faults: readonly Fault[]): FaultOutcome {
+/** Applies the faults to the World itself, and runs until membership, fencing and the first recovery are over. */
+function settle(world: World, { armed, regroupMs }: Setup, faults: readonly Fault[]): FaultOutcome {
   const engine = engineOf(world);
   const [firstEvent, sinceMs] = [world.events.length, world.kernel.nowMs];
   for (const fault of faults) engine.apply({ kind: 'hardware.fault', fault });
@@ -157,7 +165,34 @@ function presentFaults(cluster: Cluster): Fault[] {
   ];
 }
 
-/** Builds and boots the minimal simulated cluster, including the faults that the real one already has. */
+function boot(setup: Setup): World {
+  const world = createWorld(setup.spec, DEFAULT_SEED);
+  engineOf(world, startManagers).runUntil(ROUNDS_MS);
+  if (setup.presentFaults.length > 0) settle(world, setup, setup.presentFaults);
+  return world;
+}
+
+/** The outcomes by setup and faults. Most changes to a paste or to the assumptions leave the setup as it is. */
+const knownOutcomes = memoize(() => new Map<string, FaultOutcome>());
+
+/** Simulates each list of faults once, and boots the cluster only if an outcome is not known yet. */
+function simulatorOf(setup: Setup): LeanCopy['outcomeOf'] {
+  const known = knownOutcomes(JSON.stringify(setup));
+  let world: World | undefined;
+  const simulate = (faults: readonly Fault[]) => {
+    world ??= boot(setup);
+    if (faults.length === 0) return faultOutcomeOf(world, world.events.length, 0);
+    return settle(cloneWorld(world, ['events']), setup, faults);
+  };
+  return (faults) => {
+    const key = JSON.stringify(faults);
+    const outcome = known.get(key) ?? simulate(faults);
+    known.set(key, outcome);
+    return outcome;
+  };
+}
+
+/** Builds the minimal simulated cluster, including the faults that the real one already has. */
 export function leanCopy(cluster: Cluster): LeanCopy {
   const { armed, master } = haOf(cluster.inventory);
   const hardware = hardwareOf(cluster);
@@ -174,16 +209,11 @@ export function leanCopy(cluster: Cluster): LeanCopy {
   const { cluster: corosync } = hardware;
   const membershipMs = corosync ? tokenMs(corosync) + consensusMs(corosync) : 0;
   const regroupMs = membershipMs + ROUNDS_MS + (corosync?.device ? DEVICE_SYNC_TIMEOUT_MS : 0);
-  const world = createWorld({ ...spec, runningForMs: BOOT_MS + membershipMs }, DEFAULT_SEED);
-  engineOf(world, startManagers).runUntil(ROUNDS_MS);
-  const copy = { world, armed, master, regroupMs };
-  const faults = presentFaults(cluster);
-  if (faults.length > 0) settle(copy, faults);
-  return copy;
-}
-
-/** Simulates the faults on a clone of the copy. Without faults, returns the present state. */
-export function simulateFaults(copy: LeanCopy, faults: readonly Fault[]): FaultOutcome {
-  if (faults.length === 0) return faultOutcomeOf(copy.world, copy.world.events.length, 0);
-  return settle({ ...copy, world: cloneWorld(copy.world, ['events']) }, faults);
+  const outcomeOf = simulatorOf({
+    spec: { ...spec, runningForMs: BOOT_MS + membershipMs },
+    presentFaults: presentFaults(cluster),
+    armed,
+    regroupMs,
+  });
+  return { armed, master, outcomeOf };
 }

@@ -101,7 +101,7 @@ function withRemark(text: string, place: number, remark: string, before: string)
 }
 
 const expandTabs = (line: string): string =>
-  line.replace(/([^\t]*)\t/g, (_, text: string) => text + ' '.repeat(8 - (text.length % 8)));
+  line.replace(/([^\t]*)\t/gy, (_, text: string) => text + ' '.repeat(8 - (text.length % 8)));
 
 const cut = (line: string, width: number): string[] => line.match(new RegExp(`.{1,${width}}`, 'g')) ?? [''];
 
