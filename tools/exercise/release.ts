@@ -11,14 +11,8 @@ import { playStep, referencedSetup } from '../../src/course/exercise/play.ts';
 import { rightAnswer } from '../../src/course/quiz/right-answer.ts';
 import { loadSimulation } from '../../src/course/start/simulation.ts';
 import { FALLBACK_LANGUAGE } from '../../src/i18n/language.ts';
-import { readCatalog } from '../../src/site/exercises/catalog.ts';
-import {
-  codeOf,
-  compileSource,
-  type ExerciseSource,
-  LABS_FOLDER,
-  readExercise,
-} from '../../src/site/exercises/files.ts';
+import { builtInCatalog } from '../../src/site/exercises/catalog.ts';
+import { codeOf, compileSource, type ExerciseSource } from '../../src/site/exercises/files.ts';
 import {
   RELEASED_FOLDER,
   type ReleasedExercise,
@@ -34,9 +28,7 @@ const COMMAND = "'npm run exercise -- release'";
  * graded.
  */
 export function gradedExerciseSources(): readonly ExerciseSource[] {
-  return readCatalog()
-    .filter(({ kind, source }) => source && kind !== 'demo')
-    .map(({ folder }) => readExercise(join(LABS_FOLDER, folder)));
+  return builtInCatalog().flatMap(({ kind, written }) => (written && kind !== 'demo' ? written : []));
 }
 
 /**

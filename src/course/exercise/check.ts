@@ -26,13 +26,15 @@ export type Check =
   | { readonly kind: 'not'; readonly check: Check }
   | { readonly kind: 'all' | 'any'; readonly checks: readonly Check[] };
 
+const NAMED_CHECKS = Object.entries(CHECKS);
+
 /** Parses a check that has already been validated against the schema. */
 export function readCheck(written: WrittenCheck): Check {
   if (written.not) return { kind: 'not', check: readCheck(written.not as WrittenCheck) };
   if (written.own) return { kind: 'own', name: String(written.own) };
   const parts = written.all ?? written.any;
   if (Array.isArray(parts)) return { kind: written.all ? 'all' : 'any', checks: parts.map(readCheck) };
-  const [name, definition] = Object.entries(CHECKS).find(([known]) => known in written) ?? [];
+  const [name, definition] = NAMED_CHECKS.find(([known]) => known in written) ?? [];
   if (!name || !definition) throw new RangeError(`There is no check in ${JSON.stringify(written)}.`);
   const value = written[name];
   const isByName = typeof value === 'object' && !Array.isArray(value);

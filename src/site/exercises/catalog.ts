@@ -13,6 +13,8 @@ export interface CatalogEntry extends Pick<ExerciseFile, 'id' | 'kind' | 'lesson
   readonly folder: string;
   /** The parsed YAML files. Undefined for a lab that is written in TypeScript. */
   readonly source?: ExerciseSource;
+  /** Like `source`, but with the file's own revision number, even if an edit has outdated it. */
+  readonly written?: ExerciseSource;
   /** All revisions, beginning with the current one, which is `source`. */
   readonly revisions?: readonly Revision[];
 }
@@ -41,16 +43,17 @@ export const isLessonLab = (entry: CatalogEntry): boolean =>
 export function readCatalog(): readonly CatalogEntry[] {
   const paths = globSync([`*/${MAIN_FILE}`, `{drills,how-to}/*/${MAIN_FILE}`], { cwd: LABS_FOLDER });
   const released = readReleased();
-  const written = paths.map((path): CatalogEntry => {
-    const revisions = revisionsOf(readExercise(join(LABS_FOLDER, path)), released);
+  const inYaml = paths.map((path): CatalogEntry => {
+    const written = readExercise(join(LABS_FOLDER, path));
+    const revisions = revisionsOf(written, released);
     const [{ source }] = revisions;
     const { id, kind, lesson } = source.file;
-    return { id, kind, lesson, folder: dirname(path).replaceAll('\\', '/'), source, revisions };
+    return { id, kind, lesson, folder: dirname(path).replaceAll('\\', '/'), source, written, revisions };
   });
   const coded = findTypeScriptLabs(LABS_FOLDER).filter(
     ({ folder }) => !existsSync(join(LABS_FOLDER, folder, MAIN_FILE)),
   );
-  const entries = [...written, ...coded].sort((one, other) =>
+  const entries = [...inYaml, ...coded].sort((one, other) =>
     one.id.localeCompare(other.id, 'en', { numeric: true }),
   );
   for (const entry of entries) {
