@@ -149,7 +149,15 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: '100%',
     // No test changes what others see, so one process for each core serves all files. A new one for each took half of the time.
     isolate: false,
-    // Every core is busy, so the collector gains nothing from threads. Copied Worlds die young, given the room.
-    execArgv: ['--single-threaded-gc', '--min-semi-space-size=128', '--max-semi-space-size=128'],
+    execArgv: [
+      // Every core is busy, so the collector gains nothing from threads. Copied Worlds die young, given the room.
+      '--single-threaded-gc',
+      '--min-semi-space-size=128',
+      '--max-semi-space-size=128',
+      // Later files need the same functions, which would have to be compiled again.
+      '--no-flush-bytecode',
+      // The optimising compiler has no spare core either. Ten times the default limits it to the hottest functions.
+      '--invocation-count-for-turbofan=30000',
+    ],
   },
 }));

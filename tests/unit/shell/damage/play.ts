@@ -7,22 +7,69 @@ import { expect } from 'vitest';
 import { parseScriptLine, playLine } from '../../../../src/course/script/play.ts';
 import { startSimulation } from '../../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../../src/shell/types.ts';
-import type { Simulation } from '../../../../src/simulator/kernel/simulation.ts';
+import { memoize } from '../../../../src/simulator/kernel/memoize.ts';
+import type { JournalEntry, Simulation } from '../../../../src/simulator/kernel/simulation.ts';
 
-export function play(start: string | Simulation<ShellWorld>, ...scripts: string[]): Simulation<ShellWorld> {
-  const simulation = typeof start === 'string' ? startSimulation(start, 1) : start;
-  const view = { session: 'PMX1' };
-  let last = { line: '', output: '' };
-  for (const line of scripts.flatMap((script) => script.split('\n')).map((text) => text.trim())) {
-    if (line.startsWith('=> ')) expect(last.output, last.line).toContain(line.slice(3));
-    else if (line.startsWith('!> ')) expect(last.output, last.line).not.toContain(line.slice(3));
+/** The shown session, and the last line with its output. */
+interface View {
+  session: string;
+  line: string;
+  output: string;
+}
+
+interface Run {
+  readonly simulation: Simulation<ShellWorld>;
+  readonly view: View;
+}
+
+interface SavedRun {
+  readonly world: ShellWorld;
+  readonly entries: readonly JournalEntry[];
+  readonly view: View;
+}
+
+const FIRST_VIEW: View = { session: 'PMX1', line: '', output: '' };
+
+function playScript({ simulation, view }: Run, script: string): void {
+  for (const line of script.split('\n').map((text) => text.trim())) {
+    if (line.startsWith('=> ')) expect(view.output, view.line).toContain(line.slice(3));
+    else if (line.startsWith('!> ')) expect(view.output, view.line).not.toContain(line.slice(3));
     else {
       const parsed = parseScriptLine(line);
-      if (parsed) last = { line, output: playLine(simulation, parsed, view) };
+      if (parsed) Object.assign(view, { line, output: playLine(simulation, parsed, view) });
     }
   }
-  expect(simulation.world.events.filter(({ type }) => type === 'shell.program-failed')).toEqual([]);
-  return simulation;
+}
+
+const setups = memoize((): { saved?: SavedRun } => ({}), 32);
+
+/** A run after these scripts. Tests with the same setup get a copy, unless a command is still running at its end. */
+function runAfter(scenario: string, scripts: readonly string[]): Run {
+  const last = scripts.at(-1);
+  if (last === undefined) return { simulation: startSimulation(scenario, 1), view: { ...FIRST_VIEW } };
+  const setup = setups(JSON.stringify([scenario, scripts]));
+  if (setup.saved) {
+    const simulation = startSimulation(scenario, 1);
+    simulation.resume(setup.saved.entries, setup.saved.world, () => undefined);
+    return { simulation, view: { ...setup.saved.view } };
+  }
+  const run = runAfter(scenario, scripts.slice(0, -1));
+  playScript(run, last);
+  const { simulation, view } = run;
+  const world = simulation.world.shell.coroutines.length === 0 && simulation.snapshot();
+  if (world) setup.saved = { world, entries: [...simulation.journal.entries], view: { ...view } };
+  return run;
+}
+
+/** Plays the scripts in order. Pass a setup that several tests share as a script of its own, so that it runs once. */
+export function play(start: string | Simulation<ShellWorld>, ...scripts: string[]): Simulation<ShellWorld> {
+  const isScenario = typeof start === 'string';
+  const run = isScenario
+    ? runAfter(start, scripts.slice(0, -1))
+    : { simulation: start, view: { ...FIRST_VIEW } };
+  for (const script of isScenario ? scripts.slice(-1) : scripts) playScript(run, script);
+  expect(run.simulation.world.events.filter(({ type }) => type === 'shell.program-failed')).toEqual([]);
+  return run.simulation;
 }
 
 /**

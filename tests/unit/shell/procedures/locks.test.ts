@@ -29,32 +29,41 @@ const archive = (type: string) => `/var/lib/vz/dump/vzdump-${type}-*.${type === 
 
 /** Scripts that leave an operation running. All but the short ones last longer than the second operation waits. */
 const RUNNING = {
-  'disk move': `${UP}\n${MOVE}`,
-  'disk move of a stopped VM': MOVE,
-  'disk move of an HA VM': `${HA}\n${MOVE}`,
-  'disk move of a stopped HA VM': `PMX1# ha-manager add vm:100 --state stopped\n@ advance 2m\n${MOVE}`,
-  'short shutdown': `${UP}\n${background('qm shutdown 100')}`,
-  'ignored shutdown': `PMX1# qm set 100 --acpi 0\n${UP}\n${background('qm shutdown 100 --timeout 300')}`,
-  'short container shutdown': `PMX1# pct start 101\n@ advance 10s\n${background('pct shutdown 101', 1)}`,
-  'clone of a stopped VM': background('qm clone 100 200 --bwlimit 1000'),
-  'clone of a running VM': `${UP}\n${background('qm clone 100 200 --bwlimit 1000')}`,
-  'container clone': background('pct clone 101 201 --bwlimit 1000'),
-  'volume move': background('pct move-volume 101 rootfs other --bwlimit 1000'),
-  migration: background('qm migrate 100 PMX2 --bwlimit 1000'),
-  'container migration': background('pct migrate 101 PMX2 --bwlimit 1000'),
-  replication: 'PMX1# pvesr create-local-job 100-0 PMX2 --rate 1\n@ advance 70s',
-  'replication of an HA VM': `${HA}\nPMX1# pvesr create-local-job 100-0 PMX2 --rate 1\n@ advance 70s`,
-  backup: `${BIG_DISK}\n${UP}\n${background('vzdump 100')}`,
-  'backup of an HA VM': `${BIG_DISK}\n${HA}\n${background('vzdump 100')}`,
-  'backup of a stopped VM': background('vzdump 100 --bwlimit 1000'),
-  'backup of a stopped HA VM': `PMX1# ha-manager add vm:100 --state stopped\n@ advance 2m\n${background('vzdump 100 --bwlimit 1000')}`,
-  'container backup': `PMX1# pct start 101\n@ advance 10s\n${background('vzdump 101 --bwlimit 1000')}`,
-  'backup of an HA container': `PMX1# ha-manager add ct:101\n@ advance 2m\n${background('vzdump 101 --bwlimit 1000')}`,
-  restore: `${BACKED_UP}\n${background(`qmrestore ${archive('qemu')} 200 --bwlimit 1000`)}`,
-  'container restore': `${BACKED_UP}\n${background(`pct restore 201 ${archive('lxc')} --storage other --bwlimit 1000`)}`,
-  send: `${BIG_DISK}\n${background(`zfs send ${DISK}@two | ssh PMX2 zfs recv tank/copy`)}`,
-  'send of all snapshots': `${BIG_DISK}\n${background(`zfs send -R ${DISK}@two | zfs recv tank/copy`)}`,
-  export: `${BIG_DISK}\n${background('pvesm export vmdata:vm-100-disk-0 zfs /tank/stream --snapshot two')}`,
+  'disk move': [UP, MOVE],
+  'disk move of a stopped VM': [MOVE],
+  'disk move of an HA VM': [HA, MOVE],
+  'disk move of a stopped HA VM': ['PMX1# ha-manager add vm:100 --state stopped\n@ advance 2m', MOVE],
+  'short shutdown': [UP, background('qm shutdown 100')],
+  'ignored shutdown': ['PMX1# qm set 100 --acpi 0', UP, background('qm shutdown 100 --timeout 300')],
+  'short container shutdown': ['PMX1# pct start 101\n@ advance 10s', background('pct shutdown 101', 1)],
+  'clone of a stopped VM': [background('qm clone 100 200 --bwlimit 1000')],
+  'clone of a running VM': [UP, background('qm clone 100 200 --bwlimit 1000')],
+  'container clone': [background('pct clone 101 201 --bwlimit 1000')],
+  'volume move': [background('pct move-volume 101 rootfs other --bwlimit 1000')],
+  migration: [background('qm migrate 100 PMX2 --bwlimit 1000')],
+  'container migration': [background('pct migrate 101 PMX2 --bwlimit 1000')],
+  replication: ['PMX1# pvesr create-local-job 100-0 PMX2 --rate 1\n@ advance 70s'],
+  'replication of an HA VM': [HA, 'PMX1# pvesr create-local-job 100-0 PMX2 --rate 1\n@ advance 70s'],
+  backup: [BIG_DISK, UP, background('vzdump 100')],
+  'backup of an HA VM': [BIG_DISK, HA, background('vzdump 100')],
+  'backup of a stopped VM': [background('vzdump 100 --bwlimit 1000')],
+  'backup of a stopped HA VM': [
+    'PMX1# ha-manager add vm:100 --state stopped\n@ advance 2m',
+    background('vzdump 100 --bwlimit 1000'),
+  ],
+  'container backup': ['PMX1# pct start 101\n@ advance 10s', background('vzdump 101 --bwlimit 1000')],
+  'backup of an HA container': [
+    'PMX1# ha-manager add ct:101\n@ advance 2m',
+    background('vzdump 101 --bwlimit 1000'),
+  ],
+  restore: [BACKED_UP, background(`qmrestore ${archive('qemu')} 200 --bwlimit 1000`)],
+  'container restore': [
+    BACKED_UP,
+    background(`pct restore 201 ${archive('lxc')} --storage other --bwlimit 1000`),
+  ],
+  send: [BIG_DISK, background(`zfs send ${DISK}@two | ssh PMX2 zfs recv tank/copy`)],
+  'send of all snapshots': [BIG_DISK, background(`zfs send -R ${DISK}@two | zfs recv tank/copy`)],
+  export: [BIG_DISK, background('pvesm export vmdata:vm-100-disk-0 zfs /tank/stream --snapshot two')],
 } as const;
 
 const TRYING = 'trying to acquire lock...\n';
@@ -180,7 +189,7 @@ const PAIRS: readonly (readonly [keyof typeof RUNNING, string, Outcome, string?]
 describe('a second operation', () => {
   it.each(PAIRS)('during a %s: %s → %s', (running, second, outcome, text = '') => {
     const timed = `start=$(date +%s); { ${second}; } >/tmp/second 2>&1; echo "$? $(($(date +%s) - start))" >/tmp/end`;
-    const { world } = play('pair', GUESTS, RUNNING[running], `PMX1# ${timed}\n@ advance 3m`);
+    const { world } = play('pair', GUESTS, ...RUNNING[running], `PMX1# ${timed}\n@ advance 3m`);
     const read = (path: string) => world.os.PMX1?.files[path]?.content ?? '';
     const [exitCode, seconds] = read('/tmp/end').split(' ').map(Number);
     const output = read('/tmp/second');
@@ -208,7 +217,7 @@ describe('the HA manager', () => {
     const { world } = play(
       'pair',
       GUESTS,
-      RUNNING[running],
+      ...RUNNING[running],
       `PMX1# ${second}\n@ advance 5m\nPMX1# ha-manager status\n=> vm:100 (PMX1, ${state})`,
       taskLogs,
     );
@@ -219,7 +228,7 @@ describe('the HA manager', () => {
     play(
       'pair',
       GUESTS,
-      RUNNING['backup of an HA container'],
+      ...RUNNING['backup of an HA container'],
       `PMX1# pct stop 101
       @ advance 1m
       PMX1# explain | tr -s '\\n ' ' '
@@ -252,20 +261,20 @@ describe('the HA manager', () => {
 });
 
 describe('locks end with their operation', () => {
-  const inShell = Object.entries(RUNNING).filter(([, script]) => script.includes('/tmp/first'));
+  const inShell = Object.entries(RUNNING).filter(([, scripts]) => scripts.join().includes('/tmp/first'));
 
-  it.each(inShell)('when a %s is killed', (_, script) => {
+  it.each(inShell)('when a %s is killed', (_, scripts) => {
     const { world } = play(
       'pair',
       GUESTS,
-      script,
+      ...scripts,
       'PMX1# kill %1\n@ advance 2s\nPMX1# cat /etc/pve/qemu-server/* /etc/pve/lxc/*\n=> scsi0\n!> lock:',
     );
     expect([...locksOf(world, 'PMX1'), ...locksOf(world, 'PMX2')]).toEqual([]);
   });
 
   it.each(['disk move', 'replication', 'send'] as const)('when the node dies during a %s', (running) => {
-    const { world } = play('pair', GUESTS, RUNNING[running], '@ fault power-off PMX1\n@ advance 2s');
+    const { world } = play('pair', GUESTS, ...RUNNING[running], '@ fault power-off PMX1\n@ advance 2s');
     expect([...locksOf(world, 'PMX1'), ...locksOf(world, 'PMX2')]).toEqual([]);
   });
 
@@ -277,7 +286,7 @@ describe('locks end with their operation', () => {
     play(
       'pair',
       GUESTS,
-      RUNNING.replication,
+      ...RUNNING.replication,
       "PMX1# pkill -f 'zfs send'\n@ advance 2s\nPMX1# pvesr status\n=> failed",
     );
   });
@@ -286,7 +295,7 @@ describe('locks end with their operation', () => {
     play(
       'pair',
       GUESTS,
-      RUNNING.send,
+      ...RUNNING.send,
       `PMX1# qm delsnapshot 100 two; pkill -f 'zfs send'
       @ advance 2s
       PMX1# cat /tmp/first; qm start 100
@@ -311,8 +320,8 @@ describe('a long stream', () => {
       'pair',
       STORAGE,
       `PMX1# ${DATA}; zfs send tank@one >/tank/stream
-      @ advance 30s
-      PMX1# ${line} &
+      @ advance 30s`,
+      `PMX1# ${line} &
       @ advance 9s
       PMX1# jobs
       => Running
@@ -326,9 +335,8 @@ describe('a long stream', () => {
     play(
       'pair',
       STORAGE,
-      `PMX1# ${DATA}
-      @ advance 15s
-      PMX1# zfs send tank@one | zfs recv -s tank/copy &
+      `PMX1# ${DATA}\n@ advance 15s`,
+      `PMX1# zfs send tank@one | zfs recv -s tank/copy &
       @ advance 5s
       PMX1# ${kill}
       @ advance 2s

@@ -5,8 +5,9 @@ import type { ShellWorld } from '../../../../src/shell/types.ts';
 import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
-import { type ClusterSpec, createWorld } from '../../../../src/simulator/scenario.ts';
+import type { ClusterSpec } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
+import { bootedWorld } from '../../support/booted-world.ts';
 
 export interface CommandResult {
   /** Standard output, standard error and prompts, without the echo of typed input. */
@@ -23,7 +24,7 @@ const TIMEOUT_MS = 300_000;
 /** Starts a scenario. `type` logs in to a host and runs the first line; further lines answer its prompts. */
 export function terminalOf(scenario: PresetName | ClusterSpec) {
   const spec = typeof scenario === 'string' ? presets[scenario] : scenario;
-  const world: ShellWorld = Object.assign(createWorld(spec, 1), emptyShellState());
+  const world: ShellWorld = Object.assign(bootedWorld(spec, 1), emptyShellState());
   const engine = createEngine<ShellWorld>(world, [
     ...clusterSubsystems.map((make) => make()),
     shellSubsystem(programs),

@@ -6,13 +6,13 @@ import type { CephCluster } from '../../../../src/simulator/ceph/types.ts';
 import { clusterSubsystems } from '../../../../src/simulator/cluster.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { createEngine } from '../../../../src/simulator/kernel/engine.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
+import { bootedWorld } from '../../support/booted-world.ts';
 
 const SECOND_MS = 1000;
 
 function cephLab() {
-  const world = createWorld(presets['trio-ceph'], 1);
+  const world = bootedWorld(presets['trio-ceph'], 1);
   const engine = createEngine(
     world,
     clusterSubsystems.map((make) => make()),

@@ -13,14 +13,14 @@ import {
 } from '../../../../src/simulator/hardware/reachability.ts';
 import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { faultRefusal, injectFault } from '../../../../src/simulator/os/faults.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { bootedWorld } from '../../support/booted-world.ts';
 
 const NET = 'corosync0';
 
 function lab(): WorldDriver {
-  return createWorldDriver(createWorld(presets.trio, 1));
+  return createWorldDriver(bootedWorld(presets.trio, 1));
 }
 
 function inject(actor: WorldDriver, ...faults: Fault[]): void {

@@ -14,12 +14,12 @@ import {
   stopUnit,
   unitState,
 } from '../../../../src/simulator/os/units.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { bootedWorld } from '../../support/booted-world.ts';
 
 function lab(name: PresetName = 'pair'): WorldDriver {
-  return createWorldDriver(createWorld(presets[name], 1));
+  return createWorldDriver(bootedWorld(presets[name], 1));
 }
 
 function wait(actor: WorldDriver, ms: number): void {

@@ -5,9 +5,9 @@ import type { Context } from '../../../../src/simulator/kernel/types.ts';
 import { injectFault } from '../../../../src/simulator/os/faults.ts';
 import type { FileResult } from '../../../../src/simulator/os/types.ts';
 import { clusterFileSystem } from '../../../../src/simulator/pmxcfs/filesystem.ts';
-import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { type PresetName, presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { bootedWorld } from '../../support/booted-world.ts';
 
 export interface PmxcfsLab extends WorldDriver {
   /** Runs a function in the simulation's context and returns its result. */
@@ -19,7 +19,7 @@ export interface PmxcfsLab extends WorldDriver {
 }
 
 export function createPmxcfsLab(preset: PresetName, seed = 1): PmxcfsLab {
-  const actor = createWorldDriver(createWorld(presets[preset], seed));
+  const actor = createWorldDriver(bootedWorld(presets[preset], seed));
   function ask<T>(question: (ctx: Context<World>) => T): T {
     const answers: { readonly value: T }[] = [];
     actor.act((ctx) => answers.push({ value: question(ctx) }));

@@ -3,8 +3,9 @@ import type { Fault } from '../../../../src/simulator/hardware/types.ts';
 import { injectFault } from '../../../../src/simulator/os/faults.ts';
 import type { CorosyncConfig, QuorumView } from '../../../../src/simulator/quorum/types.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
-import { type ClusterSpec, createWorld, type HostSpec } from '../../../../src/simulator/scenario.ts';
+import type { ClusterSpec, HostSpec } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
+import { bootedWorld } from '../../support/booted-world.ts';
 
 export interface ClusterOptions {
   readonly votes?: readonly number[];
@@ -79,7 +80,7 @@ export function clusterSpec(nodes: number, options: ClusterOptions = {}): Cluste
 }
 
 export function startCluster(nodes: number, options: ClusterOptions = {}): WorldDriver {
-  return createWorldDriver(createWorld(clusterSpec(nodes, options), options.seed ?? 1));
+  return createWorldDriver(bootedWorld(clusterSpec(nodes, options), options.seed ?? 1));
 }
 
 export function inject(actor: WorldDriver, fault: Fault): void {

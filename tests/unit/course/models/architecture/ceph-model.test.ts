@@ -10,7 +10,6 @@ import { groupStates, ioState } from '../../../../../src/simulator/ceph/groups.t
 import type { CephCluster } from '../../../../../src/simulator/ceph/types.ts';
 import { clusterSubsystems } from '../../../../../src/simulator/cluster.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
-import { createWorld } from '../../../../../src/simulator/scenario.ts';
 import { presets } from '../../../../../src/simulator/scenarios/presets.ts';
 import {
   EXAMPLES,
@@ -18,10 +17,11 @@ import {
   stateOf,
   withEvent,
 } from '../../../../../src/widgets/explorables/cluster/ceph/settings.ts';
+import { bootedWorld } from '../../../support/booted-world.ts';
 
 /** Plays the events on the full simulator. A host that has just failed gets less than the grace period. */
 function simulated(minSize: number, events: readonly CephEvent[]): CephCluster {
-  const world = createWorld(presets['trio-ceph'], 1);
+  const world = bootedWorld(presets['trio-ceph'], 1);
   const engine = createEngine(
     world,
     clusterSubsystems.map((make) => make()),

@@ -4,7 +4,6 @@ import { clusterSubsystems, type World } from '../../../../../src/simulator/clus
 import { plugDisk, pullDisk } from '../../../../../src/simulator/hardware/disks.ts';
 import { createEngine } from '../../../../../src/simulator/kernel/engine.ts';
 import type { Context, Subsystem } from '../../../../../src/simulator/kernel/types.ts';
-import { createWorld } from '../../../../../src/simulator/scenario.ts';
 import { newFeatures } from '../../../../../src/simulator/zfs/features.ts';
 import { addVdevs } from '../../../../../src/simulator/zfs/pool/add.ts';
 import { attachDevice } from '../../../../../src/simulator/zfs/pool/attach.ts';
@@ -18,6 +17,7 @@ import type { VdevSpec } from '../../../../../src/simulator/zfs/vdev/spec.ts';
 import { vdevHealth } from '../../../../../src/simulator/zfs/vdev/state.ts';
 import { isTopLevel } from '../../../../../src/simulator/zfs/vdev/tree.ts';
 import type { Vdev } from '../../../../../src/simulator/zfs/vdev/types.ts';
+import { bootedWorld } from '../../../support/booted-world.ts';
 
 declare module '../../../../../src/simulator/kernel/types.ts' {
   interface InputMap {
@@ -81,7 +81,7 @@ export class ZfsTestHost {
   readonly #waiting: ((ctx: Ctx) => void)[] = [];
 
   constructor(version: OpenZfsVersion = '2.4') {
-    this.world = createWorld(
+    this.world = bootedWorld(
       {
         name: 'bench',
         startEpochMs: 0,
