@@ -3,13 +3,14 @@
  * summary, and a footer with the sandbox link and the menu.
  */
 import type { ComponentChildren } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
 import { withErrorBoundary } from './ErrorBoundary.tsx';
 import { frameTexts } from './frame-texts.ts';
 import './frame.css';
 import './compact.css';
 import './staging.css';
 import type { Lang } from '../../../i18n/language.ts';
-import { announced } from '../announce/announced.ts';
+import { announceChanges } from '../announce/announced.ts';
 import { MoreControls } from './MoreControls.tsx';
 import { type TerminalLink, TryInTerminal } from './TryInTerminal.tsx';
 import type { SettingsPhase } from './useLinkedSettings.ts';
@@ -90,7 +91,7 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
       <Content {...props} />
       <p class={`widget-happened${props.isCompact ? ' sr-only' : ''}`}>
         <span class="widget-happened-label">{text('happened')}</span>
-        <span {...announced}>{props.summary ?? props.happened}</span>
+        <Summary text={props.summary ?? props.happened} />
       </p>
       {props.more ? (
         <MoreControls id={`${props.id}-more`} label={text('more')} isFromLink={props.phase === 'linked'}>
@@ -103,6 +104,20 @@ export function WidgetFrame(props: WidgetFrameProps & SummaryProps) {
         {props.onReset || props.link ? <WidgetMenu {...props} /> : null}
       </footer>
     </section>
+  );
+}
+
+function Summary({ text }: { readonly text: string }) {
+  const element = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    // As a widget starts, it takes its opening settings or those of a link. That must not interrupt the reader.
+    const timer = setTimeout(() => announceChanges(element.current));
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <span ref={element} aria-live="off">
+      {text}
+    </span>
   );
 }
 
