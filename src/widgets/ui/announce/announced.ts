@@ -26,9 +26,15 @@ export function isPerceivable(element: Element | null): boolean {
   return range.getClientRects().length > 0 && getComputedStyle(element).visibility === 'visible';
 }
 
-/** Announces each paragraph that appears or changes in the element, until the returned function is called. */
-export function announceChanges(element: Element | null): (() => void) | undefined {
-  if (!element) return undefined;
+const watched = new WeakSet<Element>();
+
+/**
+ * From now on, announces each paragraph that appears or changes in the element. It returns no cleanup, because Preact
+ * keeps only one per ref function and would call it when the next element mounts.
+ */
+export function announceChanges(element: Element | null): void {
+  if (!element || watched.has(element)) return;
+  watched.add(element);
   let known = textOf(element).split('\n');
   const observer = new MutationObserver(() => {
     const paragraphs = textOf(element).split('\n');
@@ -40,7 +46,6 @@ export function announceChanges(element: Element | null): (() => void) | undefin
     });
   });
   observer.observe(element, { subtree: true, childList: true, characterData: true });
-  return () => observer.disconnect();
 }
 
 /** Spread this on an element in place of `aria-live`. It also silences the element's own `role="status"`. */
