@@ -1,5 +1,6 @@
 /** Adds the head tags that depend on the page or on the course. */
 import { defineRouteMiddleware } from '@astrojs/starlight/route-data';
+import formulaStyles from 'katex/dist/katex.min.css?url';
 import { SUCCESSORS_META } from '../course/record/merged-lessons.ts';
 import { lessonOf } from './course/lesson-schema.ts';
 import { recordSuccessors } from './course/merged-lessons.ts';
@@ -28,6 +29,8 @@ export const onRequest = defineRouteMiddleware(({ locals: { starlightRoute }, si
     starlightRoute.head.push({ tag: 'meta', attrs: { property, content } });
   const href = `${pagePath(lang, '')}manifest.webmanifest`;
   starlightRoute.head.push({ tag: 'link', attrs: { rel: 'manifest', href } });
+  // As a file of its own, the build can take it out of the pages that have no formula.
+  starlightRoute.head.push({ tag: 'link', attrs: { rel: 'stylesheet', href: formulaStyles } });
   const successors = JSON.stringify(recordSuccessors());
   starlightRoute.head.push({ tag: 'meta', attrs: { name: SUCCESSORS_META, content: successors } });
   const { guide } = starlightRoute.entry.data;

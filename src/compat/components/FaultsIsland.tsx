@@ -14,6 +14,7 @@ import { workbenchTexts } from '../../widgets/workbench/texts.ts';
 import './living-cluster.css';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
 import { Remount } from '../../widgets/workbench/scene/Remount.tsx';
+import '../../widgets/workbench/toolbar.css';
 
 interface FaultsProps {
   readonly lang: Lang;

@@ -8,6 +8,7 @@ import { ClusterPicture } from '../../widgets/workbench/picture/ClusterPicture.t
 import type { ClusterView } from '../../widgets/workbench/picture/view.ts';
 import { openScene } from '../../widgets/workbench/scene/page-scenes.ts';
 import { SceneNotice } from '../../widgets/workbench/scene/SceneNotice.tsx';
+import '../../widgets/workbench/toolbar.css';
 import './living-cluster.css';
 
 interface Props {

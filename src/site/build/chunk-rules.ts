@@ -42,7 +42,7 @@ export function reachable(
   return found;
 }
 
-function cached<Value>(compute: (id: string) => Value): (id: string) => Value {
+export function cached<Value>(compute: (id: string) => Value): (id: string) => Value {
   const values = new Map<string, Value>();
   return (id) => {
     const value = values.get(id) ?? compute(id);

@@ -8,9 +8,11 @@ import { withPolicy } from './csp.ts';
 import { embedFiles } from './embeds.ts';
 import { offlineFiles } from './offline.ts';
 import { splitByLanguage, type TextFile, textPlaceholdersPlugin } from './page-language.ts';
+import { withNeededStyles } from './page-styles.ts';
 import { clientFilesPlugin, emptyClientFiles, preloadedPage, withCompileHints } from './preload.ts';
 import { searchIndexFiles } from './search-index.ts';
 import { mapPages, readSite, type SiteFiles, writeSite } from './site-files.ts';
+import { emptyStyleGraph, styleGraphPlugin } from './style-graph.ts';
 
 function writeChanges(root: string, before: SiteFiles, after: SiteFiles): void {
   for (const path of before.keys()) if (!after.has(path)) rmSync(join(root, path));
@@ -24,19 +26,25 @@ const merged = (...parts: readonly SiteFiles[]): SiteFiles =>
 /** Creates the Astro integration. It must follow every other one that changes pages. */
 export function finishSite(base: string): AstroIntegration {
   const client = emptyClientFiles();
+  const styles = emptyStyleGraph();
   const texts = new Map<string, TextFile>();
   return {
     name: 'quorate-finish',
     hooks: {
       'astro:config:setup': ({ updateConfig }) => {
-        updateConfig({ vite: { plugins: [clientFilesPlugin(client), textPlaceholdersPlugin(texts)] } });
+        updateConfig({
+          vite: {
+            plugins: [clientFilesPlugin(client), styleGraphPlugin(styles), textPlaceholdersPlugin(texts)],
+          },
+        });
       },
       'astro:build:done': async ({ dir, logger }) => {
         const root = fileURLToPath(dir);
         const built = readSite(root);
         const split = splitByLanguage(withCompileHints(built, client), texts);
-        const pages = mapPages(split.site, (html, path) =>
-          withPolicy(split.linkScripts(preloadedPage(html, path, base, client), path)),
+        const preloaded = mapPages(split.site, (html, path) => preloadedPage(html, path, base, client));
+        const pages = mapPages(withNeededStyles(preloaded, base, styles), (html, path) =>
+          withPolicy(split.linkScripts(html, path)),
         );
         const forwarding = mapPages(await forwardingPages(base), withPolicy);
         const course = merged(pages, forwarding, await searchIndexFiles(pages));

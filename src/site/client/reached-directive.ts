@@ -3,9 +3,20 @@
  * shows its top edge at the bottom of the window, until the reader scrolls to it, points at it or focuses it.
  */
 import type { ClientDirective } from 'astro';
+import { loadTerminalStyles } from './terminal-styles.ts';
 
 const reached: ClientDirective = (load, _options, island) => {
   const listeners = new AbortController();
+  const terminal = island.querySelector('[data-terminal]');
+  const addStyles = async (): Promise<void> => {
+    await loadTerminalStyles();
+    island.removeAttribute('data-unstyled');
+  };
+  // A terminal in a closed section has none of its styles yet.
+  const fold = terminal?.closest('details');
+  island.toggleAttribute('data-unstyled', Boolean(fold));
+  fold?.addEventListener('toggle', addStyles);
+  if (fold?.open) void addStyles();
   const start = async (): Promise<void> => {
     if (listeners.signal.aborted) return;
     listeners.abort();
@@ -13,7 +24,7 @@ const reached: ClientDirective = (load, _options, island) => {
     // `build/preload.ts` lists the scripts of a workbench, so that they load in parallel.
     const scripts = document.getElementById(`${island.querySelector('[data-workbench]')?.id}-scripts`);
     if (scripts instanceof HTMLTemplateElement) document.head.append(scripts.content);
-    const hydrate = await load();
+    const [hydrate] = await Promise.all([load(), terminal && addStyles()]);
     await hydrate();
   };
   const observer = new IntersectionObserver(

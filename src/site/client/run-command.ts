@@ -5,8 +5,15 @@
 import type { Transcript } from '../../course/run/transcript.ts';
 import { importWithRetry } from '../../widgets/ui/frame/import-with-retry.ts';
 import { sendToTerminal } from '../../widgets/workbench/inbox.ts';
+import { loadTerminalStyles } from './terminal-styles.ts';
 
-const loadDock = () => importWithRetry(() => import('../../widgets/activities/transcript/mount.tsx'));
+async function loadDock() {
+  const styles = loadTerminalStyles();
+  const dock = await importWithRetry(() => import('../../widgets/activities/transcript/mount.tsx'));
+  await styles;
+  return dock;
+}
+
 const parsed = new WeakMap<HTMLElement, Transcript>();
 
 function transcriptOf(holder: HTMLElement): Transcript {
