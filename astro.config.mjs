@@ -43,6 +43,8 @@ export default defineConfig({
   base,
   srcDir: '.',
   trailingSlash: 'always',
+  // src/site/client/next-page/ does this.
+  prefetch: false,
   markdown: {
     processor: satteri({
       features: { math: true, directive: true },

@@ -196,7 +196,10 @@ test('a lab gives the same run with its prepared World and with a damaged one', 
   expect(await linkOfStart(true)).toBe(await linkOfStart(false));
 });
 
-test('a lesson prefetches its lab when the reader comes to its link', async ({ page }) => {
+test('without speculation rules, a lesson prefetches its lab when the reader comes to its link', async ({
+  page,
+}) => {
+  await page.addInitScript(() => Object.assign(HTMLScriptElement, { supports: () => false }));
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(new URL(request.url()).pathname));
   await page.goto('/en/clustering/what-a-cluster-is/', { waitUntil: 'networkidle' });
@@ -204,6 +207,21 @@ test('a lesson prefetches its lab when the reader comes to its link', async ({ p
   await page.locator('a[data-lab]').scrollIntoViewIfNeeded();
   await expect.poll(() => fetched).toContain('/en/labs/lab-01/');
   await expect.poll(() => fetched.some((path) => /guide-parts\..*\.en\.js$/.test(path))).toBe(true);
+});
+
+test('a lesson loads the styles of its folded terminal only when the section opens', async ({ page }) => {
+  const rules = () =>
+    page.evaluate(() =>
+      [...document.styleSheets].flatMap(({ cssRules }) => [...cssRules].map(({ cssText }) => cssText)).join(),
+    );
+  const late = ['.pve-task', '.xterm-viewport', '.wb-pane-tabs'];
+  await page.goto('/en/clustering/quorum/', { waitUntil: 'networkidle' });
+  const early = await rules();
+  expect([...late, 'KaTeX_Main'].filter((name) => early.includes(name))).toEqual([]);
+  await page.locator('details:has([data-terminal]) > summary').click();
+  await expect(page.locator('[data-terminal]')).toHaveCSS('opacity', '1');
+  const all = await rules();
+  expect(late.filter((name) => all.includes(name))).toEqual(late);
 });
 
 test('a demo at the bottom edge of the window starts when the reader scrolls to it', async ({ page }) => {

@@ -34,9 +34,17 @@ function isExecutable(file: string): boolean {
   }
 }
 
-function findOnPath(): string | undefined {
+/** `full` excludes the headless shell, which cannot prerender. */
+type Edition = 'any' | 'full';
+
+const fits = (program: string, edition: Edition): boolean =>
+  edition === 'any' || !/headless[-_]shell/.test(program);
+
+function findOnPath(edition: Edition): string | undefined {
   const folders = (process.env.PATH ?? '').split(path.delimiter);
-  return NAMES.flatMap((name) => folders.map((folder) => path.join(folder, name))).find(isExecutable);
+  return NAMES.filter((name) => fits(name, edition))
+    .flatMap((name) => folders.map((folder) => path.join(folder, name)))
+    .find(isExecutable);
 }
 
 function findPlaywrightChromium(): string | undefined {
@@ -45,21 +53,21 @@ function findPlaywrightChromium(): string | undefined {
 }
 
 /** Path of an installed Chromium: `CHROMIUM_PATH`, then PATH, then Playwright's own; undefined when there is none. */
-export function findChromium(): string | undefined {
+export function findChromium(edition: Edition = 'any'): string | undefined {
   const configuredPath = process.env.CHROMIUM_PATH;
-  if (configuredPath) {
+  if (configuredPath && fits(configuredPath, edition)) {
     if (!isExecutable(configuredPath))
       throw new Error(`CHROMIUM_PATH names '${configuredPath}', which cannot be executed.`);
     return configuredPath;
   }
-  return findOnPath() ?? findPlaywrightChromium();
+  return findOnPath(edition) ?? findPlaywrightChromium();
 }
 
 function run(command: string, args: readonly string[]): boolean {
   return spawnSync(command, args, { stdio: 'inherit' }).status === 0;
 }
 
-function installWithApt(): boolean {
+function installWithApt(edition: Edition): boolean {
   const isRootOnDebian = process.getuid?.() === 0 && existsSync('/etc/debian_version');
   const install = (name: string) =>
     // The recommended desktop packages (printing, notifications) take longer to install than Chromium itself.
@@ -67,7 +75,7 @@ function installWithApt(): boolean {
   return (
     isRootOnDebian &&
     run('apt-get', ['update', '-qq']) &&
-    (install('chromium-headless-shell') || install('chromium'))
+    ['chromium-headless-shell', 'chromium'].some((name) => fits(name, edition) && install(name))
   );
 }
 
@@ -75,12 +83,12 @@ function installWithApt(): boolean {
  * Returns the path of a Chromium. If there is none, installs one: with apt as root on Debian, else with Playwright.
  * @throws Error with instructions when neither works.
  */
-export function ensureChromium(): string {
-  const found = findChromium();
+export function ensureChromium(edition: Edition = 'any'): string {
+  const found = findChromium(edition);
   if (found) return found;
   console.log('No Chromium found; installing one for the browser tests.');
-  if (installWithApt() || run('npx', ['playwright', 'install', 'chromium'])) {
-    const installed = findChromium();
+  if (installWithApt(edition) || run('npx', ['playwright', 'install', 'chromium'])) {
+    const installed = findChromium(edition);
     if (installed) return installed;
   }
   throw new Error(

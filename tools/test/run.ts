@@ -18,10 +18,13 @@ function vitest(name: string, mode: string, filters: readonly string[] = []): St
 }
 
 function playwright(name: string, options = ''): Step {
+  const chromium = ensureChromium();
+  // The tests of prerendering need this one.
+  ensureChromium('full');
   return {
     name,
     command: `npx playwright test ${options} --reporter list,./tools/test/playwright-times.ts`,
-    env: { CHROMIUM_PATH: ensureChromium() },
+    env: { CHROMIUM_PATH: chromium },
   };
 }
 

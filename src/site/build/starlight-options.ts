@@ -3,8 +3,12 @@
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
 import { minifySync } from 'rolldown/utils';
 import { bufferEarlyInput } from '../client/early-input.ts';
+import { SPECULATION_RULES } from '../client/next-page/rules.ts';
+import { guardPrerendering } from '../client/prerender-guard.ts';
 import { guardStorage } from '../client/storage-guard.ts';
 import { ROUTE_LOCALES, siteTexts } from '../lang.ts';
+
+const HEAD_SCRIPT = `(${guardStorage})();(${guardPrerendering})();(${bufferEarlyInput})()`;
 
 /** Returns the Starlight configuration, except for its plugins. */
 export function starlightOptions(): StarlightUserConfig {
@@ -31,7 +35,8 @@ export function starlightOptions(): StarlightUserConfig {
       PageFrame: './src/site/page/PageFrame.astro',
     },
     head: [
-      { tag: 'script', content: minifySync('head.js', `(${guardStorage})();(${bufferEarlyInput})()`).code },
+      { tag: 'script', content: minifySync('head.js', HEAD_SCRIPT).code },
+      { tag: 'script', attrs: { type: 'speculationrules' }, content: SPECULATION_RULES },
       {
         tag: 'meta',
         attrs: { name: 'theme-color', content: '#fbfaf6', media: '(prefers-color-scheme: light)' },
@@ -43,7 +48,6 @@ export function starlightOptions(): StarlightUserConfig {
     ],
     customCss: [
       './src/site/styles/download-notice.css',
-      'katex/dist/katex.min.css',
       ...[
         'tokens',
         'page',

@@ -1,9 +1,11 @@
 /** The script that every page runs: input recovery, URL fragment handling, reading progress, sidebar and search. */
 
+import { whenOpened } from '../../widgets/ui/browser/prerendering.ts';
 import { followAddress } from '../../widgets/ui/frame/address.ts';
 import { recoverFailedScripts } from './failed-scripts.ts';
 import { followInDepthLinks } from './in-depth.ts';
 import { followMergedLessons } from './merged-lessons.ts';
+import { prepareNextPages } from './next-page/prepare.ts';
 import { initCompletionDisplay } from './progress-map.ts';
 import { trackReadingProgress } from './reading-progress.ts';
 import { keepFieldsAcrossReload } from './saved-fields.ts';
@@ -14,11 +16,12 @@ keepFieldsAcrossReload();
 recoverFailedScripts();
 followInDepthLinks();
 followAddress();
-followMergedLessons();
-trackReadingProgress();
+whenOpened(followMergedLessons);
+whenOpened(trackReadingProgress);
 initCompletionDisplay();
 revealCurrentPage();
 loadSearchOnInput();
+whenOpened(prepareNextPages);
 
 // The page in the other language has the same widgets, so pass their settings on in the fragment.
 for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-keep-fragment]')) {

@@ -1,5 +1,6 @@
 /** The storage backend of the learner record. */
 import { isLegacyStorageKey } from '../../../course/record/migrate.ts';
+import { isPrerendering, whenOpened } from '../browser/prerendering.ts';
 import { onStorageChange, readStorage, removeStorage, writeStorage } from '../browser/web-storage.ts';
 
 export interface RecordBackend {
@@ -47,8 +48,9 @@ export function localBackend(learner?: string): RecordBackend {
     },
     save: (text) => writeStorage(key, text),
     subscribe: (listener) => {
-      // A page in the back/forward cache gets no storage events.
+      // A page gets no storage events while it is prerendered or in the back/forward cache.
       addEventListener('pageshow', listener);
+      if (isPrerendering()) whenOpened(listener);
       const stop = onStorageChange(key, listener);
       return () => {
         removeEventListener('pageshow', listener);

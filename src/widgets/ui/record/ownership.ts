@@ -3,6 +3,7 @@
  * the saved work still matches what that tab last read or wrote. Only the owner writes.
  */
 import { signal } from '@preact/signals';
+import { isPrerendering, whenOpened } from '../browser/prerendering.ts';
 import { type RecordStore, recordStore } from './store.ts';
 
 export interface SavedWork {
@@ -59,6 +60,7 @@ export class Ownership {
    * set. Returns a function that stops watching.
    */
   watch(isBegunElsewhere = false): () => void {
+    if (isPrerendering()) return this.#watchWhenOpened();
     if (this.#channel) return () => {};
     const channel = new BroadcastChannel(`quorate-owner ${import.meta.env.BASE_URL} ${this.work.key}`);
     channel.onmessage = ({ data }: MessageEvent<Message>) => this.#receive(data);
@@ -107,6 +109,21 @@ export class Ownership {
       this.state.value = 'owner';
       this.#announce();
     }
+  }
+
+  /** A prerendered page has no work of its own to lose, so it reloads without asking if the saved work has changed. */
+  #watchWhenOpened(): () => void {
+    let stop: (() => void) | undefined;
+    let isStopped = false;
+    whenOpened(() => {
+      if (isStopped) return;
+      if (this.#refresh() === 'outdated') location.reload();
+      else stop = this.watch();
+    });
+    return () => {
+      isStopped = true;
+      stop?.();
+    };
   }
 
   get #isShared(): boolean {
