@@ -68,6 +68,7 @@ for (const kind of ['plain', 'rich']) {
 
       await page.keyboard.press('Enter');
       await expect(outputOf(page)).toContainText('Permission denied');
+      await expect.poll(() => spoken.join()).toContain('Permission denied');
       await expect.poll(times).toBe(3);
       await expect(field).toHaveAccessibleName(prompt);
       await page.keyboard.type('proxmox\n');
