@@ -8,7 +8,7 @@ import { TERMINAL_STYLES } from '../client/terminal-styles.ts';
 import { cached, reachable } from './chunk-rules.ts';
 import { mapPages, type SiteFiles } from './site-files.ts';
 import { type StyleGraph, sheetText } from './style-graph.ts';
-import { canApply, classesOf, classRulesOf } from './style-rules.ts';
+import { canApply, namesIn, parseRules } from './style-rules.ts';
 
 const STYLES = /<link rel="stylesheet" href="[^"]*\/(_astro\/[^"]+)"\/?>|<style>(.*?)<\/style>/gs;
 const SCRIPT = /(?:component-url|<script type="module" src)="[^"]*\/(_astro\/[^"]+)/g;
@@ -30,7 +30,7 @@ function withoutTerminals(html: string): { readonly started: string; readonly un
   };
 }
 
-const rulesOf = cached(classRulesOf);
+const rulesOf = cached(parseRules);
 
 /** Decides when the page needs each of `sheets`, which are in the page's order. */
 function needsOf(html: string, sheets: readonly string[], graph: StyleGraph): ReadonlyMap<string, Need> {
@@ -39,14 +39,14 @@ function needsOf(html: string, sheets: readonly string[], graph: StyleGraph): Re
     [...part.matchAll(SCRIPT)].flatMap(([, file = '']) => graph.modules.get(file) ?? []);
   const early = reachable(roots(started), (id) => (id.endsWith(DOCK) ? [] : graph.imports.get(id)));
   const all = reachable(roots(html), (id) => graph.imports.get(id));
-  const classes = classesOf(unfolded);
+  const names = namesIn(unfolded);
   // Several sheets import the same small ones. Only the last copy of a rule has an effect.
   const laterRules = new Set<string>();
   const needOf = (css: string): Need => {
     const [sources, rules] = [graph.sources.get(css) ?? [], rulesOf(css)];
     // A sheet that no script imports may still style elements that a script adds.
     const cannotTell = rules.length === 0 || sources.some((id) => !graph.imports.has(id));
-    const isShown = rules.some((rule) => !laterRules.has(rule.text) && canApply(rule, classes));
+    const isShown = rules.some((rule) => !laterRules.has(rule.text) && canApply(rule, names));
     if (cannotTell || isShown || sources.some((id) => early.has(id))) {
       for (const { text } of rules) laterRules.add(text);
       return 'now';

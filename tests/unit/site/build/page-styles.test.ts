@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withNeededStyles } from '../../../../src/site/build/page-styles.ts';
-import { canApply, classRulesOf } from '../../../../src/site/build/style-rules.ts';
+import { canApply, namesIn, parseRules } from '../../../../src/site/build/style-rules.ts';
 
 const DOCK = '/src/widgets/activities/transcript/mount.tsx';
 const SHEETS = {
@@ -70,12 +70,17 @@ describe('the style sheets of a page', () => {
 
 it.each([
   ['.a .x{top:.5em}', false],
+  ['[data-tone=failed]{top:0}', true],
+  ['[data-tone=healthy]{top:0}', false],
+  ['.a[data-open]{top:0}', true],
   ['.x,.a{top:0}', true],
   [':where(.x,.y) .a{top:0}', false],
   [':is(.x,:where(.y,.a)){top:0}', true],
   [':is(.x,p) .a{top:0}', true],
   ['.a:not(.x){top:0}', true],
   ['@media (width>=1.5em){.x{top:0}.a{top:0}}', true],
-])('%s can apply to a page with the class a: %s', (css, expected) => {
-  expect(classRulesOf(css).some((rule) => canApply(rule, new Set(['a'])))).toBe(expected);
+])('%s can apply to a failed part of the class a: %s', (css, expected) => {
+  expect(parseRules(css).some((rule) => canApply(rule, namesIn('<p class="a" data-tone="failed">')))).toBe(
+    expected,
+  );
 });
