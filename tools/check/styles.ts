@@ -4,14 +4,14 @@ import { filesBelow } from './files.ts';
 import type { CheckResult } from './sizes.ts';
 
 /** Lower a limit when you have converted a file. Never raise one. */
-const LIMITS = { 'font sizes': 231, gaps: 237, breakpoints: 39, buttons: 58 };
+const LIMITS = { 'font sizes': 231, gaps: 237, breakpoints: 37, buttons: 58 };
 
 type Kind = keyof typeof LIMITS;
 
 /** docs/code/widgets.md says what each is for. Queries cannot read variables, so tokens.css cannot hold them. */
 export const BREAKPOINTS = {
-  width: ['30rem', '34rem', '44rem', '50rem', '56rem', '64rem', '72rem'],
-  height: ['32rem', '36rem'],
+  width: ['30rem', '34rem', '38rem', '44rem', '50rem', '56rem', '64rem', '72rem'],
+  height: ['27rem', '32rem', '36rem', '42rem'],
 };
 
 const REMEDIES: Record<Kind, string> = {
