@@ -6,7 +6,7 @@ import { announce } from './announce.ts';
 import { asSentences } from './queue.ts';
 
 const BLOCKS = 'p, div, li, tr, pre, summary, h2, h3, h4';
-const SPACED = 'dt, dd, th, td, br';
+const SPACED = 'dt, dd, th, td, br, .step-command:not(.is-inline)';
 /** `data-unannounced` marks text that can be read but is no news, such as a placeholder. */
 const UNSPOKEN =
   '[data-unannounced], [hidden], [aria-hidden="true"], svg, details:not([open]) > :not(summary)';

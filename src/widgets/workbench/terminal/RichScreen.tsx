@@ -58,7 +58,9 @@ export function RichScreen({
     screen.current = mounted;
     // Name the input first, because a screen reader reads it as it takes the focus.
     mounted.setInput(input);
-    if (takesFocus) mounted.focus();
+    const password = container.current.parentElement?.querySelector<HTMLElement>('.term-password input');
+    if (takesFocus && password) password.focus({ preventScroll: true });
+    else if (takesFocus) mounted.focus();
     return () => mounted.dispose();
   }, [mount, scene, terminals]);
   // Only a demo, which shows one step's output at a time, changes the type size.

@@ -24,7 +24,9 @@ export function Picture({ width, height, description, children }: Props) {
       aria-label={description}
       aria-hidden={description === undefined || undefined}
     >
-      {children}
+      {/* Firefox exposes the texts inside an image, and a ticking one makes Orca drop the figure's result. */}
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: an SVG group cannot take the focus. */}
+      <g aria-hidden="true">{children}</g>
     </svg>
   );
 }
