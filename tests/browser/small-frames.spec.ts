@@ -44,6 +44,16 @@ for (const size of [MOODLE, ZOOMED]) {
   });
 }
 
+test('a wrong answer stays in view with its verdict', async ({ page }) => {
+  await page.setViewportSize(ZOOMED);
+  await page.goto('/en/labs/l0-1/');
+  const answer = page.locator('astro-island:not([ssr])').getByRole('radio', { name: /-pve/ });
+  await answer.check();
+  await page.getByRole('button', { name: 'Check answer' }).click();
+  await expect(page.locator('.question').getByText('Not quite')).toBeInViewport(WHOLE);
+  await expect(answer).toBeInViewport(WHOLE);
+});
+
 test('a low web interface wraps the system log, and folds the task list until it is asked for', async ({
   page,
 }) => {

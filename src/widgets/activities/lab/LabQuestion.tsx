@@ -41,7 +41,10 @@ export function LabQuestion({ lang, id, question, isInView, onRight, onWrong }: 
   const [draft, setDraft] = useState<Answer>(() => blankAnswer(question, SEED));
   const [feedback, setFeedback] = useState<Grade>();
   useLayoutEffect(() => {
-    if (feedback) reveal(document.getElementById(`${id}-verdict`));
+    if (!feedback) return;
+    // The verdict pushes the answers down. Show both if they fit, and otherwise the verdict.
+    reveal(document.getElementById(FORM_ID));
+    reveal(document.getElementById(`${id}-verdict`));
   }, [feedback]);
   const check = () => {
     const graded = grade(question, draft, lang);
