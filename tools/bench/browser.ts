@@ -1,9 +1,16 @@
-/** Chromium launcher, viewport and CPU throttling shared by the browser benchmarks. */
+/** Chromium launcher, viewport and throttling shared by the browser benchmarks. */
 import { type Browser, chromium } from '@playwright/test';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
 
 export const LAPTOP = { viewport: { width: 1366, height: 768 } };
 export const CPU_SLOWDOWN = { rate: 4 };
+const TEN_MBIT = 10_000_000 / 8;
+export const NETWORK = {
+  offline: false,
+  latency: 40,
+  downloadThroughput: TEN_MBIT,
+  uploadThroughput: TEN_MBIT,
+};
 
 export async function withBrowser<T>(measure: (browser: Browser) => Promise<T>): Promise<T> {
   const browser = await chromium.launch({ executablePath: ensureChromium(), args: CHROMIUM_FLAGS });

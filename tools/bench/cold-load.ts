@@ -3,14 +3,12 @@
  * network.
  */
 import type { Browser, Response } from '@playwright/test';
-import { CPU_SLOWDOWN, LAPTOP, withBrowser } from './browser.ts';
+import { CPU_SLOWDOWN, LAPTOP, NETWORK, withBrowser } from './browser.ts';
 import { COLD_LOAD_CASES, type ColdLoadCase, playCase } from './cold-load-cases.ts';
 import { quantile } from './measure.ts';
 import { weightOf } from './page-weights.ts';
 
 const RUNS = 5;
-const TEN_MBIT = 10_000_000 / 8;
-const NETWORK = { offline: false, latency: 40, downloadThroughput: TEN_MBIT, uploadThroughput: TEN_MBIT };
 
 async function loadOnce(browser: Browser, base: string, one: ColdLoadCase) {
   const page = await browser.newPage(LAPTOP);

@@ -9,7 +9,7 @@ const WATCH_MS = 4000;
 const SCROLL_PAUSE_MS = 150;
 
 /** Runs in the page: returns the gaps before the frames in which the picture has changed. */
-function movingFrameGaps(figure: Element, watchMs: number): Promise<number[]> {
+export function movingFrameGaps(figure: Element, watchMs: number): Promise<number[]> {
   const gaps: number[] = [];
   let hasChanged = false;
   const observer = new MutationObserver(() => {

@@ -1,7 +1,9 @@
 /** Measures a page's download size before any interaction: bytes of HTML, CSS and JavaScript, each file gzipped. */
 import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Response } from '@playwright/test';
+import { readSite } from '../../src/site/build/site-files.ts';
 import { CHROMIUM_FLAGS, ensureChromium } from '../browser/chromium.ts';
+import { quantile } from './measure.ts';
 
 export interface PageWeight {
   readonly page: string;
@@ -57,4 +59,20 @@ export async function weighPages(base: string, pages: readonly string[]): Promis
   } finally {
     await browser.close();
   }
+}
+
+const NAMED_FILE = /(?<=(?:<link rel="stylesheet" href|<script[^>]* src)="\/)[^"]+/g;
+
+/**
+ * The median size of a build's pages, each with the styles and scripts that its HTML names. What those scripts import
+ * does not count, nor do pages that only forward to another.
+ */
+export function medianPageBytes(folder: string): number {
+  const site = readSite(folder);
+  const sizes = [...site].flatMap(([path, content]) => {
+    const files = (path.endsWith('.html') && content.toString().match(NAMED_FILE)) || [];
+    if (!files.some((file) => file.endsWith('.css'))) return [];
+    return [path, ...files].reduce((sum, file) => sum + gzipSync(site.get(file) ?? '').length, 0);
+  });
+  return quantile(sizes, 0.5);
 }

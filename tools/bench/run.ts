@@ -21,7 +21,8 @@ import { measureLessons } from './lesson-shape.ts';
 import { measureLimits } from './limits-speed.ts';
 import { measureLinks } from './link-speed.ts';
 import { measureLongRun } from './long-run-speed.ts';
-import { weighPages } from './page-weights.ts';
+import { measureNextPage } from './next-page.ts';
+import { medianPageBytes, weighPages } from './page-weights.ts';
 import { measureRecord } from './record-speed.ts';
 import { measureReplay } from './replay-speed.ts';
 import { serve } from './serve.ts';
@@ -56,6 +57,8 @@ const GOALS = {
   thousandYearsSeconds: 30,
   clickP95Ratio: 1.5,
   webInterfaceBytes: 77_000,
+  medianPageBytes: 55_000,
+  preparedPageRatio: 0.3,
   firstHourColdLoadRatio: 0.65,
   labColdLoadRatio: 0.8,
   labScriptBytes: 490_000,
@@ -107,7 +110,14 @@ function serveSite(): Promise<string> {
 }
 
 const parts = new Map<string, () => unknown>([
-  ['pages', async () => weighPages(await serveSite(), PAGES)],
+  [
+    'pages',
+    async () => ({
+      inBrowser: await weighPages(await serveSite(), PAGES),
+      medianBytes: medianPageBytes(values.dist ?? 'dist'),
+      besideMedianBytes: values.beside && medianPageBytes(values.beside),
+    }),
+  ],
   ['guides', async () => measureGuides(await serveSite())],
   ['lessons', async () => measureLessons(await serveSite())],
   ['figures', async () => measureFigures(await serveSite(), values.only)],
@@ -115,6 +125,11 @@ const parts = new Map<string, () => unknown>([
     'cold-load',
     async () =>
       measureColdLoad(await serveSite(), values.beside && (await serve(values.beside)), values.only),
+  ],
+  [
+    'next-page',
+    async () =>
+      measureNextPage(await serveSite(), values.beside && (await serve(values.beside)), values.only),
   ],
   ['idle', async () => measureIdleCpu(await serveSite(), values.beside && (await serve(values.beside)))],
   ['interactions', async () => measureInteractions(await serveSite())],

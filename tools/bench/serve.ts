@@ -1,4 +1,4 @@
-/** Serves a built site with gzip, as a web server in production would. */
+/** Serves a built site with gzip and caching, as a web server in production would. */
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -24,6 +24,7 @@ export async function serve(directory: string): Promise<string> {
       const body = cache.get(path) ?? gzipSync(await readFile(join(directory, path)));
       cache.set(path, body);
       const type = TYPES[extname(path)] ?? 'application/octet-stream';
+      if (path.startsWith('/_astro/')) response.setHeader('cache-control', 'max-age=31536000, immutable');
       response.writeHead(200, { 'content-type': type, 'content-encoding': 'gzip' }).end(body);
     } catch {
       response.writeHead(404).end();
