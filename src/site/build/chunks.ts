@@ -39,6 +39,7 @@ const SIMULATOR = ['src/simulator/experiments/dual-node.ts', 'src/widgets/workbe
 const PICTURE = ['src/widgets/workbench/picture/ClusterPicture.tsx', ...SIMULATOR];
 const TERMINAL = ['src/widgets/workbench/FreeWorkbench.tsx', ...WORKBENCH_RUNTIME];
 const LAB = ['src/widgets/activities/lab/Lab.tsx', ...LAB_RUNTIME, ...TERMINAL];
+const CALCULATOR = 'src/widgets/explorables/availability/calculator/Calculator.tsx';
 const families = (...names: string[]): string[] =>
   names.map((name) => `src/shell/programs/families/${name}.ts`);
 const QM = families('vms');
@@ -51,8 +52,12 @@ const GUEST_PROGRAMS = families('containers', 'storage', 'ha');
  */
 const RULES: readonly ChunkRule[] = [
   { chunk: 'page-base', from: EVERY_PAGE },
-  // A lesson's questions need these two, and would otherwise load the whole frame of the widgets.
-  { chunk: 'page-base', from: ['src/site/client/check-question.ts'], path: /format-number|text\/backticks/ },
+  // A lesson's questions need these, and would otherwise load the whole frame of the widgets.
+  {
+    chunk: 'page-base',
+    from: ['src/site/client/check-question.ts'],
+    path: /format-number|text\/backticks|announce/,
+  },
   { chunk: 'simulator', from: SIMULATOR, alsoFrom: [...LAB, ...CLICK_RUNTIME, ...QM], isLazy: true },
   // The landing page needs the rest at once, and a lab only when a guest is replicated or migrated.
   { chunk: 'transfers', from: SIMULATOR, isLazy: true },
@@ -88,6 +93,10 @@ const RULES: readonly ChunkRule[] = [
   { chunk: 'click-actions', from: [BROWSER_VIEW], alsoFrom: [CLICK_MODE], isLazy: true },
   { chunk: 'qm-base', from: QM, alsoFrom: HOST_PROGRAMS, isLazy: true },
   { chunk: 'guest-base', from: QM, alsoFrom: GUEST_PROGRAMS, isLazy: true },
+
+  // The formulas of availability are a few hundred bytes each. The pool tools need only the first of these.
+  { chunk: 'answers', from: [CALCULATOR], path: /availability\/notation\/duration/ },
+  { chunk: 'formulas', from: [CALCULATOR], path: /src\/availability\// },
 ];
 
 /** @throws for a path that no longer exists, which would otherwise change the chunks unnoticed. */
