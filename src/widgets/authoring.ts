@@ -89,3 +89,4 @@ export {
   seriesUnavailability,
 } from '../availability/combine.ts';
 export { downtimeIn, periodHours } from '../availability/downtime.ts';
+export { announced } from './ui/announce/announced.ts';
