@@ -99,3 +99,13 @@ test('nothing is prepared for a reader who saves data', async ({ page }) => {
   await expect(page.locator('[data-prerender]')).toHaveCount(0);
   expect(requested.filter((url) => url.includes('first-hour'))).toEqual([]);
 });
+
+test('the next page is prepared even if the browser reports no idle time', async ({ page }) => {
+  await page.addInitScript(() =>
+    Object.assign(window, {
+      requestIdleCallback: (run: () => void, { timeout = 0 } = {}) => timeout && setTimeout(run, timeout),
+    }),
+  );
+  await page.goto('/en/');
+  await expect(page.locator('a[data-prerender]')).toHaveAttribute('href', '/en/first-hour/');
+});

@@ -4,17 +4,17 @@ import type { Step } from '../../course/exercise/exercise.ts';
 import { commandsOf } from '../../course/script/script.ts';
 import { familiesToPrefetch, registry, wordsIn } from '../../shell/programs/registry.ts';
 import { isDataSaverOn } from '../ui/browser/data-saver.ts';
+import { idleAfter } from '../ui/browser/idle.ts';
 import type { ClusterScene } from './scene/page-scenes.ts';
 import { FULL_TERMINAL_MEDIA } from './terminal/useScreenChoice.ts';
 
-/** The delay before each download. Safari has no `requestIdleCallback` and relies on this delay alone. */
+/** The delay before each download. */
 const PAUSE_MS = 500;
 
 /** Resolves after a pause during which no input was entered and none was waiting for a download. */
 async function waitUntilIdle(scene: ClusterScene): Promise<void> {
   const { position } = scene.mark();
-  await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
-  if ('requestIdleCallback' in window) await new Promise((resolve) => requestIdleCallback(resolve));
+  await idleAfter(PAUSE_MS);
   if (scene.pending.peek() || scene.mark().position !== position) await waitUntilIdle(scene);
 }
 

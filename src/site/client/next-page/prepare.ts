@@ -3,6 +3,7 @@
  * link that the reader points at. A workbench is prerendered where the browser can do that. The rest is prefetched.
  */
 import { isDataSaverOn } from '../../../widgets/ui/browser/data-saver.ts';
+import { idleAfter } from '../../../widgets/ui/browser/idle.ts';
 import { prefetch } from './prefetch.ts';
 import { isWorkbench, PRERENDER, slugAt } from './rules.ts';
 
@@ -10,7 +11,7 @@ import { isWorkbench, PRERENDER, slugAt } from './rules.ts';
 const WAYS_ON = 'a:is([data-lab], [data-next-step], .button-primary)';
 /** A pointer that only crosses a link prepares nothing. */
 const HOVER_MS = 150;
-/** The same for scrolling past one. Safari has no `requestIdleCallback` and relies on this delay alone. */
+/** The same for scrolling past one. */
 const IN_VIEW_MS = 200;
 
 type Reason = 'likely' | 'pointed';
@@ -59,7 +60,7 @@ function prepareLikelyLink(): void {
   };
   const observer = new IntersectionObserver((entries) => {
     for (const { target, isIntersecting } of entries) isInView.set(target, isIntersecting);
-    setTimeout(() => ('requestIdleCallback' in window ? requestIdleCallback(choose) : choose()), IN_VIEW_MS);
+    void idleAfter(IN_VIEW_MS).then(choose);
   });
   for (const link of links) observer.observe(link);
 }
