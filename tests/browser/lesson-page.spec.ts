@@ -145,3 +145,13 @@ test('a guess that asks for a reset offers it in one click', async ({ page }) =>
   await expect(guess).toContainText('Guess first');
   await expect(guess.getByRole('button').first()).toBeFocused();
 });
+
+test('the first tab stop is a readable link to the content', async ({ page }) => {
+  await page.goto(LESSON);
+  await page.keyboard.press('Tab');
+  const link = page.getByRole('link', { name: /Skip to content|Zum Inhalt springen/ });
+  await expect(link).toBeFocused();
+  await expect(link).toBeInViewport({ ratio: 1 });
+  const background = await link.evaluate((element) => getComputedStyle(element).backgroundColor);
+  await expect(link).not.toHaveCSS('color', background);
+});
