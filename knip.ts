@@ -56,8 +56,8 @@ export default {
         ?.join('\n') ?? '',
   },
   ignoreBinaries: ['quorate'],
-  // Starlight registers the MDX integration.
-  ignoreDependencies: ['@astrojs/check', '@astrojs/mdx', 'cspell', '@cspell/dict-de-de'],
+  // Starlight registers the MDX integration, and an override uses `image-size`.
+  ignoreDependencies: ['@astrojs/check', '@astrojs/mdx', 'cspell', '@cspell/dict-de-de', 'image-size'],
   playwright: { config: ['playwright*.config.ts'] },
   ignoreExportsUsedInFile: { interface: true, type: true },
 } satisfies KnipConfig;
