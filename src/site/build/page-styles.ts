@@ -7,7 +7,7 @@ import { parse } from 'node-html-parser';
 import { TERMINAL_STYLES } from '../client/terminal-styles.ts';
 import { cached, reachable } from './chunk-rules.ts';
 import { mapPages, type SiteFiles } from './site-files.ts';
-import { type StyleGraph, sheetText } from './style-graph.ts';
+import { joinedSheets, type StyleGraph, sheetText } from './style-graph.ts';
 import { canApply, namesIn, parseRules } from './style-rules.ts';
 
 const STYLES = /<link rel="stylesheet" href="[^"]*\/(_astro\/[^"]+)"\/?>|<style>(.*?)<\/style>/gs;
@@ -74,20 +74,24 @@ export function withNeededStyles(site: SiteFiles, base: string, graph: StyleGrap
     added.set(file, Buffer.from(css));
     return file;
   };
-  // Astro joins small sheets in one `<style>`, a line for each.
-  const sheetsOf = (file: string | undefined, inline = ''): string[] =>
-    file ? [sheetText(site.get(file)?.toString() ?? '')] : inline.split('\n').filter(Boolean);
+  const linkedSheets = cached((file) => [sheetText(site.get(file)?.toString() ?? '')]);
+  const inlineSheets = cached((css) => joinedSheets(sheetText(css), graph) ?? []);
+  const sheetsOf = (file: string | undefined, inline = ''): readonly string[] =>
+    file ? linkedSheets(file) : inlineSheets(inline);
   const rewriteHead = (head: string, html: string): string => {
     const sheets = [...head.matchAll(STYLES)].flatMap(([, file, inline]) => sheetsOf(file, inline));
     const needs = needsOf(html, sheets, graph);
-    return head.replace(STYLES, (tag: string, file?: string, inline?: string) =>
-      runsOf(sheetsOf(file, inline), needs)
+    return head.replace(STYLES, (tag: string, file?: string, inline?: string) => {
+      const own = sheetsOf(file, inline);
+      // A `<style>` with rules of unknown origin stays as it is.
+      if (own.length === 0) return tag;
+      return runsOf(own, needs)
         .map(({ need, css }) => {
           if (need === 'now') return file ? tag : `<style>${css}</style>`;
           return `<link rel="${TERMINAL_STYLES}" href="${base}${file ?? addFile(css)}">`;
         })
-        .join(''),
-    );
+        .join('');
+    });
   };
   const pages = mapPages(site, (html) =>
     html.replace(/<head>.*?<\/head>/s, (head) => rewriteHead(head, html)),

@@ -1,4 +1,5 @@
 /** Records which source files each built style sheet holds, and which of them a script can import. */
+import { parse } from 'postcss';
 import type { OutputBundle, PluginContext } from 'rolldown';
 
 export interface StyleGraph {
@@ -16,8 +17,26 @@ export const emptyStyleGraph = (): StyleGraph => ({
   imports: new Map(),
 });
 
-/** A minified sheet is one line. Vite adds a second while it bundles. */
-export const sheetText = (file: string): string => file.split('\n', 1)[0] ?? '';
+/** A sheet without the space and comments between its rules, which Vite and Astro add. Licence comments stay. */
+export function sheetText(css: string): string {
+  const sheet = parse(css);
+  for (const node of [...sheet.nodes])
+    if (node.type === 'comment' && !node.text.startsWith('!')) node.remove();
+  for (const node of sheet.nodes) node.raws.before = '';
+  sheet.raws = { after: '', semicolon: true };
+  return sheet.toString();
+}
+
+/** Splits the text of a `<style>` into the built sheets that Astro has joined. Undefined if it holds anything else. */
+export function joinedSheets(text: string, graph: StyleGraph): readonly string[] | undefined {
+  if (text === '') return [];
+  const candidates = [...graph.sources.keys()].filter((sheet) => sheet !== '' && text.startsWith(sheet));
+  for (const sheet of candidates.sort((a, b) => b.length - a.length)) {
+    const rest = joinedSheets(text.slice(sheet.length), graph);
+    if (rest) return [sheet, ...rest];
+  }
+  return undefined;
+}
 
 function recordSheets(bundle: OutputBundle, { sources }: StyleGraph): void {
   for (const chunk of Object.values(bundle)) {

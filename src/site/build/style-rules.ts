@@ -1,46 +1,58 @@
-/** Tells by class names and data attributes alone whether the rules of a minified style sheet can apply to a page. */
+/** Tells by class names and data attributes alone whether the rules of a style sheet can apply to a page. */
+import { AtRule, type Node, parse, Rule } from 'postcss';
+import selectorParser, { type Selector } from 'postcss-selector-parser';
 
 /** Names of which a page must have at least one. */
 type AnyOf = readonly string[];
 
 export interface StyleRule {
+  /** The rule with the conditions around it, such as a media query. Rules with equal texts have the same effect. */
   readonly text: string;
   /** The conditions of each selector that has any. */
   readonly selectors: readonly (readonly AnyOf[])[];
 }
 
-const RULE = /(?:^|(?<=[{};]))([^{};@]+)\{(?:[^{}]*\})?/g;
-const INNERMOST_ARGUMENTS = /:([\w-]+)\(([^()]*)\)/g;
-
-/** Rewrites `:is(.a,.b)` and `:where(.a,.b)` as `.a|b`, and drops all other arguments. */
-function flatten(selectors: string): string {
-  const flatter = selectors.replace(INNERMOST_ARGUMENTS, (_all, name: string, list: string) => {
-    const classes = list.split(',').map((selector) => classesIn(selector)[0]?.join('|'));
-    return ['is', 'where'].includes(name) && !classes.includes(undefined) ? `.${classes.join('|')}` : '';
+/** `:is(.a, .b)` and `:where(.a, .b)` need one of their classes. The arguments of other pseudo-classes are ignored. */
+function classesIn(selector: Selector): readonly AnyOf[] {
+  return selector.nodes.flatMap((node) => {
+    if (node.type === 'class') return [[node.value]];
+    if (node.type !== 'pseudo' || ![':is', ':where'].includes(node.value)) return [];
+    const options = node.nodes.map((option) => classesIn(option)[0] ?? []);
+    return options.every(({ length }) => length > 0) ? [options.flat()] : [];
   });
-  return flatter === selectors ? flatter : flatten(flatter);
 }
 
-const classesIn = (selector: string): readonly AnyOf[] =>
-  (selector.match(/(?<=\.)[a-z_][\w|-]*/gi) ?? []).map((names) => names.split('|'));
+function dataAttributesIn(selector: Selector): readonly AnyOf[] {
+  return selector.nodes.flatMap((node) => {
+    if (node.type !== 'attribute' || !node.attribute.startsWith('data-')) return [];
+    return [
+      [node.operator === '=' && !node.insensitive ? `${node.attribute}=${node.value}` : node.attribute],
+    ];
+  });
+}
 
 /** Scripts change attributes, so these count only where a selector names no class. */
-function conditionsOf(selector: string): readonly AnyOf[] {
+function conditionsOf(selector: Selector): readonly AnyOf[] {
   const classes = classesIn(selector);
-  return classes.length > 0
-    ? classes
-    : (selector.match(/data-[\w-]+(=[\w-]+)?/g) ?? []).map((name) => [name]);
+  return classes.length > 0 ? classes : dataAttributesIn(selector);
+}
+
+/** The headings of the blocks around a node, outermost first. */
+function contextOf({ parent }: Node): string {
+  if (parent instanceof AtRule) return `${contextOf(parent)}@${parent.name} ${parent.params}{`;
+  return parent instanceof Rule ? `${contextOf(parent)}${parent.selector}{` : '';
 }
 
 /** The rules that depend on a class or a data attribute. */
 export function parseRules(css: string): readonly StyleRule[] {
-  return [...css.matchAll(RULE)].flatMap(([text, list = '']) => {
-    const selectors = flatten(list)
-      .split(',')
-      .map(conditionsOf)
-      .filter(({ length }) => length > 0);
-    return selectors.length > 0 ? { text, selectors } : [];
+  const rules: StyleRule[] = [];
+  parse(css).walkRules((rule) => {
+    if (rule.parent instanceof AtRule && rule.parent.name.endsWith('keyframes')) return;
+    const { nodes } = selectorParser().astSync(rule.selector);
+    const selectors = nodes.map(conditionsOf).filter(({ length }) => length > 0);
+    if (selectors.length > 0) rules.push({ text: contextOf(rule) + rule.toString(), selectors });
   });
+  return rules;
 }
 
 /** The page's class names, and its data attributes as both `data-a` and `data-a=b`. */
