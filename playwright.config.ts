@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { CHROMIUM_FLAGS, findChromium } from './tools/browser/chromium.ts';
+import { findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
 
 const port = Number(process.env.QUORATE_PORT ?? 4329);
 /** Set it to test a site that is served already; otherwise the built `dist` is served. */
@@ -17,7 +17,8 @@ export default defineConfig({
   reporter: process.env.CI ? [['list']] : [['line']],
   use: {
     baseURL: served ?? `http://localhost:${port}`,
-    launchOptions: { executablePath: findChromium(), args: CHROMIUM_FLAGS },
+    // A new tab joins the process of the others, which has compiled the site's scripts already.
+    launchOptions: { executablePath: findChromium(), args: [...TEST_FLAGS, '--process-per-site'] },
     locale: 'de-DE',
   },
   webServer: served

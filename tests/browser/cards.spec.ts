@@ -1,8 +1,8 @@
-import { expect, type Page, test } from '@playwright/test';
-import { variantsOf } from '../../tools/test/scope.ts';
+import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { answerCard } from './support/cards.ts';
 import { TERM_COUNT } from './support/content.ts';
+import { test } from './support/test.ts';
 
 const WORDS = {
   left: (count: number) => `Heute noch ${count} Karten`,
@@ -68,7 +68,7 @@ test('flash cards are flipped and graded by keyboard, and a reload continues wit
   await expect(cards).toContainText(WORDS.left(10));
 });
 
-for (const { lang, root, colorScheme } of variantsOf(LANGUAGES)) {
+for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`flash cards in ${lang}`, () => {
     test('pass axe on the front, the back and the final screen in a narrow window', async ({ page }) => {
       await page.emulateMedia({ colorScheme });

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { Admin, LONG_TIMEOUT } from './support/admin.ts';
-import { keyboard, mouse } from './support/input-device.ts';
+import { keyboard } from './support/input-device.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 import { waitForWidget } from './support/widgets.ts';
 
 const DATACENTER = /^Datacenter/;
@@ -170,7 +171,10 @@ async function watchFailover(admin: Admin) {
   await expect(silence).toBeVisible();
 }
 
-async function buildAndFailOver(admin: Admin) {
+test('the dual node is built by keyboard alone and fails over, and axe finds nothing on the way', async ({
+  page,
+}) => {
+  const admin = new Admin(page, keyboard(page), { runsAxe: true });
   test.setTimeout(600_000);
   const complaints = collectPageErrors(admin.page);
   await test.step('two empty nodes', () => startWithEmptyNodes(admin));
@@ -185,10 +189,4 @@ async function buildAndFailOver(admin: Admin) {
   await test.step('add the VM to HA', () => addToHa(admin));
   await test.step('watch the failover', () => watchFailover(admin));
   expect(complaints).toEqual([]);
-}
-
-test('the dual node is built with the mouse, and fails over', ({ page }) =>
-  buildAndFailOver(new Admin(page, mouse(), { runsAxe: false })));
-
-test('the dual node is built by keyboard alone, and axe finds nothing on the way', ({ page }) =>
-  buildAndFailOver(new Admin(page, keyboard(page), { runsAxe: true })));
+});

@@ -1,9 +1,10 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { guideOf } from '../../src/site/exercises/catalog.ts';
 import { CATALOG } from '../../src/site/exercises/index.ts';
 import { LANGUAGES } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 
 const SLUGS: readonly string[] = [
   ...COURSE.flatMap((module) => module.lessons.map((lesson) => lessonSlug(module, lesson))),

@@ -1,6 +1,7 @@
 /** The frame of the web interface: tree, menus, tasks and layout, in the workbench and on its own in a lesson. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
 const PATIENT = { timeout: 60_000 };

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { expectStep, finishStep, isFullScreen, seekToStep } from './support/demo.ts';
-import { test } from './support/network.ts';
+import { test } from './support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 test.beforeEach(({ context }) =>

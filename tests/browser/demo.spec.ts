@@ -10,8 +10,8 @@ import {
   jumpToStep,
   seekToStep,
 } from './support/demo.ts';
-import { test } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 

@@ -3,8 +3,8 @@ import { caseNumberOf, parseCase } from '../../src/course/drill/case-number.ts';
 import { namesOf } from '../../src/course/exercise/ticket-names.ts';
 import { ticketSummaries } from '../../src/site/exercises/tickets.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
-import { test } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 const TICKETS = await ticketSummaries('en');

@@ -1,7 +1,10 @@
 /** Input in a widget before its script has loaded. */
 import { expect, type Page } from '@playwright/test';
-import { type Network, test } from './support/network.ts';
+import type { Network } from './support/network.ts';
+import { test } from './support/test.ts';
 import { expandSection } from './support/widgets.ts';
+
+test.use({ sharesContext: false });
 
 /** Opens a page and holds back its widgets' scripts until the returned function is called. */
 async function openUnhydrated(page: Page, network: Network, path: string): Promise<() => void> {

@@ -1,8 +1,11 @@
 /** The incidents of the practical exam, and the certificate that follows them. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { examBeforeLastIncident } from './support/exam.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
+
+test.use({ sharesContext: false });
 
 const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 240_000 });

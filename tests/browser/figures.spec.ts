@@ -1,10 +1,10 @@
 /** The live figures in their lessons. What each frame shows is tested in `tests/unit/widgets/figures/`. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonSlugs, readPage } from '../../tools/content/lesson-page.ts';
-import { variantsOf } from '../../tools/test/scope.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { test } from './support/test.ts';
 import { textSizesIn } from './support/text-sizes.ts';
 import { tabTo } from './support/widgets.ts';
 
@@ -40,6 +40,7 @@ test('a reader causes a split-brain by keyboard, and hears each result once it h
   await expect(figure).toHaveRole('figure');
   await expect(figure.getByRole('img')).toHaveAccessibleName(/Two servers are joined by a cable/);
   await expect(status).toBeEmpty();
+  await expect.poll(() => isMoving(figure)).toBe(true);
   await tabTo(page, figure.getByRole('button', { name: 'Cut the cable' }));
   await page.keyboard.press('Enter');
   await expect.poll(() => said.join(), PLAYING).toContain('PMX2 hears nothing');
@@ -51,6 +52,9 @@ test('a reader causes a split-brain by keyboard, and hears each result once it h
   expect(await isMoving(figure)).toBe(false);
   await figure.getByRole('button', { name: 'Again' }).press('Enter');
   await expect(figure.getByRole('button', { name: 'Cut the cable' })).toBeVisible();
+  for (const name of ['Pause', 'Play']) await figure.getByRole('button', { name }).click();
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  await expect.poll(() => isMoving(figure)).toBe(false);
 });
 
 test('a slider answers to the keyboard, and its figure announces the result', async ({ page }) => {
@@ -62,17 +66,6 @@ test('a slider answers to the keyboard, and its figure announces the result', as
   await expect(figure.getByRole('status')).toContainText(/1\sh\s20\smin/);
   await figure.getByRole('button', { name: 'Again' }).click();
   await expect(repair).toHaveAttribute('aria-valuetext', /^8\sh$/);
-});
-
-test('a figure moves only while it is in view and not paused', async ({ page }) => {
-  const figure = await openFigure(page, 'silence');
-  await expect.poll(() => isMoving(figure)).toBe(true);
-  await figure.getByRole('button', { name: 'Pause' }).click();
-  expect(await isMoving(figure)).toBe(false);
-  await figure.getByRole('button', { name: 'Play' }).click();
-  await expect.poll(() => isMoving(figure)).toBe(true);
-  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-  await expect.poll(() => isMoving(figure)).toBe(false);
 });
 
 test('with reduced motion, the reader steps through fencing', async ({ page }) => {
@@ -159,10 +152,10 @@ const LESSONS = lessonSlugs().filter((slug) =>
 );
 const MOST_CLICKS = 12;
 
-for (const [root, width] of variantsOf([
+for (const [root, width] of [
   ['/', 320],
   ['/en/', 1366],
-] as const)) {
+] as const) {
   test.describe(`${root} at ${width} px`, () => {
     test.use({ viewport: { width, height: 768 }, contextOptions: { reducedMotion: 'reduce' } });
 

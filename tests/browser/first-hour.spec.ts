@@ -1,10 +1,12 @@
-import { expect, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { Admin, LONG_TIMEOUT } from './support/admin.ts';
 import { recordAnnouncements } from './support/announcements.ts';
 import { goToNextStep } from './support/guide.ts';
 import { keyboard, mouse } from './support/input-device.ts';
+import { firstHourCheck } from './support/lab-layout.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 import { changeLanguage, speedUp } from './support/workbench.ts';
 
 const DESKTOP = { width: 1366, height: 768 };
@@ -16,15 +18,28 @@ test.use({ actionTimeout: 30_000, viewport: DESKTOP });
 const button = ({ page }: Admin, name: string) =>
   page.locator('.lab').getByRole('button', { name, exact: true });
 
-async function goOnTo({ page }: Admin, title: string) {
+let expectFits: ReturnType<typeof firstHourCheck>;
+
+async function leaveResult(page: Page, next: string) {
+  await expect(page.locator('.lab-next')).toBeVisible(LONG_TIMEOUT);
+  await expectFits(`the result before ${next}`);
   await goToNextStep(page);
+}
+
+async function goOnTo({ page }: Admin, title: string) {
+  await leaveResult(page, title);
   await expect(page.locator('.guide h2')).toHaveText(title, LONG_TIMEOUT);
   await expect(page.locator('.guide h2')).toBeInViewport();
+  await expectFits(title);
 }
 
 async function answer({ page, input }: Admin, option: RegExp) {
-  await input.press(page.locator('.lab').getByRole('radio', { name: option }));
+  const radio = page.locator('.lab').getByRole('radio', { name: option });
+  await expect(radio).toBeVisible(LONG_TIMEOUT);
+  await expectFits(`before the answer ${option}`);
+  await input.press(radio);
   await input.press(page.locator('.guide [type=submit]'));
+  await expectFits(`after the answer ${option}`);
 }
 
 async function expectAccessible({ page }: Admin, state: string) {
@@ -170,7 +185,10 @@ async function solveIncident(admin: Admin) {
   await admin.press('Replication', 'Schedule now');
 }
 
-test('a newcomer clicks through the first hour and keeps the result', async ({ page, context }) => {
+test('a newcomer clicks through the first hour, which fits the screen, and keeps the result', async ({
+  page,
+  context,
+}) => {
   test.setTimeout(600_000);
   const complaints = collectPageErrors(page);
   const admin = new Admin(page, mouse(), { runsAxe: false });
@@ -183,6 +201,8 @@ test('a newcomer clicks through the first hour and keeps the result', async ({ p
   await expect(page.locator('.guide h2')).toHaveText('Create a cluster', LONG_TIMEOUT);
   await expect(page.locator('.lab-where')).toContainText('demo');
   await expect(admin.tree).toBeVisible(LONG_TIMEOUT);
+  expectFits = firstHourCheck(page);
+  await expectFits('the start');
   await expectAccessible(admin, 'start');
   await speedUp(page);
 
@@ -191,10 +211,11 @@ test('a newcomer clicks through the first hour and keeps the result', async ({ p
   for (const chapter of [joinCluster, loseQuorum, addThirdVote, replicate, pullPlug, solveIncident])
     await test.step(chapter.name, () => chapter(admin));
 
-  await goToNextStep(page);
+  await leaveResult(page, 'the end');
   const figures = page.locator('.tour-figure');
   await expect(figures).toHaveText([/^[2-5]\smin/, /\d\s(s|min)/], LONG_TIMEOUT);
   const measured = await figures.allInnerTexts();
+  await expectFits('the end');
   await expectAccessible(admin, 'end');
   await changeLanguage(page, 'Deutsch');
   await expect(page.locator('.tour-end')).toContainText('Ihre Ausfallzeit', LONG_TIMEOUT);

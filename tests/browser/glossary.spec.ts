@@ -1,6 +1,7 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { ERRATUM_COUNT, TERM_COUNT } from './support/content.ts';
+import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 
 const LESSON = 'dual-node/fencing/';

@@ -1,12 +1,8 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
-import { EXAMPLE_NAME } from '../../src/course/how-to/names.ts';
-import { guideOf } from '../../src/site/exercises/catalog.ts';
-import { CATALOG } from '../../src/site/exercises/index.ts';
-import { variantsOf } from '../../tools/test/scope.ts';
-import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { expectNoViolations } from './support/accessibility.ts';
+import { CONTROLS, GUIDES } from './support/how-to.ts';
+import { test } from './support/test.ts';
 
-const GUIDES = CATALOG.flatMap((entry) => guideOf(entry) ?? []);
-const CONTROLS = ':is(.names, .guide-command) :is(input, select, button):visible';
 const UNLOCK = '/en/how-to/unlock-guest/';
 
 const rowOf = (page: Page, hasText: string): Locator =>
@@ -15,24 +11,6 @@ const fieldOf = (page: Page, name: string): Locator => page.locator(`main [name=
 const clipboardOf = (page: Page): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
-
-for (const root of variantsOf(['/', '/en/'])) {
-  test(`every guide in ${root} prints without controls and fits a phone`, async ({ page }) => {
-    test.slow();
-    await page.setViewportSize({ width: 320, height: 640 });
-    for (const guide of GUIDES) {
-      await page.goto(`${root}how-to/${guide}/`);
-      await expectNoSidewaysScroll(page);
-      expect
-        .soft((await page.locator('.own-command').allTextContents()).join(), guide)
-        .not.toMatch(EXAMPLE_NAME);
-      await page.emulateMedia({ media: 'print' });
-      await expect(page.locator(CONTROLS)).toHaveCount(0);
-      await expect(page.locator('.guide-practise .button')).toBeHidden();
-      await page.emulateMedia({ media: null });
-    }
-  });
-}
 
 test('the keyboard leads from the index to a guide, its exercise and back', async ({ page }) => {
   const follow = (name: string) =>
@@ -148,27 +126,6 @@ test('an answer hides its branch in every guide, but not on paper', async ({ pag
   await expect(removal).toBeHidden();
   await page.emulateMedia({ media: 'print' });
   await expect(removal).toBeVisible();
-});
-
-test('no answer takes a check out of reach', async ({ page }) => {
-  test.slow();
-  await page.setViewportSize({ width: 1366, height: 768 });
-  for (const path of GUIDES.flatMap((guide) => [`/how-to/${guide}/`, `/en/how-to/${guide}/`])) {
-    await page.goto(path);
-    const hidden = await page.evaluate(() => {
-      const all = (selector: string) => [...document.querySelectorAll(selector)];
-      const checks = all('.guide-stop').filter((check) => check.checkVisibility());
-      const hidden = all('main option').flatMap((option) => {
-        option.selected = true;
-        option.parentElement.dispatchEvent(new Event('input', { bubbles: true }));
-        for (const fold of all('.guide-other')) fold.open = true;
-        return checks.filter((check) => !check.checkVisibility()).map((check) => check.textContent);
-      });
-      sessionStorage.clear();
-      return hidden;
-    });
-    expect.soft(hidden, path).toEqual([]);
-  }
 });
 
 test('the update guide folds the checks for other clusters, and leads on to the next node', async ({

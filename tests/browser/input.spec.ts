@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './support/test.ts';
 
 for (const storage of ['full', 'denied']) {
   test(`a lesson works and shows a notice when storage is ${storage}`, async ({ page }) => {

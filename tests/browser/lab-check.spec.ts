@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { build, collect } from '../unit/my-cluster/lab-check/builds.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
 import { goToNextStep } from './support/guide.ts';
-import { test } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };
 

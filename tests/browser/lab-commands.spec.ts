@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
 import { goToNextStep } from './support/guide.ts';
+import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };
 

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 
 const RECORD = JSON.stringify({
   format: 'quorate-record',

@@ -1,8 +1,9 @@
 /** Labs done with the web interface alone, where the real one could do them too. */
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { goToNextStep } from './support/guide.ts';
+import { test } from './support/test.ts';
 import { speedUp } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };

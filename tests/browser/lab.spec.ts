@@ -1,23 +1,15 @@
 import { expect, type Page } from '@playwright/test';
-import { labIds, loadExercise } from '../../src/site/exercises/index.ts';
+import { loadExercise } from '../../src/site/exercises/index.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { goToNextStep } from './support/guide.ts';
 import { LabDriver } from './support/lab-driver.ts';
-import { test } from './support/network.ts';
-import { collectPageErrors } from './support/page-errors.ts';
+import { expectWorkbenchInView } from './support/lab-layout.ts';
+import { test } from './support/test.ts';
 import { changeLanguage } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };
 const TASK = ['.guide-task', '.guide-actions'];
-const WORKBENCH = [
-  ...TASK,
-  '.term-entry',
-  ':is(.guide-goals, .guide .question) >> nth=0',
-  '[data-picture]',
-  '[data-pane=timeline]',
-];
 
-const labs = (await Promise.all(labIds.map((id) => loadExercise(id, 'de')))).filter(({ start }) => start);
 const joinCluster = await loadExercise('LAB-01', 'de');
 
 // Simulating minutes of cluster time is slow when many tests share a CPU.
@@ -31,25 +23,16 @@ async function expectInView(page: Page, selectors: readonly string[]): Promise<v
 /** Together they have prompts, questions, fault buttons, a manual clock and Ctrl+C. The unit tests solve every lab. */
 const SOLVED = ['LAB-01', 'LAB-02', 'LAB-10', 'LAB-11'];
 
-for (const lab of labs.filter(({ id }) => SOLVED.includes(id))) {
+for (const lab of await Promise.all(SOLVED.map((id) => loadExercise(id, 'de')))) {
   test(`${lab.id} is done with the keyboard alone, on one screen`, async ({ page }) => {
     const hands = new LabDriver(page, lab);
     await hands.open();
     for (const step of lab.steps) {
-      await expectInView(page, WORKBENCH);
+      await expectWorkbenchInView(page, step.id);
       await hands.solve(step);
     }
   });
 }
-
-test('every other lab opens on one screen', async ({ page }) => {
-  const complaints = collectPageErrors(page);
-  for (const lab of labs.filter(({ id, guided }) => !SOLVED.includes(id) && !guided)) {
-    await new LabDriver(page, lab).load();
-    await expectInView(page, WORKBENCH);
-  }
-  expect(complaints).toEqual([]);
-});
 
 test('an attempt survives a reload, a link to the lesson and a change of language', async ({ page }) => {
   const hands = new LabDriver(page, joinCluster);

@@ -1,6 +1,7 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
+import { test } from './support/test.ts';
 
 test('one click on the landing page shows a failover', async ({ page }) => {
   const downloads: string[] = [];

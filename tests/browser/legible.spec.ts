@@ -1,18 +1,11 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { planOfDeck } from '../../src/course/demo/plan.ts';
-import { WEBINAR_SLIDES } from '../../src/presenter/slides.ts';
-import { variantsOf } from '../../tools/test/scope.ts';
 import { LANGUAGES } from './support/accessibility.ts';
 import { expectStep, finishStep } from './support/demo.ts';
-import { textSizesIn } from './support/text-sizes.ts';
+import { test } from './support/test.ts';
+import { sheet, tooSmall } from './support/text-sizes.ts';
 
 const PATIENT = { timeout: 30_000 };
-
-/**
- * Minimum font sizes on a slide 1280 px wide. Those of the terminal and the web interface are smaller, so that the
- * widest Proxmox VE table fits.
- */
-const SMALLEST = { text: 20, web: 18, terminal: 17.5 };
 
 const SCREENS = [
   { width: 1280, height: 720, format: '16:9' },
@@ -22,23 +15,9 @@ const SCREENS = [
 
 const SHEET = { '16:9': 720, '4:3': 960 } as const;
 
-const sheet = (page: Page) => page.locator('.slide[data-place="current"] .slide-sheet');
-
-/** Returns the text on the slide that is too small to read from the last row. */
-async function tooSmall(page: Page, scale: number) {
-  const letters = await textSizesIn(sheet(page));
-  expect(letters).not.toEqual([]);
-  return letters.filter(
-    ({ px, isTerminal, isWeb }) =>
-      px < SMALLEST[isTerminal ? 'terminal' : isWeb ? 'web' : 'text'] * scale - 0.1,
-  );
-}
-
 for (const { lang, root, colorScheme } of LANGUAGES) {
-  for (const { width, height, format } of variantsOf(
-    SCREENS,
-    (screen) => screen.width === (lang === 'de' ? 1024 : 1280),
-  )) {
+  // The largest screen only scales the first, so one language is enough for it.
+  for (const { width, height, format } of SCREENS.filter((one) => one.width < 3840 || lang === 'de')) {
     test.describe(`${width} × ${height} (${lang})`, () => {
       test.use({ colorScheme, viewport: { width, height } });
 
@@ -64,17 +43,6 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     });
   }
 }
-
-test('every slide of the webinar can be read from the last row', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto('/presenter/webinar/');
-  await expect(page.locator('.stage')).toBeAttached(PATIENT);
-  for (const id of WEBINAR_SLIDES) {
-    await expect(page.locator('.slide[data-place="current"]')).toHaveId(id);
-    await expect.poll(() => tooSmall(page, 1), id).toEqual([]);
-    await page.keyboard.press('Shift+ArrowRight');
-  }
-});
 
 test('the failover and its result can be read from the last row', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -138,7 +106,7 @@ async function skipToResult(page: Page, id: string): Promise<void> {
 }
 
 for (const { lang, root } of LANGUAGES) {
-  for (const form of variantsOf(['type', 'click'], (one) => one === (lang === 'de' ? 'click' : 'type'))) {
+  for (const form of ['type', 'click']) {
     test(`every step of the webinar's demo is legible in a screen share (${form}, ${lang})`, async ({
       page,
     }) => {

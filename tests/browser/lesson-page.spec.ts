@@ -1,7 +1,8 @@
 /** What every lesson's page does: contents, ending, folds and a widget's menu. */
-import { type BrowserContext, expect, type Page, test } from '@playwright/test';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 import { chooseWidgetAction, openWidget } from './support/widgets.ts';
 import { chooseInMenu } from './support/workbench.ts';
 

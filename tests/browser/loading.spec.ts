@@ -4,8 +4,10 @@ import { weightOf } from '../../tools/bench/page-weights.ts';
 import { weighWebInterface } from '../../tools/bench/web-interface-speed.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { seekToStep } from './support/demo.ts';
-import { test } from './support/network.ts';
+import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
+
+test.use({ sharesContext: false });
 
 /** Gzipped kilobytes: the sizes in docs/code/performance.md, plus about 10 %. */
 const BUDGET_KB = {

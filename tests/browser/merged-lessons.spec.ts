@@ -1,5 +1,6 @@
 /** A learner of an earlier release comes back to a lesson that has been merged into another. */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from './support/test.ts';
 import { waitForWidget } from './support/widgets.ts';
 
 test('an old link opens its widget in the successor, where the old progress counts', async ({ page }) => {

@@ -1,20 +1,14 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { EXAMPLE } from '../../src/widgets/activities/my-cluster/example.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
+import { tabTo } from './support/widgets.ts';
 
 const PATIENT = { timeout: 60_000 };
 
 test.describe.configure({ timeout: 180_000 });
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
-
-async function tabTo(page: Page, element: Locator): Promise<void> {
-  for (let presses = 0; presses < 150; presses++) {
-    if (await element.evaluate((node) => node === document.activeElement)) return;
-    await page.keyboard.press('Tab');
-  }
-  throw new Error(`The keyboard does not reach ${element}.`);
-}
 
 async function press(page: Page, element: Locator): Promise<void> {
   await tabTo(page, element);

@@ -1,8 +1,9 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { mergedLessons } from '../../src/site/course/merged-lessons.ts';
 import { ROUTES } from '../released/samples.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 
 /** Pages that open from a shared link or from a script's button. */
 const OPENED_WITH_STATE = /^\/en\/(embed\/|exercise\/|assignment\/task\/|drills\/ticket\/|presenter\/deck\/)/;

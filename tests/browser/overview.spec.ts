@@ -1,9 +1,10 @@
 /** Tests the course overview, the course's sidebar, and what a returning learner sees. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { formatRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, type LearnerRecord, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS, COURSE, LESSONS } from '../../src/site/course/course-map.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 
 const FIRST_MODULE = CORE_LESSONS.filter(({ id }) => id.startsWith('L1.'));
 const AFTER_FIRST_HOUR = withEntry(

@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { test as base, expect, type Page } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { expectUsableGuide, GUIDES } from './support/how-to.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 const DOCS = new URL('../../content/docs/', import.meta.url);
 
@@ -22,28 +24,15 @@ const PAGES = readdirSync(DOCS, { recursive: true, encoding: 'utf8' })
     layout: layoutOf(file),
   }));
 
-/** One browser page per worker visits the whole site, as a reader does. Each test clears its collected errors. */
-const test = base.extend<object, { visitor: { page: Page; complaints: string[] } }>({
-  visitor: [
-    async ({ browser }, use, { project }) => {
-      const { baseURL, locale } = project.use;
-      const page = await browser.newPage({ baseURL, locale });
-      await use({ page, complaints: collectPageErrors(page) });
-      await page.close();
-    },
-    { scope: 'worker' },
-  ],
-});
-
 for (const [turn, { root, colorScheme }] of LANGUAGES.entries()) {
   for (const { slug, layout } of PAGES) {
     // The languages share their markup, so axe scans one. Choosing by the slug keeps the choice when pages are added.
     const isScanned = slug.length % LANGUAGES.length === turn;
     const bothThemes = PAGES.find((other) => other.layout === layout)?.slug === slug;
     test(`${root}${slug} ${isScanned ? 'breaks no rule' : 'loads'}, fits a phone and makes no third-party requests`, async ({
-      visitor: { page, complaints },
+      page,
     }) => {
-      complaints.length = 0;
+      const complaints = collectPageErrors(page);
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width: 320, height: 640 });
       await page.goto(root + slug);
@@ -52,6 +41,7 @@ for (const [turn, { root, colorScheme }] of LANGUAGES.entries()) {
       await page.setViewportSize({ width: 1280, height: 720 });
       if (isScanned) await expectNoViolations(page, { bothThemes });
       else await page.waitForLoadState('networkidle');
+      if (GUIDES.some((guide) => slug === `how-to/${guide}/`)) await expectUsableGuide(page);
       expect(complaints).toEqual([]);
     });
   }

@@ -1,9 +1,10 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { formatRecord, parseRecord } from '../../src/course/record/format.ts';
 import { EMPTY_RECORD, readSection, withEntry } from '../../src/course/record/record.ts';
 import { CORE_LESSONS, COURSE } from '../../src/site/course/course-map.ts';
 import { expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 test('one button leads from the finished first hour through the core to its three ways on', async ({
   page,

@@ -1,6 +1,7 @@
 /** The cluster and pool pictures by keyboard. */
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 import { expectPictureReady } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };

@@ -1,4 +1,4 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { questionCount } from '../../src/course/advice/placement.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { shownOrder } from '../../src/course/quiz/shuffle.ts';
@@ -9,6 +9,7 @@ import { localBank } from '../../src/site/quizzes/bank.ts';
 import { placementModules } from '../../src/site/quizzes/placement.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 const KNOWN = placementModules(COURSE, PLACEMENT_QUESTIONS, localBank('en')).filter(({ id }) =>
   ['M0', 'M2'].includes(id),

@@ -1,6 +1,6 @@
 /** The course on an intranet address without TLS, where browsers withhold the secure-context APIs. */
 import { expect, test } from '@playwright/test';
-import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
+import { findChromium, TEST_FLAGS } from '../../tools/browser/chromium.ts';
 import { chooseWidgetAction, waitForWidget } from './support/widgets.ts';
 
 const HOST = 'intranet.test';
@@ -8,7 +8,7 @@ const HOST = 'intranet.test';
 test.use({
   launchOptions: {
     executablePath: findChromium(),
-    args: [...CHROMIUM_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
+    args: [...TEST_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
   },
 });
 

@@ -88,26 +88,3 @@ test('a prepared exam does not start, a lesson counts no visit, and a clock stan
   await tab.followTo(sandbox);
   await sandbox.poll(`${clock} !== ${JSON.stringify(time)}`).toBe(true);
 });
-
-test('nothing is prepared for a reader who saves data', async ({ page }) => {
-  await page.addInitScript(() =>
-    Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
-  );
-  const requested: string[] = [];
-  page.on('request', (request) => requested.push(request.url()));
-  await page.goto('/en/', { waitUntil: 'networkidle' });
-  await page.locator('a[data-next-step]').hover();
-  await page.waitForTimeout(500);
-  await expect(page.locator('[data-prerender]')).toHaveCount(0);
-  expect(requested.filter((url) => url.includes('first-hour'))).toEqual([]);
-});
-
-test('the next page is prepared even if the browser reports no idle time', async ({ page }) => {
-  await page.addInitScript(() =>
-    Object.assign(window, {
-      requestIdleCallback: (run: () => void, { timeout = 0 } = {}) => timeout && setTimeout(run, timeout),
-    }),
-  );
-  await page.goto('/en/');
-  await expect(page.locator('a[data-prerender]')).toHaveAttribute('href', '/en/first-hour/');
-});

@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { drawQuiz, MODULE_QUIZ_SIZE as SIZE } from '../../src/course/quiz/draw.ts';
 import { byKey } from '../../src/course/quiz/local-bank.ts';
 import { startRound } from '../../src/course/quiz/round.ts';
@@ -8,6 +8,7 @@ import { CORE_LESSONS } from '../../src/site/course/course-map.ts';
 import { localBank } from '../../src/site/quizzes/bank.ts';
 import { samplesOf } from '../released/samples.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 
 const QUIZ = 'availability/quiz/';
 
@@ -127,21 +128,23 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       await expect(page.locator('.card legend')).toContainText(wrong);
     });
 
-    test('passes axe in every state', async ({ page }) => {
+    test('fits 320 px in every state, and the German page passes axe', async ({ page }) => {
       test.setTimeout(180_000);
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width: 320, height: 800 });
       const types = ['M0-Q1@2', 'M0-Q8@2', 'M0-Q7@2', 'M0-Q11', 'M0-Q6@3', 'M7-Q10@2'];
       const quiz = await openRound(page, root, types);
+      // Both languages have the same markup and colours.
+      const scan = () => lang === 'de' && expectNoViolations(page);
       for (const _ of types) {
-        await expectNoViolations(page);
+        await scan();
         await answerAnyhow(quiz);
-        await expectNoViolations(page);
+        await scan();
         await expectNoSidewaysScroll(page);
         await quiz.locator('.quiz-actions button').click();
       }
       await expect(quiz.locator('.quiz-score')).toBeVisible();
-      await expectNoViolations(page);
+      await scan();
     });
   });
 }

@@ -1,10 +1,11 @@
 /** Data and links saved since 0.2.0 must still open without loss. */
 
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { needsBrowser, RELEASES, type Sample } from '../released/samples.ts';
 import { answerCard } from './support/cards.ts';
 import { expectRun, openSample, runStatusCommands } from './support/released.ts';
+import { test } from './support/test.ts';
 import { waitForWidget } from './support/widgets.ts';
 
 const squeeze = (text: string) => text.replace(/\s/g, '');

@@ -1,5 +1,5 @@
 /** Released routes and samples on their pages. Their content is checked in tests/unit/released. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { mergedLessons } from '../../src/site/course/merged-lessons.ts';
 import {
   ANCHORS,
@@ -11,6 +11,7 @@ import {
   samplesOf,
 } from '../released/samples.ts';
 import { expectRun, openSample } from './support/released.ts';
+import { test } from './support/test.ts';
 import { waitForWidget } from './support/widgets.ts';
 import { openMenu } from './support/workbench.ts';
 

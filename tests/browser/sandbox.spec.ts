@@ -4,12 +4,12 @@ import { outcomeOf } from '../../src/course/run/outcome.ts';
 import { checkEntries } from '../../src/course/run/replay.ts';
 import { decodeRun, encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
-import { variantsOf } from '../../tools/test/scope.ts';
 import { explorationRun } from '../unit/course/run/long-runs.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
-import { type Network, test } from './support/network.ts';
+import type { Network } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
 import { chooseInMenu, expectPictureReady, paneTab } from './support/workbench.ts';
 
@@ -119,7 +119,7 @@ test('web interface and timeline show the same cluster as the picture', async ({
   await expectNoViolations(page);
 });
 
-for (const { lang, root, colorScheme } of variantsOf(LANGUAGES, ({ lang }) => lang === 'en')) {
+for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a cluster is broken, repaired and replaced by keyboard (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
     const complaints = collectPageErrors(page);

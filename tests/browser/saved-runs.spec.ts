@@ -4,7 +4,7 @@ import { DUAL_NODE } from '../../src/course/start/presets.ts';
 import type { Start } from '../../src/course/start/start.ts';
 import { SEVEN_NODES } from '../unit/course/start/custom-cluster.ts';
 import { expectNoViolations } from './support/accessibility.ts';
-import { test } from './support/network.ts';
+import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 const linkTo = (scenario: Start, endMs = 0) =>

@@ -1,10 +1,11 @@
 /** Queries as admins type them, against the index of the built site. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { loadTickets } from '../../src/site/exercises/tickets.ts';
 import { createSearch } from '../../src/site/search/engine.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 
 const QUERIES = readFileSync('tests/browser/search-queries.txt', 'utf8')
   .split('\n')

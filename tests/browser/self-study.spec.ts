@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { chromium, expect, type Page, test } from '@playwright/test';
+import { chromium, expect, type Page } from '@playwright/test';
 import { loadExercise } from '../../src/site/exercises/index.ts';
-import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
+import { findChromium, TEST_FLAGS } from '../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 import { LabDriver } from './support/lab-driver.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 const joinCluster = await loadExercise('LAB-01', 'de');
 
@@ -62,7 +63,7 @@ test('a lab and an exam survive closing the browser, and export, delete and impo
     chromium.launchPersistentContext(info.outputPath('profile'), {
       baseURL,
       executablePath: findChromium(),
-      args: CHROMIUM_FLAGS,
+      args: TEST_FLAGS,
     });
   let browser = await launch();
   let page = await browser.newPage();

@@ -1,7 +1,8 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { COURSE, lessonSlug } from '../../src/site/course/course-map.ts';
 import { expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 
 const LESSON = 'availability/formula/';
 

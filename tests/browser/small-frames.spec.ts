@@ -1,7 +1,8 @@
 /** A lab in the frame of a learning management system, and in a laptop's window at 200 % zoom. */
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll } from './support/accessibility.ts';
 import { goToNextStep } from './support/guide.ts';
+import { test } from './support/test.ts';
 
 const PATIENT = { timeout: 60_000 };
 const WHOLE = { ratio: 0.99 };

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
-import { test } from './support/network.ts';
+import { test } from './support/test.ts';
 
 const USUAL_NAME = 'Befehlszeile auf PMX1';
 
@@ -73,6 +73,8 @@ for (const kind of ['plain', 'rich']) {
       await expect(field).toHaveAccessibleName(prompt);
       await page.keyboard.type('proxmox\n');
       await expect(field).toHaveAccessibleName(USUAL_NAME);
+      await expect(field).not.toHaveAttribute('type', 'password');
+      await expect(outputOf(page)).not.toContainText('proxmox');
       await page.keyboard.type('echo $((6 * 7))x\n');
       await expect(outputOf(page)).toContainText('42x');
       await expect.poll(() => spoken.join()).toContain('42x');

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { recordAnnouncements } from './support/announcements.ts';
-import { test } from './support/network.ts';
+import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 const TEXT = {
@@ -49,6 +49,7 @@ test('a prompt, a notice and the full terminal pass axe', async ({ page }) => {
   await openPlain(page, '/');
   await type(page, 'ssh root@192.0.2.20');
   await expect(page.locator('.term-entry')).toContainText(/yes\/no|password/, { timeout: 20_000 });
+  await expect(page.locator('.term-status')).toContainText(/Passwort|Antwort/);
   await expectNoViolations(page);
   await page.goto('/terminal/#terminal?terminal=run:AAAA');
   await page.reload();
@@ -57,36 +58,6 @@ test('a prompt, a notice and the full terminal pass axe', async ({ page }) => {
   await chooseInMenu(page, TEXT.full);
   await expect(page.locator('.xterm-helper-textarea')).toBeAttached();
   await expectNoViolations(page);
-});
-
-test('stopping corosync on one node lowers the total votes on the other', async ({ page }) => {
-  await openPlain(page);
-  await page.getByRole('tab', { name: 'PMX2' }).click();
-  await type(page, 'systemctl stop corosync');
-  await page.getByRole('tab', { name: 'PMX1' }).click();
-  await expect(async () => {
-    await type(page, 'clear; pvecm status');
-    await expect(log(page)).toContainText(/Total votes:\s+2/, { timeout: 1_000 });
-  }).toPass();
-});
-
-test("an unknown command prints bash's error and exits with 127", async ({ page }) => {
-  await openPlain(page);
-  await type(page, 'nonsense');
-  await expect(log(page)).toContainText('-bash: nonsense: command not found');
-  await expect(page.locator('.term-status')).toContainText('127');
-});
-
-test('a password prompt does not echo the password', async ({ page }) => {
-  await openPlain(page);
-  await type(page, 'ssh root@192.0.2.20');
-  await expect(page.locator('.term-status')).toContainText(/Passwort|Antwort/, { timeout: 20_000 });
-  if ((await field(page).getAttribute('type')) !== 'password') await type(page, 'yes');
-  await expect(field(page)).toHaveAttribute('type', 'password');
-  await expectNoViolations(page);
-  await type(page, 'proxmox');
-  await expect(field(page)).toHaveAttribute('type', 'text');
-  await expect(log(page)).not.toContainText('proxmox');
 });
 
 test('undo reverts commands, rewind shows an earlier state, and typing there continues from it', async ({

@@ -1,9 +1,9 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { encodeRun } from '../../src/course/run/saved-run.ts';
 import { startSimulation } from '../../src/shell/simulation.ts';
-import { variantsOf } from '../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 import { openWidget, tabTo, waitForWidget } from './support/widgets.ts';
 import { openMenu } from './support/workbench.ts';
 
@@ -53,7 +53,7 @@ async function openStory(page: Page, root: string) {
   return timeline;
 }
 
-for (const { lang, root, colorScheme } of variantsOf(LANGUAGES)) {
+for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a what-if run shows the alternative outcome, by keyboard (${lang})`, async ({ page }) => {
     const text = TEXT[lang];
     const complaints = collectPageErrors(page);

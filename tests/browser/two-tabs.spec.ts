@@ -1,7 +1,7 @@
 /** The same work in two tabs, on plain http. */
 import { expect, type Page, test } from '@playwright/test';
 import { packFile } from '../../src/course/files/packed.ts';
-import { CHROMIUM_FLAGS, findChromium } from '../../tools/browser/chromium.ts';
+import { findChromium, TEST_FLAGS } from '../../tools/browser/chromium.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 import { compose, share, tasksOf } from './support/assignment.ts';
 import { nearlyPassedExam } from './support/exam.ts';
@@ -13,7 +13,7 @@ test.use({
   baseURL: ({ baseURL }, use) => use(baseURL?.replace('localhost', HOST)),
   launchOptions: {
     executablePath: findChromium(),
-    args: [...CHROMIUM_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
+    args: [...TEST_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
   },
 });
 

@@ -1,9 +1,12 @@
 /** Tests work that the browser cannot store: the notice, the export, and the prompt before leaving. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { nearlyPassedExam } from './support/exam.ts';
 import { DRILL, guideOf, openMaker, pressInGuide, typeCommand } from './support/maker.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { asksBeforeLeaving, blockStorage, exportFrom, fillStorage } from './support/storage.ts';
+import { test } from './support/test.ts';
+
+test.use({ sharesContext: false });
 
 const noticeOf = (page: Page) => page.locator('.progress-notice');
 

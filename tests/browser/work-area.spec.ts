@@ -1,6 +1,7 @@
 /** The work area's tabs, the terminal's sizes, and the shortcut between guide and work area. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoViolations } from './support/accessibility.ts';
+import { test } from './support/test.ts';
 import { expectPictureReady, paneTab } from './support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };

@@ -1,7 +1,8 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { LESSONS } from '../unit/widgets/activities/transcript/lesson-sessions.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from './support/accessibility.ts';
 import { collectPageErrors } from './support/page-errors.ts';
+import { test } from './support/test.ts';
 import { tabTo } from './support/widgets.ts';
 import { chooseInMenu, expectPanesInViewport, expectPictureReady, paneTab } from './support/workbench.ts';
 
@@ -13,7 +14,7 @@ test.beforeEach(({ context }) =>
 const DOCK = '[data-workbench][data-layout="dock"]';
 const compact = (text: string | null) => (text ?? '').replace(/\s/g, '');
 
-/** One lesson for each way to reach a transcript's state. `run-buttons.test.ts` presses every button of every lesson. */
+/** One lesson for each way to reach a transcript's state. `run-buttons.slow.test.ts` presses every button of every lesson. */
 const LESSON_BY_KIND = new Map(
   LESSONS.filter(({ lang }) => lang === 'de').flatMap(({ slug, sessions }) =>
     sessions.slice(-1).map(({ start, stage, lines }) => {

@@ -25,6 +25,12 @@ export const CHROMIUM_FLAGS = [
   '--disable-sync',
 ];
 
+/** Tests keep every core busy and their pages are short-lived, so V8 should collect and optimise less. */
+export const TEST_FLAGS = [
+  ...CHROMIUM_FLAGS,
+  '--js-flags=--single-threaded-gc --min-semi-space-size=32 --no-flush-bytecode --invocation-count-for-turbofan=30000',
+];
+
 function isExecutable(file: string): boolean {
   try {
     accessSync(file, constants.X_OK);

@@ -1,5 +1,6 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoViolations } from '../support/accessibility.ts';
+import { test } from '../support/test.ts';
 import { expectStageFits, openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });

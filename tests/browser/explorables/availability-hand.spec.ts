@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { recordAnnouncements } from '../support/announcements.ts';
+import { test } from '../support/test.ts';
 import { openWidget, showMore } from '../support/widgets.ts';
 
 test('invalid input stays in the field when its unit is changed', async ({ page }) => {

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/test.ts';
 import { openWidget, resetWidget, showMore, tabTo, typeOver, waitForWidget } from '../support/widgets.ts';
 
 test('calculator: a target availability entered by keyboard gives the required MTTR', async ({ page }) => {

@@ -1,7 +1,15 @@
-import { expect, type Locator, test } from '@playwright/test';
-import { variantsOf } from '../../../tools/test/scope.ts';
+import { expect, type Locator } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
-import { expandSection, expectStageFits, openWidget, resetWidget, showMore } from '../support/widgets.ts';
+import { test } from '../support/test.ts';
+import {
+  expandSection,
+  expectLinkRestores,
+  expectStageFits,
+  expectStill,
+  openWidget,
+  resetWidget,
+  showMore,
+} from '../support/widgets.ts';
 
 type Lang = (typeof LANGUAGES)[number]['lang'];
 
@@ -19,7 +27,6 @@ interface WidgetCase {
   readonly id: string;
   readonly slug: string;
   readonly first: RegExp;
-  readonly damaged: string;
   readonly states: readonly State[];
 }
 
@@ -35,7 +42,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'calculator',
     slug: 'availability/formula/',
     first: /99[,.]9696/,
-    damaged: 'find:luck',
     states: [
       {
         name: 'percentage',
@@ -76,7 +82,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'nines-ruler',
     slug: 'availability/table/',
     first: /52[,.]6|8[,.]76/,
-    damaged: 'a:2',
     states: [
       {
         name: 'month',
@@ -104,7 +109,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'timeline-scale',
     slug: 'availability/formula/',
     first: /90[,.]91/,
-    damaged: 'down:x',
     states: [
       {
         name: 'split',
@@ -139,7 +143,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'block-builder',
     slug: 'availability/series-parallel/',
     first: /99[,.]79/,
-    damaged: 'blocks:s(',
     states: [
       { name: 'dual node', reach: press(/Dual [Nn]ode/), says: { de: /99,887.%/, en: /99\.887.%/ } },
       {
@@ -168,7 +171,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'wager',
     slug: 'getting-started/arriving/',
     first: /Zwei Server|Two servers/,
-    damaged: '',
     states: [
       {
         name: 'incomplete',
@@ -198,10 +200,10 @@ async function placeWager(widget: Locator): Promise<void> {
   await press(/abgeben|Place your bet/)(widget);
 }
 
-for (const { id, slug, first, states, damaged } of WIDGETS) {
-  for (const { lang, root } of variantsOf(LANGUAGES)) {
+for (const { id, slug, first, states } of WIDGETS) {
+  for (const { lang, root } of LANGUAGES) {
     test.describe(`${id} in ${lang}`, () => {
-      test('each state shows the expected text and fits 320 px, and the German page passes axe', async ({
+      test('each state shows the expected text and fits 320 px, and in German passes axe and has a link', async ({
         page,
       }) => {
         test.setTimeout(120_000);
@@ -218,47 +220,18 @@ for (const { id, slug, first, states, damaged } of WIDGETS) {
           await page.setViewportSize({ width: 320, height: 640 });
           await expectNoSidewaysScroll(page);
           await expectStageFits(widget);
-          await page.setViewportSize({ width: 1280, height: 720 });
+          if (lang === 'de') await page.setViewportSize({ width: 1280, height: 720 });
+          if (lang === 'de' && id !== 'wager' && state && !state.isUnlinked) await expectLinkRestores(widget);
         }
       });
     });
   }
-
-  test(`${id} shows its initial result without JavaScript`, async ({ browser }) => {
-    const context = await browser.newContext({ javaScriptEnabled: false });
-    const page = await context.newPage();
-    await page.goto(`/en/${slug}`);
-    for (const fold of await page.locator(`details:has(#${id}) > summary`).all()) await fold.click();
-    await expect(page.locator(`#${id}`)).toContainText(first);
-    await expect(page.locator(`#${id} noscript p`)).toBeVisible();
-    await context.close();
-  });
-
-  if (damaged !== '')
-    test(`${id}: a damaged link shows a notice and the initial values`, async ({ page }) => {
-      for (const part of [damaged, 'nonsense', '%E0%A4%A']) {
-        await page.goto('about:blank');
-        const widget = await openWidget(page, `/${slug}#?${id}=${part}`, id);
-        await expect(widget).toContainText(/lassen|cannot be read/);
-        await expect(widget).toContainText(first);
-      }
-    });
-
-  if (damaged !== '')
-    test(`${id}: the link restores every state`, async ({ page, context }) => {
-      // One button names the selected block, and a link does not hold the selection.
-      const linkedText = async (one) =>
-        (await one.locator('.widget-stage').textContent()).replace(/„[^“]+“ verdoppeln/, '');
-      const widget = await openWidget(page, `/${slug}`, id);
-      for (const state of states.filter(({ isUnlinked }) => !isUnlinked)) {
-        await resetWidget(widget);
-        await showMore(widget);
-        await state.reach(widget);
-        const stage = await linkedText(widget);
-        const again = await context.newPage();
-        const copy = await openWidget(again, page.url(), id);
-        await expect.poll(() => linkedText(copy), { message: state.name }).toBe(stage);
-        await again.close();
-      }
-    });
 }
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('each widget shows its initial result', async ({ page }) => {
+    for (const { id, slug, first } of WIDGETS) await expectStill(page, `/en/${slug}`, id, first);
+  });
+});

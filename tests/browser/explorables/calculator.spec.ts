@@ -1,6 +1,7 @@
 /** The availability calculator, used as a newcomer would, and the shared fields' handling of rejected input. */
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { LANGUAGES } from '../support/accessibility.ts';
+import { test } from '../support/test.ts';
 import { openWidget, resetWidget, showMore, typeOver, waitForWidget } from '../support/widgets.ts';
 
 const TOOL = 'tools/availability-calculator/';

@@ -1,10 +1,11 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { applyMove } from '../../../src/course/models/expansion/apply.ts';
 import { initialPool, LEVELS } from '../../../src/course/models/expansion/levels.ts';
 import { formatMove } from '../../../src/course/models/expansion/move.ts';
 import { solve } from '../../../src/course/models/expansion/solver.ts';
 import { vdevName } from '../../../src/simulator/zfs/planner/format.ts';
-import { variantsOf } from '../../../tools/test/scope.ts';
+import { reach } from '../support/input-device.ts';
+import { test } from '../support/test.ts';
 import { openWidget, waitForWidget } from '../support/widgets.ts';
 
 const TOOL = '/en/tools/vdev-expansion/';
@@ -146,11 +147,7 @@ async function dragByFinger(from, to) {
 }
 
 async function pressByKeyboard(target) {
-  for (let count = 0; count < 30; count++) {
-    const order = await target.evaluate((element) => element.compareDocumentPosition(document.activeElement));
-    if (order === 0) break;
-    await target.page().keyboard.press(order & 2 ? 'Tab' : 'Shift+Tab');
-  }
+  await reach(target);
   await expect(target).toBeFocused();
   await target.page().keyboard.press('Enter');
 }
@@ -174,19 +171,29 @@ async function play(page, { press, drag }, pool, move) {
   await press(button(page, 'Run'));
 }
 
-for (const [name, input] of variantsOf(
-  Object.entries(INPUTS),
-  ([name]) => name === 'mouse' || name === 'keyboard',
-))
+const SOLUTIONS = Object.entries(LEVELS).map(([id, level]) => ({
+  id,
+  level,
+  moves: solve(level, '2.4', initialPool(level)),
+}));
+const firstWith = (verb) => SOLUTIONS.find(({ moves }) => moves.some((move) => move.verb === verb));
+const ONE_FOR_EACH_VERB = SOLUTIONS.filter((one) => one.moves.some(({ verb }) => firstWith(verb) === one));
+
+for (const [name, input] of Object.entries(INPUTS))
   test.describe(() => {
     test.use(input.options ?? {});
-    test(`all levels can be solved by ${name}`, async ({ page }) => {
+    const isComplete = name === 'mouse';
+    test(`${isComplete ? 'all levels' : 'a level for each kind of move'} can be solved by ${name}`, async ({
+      page,
+    }) => {
       test.slow();
       const game = await openWidget(page, `${TOOL}#?${ID}=level:protect`, ID);
-      await game.getByLabel('Level', { exact: true }).focus();
-      for (const level of Object.values(LEVELS)) {
+      const chooser = game.getByLabel('Level', { exact: true });
+      await chooser.focus();
+      for (const { id, level, moves } of isComplete ? SOLUTIONS : ONE_FOR_EACH_VERB) {
+        if (!isComplete) await chooser.selectOption(id);
         let pool = initialPool(level);
-        for (const move of solve(level, '2.4', pool)) {
+        for (const move of moves) {
           await play(page, input, pool, move);
           pool = applyMove(pool, move, { ...level, version: '2.4' }).pool;
           if (input.options !== PHONE) await expect(game).toBeInViewport({ ratio: 1 });

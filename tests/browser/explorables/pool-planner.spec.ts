@@ -1,4 +1,5 @@
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
+import { test } from '../support/test.ts';
 import { openWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });

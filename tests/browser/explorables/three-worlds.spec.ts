@@ -1,8 +1,8 @@
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { type Bet, writeBet } from '../../../src/widgets/study/bet/model.ts';
-import { variantsOf } from '../../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { test } from '../support/test.ts';
 import { expectStageFits, openWidget, showMore, tabTo, typeOver } from '../support/widgets.ts';
 
 const TEXT = {
@@ -37,7 +37,7 @@ const rowOf = (widget: Locator, name: string) =>
     .filter({ has: widget.page().getByRole('rowheader', { name }) })
     .first();
 
-for (const { lang, root, colorScheme } of variantsOf(LANGUAGES)) {
+for (const { lang, root, colorScheme } of LANGUAGES) {
   const text = TEXT[lang];
 
   test(`a preset fault runs on all three architectures, with the bet shown beside it (${lang})`, async ({

@@ -1,4 +1,5 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../support/test.ts';
 import { expandSection, openWidget, waitForWidget } from '../support/widgets.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });

@@ -1,5 +1,6 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
+import { test } from '../support/test.ts';
 import { expectStageFits, openWidget } from '../support/widgets.ts';
 
 interface WidgetCase {

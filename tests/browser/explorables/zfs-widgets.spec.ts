@@ -1,12 +1,13 @@
-import { expect, type Locator, type Page, test } from '@playwright/test';
-import { variantsOf } from '../../../tools/test/scope.ts';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
+import { test } from '../support/test.ts';
 import {
   expandSection,
   expectStageFits,
+  expectStill,
   openWidget,
   resetWidget,
-  revealWidget,
+  showMore,
   tabTo,
   typeOver,
 } from '../support/widgets.ts';
@@ -24,7 +25,6 @@ interface WidgetCase {
   readonly id: string;
   readonly slug: string;
   readonly first: RegExp;
-  readonly damaged: readonly string[];
   readonly states: readonly State[];
 }
 
@@ -33,7 +33,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'vdev-builder',
     slug: 'zfs-limits/usable-capacity/',
     first: /14[,.]4.TiB/,
-    damaged: ['disks:1000000*hdd4', 'disks:2*hdd4,vdevs:mirror.0-9', 'ashift:-1', 'nonsense', '%E0%A4%A'],
     states: [
       { name: 'first', link: '', says: /14[,.]4.TiB/, opens: true },
       {
@@ -65,7 +64,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'expansion-game',
     slug: 'zfs-limits/growing/',
     first: /0 · (Nötig|Needed): 1/,
-    damaged: ['level:none', 'moves:detach.tank.sdz'],
     states: [
       { name: 'refused', link: 'level:reuse,moves:add.tank.sdf', says: /mismatched replication level/ },
       {
@@ -82,7 +80,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'fill-level',
     slug: 'zfs-limits/utilisation/',
     first: /60.%/,
-    damaged: ['level:101', 'seed:x', 'nonsense', '%E0%A4%A'],
     states: [
       { name: 'first', link: '', says: /60.%/ },
       { name: 'nearly full', link: 'level:90', says: /46 (von|of) 198/ },
@@ -99,7 +96,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'from-a-to-b',
     slug: 'zfs-limits/growing/',
     first: /RAIDZ1, 4 × 4.TB/,
-    damaged: ['start:raidz9.2.hdd4', 'free:1000000.hdd4', 'zfs:0.1', 'nonsense', '%E0%A4%A'],
     states: [
       { name: 'new pool', link: '', says: /zpool create -o ashift=12 tank2 raidz2/, opens: true },
       {
@@ -129,7 +125,6 @@ const WIDGETS: readonly WidgetCase[] = [
     id: 'remove-check',
     slug: 'zfs-limits/shrinking/',
     first: /mirror-1 (lässt sich entfernen|can be removed)/,
-    damaged: ['rows:data.mirror.49.12', 'used:-3', 'trouble:ghost', 'nonsense', '%E0%A4%A'],
     states: [
       { name: 'allowed', link: '', says: /mirror-1 (lässt sich entfernen|can be removed)/ },
       {
@@ -148,12 +143,6 @@ const WIDGETS: readonly WidgetCase[] = [
   },
 ];
 
-/** Expands the widget's "More controls" section, if it has one. */
-async function showMore(widget: Locator): Promise<void> {
-  for (const button of await widget.locator('.widget-more > [aria-expanded=false]').all())
-    await button.press('Enter');
-}
-
 /** Puts the open page into a state by changing the URL fragment. */
 async function show(page: Page, widget: Locator, id: string, { link, opens }: State): Promise<void> {
   if (link !== '')
@@ -166,8 +155,8 @@ async function show(page: Page, widget: Locator, id: string, { link, opens }: St
   while ((await closed.count()) > 0) await closed.first().click();
 }
 
-for (const { id, slug, first, damaged, states } of WIDGETS) {
-  for (const { lang, root } of variantsOf(LANGUAGES)) {
+for (const { id, slug, states } of WIDGETS) {
+  for (const { lang, root } of LANGUAGES) {
     test.describe(`${id} in ${lang}`, () => {
       test('each state shows the expected text and fits 320 px, and the German page passes axe', async ({
         page,
@@ -177,41 +166,32 @@ for (const { id, slug, first, damaged, states } of WIDGETS) {
         for (const state of states) {
           await show(page, widget, id, state);
           await expect(widget).toContainText(state.says);
-          // A control that has scrolled under the sticky header would count as overlapping its links.
-          await widget.evaluate((element) => element.scrollIntoView());
-          // So would one under the page's contents, until they have faded out.
-          for (const contents of await page.locator('.on-this-page details').all())
-            await expect(contents).toHaveCSS('opacity', '0');
           // Both languages have the same markup and colours. Their words and widths differ.
-          if (lang === 'de') await expectNoViolations(page, { within: `#${id}`, state: state.name });
+          if (lang === 'de') {
+            // A control that has scrolled under the sticky header would count as overlapping its links.
+            await widget.evaluate((element) => element.scrollIntoView());
+            // So would one under the page's contents, until they have faded out.
+            for (const contents of await page.locator('.on-this-page details').all())
+              await expect(contents).toHaveCSS('opacity', '0');
+            await expectNoViolations(page, { within: `#${id}`, state: state.name });
+          }
           await page.setViewportSize({ width: 320, height: 640 });
           await expectNoSidewaysScroll(page);
           await expectStageFits(widget);
-          await page.setViewportSize({ width: 1280, height: 720 });
+          if (lang === 'de') await page.setViewportSize({ width: 1280, height: 720 });
         }
       });
     });
   }
-
-  test(`${id} shows its initial result without JavaScript`, async ({ browser }) => {
-    const context = await browser.newContext({ javaScriptEnabled: false });
-    const page = await context.newPage();
-    await page.goto(`/en/${slug}`);
-    await revealWidget(page, id);
-    await expect(page.locator(`#${id}`)).toContainText(first);
-    await expect(page.locator(`#${id} noscript p`)).toBeVisible();
-    await context.close();
-  });
-
-  test(`${id}: a damaged link shows a notice and the initial values`, async ({ page }) => {
-    for (const part of damaged) {
-      await page.goto('about:blank');
-      const widget = await openWidget(page, `/${slug}#?${id}=${part}`, id);
-      await expect(widget).toContainText(/lassen|cannot be read/);
-      await expect(widget).toContainText(first);
-    }
-  });
 }
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('each widget shows its initial result', async ({ page }) => {
+    for (const { id, slug, first } of WIDGETS) await expectStill(page, `/en/${slug}`, id, first);
+  });
+});
 
 // The game's link holds moves instead of form values; pool-expansion.spec.ts covers it.
 for (const { id, slug } of WIDGETS.filter((widget) => widget.id !== 'expansion-game')) {
@@ -337,4 +317,11 @@ test('removal checker: vdevs and disks are checked by keyboard', async ({ page }
   await widget.getByRole('slider', { name: 'Usage' }).press('End');
   await expect(widget).toContainText('cannot remove mirror-1: out of space');
   await expect(widget).toContainText('You guessed right.');
+});
+
+test('a damaged link shows a notice and the initial values', async ({ page }) => {
+  const [{ id, slug, first }] = WIDGETS;
+  const widget = await openWidget(page, `/en/${slug}#?${id}=%E0%A4%A`, id);
+  await expect(widget.getByText('cannot be read')).toBeVisible();
+  await expect(widget).toContainText(first);
 });

@@ -1,19 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import type axe from 'axe-core';
 import type { RunOptions } from 'axe-core';
-
-declare global {
-  interface Window {
-    axe: typeof axe;
-  }
-}
-
-/** The minified build, which a page receives and compiles in half the time. */
-const AXE_SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
+import { injectAxe } from './axe-scan.ts';
 
 /** The axe tags that select all rules of WCAG 2.2, levels A and AA. */
-const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
+export const ALL_RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 /** Rules whose result depends on the theme. */
 const COLOUR_RULES = ['color-contrast', 'link-in-text-block'];
@@ -32,15 +22,15 @@ interface ScanOptions {
 /** Runs axe and returns one line per violation, with the rule, the element and the reason. */
 async function violationsOf(page: Page, runOnly: RunOptions['runOnly'], within?: string): Promise<string[]> {
   expect(page.frames(), 'axe looks into no frame').toHaveLength(1);
-  // Inject axe only once per document, because its warm-up takes longer than a scan.
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE_SOURCE);
+  await injectAxe(page);
   return page.evaluate(
     async ({ runOnly, within }) => {
-      const { violations } = await window.axe.run(within ?? document, {
+      const { violations, incomplete } = await window.scanDrawn(within, {
         resultTypes: ['violations'],
         runOnly,
       });
-      return violations.flatMap(({ id, help, nodes }) =>
+      const crashed = incomplete.filter(({ error }) => error);
+      return [...violations, ...crashed].flatMap(({ id, help, nodes }) =>
         nodes.map((node) => `${id}: ${help} — ${node.target.join(' ')} (${node.failureSummary ?? ''})`),
       );
     },

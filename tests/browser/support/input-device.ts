@@ -1,6 +1,6 @@
 /** Lets a test operate the same controls with either the mouse or the keyboard alone. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { typeOver } from './widgets.ts';
+import { probe, typeOver } from './widgets.ts';
 
 export interface InputDevice {
   /** Presses a button, ticks a box, or selects a tab, a row or an entry of a tree. */
@@ -42,22 +42,33 @@ function keysTowards(target: Element): string[] {
   return [isAhead ? 'ArrowDown' : 'ArrowUp'];
 }
 
-export function keyboard(page: Page): InputDevice {
-  async function reach(target: Locator): Promise<void> {
-    await expect(target).toBeVisible();
-    for (let presses = 0; presses < PRESSES_MAX; presses++) {
-      const keys = await target.evaluate(keysTowards);
-      if (keys.length === 0) return;
-      for (const key of keys) await page.keyboard.press(key);
-    }
-    throw new Error(`The keyboard does not reach ${target}.`);
+/** Whether a click would reach the control. A wide row may be partly out of view. Runs in the page. */
+function takesPointer(control: Element): boolean {
+  const { left, top, width, height } = control.getBoundingClientRect();
+  const hits = [0.5, 0.1].map((share) => document.elementFromPoint(left + share * width, top + height / 2));
+  return hits.some((hit) => control.contains(hit));
+}
+
+/** Moves the focus to a control with the keyboard alone. */
+export async function reach(target: Locator): Promise<void> {
+  await expect(target).toBeVisible();
+  const nextKeys = await probe(target, keysTowards);
+  for (let presses = 0; presses < PRESSES_MAX; presses++) {
+    const keys = await nextKeys();
+    if (keys.length === 0) return;
+    for (const key of keys) await target.page().keyboard.press(key);
   }
+  throw new Error(`The keyboard does not reach ${target}.`);
+}
+
+export function keyboard(page: Page): InputDevice {
   return {
     async press(control) {
       await expect(control).toBeEnabled();
       await reach(control);
       // The arrow keys have selected a row or an entry of a tree already.
       const needsKey = await control.evaluate((element) => element === document.activeElement);
+      expect(await control.evaluate(takesPointer), `a pointer can press ${control} too`).toBe(true);
       if (needsKey) await page.keyboard.press('Space');
     },
     enter: reach,

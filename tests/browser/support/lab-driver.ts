@@ -14,7 +14,7 @@ import { labSlug } from '../../../src/site/exercises/catalog.ts';
 import { labName, loadSetup } from '../../../src/site/exercises/index.ts';
 import { parseFragment, readPart } from '../../../src/widgets/ui/frame/fragment.ts';
 import { expectFewButtons } from './guide.ts';
-import { typeOver } from './widgets.ts';
+import { probe, typeOver } from './widgets.ts';
 
 /** A long timeout, because some steps take minutes of simulated time. */
 const LONG_TIMEOUT = { timeout: 60_000 };
@@ -35,16 +35,11 @@ export class LabDriver {
     this.#frame = page.locator(`#${labName(lab.id)}`);
   }
 
-  /** Loads the lab's page with the plain terminal. */
-  async load(): Promise<void> {
+  /** Opens the lab's page, with the plain terminal and a clock that runs fast. */
+  async open(): Promise<void> {
     await this.#page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
     await this.#page.goto(`/${labSlug(this.#lab.id)}/`);
     await expect(this.#frame.locator('.guide-steps > button')).toBeVisible(LONG_TIMEOUT);
-  }
-
-  /** Opens the lab's page, with the plain terminal and a clock that runs fast. */
-  async open(): Promise<void> {
-    await this.load();
     await this.#reach(this.#frame.locator('.wb-time > button'));
     await this.#page.keyboard.press('Enter');
     await this.#reach(this.#frame.getByRole('combobox', { name: 'Geschwindigkeit' }));
@@ -76,13 +71,14 @@ export class LabDriver {
 
   /** Moves the focus to an element with Tab or Shift+Tab, depending on its position in the document. */
   async #reach(element: Locator): Promise<void> {
+    const findWay = await probe(element, (node) => {
+      const here = document.activeElement;
+      if (node.contains(here)) return 'there';
+      const isBehind = ((here?.compareDocumentPosition(node) ?? 0) & Node.DOCUMENT_POSITION_FOLLOWING) > 0;
+      return { isBehind, isTyping: here?.closest('.term-entry') !== null };
+    });
     for (let presses = 0; presses < 60; presses++) {
-      const way = await element.evaluate((node) => {
-        const here = document.activeElement;
-        if (node.contains(here)) return 'there';
-        const isBehind = ((here?.compareDocumentPosition(node) ?? 0) & Node.DOCUMENT_POSITION_FOLLOWING) > 0;
-        return { isBehind, isTyping: here?.closest('.term-entry') !== null };
-      });
+      const way = await findWay();
       if (way === 'there') return;
       // In the terminal, Tab triggers completion unless Escape is pressed first.
       if (way.isBehind && way.isTyping) await this.#page.keyboard.press('Escape');

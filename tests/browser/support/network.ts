@@ -1,4 +1,4 @@
-/** `test` with a `network` fixture. Use it instead of `page.route`: its handlers never outlive a test. */
+/** The `network` fixture. Use it instead of `page.route`: its handlers never outlive a test. */
 import { test as base } from '@playwright/test';
 
 /** A glob or regular expression, as for `page.route`. */

@@ -34,6 +34,15 @@ async function importFile(page: Page, { of, name, text }: NonNullable<Sample['fi
     await expect(page.getByRole('status').filter({ hasText: /imported/i })).toBeVisible();
 }
 
+/** Runs in the page. Unlike Playwright's clock, this ends with the tab, so the next test can share the context. */
+function shiftDate(shiftMs: number): void {
+  const { now } = Date;
+  Date.now = () => now() + shiftMs;
+  window.Date = new Proxy(Date, {
+    construct: (target, args, kind) => Reflect.construct(target, args.length > 0 ? args : [Date.now()], kind),
+  });
+}
+
 /** Restores the sample's storage, files and clock in the browser, then opens the sample's page. */
 export async function openSample(page: Page, sample: Sample) {
   const {
@@ -51,7 +60,7 @@ export async function openSample(page: Page, sample: Sample) {
   if (asks || !sample.local) local['quorate-terminal'] = 'plain';
   if (asks) local['quorate-input-mode'] = 'type';
   if (suspendData) local['quorate.record /'] = formatRecord(withSummary(EMPTY_RECORD, suspendData));
-  if (clock) await page.clock.setSystemTime(clock);
+  if (clock) await page.addInitScript(shiftDate, Date.parse(clock) - Date.now());
   // Open the favicon to get access to the site's storage without running any script.
   await page.goto('/favicon.svg');
   await page.evaluate(

@@ -1,4 +1,4 @@
-import type { Locator } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 
 export interface TextSize {
   /** The rendered font size in screen pixels, after scaling. */
@@ -47,4 +47,22 @@ function measure(root: Element): TextSize[] {
 /** Returns every visible text in an element with its font size, smallest first. */
 export async function textSizesIn(element: Locator): Promise<readonly TextSize[]> {
   return (await element.evaluate(measure)).sort((one, other) => one.px - other.px);
+}
+
+/**
+ * Minimum font sizes on a slide 1280 px wide. Those of the terminal and the web interface are smaller, so that the
+ * widest Proxmox VE table fits.
+ */
+const SMALLEST = { text: 20, web: 18, terminal: 17.5 };
+
+export const sheet = (page: Page) => page.locator('.slide[data-place="current"] .slide-sheet');
+
+/** Returns the text on the slide that is too small to read from the last row. */
+export async function tooSmall(page: Page, scale: number) {
+  const letters = await textSizesIn(sheet(page));
+  expect(letters).not.toEqual([]);
+  return letters.filter(
+    ({ px, isTerminal, isWeb }) =>
+      px < SMALLEST[isTerminal ? 'terminal' : isWeb ? 'web' : 'text'] * scale - 0.1,
+  );
 }

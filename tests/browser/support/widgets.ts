@@ -7,7 +7,7 @@ export async function openWidget(page: Page, url: string, id: string): Promise<L
 }
 
 /** Opens the “In depth” section or the figure’s “More controls” that the widget is in, if there is one. */
-export async function revealWidget(page: Page, id: string): Promise<void> {
+async function revealWidget(page: Page, id: string): Promise<void> {
   for (const section of await page.locator(`details:is(.in-depth, .live-more):has(#${id})`).all())
     await section.evaluate((details) => details.setAttribute('open', ''));
 }
@@ -21,9 +21,26 @@ export async function waitForWidget(page: Page, id: string): Promise<Locator> {
   return widget;
 }
 
+/**
+ * Returns a function that calls `read` on the element in the page. It looks the element up again only if the page has
+ * replaced it, because a lookup by role takes longer than a key press.
+ */
+export async function probe<T>(element: Locator, read: (node: Element) => T): Promise<() => Promise<T>> {
+  let handle = await element.elementHandle();
+  return async () => {
+    const [isConnected, value] = await Promise.all([
+      handle.evaluate((node) => node.isConnected),
+      handle.evaluate(read),
+    ]);
+    if (isConnected) return value;
+    handle = await element.elementHandle();
+    return handle.evaluate(read);
+  };
+}
+
 /** Presses Tab or Shift+Tab until the element has the focus. Fails if the keyboard does not reach it. */
 export async function tabTo(page: Page, element: Locator, key = 'Tab'): Promise<void> {
-  const isFocused = () => element.evaluate((node) => node === document.activeElement);
+  const isFocused = await probe(element, (node) => node === document.activeElement);
   for (let presses = 0; presses < 300; presses++) {
     if (await isFocused()) return;
     await page.keyboard.press(key);
@@ -63,3 +80,23 @@ export async function chooseWidgetAction(widget: Locator, name: string | RegExp)
 }
 
 export const resetWidget = (widget: Locator) => chooseWidgetAction(widget, /^(Zurücksetzen|Reset)$/);
+
+/** Checks a widget on a page without JavaScript. */
+export async function expectStill(page: Page, url: string, id: string, result: RegExp): Promise<void> {
+  await page.goto(url);
+  for (const fold of await page.locator(`details:not([open]):has(#${id}) > summary`).all())
+    await fold.click();
+  await expect(page.locator(`#${id}`)).toContainText(result);
+  await expect(page.locator(`#${id} noscript p`)).toBeVisible();
+}
+
+/** Resets the widget, opens the link that it had, and expects the same content as before. */
+export async function expectLinkRestores(widget: Locator): Promise<void> {
+  // One button names the selected block, and a link does not hold the selection.
+  const content = async () =>
+    (await widget.locator('.widget-stage').textContent()).replace(/„[^“]+“ verdoppeln/, '');
+  const [before, hash] = [await content(), await widget.page().evaluate(() => location.hash)];
+  await resetWidget(widget);
+  if (hash) await widget.page().evaluate((link) => location.assign(link), hash);
+  await expect.poll(content, hash).toBe(before);
+}

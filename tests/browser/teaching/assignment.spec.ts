@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import {
   answerQuestion,
@@ -9,6 +9,7 @@ import {
   share,
   tasksOf,
 } from '../support/assignment.ts';
+import { test } from '../support/test.ts';
 
 const TITLE = 'Day 1 <img src=x>';
 

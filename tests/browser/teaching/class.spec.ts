@@ -1,11 +1,12 @@
 /** A trainer and two learners, each in a fresh profile. Only a link and files pass between them. */
 
-import { type Browser, expect, type Page, test } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
 import { LONG_TIMEOUT } from '../support/admin.ts';
 import { answerQuiz, compose, handIn, quizOf, share, tasksOf } from '../support/assignment.ts';
 import { goToNextStep } from '../support/guide.ts';
 import { DRILL, recordDrill, typeCommand } from '../support/maker.ts';
 import { dropFiles, readTable, waitForGrading } from '../support/results.ts';
+import { test } from '../support/test.ts';
 
 const CREATE_POOL = 'zpool create tank mirror /dev/disk/by-id/nvme-A /dev/disk/by-id/nvme-B';
 const ADD_STORAGE = 'pvesm add zfspool vmdata --pool tank';

@@ -1,10 +1,11 @@
 /** A trainer keeps several decks, writes slides in Markdown and sets an exercise. */
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { expectStep } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { test } from '../support/test.ts';
 
 const PICTURE =
   '<svg xmlns="http://www.w3.org/2000/svg" width="80" height="40"><rect width="80" height="40"/></svg>';

@@ -1,8 +1,9 @@
 /** A presenter fits the demos to the talk: steps, layouts, a highlighted line, the printed script and the address. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
 import { printedIds } from '../support/print-view.ts';
+import { test } from '../support/test.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
 test.use({ viewport: { width: 1366, height: 768 } });

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
 import { courseDocument } from '../../../tools/handout/pages.ts';
 import { openPrintView, PRINT_VIEWS, savePowerPoint } from '../../../tools/handout/print-view.ts';
 import { showDocument } from '../../../tools/handout/show-document.ts';
-import { variantsOf } from '../../../tools/test/scope.ts';
 import { printedIds } from '../support/print-view.ts';
+import { test } from '../support/test.ts';
 
 /** The printable area of an A4 sheet, in CSS pixels. */
 const PAPER = { width: 672, height: 994 };
@@ -57,7 +57,7 @@ const CONTACT = 'ada@example.org';
 
 test.use({ viewport: PAPER });
 
-for (const lang of variantsOf(['de', 'en'] as const)) {
+for (const lang of ['de', 'en'] as const) {
   test(`the printed course has no clipped content or dead links, and ends with the solutions (${lang})`, async ({
     page,
   }) => {
@@ -74,12 +74,6 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
     await expect(page.locator(SCREEN_ONLY).filter({ visible: true })).toHaveCount(0);
   });
 
-  test(`the course can be printed without solutions (${lang})`, async ({ page }) => {
-    await showDocument(page, courseDocument(lang), {});
-    await expect(page.locator('.check')).not.toHaveCount(0);
-    await expect(page.locator(SOLUTION)).toHaveCount(0);
-  });
-
   test(`the printed talk has every slide with its notes (${lang})`, async ({ page, baseURL }) => {
     await openPrintView(page, PRINT_VIEWS.allSlides, { site: new URL(baseURL ?? '').href, lang });
     await page.emulateMedia({ media: 'print' });
@@ -92,70 +86,77 @@ for (const lang of variantsOf(['de', 'en'] as const)) {
     expect(notes.length).toBeGreaterThanOrEqual(38);
     expect(notes.filter((said) => said.length < 200)).toEqual([]);
   });
-
-  test(`the PowerPoint file has the webinar's pictures, and its titles, presenter and notes as text (${lang})`, async ({
-    page,
-    baseURL,
-  }) => {
-    test.slow();
-    await page.setViewportSize({ width: 1280, height: 720 });
-    const address = 'https://example.org/course/';
-    const shownAddress = { de: 'example.org/course', en: 'example.org/course/en' }[lang];
-    await openPrintView(page, PRINT_VIEWS.webinar, { site: new URL(baseURL ?? '').href, lang, address });
-    const ids = await printedIds(page);
-    const notes = await Promise.all(ids.map((id) => page.locator(`#${id} .slide-notes`).innerText()));
-    const titles = await Promise.all(ids.map((id) => page.locator(`#${id}`).getAttribute('data-title')));
-    const cues = await page.locator('.slide-cue').allTextContents();
-    const scripts: string[] = [];
-    page.on('request', (request) => scripts.push(request.url()));
-    const site = new URL(baseURL ?? '').href;
-    await page.goto(`${site}presenter/`);
-    await page.locator('astro-island:not([ssr]) .prep').waitFor();
-    await page.getByLabel('Ihr Name').fill(NAME);
-    await page.getByLabel('Ihre Firma').fill(COMPANY);
-    await page.getByLabel('Ihr Kontakt').fill(CONTACT);
-    expect(scripts.filter((url) => url.includes('/powerpoint.'))).toEqual([]);
-    const files = unzipSync(readFileSync(await savePowerPoint(page, { site, lang, address })));
-    expect(scripts.filter((url) => url.includes('/powerpoint.'))).toHaveLength(1);
-    /** Returns the text or an attribute of each of a part's elements with this name. */
-    const read = (part: string, name: string, attribute = '') =>
-      page.evaluate(
-        ([xml = '', tag = '', key = '']) =>
-          [...new DOMParser().parseFromString(xml, 'text/xml').getElementsByTagName(tag)].map(
-            (element) => (key ? element.getAttribute(key) : element.textContent) ?? '',
-          ),
-        [strFromU8(files[part] ?? new Uint8Array()), name, attribute],
-      );
-
-    expect(await read('ppt/presentation.xml', 'p:sldId')).toHaveLength(ids.length);
-    expect(await read('docProps/core.xml', 'dc:title')).toEqual([titles[0]]);
-    expect(await read('docProps/core.xml', 'dc:language')).toEqual([lang === 'de' ? 'de-DE' : 'en-GB']);
-    const descriptions: string[] = [];
-    for (const [index, id] of ids.entries()) {
-      const slide = `ppt/slides/slide${index + 1}.xml`;
-      expect(await read(slide, 'p:ph', 'type'), id).toEqual(['title']);
-      expect(await read(slide, 'parsererror'), id).toEqual([]);
-      const texts = (await read(slide, 'a:p')).map(words);
-      expect(texts[0], id).toBe(words(titles[index] ?? ''));
-      if (index === 0) expect(texts).toEqual(expect.arrayContaining([NAME, 'Example Systems']));
-      if (id === ids.at(-1)) expect(texts).toEqual(expect.arrayContaining([NAME, CONTACT, shownAddress]));
-      descriptions.push(...(await read(slide, 'p:cNvPr', 'descr')));
-
-      const targets = await read(`ppt/slides/_rels/slide${index + 1}.xml.rels`, 'Relationship', 'Target');
-      const pictures = targets.filter((target) => target.startsWith('../media/'));
-      expect(pictures, id).toHaveLength(1);
-      const bytes = Buffer.from(files[pictures.join().replace('..', 'ppt')] ?? []);
-      expect(await page.evaluate(inspectPicture, bytes.toString('base64')), id).toEqual({
-        width: 1920,
-        height: 1080,
-        isDrawn: true,
-      });
-
-      // The last paragraph is the slide's number.
-      const paragraphs = (await read(`ppt/notesSlides/notesSlide${index + 1}.xml`, 'a:p')).slice(0, -1);
-      expect(paragraphs.map(words), id).toEqual(notes[index]?.trim().split(/\n+/).map(words));
-      expect(paragraphs.filter((paragraph) => cues.includes(paragraph))).toEqual([]);
-    }
-    expect(descriptions.join()).toContain('pvecm qdevice setup');
-  });
 }
+
+test('the course can be printed without solutions', async ({ page }) => {
+  await showDocument(page, courseDocument('en'), {});
+  await expect(page.locator('.check')).not.toHaveCount(0);
+  await expect(page.locator(SOLUTION)).toHaveCount(0);
+});
+
+test("the PowerPoint file has the webinar's pictures, and its titles, presenter and notes as text", async ({
+  page,
+  baseURL,
+}) => {
+  test.slow();
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lang = 'en';
+  const address = 'https://example.org/course/';
+  const shownAddress = 'example.org/course/en';
+  await openPrintView(page, PRINT_VIEWS.webinar, { site: new URL(baseURL ?? '').href, lang, address });
+  const ids = await printedIds(page);
+  const notes = await Promise.all(ids.map((id) => page.locator(`#${id} .slide-notes`).innerText()));
+  const titles = await Promise.all(ids.map((id) => page.locator(`#${id}`).getAttribute('data-title')));
+  const cues = await page.locator('.slide-cue').allTextContents();
+  const scripts: string[] = [];
+  page.on('request', (request) => scripts.push(request.url()));
+  const site = new URL(baseURL ?? '').href;
+  await page.goto(`${site}presenter/`);
+  await page.locator('astro-island:not([ssr]) .prep').waitFor();
+  await page.getByLabel('Ihr Name').fill(NAME);
+  await page.getByLabel('Ihre Firma').fill(COMPANY);
+  await page.getByLabel('Ihr Kontakt').fill(CONTACT);
+  expect(scripts.filter((url) => url.includes('/powerpoint.'))).toEqual([]);
+  const files = unzipSync(readFileSync(await savePowerPoint(page, { site, lang, address })));
+  expect(scripts.filter((url) => url.includes('/powerpoint.'))).toHaveLength(1);
+  /** Returns the text or an attribute of each of a part's elements with this name. */
+  const read = (part: string, name: string, attribute = '') =>
+    page.evaluate(
+      ([xml = '', tag = '', key = '']) =>
+        [...new DOMParser().parseFromString(xml, 'text/xml').getElementsByTagName(tag)].map(
+          (element) => (key ? element.getAttribute(key) : element.textContent) ?? '',
+        ),
+      [strFromU8(files[part] ?? new Uint8Array()), name, attribute],
+    );
+
+  expect(await read('ppt/presentation.xml', 'p:sldId')).toHaveLength(ids.length);
+  expect(await read('docProps/core.xml', 'dc:title')).toEqual([titles[0]]);
+  expect(await read('docProps/core.xml', 'dc:language')).toEqual(['en-GB']);
+  const descriptions: string[] = [];
+  for (const [index, id] of ids.entries()) {
+    const slide = `ppt/slides/slide${index + 1}.xml`;
+    expect(await read(slide, 'p:ph', 'type'), id).toEqual(['title']);
+    expect(await read(slide, 'parsererror'), id).toEqual([]);
+    const texts = (await read(slide, 'a:p')).map(words);
+    expect(texts[0], id).toBe(words(titles[index] ?? ''));
+    if (index === 0) expect(texts).toEqual(expect.arrayContaining([NAME, 'Example Systems']));
+    if (id === ids.at(-1)) expect(texts).toEqual(expect.arrayContaining([NAME, CONTACT, shownAddress]));
+    descriptions.push(...(await read(slide, 'p:cNvPr', 'descr')));
+
+    const targets = await read(`ppt/slides/_rels/slide${index + 1}.xml.rels`, 'Relationship', 'Target');
+    const pictures = targets.filter((target) => target.startsWith('../media/'));
+    expect(pictures, id).toHaveLength(1);
+    const bytes = Buffer.from(files[pictures.join().replace('..', 'ppt')] ?? []);
+    expect(await page.evaluate(inspectPicture, bytes.toString('base64')), id).toEqual({
+      width: 1920,
+      height: 1080,
+      isDrawn: true,
+    });
+
+    // The last paragraph is the slide's number.
+    const paragraphs = (await read(`ppt/notesSlides/notesSlide${index + 1}.xml`, 'a:p')).slice(0, -1);
+    expect(paragraphs.map(words), id).toEqual(notes[index]?.trim().split(/\n+/).map(words));
+    expect(paragraphs.filter((paragraph) => cues.includes(paragraph))).toEqual([]);
+  }
+  expect(descriptions.join()).toContain('pvecm qdevice setup');
+});

@@ -1,12 +1,13 @@
 /** Making an exercise in the browser. */
 
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { LONG_TIMEOUT } from '../support/admin.ts';
 import { goToNextStep } from '../support/guide.ts';
 import { DRILL, guideOf, recordDrill, typeCommand } from '../support/maker.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { test } from '../support/test.ts';
 import { waitForWidget } from '../support/widgets.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 

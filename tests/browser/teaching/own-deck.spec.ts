@@ -1,7 +1,7 @@
 /** A presenter builds a deck, takes it to another browser and presents it on an intranet address without TLS. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { CHROMIUM_FLAGS, findChromium } from '../../../tools/browser/chromium.ts';
+import { findChromium, TEST_FLAGS } from '../../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
@@ -17,7 +17,7 @@ test.use({
   viewport: { width: 1280, height: 720 },
   launchOptions: {
     executablePath: findChromium(),
-    args: [...CHROMIUM_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
+    args: [...TEST_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
   },
 });
 

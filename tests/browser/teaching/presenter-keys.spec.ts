@@ -1,6 +1,7 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { expectNoViolations } from '../support/accessibility.ts';
 import { expectStep, finishStep, jumpToStep } from '../support/demo.ts';
+import { test } from '../support/test.ts';
 
 const PATIENT = { timeout: 30_000 };
 

@@ -1,10 +1,10 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { COURSE } from '../../../src/site/course/course-map.ts';
 import { loadExercise } from '../../../src/site/exercises/index.ts';
-import { variantsOf } from '../../../tools/test/scope.ts';
 import { expectNoSidewaysScroll, expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { expectResultOnScreen, expectStep, finishStep } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { test } from '../support/test.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -102,7 +102,7 @@ test('the talk is given with a clicker in two windows, to the end of the demo an
   expect(complaints).toEqual([]);
 });
 
-for (const { lang, root, colorScheme } of variantsOf(LANGUAGES)) {
+for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`the talk (${lang})`, () => {
     test.use({ colorScheme });
 

@@ -1,10 +1,10 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
-import { variantsOf } from '../../../tools/test/scope.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { printedIds } from '../support/print-view.ts';
+import { test } from '../support/test.ts';
 
 /** `all` has the slides of the full talk, the workshop and the modules. */
 const DECKS = {
@@ -40,10 +40,7 @@ async function layoutProblems(page: Page, ids: readonly string[]): Promise<strin
 test.use({ viewport: { width: 1280, height: 1100 }, reducedMotion: 'reduce' });
 
 for (const { lang, root } of LANGUAGES) {
-  for (const [deck, address] of variantsOf(
-    Object.entries(DECKS),
-    ([name]) => name === (lang === 'de' ? 'webinar in 4:3' : 'all'),
-  )) {
+  for (const [deck, address] of Object.entries(DECKS)) {
     test(`nothing overlaps or is cut off in print (${deck}, ${lang})`, async ({ page }) => {
       test.slow();
       const errors = collectPageErrors(page);

@@ -5,7 +5,6 @@ import { type TaskWork, writeHandIn } from '../../../src/course/assignment/hand-
 import { handInOf } from '../../unit/course/assignment/class-results.ts';
 import { SHARED_DRILL } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
-import { test } from '../support/network.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import {
   dropFiles,
@@ -15,6 +14,7 @@ import {
   resultButton,
   waitForGrading,
 } from '../support/results.ts';
+import { test } from '../support/test.ts';
 import { expectPictureReady } from '../support/workbench.ts';
 
 const MARKUP = '<img src="https://example.org/a.png">';

@@ -1,11 +1,12 @@
 /** Opens a shared exercise from a file and from a link. */
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { packFile } from '../../../src/course/files/packed.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../../unit/course/exercise/shared-files.ts';
 import { expectNoViolations } from '../support/accessibility.ts';
 import { goToNextStep } from '../support/guide.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
+import { test } from '../support/test.ts';
 import { changeLanguage } from '../support/workbench.ts';
 
 const PATIENT = { timeout: 60_000 };

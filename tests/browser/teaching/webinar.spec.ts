@@ -1,10 +1,11 @@
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { WEBINAR_SLIDES } from '../../../src/presenter/slides.ts';
-import { variantsOf } from '../../../tools/test/scope.ts';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { ORIGINAL_POINTS, TALK_POINTS } from '../support/talk-points.ts';
+import { test } from '../support/test.ts';
+import { tooSmall } from '../support/text-sizes.ts';
 
 const PATIENT = { timeout: 30_000 };
 
@@ -18,10 +19,11 @@ async function open(page: Page, address: string) {
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`the webinar (${lang})`, () => {
     const format = lang === 'de' ? '16:9' : '4:3';
-    const isScanned = variantsOf(LANGUAGES).some((one) => one.lang === lang);
+    // Both languages have the same markup and colours.
+    const isScanned = lang === 'de';
     test.use({ colorScheme, viewport: { width: 1280, height: 720 } });
 
-    test(`shows every slide and reveal unclipped${isScanned ? ' and accessible' : ''} in ${format}`, async ({
+    test(`shows every slide and reveal unclipped${isScanned ? ', legible and accessible' : ''} in ${format}`, async ({
       page,
     }) => {
       test.slow();
@@ -30,6 +32,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       for (const id of WEBINAR_SLIDES) {
         await expect(current(page)).toHaveId(id);
         await expect(current(page).locator('astro-island[ssr]')).toHaveCount(0, PATIENT);
+        if (isScanned) await expect.poll(() => tooSmall(page, 1), id).toEqual([]);
         const parts = await current(page).locator('.slide-stage').count();
         const hidden = await current(page).locator('[data-unrevealed]').count();
         for (let left = Math.max(parts - 1, hidden); left >= 0; left--) {

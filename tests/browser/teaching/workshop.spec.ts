@@ -1,9 +1,9 @@
-import { expect, test } from '@playwright/test';
-import { variantsOf } from '../../../tools/test/scope.ts';
+import { expect } from '@playwright/test';
 import { slideLayout } from '../../release/support/slide-layout.ts';
 import { expectNoViolations, LANGUAGES } from '../support/accessibility.ts';
+import { test } from '../support/test.ts';
 
-for (const { lang, root, colorScheme } of variantsOf(LANGUAGES, ({ lang }) => lang === 'en')) {
+for (const { lang, root, colorScheme } of LANGUAGES) {
   test(`a trainer prints the workshop with and without solutions (${lang})`, async ({ page, baseURL }) => {
     test.slow();
     await page.emulateMedia({ colorScheme });

@@ -1,0 +1,44 @@
+import { expect } from '@playwright/test';
+import { ALL_RULES } from './support/accessibility.ts';
+import { injectAxe } from './support/axe-scan.ts';
+import { test } from './support/test.ts';
+
+/** Pale text, crowded buttons, and a part of the header that reaches behind the content. */
+const FLAWS = `
+  main :is(b, h2) { color: #bbb !important }
+  main button { all: unset !important; display: block !important; height: 10px !important }
+  .site-header { position: absolute !important; z-index: -1; height: 1500px !important; background: #555 }`;
+
+/** Names that come from hidden elements, one of which is empty, and an id that a hidden element repeats. */
+const NAMES = `
+  <div hidden><p id="named"><b>Name</b></p><p id="empty"><b></b></p><p><b id="named"></b></p></div>
+  <input aria-labelledby="named"><input aria-labelledby="empty"><svg role="img"><title>Name</title></svg>`;
+
+test('the shortened scan judges every element as a plain one does', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/en/clustering/quorum/', { waitUntil: 'networkidle' });
+  await page.addStyleTag({ content: FLAWS });
+  await page.locator('main').evaluate((main, html) => main.insertAdjacentHTML('beforeend', html), NAMES);
+  await injectAxe(page);
+  for (const within of [undefined, '#figure-quorum-silence']) {
+    const [plain, shortened] = await page.evaluate(
+      async ([selector, runOnly]) => {
+        const options = { elementRef: true, ancestry: true, runOnly };
+        const scans = [await axe.run(selector ?? document, options), await scanDrawn(selector, options)];
+        return scans.map((results) =>
+          ['violations', 'incomplete', 'passes'].flatMap((verdict) =>
+            results[verdict].flatMap(({ id, nodes }) =>
+              nodes
+                // A plain scan lets hidden elements pass.
+                .filter(({ element }) => verdict !== 'passes' || element.checkVisibility())
+                .map(({ ancestry }) => `${verdict} ${id} ${ancestry}`),
+            ),
+          ),
+        );
+      },
+      [within, ALL_RULES],
+    );
+    expect(plain.join()).toContain('violations');
+    expect(shortened).toEqual(plain);
+  }
+});
