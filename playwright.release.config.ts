@@ -1,15 +1,16 @@
 /** The browser tests of `npm run test:release`. They use what its earlier steps wrote to `build/`. */
 import { defineConfig } from '@playwright/test';
-import { CHROMIUM_FLAGS, findChromium } from './tools/browser/chromium.ts';
+import { findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
 
 export default defineConfig({
   testDir: 'tests/release',
+  fullyParallel: true,
   workers: 2,
   timeout: 180_000,
   expect: { timeout: 30_000 },
   reporter: [['list']],
   use: {
-    launchOptions: { executablePath: findChromium(), args: CHROMIUM_FLAGS },
+    launchOptions: { executablePath: findChromium(), args: TEST_FLAGS },
     viewport: { width: 1366, height: 768 },
     actionTimeout: 30_000,
   },

@@ -9,105 +9,13 @@ const { exercisesPlugin }: typeof import('./src/site/build/exercises.ts') = awai
 const ALL = ['tests/unit/**/*.test.{ts,tsx}', 'tests/conformance/**/*.test.ts'];
 
 /**
- * Sweeps, fuzzing, replays of whole labs, and tests that start other programs for each case. The mode `slow` runs only
- * these, `main` all others, and plain `vitest` both.
+ * Sweeps, fuzzing, replays of whole exercises, and tests that start other programs for each case. The mode `slow` runs
+ * only these, `main` all others, and plain `vitest` both.
  */
-const SLOW = [
-  'conformance/hidden-values',
-  'conformance/zfs-hidden-values',
-  'unit/content/cheat-sheet',
-  'unit/content/dangerous-commands/cases',
-  'unit/content/dangerous-commands/procedures',
-  'unit/content/nested-lab',
-  'unit/content/typed-lines',
-  'unit/content/workshop',
-  'unit/course/advice/placement-guessing',
-  'unit/course/assignment/grade-every-exercise',
-  'unit/course/demo/clicked-demo',
-  'unit/course/demo/clicked-lines',
-  'unit/course/demo/data-loss',
-  'unit/course/demo/player',
-  'unit/course/demo/recording',
-  'unit/course/exam/blind-answers',
-  'unit/course/exam/blind-fixes',
-  'unit/course/exam/fairness',
-  'unit/course/exam/practical',
-  'unit/course/how-to/own-checks',
-  'unit/course/how-to/runner',
-  'unit/course/judge/agreement',
-  'unit/course/maker/record',
-  'unit/course/maker/repairs',
-  'unit/course/models/expansion/every-position',
-  'unit/course/models/expansion/random-drawings',
-  'unit/course/models/expansion/shell',
-  'unit/course/models/pasted/sweep',
-  'unit/course/quiz/templates',
-  'unit/course/run/link-length',
-  'unit/course/run/packing/packed-text',
-  'unit/course/run/saved-run',
-  'unit/course/script/endless-command',
-  'unit/course/web-interface/guest-round-trips',
-  'unit/course/web-interface/guest-wizards',
-  'unit/course/worlds/fault-table',
-  'unit/course/worlds/years',
-  'unit/labs/click-detours',
-  'unit/labs/click-help',
-  'unit/labs/click-mode',
-  'unit/labs/click-paths',
-  'unit/labs/cluster-mistakes',
-  'unit/labs/drills/clicked',
-  'unit/labs/drills/clues',
-  'unit/labs/drills/directions',
-  'unit/labs/drills/drills',
-  'unit/labs/drills/judging',
-  'unit/labs/drills/reading',
-  'unit/labs/exercise-check',
-  'unit/labs/first-hour',
-  'unit/labs/from-hints',
-  'unit/labs/how-to-matrix',
-  'unit/labs/mistakes/sweep',
-  'unit/labs/releases',
-  'unit/labs/typed-run',
-  'unit/labs/watching',
-  'unit/labs/zfs-labs',
-  'unit/my-cluster/fields/one-value',
-  'unit/my-cluster/lab-check/judge',
-  'unit/my-cluster/mutated-pastes',
-  'unit/my-cluster/risk-fixes',
-  'unit/my-cluster/risks/pairs',
-  'unit/my-cluster/round-trip',
-  'unit/released/component-arguments',
-  'unit/released/setups',
-  'unit/released/unfinished-labs',
-  'unit/shell/damage/any-damage',
-  'unit/shell/damage/troubleshooting',
-  'unit/shell/foreground',
-  'unit/shell/limits',
-  'unit/shell/procedures/settings',
-  'unit/shell/programs/system/any-arguments',
-  'unit/shell/random-lines',
-  'unit/shell/resumed',
-  'unit/simulator/ha/invariants',
-  'unit/simulator/ha/live/failover',
-  'unit/simulator/ha/live/storm',
-  'unit/simulator/quorum/histories',
-  'unit/simulator/quorum/partitions',
-  'unit/simulator/quorum/safety',
-  'unit/simulator/quorum/timing',
-  'unit/simulator/zfs/planner/replayed',
-  'unit/simulator/zfs/sequences',
-  'unit/tools/astro-lint',
-  'unit/tools/spelling',
-  'unit/widgets/activities/demo/demo-playback',
-  'unit/widgets/activities/demo/seeker',
-  'unit/widgets/activities/demo/timeline',
-  'unit/widgets/activities/transcript/run-buttons',
-  'unit/widgets/explorables/availability/calculator/examples',
-  'unit/widgets/explorables/availability/guesses',
-  'unit/widgets/explorables/zfs/vdev-builder/layout-table',
-  'unit/widgets/workbench/idle-pause',
-  'unit/widgets/workbench/picture/replication',
-].map((name) => `tests/${name}.test.ts`);
+const SLOW = 'tests/**/*.slow.test.{ts,tsx}';
+
+/** Tests of hooks, components and page scripts. They get a DOM and fake timers. */
+const DOM = 'tests/unit/**/*.dom.test.{ts,tsx}';
 
 /**
  * In the modes `main` and `slow`, Node loads these itself. That saves transforming them, and a getter call on each use of
@@ -119,23 +27,42 @@ const NATIVE = /\/src\/(i18n|availability|simulator|shell|course|my-cluster)\/.*
 const ALIASES = ALIAS_FILES.map((file) => new RegExp(`/${file}$`));
 
 /** Tests that call `vi.resetModules`, which has no effect on what Node has loaded. */
-const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.test.ts'];
+const RELOADING = ['tests/unit/widgets/workbench/scene/on-demand.slow.test.ts'];
 
 /** This test needs a made-up release of Proxmox VE, which only the project `newer release` has. */
-const NEWER_RELEASE = 'tests/unit/released/newer-release.test.ts';
+const NEWER_RELEASE = 'tests/unit/released/newer-release.slow.test.ts';
 
 function projectsOf(mode: string) {
   const native = { name: mode, server: { deps: { external: [NATIVE], inline: ALIASES } } };
   const newerRelease = {
     ...native,
     name: 'newer release',
-    include: [NEWER_RELEASE, 'tests/unit/released/{hand-ins,revised-work,runs}.test.ts'],
+    include: [NEWER_RELEASE, 'tests/unit/released/{hand-ins.slow,revised-work,runs.slow}.test.ts'],
     execArgv: ['--import', new URL('./tests/unit/support/add-newer-release.ts', import.meta.url).href],
   };
+  const dom = {
+    name: 'dom',
+    include: [DOM],
+    environment: 'happy-dom',
+    environmentOptions: {
+      happyDOM: {
+        settings: { enableIframePageLoading: true, navigation: { disableChildFrameNavigation: true } },
+      },
+    },
+    setupFiles: ['tests/unit/support/dom-setup.ts'],
+  };
   if (mode === 'slow')
-    return [{ ...native, include: SLOW }, { name: 'reloading', include: RELOADING }, newerRelease];
-  if (mode === 'main') return [{ ...native, include: ALL, exclude: [...SLOW, ...RELOADING, NEWER_RELEASE] }];
-  return [{ name: 'all', include: ALL, exclude: [NEWER_RELEASE] }, newerRelease];
+    return [
+      { ...native, include: [SLOW], exclude: [...RELOADING, NEWER_RELEASE] },
+      { name: 'reloading', include: RELOADING },
+      newerRelease,
+    ];
+  if (mode === 'main')
+    return [
+      { ...native, include: ALL, exclude: [SLOW, DOM] },
+      { ...native, ...dom },
+    ];
+  return [{ name: 'all', include: ALL, exclude: [DOM, NEWER_RELEASE] }, dom, newerRelease];
 }
 
 export default defineConfig(({ mode }) => ({

@@ -12,9 +12,8 @@ import {
   search,
   useLessonTerminal,
 } from './support/journeys.ts';
-import { readArchive, test } from './support/servers.ts';
+import { fileOf, readArchive, test } from './support/servers.ts';
 
-const fileOf = (site: SiteFiles, path: string) => site.get(path.replace(/\/$/, '/index.html').slice(1));
 const copyOf = (page: Page, lang: string) => page.locator(`[data-copy=${lang}]`);
 const cacheNames = (page: Page) => page.evaluate(() => caches.keys());
 

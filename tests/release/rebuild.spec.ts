@@ -1,35 +1,36 @@
-/** Changes a copy of the built checkout, with all its caches, and builds it as `npm start` does. */
+/** Changes a copy of the checkout, with the site and the caches of the archive's build, and builds it as `npm start` does. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { expect, test } from '@playwright/test';
-import { readSite } from '../../src/site/build/site-files.ts';
+import { expect } from '@playwright/test';
+import { readSite, type SiteFiles, writeSite } from '../../src/site/build/site-files.ts';
 import { beginBuild } from '../../tools/build/build-stamp.ts';
-import { SUB_PATH_BUILD } from '../../tools/test/sub-path-build.ts';
+import { BUILD_CACHES, KEPT_CACHES } from '../../tools/test/build-caches.ts';
+import { collectPageErrors } from '../browser/support/page-errors.ts';
+import { doLabStep, LAB, search } from './support/journeys.ts';
+import { linksOf } from './support/links.ts';
+import { fileOf, readArchive, test } from './support/servers.ts';
 
 const COPY = 'build/rebuild';
 const NOT_COPIED = ['.git', 'build', 'dist', 'docs', 'handout', 'node_modules', 'test-results', 'tests'];
-const CACHES = ['node_modules/.astro', 'node_modules/.vite'];
-const env = { ...process.env, ...SUB_PATH_BUILD.env, BASE: SUB_PATH_BUILD.base };
+const env = { ...process.env, LEGAL_NOTICE_URL: 'https://example.org/legal', PRIVACY_URL: '/privacy.html' };
 
 /** `rmSync` takes several times as long for the files of `node_modules`. */
 function removeCopy(): void {
   execFileSync('rm', ['-rf', COPY]);
 }
 
-function copyCheckout(): void {
+function copyCheckout(site: SiteFiles): void {
   removeCopy();
   mkdirSync(COPY);
   for (const name of readdirSync('.').filter((one) => !NOT_COPIED.includes(one)))
     cpSync(name, join(COPY, name), { recursive: true });
   execFileSync('cp', ['-al', 'node_modules', COPY]);
   // A build writes to its caches, so they must not be hard links.
-  for (const cache of CACHES.filter((one) => existsSync(one))) {
-    rmSync(join(COPY, cache), { recursive: true });
-    cpSync(cache, join(COPY, cache), { recursive: true });
-  }
-  cpSync(SUB_PATH_BUILD.folder, join(COPY, 'dist'), { recursive: true });
+  for (const cache of BUILD_CACHES) rmSync(join(COPY, cache), { recursive: true, force: true });
+  cpSync(KEPT_CACHES, COPY, { recursive: true });
+  writeSite(join(COPY, 'dist'), site);
   beginBuild(COPY, env)();
 }
 
@@ -61,11 +62,23 @@ function changesInSite() {
   };
 }
 
+/** A site's pages and the targets of its links, without the hashes in their names. */
+function outlineOf(site: SiteFiles): string[] {
+  const pages = [...site.keys()].filter((path) => path.endsWith('.html'));
+  const targets = [...linksOf(site, 'http://localhost/').keys()];
+  const withoutHash = (url: string) => url.replace(/(_astro\/.*)\.[\w-]{8}\./, '$1.');
+  return [...new Set([...pages, ...targets.map(withoutHash)])].sort();
+}
+
 test.afterAll(removeCopy);
 
-test('a changed simulator rule and changed texts reach dist/ @rebuild', () => {
+test('a changed simulator rule and changed texts reach dist/, which otherwise equals the packaged site', async ({
+  page,
+  serve,
+}) => {
   test.setTimeout(900_000);
-  copyCheckout();
+  const packaged = readArchive('site');
+  copyCheckout(packaged);
   expect(start()).toContain('up to date');
   expect(Object.values(changesInSite())).not.toContain(true);
 
@@ -79,4 +92,19 @@ test('a changed simulator rule and changed texts reach dist/ @rebuild', () => {
   expect(printed).toMatch(/1\/4 .*\n.*2\/4 .*\n.*3\/4 .*\n.*4\/4 /);
   expect(printed.trim().split('\n').length).toBeLessThan(10);
   expect(start()).toContain('up to date');
+
+  const built = readSite(join(COPY, 'dist'));
+  expect(outlineOf(built)).toEqual(outlineOf(packaged));
+  const { origin } = await serve((path) => fileOf(built, path));
+  const errors = collectPageErrors(page);
+  await page.goto(origin);
+  await expect(page.locator('[data-operator-link=legalNotice]')).toHaveAttribute(
+    'href',
+    env.LEGAL_NOTICE_URL,
+  );
+  await expect(page.locator('[data-operator-link=privacy]')).toHaveAttribute('href', env.PRIVACY_URL);
+  await search(page);
+  await page.goto(`${origin}/${LAB}`);
+  await doLabStep(page);
+  expect(errors).toEqual([]);
 });

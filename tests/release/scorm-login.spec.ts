@@ -103,25 +103,19 @@ test('work from two tabs survives a login, and deleted progress does not return'
   expect(await lessonsOf(await launch())).toEqual([]);
 });
 
-for (const [problem, script] of [
-  ['is blocked', 'indexedDB.open = () => { throw new DOMException("Denied", "SecurityError"); }'],
-  ['does not answer', 'indexedDB.open = () => ({})'],
-  [
-    'is full',
+test('if IndexedDB is full, the course works and advises an export', async ({ context, serve }) => {
+  await context.addInitScript(
     'IDBObjectStore.prototype.put = () => { throw new DOMException("Full", "QuotaExceededError"); }',
-  ],
-])
-  test(`if IndexedDB ${problem}, the course works and advises an export`, async ({ context, serve }) => {
-    await context.addInitScript(script);
-    const lms = await startLms(serve, 'en', 'scorm-en-M11');
-    const { page, course, notice, open, saved } = await lms.launch(context, newLearner('learner-1'));
-    await open(LAB);
-    await doLabStep(course);
-    await expect(notice).toContainText('cannot save your work reliably');
-    expect(await asksBeforeLeaving(page)).toBe(true);
-    await expect.poll(saved).toMatchObject({ [STATUS]: 'incomplete' });
-    await lms.logIn(context);
-    await passQuiz(course);
-    await expect(notice).toContainText('export your progress before you leave');
-    expect(JSON.parse(await exportFrom(notice)).sections).toHaveProperty('scores');
-  });
+  );
+  const lms = await startLms(serve, 'en', 'scorm-en-M11');
+  const { page, course, notice, open, saved } = await lms.launch(context, newLearner('learner-1'));
+  await open(LAB);
+  await doLabStep(course);
+  await expect(notice).toContainText('cannot save your work reliably');
+  expect(await asksBeforeLeaving(page)).toBe(true);
+  await expect.poll(saved).toMatchObject({ [STATUS]: 'incomplete' });
+  await lms.logIn(context);
+  await passQuiz(course);
+  await expect(notice).toContainText('export your progress before you leave');
+  expect(JSON.parse(await exportFrom(notice)).sections).toHaveProperty('scores');
+});

@@ -6,7 +6,8 @@ import { reportPath } from './times.ts';
 export interface Step {
   readonly name: string;
   readonly command: string;
-  readonly env?: Readonly<Record<string, string>>;
+  /** Runs before the suite's first step, so that a missing program is reported at once. */
+  readonly prepare?: () => void;
 }
 
 /**
@@ -26,13 +27,13 @@ const NO_SETTINGS = { BASE: '', SITE: '', LEGAL_NOTICE_URL: '', PRIVACY_URL: '' 
 
 const heading = (name: string) => `\n── ${name} ──`;
 
-async function runStep({ name, command, env }: Step, streamsOutput: boolean): Promise<StepResult> {
+async function runStep({ name, command }: Step, streamsOutput: boolean): Promise<StepResult> {
   if (streamsOutput) console.log(heading(name));
   const started = performance.now();
   const child = spawn(command, {
     stdio: streamsOutput ? 'inherit' : ['ignore', 'pipe', 'pipe'],
     shell: true,
-    env: { ...process.env, ...NO_SETTINGS, TIMES_REPORT: reportPath(name), ...env },
+    env: { ...process.env, ...NO_SETTINGS, TIMES_REPORT: reportPath(name) },
   });
   const chunks: Buffer[] = [];
   for (const stream of [child.stdout, child.stderr])
@@ -43,6 +44,7 @@ async function runStep({ name, command, env }: Step, streamsOutput: boolean): Pr
 
 /** Runs the stages in order and returns each step's result. Stops after the first stage in which a step fails. */
 export async function runStages(stages: readonly Stage[]): Promise<StepResult[]> {
+  for (const step of stages.flat()) step.prepare?.();
   const results: StepResult[] = [];
   for (const stage of stages) {
     const ended = await Promise.all(stage.map((step, index) => runStep(step, index === 0)));

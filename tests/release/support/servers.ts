@@ -7,14 +7,21 @@ import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import manifest from '../../../package.json' with { type: 'json' };
+import { cached } from '../../../src/site/build/chunk-rules.ts';
 import { unzipSite } from '../../../src/site/build/portable.ts';
+import type { SiteFiles } from '../../../src/site/build/site-files.ts';
 import { findNginx } from '../../../tools/browser/programs.ts';
 
 export const portOf = (slot: number) =>
   Number(process.env.QUORATE_PORT ?? 4420) + 4 * Number(process.env.TEST_PARALLEL_INDEX ?? 0) + slot;
 
-export const readArchive = (kind: string) =>
-  new Map(unzipSite(readFileSync(`build/quorate-${manifest.version}-${kind}.zip`)));
+/** Each worker unpacks an archive once. */
+export const readArchive = cached((kind) =>
+  unzipSite(readFileSync(`build/quorate-${manifest.version}-${kind}.zip`)),
+);
+
+export const fileOf = (site: SiteFiles, path: string) =>
+  site.get(path.replace(/\/$/, '/index.html').slice(1));
 
 export const waitForServer = (url: string) =>
   expect

@@ -115,6 +115,9 @@ export const test = base.extend<{ webkit: WebKit }>({
     const env = {
       PATH: process.env.PATH,
       HOME: home,
+      // Without a GPU, WebKit would emulate one, which takes longer than drawing directly.
+      WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
       DISPLAY: `:${Number(display)}`,
     };
     const driver = spawn(programs.driver, ['--host=127.0.0.1', `--port=${port}`], {

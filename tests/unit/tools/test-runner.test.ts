@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
-import { caseCount, variantsOf } from '../../../tools/test/scope.ts';
 import { runStages } from '../../../tools/test/steps.ts';
+import { SUITES } from '../../../tools/test/suites.ts';
 import { reportTimes } from '../../../tools/test/times.ts';
 import { tempProject } from '../support/temp-project.ts';
 
@@ -40,36 +40,18 @@ it('stops and shows the output when a step fails beside one that passes', async 
   expect(printed()).toContain('the cause');
 });
 
-describe('the scope of a run', () => {
-  function useScope(scope: string): void {
-    vi.stubEnv('TEST_SCOPE', scope);
-    onTestFinished(() => void vi.unstubAllEnvs());
-  }
-
-  it.each(['', 'full'])('has every variant and case with "%s"', (scope) => {
-    useScope(scope);
-    expect([variantsOf(['de', 'en'], () => false), caseCount(10)]).toEqual([['de', 'en'], 10]);
-  });
-
-  it('keeps a part of every test in a short run', () => {
-    useScope('short');
-    expect(variantsOf(['de', 'en'])).toEqual(['de']);
-    expect(variantsOf(['de', 'en'], (lang) => lang === 'en')).toEqual(['en']);
-    expect(() => variantsOf(['de', 'en'], () => false)).toThrow('at least one variant');
-    expect([caseCount(600), caseCount(1)]).toEqual([150, 1]);
-  });
-
-  it('refuses an unknown scope', () => {
-    useScope('quick');
-    expect(() => caseCount(10)).toThrow("Got 'quick'");
-  });
+it('has each step of the other suites once in a whole run, which takes its site from the archive', () => {
+  const stepsOf = (suite) => SUITES[suite]([]).flatMap((stage) => stage.map(({ name }) => name));
+  const parts = new Set(['main', 'quick', 'slow', 'unit', 'release'].flatMap(stepsOf));
+  const expected = [...parts].map((name) => (name === 'site' ? 'site from the archive' : name));
+  expect(stepsOf('all').sort()).toEqual(expected.sort());
 });
 
 describe.skipIf(process.platform === 'win32')('.ci/run', () => {
-  /** Runs a copy of the script with an npm that only prints its arguments and the scope. */
+  /** Runs a copy of the script with an npm that only prints its arguments. */
   function runWith(scope: string, ...args: string[]) {
     const programs = {
-      'bin/npm': '#!/bin/sh\necho npm "$@"\necho "scope $TEST_SCOPE"\n',
+      'bin/npm': '#!/bin/sh\necho npm "$@"\n',
       'bin/apt-get': '#!/bin/sh\n',
     };
     const { root } = tempProject(programs, ['.ci/run']);
@@ -79,20 +61,13 @@ describe.skipIf(process.platform === 'win32')('.ci/run', () => {
       env,
       encoding: 'utf8',
     });
-    const usedScope = [...stdout.matchAll(/^scope (.*)/gm)].at(-1)?.[1];
-    return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [], scope: usedScope };
+    return { status, stderr, commands: stdout.match(/^npm .*/gm) ?? [] };
   }
   const run = (...args: string[]) => runWith('', ...args);
   const INSTALL = expect.stringMatching(/^npm ci /);
 
-  it('runs npm test and the slow tests without a part, and in the full scope also the release tests', () => {
-    const commands = [INSTALL, 'npm run check', 'npm test', 'npm run test:slow'];
-    expect(run()).toMatchObject({ status: 0, commands });
-    expect(runWith('full')).toMatchObject({ scope: 'full', commands: [...commands, 'npm run test:release'] });
-  });
-
-  it('shortens the run only without a part', () => {
-    expect([run().scope, run('browser').scope]).toEqual(['short', '']);
+  it.each(['', 'short', 'full'])('runs everything without a part, with TEST_SCOPE=%s', (scope) => {
+    expect(runWith(scope)).toMatchObject({ status: 0, commands: [INSTALL, 'npm test -- all'] });
   });
 
   it('runs each part of the CI workflow, which covers all parts', () => {

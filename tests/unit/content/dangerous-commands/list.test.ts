@@ -61,7 +61,13 @@ describe('the list of dangerous commands', () => {
   );
 
   it.each(Object.entries(LIST.tested))('%s has its test', (_, { by }) => {
-    expect([by].flat().filter((path) => !existsSync(`tests/unit/${path}.test.ts`))).toEqual([]);
+    expect(
+      [by]
+        .flat()
+        .filter((path) =>
+          ['test', 'slow.test'].every((kind) => !existsSync(`tests/unit/${path}.${kind}.ts`)),
+        ),
+    ).toEqual([]);
   });
 
   it.each([

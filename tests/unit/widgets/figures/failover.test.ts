@@ -7,6 +7,7 @@ import { presets } from '../../../../src/simulator/scenarios/presets.ts';
 import { BOOT_SECONDS, HA_TIMEOUTS } from '../../../../src/site/figures/worked/failover-plan.ts';
 import { playSession } from '../../../../src/site/sessions/play-session.ts';
 import { FIGURES } from '../../../../src/widgets/figures/failover/FailoverFigures.tsx';
+import { SHORT_LOCK_S, storyOf } from '../../../../src/widgets/figures/failover/story.ts';
 import { frameOf, restAfter, stopsFrom, textsIn, withAction } from './frames.ts';
 import { haShopOn, simulatedCluster } from './simulated-cluster.ts';
 
@@ -77,6 +78,14 @@ describe('the figure on the phases', () => {
 it('runs the shop twice if the lock is shorter than the watchdog', () => {
   const texts = textsIn(frameOf(FIGURES.timers, restAfter(FIGURES.timers, 'shorten', 'cut')));
   expect(texts.filter((text) => text === 'runs twice')).toHaveLength(2);
+});
+
+it('opens the shortened lock when its time is up, before the watchdog resets PMX1', () => {
+  const moment = restAfter(FIGURES.timers, 'shorten', 'cut');
+  const { expiredS, lockAgeS, startedS, resetS } = storyOf({ ...moment, timeouts: HA_TIMEOUTS });
+  expect(lockAgeS + expiredS).toBe(SHORT_LOCK_S);
+  expect(expiredS).toBeLessThanOrEqual(startedS);
+  expect(startedS).toBeLessThan(resetS);
 });
 
 it('takes as long as the simulator with either master, and at most the planned time', () => {

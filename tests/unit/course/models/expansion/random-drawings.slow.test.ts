@@ -10,7 +10,6 @@ import { isData } from '../../../../../src/course/models/pool-design/purpose.ts'
 import { factsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/facts.ts';
 import { feedbackOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/feedback.ts';
 import { groupsOf } from '../../../../../src/widgets/explorables/zfs/expansion-game/groups.ts';
-import { caseCount } from '../../../../../tools/test/scope.ts';
 import { games, gestures, playGestures } from './random-play.ts';
 
 const drawnDisks = (scene) =>
@@ -45,6 +44,6 @@ it('draws every disk once, loses no block, and survives exactly the failures tha
         expect(factsOf('de', scene)).toHaveLength(scene.isPreview ? 3 : 2);
       }
     }),
-    { seed: 63, numRuns: caseCount(100) },
+    { seed: 63, numRuns: 100 },
   );
 }, 60_000);

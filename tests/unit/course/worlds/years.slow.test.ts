@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { drawFailures, episodesOf, type HostOutage } from '../../../../src/course/worlds/random-faults.ts';
 import { startWorld } from '../../../../src/course/worlds/start.ts';
 import { playEpisode, simulateYears } from '../../../../src/course/worlds/years.ts';
-import { caseCount } from '../../../../tools/test/scope.ts';
 
 const RATES = { mttfHours: 26_280, repairHours: 8, commonShare: 0.05, unnoticedHours: 0 } as const;
 const YEAR_HOURS = 8760;
@@ -94,7 +93,7 @@ describe('an episode', () => {
         const whole = playEpisode(startWorld('dual-node', 'elsewhere'), episode, waiting);
         expect(Math.abs(short - whole)).toBeLessThanOrEqual(30 * SECONDS * episode.length);
       }),
-      { numRuns: caseCount(20) },
+      { numRuns: 20 },
     );
   }, 120_000);
 });

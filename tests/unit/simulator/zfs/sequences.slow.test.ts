@@ -20,11 +20,10 @@ import { cancelRemoval } from '../../../../src/simulator/zfs/pool/removal.ts';
 import { removeDevice } from '../../../../src/simulator/zfs/pool/remove.ts';
 import { startScrub } from '../../../../src/simulator/zfs/scan.ts';
 import { syncPool } from '../../../../src/simulator/zfs/txg.ts';
-import { caseCount } from '../../../../tools/test/scope.ts';
 import { HOST, ZfsTestHost } from './pool/test-host.ts';
 import { poolViolations } from './pool-invariants.ts';
 
-const SEQUENCES = caseCount(10_000);
+const SEQUENCES = 10_000;
 /** Number of sequences that reuse one test host, each with a new pool. */
 const SEQUENCES_PER_HOST = 50;
 

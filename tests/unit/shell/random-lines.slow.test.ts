@@ -7,10 +7,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { shellDefinition } from '../../../src/shell/simulation.ts';
 import type { ShellWorld } from '../../../src/shell/types.ts';
 import { Simulation, type SimulationDefinition } from '../../../src/simulator/kernel/simulation.ts';
-import { caseCount } from '../../../tools/test/scope.ts';
 import { terminalInput } from './command-lines.ts';
 
-const RUNS = caseCount(200);
+const RUNS = 200;
 const LINES_PER_RUN = 50;
 /** A run with more output than this is assumed to print endlessly. */
 const OUTPUT_MAX = 3_000_000;

@@ -1,12 +1,11 @@
 /** Takes the practical exam in random order and timing, and afterwards measures from terminal output only. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { caseCount } from '../../../../tools/test/scope.ts';
 import { candidate } from './candidate.ts';
 
 type Candidate = ReturnType<typeof candidate>;
 
-const RUNS = Number(process.env.EXAM_RUNS ?? caseCount(40));
+const RUNS = Number(process.env.EXAM_RUNS ?? 40);
 
 const seconds = (max: number) => fc.integer({ min: 0, max: max * 10 }).map((tenths) => tenths / 10);
 /** A fast typist, or someone who reads the manual while the clock runs. */

@@ -10,7 +10,6 @@ import { startUnit } from '../../../../src/simulator/os/units.ts';
 import { quorumView } from '../../../../src/simulator/quorum/views.ts';
 import { createWorld } from '../../../../src/simulator/scenario.ts';
 import { createWorldDriver, type WorldDriver } from '../../../../tools/conformance/world-driver.ts';
-import { caseCount } from '../../../../tools/test/scope.ts';
 import { type ClusterOptions, clusterSpec, inject, viewOf, wait } from './cluster.ts';
 
 const SETTLED_MS = 90_000;
@@ -89,7 +88,7 @@ function checkSafety(nodes: number, options: ClusterOptions): void {
         expect({ isQuorate, members: members.length }).toEqual({ isQuorate: true, members: nodes });
       }
     }),
-    { numRuns: caseCount(150), seed: 42 },
+    { numRuns: 150, seed: 42 },
   );
 }
 

@@ -9,7 +9,6 @@ import { importCluster } from '../../../src/my-cluster/resolve/resolve.ts';
 import { faultsOf } from '../../../src/my-cluster/twin/faults.ts';
 import { twinStart } from '../../../src/my-cluster/twin/start.ts';
 import { EXAMPLE } from '../../../src/widgets/activities/my-cluster/example.ts';
-import { caseCount } from '../../../tools/test/scope.ts';
 import { assertNeverBetter, remarked, rewrapped } from './altered-pastes.ts';
 import { REPORT } from './pvereport.ts';
 
@@ -54,17 +53,9 @@ it('turns any mutated or truncated paste into a valid Start or a refusal', () =>
       expect(playable.filter((failure) => faultsOf(cluster, failure).length === 0)).toEqual([]);
     },
   );
-  fc.assert(property, { seed: 25, numRuns: caseCount(600) });
+  fc.assert(property, { seed: 25, numRuns: 600 });
 });
 
-it(
-  'never gives a better report for a paste with a remark',
-  () => assertNeverBetter(remarked, caseCount(400)),
-  300_000,
-);
+it('never gives a better report for a paste with a remark', () => assertNeverBetter(remarked, 400), 300_000);
 
-it(
-  'never gives a better report for a wrapped paste',
-  () => assertNeverBetter(rewrapped, caseCount(200)),
-  300_000,
-);
+it('never gives a better report for a wrapped paste', () => assertNeverBetter(rewrapped, 200), 300_000);

@@ -9,7 +9,6 @@ import {
   type SimulationDefinition,
 } from '../../../src/simulator/kernel/simulation.ts';
 import type { Input } from '../../../src/simulator/kernel/types.ts';
-import { caseCount } from '../../../tools/test/scope.ts';
 import { runUninterrupted, runWithCopies } from './copied-world.ts';
 import { logins, randomInput } from './foreground-lines.ts';
 
@@ -51,7 +50,7 @@ describe('a random run with foreground programs', () => {
         copies += copied.copies;
         chances += copied.chances;
       }),
-      { numRuns: caseCount(50), seed: SEED },
+      { numRuns: 50, seed: SEED },
     );
     expect(copies / chances).toBeGreaterThan(0.5);
   }, 240_000);
@@ -79,7 +78,7 @@ describe('a random run with foreground programs', () => {
         expect(JSON.stringify(simulation.world)).toBe(JSON.stringify(then.world));
         expect(JSON.stringify(fork.world)).toBe(JSON.stringify(then.world));
       }),
-      { numRuns: caseCount(50), seed: SEED },
+      { numRuns: 50, seed: SEED },
     );
   }, 240_000);
 });

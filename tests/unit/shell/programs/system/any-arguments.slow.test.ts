@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../../../../src/shell/programs/catalog.ts';
-import { caseCount } from '../../../../../tools/test/scope.ts';
 import { Console } from './console.ts';
 
 const WORDS = [
@@ -114,7 +113,7 @@ describe('every system program', () => {
           expect(Number.isInteger(answer.exitCode)).toBe(true);
         },
       ),
-      { numRuns: caseCount(1500), seed: 7 },
+      { numRuns: 1500, seed: 7 },
     );
   });
 });

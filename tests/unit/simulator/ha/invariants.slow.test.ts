@@ -3,7 +3,6 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TesterCluster } from '../../../../tools/conformance/ha/cluster.ts';
 import { runCase } from '../../../../tools/conformance/ha/run.ts';
-import { caseCount } from '../../../../tools/test/scope.ts';
 
 const NODES = ['node1', 'node2', 'node3', 'node4'];
 const SIDS = ['ct:104', 'fa:110', 'vm:101', 'vm:102', 'vm:103'];
@@ -88,7 +87,7 @@ describe('the HA tester with random commands', () => {
       fc.property(list, policy, fc.boolean(), (given, shutdownPolicy, hasRule) => {
         runCase(filesOf(given, shutdownPolicy, hasRule), expectInvariants);
       }),
-      { numRuns: caseCount(200) },
+      { numRuns: 200 },
     );
   });
 

@@ -15,7 +15,6 @@ import { checkSentences } from '../../../../src/widgets/ui/text/check-sentences.
 import { openScene } from '../../../../src/widgets/workbench/scene/page-scenes.ts';
 import { quickSave } from '../../../../src/widgets/workbench/scene/quick-save.ts';
 import { scriptTargetOf } from '../../../../src/widgets/workbench/scene/script-target.ts';
-import { caseCount } from '../../../../tools/test/scope.ts';
 import { fakeBrowser } from '../../widgets/activities/shared-exercise/task-page.ts';
 import { grade, openDrill, tickets } from '../assignment/grading.ts';
 
@@ -98,7 +97,7 @@ it('page and grader agree on tickets', { timeout: 300_000 }, async () => {
     });
   });
   const examples = [['solve'], ['solve', HARMFUL], [HARMFUL]].map((played) => ['space-2', played]);
-  await fc.assert(property, { numRuns: caseCount(25), examples });
+  await fc.assert(property, { numRuns: 25, examples });
   expect([...seen]).toEqual(expect.arrayContaining(['solved', 'harmed', 'unsolved']));
 });
 
@@ -131,7 +130,7 @@ it.each(['maintenance', 'two-warnings'])(
       );
     });
     await fc.assert(property, {
-      numRuns: caseCount(15),
+      numRuns: 15,
       examples: [[['solve', 'solve']], [[HARMFUL, 'solve', 'solve']], [[HARMFUL]]],
     });
     expect(seen).toEqual(new Set(['solved', 'harmed', 'unsolved']));

@@ -1,0 +1,192 @@
+/** The launch page of a package, with a run-time that saves as Moodle's does. The course's frame stays empty. */
+import { setImmediate as nextTask } from 'node:timers/promises';
+import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { formatRecord } from '../../../../src/course/record/format.ts';
+import { withEntry } from '../../../../src/course/record/record.ts';
+import { summarize } from '../../../../src/course/record/summary.ts';
+import { scormOptions, scormPackage } from '../../../../tools/package/scorm.ts';
+import { stubProperty } from '../../support/dom.ts';
+import { graded, lms, read, SCORE, STATUS } from './test-lms.ts';
+
+const LESSON = 'en/zfs/pools/index.html';
+const SITE = new Map(['en/index.html', LESSON].map((path) => [path, Buffer.from('')]));
+const PAGE = String(scormPackage(SITE, { ...scormOptions({}), lang: 'en' }).get('launch.html'));
+const RECORD_KEY = 'quorate.record /';
+const PASS = graded(87.5, true);
+const PASSED = { [STATUS]: 'passed', [SCORE]: '87.5' };
+/** Work that the LMS does not store. */
+const CARDS = withEntry(read(), 'cards', 'term:quorum', { due: 1 }, 1);
+
+const frame = () => document.querySelector('iframe');
+const notices = () => [...document.querySelectorAll('.notice:not([hidden])')].map(({ id }) => id);
+const press = (name) => document.querySelector(`.notice:not([hidden]) [name=${name}]`).click();
+const asksBeforeLeaving = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
+const refuse = () => {
+  throw new DOMException('Refused');
+};
+
+/** Lets IndexedDB answer before and after the time passes. */
+async function wait(ms = 0) {
+  for (const delay of [ms, 0]) {
+    for (let task = 0; task < 20; task++) await nextTask();
+    await vi.advanceTimersByTimeAsync(delay);
+  }
+}
+
+async function launch(stored = {}, { hasApi = true } = {}) {
+  const { server, runtime } = lms('exam', { 'cmi.core.student_id': 'learner-1', ...stored });
+  vi.stubGlobal('API', hasApi ? runtime() : undefined);
+  vi.stubGlobal('fetch', async () => (server.isDown ? refuse() : { ok: true, text: async () => PAGE }));
+  history.replaceState(null, '', '/launch.html');
+  document.body.replaceWith(new DOMParser().parseFromString(PAGE.replace(/<script.*/, ''), 'text/html').body);
+  vi.resetModules();
+  await import('../../../../src/site/lms/launch.ts');
+  await wait(10_000);
+  return server;
+}
+
+/** Saves a record as a page of the course does. */
+function save(record) {
+  window.quorateLearnerStorage.localStorage.setItem(RECORD_KEY, formatRecord(record));
+  return wait();
+}
+
+async function exported() {
+  const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('#');
+  vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
+  press('export');
+  return JSON.parse(await createUrl.mock.lastCall[0].text()).sections;
+}
+
+beforeEach(() => {
+  vi.stubGlobal('indexedDB', new IDBFactory());
+  for (const name of ['quorateRoot', 'quorateIsModulePackage', 'quorateLearnerStorage'])
+    vi.stubGlobal(name, undefined);
+});
+
+describe('a launch', () => {
+  it.each([
+    ['', 'en/index.html'],
+    [LESSON, LESSON],
+    ['https://example.org/', 'en/index.html'],
+  ])('with the stored place "%s" opens %s', async (place, page) => {
+    const server = await launch({ 'cmi.core.lesson_location': place });
+    expect(frame().getAttribute('src')).toBe(page);
+    expect(server.values[STATUS]).toBe('incomplete');
+    expect([notices(), asksBeforeLeaving()]).toEqual([[], false]);
+  });
+
+  it('gives the course the progress that the LMS holds', async () => {
+    await launch({ 'cmi.suspend_data': summarize(read('L1.2')) });
+    expect(localStorage.getItem(RECORD_KEY)).toContain('L1.2');
+  });
+
+  it('reports each page and result at once, and ends the session with the page', async () => {
+    const server = await launch();
+    stubProperty(frame(), 'contentDocument', { location: { pathname: `/${LESSON}` } });
+    frame().dispatchEvent(new Event('load'));
+    await wait();
+    expect(server.values['cmi.core.lesson_location']).toBe(LESSON);
+    await save(PASS);
+    expect(server.values).toMatchObject(PASSED);
+    dispatchEvent(new Event('pagehide'));
+    expect(window.API.isOpen).toBe(false);
+  });
+
+  it('is repeated when the page returns from the back/forward cache', async () => {
+    await launch();
+    const reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
+    for (const persisted of [false, true]) {
+      dispatchEvent(Object.assign(new Event('pageshow'), { persisted }));
+      expect(reload).toHaveBeenCalledTimes(Number(persisted));
+    }
+  });
+
+  it('without an LMS warns, and stores nothing in the browser', async () => {
+    const browserStorage = localStorage;
+    await launch({}, { hasApi: false });
+    await save(PASS);
+    expect([notices(), asksBeforeLeaving(), browserStorage.length]).toEqual([['unsaved'], true, 0]);
+  });
+
+  it('without credit has a notice that stays dismissed', async () => {
+    await launch({ 'cmi.core.credit': 'no-credit' });
+    expect(notices()).toEqual(['noCredit']);
+    press('dismiss');
+    await save(PASS);
+    expect(notices()).toEqual([]);
+    expect(document.activeElement).toBe(frame());
+  });
+});
+
+describe('a pass during an outage', () => {
+  it.each([
+    ['within 30 seconds', () => wait(30_000)],
+    ['when the browser is back online', () => dispatchEvent(new Event('online'))],
+    ['when the tab is shown', () => document.dispatchEvent(new Event('visibilitychange'))],
+    ['with the next page', () => frame().dispatchEvent(new Event('load'))],
+  ])('of five minutes arrives %s', async (_name, recover) => {
+    const server = await launch();
+    server.isDown = true;
+    await save(PASS);
+    await wait(300_000);
+    expect([server.values[STATUS], notices(), asksBeforeLeaving()]).toEqual([
+      'incomplete',
+      ['unconfirmed'],
+      true,
+    ]);
+    server.isDown = false;
+    await recover();
+    await wait();
+    expect(server.values).toMatchObject(PASSED);
+    expect([notices(), asksBeforeLeaving()]).toEqual([[], false]);
+  });
+
+  it('is not tried again for work that the LMS does not store', async () => {
+    const server = await launch();
+    server.login++;
+    await save(PASS);
+    const commit = vi.spyOn(window.API, 'LMSCommit');
+    await save(graded(87.5, true, CARDS));
+    expect(commit).not.toHaveBeenCalled();
+  });
+
+  it('is not confirmed by a beacon, which Moodle stops using if the learner stays', async () => {
+    await launch();
+    vi.stubGlobal('mod_scorm_useBeaconAPI', true);
+    await save(PASS);
+    expect([notices(), asksBeforeLeaving()]).toEqual([['unconfirmed'], true]);
+    await wait();
+    expect(window.mod_scorm_useBeaconAPI).toBe(false);
+  });
+});
+
+it('asks before the learner leaves while a result is on its way', async () => {
+  await launch();
+  const saved = save(PASS);
+  expect(asksBeforeLeaving()).toBe(true);
+  await saved;
+  expect(asksBeforeLeaving()).toBe(false);
+});
+
+it.each([
+  ['is blocked', () => stubProperty(indexedDB, 'open', refuse)],
+  ['does not answer', () => stubProperty(indexedDB, 'open', () => ({}))],
+  ['is full', () => stubProperty(IDBObjectStore.prototype, 'put', refuse)],
+])('if IndexedDB %s, the course opens and advises an export', async (_name, arrange) => {
+  arrange();
+  const server = await launch();
+  expect(frame()).not.toBeNull();
+  await save(CARDS);
+  expect([server.values[STATUS], notices()]).toEqual(['incomplete', ['notKept']]);
+  press('dismiss');
+  expect([notices(), asksBeforeLeaving(), notices()]).toEqual([[], true, ['notKept']]);
+  expect(await exported()).toHaveProperty('cards');
+  expect(asksBeforeLeaving()).toBe(false);
+
+  server.login++;
+  await save(PASS);
+  expect(notices()).toEqual(['nowhere']);
+  expect(await exported()).toHaveProperty('grades');
+});

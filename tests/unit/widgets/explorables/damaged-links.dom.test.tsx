@@ -1,0 +1,43 @@
+import { render } from '@testing-library/preact/pure';
+import { describe, expect, it } from 'vitest';
+import BlockBuilder from '../../../../src/widgets/explorables/availability/block-builder/BlockBuilder.tsx';
+import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
+import NinesRuler from '../../../../src/widgets/explorables/availability/nines-ruler/NinesRuler.tsx';
+import TimelineScale from '../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
+import ExpansionGame from '../../../../src/widgets/explorables/zfs/expansion-game/ExpansionGame.tsx';
+import FillLevel from '../../../../src/widgets/explorables/zfs/fill-level/FillLevel.tsx';
+import FromAToB from '../../../../src/widgets/explorables/zfs/pool-planner/FromAToB.tsx';
+import RemoveCheck from '../../../../src/widgets/explorables/zfs/remove-check/RemoveCheck.tsx';
+import VdevBuilder from '../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
+import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
+
+const UNREADABLE = ['nonsense', '%E0%A4%A'];
+
+describe.each([
+  ['calculator', Calculator, ['find:luck']],
+  ['nines-ruler', NinesRuler, ['a:2']],
+  ['timeline-scale', TimelineScale, ['down:x']],
+  ['block-builder', BlockBuilder, ['blocks:s(']],
+  ['vdev-builder', VdevBuilder, ['disks:1000000*hdd4', 'disks:2*hdd4,vdevs:mirror.0-9', 'ashift:-1']],
+  ['expansion-game', ExpansionGame, ['level:none', 'moves:detach.tank.sdz']],
+  ['fill-level', FillLevel, ['level:101', 'seed:x']],
+  ['from-a-to-b', FromAToB, ['start:raidz9.2.hdd4', 'free:1000000.hdd4', 'zfs:0.1']],
+  ['remove-check', RemoveCheck, ['rows:data.mirror.49.12', 'used:-3', 'trouble:ghost']],
+])('%s', (id, Widget, invalid) => {
+  function shownFor(fragment) {
+    adoptParts(fragment);
+    const { container, unmount } = render(<Widget lang="en" />);
+    const textOf = (selector) => container.querySelector(selector)?.textContent;
+    const shown = { notice: textOf('.widget-notice'), stage: textOf('.widget-stage') };
+    unmount();
+    return shown;
+  }
+
+  it('shows a notice and its initial values for a damaged link', () => {
+    const initial = shownFor('');
+    expect(initial).toEqual({ notice: undefined, stage: expect.stringMatching(/\d/) });
+    const expected = { ...initial, notice: expect.stringContaining('cannot be read') };
+    for (const part of [...invalid, ...UNREADABLE])
+      expect(shownFor(`#?${id}=${part}`), part).toEqual(expected);
+  });
+});

@@ -1,0 +1,69 @@
+/** The steps of each test suite. */
+import { mkdirSync, rmSync } from 'node:fs';
+import { ensureChromium } from '../browser/chromium.ts';
+import { findFirefox, findNginx, findWebKit } from '../browser/programs.ts';
+import type { Stage, Step } from './steps.ts';
+
+export function vitest(name: string, mode: string, filters: readonly string[] = []): Step {
+  const reporters = '--reporter minimal --reporter ./tools/test/vitest-times.ts';
+  const files = filters.map((filter) => JSON.stringify(filter)).join(' ');
+  return { name, command: `npx vitest run --configLoader native --mode ${mode} ${reporters} ${files}` };
+}
+
+function playwright(name: string, options = ''): Step {
+  return {
+    name,
+    command: `npx playwright test ${options} --reporter list,./tools/test/playwright-times.ts`,
+    prepare() {
+      ensureChromium();
+      // The tests of prerendering need this one.
+      ensureChromium('full');
+    },
+  };
+}
+
+const EXPORT = 'node build/npm/quorate.js export';
+const OPERATOR_LINKS = '--legal-notice https://example.org/impressum --privacy /datenschutz.html';
+const RELEASE_CONFIG = '--config playwright.release.config.ts';
+
+const CHECKS: Step = { name: 'checks', command: 'node tools/check/run.ts' };
+export const UNIT_TESTS = vitest('unit tests', 'main');
+export const SWEEPS = vitest('sweeps and fuzzing', 'slow');
+const BUILD: Step = { name: 'site', command: 'node tools/start/run.ts' };
+const BROWSER_TESTS = playwright('browser tests');
+
+/** The build from which a whole run takes its sites and packages. */
+const ARCHIVE: Step = {
+  name: 'npm archive from a git URL',
+  command: 'node tools/test/pack-from-git.ts',
+  prepare() {
+    findNginx();
+    findFirefox();
+    findWebKit();
+    rmSync('build/release', { recursive: true, force: true });
+    mkdirSync('build/release', { recursive: true });
+  },
+};
+const PACKAGES: Stage = [
+  { name: 'zip archives', command: 'npm run package -- --no-build --module M11' },
+  { name: 'site under /kurs/', command: `${EXPORT} build/release/kurs --base /kurs/ ${OPERATOR_LINKS}` },
+];
+const EXPORTED_SITE: Step = { name: 'site from the archive', command: `rm -rf dist && ${EXPORT} dist` };
+const RELEASE_TESTS = playwright('release tests', RELEASE_CONFIG);
+
+export const SUITES: Readonly<Record<string, (args: readonly string[]) => readonly Stage[]>> = {
+  main: () => [[UNIT_TESTS]],
+  quick: () => [[CHECKS], [UNIT_TESTS]],
+  slow: (args) => [args.includes('--no-build') ? [SWEEPS] : [SWEEPS, BUILD], [BROWSER_TESTS]],
+  unit: () => [[CHECKS], [UNIT_TESTS], [SWEEPS]],
+  browser: ([shard = '1/1']) => [[BUILD], [playwright(`browser tests ${shard}`, `--shard ${shard}`)]],
+  release: () => [[ARCHIVE], PACKAGES, [RELEASE_TESTS]],
+  all: () => [
+    [CHECKS, ARCHIVE],
+    [UNIT_TESTS],
+    [SWEEPS],
+    [...PACKAGES, EXPORTED_SITE],
+    [BROWSER_TESTS],
+    [RELEASE_TESTS],
+  ],
+};
