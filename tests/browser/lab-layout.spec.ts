@@ -68,10 +68,9 @@ test('each step of the German first hour and its result fit the screen in both m
       await expect(page.locator('form.question')).toBeVisible(PATIENT);
       await expectFits(`${step.id} question ${id}`);
       await helpUntil(page, /Antwort zeigen/);
-      await page
-        .getByRole('radio', { name: await page.locator('.lab-answered .answer-text').innerText() })
-        .check();
-      await page.keyboard.press('Enter');
+      const name = await page.locator('.lab-answered .answer-text').innerText();
+      await page.getByRole('radio', { name }).check();
+      await page.getByRole('radio', { name }).press('Enter');
     }
     await expect(page.locator('.lab-next')).toBeFocused(PATIENT);
     await expectFits(`${step.id} result`);

@@ -139,7 +139,10 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
       if (linesBack === undefined) terminal.scrollToBottom();
       else terminal.scrollToLine(rowAbove(terminal, linesBack));
     });
+  // While hidden, xterm.js measures each character again, which blocks the page for seconds. `onResize` catches up.
+  let isShown = false;
   const painter = new Painter((text) => {
+    if (!isShown) return;
     for (let at = 0; at < text.length; at += WRITE_CHARACTERS)
       terminal.write(text.slice(at, at + WRITE_CHARACTERS));
     if (linesBack !== undefined || isHeld) scroll();
@@ -159,7 +162,8 @@ export function mountXterm(element: HTMLElement, options: XtermOptions): XtermSc
   });
   let neededColumns = 0;
   const onResize = () => {
-    if (element.clientHeight === 0) return;
+    isShown = element.clientHeight > 0;
+    if (!isShown) return;
     // Read the font size again, because it grows when the terminal on a slide is enlarged.
     terminal.options.fontSize = Number.parseFloat(getComputedStyle(element).fontSize);
     fit.fit();
