@@ -136,17 +136,12 @@ test('missed questions count once, and the progress page calls the same cards du
   await expect(page.locator('[data-recap] a')).toHaveText(due === 1 ? /^Eine .* fällig/ : /^2 .* fällig/);
 });
 
-test('the explanation can come first', async ({ page }) => {
+test('the explanation can come first, and a reset makes all cards new again', async ({ page }) => {
   await page.goto('/flash-cards/');
   await cardsOf(page).getByRole('combobox').last().selectOption('meaning');
   await expect(cardsOf(page).locator('.card-front .card-meaning')).toBeVisible();
   await front(page).click();
   await expect(cardsOf(page).locator('.card-back .card-term')).toBeVisible();
-});
-
-test('resetting the cards makes all of them new again', async ({ page }) => {
-  await page.goto('/flash-cards/');
-  await front(page).click();
   await cardsOf(page).getByRole('button', { name: 'Gut' }).click();
   await expect(cardsOf(page)).toContainText(WORDS.left(9));
   await cardsOf(page).locator('summary').click();

@@ -20,15 +20,21 @@ test('a glossary term shows its definition on focus, Escape hides it, and Enter 
   await expect(tip(page, 'quorum')).toBeVisible();
   await expect(tip(page, 'quorum')).toContainText(DEFINITION);
   await expect(word).toHaveAccessibleDescription(new RegExp(DEFINITION));
+  await expectNoViolations(page);
   await page.keyboard.press('Escape');
   await expect(tip(page, 'quorum')).toBeHidden();
   await expect(word).toBeFocused();
+  const hrefs = await page
+    .locator('.gloss-word')
+    .evaluateAll((links) => links.map((link) => link.getAttribute('href')));
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL('/glossary/#quorum');
   await expect(page.locator('#quorum')).toBeInViewport();
+  for (const href of hrefs)
+    await expect(page.locator(`[id="${href?.split('#')[1]}"]`), href ?? '').toHaveCount(1);
 });
 
-test('a glossary term shows its definition on hover, and the pointer can move onto it', async ({ page }) => {
+test('a definition opens on hover, stays under the pointer, and is not printed', async ({ page }) => {
   await page.goto(`/${LESSON}`);
   await term(page, 'quorum').getByRole('link').hover();
   await expect(tip(page, 'quorum')).toBeVisible();
@@ -41,13 +47,11 @@ test('a glossary term shows its definition on hover, and the pointer can move on
   await expect(tip(page, 'quorum')).toBeVisible();
   await page.getByRole('heading', { level: 1 }).hover();
   await expect(tip(page, 'quorum')).toBeHidden();
-});
-
-test('an open definition passes axe in light and dark themes', async ({ page }) => {
-  await page.goto(`/${LESSON}`);
-  await term(page, 'quorum').getByRole('link').focus();
-  await expect(tip(page, 'quorum')).toBeVisible();
-  await expectNoViolations(page);
+  await page.emulateMedia({ media: 'print' });
+  const word = term(page, 'quorum').getByRole('link');
+  await word.focus();
+  await expect(word).toHaveCSS('text-decoration-line', 'none');
+  await expect(tip(page, 'quorum')).toBeHidden();
 });
 
 for (const { lang, root } of LANGUAGES) {
@@ -78,16 +82,6 @@ for (const { lang, root } of LANGUAGES) {
   });
 }
 
-test('every marked term in a lesson links to a glossary entry', async ({ page }) => {
-  await page.goto(`/${LESSON}`);
-  const hrefs = await page
-    .locator('.gloss-word')
-    .evaluateAll((links) => links.map((link) => link.getAttribute('href')));
-  await page.goto('/glossary/');
-  for (const href of hrefs)
-    await expect(page.locator(`[id="${href?.split('#')[1]}"]`), href ?? '').toHaveCount(1);
-});
-
 test.describe('by touch', () => {
   test.use({ hasTouch: true });
 
@@ -112,15 +106,6 @@ test.describe('without JavaScript', () => {
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL(/\/en\/glossary\/#quorum$/);
   });
-});
-
-test('a printed term has no underline or tooltip', async ({ page }) => {
-  await page.goto(`/${LESSON}`);
-  await page.emulateMedia({ media: 'print' });
-  const word = term(page, 'quorum').getByRole('link');
-  await word.focus();
-  await expect(word).toHaveCSS('text-decoration-line', 'none');
-  await expect(tip(page, 'quorum')).toBeHidden();
 });
 
 test('the errata and the sources link to lessons and to each other', async ({ page }) => {

@@ -155,4 +155,6 @@ test('the first tab stop is a readable link to the content', async ({ page }) =>
   await expect(link).toBeInViewport({ ratio: 1 });
   const background = await link.evaluate((element) => getComputedStyle(element).backgroundColor);
   await expect(link).not.toHaveCSS('color', background);
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#_top$/);
 });

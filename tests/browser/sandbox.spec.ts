@@ -77,6 +77,13 @@ async function expectMachines(page: Page, lang: 'de' | 'en', names: readonly str
   ]);
 }
 
+async function copyLink(panel: Locator): Promise<string> {
+  await panel.page().context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await chooseInMenu(panel, 'Link kopieren');
+  await expect(panel.getByText('Link kopiert.')).toBeVisible();
+  return panel.page().evaluate(() => navigator.clipboard.readText());
+}
+
 /** Holds back the scripts of the simulator and the full terminal until the returned function is called. */
 function holdHeavyParts(network: Network): Promise<() => void> {
   return network.hold('**/*.js', ({ body }) => body.length > HEAVY_BYTES);
@@ -103,7 +110,10 @@ test('the description predicts the watchdog reset of a node without quorum', asy
   await expectNoViolations(page, { state: 'no quorum' });
 });
 
-test('web interface and timeline show the same cluster as the picture', async ({ page }) => {
+test('the web interface, the timeline, a link and a reload all have the chosen cluster and its fault', async ({
+  page,
+  context,
+}) => {
   const text = TEXT.de;
   const panel = await openSandbox(page, '/sandbox/');
   await build(page, 'de', (form) => form.getByLabel('Nodes').selectOption('3').then());
@@ -117,6 +127,23 @@ test('web interface and timeline show the same cluster as the picture', async ({
   const timeline = page.locator('[data-pane="timeline"]');
   await expect(timeline).toContainText('PMX3');
   await expectNoViolations(page);
+
+  const fault = 'PMX3 ist stromlos.';
+  await expect(panel).toContainText(fault);
+  await page.reload();
+  await expect(await describeCluster(page)).toContainText(fault);
+  await page.locator('.begin').scrollIntoViewIfNeeded();
+  await expect(page.locator('.begin').getByLabel('Nodes')).toHaveValue('3');
+  const link = await copyLink(panel);
+  await chooseInMenu(panel, 'Zurücksetzen');
+  await expect(panel).not.toContainText(fault);
+  await page.reload();
+  await expect(nodeIn(await describeCluster(page), 'PMX3')).toBeVisible();
+  await expect(panel).not.toContainText(fault);
+
+  const other = await context.newPage();
+  await expect(await openSandbox(other, link)).toContainText(fault);
+  await expectMachines(other, 'de', ['PMX1', 'PMX2', 'PMX3']);
 });
 
 for (const { lang, root, colorScheme } of LANGUAGES) {
@@ -188,41 +215,6 @@ test('a web interface tab selected before hydration opens', async ({ page, netwo
   await expect(terminal.getByRole('button', { name: 'https://pmx2:8006', pressed: true })).toBeVisible();
 });
 
-test('a link restores the chosen cluster with its faults', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const panel = await openSandbox(page, '/sandbox/');
-  await build(page, 'de', (form) => form.getByLabel('Nodes').selectOption('3').then());
-  await powerButton(panel, TEXT.de.cut, 'PMX3').click();
-  await expect(panel).toContainText('PMX3 ist stromlos.');
-  await chooseInMenu(panel, 'Link kopieren');
-  await expect(panel.getByText('Link kopiert.')).toBeVisible();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-
-  const other = await context.newPage();
-  const again = await openSandbox(other, link);
-  await expect(again).toContainText('PMX3 ist stromlos.');
-  await expectMachines(other, 'de', ['PMX1', 'PMX2', 'PMX3']);
-});
-
-test('a reload keeps the chosen cluster and its faults, and a reset persists too', async ({ page }) => {
-  const panel = await openSandbox(page, '/en/sandbox/');
-  await build(page, 'en', (form) => form.getByLabel('Nodes').selectOption('3').then());
-  await powerButton(panel, TEXT.en.cut, 'PMX3').click();
-  await expect(panel).toContainText('PMX3 has no power.');
-  await page.reload();
-  await describeCluster(page);
-  await expect(panel).toContainText('PMX3 has no power.');
-  await page.locator('.begin').scrollIntoViewIfNeeded();
-  await expect(page.locator('.begin').getByLabel('Nodes')).toHaveValue('3');
-
-  await chooseInMenu(panel, 'Reset');
-  await expect(panel).not.toContainText('PMX3 has no power.');
-  await page.reload();
-  await describeCluster(page);
-  await expect(nodeIn(panel, 'PMX3')).toBeVisible();
-  await expect(panel).not.toContainText('PMX3 has no power.');
-});
-
 test('typing appears before the simulator has loaded, and carries over to the full terminal', async ({
   network,
   page,
@@ -244,24 +236,16 @@ test('typing appears before the simulator has loaded, and carries over to the fu
   await expect.poll(() => said.join()).toMatch(/Total votes:\s+3/);
 });
 
-test("a link copied before the simulator has loaded equals the page's URL", async ({
-  network,
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+test("a link copied before the simulator has loaded equals the page's URL", async ({ network, page }) => {
   await holdHeavyParts(network);
   const panel = await openWidget(page, '/sandbox/#sandbox?sandbox=run:coming', 'sandbox');
-  await chooseInMenu(panel, 'Link kopieren');
-  await expect(panel.getByText('Link kopiert.')).toBeVisible();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
+  expect(await copyLink(panel)).toBe(page.url());
 });
 
 test('a link with 200 inputs leads to the same World in the browser as in Node, and back', async ({
   page,
   context,
 }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { scenario, entries } = explorationRun();
   const simulation = startSimulation(scenario);
   const journal = { entries, endMs: (entries.at(-1)?.atMs ?? 0) + 5_000 };
@@ -272,9 +256,7 @@ test('a link with 200 inputs leads to the same World in the browser as in Node, 
   const panel = await openSandbox(page, linkTo(outcomeOf(simulation.world)));
   await expect(panel.locator('.pic-description')).toContainText('PMX');
   await expect(page.locator('.scene-notice')).toBeEmpty();
-  await chooseInMenu(panel, 'Link kopieren');
-  await expect(panel.getByText('Link kopiert.')).toBeVisible();
-  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const link = await copyLink(panel);
   const saved = decodeRun(link.split('run:')[1] ?? '');
   if (!saved.ok) throw new Error(saved.detail);
   expect(saved.run.entries).toHaveLength(entries.length);

@@ -81,16 +81,6 @@ for (const [lang, root] of [
   });
 }
 
-test('the search says when nothing fits, and labels what it shows instead', async ({ page }) => {
-  await page.goto('/en/');
-  await page.keyboard.press('Control+k');
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('searchbox').fill('Kubernetes snapshots');
-  await expect(dialog.getByRole('status')).toContainText('No good match', { timeout: 15_000 });
-  await expect(dialog.getByRole('listitem').first()).toContainText('partial match');
-  await expect(dialog.getByRole('listitem').filter({ hasNotText: 'partial match' })).toHaveCount(0);
-});
-
 test('a pasted error message leads to its guide, and markup stays text', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto('/en/clustering/quorum/');

@@ -33,14 +33,10 @@ test('the language switch keeps the page and the settings in the link', async ({
   await expect(page).toHaveURL(new RegExp(`[^n]/${LESSON}#\\?unknown=a:1$`));
 });
 
-test('a heading link does not throw away a widget’s settings', async ({ page }) => {
+test('a link to a heading keeps a widget’s settings, and scrolls there', async ({ page }) => {
   await page.goto(`/${LESSON}#?unknown=a:1`);
   await page.locator('.on-this-page a').nth(1).click();
   await expect(page).toHaveURL(/#[^?]+\?unknown=a:1$/);
-});
-
-test('a link to a heading with settings scrolls there', async ({ page }) => {
-  await page.goto(`/${LESSON}`);
   const id = await page.locator('.sl-markdown-content h2').last().getAttribute('id');
   await page.goto('/about/');
   await page.goto(`/${LESSON}#${id}?unknown=a:1`);
@@ -50,16 +46,24 @@ test('a link to a heading with settings scrolls there', async ({ page }) => {
 test.describe('reading progress', () => {
   const mark = (page: Page) => page.locator('[data-mark-read] button');
 
-  test('is kept: a lesson marked as read shows in the sidebar and on the map, and leads on into the core', async ({
+  test('can be undone, shows in the sidebar and on the map, leads on into the core, and can be deleted', async ({
     page,
   }) => {
     await page.goto(`/${LESSON}`);
+    await mark(page).click();
+    await mark(page).click();
+    await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeHidden();
     await mark(page).click();
     await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
     await page.goto('/');
     await expect(page.locator('a[data-next-step]')).toHaveAttribute('href', '/clustering/what-a-cluster-is/');
     await page.goto('/en/course/');
     await expect(page.locator('.course-map [href$="/formula/"] .read-mark')).toBeVisible();
+    await page.goto('/about/');
+    await page.getByRole('button', { name: 'Alles löschen' }).click();
+    await page.getByRole('button', { name: 'Endgültig löschen' }).click();
+    await page.goto('/');
+    await expect(page.locator('.site-progress .num')).toHaveText(/^0 von/);
   });
 
   test('marks a lesson as read once its end has been in view for a while, but not immediately', async ({
@@ -73,19 +77,6 @@ test.describe('reading progress', () => {
     await expect(page.locator('[data-done]')).toBeEmpty();
     await page.clock.runFor(20_000);
     await expect(page.locator('[data-done]')).toContainText('als gelesen vermerkt');
-  });
-
-  test('can be undone and deleted', async ({ page }) => {
-    await page.goto(`/${LESSON}`);
-    await mark(page).click();
-    await mark(page).click();
-    await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeHidden();
-    await mark(page).click();
-    await page.goto('/about/');
-    await page.getByRole('button', { name: 'Alles löschen' }).click();
-    await page.getByRole('button', { name: 'Endgültig löschen' }).click();
-    await page.goto('/');
-    await expect(page.locator('.site-progress .num')).toHaveText(/^0 von/);
   });
 
   for (const stored of ['{"version":1,"re', '42']) {
@@ -229,7 +220,9 @@ test('the search finds a lesson by keyboard, and loads only on demand', async ({
   expect(complaints).toEqual([]);
 });
 
-test('the search says when it finds nothing, and closes', async ({ page }) => {
+test('the search says when nothing or little fits, separates the words of an excerpt, and closes', async ({
+  page,
+}) => {
   await page.goto('/en/');
   await page.getByRole('button', { name: 'Search' }).click();
   const dialog = page.getByRole('dialog');
@@ -240,23 +233,15 @@ test('the search says when it finds nothing, and closes', async ({ page }) => {
     });
     await expect(dialog.getByRole('listitem')).toHaveCount(0);
   }
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await expect(dialog).toBeHidden();
-});
-
-test('search excerpts separate the text of adjacent elements', async ({ page }) => {
-  await page.goto('/en/');
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('schedule-now');
+  await dialog.getByRole('searchbox').fill('Kubernetes snapshots');
+  await expect(dialog.getByRole('status')).toContainText('No good match', { timeout: 15_000 });
+  await expect(dialog.getByRole('listitem').first()).toContainText('partial match');
+  await expect(dialog.getByRole('listitem').filter({ hasNotText: 'partial match' })).toHaveCount(0);
+  await dialog.getByRole('searchbox').fill('schedule-now');
   const sheet = page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'Cheat sheet' });
   await expect(sheet).toContainText('pvesr schedule-now {JOB} Replicate now', { timeout: 15_000 });
-});
-
-test('the skip link leads past the agenda', async ({ page }) => {
-  await page.goto(`/${LESSON}`);
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/#_top$/);
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(dialog).toBeHidden();
 });
 
 test('the end of a lesson leads to the next one', async ({ page }) => {

@@ -5,7 +5,6 @@ import { test } from './support/test.ts';
 import { chooseInMenu } from './support/workbench.ts';
 
 const TEXT = {
-  input: /Befehlszeile auf/,
   plain: 'Einfaches Eingabefeld',
   full: 'Volles Terminal',
   undo: 'Rückgängig',
@@ -32,20 +31,7 @@ async function type(page: Page, line: string): Promise<void> {
   await field(page).press('Enter');
 }
 
-test('the terminal passes axe after output, an error and a rewind', async ({ page }) => {
-  await openPlain(page, '/');
-  await expectNoViolations(page);
-  await type(page, 'pvecm status');
-  await expect(log(page)).toContainText(/Total votes:\s+3/);
-  await type(page, 'pvecm nonsense');
-  await expect(page.locator('.term-status')).toContainText(/255|2\b/);
-  await expectNoViolations(page);
-  await page.getByLabel(TEXT.rewind).fill('0');
-  await expect(page.locator('.tl-present')).toBeVisible();
-  await expectNoViolations(page);
-});
-
-test('a prompt, a notice and the full terminal pass axe', async ({ page }) => {
+test('a prompt, the notice of a damaged link and the full terminal pass axe', async ({ page }) => {
   await openPlain(page, '/');
   await type(page, 'ssh root@192.0.2.20');
   await expect(page.locator('.term-entry')).toContainText(/yes\/no|password/, { timeout: 20_000 });
@@ -53,17 +39,24 @@ test('a prompt, a notice and the full terminal pass axe', async ({ page }) => {
   await expectNoViolations(page);
   await page.goto('/terminal/#terminal?terminal=run:AAAA');
   await page.reload();
-  await expect(page.locator('.scene-notice')).toBeVisible();
+  await expect(page.locator('.scene-notice:visible')).toContainText('lässt sich nicht lesen');
+  await expect(log(page)).toContainText('Debian GNU/Linux');
   await expectNoViolations(page);
   await chooseInMenu(page, TEXT.full);
   await expect(page.locator('.xterm-helper-textarea')).toBeAttached();
   await expectNoViolations(page);
 });
 
-test('undo reverts commands, rewind shows an earlier state, and typing there continues from it', async ({
+test('commands are run, undone and rewound, and typing continues from the earlier state', async ({
   page,
 }) => {
   await openPlain(page);
+  await expectNoViolations(page);
+  await page.locator('.command').filter({ hasText: 'pvecm status' }).getByRole('button').click();
+  await expect(log(page)).toContainText(/Total votes:\s+3/);
+  await type(page, 'pvecm nonsense');
+  await expect(page.locator('.term-status')).toContainText(/255|2\b/);
+  await expectNoViolations(page);
   await type(page, 'echo first > /root/note');
   await type(page, 'cat /root/note');
   await expect(log(page)).toContainText(/cat \/root\/note\s*first/);
@@ -73,6 +66,7 @@ test('undo reverts commands, rewind shows an earlier state, and typing there con
   await expect(log(page)).toContainText('No such file or directory');
   await page.getByLabel(TEXT.rewind).fill('0');
   await expect(page.locator('.tl-present')).toBeVisible();
+  await expectNoViolations(page);
   await type(page, 'echo new history');
   await expect(log(page)).toContainText(/\nnew history|new history$/m);
   await expect(page.locator('.tl-present')).toBeHidden();
@@ -138,12 +132,6 @@ test('a paste of several lines runs line by line', async ({ page }) => {
   await expect(log(page)).toContainText(/echo one\s*one[\s\S]*echo two\s*two/);
 });
 
-test('a Run button in the text runs its command in the terminal', async ({ page }) => {
-  await openPlain(page);
-  await page.locator('.command').filter({ hasText: 'pvecm status' }).getByRole('button').click();
-  await expect(log(page)).toContainText(/Total votes:\s+3/);
-});
-
 test('a command of a lesson loads and docks a terminal that is out of view', async ({ page }) => {
   await page.setViewportSize({ width: 1100, height: 560 });
   await chooseTerminal(page, 'plain');
@@ -157,10 +145,7 @@ test('a command of a lesson loads and docks a terminal that is out of view', asy
   await expect(field(page)).toBeFocused();
 });
 
-test('a link restores the run, and a damaged link shows a notice and starts afresh', async ({
-  page,
-  context,
-}) => {
+test('a link restores the run', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openPlain(page);
   await type(page, 'echo shared > /root/note');
@@ -170,12 +155,6 @@ test('a link restores the run, and a damaged link shows a notice and starts afre
   const other = await context.newPage();
   await other.goto(link);
   await expect(log(other)).toContainText('echo shared > /root/note');
-  await other.close();
-  const damaged = await context.newPage();
-  await damaged.goto('/terminal/#terminal?terminal=run:AAAA');
-  await expect(damaged.locator('.scene-notice')).toContainText('lässt sich nicht lesen');
-  await expect(log(damaged)).toContainText('Debian GNU/Linux');
-  await expectNoViolations(damaged);
 });
 
 test('unfinished input survives switching between the full and the plain terminal', async ({ page }) => {
@@ -198,7 +177,7 @@ test('unfinished input survives switching between the full and the plain termina
   await expect(field(page)).toHaveValue('half');
 });
 
-test('the full terminal announces output once to screen readers, and echoes editing keys', async ({
+test('the full terminal announces output once, echoes editing keys, and edits a file with nano', async ({
   page,
 }) => {
   const said = await recordAnnouncements(page);
@@ -219,16 +198,8 @@ test('the full terminal announces output once to screen readers, and echoes edit
   await expect.poll(() => said.at(-1)).toBe('hostname');
   for (const key of ['Backspace', 'ArrowLeft', 'End']) await page.keyboard.press(key);
   await expect.poll(() => said.slice(2)).toEqual(['e', 'm', 'Zeilenende']);
-});
-
-test('nano changes a file in the full terminal, and cat shows it', async ({ page }) => {
-  const said = await recordAnnouncements(page);
-  await chooseTerminal(page, 'rich');
-  await page.goto('/terminal/');
-  const rich = page.locator('.xterm-helper-textarea');
+  await page.keyboard.press('Control+c');
   const screen = page.locator('.term-twin');
-  await expect(screen).toContainText('root@PMX1');
-  await rich.focus();
   await page.keyboard.type('nano note\n');
   await expect(screen).toContainText('[ New File ]');
   await page.keyboard.type('one\ntwo');

@@ -1,16 +1,13 @@
-/** The availability calculator, used as a newcomer would, and the shared fields' handling of rejected input. */
+/** The availability calculator, used as a newcomer would. `typed-values.dom.test.tsx` has the rules of its fields. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { LANGUAGES } from '../support/accessibility.ts';
 import { test } from '../support/test.ts';
-import { openWidget, resetWidget, showMore, typeOver, waitForWidget } from '../support/widgets.ts';
+import { openWidget, typeOver, waitForWidget } from '../support/widgets.ts';
 
 const TOOL = 'tools/availability-calculator/';
 const FIELDS = ['goal', 'per-year', 'per-month', 'mtbf', 'mttr'];
 
 const field = (widget: Locator, name: string) => widget.locator(`input[id$="-${name}"]`);
-
-const valuesOf = (widget: Locator) =>
-  Promise.all(FIELDS.map(async (name) => (await field(widget, name).inputValue()).replace(/\s/g, ' ')));
 
 /** Types key by key, so that the widget sees every prefix. */
 async function type(page: Page, input: Locator, text: string): Promise<void> {
@@ -34,40 +31,13 @@ for (const { lang, root } of LANGUAGES)
     for (const name of FIELDS) await expect(field(widget, name)).toBeInViewport({ ratio: 1 });
   });
 
-test('typing after a click replaces the value that the field had', async ({ page }) => {
+test('typing after a click replaces the value, and a rejected entry falls back to it', async ({ page }) => {
   const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
   await field(widget, 'goal').click();
   await page.keyboard.type('99.95');
+  await type(page, field(widget, 'goal'), '99,9x');
+  await expect(field(widget, 'goal')).toHaveAccessibleDescription(/remains 99\.95.%/);
   await expect(field(widget, 'per-year')).toHaveValue(/^4\.38.h$/);
-});
-
-test('each value can be entered, and the one that follows is marked', async ({ page }) => {
-  const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
-  for (const [name, typed, values, follows] of [
-    ['per-year', '8.76 h', ['99.9', '8.76 h', '43.8 min', '3', '26.3'], /MTTR/],
-    ['per-month', '4.38 min', ['99.99', '52.6 min', '4.38 min', '3', '2.62'], /MTTR/],
-    ['mttr', '1 h', ['99.99', '52.6 min', '4.38 min', '1.15', '1'], /MTBF/],
-    ['mtbf', '999 h', ['99.9', '8.76 h', '43.8 min', '999', '1'], /Availability/],
-  ] as const) {
-    await type(page, field(widget, name), typed);
-    await page.keyboard.press('Enter');
-    await expect.poll(() => valuesOf(widget)).toEqual(values);
-    await expect(widget.getByRole('radio', { checked: true })).toHaveAccessibleName(follows);
-  }
-  await widget.getByRole('radio', { name: /MTBF/ }).check();
-  await type(page, field(widget, 'mttr'), '2');
-  await expect.poll(() => valuesOf(widget)).toEqual(['99.9', '8.76 h', '43.8 min', '83.3', '2']);
-});
-
-test('retyping the value shown is an entry, and passing through a field is not', async ({ page }) => {
-  const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
-  await type(page, field(widget, 'goal'), '99.95');
-  await type(page, field(widget, 'mtbf'), '3');
-  await expect(widget.locator('.calc-before')).toHaveCount(0);
-  await field(widget, 'goal').focus();
-  await page.keyboard.press('Tab');
-  await type(page, field(widget, 'mttr'), '24');
-  await expect(field(widget, 'goal')).toHaveValue('99.9088');
 });
 
 test('a short link opens an availability, to which service hours and a chain are added', async ({ page }) => {
@@ -94,44 +64,6 @@ test('a short link opens an availability, to which service hours and a chain are
   await expect(chain.locator('.widget-head')).not.toContainText('UPS');
   for (const part of [chain.locator('.bb-total'), field(chain, 'a')])
     await expect(part).toBeInViewport({ ratio: 1 });
-});
-
-test('rejected input changes nothing, although its first characters were valid', async ({ page }) => {
-  const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
-  const initial = await valuesOf(widget);
-  for (const [name, typed, message] of [
-    ['mtbf', '99,95 %', /percentage in the field “Availability”.*remains 3.yr/],
-    ['mttr', '5 min x', /remains 8.h/],
-    ['goal', '100', /less than 100.%.*remains 99\.9696.%/],
-    ['per-year', '400 d', /less than 1.yr.*remains 2\.67.h/],
-    ['per-month', '3:20', /“3:20 h” or “3:20 min”.*remains 13\.3.min/],
-    ['per-month', '12 apples', /“apples”.*remains 13\.3.min/],
-  ] as const) {
-    await resetWidget(widget);
-    await type(page, field(widget, name), typed);
-    await field(widget, name).blur();
-    await expect(field(widget, name)).toHaveAccessibleDescription(message);
-    expect(await valuesOf(widget)).toEqual(initial.with(FIELDS.indexOf(name), typed));
-    await expect(widget.locator('.calc-before')).toHaveCount(0);
-    await expect(page).toHaveURL(/find:availability,mtbf:3a,mttr:8h$/);
-  }
-});
-
-test('typing over an accepted entry falls back to that entry', async ({ page }) => {
-  const widget = await openWidget(page, `/en/${TOOL}`, 'calculator');
-  await type(page, field(widget, 'goal'), '99,95 %');
-  await type(page, field(widget, 'goal'), '99,9x');
-  await expect(field(widget, 'goal')).toHaveAccessibleDescription(/remains 99\.95.%/);
-  await expect(field(widget, 'per-year')).toHaveValue(/^4\.38.h$/);
-});
-
-test('the fields of other widgets restore their value too', async ({ page }) => {
-  const widget = await openWidget(page, '/en/availability/formula/', 'timeline-scale');
-  await showMore(widget);
-  const length = widget.getByRole('textbox', { name: 'Outage 1: duration' });
-  await type(page, length, '25 min!');
-  await expect(length).toHaveAccessibleDescription(/remains 10.h/);
-  await expect(widget).toContainText(/1 outage: A.=.90\.91.%/);
 });
 
 test.describe('the scale', () => {
@@ -173,15 +105,4 @@ test('the slide steps through three cases, and gives away neither failover time 
   await expect(field(widget, 'mttr')).toHaveValue('2.62');
   await field(widget, 'mttr').fill('24');
   await expect(widget.locator('.calc-formula')).toBeInViewport({ ratio: 1 });
-});
-
-test('the cards are labelled as examples, and a percentage in a time field is sent to its own field', async ({
-  page,
-}) => {
-  const calculator = await openWidget(page, '/availability/formula/', 'calculator');
-  await expect(calculator.locator('.calc-examples')).toContainText(/Beispiele.*3.Jahre.*8.Stunden.*ersetzt/);
-  for (const id of ['mtbf', 'mttr', 'per-year', 'per-month']) {
-    await field(calculator, id).fill('99,95 %');
-    await expect(field(calculator, id)).toHaveAccessibleDescription(/im Feld „Verfügbarkeit“/);
-  }
 });

@@ -250,22 +250,6 @@ test('vdev builder: a special vdev is added, weakened and lost by keyboard', asy
   await expect(widget).not.toContainText('The pool is lost');
 });
 
-test('vdev builder: a rejected disk size leaves the pool unchanged', async ({ page }) => {
-  const widget = await openWidget(page, '/tools/vdev-builder/', 'vdev-builder');
-  const size = widget.getByRole('textbox', { name: 'Disk-Größe' });
-  for (const [typed, told] of [
-    ['18 PB', 'Der größte mögliche Wert ist'],
-    ['-4', 'Der kleinste mögliche Wert ist'],
-    ['vier', '„vier“ ist keine Zahl'],
-  ] as const) {
-    await size.focus();
-    await typeOver(page, typed);
-    await expect(widget).toContainText(told);
-    await expect(size).toHaveValue(typed);
-    await expect(widget.locator('.widget-headline')).toContainText(/14,4.TiB/);
-  }
-});
-
 test('fill level: the pool is filled and data is deleted by keyboard', async ({ page }) => {
   const widget = await openWidget(page, '/zfs-limits/utilisation/', 'fill-level');
   await showMore(widget);

@@ -1,0 +1,110 @@
+/** What the widgets' fields do with values that are typed key by key. */
+import { act, render, within } from '@testing-library/preact/pure';
+import { userEvent } from '@testing-library/user-event';
+import { beforeEach, describe, expect, it } from 'vitest';
+import Calculator from '../../../../src/widgets/explorables/availability/calculator/Calculator.tsx';
+import TimelineScale from '../../../../src/widgets/explorables/availability/timeline-scale/TimelineScale.tsx';
+import VdevBuilder from '../../../../src/widgets/explorables/zfs/vdev-builder/VdevBuilder.tsx';
+import { adoptParts } from '../../../../src/widgets/ui/frame/address.ts';
+
+const FIELDS = ['goal', 'per-year', 'per-month', 'mtbf', 'mttr'];
+
+const page = () => within(document.body);
+const field = (name) => document.querySelector(`input[id$="-${name}"]`);
+const values = () => FIELDS.map((name) => field(name).value.replace(/\s/g, ' '));
+const descriptionOf = (input) =>
+  input
+    .getAttribute('aria-describedby')
+    .split(' ')
+    .map((id) => document.getElementById(id)?.textContent)
+    .join(' ');
+const press = (key) => act(() => userEvent.keyboard(key, { delay: null }));
+
+async function type(input, text) {
+  act(() => input.focus());
+  for (const key of ['{Control>}a{/Control}', ...text]) await press(key);
+}
+
+beforeEach(() => adoptParts(''));
+
+describe('the calculator', () => {
+  beforeEach(() => void render(<Calculator lang="en" isTool />));
+
+  it('takes each value, and marks the one that follows', async () => {
+    for (const [name, typed, expected, follows] of [
+      ['per-year', '8.76 h', ['99.9', '8.76 h', '43.8 min', '3', '26.3'], /MTTR/],
+      ['per-month', '4.38 min', ['99.99', '52.6 min', '4.38 min', '3', '2.62'], /MTTR/],
+      ['mttr', '1 h', ['99.99', '52.6 min', '4.38 min', '1.15', '1'], /MTBF/],
+      ['mtbf', '999 h', ['99.9', '8.76 h', '43.8 min', '999', '1'], /Availability/],
+    ]) {
+      await type(field(name), typed);
+      await press('{Enter}');
+      expect(values()).toEqual(expected);
+      expect(page().getByRole('radio', { name: follows }).checked).toBe(true);
+    }
+    act(() => page().getByRole('radio', { name: /MTBF/ }).click());
+    await type(field('mttr'), '2');
+    expect(values()).toEqual(['99.9', '8.76 h', '43.8 min', '83.3', '2']);
+  });
+
+  it('counts a retyped value as an entry, but not a field that was passed through', async () => {
+    await type(field('goal'), '99.95');
+    await type(field('mtbf'), '3');
+    expect(document.querySelector('.calc-before')).toBeNull();
+    act(() => field('goal').focus());
+    await press('{Tab}');
+    await type(field('mttr'), '24');
+    expect(field('goal').value).toBe('99.9088');
+  });
+
+  it.each([
+    ['mtbf', '99,95 %', /percentage in the field “Availability”.*remains 3.yr/],
+    ['mttr', '5 min x', /remains 8.h/],
+    ['goal', '100', /less than 100.%.*remains 99\.9696.%/],
+    ['per-year', '400 d', /less than 1.yr.*remains 2\.67.h/],
+    ['per-month', '3:20', /“3:20 h” or “3:20 min”.*remains 13\.3.min/],
+    ['per-month', '12 apples', /“apples”.*remains 13\.3.min/],
+  ])('changes nothing for %s = "%s", although it begins validly', async (name, typed, message) => {
+    const initial = values();
+    await type(field(name), typed);
+    act(() => field(name).blur());
+    expect(descriptionOf(field(name))).toMatch(message);
+    expect(values()).toEqual(initial.with(FIELDS.indexOf(name), typed));
+    expect(document.querySelector('.calc-before')).toBeNull();
+    expect(location.hash).toMatch(/find:availability,mtbf:3a,mttr:8h$/);
+  });
+});
+
+it('the cards are labelled as examples, and a percentage in a time field is sent to its own field', async () => {
+  render(<Calculator lang="de" />);
+  expect(document.querySelector('.calc-examples').textContent).toMatch(
+    /Beispiele.*3.Jahre.*8.Stunden.*ersetzt/,
+  );
+  for (const name of FIELDS.slice(1)) {
+    await type(field(name), '99,95 %');
+    expect(descriptionOf(field(name))).toContain('im Feld „Verfügbarkeit“');
+  }
+});
+
+it('a rejected length leaves an outage unchanged', async () => {
+  render(<TimelineScale lang="en" />);
+  act(() => page().getByText('More controls').click());
+  const length = page().getByRole('textbox', { name: 'Outage 1: duration' });
+  await type(length, '25 min!');
+  expect(descriptionOf(length)).toMatch(/remains 10.h/);
+  expect(document.body.textContent).toMatch(/1 outage: A.=.90\.91.%/);
+});
+
+it('a rejected disk size leaves the pool unchanged', async () => {
+  render(<VdevBuilder lang="de" isTool />);
+  const [size] = page().getAllByRole('textbox', { name: 'Disk-Größe' });
+  for (const [typed, message] of [
+    ['18 PB', 'Der größte mögliche Wert ist'],
+    ['-4', 'Der kleinste mögliche Wert ist'],
+    ['vier', '„vier“ ist keine Zahl'],
+  ]) {
+    await type(size, typed);
+    expect([size.value, descriptionOf(size)]).toEqual([typed, expect.stringContaining(message)]);
+    expect(document.querySelector('.widget-headline').textContent).toMatch(/14,4.TiB/);
+  }
+});
