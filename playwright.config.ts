@@ -10,7 +10,8 @@ export default defineConfig({
   // Node loads the product's TypeScript itself, which is faster than transforming it.
   build: { external: ['**/src/**/*.ts'] },
   fullyParallel: true,
-  workers: 2,
+  // With two, a tenth of two cores is idle while tests wait for the page.
+  workers: 3,
   // On a busy machine pages are late, not wrong.
   timeout: 90_000,
   expect: { timeout: 15_000 },

@@ -75,14 +75,14 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       await page.setViewportSize({ width: 360, height: 740 });
       await page.goto(`${root}flash-cards/`);
       await expect(front(page)).toBeVisible();
-      await expectNoViolations(page, { state: 'front' });
+      await expectNoViolations(page, { state: 'front', bothThemes: false });
       await front(page).click();
-      await expectNoViolations(page, { state: 'back' });
+      await expectNoViolations(page, { state: 'back', bothThemes: false });
       await expectNoSidewaysScroll(page);
       await cardsOf(page).getByRole('combobox').first().selectOption('stages');
       await finishDeck(page, 3);
       await expect(cardsOf(page).locator('.quiz-score')).toBeVisible();
-      await expectNoViolations(page, { state: 'end' });
+      await expectNoViolations(page, { state: 'end', bothThemes: false });
     });
   });
 }

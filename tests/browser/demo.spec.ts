@@ -103,19 +103,14 @@ test("the failover plays automatically, and the run survives the user's commands
   await expect(button(page, 'Play')).toBeInViewport();
 });
 
-test('a failed download of the script can be retried', async ({ page, network }) => {
+test('a failed download is retried, and a short pane shows the key line', async ({ page, network }) => {
+  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
   const restore = await network.fail('**/_astro/demo-playback.*.js');
-  await page.goto('/en/live-demo/setting-up/#live-demo');
+  await page.goto('/live-demo/setting-up/#live-demo');
   const notice = page.locator('.download-notice');
   await expect(notice).toBeVisible();
   restore();
   await notice.getByRole('button').click();
-  await expectStep(page, 'look-around', 'ready');
-});
-
-test('a short terminal pane scrolls back to the key line of the output', async ({ page }) => {
-  await page.addInitScript(() => localStorage.setItem('quorate-terminal', 'plain'));
-  await page.goto('/live-demo/setting-up/#live-demo');
   await expectStep(page, 'look-around', 'ready');
   await button(page, 'Schritt starten').focus();
   for (const id of ['look-around', 'create', 'alone']) {

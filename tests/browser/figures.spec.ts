@@ -13,7 +13,7 @@ const PLAYING = { timeout: 15_000 };
 
 async function reach(figure: Locator): Promise<Locator> {
   await figure.locator('.live-stages').evaluate((stages) => stages.scrollIntoView({ block: 'center' }));
-  await expect(figure.locator('.live-card > astro-island')).not.toHaveAttribute('ssr', /.*/);
+  await expect(figure.locator('.live-card > astro-island:not([ssr])')).toHaveCount(1);
   return figure;
 }
 

@@ -5,11 +5,9 @@ import type { Network } from './support/network.ts';
 import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
-test.use({ sharesContext: false });
-
 const LONG_TIMEOUT = { timeout: 60_000 };
 
-test.use({ viewport: { width: 1366, height: 768 } });
+test.use({ sharesContext: false, viewport: { width: 1366, height: 768 } });
 
 const control = (page: Page, name: string) => page.locator(`[data-control="${name}"]`);
 const title = (page: Page) => page.locator('.guide h2');

@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test';
+import { collectPageErrors } from './support/page-errors.ts';
 import { test } from './support/test.ts';
 
 for (const storage of ['full', 'denied']) {
   test(`a lesson works and shows a notice when storage is ${storage}`, async ({ page }) => {
-    const errors: string[] = [];
-    page.on('pageerror', ({ message }) => errors.push(message));
+    const errors = collectPageErrors(page);
     await page.addInitScript((kind) => {
       const refuse = () => {
         throw new DOMException(`Storage is ${kind}.`);
@@ -15,7 +15,9 @@ for (const storage of ['full', 'denied']) {
     await page.goto('/en/availability/formula/');
     await page.locator('header starlight-theme-select select').selectOption('dark');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-    await page.getByRole('button', { name: 'Mark as read' }).click();
+    await page.getByRole('button', { name: 'Mark as read' }).press('Enter');
+    await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
+    await expect(page.getByRole('alert')).toContainText('be saved');
     await expect(page.locator('.mark-read-note')).toContainText('does not allow storing');
     expect(errors).toEqual([]);
   });

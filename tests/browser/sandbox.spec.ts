@@ -163,7 +163,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expect(description).toContainText(text.off);
     await expect(panel.locator('.pic-readout [aria-live]')).toContainText(text.off);
     await expect(description).toContainText(text.noticed);
-    await expectNoViolations(page);
+    await expectNoViolations(page, { bothThemes: false });
     await expect(powerButton(panel, text.restore, 'PMX2')).toBeFocused();
     await page.keyboard.press('Space');
     await expect(description).not.toContainText(text.off);
@@ -174,7 +174,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expect(nodeIn(panel, 'PMX3')).toBeVisible();
     await expect(guide).toHaveAttribute('data-for-cluster', 'other');
     await expectMachines(page, lang, ['PMX1', 'PMX2', 'PMX3']);
-    await expectNoViolations(page);
+    await expectNoViolations(page, { bothThemes: false });
 
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNoSidewaysScroll(page);

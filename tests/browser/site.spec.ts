@@ -91,22 +91,6 @@ test.describe('reading progress', () => {
       expect(complaints).toEqual([]);
     });
   }
-
-  test('can be marked when storage fails, and shows an alert', async ({ page }) => {
-    const complaints = collectPageErrors(page);
-    await page.addInitScript(() => {
-      const { setItem } = Storage.prototype;
-      Storage.prototype.setItem = function (key, value) {
-        if (key.startsWith('quorate.')) throw new Error('The storage is full.');
-        setItem.call(this, key, value);
-      };
-    });
-    await page.goto(`/${LESSON}`);
-    await mark(page).press('Enter');
-    await expect(page.locator('.agenda [data-lesson="L2.1"] .read-mark')).toBeVisible();
-    await expect(page.getByRole('alert')).toContainText('kann nicht gespeichert werden');
-    expect(complaints).toEqual([]);
-  });
 });
 
 /** Reads a check question's solution: the index of the right option, or the expected number. */

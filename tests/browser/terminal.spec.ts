@@ -120,7 +120,7 @@ test('text typed before the scripts have loaded is kept', async ({ page, network
   await expect(log(page)).toContainText(/echo early\s*early/);
 });
 
-test('a paste of several lines runs line by line', async ({ page }) => {
+test('a paste of several lines runs line by line, and a link restores the run', async ({ page, context }) => {
   await openPlain(page);
   await field(page).evaluate((input) => {
     const data = new DataTransfer();
@@ -130,6 +130,12 @@ test('a paste of several lines runs line by line', async ({ page }) => {
     );
   });
   await expect(log(page)).toContainText(/echo one\s*one[\s\S]*echo two\s*two/);
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await chooseInMenu(page, 'Link kopieren');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  const other = await context.newPage();
+  await other.goto(link);
+  await expect(log(other)).toContainText('echo two');
 });
 
 test('a command of a lesson loads and docks a terminal that is out of view', async ({ page }) => {
@@ -143,18 +149,6 @@ test('a command of a lesson loads and docks a terminal that is out of view', asy
   await expect(page.locator('[data-layout="dock"] .term-log')).toContainText('pve-manager/');
   await expect(command).toBeInViewport();
   await expect(field(page)).toBeFocused();
-});
-
-test('a link restores the run', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openPlain(page);
-  await type(page, 'echo shared > /root/note');
-  await expect(page.locator('.term-status')).toContainText('0');
-  await chooseInMenu(page, 'Link kopieren');
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  const other = await context.newPage();
-  await other.goto(link);
-  await expect(log(other)).toContainText('echo shared > /root/note');
 });
 
 test('unfinished input survives switching between the full and the plain terminal', async ({ page }) => {

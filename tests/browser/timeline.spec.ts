@@ -71,7 +71,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await page.keyboard.press('Enter');
     const other = timeline.locator('.timeline-other');
     await expect(other).toContainText(text.away, PATIENT);
-    await expectNoViolations(page);
+    await expectNoViolations(page, { bothThemes: false });
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNoSidewaysScroll(page);
 

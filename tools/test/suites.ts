@@ -61,8 +61,7 @@ export const SUITES: Readonly<Record<string, (args: readonly string[]) => readon
   all: () => [
     [CHECKS, ARCHIVE],
     [UNIT_TESTS],
-    [SWEEPS],
-    [...PACKAGES, EXPORTED_SITE],
+    [SWEEPS, ...PACKAGES, EXPORTED_SITE],
     [BROWSER_TESTS],
     [RELEASE_TESTS],
   ],

@@ -55,7 +55,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     await expect(arena.locator('.widget-happened')).toContainText(/11[.,]039/);
     await arena.getByRole('checkbox').press('Space');
     await expect(arena.locator('.chart-axes')).toContainText('3:00:00');
-    await expectNoViolations(page, { within: '#arena' });
+    await expectNoViolations(page, { within: '#arena', bothThemes: false });
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNoSidewaysScroll(page);
     await expectStageFits(arena);
@@ -85,7 +85,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
       .getByRole('cell')
       .allTextContents();
     expect(counts.reduce((sum, count) => sum + Number(count), 0)).toBe(50);
-    await expectNoViolations(page, { within: '#years' });
+    await expectNoViolations(page, { within: '#years', bothThemes: false });
     await page.setViewportSize({ width: 320, height: 640 });
     await expectNoSidewaysScroll(page);
     await expectStageFits(years);

@@ -15,7 +15,7 @@ interface ScanOptions {
   readonly within?: string;
   /** A name for the page's state, used in the failure message. */
   readonly state?: string;
-  /** Set to false to skip the scan in the other theme. */
+  /** False skips the scan in the other theme, as for a test that runs in both `LANGUAGES`. */
   readonly bothThemes?: boolean;
 }
 

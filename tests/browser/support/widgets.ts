@@ -17,7 +17,7 @@ export async function waitForWidget(page: Page, id: string): Promise<Locator> {
   const widget = page.locator(`#${id}`);
   await revealWidget(page, id);
   await widget.scrollIntoViewIfNeeded();
-  await expect(page.locator(`astro-island:has(#${id})`)).not.toHaveAttribute('ssr', /.*/);
+  await expect(page.locator(`astro-island:not([ssr]) #${id}`)).toHaveCount(1);
   return widget;
 }
 

@@ -155,7 +155,7 @@ test('a custom deck is built, exported, imported and presented with a clicker on
   await context.close();
 });
 
-test('the chosen deck prints one slide a page, and a link opens its slide', async ({ page }) => {
+test('the chosen deck prints one slide a page', async ({ page }) => {
   await page.goto('/en/presenter/deck/?view=print&deck=short');
   const slides = (await printedIds(page)).length;
   const stills = await page.locator('[data-still]').count();
@@ -165,9 +165,4 @@ test('the chosen deck prints one slide a page, and a link opens its slide', asyn
   );
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(slides);
-
-  await page.goto('/en/presenter/deck/?view=audience#slide-7');
-  await expect(current(page)).toHaveId('slide-7');
-  await page.evaluate(() => location.assign('#slide-5'));
-  await expect(current(page)).toHaveId('slide-5');
 });

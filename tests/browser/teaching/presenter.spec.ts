@@ -126,15 +126,15 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 
     test('passes axe in both views, the help dialog and the presenter page', async ({ page }) => {
       await openDeck(page, root, 'speaker');
-      await expectNoViolations(page);
+      await expectNoViolations(page, { bothThemes: false });
       await page.keyboard.press('?');
       await expect(page.getByRole('dialog')).toBeVisible();
-      await expectNoViolations(page);
+      await expectNoViolations(page, { bothThemes: false });
       await page.keyboard.press('Escape');
       await openDeck(page, root, 'audience');
-      await expectNoViolations(page);
+      await expectNoViolations(page, { bothThemes: false });
       await page.goto(`${root}presenter/`);
-      await expectNoViolations(page);
+      await expectNoViolations(page, { bothThemes: false });
       await page.setViewportSize({ width: 320, height: 640 });
       await expectNoSidewaysScroll(page);
     });

@@ -8,7 +8,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
     test.slow();
     await page.emulateMedia({ colorScheme });
     await page.goto(`${root}trainer/`);
-    await expectNoViolations(page);
+    await expectNoViolations(page, { bothThemes: false });
     await page.locator(`main a[href="${root}trainer/workshop/"]`).click();
     await expect(page.locator('.workshop [name="print"]')).toBeEnabled();
     await expect(page.locator('[data-address]').first()).toContainText(`${baseURL}${root}assignment/`);
@@ -20,7 +20,7 @@ for (const { lang, root, colorScheme } of LANGUAGES) {
 
     await page.emulateMedia({ media: 'screen' });
     await page.locator('[name="edition"]:checked').press('ArrowDown');
-    await expectNoViolations(page);
+    await expectNoViolations(page, { bothThemes: false });
     await page.emulateMedia({ media: 'print' });
     await expect(shownSolutions.filter({ hasText: 'pvecm qdevice setup' }).first()).toBeVisible();
     await expect(page.locator('.sheet').filter({ hasNot: shownSolutions })).toHaveCount(0);
