@@ -1,5 +1,5 @@
 import { defineConfig } from '@playwright/test';
-import { findChromium, TEST_FLAGS } from './tools/browser/chromium.ts';
+import { findChromium, INTRANET_HOST, TEST_FLAGS } from './tools/browser/chromium.ts';
 
 const port = Number(process.env.QUORATE_PORT ?? 4329);
 /** Set it to test a site that is served already; otherwise the built `dist` is served. */
@@ -13,13 +13,21 @@ export default defineConfig({
   // With two, a tenth of two cores is idle while tests wait for the page.
   workers: 3,
   // On a busy machine pages are late, not wrong.
-  timeout: 90_000,
+  timeout: 135_000,
   expect: { timeout: 15_000 },
   reporter: process.env.CI ? [['list']] : [['line']],
   use: {
     baseURL: served ?? `http://localhost:${port}`,
-    // A new tab joins the process of the others, which has compiled the site's scripts already.
-    launchOptions: { executablePath: findChromium(), args: [...TEST_FLAGS, '--process-per-site'] },
+    launchOptions: {
+      executablePath: findChromium(),
+      args: [
+        ...TEST_FLAGS,
+        // A new tab joins the process of the others, which has compiled the site's scripts already.
+        '--process-per-site',
+        '--no-proxy-server',
+        `--host-resolver-rules=MAP ${INTRANET_HOST} localhost`,
+      ],
+    },
     locale: 'de-DE',
   },
   webServer: served

@@ -1,20 +1,11 @@
 /** The course on an intranet address without TLS, where browsers withhold the secure-context APIs. */
 import { expect, test } from '@playwright/test';
-import { findChromium, TEST_FLAGS } from '../../tools/browser/chromium.ts';
+import { INTRANET_HOST } from '../../tools/browser/chromium.ts';
 import { chooseWidgetAction, waitForWidget } from './support/widgets.ts';
-
-const HOST = 'intranet.test';
-
-test.use({
-  launchOptions: {
-    executablePath: findChromium(),
-    args: [...TEST_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
-  },
-});
 
 function insecure(path: string, baseURL: string | undefined): string {
   const url = new URL(path, baseURL);
-  url.hostname = HOST;
+  url.hostname = INTRANET_HOST;
   return url.href;
 }
 

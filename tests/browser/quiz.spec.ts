@@ -73,7 +73,6 @@ async function answerByKeyboard(page: Page, lang: 'de' | 'en', isRight: boolean)
 for (const { lang, root, colorScheme } of LANGUAGES) {
   test.describe(`a quiz in ${lang}`, () => {
     test('works by keyboard through a wrong answer, a reload and a retry', async ({ page }) => {
-      test.setTimeout(120_000);
       await page.goto(root + QUIZ);
       const quiz = quizOf(page);
       await expect(quiz.getByRole('button')).toBeEnabled();

@@ -1,20 +1,15 @@
 /** The same work in two tabs, on plain http. */
 import { expect, type Page, test } from '@playwright/test';
 import { packFile } from '../../src/course/files/packed.ts';
-import { findChromium, TEST_FLAGS } from '../../tools/browser/chromium.ts';
+import { INTRANET_HOST } from '../../tools/browser/chromium.ts';
 import { SHARED_DRILL, SHARED_PAPER_LAB } from '../unit/course/exercise/shared-files.ts';
 import { compose, share, tasksOf } from './support/assignment.ts';
 import { nearlyPassedExam } from './support/exam.ts';
 
-const HOST = 'intranet.test';
 const PATIENT = { timeout: 60_000 };
 
 test.use({
-  baseURL: ({ baseURL }, use) => use(baseURL?.replace('localhost', HOST)),
-  launchOptions: {
-    executablePath: findChromium(),
-    args: [...TEST_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
-  },
+  baseURL: ({ baseURL }, use) => use(baseURL?.replace('localhost', INTRANET_HOST)),
 });
 
 const offer = (page: Page) => page.getByRole('button', { name: 'Continue here' });

@@ -31,6 +31,9 @@ export const TEST_FLAGS = [
   '--js-flags=--single-threaded-gc --min-semi-space-size=32 --no-flush-bytecode --invocation-count-for-turbofan=30000',
 ];
 
+/** In the browser tests, this name leads to the test server. Unlike localhost, it is not a secure context. */
+export const INTRANET_HOST = 'intranet.test';
+
 function isExecutable(file: string): boolean {
   try {
     accessSync(file, constants.X_OK);

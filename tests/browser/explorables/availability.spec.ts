@@ -206,7 +206,6 @@ for (const { id, slug, first, states } of WIDGETS) {
       test('each state shows the expected text and fits 320 px, and in German passes axe and has a link', async ({
         page,
       }) => {
-        test.setTimeout(120_000);
         const widget = await openWidget(page, root + slug, id);
         await expect(widget).toContainText(first);
         for (const state of [undefined, ...states]) {

@@ -14,7 +14,6 @@ import { test } from '../support/test.ts';
 const TITLE = 'Day 1 <img src=x>';
 
 test('an assignment is composed, worked through and handed in by keyboard', async ({ page }) => {
-  test.setTimeout(120_000);
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   await page.goto('/en/trainer/assignment/');
   await compose(page, TITLE, [['Quiz', { Module: 'M2' }], ['Lesson'], ['Drill'], ['Exam']]);

@@ -1,24 +1,19 @@
 /** A presenter builds a deck, takes it to another browser and presents it on an intranet address without TLS. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { findChromium, TEST_FLAGS } from '../../../tools/browser/chromium.ts';
+import { INTRANET_HOST } from '../../../tools/browser/chromium.ts';
 import { expectNoSidewaysScroll, expectNoViolations } from '../support/accessibility.ts';
 import { expectStep, finishStep } from '../support/demo.ts';
 import { collectPageErrors } from '../support/page-errors.ts';
 import { printedIds } from '../support/print-view.ts';
 import { chooseInMenu, expectPictureReady } from '../support/workbench.ts';
 
-const HOST = 'intranet.test';
 const MARKUP = '<img src=x onerror="document.title=1"><b>bold</b>';
 const LOGO = `<svg xmlns="http://www.w3.org/2000/svg" width="80" height="40" onload="top.document.title=1"><rect width="80" height="40"/></svg>`;
 
 test.use({
   actionTimeout: 30_000,
   viewport: { width: 1280, height: 720 },
-  launchOptions: {
-    executablePath: findChromium(),
-    args: [...TEST_FLAGS, '--no-proxy-server', `--host-resolver-rules=MAP ${HOST} localhost`],
-  },
 });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
@@ -85,7 +80,9 @@ test('a custom deck is built, exported, imported and presented with a clicker on
   const file = await buildDeck(page);
   await page.close();
 
-  const context = await browser.newContext({ baseURL: baseURL?.replace(/localhost|127\.0\.0\.1/, HOST) });
+  const context = await browser.newContext({
+    baseURL: baseURL?.replace(/localhost|127\.0\.0\.1/, INTRANET_HOST),
+  });
   const preparation = await context.newPage();
   await preparation.goto('/en/presenter/builder/');
   await preparation.locator('.builder-library li').first().waitFor();

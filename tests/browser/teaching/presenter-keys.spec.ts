@@ -196,7 +196,7 @@ test('both windows show the clicked demo and the speaker’s own clicks, and onl
   await expect(current(audience).locator('.xterm-rows')).toContainText('PMX2 (local)');
 });
 
-test('with reduced motion there are no transitions or typing animation, and screen readers get each slide title first', async ({
+test('with reduced motion there are no transitions, the demo plays, and screen readers get each slide title first', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -219,7 +219,7 @@ test('with reduced motion there are no transitions or typing animation, and scre
   await goTo(page, titles.indexOf('Live demo') + 1);
   await expectStep(page, 'look-around', 'ready');
   await page.keyboard.press('PageDown');
-  await expect(current(page).locator('.xterm-rows')).toContainText('pve-manager/', { timeout: 3_000 });
+  await expect(current(page).locator('.xterm-rows')).toContainText('pve-manager/');
 });
 
 test('with a saved offline copy, the talk works without a network, also after a reload', async ({

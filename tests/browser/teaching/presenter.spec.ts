@@ -66,7 +66,7 @@ test('the talk is given with a clicker in two windows, to the end of the demo an
   context,
   page: speaker,
 }) => {
-  test.setTimeout(240_000);
+  test.slow();
   const complaints = collectPageErrors(speaker);
   await openDeck(speaker, '/', 'speaker');
   const audience = await context.newPage();

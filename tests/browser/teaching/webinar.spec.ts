@@ -107,11 +107,17 @@ test('the chooser offers the webinar first, and it ends with the public address'
   await expect(links.last()).toHaveText('example.org/course/en/how-to/build-cluster');
 });
 
+async function quorumFiguresLoaded(window: Page) {
+  const request = await window.waitForRequest(/QuorumFigures.*js$/);
+  await window.evaluate(`import('${request.url()}').then(() => {})`);
+}
+
 test('the clicker plays a figure in both windows, and Back, a reload and reduced motion jump', async ({
   context,
   page: speaker,
 }) => {
   const audience = await context.newPage();
+  const figures = [speaker, audience].map(quorumFiguresLoaded);
   await open(speaker, '/en/presenter/webinar/?view=speaker#slide-quorum');
   await open(audience, '/en/presenter/webinar/?view=audience#slide-quorum');
   const expectCaption = async (caption: RegExp) => {
@@ -121,22 +127,18 @@ test('the clicker plays a figure in both windows, and Back, a reload and reduced
       ).toHaveText(caption);
   };
   const motionIn = (window: Page) => current(window).locator('.stage-motion');
-  for (const window of [speaker, audience]) {
-    await window.emulateMedia({ reducedMotion: 'no-preference' });
-    await window.waitForLoadState('networkidle');
-  }
+  await Promise.all(figures);
+  const now = Date.now();
+  // The still has lost quorum. The motion begins before the cable is cut, and stays there while the date stands.
+  for (const window of [speaker, audience]) await window.evaluate(`Date.now = () => ${now}; 0`);
   await speaker.keyboard.press('PageDown');
-  // The still has lost quorum. The motion begins before the cable is cut.
-  await Promise.all(
-    [speaker, audience].map((window) => expect(motionIn(window)).toContainText('has 2 of 2')),
-  );
+  for (const window of [speaker, audience]) await expect(motionIn(window)).toContainText('has 2 of 2');
+  for (const window of [speaker, audience]) await window.evaluate('Date.now = () => +new Date(); 0');
   for (const window of [speaker, audience]) await expect(motionIn(window)).toHaveCount(0, PATIENT);
   await expectCaption(/^Quorum/);
   for (const window of [audience, speaker]) {
-    await window.reload();
-    await expect(window.locator('.stage')).toBeAttached(PATIENT);
+    await Promise.all([quorumFiguresLoaded(window), window.reload()]);
     await expectCaption(/^Quorum/);
-    await window.waitForLoadState('networkidle');
     expect(await motionIn(window).count()).toBe(0);
   }
   await audience.emulateMedia({ reducedMotion: 'reduce' });
