@@ -35,6 +35,8 @@ test('a glossary term shows its definition on focus, Escape hides it, and Enter 
 });
 
 test('a definition opens on hover, stays under the pointer, and is not printed', async ({ page }) => {
+  // An island that starts moves the text below it away from the pointer.
+  await page.addInitScript(() => Object.assign(IntersectionObserver.prototype, { observe() {} }));
   await page.goto(`/${LESSON}`);
   await term(page, 'quorum').getByRole('link').hover();
   await expect(tip(page, 'quorum')).toBeVisible();
