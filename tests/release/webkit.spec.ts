@@ -91,6 +91,8 @@ for (const page of [`en/${TALK}`, WEBINAR, `en/${WEBINAR}`, MODULES, `en/${MODUL
       await webkit.open(`${nginx}${page}?view=audience&deck=${deck}`);
       await webkit.waitFor(CURRENT);
       const small = await layoutsAt(webkit, 960, ids);
+      // Scaling does not depend on the language.
+      if (page === `en/${WEBINAR}` || page === `en/${MODULES}`) continue;
       const large = await layoutsAt(webkit, 1920, ids);
       for (const [at, id] of ids.entries()) {
         const shifts = large[at].extent.map((edge, side) => Math.abs(edge - small[at].extent[side]));
