@@ -10,6 +10,9 @@ const PATIENT = { timeout: 60_000 };
 
 test.use({
   baseURL: ({ baseURL }, use) => use(baseURL?.replace('localhost', INTRANET_HOST)),
+  // The hand-over depends on timing, so each tab gets its own process, as it does for a learner.
+  launchOptions: ({ launchOptions }, use) =>
+    use({ ...launchOptions, args: launchOptions.args.filter((flag) => flag !== '--process-per-site') }),
 });
 
 const offer = (page: Page) => page.getByRole('button', { name: 'Continue here' });
